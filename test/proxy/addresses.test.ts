@@ -98,8 +98,9 @@ describe("Kafka's schemas", () => {
   } as Found);
 
   it("contain addresses only in the listed fields", () => {
-    expect(found.addresses.sort()).toEqual(Object.values(ADDRESSES).flat().sort());
-    expect(found.others.sort()).toEqual([...OTHER_HOST_FIELDS].sort());
+    const advice = "List a new field in this file. The proxy must rewrite the addresses of brokers";
+    expect(found.addresses.sort(), advice).toEqual(Object.values(ADDRESSES).flat().sort());
+    expect(found.others.sort(), advice).toEqual([...OTHER_HOST_FIELDS].sort());
   });
 
   it("use fields named host and port for every broker address in a response", () => {

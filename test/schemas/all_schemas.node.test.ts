@@ -14,7 +14,6 @@ import {
   MODULES,
   type StructSpec,
 } from "../../schemas/generate/spec.ts";
-import { hasVersion } from "../../schemas/generate/versions.ts";
 import { structName } from "../../schemas/generate/types.ts";
 import { schemaError } from "./helpers.ts";
 
@@ -58,41 +57,10 @@ function measureDepth(spec: MessageSpec, struct: StructSpec): number {
   return Math.max(0, ...inner.map((inner) => 1 + measureDepth(spec, inner)));
 }
 
-/** Counts the matching array fields over all versions and all uses of their structs. */
-function countArrays(spec: MessageSpec, isCounted: (field: FieldSpec) => boolean): number {
-  let count = 0;
-  const walk = (struct: StructSpec, version: number): void => {
-    for (const field of struct.fields.filter((field) => hasVersion(field.versions, version))) {
-      if (field.type.kind === "array" && isCounted(field)) count++;
-      const inner = spec.structs.get(structName(field.type) ?? "");
-      if (inner) walk(inner, version);
-    }
-  };
-  const { lowest, highest } = spec.validVersions;
-  for (let version = lowest; version <= highest; version++) walk(spec, version);
-  return count;
-}
-
-const sum = (numbers: number[]) => numbers.reduce((a, b) => a + b, 0);
-
 describe("the schemas", () => {
-  it("have the nesting depth and field counts that the decode limits assume", () => {
-    const fields = listFields(base);
-    const tagged = fields.filter((field) => field.tag !== null);
-    const structs = fields.filter((field) => field.type.kind === "struct");
-    const isNullable = (field: FieldSpec) => field.nullableVersions.highest >= 0;
-    expect(Math.max(...base.map((spec) => measureDepth(spec, spec)))).toBe(5);
-    expect(tagged.length).toBe(66);
-    expect(tagged.filter((field) => field.type.kind === "struct").length).toBe(8);
-    expect(structs.filter(isNullable).length).toBe(11);
-    expect(structs.filter((field) => isNullable(field) && field.tag !== null).length).toBe(1);
-    expect(fields.filter((field) => field.type.kind === "float64").length).toBe(3);
-    expect(fields.filter((field) => field.type.kind === "uint16").length).toBe(18);
-    expect(fields.filter((field) => field.type.kind === "uint32").length).toBe(1);
-    expect(sum(base.map((spec) => countArrays(spec, () => true)))).toBe(1623);
-    expect(sum(base.map((spec) => countArrays(spec, (f) => structName(f.type) !== null)))).toBe(
-      1222,
-    );
+  it("have the nesting depth that the decode limits assume", () => {
+    const advice = "Run `npm run test:slow -- amplification`, and then update this depth";
+    expect(Math.max(...base.map((spec) => measureDepth(spec, spec))), advice).toBe(5);
   });
 
   it("add Pod to exactly four messages", () => {

@@ -26,7 +26,8 @@ describe("every message and field", () => {
       const known = splitWords(name);
       return splitWords(about).filter((it) => !FILLER.has(it) && !known.includes(it)).length < 3;
     });
-    expect(undescribed.map(({ path }) => path)).toEqual([]);
+    const advice = "Write an `about` text for these in schemas/, and run `npm run generate`";
+    expect(undescribed.map(({ path }) => path), advice).toEqual([]);
   });
 
   it("has the right number for each error code that it names", () => {

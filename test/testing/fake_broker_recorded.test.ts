@@ -3,6 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { decodeResponseFrame } from "kafka-wire";
 import { ApiVersions } from "kafka-wire/messages";
+import codes from "../../schemas/codes.json" with { type: "json" };
 import { FakeBroker, FakeCluster, type FakeSession } from "kafka-wire/testing";
 import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
 import { fromHex, toHex } from "../support/hex.ts";
@@ -76,8 +77,13 @@ describe("FakeBroker replaying errors.pcap", () => {
       const real = decodeResponseFrame(ApiVersions, responseFrame!, apiVersion).body;
       const fake = decodeResponseFrame(ApiVersions, fromHex(found!), apiVersion).body;
       const keys = fake.apiKeys.map(({ apiKey }) => apiKey);
-      expect(sortedBy(real.apiKeys.filter(({ apiKey }) => keys.includes(apiKey)), "apiKey"))
-        .toEqual(fake.apiKeys);
+      // The fake also has the stable versions of releases that are newer than the recording.
+      const ranges = real.apiKeys.filter(({ apiKey }) => keys.includes(apiKey)).map((range) => {
+        const { highestStableVersion = 0 } = codes.apiKeys.find(({ id }) => id === range.apiKey)!;
+        return { ...range, maxVersion: Math.max(range.maxVersion, highestStableVersion) };
+      });
+      expect(fake.apiKeys, "The ranges must match the recording, or else schemas/codes.json")
+        .toEqual(sortedBy(ranges, "apiKey"));
       expect(sortedBy(real.supportedFeatures.filter(isAdvertised), "name")).toEqual(
         fake.supportedFeatures,
       );

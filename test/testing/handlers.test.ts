@@ -141,7 +141,7 @@ describe("FakeBrokerError", () => {
     const failed = await client.call(Metadata, { topics: [] }).catch((error) => error);
     expect([failed.reason, failed.code]).toEqual(["PEER_CLOSED", "FakeBrokerError"]);
     expect(errors.map(String)).toEqual([
-      "FakeBrokerError: The handler for Metadata v13 returned undefined. Return a response object, or null to send no response.",
+      `FakeBrokerError: The handler for Metadata v${Metadata.maxVersion} returned undefined. Return a response object, or null to send no response.`,
     ]);
     await client.close();
     expect(broker.openConnections).toBe(0);

@@ -9,6 +9,7 @@ import {
   IncrementalAlterConfigs,
 } from "kafka-wire/messages";
 import { FakeBroker } from "kafka-wire/testing";
+import { Metadata } from "kafka-wire/messages/metadata";
 import { fromHex, toHex } from "../support/hex.ts";
 import { call, responseHex, send } from "./requests.ts";
 
@@ -99,7 +100,7 @@ describe("FakeBroker closes the connection without a response for", () => {
     [
       "Metadata v99",
       "0000000b 0003 0063 00000007 ffff 00",
-      "Unsupported Metadata v99: the broker supports versions 0 to 13",
+      `Unsupported Metadata v99: the broker supports versions 0 to ${Metadata.maxVersion}`,
     ],
     [
       "Produce v2",

@@ -94,7 +94,7 @@ describe("A handler error without an onError option", () => {
     });
     const call = client.call(Metadata, { topics: [] }).catch((error) => error);
     expect(String(await printed)).toBe(
-      "FakeBrokerError: The handler for Metadata v13 returned undefined. Return a response object, or null to send no response.",
+      `FakeBrokerError: The handler for Metadata v${Metadata.maxVersion} returned undefined. Return a response object, or null to send no response.`,
     );
     expect((await call).code).toBe("FakeBrokerError");
     await client.close();

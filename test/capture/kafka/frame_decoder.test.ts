@@ -21,6 +21,7 @@ import {
   TopicRecordCodec,
 } from "kafka-wire/messages";
 import { encodeBatch, encodeMetadataRecord, encodePlainBatch } from "kafka-wire/records";
+import { apis } from "../../../codec/protocol/frame/apis.ts";
 import { formatRequestLog } from "../../../codec/analysis/request_log.ts";
 import {
   ascii,
@@ -106,7 +107,8 @@ describe("Decoding a frame", () => {
 });
 
 describe("An undecodable frame", () => {
-  const unknown = [1, 2].map((id) => request(95, 0, id, pack([[1, 0]])));
+  const unknownKey = apis.at(-1)!.key + 1;
+  const unknown = [1, 2].map((id) => request(unknownKey, 0, id, pack([[1, 0]])));
   const topic = { topic: "orders" };
   const requestFrame = fetchRequest(1, 12, topic);
   const responseFrame = fetchResponse(1, 12, topic, createBatch("a", "b"));
@@ -142,7 +144,7 @@ describe("An undecodable frame", () => {
     expect(requestEvent).toMatchObject({
       kind: "undecodable",
       reason: "unknown-api",
-      apiKey: 95,
+      apiKey: unknownKey,
       version: 0,
       header: { correlationId: 1, clientId: "made", guessed: true },
     });

@@ -67,7 +67,8 @@ describe("createSendCommand", () => {
     expect([8, 9, 10].map((max) => create(0, max).flexible)).toEqual([false, true, true]);
   });
   it("finds the version if the two ranges overlap in only one", () => {
-    expect([create(13, 99).apiVersion, create(-1, 0).apiVersion]).toEqual([13, 0]);
+    expect(create(Metadata.maxVersion, 99).apiVersion).toBe(Metadata.maxVersion);
+    expect(create(-1, 0).apiVersion).toBe(0);
   });
   it("steps down to the last version that has a field which the request sets", () => {
     const message = { groupId: "g", topics: null };
@@ -77,8 +78,10 @@ describe("createSendCommand", () => {
     expect(() => create(8)).toThrow("groupId");
   });
   it("throws with both ranges if they do not overlap", () => {
-    expect(() => create(14, 99)).toThrow(
-      "the broker supports Metadata versions 14 to 99, but this client supports 0 to 13",
+    expect(() => create(Metadata.maxVersion + 1, 99)).toThrow(
+      `the broker supports Metadata versions ${
+        Metadata.maxVersion + 1
+      } to 99, but this client supports 0 to ${Metadata.maxVersion}`,
     );
   });
   it("throws if the broker does not support the API", () => {

@@ -8,6 +8,7 @@ import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
 import {
   decodeMetadataRequest,
   encodeMetadataRequest,
+  Metadata,
 } from "../../../codec/protocol/messages/metadata.ts";
 import { formatPath, type Path } from "../../../codec/protocol/wire/mod.ts";
 import {
@@ -29,7 +30,8 @@ describe("a version that is not a number", () => {
 
   it("is rejected by decoders and encoders, which report only its type", () => {
     for (const version of VERSIONS as never[]) {
-      const problem = `expected version 0 to 13, found version ${typeof version}`;
+      const problem =
+        `expected version 0 to ${Metadata.maxVersion}, found version ${typeof version}`;
       expect(errorMessage(() => decodeMetadataRequest(new Uint8Array(4), version)))
         .toBe(`Cannot decode MetadataRequest at byte 0: ${problem}`);
       expect(errorMessage(() => encodeMetadataRequest({ topics: [] }, version)))

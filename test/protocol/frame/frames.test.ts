@@ -283,18 +283,18 @@ describe("frame decode errors", () => {
   });
 
   it("report an unsupported version before the body is read", () => {
-    for (const version of [-1, 14, 32767]) {
+    for (const version of [-1, Metadata.maxVersion + 1, 32767]) {
       const frame = concat(METADATA);
       new DataView(frame.buffer).setInt16(6, version);
       expect(describeError(() => decodeRequestFrame(MetadataServer, frame))).toEqual([
         "unsupported-version",
         6,
         "Cannot decode RequestHeader.requestApiVersion at byte 6: " +
-        `expected Metadata version 0 to 13, found version ${version}`,
+        `expected Metadata version 0 to ${Metadata.maxVersion}, found version ${version}`,
       ]);
     }
     const error = catchDecodeError(() =>
-      decodeResponseFrame(Metadata, fromHex("0000000500000007 00"), 14)
+      decodeResponseFrame(Metadata, fromHex("0000000500000007 00"), Metadata.maxVersion + 1)
     );
     expect([error.reason, error.path]).toEqual(["unsupported-version", []]);
     expect(splitRequestFrame(fromHex("0000000c 0003 0063 00000007 ffff 00 55")).body).toEqual(
@@ -424,8 +424,10 @@ describe("frame encoders", () => {
         "Cannot encode RequestHeader.correlationId: ",
       ],
       [
-        () => encodeRequestFrame(Metadata, header, { topics: null }, 14),
-        "Cannot encode MetadataRequest: expected version 0 to 13, found version 14",
+        () => encodeRequestFrame(Metadata, header, { topics: null }, Metadata.maxVersion + 1),
+        `Cannot encode MetadataRequest: expected version 0 to ${Metadata.maxVersion}, found version ${
+          Metadata.maxVersion + 1
+        }`,
       ],
       [
         () => encodeRequestFrame(Metadata, header, { topics: null }, 0),

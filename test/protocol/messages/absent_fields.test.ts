@@ -24,6 +24,7 @@ interface FieldCase {
 }
 
 const metadataRequest = { topics: [{ name: "t" }] };
+const NOT_8_TO_10 = listVersions(known.get("MetadataRequest")!).filter((v) => v < 8 || v > 10);
 const clusterRequest = { includeClusterAuthorizedOperations: false };
 const configsRequest = {
   resources: [{ resourceType: 4, resourceName: "1", configurationKeys: null }],
@@ -63,20 +64,10 @@ const INVALID: readonly FieldCase[] = [
   fieldCase("RegisterBrokerRecord", ["inControlledShutdown"], true, [0]),
   fieldCase("RegisterBrokerRecord", ["logDirs"], [DIR], upTo(2)),
   fieldCase("MetadataRequest", ["allowAutoTopicCreation"], false, upTo(3)),
-  fieldCase("MetadataRequest", ["includeClusterAuthorizedOperations"], true, [
-    ...upTo(7),
-    11,
-    12,
-    13,
-  ]),
+  fieldCase("MetadataRequest", ["includeClusterAuthorizedOperations"], true, NOT_8_TO_10),
   fieldCase("MetadataRequest", ["includeTopicAuthorizedOperations"], true, upTo(7)),
   fieldCase("MetadataResponse", ["topics", 0, "topicAuthorizedOperations"], OPERATIONS, upTo(7)),
-  fieldCase("MetadataResponse", ["clusterAuthorizedOperations"], OPERATIONS, [
-    ...upTo(7),
-    11,
-    12,
-    13,
-  ]),
+  fieldCase("MetadataResponse", ["clusterAuthorizedOperations"], OPERATIONS, NOT_8_TO_10),
   fieldCase("DescribeClusterRequest", ["endpointType"], 2, [0]),
   fieldCase("DescribeClusterResponse", ["endpointType"], 2, [0]),
   fieldCase("DescribeClusterRequest", ["includeFencedBrokers"], true, upTo(1)),

@@ -13,6 +13,7 @@ import {
   encodeRegisterBrokerRecord,
 } from "kafka-wire/messages/register-broker-record";
 import { fromHex, toHex } from "../../support/hex.ts";
+import { getCodec } from "../../support/vectors.ts";
 import {
   BROKER_RECORD,
   clusterResponse,
@@ -60,6 +61,24 @@ describe("a pod in MetadataResponse", () => {
       );
     }
   });
+});
+
+// The golden vectors with pods cannot be made for a new version, because no release has the field.
+describe("a pod in the newest version", () => {
+  const rows = [
+    ["BrokerRegistrationRequest", "00", { ...REGISTRATION, pod: CANARY }],
+    ["RegisterBrokerRecord", "02", { ...BROKER_RECORD, pod: CANARY }],
+    ["DescribeClusterResponse", "00", clusterResponse(false, CANARY)],
+    ["MetadataResponse", "00", metadataResponse(CANARY)],
+  ] as const;
+  for (const [name, tag, sample] of rows) {
+    it(`of ${name} has the same tag and bytes as before`, () => {
+      const { encode, decode, maxVersion } = getCodec(name);
+      const bytes = encode(sample, maxVersion);
+      expect(toHex(bytes)).toContain(toHex(fromHex(`01 ${tag} 0e ${CANARY_HEX}`)));
+      expect(decode(bytes, maxVersion)).toMatchObject(sample);
+    });
+  }
 });
 
 describe("pod values", () => {

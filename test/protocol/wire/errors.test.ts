@@ -5,6 +5,7 @@ import {
   decodeMetadataRequest,
   decodeMetadataResponse,
   encodeMetadataResponse,
+  Metadata,
 } from "kafka-wire/messages/metadata";
 import {
   decodeRegisterBrokerRecord,
@@ -124,9 +125,11 @@ const INVALID: readonly InvalidCase[] = [
   {
     reason: "unsupported-version",
     path: [],
-    run: metadata("", 14),
+    run: metadata("", Metadata.maxVersion + 1),
     expectedMessage:
-      "Cannot decode MetadataResponse at byte 0: expected version 0 to 13, found version 14",
+      `Cannot decode MetadataResponse at byte 0: expected version 0 to ${Metadata.maxVersion}, found version ${
+        Metadata.maxVersion + 1
+      }`,
   },
 ];
 
@@ -177,9 +180,13 @@ describe("EncodeError", () => {
     expect("cause" in error).toBe(false);
   });
   it("reports an unsupported version", () => {
-    const error = catchEncodeError(() => encodeMetadataResponse({ brokers: [], topics: [] }, 14));
+    const error = catchEncodeError(() =>
+      encodeMetadataResponse({ brokers: [], topics: [] }, Metadata.maxVersion + 1)
+    );
     expect(error.message).toBe(
-      "Cannot encode MetadataResponse: expected version 0 to 13, found version 14",
+      `Cannot encode MetadataResponse: expected version 0 to ${Metadata.maxVersion}, found version ${
+        Metadata.maxVersion + 1
+      }`,
     );
   });
   it("reports a non-default value in a field that the version lacks", () => {

@@ -247,10 +247,11 @@ describe("kafka-wire call", () => {
   it("describes an API and the fields of its request without a broker", async () => {
     const { status, out } = await runCli(["call", "metadata", "--help"]);
     expect(status).toBe(0);
-    expect(out).toContain("Metadata has API key 3 and versions 0-13.");
+    const { maxVersion } = messages.Metadata;
+    expect(out).toContain(`Metadata has API key 3 and versions 0-${maxVersion}.`);
     expect(splitLines(out).filter((line) => /^ {2,4}\w+ \(/.test(line)).slice(0, 3)).toEqual([
       "  topics (object[] or null, required)",
-      '    topicId (uuid, versions 10-13, default "AAAAAAAAAAAAAAAAAAAAAA")',
+      `    topicId (uuid, versions 10-${maxVersion}, default "AAAAAAAAAAAAAAAAAAAAAA")`,
       "    name (string or null, default null)",
     ]);
     expect((await runCli(["call", "Produce", "-h"])).out)
