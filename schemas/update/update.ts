@@ -31,8 +31,8 @@ const MANUAL_STEPS = [
   "Compare schemas/error_codes.json with Kafka's Errors class.",
   `Compare the enums and metadata versions in ${CODES} with Kafka's classes.`,
   "Describe new messages and fields in your own words, and add the fields to the overlays where that applies.",
-  "Make golden vectors with the release's classes (test/fixtures/golden/README.md).",
-  "Set kafka.version in test/interop/pom.xml, and run the real-broker tests.",
+  "Run `npm run vectors` with KAFKA_LIB set to the release's jars, and then `npm test`.",
+  "Set kafka.version in test/interop/pom.xml, delete build/kafka-lib, and run the real-broker tests.",
   "Update the changelog, schemas/README.md and every mention of the previous Kafka version.",
 ];
 

@@ -3,6 +3,8 @@ import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } fro
 import { resolve } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, it } from "vitest";
+import { listMessageFiles } from "../fixtures/golden/generator/coverage.ts";
+import { goldenLines } from "../support/golden.ts";
 
 const FOLDER = "build/readme";
 const run = promisify(execFile);
@@ -28,9 +30,10 @@ describe("the README", () => {
     expect(await runExample(code!)).toBe(output);
   });
 
-  it("has the same number of golden vectors as the fixtures' README", () => {
-    const count = /([\d,]+) vectors/.exec(readme)![1]!;
-    expect(readFileSync("test/fixtures/golden/README.md", "utf8")).toContain(count);
+  it("claims no more golden vectors than there are", async () => {
+    const claimed = Number(/([\d,]+) vectors/.exec(readme)![1]!.replaceAll(",", ""));
+    const lines = (await Promise.all(listMessageFiles().map(goldenLines))).flat();
+    expect(claimed, "the number of vectors in README.md").toBeLessThanOrEqual(lines.length);
   });
 });
 

@@ -7,15 +7,19 @@ import { promisify } from "node:util";
 import { build as vite, createLogger } from "vite";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { startCluster } from "../../codec/testing/mod.ts";
-import { goldenBodies } from "../support/golden.ts";
+import { goldenBodies, listGoldenFiles } from "../support/golden.ts";
 import { toHex } from "../support/hex.ts";
 import { normalizeJson } from "../support/json_text.ts";
 import { Program } from "../support/program.ts";
 import { createPage, openPage } from "./browser.ts";
 import { BUN, Project, TOOLCHAINS } from "./project.ts";
 
+const files = [...listGoldenFiles("kafka"), "pod"];
+const vectors = (await Promise.all(files.map(goldenBodies))).flat()
+  .map(({ body, json, ...rest }) => ({ ...rest, hex: toHex(body), json: normalizeJson(json) }));
+
 const EXPECTED = {
-  vectors: 9_724,
+  vectors: vectors.length,
   codecs: ["none", "gzip", "snappy", "lz4"],
   records: ["0 classic €", "1 consumer €"],
 };
@@ -23,10 +27,6 @@ const EXPECTED = {
 const require = createRequire(`${TOOLCHAINS}/`);
 const project = await Project.create();
 const { folder } = project;
-
-const files = ["kafka-4.4", "kafka-3.9", "kafka-2024-10", "pod"];
-const vectors = (await Promise.all(files.map(goldenBodies))).flat()
-  .map(({ body, json, ...rest }) => ({ ...rest, hex: toHex(body), json: normalizeJson(json) }));
 project.write("vectors.json", JSON.stringify(vectors));
 
 function startKafka(): ReturnType<typeof startCluster> {

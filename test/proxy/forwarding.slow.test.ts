@@ -15,7 +15,7 @@ import {
   peekRequestFrame,
 } from "../../codec/protocol/frame/mod.ts";
 import { startProxy } from "../../codec/proxy/mod.ts";
-import { goldenFrames } from "../support/golden.ts";
+import { allGoldenFrames } from "../support/golden.ts";
 import { findFreeEndpoint, Listener, Peer } from "../support/sockets.ts";
 import {
   exchange,
@@ -86,7 +86,7 @@ describe("the proxy", () => {
   for (const intercept of [undefined, () => {}]) {
     it(`forwards Kafka's own frames byte for byte, ${intercept ? "with" : "without"} a hook`, async () => {
       const { connect, errors } = await startHarness(intercept ? { intercept } : {});
-      const lines = [...await goldenFrames("frames-4.4"), ...await goldenFrames("frames-3.9")];
+      const lines = await allGoldenFrames();
       const changed = new Set<string>();
       for (const { api, version, direction, frame } of lines) {
         if (direction === "response") continue;

@@ -1,8 +1,16 @@
 // Loads the golden vectors in test/fixtures/golden.
 
+import { readdirSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { gunzipSync } from "node:zlib";
 import { fromHex } from "./hex.ts";
+
+const FOLDER = "test/fixtures/golden";
+const EXTENSION = ".jsonl.gz";
+
+/** How the names of the files of bodies, of frames and of metadata log values start. */
+export const GOLDEN_KINDS = ["kafka", "frames", "metadata-frames"] as const;
+export type GoldenKind = typeof GOLDEN_KINDS[number];
 
 /** A body written by Kafka, with the output of Kafka's JSON converter for it. */
 export interface BodyLine {
@@ -30,6 +38,23 @@ export interface RecordLine {
   readonly version: number;
   readonly value: Uint8Array;
   readonly json: string;
+}
+
+/** Lists the files of one kind, such as "frames-3.9" and "frames-4.4". */
+export function listGoldenFiles(kind: GoldenKind): string[] {
+  return readdirSync(FOLDER).filter((file) =>
+    file.startsWith(`${kind}-`) && file.endsWith(EXTENSION)
+  )
+    .map((file) => file.slice(0, -EXTENSION.length)).sort();
+}
+
+export function getGoldenPath(name: string): string {
+  return `${FOLDER}/${name}${EXTENSION}`;
+}
+
+/** Loads the frames of all releases. */
+export async function allGoldenFrames(): Promise<FrameLine[]> {
+  return (await Promise.all(listGoldenFiles("frames").map(goldenFrames))).flat();
 }
 
 /** Loads a file of bodies. */
@@ -71,6 +96,6 @@ function splitLastMember(line: string, last: string): [rest: string, text: strin
 
 /** Loads the lines of a golden file as text. */
 export async function goldenLines(name: string): Promise<string[]> {
-  const file = await readFile(`test/fixtures/golden/${name}.jsonl.gz`);
+  const file = await readFile(getGoldenPath(name));
   return gunzipSync(file).toString().trimEnd().split("\n");
 }

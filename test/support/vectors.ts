@@ -10,7 +10,9 @@ import {
   type FrameLine,
   goldenBodies,
   goldenFrames,
+  type GoldenKind,
   goldenRecords,
+  listGoldenFiles,
 } from "./golden.ts";
 import { getMessageVersion, type MessageVersion } from "./plan.ts";
 
@@ -20,13 +22,20 @@ export interface Vector {
   readonly body: Uint8Array;
 }
 
+/** Loads every file of one kind. */
+export async function allVectors(kind: GoldenKind): Promise<Vector[]> {
+  const load =
+    { "kafka": bodyVectors, "frames": frameVectors, "metadata-frames": recordVectors }[kind];
+  return (await Promise.all(listGoldenFiles(kind).map(load))).flat();
+}
+
 /** Loads a file of bodies. */
 export async function bodyVectors(name: string): Promise<Vector[]> {
   return (await goldenBodies(name)).map(toVector);
 }
 
 /** Loads a file of frames as separate headers and bodies. */
-export async function frameVectors(name: string): Promise<Vector[]> {
+async function frameVectors(name: string): Promise<Vector[]> {
   return (await goldenFrames(name)).flatMap(splitFrameLine).map(toVector);
 }
 

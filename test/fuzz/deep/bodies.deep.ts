@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { allMessageVersions, syntheticMessageVersions } from "../../support/plan.ts";
 import { Progress } from "../../support/progress.ts";
-import { bodyVectors, frameVectors, recordVectors } from "../../support/vectors.ts";
+import { allVectors, bodyVectors } from "../../support/vectors.ts";
 import {
   bitFlips,
   boundaryValues,
@@ -35,17 +35,14 @@ describe("message codecs", () => {
   }
 
   const files = {
-    "kafka-4.4": bodyVectors,
-    "kafka-3.9": bodyVectors,
-    "kafka-2024-10": bodyVectors,
-    "pod": bodyVectors,
-    "metadata-frames-4.4": recordVectors,
-    "frames-4.4": frameVectors,
-    "frames-3.9": frameVectors,
+    "kafka-*": () => allVectors("kafka"),
+    "pod": () => bodyVectors("pod"),
+    "metadata-frames-*": () => allVectors("metadata-frames"),
+    "frames-*": () => allVectors("frames"),
   };
   for (const [name, readVectors] of Object.entries(files)) {
     it(`reject or round-trip every single-bit flip of the vectors in ${name}`, async () => {
-      const report = fuzz(await readVectors(name), bitFlips, new Progress("Bit flips"));
+      const report = fuzz(await readVectors(), bitFlips, new Progress("Bit flips"));
       expect(report.failures).toEqual([]);
       expect(report.accepted / report.inputs).toBeGreaterThan(0.5);
     });

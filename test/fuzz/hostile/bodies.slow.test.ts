@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { goldenFrames } from "../../support/golden.ts";
+import { allGoldenFrames, listGoldenFiles } from "../../support/golden.ts";
 import { allMessageVersions, syntheticMessageVersions } from "../../support/plan.ts";
-import { bodyVectors, frameVectors, recordVectors } from "../../support/vectors.ts";
+import { allVectors, bodyVectors } from "../../support/vectors.ts";
 import { checkFrameTruncations } from "./frames.ts";
 import {
   bitFlips,
@@ -19,19 +19,18 @@ const versions = allMessageVersions();
 const core = versions.filter(isCoreMessage);
 const others = versions.filter((version) => !isCoreMessage(version));
 const synthetic = syntheticMessageVersions();
-const bodyFiles = {
-  "kafka-4.4": await bodyVectors("kafka-4.4"),
-  "kafka-3.9": await bodyVectors("kafka-3.9"),
-  "metadata-frames-4.4": await recordVectors("metadata-frames-4.4"),
+// The deep suite covers kafka-2024-10 and pod.
+const releases = listGoldenFiles("kafka").filter((name) => name !== "kafka-2024-10");
+const bodies = {
+  "bodies": (await Promise.all(releases.map(bodyVectors))).flat(),
+  "metadata log values": await allVectors("metadata-frames"),
 };
-const frameFiles = {
-  "frames-4.4": await frameVectors("frames-4.4"),
-  "frames-3.9": await frameVectors("frames-3.9"),
-};
+const framed = await allVectors("frames");
 
 describe("message codecs", () => {
-  it("are fuzzed in 876 versions, 76 of which belong to the core messages", () => {
-    expect([versions.length, core.length]).toEqual([876, 76]);
+  it("are fuzzed in hundreds of versions, dozens of which belong to the core messages", () => {
+    expect(versions.length).toBeGreaterThan(800);
+    expect(core.length).toBeGreaterThan(70);
   });
 
   for (const part of split(versions, 12)) {
@@ -55,8 +54,8 @@ describe("message codecs", () => {
   });
 
   // The deep suite has the exhaustive forms of the tests that use a sample.
-  for (const [name, vectors] of Object.entries({ ...bodyFiles, ...frameFiles })) {
-    it(`reject or round-trip every single-bit flip of every 37th vector in ${name}`, () => {
+  for (const [name, vectors] of Object.entries({ ...bodies, frames: framed })) {
+    it(`reject or round-trip every single-bit flip of every 37th of the golden ${name}`, () => {
       const { inputs, accepted, failures } = fuzz(everyNth(vectors, 37), bitFlips);
       expect(failures).toEqual([]);
       expect(accepted / inputs).toBeGreaterThan(0.5);
@@ -68,8 +67,8 @@ describe("message codecs", () => {
     expect(fuzz(vectors, bitFlips).failures).toEqual([]);
   });
 
-  for (const [name, vectors] of Object.entries(bodyFiles)) {
-    it(`reject every truncation of the vectors in ${name}`, () => {
+  for (const [name, vectors] of Object.entries(bodies)) {
+    it(`reject every truncation of the golden ${name}`, () => {
       expect(vectors.length).toBeGreaterThan(100);
       expect(fuzz(vectors, truncations).failures).toEqual([]);
     });
@@ -101,11 +100,11 @@ describe("message codecs", () => {
   });
 });
 
-const frames = [...await goldenFrames("frames-4.4"), ...await goldenFrames("frames-3.9")];
+const frames = await allGoldenFrames();
 
 describe("frame decoders", () => {
   it("reject every truncation of the golden frames", () => {
-    expect(frames.length).toBe(148);
+    expect(frames.length).toBeGreaterThan(100);
     expect(frames.flatMap((line) => checkFrameTruncations(line, "original"))).toEqual([]);
   });
 

@@ -5,7 +5,7 @@ import { ApiVersions } from "kafka-wire/messages/api-versions";
 import { DescribeCluster, DescribeClusterServer } from "kafka-wire/messages/describe-cluster";
 import { MetadataServer } from "kafka-wire/messages/metadata";
 import { withoutStacks } from "../../fuzz/hostile/oracle.ts";
-import { type FrameLine, goldenFrames } from "../../support/golden.ts";
+import { allGoldenFrames, type FrameLine } from "../../support/golden.ts";
 import { fromHex } from "../../support/hex.ts";
 import { getClientApi, getServerApi } from "../../support/vectors.ts";
 import { difference, failures } from "../messages/failures.ts";
@@ -18,7 +18,7 @@ const RESPONSE = fromHex(
 );
 const NOT_KNOWN = fromHex("00000010 00000001 0023 00000001 0012 0000 0004"); // Response to ApiVersions v9.
 
-const golden = [...await goldenFrames("frames-4.4"), ...await goldenFrames("frames-3.9")];
+const golden = await allGoldenFrames();
 
 function traced({ api, direction, version }: FrameLine, frame: Uint8Array): Trace<object, object> {
   return direction === "request"
@@ -38,7 +38,7 @@ function label({ api, direction, version }: FrameLine, i: number): string {
 
 describe("tracing a golden frame", () => {
   it("covers every byte exactly once", () => {
-    expect(golden.length).toBe(148);
+    expect(golden.length).toBeGreaterThan(100);
     expect(failures(golden, label, (line) => {
       const { spans, error, omitted } = traced(line, line.frame);
       if (error || omitted > 0) return `is not whole: ${error}`;

@@ -2,36 +2,18 @@
 
 import { describe, expect, it } from "vitest";
 import { formatJson, parseJson } from "kafka-wire/json";
-import { type Known, known, listVersions } from "./catalog.ts";
+import { type Known, known } from "./catalog.ts";
 import { difference, failures } from "./failures.ts";
-import { type BodyLine, goldenBodies } from "../../support/golden.ts";
+import { findMissing, findObsolete } from "../../fixtures/golden/generator/coverage.ts";
+import { type BodyLine, goldenBodies, listGoldenFiles } from "../../support/golden.ts";
 import { toHex } from "../../support/hex.ts";
 import { normalizeJson } from "../../support/json_text.ts";
 import { roundTripJson } from "./json_round_trip.ts";
 
-interface Golden {
-  readonly name: string;
-  readonly lines: number;
-  /** The number of lines with data that JSON omits: unknown tagged fields or record batches. */
-  readonly lossyLines: number;
-}
-
-const FILES: readonly Golden[] = [
-  { name: "kafka-4.4", lines: 3154, lossyLines: 592 },
-  { name: "kafka-3.9", lines: 502, lossyLines: 52 },
-  { name: "kafka-2024-10", lines: 5231, lossyLines: 0 },
-  { name: "pod", lines: 837, lossyLines: 0 },
-];
-
-const seen = new Set<string>();
-
-for (const { name, lines: count, lossyLines } of FILES) {
+for (const name of [...listGoldenFiles("kafka"), "pod"]) {
   const lines = await goldenBodies(name);
-  for (const { message, version } of lines) seen.add(`${message} v${version}`);
 
   describe(`the golden file ${name}`, () => {
-    it("has the expected number of lines", () => expect(lines.length).toBe(count));
-
     it("round-trips every body to the same bytes", () => {
       expect(failing(lines, ({ body, version }, { decode, encode }) => {
         return difference(toHex(body), toHex(encode(decode(body, version), version)));
@@ -45,7 +27,7 @@ for (const { name, lines: count, lossyLines } of FILES) {
     });
 
     it("parseJson() restores every field that Kafka's JSON contains", () => {
-      expect(roundTripJson(lines)).toEqual({ failures: [], lossyLines });
+      expect(roundTripJson(lines)).toEqual([]);
     });
   });
 }
@@ -53,25 +35,31 @@ for (const { name, lines: count, lossyLines } of FILES) {
 describe("golden files", () => {
   it("include a default tagged struct in JSON only because it has unknown tags", async () => {
     const odd = '"currentLeader":{"leaderId":-1,"leaderEpoch":-1}';
-    const lines = (await goldenBodies("kafka-4.4")).filter(({ message, json }) =>
+    const { body, version, json } = (await goldenBodies("kafka-4.4")).find(({ message, json }) =>
       message === "FetchResponse" && json.includes(odd)
-    );
-    expect(lines.map(({ version }) => version)).toEqual([13]);
-    const [{ body, version, json }] = lines as [BodyLine];
+    )!;
     const { decode, encode, shape } = known.get("FetchResponse")!;
     expect(formatJson(shape, decode(body, version), version)).toContain(odd);
     const again = decode(encode(parseJson(shape, json, version), version), version);
     expect(formatJson(shape, again, version)).not.toContain(odd);
   });
 
-  it("cover every version of every message except SubscriptionInfoData", () => {
-    const all = [...known.values()].flatMap((codec) =>
-      listVersions(codec).map((version) => `${codec.name} v${version}`)
+  it("cover every message version", async () => {
+    const missing = new Set((await findMissing()).map((it) => `${it.message} v${it.version}`));
+    if (missing.size === 0) return;
+    throw new Error(
+      `Golden vectors are missing for ${[...missing].join(", ")}. ` +
+        "Run `npm run vectors` to write them with Kafka's classes.",
     );
-    const missing = Array.from({ length: 11 }, (_, i) => `SubscriptionInfoData v${1 + i}`);
-    expect(all.length).toBe(876);
-    expect(all.filter((version) => !seen.has(version))).toEqual(missing);
-    expect(seen.size).toBe(865);
+  });
+
+  it("have no version that the schemas lack", async () => {
+    const obsolete = await findObsolete();
+    if (obsolete.length === 0) return;
+    throw new Error(
+      `The codecs lack ${obsolete.join(", ")}. Run \`npm run generate\` if the schemas have ` +
+        "those versions, and otherwise `npm run vectors -- --remove NAME VERSION`.",
+    );
   });
 });
 

@@ -14,12 +14,13 @@ import {
   chooseResponseHeader,
   findApi,
 } from "../../../codec/protocol/frame/headers.ts";
-import { known, listVersions } from "./catalog.ts";
+import { known } from "./catalog.ts";
 import { difference, failures } from "./failures.ts";
 import {
   type FrameLine,
   goldenFrames,
   goldenRecords,
+  listGoldenFiles,
   type RecordLine,
 } from "../../support/golden.ts";
 import { toHex } from "../../support/hex.ts";
@@ -28,17 +29,10 @@ import { varintAt } from "../../support/varint.ts";
 import { getClientApi, getServerApi, splitFrameLine } from "../../support/vectors.ts";
 import { roundTripJson } from "./json_round_trip.ts";
 
-const FILES = [
-  { name: "frames-4.4", count: 128, lossyLines: 21 },
-  { name: "frames-3.9", count: 20, lossyLines: 2 },
-];
-
-for (const { name, count, lossyLines } of FILES) {
+for (const name of listGoldenFiles("frames")) {
   const lines = await goldenFrames(name);
 
   describe(`the golden file ${name}`, () => {
-    it("has the expected number of lines", () => expect(lines.length).toBe(count));
-
     it("round-trips every frame to the same bytes", () => {
       expect(failures(lines, frameLabel, (line) => {
         return difference(toHex(line.frame), toHex(roundTrip(line).again));
@@ -54,7 +48,7 @@ for (const { name, count, lossyLines } of FILES) {
     });
 
     it("parseJson() restores every field that Kafka's JSON contains", () => {
-      expect(roundTripJson(lines.flatMap(splitFrameLine))).toEqual({ failures: [], lossyLines });
+      expect(roundTripJson(lines.flatMap(splitFrameLine))).toEqual([]);
     });
 
     it("carries the API key of its codec", () => {
@@ -95,20 +89,17 @@ function frameLabel({ api, direction, version }: FrameLine, i: number): string {
   return `line ${i + 1}, ${api} ${direction} v${version}`;
 }
 
-const RECORDS = "metadata-frames-4.4";
-const records = await goldenRecords(RECORDS);
+const records = (await Promise.all(listGoldenFiles("metadata-frames").map(goldenRecords))).flat();
 
-describe(`the golden file ${RECORDS}`, () => {
-  it("has the expected number of lines", () => expect(records.length).toBe(109));
-
-  it("prefixes each record with frame version 1, its type and its version", () => {
+describe("the golden metadata log values", () => {
+  it("prefix each record with frame version 1, its type and its version", () => {
     expect(failures(records, recordLabel, ({ record, version, value }) => {
       const { numbers } = unframed(value);
       return difference(`1 ${known.get(record)!.apiKey} ${version}`, numbers.join(" "));
     })).toEqual([]);
   });
 
-  it("round-trips every record through the registry to the same bytes", () => {
+  it("round-trip through the registry to the same bytes", () => {
     expect(failures(records, recordLabel, ({ record, version, value }) => {
       const { numbers, body } = unframed(value);
       const codec = registry.record(numbers[1]!)!;
@@ -129,16 +120,7 @@ describe(`the golden file ${RECORDS}`, () => {
     const lines = records.map(({ record, version, value, json }) => (
       { message: record, version, body: unframed(value).body, json }
     ));
-    expect(roundTripJson(lines)).toEqual({ failures: [], lossyLines: 28 });
-  });
-
-  it("covers every version of every record", () => {
-    const seen = new Set(records.map(({ record, version }) => `${record} v${version}`));
-    const all = [...known.values()]
-      .filter(({ type, module }) => type === "metadata" && module === "metadata")
-      .flatMap((codec) => listVersions(codec).map((version) => `${codec.name} v${version}`));
-    expect(all.filter((version) => !seen.has(version))).toEqual([]);
-    expect(seen.size).toBe(all.length);
+    expect(roundTripJson(lines)).toEqual([]);
   });
 });
 

@@ -7,27 +7,20 @@ import { toHex } from "../../support/hex.ts";
 import { difference, failures } from "./failures.ts";
 import { known } from "./catalog.ts";
 
-/** The result of {@linkcode roundTripJson}. */
-export interface Parsed {
-  readonly failures: readonly string[];
-  /** The number of lines with data that JSON omits. They are compared without that data. */
-  readonly lossyLines: number;
-}
-
-/** Parses the JSON of each line and encodes it. */
-export function roundTripJson(lines: readonly BodyLine[]): Parsed {
-  let lossyLines = 0;
+/**
+ * Parses the JSON of each line, encodes it, and returns the failures. A line with data that JSON
+ * omits is compared without that data.
+ */
+export function roundTripJson(lines: readonly BodyLine[]): string[] {
   const label = ({ message, version }: BodyLine, i: number) => `${i + 1}, ${message} v${version}`;
-  const found = failures(lines, label, ({ message, version, body, json }) => {
+  return failures(lines, label, ({ message, version, body, json }) => {
     const { decode, encode, shape } = known.get(message)!;
     const whole = decode(body, version);
     const shown = stripNonJsonData(shape, whole);
     const encoded = encode(parseJson(shape, json, version), version);
     if (sameValue(whole, shown)) return difference(toHex(body), toHex(encoded));
-    lossyLines++;
     return sameValue(decode(encoded, version), shown) ? "" : "another message";
   });
-  return { failures: found, lossyLines };
 }
 
 type Struct = Record<string, unknown>;

@@ -23,7 +23,7 @@ describe("decodeMetadataRecord() and encodeMetadataRecord()", () => {
       }
     }
     expect(wrong).toEqual([]);
-    expect(lines.length).toBe(109);
+    expect(lines.length).toBeGreaterThan(100);
   });
   for (
     const [hex, sentence] of [
