@@ -69,6 +69,13 @@ describe("The configs of a fake broker", () => {
     alter(broker, [BROKER, ""], [[name, null, DELETE]]);
     expect(describeOne(broker, [BROKER, "1"], name)).toBe("1 4:1 5:1048588");
   });
+  it("include broker.pod only if the broker has a pod", () => {
+    const findPod = (pod: string | null) =>
+      describeAll(new FakeBroker({ pod }), [BROKER, "1"]).find(({ name }) => name === "broker.pod");
+    expect(findPod("canary")).toMatchObject({ value: "canary", readOnly: true });
+    expect(findPod("")).toMatchObject({ value: "" });
+    expect(findPod(null)).toBeUndefined();
+  });
   it("hide passwords and the values of unknown configs", () => {
     const broker = createBroker({ "ssl.key.password": "secret", "super.users": "User:a" });
     const listener = "listener.name.a.ssl.key.password";
@@ -101,6 +108,7 @@ describe("The configs of a fake broker", () => {
       [{ "ssl.enabled.protocols": "TLSv1.3" }, "does not implement"],
       [{ "sasl.oauthbearer.expected.audience": "a" }, "Use its `sasl` option"],
       [{ "broker.rack": "a" }, "Use its `rack` option"],
+      [{ "broker.pod": "a" }, "Use its `pod` option"],
     ] as const
   ) {
     it(`cannot be ${JSON.stringify(configs)}`, () => {

@@ -54,11 +54,12 @@ export function describeConfigs(
 
 /** The broker with the empty name has only the dynamic configs that apply to all brokers. */
 function describeBroker(store: ConfigStore, brokerName: string, node: FakeNode) {
-  const { nodeId, rack } = node;
+  const { nodeId, rack, pod } = node;
   const listener = `PLAINTEXT://${formatAddress(node)}`;
   const identity = new Map([
     ["advertised.listeners", listener],
     ["broker.id", `${nodeId}`],
+    ["broker.pod", pod],
     ["broker.rack", rack],
     ["listeners", listener],
     ["node.id", `${nodeId}`],
@@ -73,6 +74,8 @@ function describeBroker(store: ConfigStore, brokerName: string, node: FakeNode) 
     for (const source of [store.getDynamic(BROKER, brokerName), store.getStatic(nodeId)]) {
       for (const name of source.keys()) names.add(name);
     }
+    // The config is from KIP-1095. A broker without a pod responds as Kafka 4.4 does.
+    if (pod === null) names.delete("broker.pod");
   }
   return [...names].map((name) => {
     const definition = findBrokerDefinition(name);
@@ -81,7 +84,9 @@ function describeBroker(store: ConfigStore, brokerName: string, node: FakeNode) 
     const isSensitive = !isKnown || definition.type === "PASSWORD";
     const own = identity.get(name);
     const synonyms = [
-      ...own ? [{ name, value: own, source: ConfigSource.STATIC_BROKER_CONFIG }] : [],
+      ...typeof own === "string"
+        ? [{ name, value: own, source: ConfigSource.STATIC_BROKER_CONFIG }]
+        : [],
       ...listSynonyms(store, name, isClusterWide ? undefined : nodeId),
     ].filter(({ source }) =>
       isClusterWide

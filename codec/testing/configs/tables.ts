@@ -169,6 +169,7 @@ auto.create.topics.enable boolean =true
 auto.leader.rebalance.enable boolean =true
 broker.heartbeat.interval.ms int =2000
 broker.id int =-1 !nodeId
+broker.pod string !pod
 broker.rack string !rack
 broker.session.timeout.ms int =9000
 client.quota.callback.class class
