@@ -6,13 +6,16 @@ import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { arch, availableParallelism, cpus, type } from "node:os";
 import process from "node:process";
 import { parseArgs } from "node:util";
+import { drawChart } from "./chart.ts";
 import { measureClients } from "./clients.ts";
 import { measureCodecs } from "./codecs.ts";
 import { measureDistance } from "./distance.ts";
 import { APPLICATION, type Row, type Runtime, type Settings } from "./measure.ts";
+import { CLIENTS } from "./peers/clients.ts";
 import { formatDistance, formatPage, formatRow, updateDistance } from "./report.ts";
 
 const PAGE = "docs/reference/performance.md";
+const CHART = "docs/reference/performance.svg";
 const MIN_NODE = 22;
 
 const { values } = parseArgs({
@@ -59,7 +62,8 @@ if (!values.only && !values.runtime && !values.quick) {
     describeEnvironment(settings.runtimes, process.env["KAFKA_BOOTSTRAP"]),
   );
   writeFileSync(PAGE, updateDistance(page, template, distanceRows, describeEnvironment([node])));
-  console.log(`\nWrote ${PAGE}`);
+  writeFileSync(CHART, drawChart(page));
+  console.log(`\nWrote ${PAGE} and ${CHART}`);
 }
 
 function describeEnvironment(runtimes: readonly Runtime[], existingCluster?: string): string {
@@ -71,7 +75,9 @@ function describeEnvironment(runtimes: readonly Runtime[], existingCluster?: str
     } broker`;
   const { devDependencies } = JSON.parse(readFileSync("test/bench/peers/package.json", "utf8"));
   const versions = [
-    ...Object.entries(devDependencies).map((entry) => entry.join(" ")),
+    ...Object.entries(devDependencies).filter(([name]) => name in CLIENTS).map((entry) =>
+      entry.join(" ")
+    ),
     ...runtimes.map(({ name, version }) => `${name} ${version}`),
   ];
   const machine = `${cpus()[0]?.model}, ${availableParallelism()} cores, ${type()} on ${arch()}`;
