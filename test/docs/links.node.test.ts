@@ -50,10 +50,13 @@ describe("the Markdown pages", () => {
     expect(names.filter((name) => !words.has(name))).toEqual([]);
   });
 
-  it("include an index that lists every guide", () => {
+  it("include an index that lists every guide, example and reference page", () => {
     const index = readFileSync("docs/README.md", "utf8");
-    const guides = readdirSync("docs/guide").filter((file) => file.endsWith(".md"));
-    expect(guides.filter((file) => !index.includes(`(guide/${file})`))).toEqual([]);
+    const files = ["guide", "examples", "reference"].flatMap((folder) =>
+      readdirSync(`docs/${folder}`, { recursive: true, encoding: "utf8" })
+        .filter((name) => /\.(md|ts)$/.test(name)).map((name) => `${folder}/${name}`)
+    );
+    expect(files.filter((file) => !index.includes(`(${file})`))).toEqual([]);
   });
 
   it("name only npm scripts that exist", () => {

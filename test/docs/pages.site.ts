@@ -5,8 +5,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import process from "node:process";
 import { pathToFileURL } from "node:url";
-import { chromium } from "playwright";
-import { describe, expect, it } from "vitest";
+import { ErrorCode } from "kafka-wire";
+import { chromium, type Page } from "playwright";
+import { beforeAll, describe, expect, it } from "vitest";
 
 /** It exits with the process of these tests. */
 const browser = await chromium.launch({
@@ -19,25 +20,41 @@ function open(file: string): Promise<unknown> {
   return page.goto(pathToFileURL(`docs/api/${file}`).href);
 }
 
-/** Returns the title of the first result for each query. */
-async function search(queries: readonly string[]): Promise<string[]> {
-  await open("index.html");
-  await page.locator("#tsd-search-status:empty").waitFor({ state: "attached" });
-  await page.getByRole("button", { name: "Search" }).click();
-  const titles: string[] = [];
-  for (const query of queries) {
-    await page.locator("#tsd-search-results").evaluate((list) => list.replaceChildren());
-    await page.locator("#tsd-search-input").fill(query);
-    const title = await page.locator("#tsd-search-results .text").first().evaluate((result) => {
-      result.querySelector(".parent")?.remove();
-      return result.textContent;
+async function openSearch(target: Page): Promise<void> {
+  await target.locator("#tsd-search-status:empty").waitFor({ state: "attached" });
+  await target.getByRole("button", { name: "Search" }).click();
+}
+
+/** Returns the title of the first result for each query, or the empty string. */
+async function search(queries: readonly string[], target: Page = page): Promise<string[]> {
+  return await target.locator("#tsd-search-input").evaluate((input: HTMLInputElement, queries) => {
+    // TypeDoc waits 200 ms for more keys, which adds up over a few hundred queries.
+    Object.assign(globalThis, { setTimeout: (callback: () => void) => callback() });
+    return queries.map((query) => {
+      input.value = query;
+      input.dispatchEvent(new Event("input"));
+      const result = document.querySelector("#tsd-search-results .text");
+      result?.querySelector(".parent")?.remove();
+      return result?.textContent ?? "";
     });
-    titles.push(title);
-  }
-  return titles;
+  }, queries);
+}
+
+function readTitle(file: string): string {
+  return /^# (.+)/m.exec(readFileSync(file, "utf8"))![1]!;
+}
+
+async function listMembers(type: string): Promise<string[]> {
+  await open(`interfaces/${type}.html`);
+  return await page.locator(".tsd-index-link").allTextContents();
 }
 
 describe("the site's search", () => {
+  beforeAll(async () => {
+    await open("index.html");
+    await openSearch(page);
+  }, 120_000);
+
   it("has keywords for every guide", () => {
     const keywords = JSON.parse(readFileSync("docs/keywords.json", "utf8"));
     const files = readdirSync("docs/guide").filter((file) => file.endsWith(".md"));
@@ -57,15 +74,123 @@ describe("the site's search", () => {
       proxy: "proxy",
       compression: "producing",
       test: "testing",
+      "dead letter": "service",
+      "advertised.listeners": "redirect",
+      "KIP-932": "work-queue",
+      "KIP-1095": "pods",
+      "how to commit": "consuming",
     };
-    const titles = Object.values(guides)
-      .map((name) => /^# (.+)/.exec(readFileSync(`docs/guide/${name}.md`, "utf8"))![1]);
+    const titles = Object.values(guides).map((name) => readTitle(`docs/guide/${name}.md`));
     expect(await search(Object.keys(guides))).toEqual(titles);
   });
 
   it("finds a symbol first for its name", async () => {
     const names = ["connectProducer", "ProduceRequest", "lingerMs"];
     expect(await search(names)).toEqual(names);
+  });
+
+  it("finds an option first for its Kafka property", async () => {
+    const folders = ["connection", "cluster", "producer", "consumer"];
+    const tables = folders.map((name) => readFileSync(`codec/client/${name}/options.ts`, "utf8"));
+    const options = [...tables.join("").matchAll(/(\w+): property\(\s*"(.+?)"/g)];
+    expect(options.map(([, , property]) => property)).toContain("max.poll.interval.ms");
+    expect(await search(options.map(([, , property]) => property!)))
+      .toEqual(options.map(([, option]) => option));
+  });
+
+  it("finds every other property that a guide names", async () => {
+    const guides = readdirSync("docs/guide").filter((file) => file.endsWith(".md"))
+      .map((file) => readFileSync(`docs/guide/${file}`, "utf8"));
+    const names = [...new Set(guides.join("").match(/(?<=`)[a-z]+(\.[a-z]+)+(?=`)/g))];
+    expect(names).toContain("broker.pod");
+    const titles = await search(names);
+    expect(names.filter((_, index) => !titles[index])).toEqual([]);
+  });
+
+  it("finds the type that explains an error's reason", async () => {
+    const types = {
+      QUEUE_FULL: "ClientErrorReason",
+      DELIVERY_TIMEOUT: "ClientErrorReason",
+      DNS_FAILED: "FailureReason",
+      "length-out-of-range": "DecodeReason",
+    };
+    expect(await search(Object.keys(types))).toEqual(Object.values(types));
+  });
+
+  it("finds error codes", async () => {
+    const names = Object.keys(ErrorCode).filter((_, index) => index % 10 === 7);
+    expect(await search(names)).toEqual(names);
+  });
+
+  it("ignores punctuation", async () => {
+    const queries = [
+      "connectProducer()",
+      "reason: 'QUEUE_FULL'",
+      "--from-beginning",
+      "`linger.ms`",
+    ];
+    expect(await search(queries))
+      .toEqual([
+        "connectProducer",
+        "ClientErrorReason",
+        readTitle("docs/guide/cli.md"),
+        "lingerMs",
+      ]);
+  });
+});
+
+describe("the site", () => {
+  it("groups its guides as the index does", async () => {
+    await open("documents/Find_a_problem.html");
+    const groups = page.locator("#tsd-nav-container > li");
+    await groups.first().waitFor();
+    const headings = readFileSync("docs/README.md", "utf8").match(/(?<=^## ).+/gm)!;
+    const titles = await groups.locator("> details > summary").allTextContents();
+    expect(titles.slice(0, headings.length)).toEqual(headings);
+    // An earlier section of the index links to a heading of this guide.
+    const parents = groups.filter({ hasText: readTitle("docs/guide/proxy.md") });
+    expect(await parents.locator("summary").allTextContents()).toEqual(["Find a problem"]);
+  });
+
+  it("works under a path, and loads nothing from elsewhere", async () => {
+    const base = "https://example.test/kafka-wire/";
+    const hosted = await browser.newPage();
+    const outside: string[] = [];
+    await hosted.route("**", (route) => {
+      const url = route.request().url();
+      if (url.startsWith(base)) {
+        return route.fulfill({ path: `docs/api/${url.slice(base.length).split("?")[0]}` });
+      }
+      outside.push(url);
+      return route.abort();
+    });
+    await hosted.goto(`${base}index.html`);
+    const chart = hosted.locator(".col-content img");
+    expect(await chart.evaluate((image: HTMLImageElement) => image.naturalWidth)).toBeGreaterThan(
+      0,
+    );
+    await openSearch(hosted);
+    await search(["linger.ms"], hosted);
+    await hosted.locator("#tsd-search-results a").first().click();
+    await hosted.waitForURL(`${base}interfaces/kafka-wire.ProducerOptions.html#lingerms`);
+    expect(outside).toEqual([]);
+    await hosted.close();
+  });
+
+  it("fits the width of a phone", async () => {
+    const phone = await browser.newPage({ viewport: { width: 375, height: 800 } });
+    const files = [
+      "index.html",
+      "documents/Produce_and_consume.Consume_records.html",
+      "documents/Reference.Performance.html",
+      "interfaces/kafka-wire.ConsumerOptions.html",
+    ];
+    for (const file of files) {
+      await phone.goto(pathToFileURL(`docs/api/${file}`).href);
+      await phone.locator(".col-content").waitFor();
+      expect(await phone.evaluate(() => document.documentElement.scrollWidth), file).toBe(375);
+    }
+    await phone.close();
   });
 });
 
@@ -78,9 +203,47 @@ describe("a page of the site", () => {
   });
 
   it("lists a message's fields in their order on the wire", async () => {
-    await open("interfaces/kafka-wire_messages.ProduceRequest.html");
-    const fields = await page.locator(".tsd-index-link").allTextContents();
-    expect(fields.slice(0, 4)).toEqual(["transactionalId", "acks", "timeoutMs", "topicData"]);
+    for (const type of ["ProduceRequest", "ProduceRequestInit"]) {
+      const fields = await listMembers(`kafka-wire_messages.${type}`);
+      expect(fields.slice(0, 4).map((field) => field.replace("?", "")))
+        .toEqual(["transactionalId", "acks", "timeoutMs", "topicData"]);
+    }
+  });
+
+  it("lists required options first, then a type's own in the order of the source", async () => {
+    const source = /interface ConsumerOptions .*?^}/ms
+      .exec(readFileSync("codec/client/consumer/options.ts", "utf8"))![0];
+    const own = source.match(/(?<=^ {2}readonly )\w+\?/gm)!;
+    const optional = (await listMembers("kafka-wire.ConsumerOptions")).filter((it) =>
+      it.endsWith("?")
+    );
+    expect(optional.slice(0, own.length)).toEqual(own);
+
+    const isOptional = (await listMembers("kafka-wire.ConnectionOptions"))
+      .map((option) => option.endsWith("?"));
+    expect(isOptional).toContain(false);
+    expect(isOptional.lastIndexOf(false)).toBe(isOptional.indexOf(true) - 1);
+  });
+
+  it("shows maxApiVersions without a line for each API", async () => {
+    await open("interfaces/kafka-wire.ConsumerOptions.html");
+    expect(await page.locator(".col-content").textContent()).not.toContain("AddOffsetsToTxn");
+  });
+
+  it("highlights the first example in both colour schemes", async () => {
+    await open("index.html");
+    const readColors = async (colorScheme: "light" | "dark") => {
+      await page.emulateMedia({ colorScheme });
+      const example = page.locator("pre").first();
+      return await Promise.all(
+        ["import", '"kafka-wire"', "12"].map((text) =>
+          example.getByText(text, { exact: true }).evaluate((token) =>
+            getComputedStyle(token).color
+          )
+        ),
+      );
+    };
+    expect(new Set([...await readColors("dark"), ...await readColors("light")]).size).toBe(6);
   });
 
   it("draws its diagrams", async () => {

@@ -2,12 +2,11 @@
 // reports a warning. The pages are the repository's Markdown files, which need no front matter.
 
 import * as esbuild from "esbuild";
-import { copyFileSync, existsSync, readdirSync, readFileSync } from "node:fs";
-import { dirname, join, relative, resolve } from "node:path";
+import { copyFileSync, existsSync, readFileSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
 import process from "node:process";
 import {
   Application,
-  CommentTag,
   Converter,
   DocumentReflection,
   IndexEvent,
@@ -18,56 +17,45 @@ import {
   ReflectionKind,
 } from "typedoc";
 import { buildInspector } from "./inspector.ts";
+import { renderCode } from "./site_code.ts";
+import { shortenMaxApiVersions, sortMembers } from "./site_members.ts";
+import { indexVocabulary } from "./site_search.ts";
 
 const INDEX = "docs/README.md";
 const INSPECTOR = "inspector/index.html";
 const MERMAID = "assets/mermaid.js";
 const MDN_GLOBALS = "https://developer.mozilla.org/docs/Web/JavaScript/Reference/Global_Objects";
 const LINK = /(?<!!)\[([^\]]+)\]\(([^)#:]+)(?:#[^)]*)?\)/g;
-/** The groups of pages in the sidebar. A link to a group's directory leads to its list of pages. */
-const SECTIONS = [
-  { title: "Guides", directory: "docs/guide", files: listFiles("docs/guide", ".md") },
-  { title: "Examples", directory: "docs/examples", files: listFiles("docs/examples", ".ts") },
-  { title: "Reference", directory: "docs/reference", files: listFiles("docs/reference", ".md") },
-  {
-    title: "The project",
-    directory: "docs",
-    files: [
-      "docs/design.md",
-      "docs/contributing.md",
-      "docs/changelog.md",
-      "schemas/README.md",
-      "test/bench/README.md",
-      "codec/tools/cli/example.md",
-      "LICENSE",
-    ],
-  },
-];
-const PAGES = new Set([
-  INDEX,
-  ...SECTIONS.flatMap(({ directory, files }) => [directory, ...files]),
-]);
+/** The groups of pages in the sidebar, which are the sections of the index. */
+const SECTIONS = readFileSync(INDEX, "utf8").split(/^## /m).slice(1).map((text) => ({
+  title: text.slice(0, text.indexOf("\n")),
+  text: `# ${text}`,
+  // A link to a heading is a cross-reference, and does not put its page into the section.
+  files: [...text.matchAll(/\]\(([^)#:]+)\)/g)].map(([, path]) => join(dirname(INDEX), path!)),
+}));
+const PAGES = new Set([INDEX, ...SECTIONS.flatMap(({ files }) => files)]);
+/** TypeDoc groups and sorts members with priority -100. */
+const AFTER_GROUPING = -200;
 
-const app = await Application.bootstrap({
+const app = await Application.bootstrapWithPlugins({
   options: "docs/typedoc.json",
-  // Mermaid draws the elements of this class when the page has loaded.
-  markdownItLoader({ renderer: { rules }, utils }) {
-    const renderCode = rules.fence!;
-    rules.fence = (
-      tokens: { info: string; content: string }[],
-      index: number,
-      ...rest: unknown[]
-    ) =>
-      tokens[index]!.info === "mermaid"
-        ? `<div class="mermaid">${utils.escapeHtml(tokens[index]!.content)}</div>`
-        : renderCode(tokens, index, ...rest);
+  markdownItLoader({ renderer: { rules } }) {
+    rules.fence = (tokens: { info: string; content: string }[], index: number) => {
+      const { info, content } = tokens[index]!;
+      return renderCode(content, info.split(" ")[0] || "text");
+    };
   },
 });
 app.converter.on(Converter.EVENT_BEGIN, ({ project }) => addPages(project));
 app.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }) => nameModules(project));
-app.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }) => keepFieldOrder(project));
+app.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }) => shortenMaxApiVersions(project));
 app.converter.on(Converter.EVENT_RESOLVE_END, ({ project }) => linkThrownTypes(project));
-app.renderer.on(IndexEvent.PREPARE_INDEX, indexKeywords);
+app.converter.on(
+  Converter.EVENT_RESOLVE_END,
+  ({ project }) => sortMembers(project),
+  AFTER_GROUPING,
+);
+app.renderer.on(IndexEvent.PREPARE_INDEX, indexVocabulary);
 // Mermaid has 2 MB, so only the pages with a diagram load it.
 app.renderer.hooks.on("body.end", ({ page: { model }, relativeURL }) => {
   const hasDiagram = model instanceof DocumentReflection &&
@@ -103,15 +91,6 @@ function nameModules(project: ProjectReflection): void {
   }
 }
 
-/** Lists members in source order, which is a message's on the wire. `sort` would affect modules too. */
-function keepFieldOrder(project: ProjectReflection): void {
-  for (const reflection of project.getReflectionsByKind(ReflectionKind.Interface)) {
-    const tag = new CommentTag("@sortStrategy", [{ kind: "text", text: "source-order" }]);
-    tag.skipRendering = true;
-    reflection.comment?.blockTags.push(tag);
-  }
-}
-
 /** Replaces the `{X}` of each `@throws` tag, which TypeDoc prints as it is, with a link. */
 function linkThrownTypes(project: ProjectReflection): void {
   const classes = project.getReflectionsByKind(ReflectionKind.Class);
@@ -135,33 +114,11 @@ function linkThrownTypes(project: ProjectReflection): void {
   }
 }
 
-/**
- * Makes a guide the first result for its words in docs/keywords.json. Otherwise the many symbols with
- * "commit" or "timeout" in their names would come first.
- */
-function indexKeywords({ searchResults, searchFields, searchFieldWeights }: IndexEvent): void {
-  // The index divides by a field's length relative to its average, which is nearly 0 for this one.
-  Object.assign(searchFieldWeights, { keywords: 1_000_000 });
-  const keywords = JSON.parse(readFileSync("docs/keywords.json", "utf8"));
-  searchResults.forEach((result, index) => {
-    const path = result.project.files.getReflectionPath(result);
-    const guide = path?.match(/\/docs\/guide\/(.+)\.md$/)?.[1];
-    if (guide) Object.assign(searchFields[index]!, { keywords: keywords[guide] });
-  });
-}
-
 function addPages(project: ProjectReflection): void {
   addPage(project, INDEX, readPage(INDEX));
-  for (const { title, directory, files } of SECTIONS) {
-    const pages = files.map((file) => ({ file, ...readPage(file) }));
-    const list = pages.map((page) =>
-      `- [${page.title}](${relative(dirname(directory), page.file)})`
-    );
-    const section = addPage(project, directory, {
-      title,
-      text: `# ${title}\n\n${list.join("\n")}`,
-    });
-    for (const page of pages) addPage(section, page.file, page);
+  for (const { title, text, files } of SECTIONS) {
+    const section = addDocument(project, INDEX, { title, text });
+    for (const file of files) addPage(section, file, readPage(file));
   }
 }
 
@@ -172,15 +129,21 @@ interface Page {
 }
 
 /** Adds a page, and makes it the target of all links to `file`. */
-function addPage(parent: ProjectReflection | DocumentReflection, file: string, page: Page) {
+function addPage(parent: ProjectReflection | DocumentReflection, file: string, page: Page): void {
+  const document = addDocument(parent, file, page);
+  // Otherwise symbols fill the first search results.
+  if (file.endsWith(".md")) document.relevanceBoost = 20;
+  parent.project.files.registerReflection(normalizePath(resolve(file)), document);
+}
+
+/** Adds a page whose text is from `file`. */
+function addDocument(parent: ProjectReflection | DocumentReflection, file: string, page: Page) {
   const { project } = parent;
-  const path = normalizePath(resolve(file));
-  const source = new MinimalSourceFile(page.text, path);
+  const source = new MinimalSourceFile(page.text, normalizePath(resolve(file)));
   const { content } = app.converter.parseRawComment(source, project.files);
   const document = new DocumentReflection(page.title, parent, content, {});
-  document.relevanceBoost = 20; // Otherwise symbols fill the first search results.
   parent.addChild(document);
-  project.registerReflection(document, undefined, path);
+  project.registerReflection(document, undefined, undefined);
   return document;
 }
 
@@ -203,14 +166,4 @@ function readPage(file: string): Page {
   // TypeDoc leaves code spans out of a heading's anchor, which would break the links to it.
   const plainHeadings = text.replace(/^##+ .*/gm, (heading) => heading.replaceAll("`", ""));
   return { title: /^# (.+)/m.exec(content)![1]!, text: plainHeadings };
-}
-
-/** Lists files in the order in which the index links to them, and otherwise by name. */
-function listFiles(directory: string, extension: string): string[] {
-  const index = readFileSync(INDEX, "utf8");
-  const findLink = (file: string) => index.indexOf(`(${relative("docs", file)})`);
-  return readdirSync(directory, { recursive: true, encoding: "utf8" })
-    .filter((name) => name.endsWith(extension))
-    .map((name) => join(directory, name))
-    .sort((a, b) => findLink(a) - findLink(b) || a.localeCompare(b));
 }
