@@ -56,7 +56,7 @@ function createLogger(lines: string[]): object {
 }
 
 describeGuide("README.md", {
-  async "Produce and consume"(section) {
+  async "Quick start"(section) {
     const running = section.run();
     await eventually(() => expect(section.lines).toEqual(["paid"]));
     section.process.emit("SIGINT");

@@ -2,11 +2,11 @@ import { execFile } from "node:child_process";
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { promisify } from "node:util";
+import * as library from "kafka-wire";
 import { describe, expect, it } from "vitest";
-import { listMessageFiles } from "../fixtures/golden/generator/coverage.ts";
-import { goldenLines } from "../support/golden.ts";
 
 const FOLDER = "build/readme";
+const POD_OVERLAYS = "schemas/overlays/kip-1095";
 const run = promisify(execFile);
 const readme = readFileSync("README.md", "utf8");
 
@@ -26,14 +26,23 @@ describe("the README", () => {
   });
 
   it("shows the output of its codec example", async () => {
-    const [, code, output] = /```ts\n(.*?)```\s+```text\n(.*?)```/s.exec(readme)!;
+    const [, code, output] = /```ts\n(.*?) \/\/ (.*?)```/s.exec(readme)!;
     expect(await runExample(code!)).toBe(output);
   });
 
-  it("claims no more golden vectors than there are", async () => {
-    const claimed = Number(/([\d,]+) vectors/.exec(readme)![1]!.replaceAll(",", ""));
-    const lines = (await Promise.all(listMessageFiles().map(goldenLines))).flat();
-    expect(claimed, "the number of vectors in README.md").toBeLessThanOrEqual(lines.length);
+  it("names the messages that the main entry point exports, and where each has a pod", () => {
+    const rows = [...readme.matchAll(/^\| (\w+) +\| (?:`(\S+)` in the (\w+)|No field)/gm)];
+    expect(rows).toHaveLength(5);
+    for (const [, name, , kind = "response"] of rows) {
+      const suffix = { request: "Request", response: "Response", record: "" }[kind];
+      expect(library).toHaveProperty(`decode${name}${suffix}`);
+    }
+    const withPod = readdirSync(POD_OVERLAYS).map((file) => {
+      const { message, struct } = JSON.parse(readFileSync(`${POD_OVERLAYS}/${file}`, "utf8"));
+      return `${message.replace(/Request|Response/, "")} ${struct ? "brokers[].pod" : "pod"}`;
+    });
+    expect(rows.filter(([, , path]) => path).map(([, name, path]) => `${name} ${path}`).sort())
+      .toEqual(withPod.sort());
   });
 });
 

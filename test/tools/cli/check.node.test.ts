@@ -119,11 +119,11 @@ describe("kafka-wire check", () => {
     expect(text).toContain("does not respond like a Kafka broker");
   });
 
-  it("prints what the README shows", async () => {
+  it("prints what the guide shows for a broker in Docker", async () => {
     const { bootstrapServers, clusterId } = await start({ advertisedHost: "kafka.invalid" });
     const { text } = await check(bootstrapServers, "", "-t", "orders");
-    const shown = /kafka-wire check -b.*?```text\n(.*?)```/s.exec(
-      readFileSync("README.md", "utf8"),
+    const shown = /## A broker in Docker.*?```text\n(.*?)```/s.exec(
+      readFileSync("docs/guide/check.md", "utf8"),
     )!;
     const normalize = (text: string) =>
       text.replace(/\s+/g, " ").replace(/(127\.0\.0\.1|kafka(\.invalid)?):\d+/g, "HOST")

@@ -8,12 +8,10 @@ async function diagnose(name: string, ...options: string[]) {
 }
 
 describe("kafka-wire diagnose", () => {
-  it("prints the diagnosis that the README and the guide show", async () => {
+  it("prints the diagnosis that the guide shows", async () => {
     const { status, out, err } = await diagnose("offset-out-of-range.pcap.gz");
     expect([status, err]).toEqual([0, ""]);
-    const read = async (page: string) => new TextDecoder().decode(await readRepoFile(page));
-    expect(await read("docs/guide/diagnose.md")).toContain(out);
-    expect(await read("README.md")).toContain(out.split("\n\n")[0]); // Without the summary.
+    expect(new TextDecoder().decode(await readRepoFile("docs/guide/diagnose.md"))).toContain(out);
   });
 
   it("says that it is inconclusive if it could not assess a consumer, as the guide shows", async () => {
