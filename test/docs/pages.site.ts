@@ -7,7 +7,7 @@ import process from "node:process";
 import { pathToFileURL } from "node:url";
 import { ErrorCode } from "kafka-wire";
 import { chromium, type Page } from "playwright";
-import { beforeAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 
 /** It exits with the process of these tests. */
 const browser = await chromium.launch({
@@ -20,13 +20,19 @@ function open(file: string): Promise<unknown> {
   return page.goto(pathToFileURL(`docs/api/${file}`).href);
 }
 
+/** The index takes a while to load, so the tests of the search share a page. */
+const searchPage = await browser.newPage({ offline: true });
+searchPage.setDefaultTimeout(120_000);
+await searchPage.goto(pathToFileURL("docs/api/index.html").href);
+await openSearch(searchPage);
+
 async function openSearch(target: Page): Promise<void> {
   await target.locator("#tsd-search-status:empty").waitFor({ state: "attached" });
   await target.getByRole("button", { name: "Search" }).click();
 }
 
 /** Returns the title of the first result for each query, or the empty string. */
-async function search(queries: readonly string[], target: Page = page): Promise<string[]> {
+async function search(queries: readonly string[], target: Page = searchPage): Promise<string[]> {
   return await target.locator("#tsd-search-input").evaluate((input: HTMLInputElement, queries) => {
     // TypeDoc waits 200 ms for more keys, which adds up over a few hundred queries.
     Object.assign(globalThis, { setTimeout: (callback: () => void) => callback() });
@@ -50,11 +56,6 @@ async function listMembers(type: string): Promise<string[]> {
 }
 
 describe("the site's search", () => {
-  beforeAll(async () => {
-    await open("index.html");
-    await openSearch(page);
-  }, 120_000);
-
   it("has keywords for every guide", () => {
     const keywords = JSON.parse(readFileSync("docs/keywords.json", "utf8"));
     const files = readdirSync("docs/guide").filter((file) => file.endsWith(".md"));
