@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { EventFormatter, formatEventAsJson } from "kafka-wire/analysis";
 import { recognizePayload } from "../../codec/analysis/payload.ts";
+import { utf8 } from "../support/bytes.ts";
 import { record } from "./events.ts";
 
-const utf8 = (text: string) => new TextEncoder().encode(text);
 const withSchema = (id: number, contents: Iterable<number>) =>
   Uint8Array.of(0, 0, id >> 16, id >> 8 & 255, id & 255, ...contents);
 

@@ -6,7 +6,7 @@ import { type CaptureOptions, decodeCapture } from "kafka-wire/capture";
 import { ErrorCode, type Fetch, registry } from "kafka-wire/messages";
 import { createCapture, decodeAll, selectMessages } from "../capture/support/events.ts";
 import { createBatch, fetchRequest, fetchResponse } from "../capture/support/frames.ts";
-import { concat } from "../support/capture_writer.ts";
+import { concat } from "../support/bytes.ts";
 import { readCapture } from "./diagnosis/captures.ts";
 import { Scenario } from "./diagnosis/scenario.ts";
 

@@ -4,8 +4,8 @@ import { describe, expect, it } from "vitest";
 import { decodeCapture, decodeStreams } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
 import { type ByteSource, readSegment } from "kafka-wire/records";
+import { concat } from "../support/bytes.ts";
 import { readRegistrations } from "../support/registrations.ts";
-import { concat } from "../support/capture_writer.ts";
 import { readRepoFile } from "../support/read_file.ts";
 import { createBatch, metadataRequest, metadataResponse } from "./support/frames.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { CaptureEvent, TcpConnectionEvent } from "kafka-wire/capture";
+import { concat } from "../support/bytes.ts";
 import {
-  concat,
   conversation,
   type End,
   FLAG,

@@ -3,7 +3,8 @@ import { Summary } from "kafka-wire/analysis";
 import { decodeCapture, type UndecodableEvent } from "kafka-wire/capture";
 import { registry, TopicRecordCodec } from "kafka-wire/messages";
 import { encodeMetadataRecord, encodePlainBatch } from "kafka-wire/records";
-import { ascii, concat, conversation, pack, pcapFile, timeAt } from "../support/capture_writer.ts";
+import { concat } from "../support/bytes.ts";
+import { ascii, conversation, pack, pcapFile, timeAt } from "../support/capture_writer.ts";
 import { fromHex, toHex } from "../support/hex.ts";
 import { recordingBytes } from "./recordings.ts";
 import {

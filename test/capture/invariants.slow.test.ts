@@ -3,7 +3,8 @@
 import { describe, expect, it } from "vitest";
 import { type CaptureEvent, KafkaTracker } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
-import { concat, timeAt } from "../support/capture_writer.ts";
+import { concat } from "../support/bytes.ts";
+import { timeAt } from "../support/capture_writer.ts";
 import { hashSeed, Random } from "../support/random.ts";
 import { recordingBytes } from "./recordings.ts";
 import { degradeCapture, mutateBytes } from "./support/corruption.ts";

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { KafkaTracker, type MessageEvent } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
-import { concat, conversation, pcapFile, timeAt } from "../support/capture_writer.ts";
+import { concat } from "../support/bytes.ts";
+import { conversation, pcapFile, timeAt } from "../support/capture_writer.ts";
 import { Random } from "../support/random.ts";
 import { createCapture, decodeAll, describeCapture, describeEvent } from "./support/events.ts";
 import {

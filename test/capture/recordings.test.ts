@@ -13,6 +13,7 @@ import type { RecordBatch } from "../../codec/capture/event.ts";
 import { formatJson } from "kafka-wire/json";
 import { findShape, registry } from "kafka-wire/messages";
 import { decompressors } from "../protocol/records/decompressors.ts";
+import { sum } from "../support/lists.ts";
 import {
   type ExpectedBatch,
   type ExpectedFrame,
@@ -72,10 +73,6 @@ function once<T>(create: () => Promise<T>): () => Promise<T> {
 /** The recordings have no key logs, so their TLS connections stay encrypted. */
 function isNotKafka(event: CaptureEvent): event is TcpConnectionEvent {
   return event.kind === "connection" && ["not-kafka", "tls"].includes(event.state);
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((all, n) => all + n, 0);
 }
 
 function locateEvent({ connection, direction, range }: FrameEvent): string {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { type CaptureEvent, decodeStreams } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
-import { concat } from "../support/capture_writer.ts";
+import { concat } from "../support/bytes.ts";
 import { createCapture, decodeAll } from "./support/events.ts";
 import { heartbeatRequest, heartbeatResponse, request, response } from "./support/frames.ts";
 import {

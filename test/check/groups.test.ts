@@ -4,7 +4,6 @@ import { allowOnly, OPEN_BY_DEFAULT } from "../client/admin/kit.ts";
 import {
   describeGroups,
   EAGER,
-  hang,
   ONE_PARTITION,
   type Scenario,
   scenario,
@@ -12,6 +11,7 @@ import {
 } from "../client/consumer/harness.ts";
 import { runRelease } from "../client/producer/kit.ts";
 import { configure, connect } from "../client/share_consumer/kit.ts";
+import { hang } from "../support/promises.ts";
 import { check, produce } from "./kit.ts";
 
 const GROUP = { groupId: "g" };

@@ -1,5 +1,6 @@
 import { describe, expect } from "vitest";
-import { EAGER, hang, MANUAL, type Scenario, scenario } from "../client/consumer/harness.ts";
+import { EAGER, MANUAL, type Scenario, scenario } from "../client/consumer/harness.ts";
+import { hang } from "../support/promises.ts";
 import { check, produce } from "./kit.ts";
 
 const GROUP = { groupId: "g" };

@@ -1,6 +1,7 @@
 import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
-import { EAGER, hang, type Scenario, scenario } from "../client/consumer/harness.ts";
+import { EAGER, type Scenario, scenario } from "../client/consumer/harness.ts";
+import { hang } from "../support/promises.ts";
 import { check, produce } from "./kit.ts";
 
 const GROUP = { groupId: "g" };

@@ -44,7 +44,7 @@ function createRecords(label: string): BatchInit["records"] {
   }));
 }
 
-function range(first: bigint, length: number): bigint[] {
+function countFrom(first: bigint, length: number): bigint[] {
   return Array.from({ length }, (_, i) => first + BigInt(i));
 }
 
@@ -93,10 +93,12 @@ describe("kafka-dump-log", () => {
       expect(getColumn(batchLines, "isvalid")).toEqual(["true", "true"]);
       expect(getColumn(batchLines, "compresscodec")).toEqual([codec, codec]);
       expect(getColumn(batchLines, "lastOffset")).toEqual(["49", "99"]);
-      expect(getColumn(recordLines, "offset")).toEqual(range(0n, 100).map(String));
+      expect(getColumn(recordLines, "offset")).toEqual(countFrom(0n, 100).map(String));
 
       const firstBatch = recordLines.slice(0, 50);
-      expect(getColumn(firstBatch, "CreateTime")).toEqual(range(FIRST_TIMESTAMP, 50).map(String));
+      expect(getColumn(firstBatch, "CreateTime")).toEqual(
+        countFrom(FIRST_TIMESTAMP, 50).map(String),
+      );
       expect(firstBatch.map((line) => / payload: (.*)$/.exec(line)?.[1] ?? null))
         .toEqual(records.map(({ value }) => value && new TextDecoder().decode(value)));
     });
@@ -118,7 +120,7 @@ describe("a real broker", () => {
       for (const batch of batches) {
         const fetched = await openBatch(batch, { decompressors });
         expect(fetched.map(getContent)).toEqual(records.map(getContent));
-        expect(fetched.map(({ offset }) => offset)).toEqual(range(batch.baseOffset, 50));
+        expect(fetched.map(({ offset }) => offset)).toEqual(countFrom(batch.baseOffset, 50));
       }
     });
   }

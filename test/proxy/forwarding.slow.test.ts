@@ -214,26 +214,26 @@ describe("between a client and a broker that are both newer, the proxy", () => {
   });
 
   it("lists only the APIs and versions that it can read", async () => {
-    const range = (apiKey: number, minVersion: number, maxVersion: number) => ({
+    const toApiKey = (apiKey: number, minVersion: number, maxVersion: number) => ({
       apiKey,
       minVersion,
       maxVersion,
     });
-    const encode = (...apiKeys: ReturnType<typeof range>[]) =>
+    const encode = (...apiKeys: ReturnType<typeof toApiKey>[]) =>
       encodeResponseFrame(ApiVersionsServer, { correlationId: 1 }, { errorCode: 0, apiKeys }, 2);
     const [, frame] = await exchange(
       await (await startHarness()).connect(),
       encodeRequestFrame(ApiVersions, { correlationId: 1 }, {}, 2),
       encode(
-        range(ApiKey.Produce, 0, 7),
-        range(ApiKey.Metadata, 4, 99),
-        range(ApiKey.Fetch, 90, 99),
-        range(ApiKey.Envelope, 0, 0),
-        range(10_000, 0, 1),
+        toApiKey(ApiKey.Produce, 0, 7),
+        toApiKey(ApiKey.Metadata, 4, 99),
+        toApiKey(ApiKey.Fetch, 90, 99),
+        toApiKey(ApiKey.Envelope, 0, 0),
+        toApiKey(10_000, 0, 1),
       ),
     );
     expect(frame).toEqual(
-      encode(range(ApiKey.Produce, 0, 7), range(ApiKey.Metadata, 4, Metadata.maxVersion)),
+      encode(toApiKey(ApiKey.Produce, 0, 7), toApiKey(ApiKey.Metadata, 4, Metadata.maxVersion)),
     );
   });
 

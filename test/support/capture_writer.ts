@@ -1,6 +1,7 @@
 // Builds capture files for tests: pcap, pcapng, link layers, IP, TCP and whole conversations.
 
 import type { CaptureTime } from "../../codec/capture/mod.ts";
+import { concat } from "./bytes.ts";
 
 /** A packet to write. */
 export interface Captured {
@@ -24,13 +25,6 @@ export function pack(parts: readonly Part[], bigEndian = true): Uint8Array<Array
     at += getPartSize(part);
   }
   return bytes;
-}
-
-/** Concatenates byte arrays. */
-export function concat(
-  ...parts: readonly (Uint8Array | readonly number[])[]
-): Uint8Array<ArrayBuffer> {
-  return pack(parts.map((part) => part instanceof Uint8Array ? part : Uint8Array.from(part)));
 }
 
 /** Encodes ASCII text. */

@@ -28,6 +28,7 @@ import {
 } from "../../codec/testing/mod.ts";
 import type { FakeNodeOptions } from "../../codec/testing/node_options.ts";
 import { ActionRunner, type SocketId } from "./action_runner.ts";
+import { range } from "./lists.ts";
 import { type Listener, type ListenerMode, Network, type SeenRequest } from "./network.ts";
 
 /** The partition of the topic that `startCluster` creates. */
@@ -484,11 +485,6 @@ export function startCluster(
   const setup = { nodes, topics: [{ name: "t", assignments: [replicas] }] };
   return new ClusterHarness({ connectionsMaxIdleMs: -1, ...options }, setup).useTopics(["t"])
     .start();
-}
-
-/** Returns the integers from 1 to `count`. */
-export function range(count: number): number[] {
-  return Array.from({ length: count }, (_, index) => index + 1);
 }
 
 /** Returns the differences between consecutive times. */

@@ -21,6 +21,7 @@ import { ApiVersionsServer } from "../../codec/protocol/messages/api-versions.ts
 import { SaslAuthenticateServer } from "../../codec/protocol/messages/sasl-authenticate.ts";
 import { SaslHandshakeServer } from "../../codec/protocol/messages/sasl-handshake.ts";
 import type { ServerApi } from "../../codec/protocol/wire/mod.ts";
+import { concat } from "./bytes.ts";
 
 export type Options = Partial<ConnectionOptions>;
 export type Effect<Type extends ConnectionEffect["type"]> = Extract<
@@ -45,7 +46,7 @@ export const PLAIN: Options = {
 /** A SASL mechanism that the driver has to evaluate. */
 export const SCRAM: Options = { tls: false, sasl: { mechanism: "SCRAM-SHA-256" } };
 
-export class Harness {
+export class ConnectionHarness {
   readonly options: ConnectionOptions;
   readonly machine: Connection;
   readonly inputs: { readonly input: ConnectionInput; readonly nowMs: number }[] = [];
@@ -169,7 +170,10 @@ export class Harness {
 }
 
 /** Starts an attempt, after any backoff, and reports these addresses if it needs DNS. */
-export function dial(conn: Harness, addresses: readonly string[] = ["10.0.0.1"]): Harness {
+export function dial(
+  conn: ConnectionHarness,
+  addresses: readonly string[] = ["10.0.0.1"],
+): ConnectionHarness {
   while (conn.state === "backoff") conn.tickAtDeadline();
   conn.step({ type: "connect" });
   if (conn.state === "resolving") conn.report("resolved", { addresses });
@@ -177,35 +181,35 @@ export function dial(conn: Harness, addresses: readonly string[] = ["10.0.0.1"])
 }
 
 /** Returns a connection whose socket has just opened. */
-export function openConnection(options: Options = {}): Harness {
-  const conn = dial(new Harness(options));
+export function openConnection(options: Options = {}): ConnectionHarness {
+  const conn = dial(new ConnectionHarness(options));
   conn.opened();
   return conn;
 }
 
 /** Returns a connection that has received ApiVersions. With SASL, it has sent SaslHandshake. */
-export function readyConnection(options: Options = {}, versions?: VersionTable): Harness {
+export function readyConnection(options: Options = {}, versions?: VersionTable): ConnectionHarness {
   const conn = openConnection(options);
   conn.replyVersions(versions);
   return conn;
 }
 
 /** Returns a ready connection with requests 1 to `count` in flight. Their IDs are their correlation IDs. */
-export function inFlight(count: number, options: Options = {}): Harness {
+export function inFlight(count: number, options: Options = {}): ConnectionHarness {
   const conn = readyConnection(options);
   for (let id = 1; id <= count; id++) conn.sendAndFlush(id);
   return conn;
 }
 
 /** Returns a connection whose SaslHandshake has succeeded. */
-export function saslConnection(options: Options = {}): Harness {
+export function saslConnection(options: Options = {}): ConnectionHarness {
   const conn = readyConnection({ ...SCRAM, ...options });
   conn.replyHandshake();
   return conn;
 }
 
 /** Returns a ready connection that has authenticated with PLAIN. */
-export function plainConnection(options: Options = {}, sessionLifetimeMs = 0n): Harness {
+export function plainConnection(options: Options = {}, sessionLifetimeMs = 0n): ConnectionHarness {
   const conn = saslConnection({ ...PLAIN, ...options });
   conn.replyToken({ sessionLifetimeMs });
   conn.replyVersions();
@@ -236,8 +240,4 @@ export function responseFrame(correlationId: number, body: readonly number[] = [
 
 export function int32(value: number): Uint8Array {
   return Uint8Array.of(value >>> 24, value >>> 16, value >>> 8, value);
-}
-
-export function concat(...parts: readonly Iterable<number>[]): Uint8Array {
-  return new Uint8Array(parts.flatMap((part) => [...part]));
 }

@@ -7,7 +7,9 @@ import * as prometheus from "prom-client";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { OptionsError } from "kafka-wire";
 import { registerMetrics } from "kafka-wire/telemetry";
-import { EAGER, hang, range, Scenario, scenario } from "../client/consumer/harness.ts";
+import { EAGER, Scenario, scenario } from "../client/consumer/harness.ts";
+import { range } from "../support/lists.ts";
+import { hang } from "../support/promises.ts";
 import { loadCopy } from "./copy.ts";
 
 /** Returns a function that returns the lines of a scrape which contain all of `parts`. */

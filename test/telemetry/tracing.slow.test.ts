@@ -16,8 +16,9 @@ import { describe, expect, it } from "vitest";
 import { type ConsumerRecord, OptionsError } from "kafka-wire";
 import { enableTracing } from "kafka-wire/telemetry";
 import { traceHandler } from "../../codec/client/consumer/shared/tracing.ts";
-import { EAGER, range, scenario, TWO_TOPICS } from "../client/consumer/harness.ts";
+import { EAGER, scenario, TWO_TOPICS } from "../client/consumer/harness.ts";
 import { withoutBuiltins } from "../support/builtins.ts";
+import { range } from "../support/lists.ts";
 import { captureWarnings } from "../support/warnings.ts";
 import { loadCopy } from "./copy.ts";
 

@@ -21,14 +21,14 @@ function varint(value: number): string {
   return uvarint(value * 2);
 }
 
-function utf8(text: string): string {
+function utf8Hex(text: string): string {
   return Array.from(new TextEncoder().encode(text), (byte) => int(byte, 1)).join("");
 }
 
 /** A compact nullable string. */
 function text(value: string | null): string {
   if (value === null) return "00";
-  const hex = utf8(value);
+  const hex = utf8Hex(value);
   return uvarint(hex.length / 2 + 1) + hex;
 }
 

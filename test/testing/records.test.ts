@@ -5,15 +5,14 @@ import { Fetch, type FetchRequestInit, ListOffsets, Produce } from "kafka-wire/m
 import { type BatchInit, encodeBatch, encodePlainBatch, readBatches } from "kafka-wire/records";
 import { FakeBroker, FakeCluster } from "kafka-wire/testing";
 import { PartitionLog } from "../../codec/testing/log/partition_log.ts";
+import { utf8 } from "../support/bytes.ts";
 import { toHex } from "../support/hex.ts";
 import { encodeLegacyMessage } from "../support/legacy_message.ts";
 import { Random } from "../support/random.ts";
 import { call, send } from "./requests.ts";
 
-const text = (value: string) => new TextEncoder().encode(value);
-
 function createBatch(values: readonly string[], overrides: Partial<BatchInit> = {}): Uint8Array {
-  const records = values.map((value, i) => ({ timestamp: BigInt(1000 + i), value: text(value) }));
+  const records = values.map((value, i) => ({ timestamp: BigInt(1000 + i), value: utf8(value) }));
   return encodePlainBatch({ records, ...overrides });
 }
 
@@ -64,8 +63,8 @@ describe("FakeBroker Produce", () => {
     ["empty records", new Uint8Array(0), 87],
     ["two batches", Uint8Array.of(...createBatch(["a"]), ...createBatch(["b"])), 87],
     ["a truncated batch", createBatch(["a"]).slice(0, -1), 87],
-    ["a batch of magic 1", encodeLegacyMessage(1, text("a")), 87],
-    ["a batch of magic 0", encodeLegacyMessage(0, text("a")), 87],
+    ["a batch of magic 1", encodeLegacyMessage(1, utf8("a")), 87],
+    ["a batch of magic 0", encodeLegacyMessage(0, utf8("a")), 87],
     [
       "a batch with a CRC mismatch",
       createBatch(["a"]).map((byte, i) => i === 60 ? byte ^ 1 : byte),

@@ -8,14 +8,13 @@ import {
   type RecordInit,
 } from "kafka-wire/records";
 import { FakeCluster, type FakeClusterOptions, type FakeConfigs } from "kafka-wire/testing";
+import { utf8 } from "../support/bytes.ts";
 import { call } from "./requests.ts";
 
 const { NONE } = ErrorCode;
 const HOUR_MS = 3_600_000;
 const CODECS = ["none", "gzip", "snappy", "lz4"] as const;
 const COMPACT = { "cleanup.policy": "compact" };
-
-const utf8 = (text: string) => new TextEncoder().encode(text);
 
 /** Creates the topic `t`, whose partition has the replicas 1 and 2. */
 function createCluster(configs: FakeConfigs = {}, options: FakeClusterOptions = {}) {

@@ -9,7 +9,8 @@ import {
   type DirectedFrame,
   type Sample,
 } from "../capture/support/secret_samples.ts";
-import { concat, conversation, pack, pcapFile } from "../support/capture_writer.ts";
+import { concat } from "../support/bytes.ts";
+import { conversation, pack, pcapFile } from "../support/capture_writer.ts";
 import { getMessageVersion } from "../support/plan.ts";
 import type { Random } from "../support/random.ts";
 import { createMinimalMessage } from "../support/values.ts";

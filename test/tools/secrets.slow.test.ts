@@ -12,7 +12,7 @@ import {
   type Sample,
 } from "../capture/support/secret_samples.ts";
 import { BYTES, leaks } from "../fuzz/hostile/secrets.ts";
-import { concat } from "../support/capture_writer.ts";
+import { concat } from "../support/bytes.ts";
 import { toHex } from "../support/hex.ts";
 import { hashSeed, Random } from "../support/random.ts";
 import { runCli } from "./cli/run_cli.ts";

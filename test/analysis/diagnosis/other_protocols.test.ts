@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { ascii, concat, pack } from "../../support/capture_writer.ts";
+import { concat } from "../../support/bytes.ts";
+import { ascii, pack } from "../../support/capture_writer.ts";
 import { fromHex } from "../../support/hex.ts";
 import { readCapture } from "./captures.ts";
 import { diagnose, Scenario } from "./scenario.ts";

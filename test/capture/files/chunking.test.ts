@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { DecodeError } from "kafka-wire";
 import { ChunkQueue } from "../../../codec/protocol/records/chunk_queue.ts";
+import { concat } from "../../support/bytes.ts";
 import {
-  concat,
   conversation,
   counting,
   enhancedPacket,

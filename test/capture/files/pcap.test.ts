@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { type Captured, concat, counting, pack, pcapFile } from "../../support/capture_writer.ts";
+import { concat } from "../../support/bytes.ts";
+import { type Captured, counting, pack, pcapFile } from "../../support/capture_writer.ts";
 import { formatProblems, readItems, selectPackets } from "./helpers.ts";
 
 const ONE: Captured = { t: { seconds: 7, nanoseconds: 123_456_789 }, data: counting(5) };

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { concat } from "../../support/bytes.ts";
 import {
   type Block,
   blockBytes,
-  concat,
   counting,
   enhancedPacket,
   interfaceBlock,

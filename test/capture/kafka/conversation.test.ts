@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { type CaptureOptions, KafkaTracker } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
+import { concat } from "../../support/bytes.ts";
 import {
   ascii,
-  concat,
   conversation,
   type ConversationPacket,
   later,

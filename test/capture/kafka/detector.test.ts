@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { KafkaTracker } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
+import { concat } from "../../support/bytes.ts";
 import {
   ascii,
   type Captured,
-  concat,
   conversation,
   enhancedPacket,
   interfaceBlock,

@@ -23,14 +23,8 @@ import {
 import { encodeBatch, encodeMetadataRecord, encodePlainBatch } from "kafka-wire/records";
 import { apis } from "../../../codec/protocol/frame/apis.ts";
 import { formatRequestLog } from "../../../codec/analysis/request_log.ts";
-import {
-  ascii,
-  concat,
-  conversation,
-  pack,
-  pcapFile,
-  timeAt,
-} from "../../support/capture_writer.ts";
+import { concat } from "../../support/bytes.ts";
+import { ascii, conversation, pack, pcapFile, timeAt } from "../../support/capture_writer.ts";
 import { fromHex } from "../../support/hex.ts";
 import {
   createCapture,

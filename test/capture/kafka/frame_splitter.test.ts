@@ -1,14 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { type CaptureEvent, KafkaTracker } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
-import {
-  ascii,
-  concat,
-  conversation,
-  pack,
-  pcapFile,
-  timeAt,
-} from "../../support/capture_writer.ts";
+import { concat } from "../../support/bytes.ts";
+import { ascii, conversation, pack, pcapFile, timeAt } from "../../support/capture_writer.ts";
 import { Random } from "../../support/random.ts";
 import {
   createCapture,

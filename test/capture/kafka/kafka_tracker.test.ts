@@ -2,7 +2,8 @@ import { describe, expect, it } from "vitest";
 import { KafkaTracker } from "kafka-wire/capture";
 import type { CaptureLimits } from "../../../codec/capture/options.ts";
 import { registry } from "kafka-wire/messages";
-import { concat, pack, timeAt } from "../../support/capture_writer.ts";
+import { concat } from "../../support/bytes.ts";
+import { pack, timeAt } from "../../support/capture_writer.ts";
 import { describeEvent } from "../support/events.ts";
 import {
   heartbeatRequest,

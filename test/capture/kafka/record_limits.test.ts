@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { type CaptureOptions, KafkaTracker } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
 import { encodeBatch, type RecordInit } from "kafka-wire/records";
-import { concat } from "../../support/capture_writer.ts";
+import { concat } from "../../support/bytes.ts";
 import { runCli } from "../../tools/cli/run_cli.ts";
 import { decodeAll, selectMessages } from "../support/events.ts";
 import { createBatch, heartbeatResponse, produceRecordsRequest } from "../support/frames.ts";

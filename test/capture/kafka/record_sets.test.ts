@@ -3,7 +3,7 @@ import { KafkaTracker, openBatches } from "kafka-wire/capture";
 import { Produce, registry } from "kafka-wire/messages";
 import { encodePlainBatch } from "kafka-wire/records";
 import { describe, expect, it } from "vitest";
-import { concat } from "../../support/capture_writer.ts";
+import { concat } from "../../support/bytes.ts";
 import { selectMessages } from "../support/events.ts";
 import {
   createBatch,

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { ascii, concat, pack } from "../../support/capture_writer.ts";
+import { concat } from "../../support/bytes.ts";
+import { ascii, pack } from "../../support/capture_writer.ts";
 import { readRepoFile } from "../../support/read_file.ts";
 import { createCapture, decodeAll, describeCapture, selectMessages } from "../support/events.ts";
 import {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { SegmentReader } from "../../../codec/capture/link/segment_reader.ts";
+import { concat } from "../../support/bytes.ts";
 import {
-  concat,
   counting,
   ethernet,
   fragmentHeader,

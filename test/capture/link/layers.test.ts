@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { concat } from "../../support/bytes.ts";
 import {
   type Captured,
-  concat,
   conversation,
   counting,
   enhancedPacket,

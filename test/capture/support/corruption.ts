@@ -1,6 +1,6 @@
 // Corrupts captures, bytes and text in random but reproducible ways.
 
-import { concat } from "../../support/capture_writer.ts";
+import { concat } from "../../support/bytes.ts";
 import type { Random } from "../../support/random.ts";
 import type { Item } from "./invariants.ts";
 

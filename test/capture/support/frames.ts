@@ -16,7 +16,8 @@ import {
 import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
 import type { TaggedField } from "../../../codec/protocol/wire/mod.ts";
 import { encodeRequestFrame, encodeResponseFrame } from "../../../mod.ts";
-import { ascii, concat, pack } from "../../support/capture_writer.ts";
+import { concat } from "../../support/bytes.ts";
+import { ascii, pack } from "../../support/capture_writer.ts";
 
 /** Concatenates the parts and adds a size prefix. */
 export function framed(...parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {

@@ -11,9 +11,9 @@ import {
   encodeMetadataRecord,
   encodePlainBatch,
 } from "../../../codec/protocol/records/mod.ts";
+import { concat } from "../../support/bytes.ts";
 import {
   ascii,
-  concat,
   conversation,
   enhancedPacket,
   interfaceBlock,

@@ -3,7 +3,8 @@
 import { type CaptureEvent, decodeStreams, KafkaTracker } from "../../../codec/capture/mod.ts";
 import { registry } from "../../../codec/protocol/catalog/mod.ts";
 import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
-import { ascii, concat, type ConversationOptions, pack } from "../../support/capture_writer.ts";
+import { concat } from "../../support/bytes.ts";
+import { ascii, type ConversationOptions, pack } from "../../support/capture_writer.ts";
 import { Random } from "../../support/random.ts";
 import { createCapture } from "./events.ts";
 import {

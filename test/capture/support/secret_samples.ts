@@ -31,7 +31,8 @@ import {
 import type { Registry } from "../../../codec/protocol/wire/mod.ts";
 import { encodeRequestFrame, encodeResponseFrame } from "../../../mod.ts";
 import { leaks, SECRET } from "../../fuzz/hostile/secrets.ts";
-import { ascii, concat } from "../../support/capture_writer.ts";
+import { concat } from "../../support/bytes.ts";
+import { ascii } from "../../support/capture_writer.ts";
 import { fromHex } from "../../support/hex.ts";
 import { encodeLegacyMessage } from "../../support/legacy_message.ts";
 import { getMessageVersion } from "../../support/plan.ts";

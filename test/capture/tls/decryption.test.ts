@@ -4,9 +4,9 @@ import { registry } from "kafka-wire/messages";
 import type { Packet } from "../../../codec/capture/packet.ts";
 import { PacketTracker } from "../../../codec/capture/packet_tracker.ts";
 import { nobleCrypto } from "../../../codec/tools/inspector/worker/tls.ts";
+import { concat } from "../../support/bytes.ts";
 import {
   ascii,
-  concat,
   conversation,
   enhancedPacket,
   interfaceBlock,

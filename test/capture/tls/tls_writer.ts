@@ -2,7 +2,8 @@
 
 import { Buffer } from "node:buffer";
 import { createCipheriv, createHmac } from "node:crypto";
-import { ascii, concat, counting, pack } from "../../support/capture_writer.ts";
+import { concat } from "../../support/bytes.ts";
+import { ascii, counting, pack } from "../../support/capture_writer.ts";
 import { toHex } from "../../support/hex.ts";
 
 const MAX_CONTENT_BYTES = 16_384;

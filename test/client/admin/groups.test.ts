@@ -1,10 +1,11 @@
 import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { ListGroupsServer, ListOffsetsServer } from "kafka-wire/messages";
-import { describeGroups, hang, P0, P1, type Scenario, scenario } from "../consumer/harness.ts";
+import { catchClientError, hang } from "../../support/promises.ts";
+import { describeGroups, P0, P1, type Scenario, scenario } from "../consumer/harness.ts";
 import { runRelease } from "../producer/kit.ts";
 import { configure, connect, readRest } from "../share_consumer/kit.ts";
-import { allowOnly, getError, OPEN_BY_DEFAULT } from "./kit.ts";
+import { allowOnly, OPEN_BY_DEFAULT } from "./kit.ts";
 
 const NINE = Array.from({ length: 9 }, (_, i) => `group-${i}`);
 
@@ -37,7 +38,7 @@ describe("listGroups", () => {
     await createGroups(site);
     const admin = await site.connectAdmin({ defaultApiTimeoutMs: 15_000 });
     site.cluster.freeze(3);
-    const error = await getError(admin.listGroups());
+    const error = await catchClientError(admin.listGroups());
     expect(error.nodeId).toBe(3);
     expect(error.message).toMatch(/^Cannot list the groups .*broker-3:9092/);
     const warnings = site.events.get(admin)!.filter(({ level }) => level === "warn");
@@ -58,7 +59,7 @@ describe("listGroups", () => {
     site.cluster.createTopic({ name: "__consumer_offsets", assignments: [[1], [2], [3]] });
     const admin = await site.connectAdmin({ defaultApiTimeoutMs: 2_000 });
     site.cluster.stop(3);
-    const { message } = await getError(admin.listGroups());
+    const { message } = await catchClientError(admin.listGroups());
     expect(message).toContain("__consumer_offsets-2 has no leader. It is stored on node 3");
   });
 
@@ -112,7 +113,12 @@ describeGroups("describeGroup", (group) => {
     await site.until(() => site.committed() === 5);
     const admin = await site.connectAdmin();
     const reset = () => admin.resetOffsets("g", { topic: "orders", to: "start" });
-    for (const error of [await getError(reset()), await getError(admin.deleteGroups(["g"]))]) {
+    for (
+      const error of [
+        await catchClientError(reset()),
+        await catchClientError(admin.deleteGroups(["g"])),
+      ]
+    ) {
       expect(error.errorCode).toBe(ErrorCode.NON_EMPTY_GROUP);
       expect(error.message).toMatch(/group "g".*Stop its consumers first/);
     }
@@ -132,7 +138,7 @@ describe("describeGroup", () => {
       await commit(site, 1n);
       const admin = await site.connectAdmin();
       expect((await admin.describeGroup("g")).offsets.map(({ lag }) => lag)).toEqual([1n]);
-      const error = await getError(admin.describeGroup("biling"));
+      const error = await catchClientError(admin.describeGroup("biling"));
       expect(error.errorCode).toBe(ErrorCode.GROUP_ID_NOT_FOUND);
       expect(error.message).toContain('Cannot describe group "biling"');
     }, options);
@@ -167,9 +173,9 @@ describe("describeGroup", () => {
     await createGroups(site);
     allowOnly(site.cluster, "GROUP", "group-1");
     const admin = await site.connectAdmin();
-    const { message } = await getError(admin.describeGroup("group-1"));
+    const { message } = await catchClientError(admin.describeGroup("group-1"));
     expect(message).toMatch(/group "group-1".*GROUP_AUTHORIZATION_FAILED.*Check the ACLs/);
-    const error = await getError(admin.deleteGroups(["group-0", "group-1", "other"]));
+    const error = await catchClientError(admin.deleteGroups(["group-0", "group-1", "other"]));
     expect(error.succeeded).toEqual(["group-0"]);
     expect(error.errors!.map(({ group, name }) => [group, name])).toEqual([
       ["group-1", "GROUP_AUTHORIZATION_FAILED"],
@@ -183,7 +189,7 @@ describe("deleteGroups", () => {
     await commit(site, 0n);
     const admin = await site.connectAdmin();
     site.cluster.injectFault({ kind: "close", api: "DeleteGroups" });
-    expect((await getError(admin.deleteGroups(["g"]))).reason).toBe("OUTCOME_UNKNOWN");
+    expect((await catchClientError(admin.deleteGroups(["g"]))).reason).toBe("OUTCOME_UNKNOWN");
   });
 });
 
@@ -218,16 +224,21 @@ describe("resetOffsets", () => {
     site.append(2, 1);
     const admin = await site.connectAdmin();
     const topic = "orders";
-    expect((await getError(admin.resetOffsets("g", { topic, to: 3n }))).message)
+    expect((await catchClientError(admin.resetOffsets("g", { topic, to: 3n }))).message)
       .toContain("offset 3 is outside the log of orders-1, which starts at 0 and ends at 2");
-    expect((await getError(admin.resetOffsets("g", { topic, partitions: [0, 2], to: 0n }))).message)
+    expect(
+      (await catchClientError(admin.resetOffsets("g", { topic, partitions: [0, 2], to: 0n })))
+        .message,
+    )
       .toContain("has the partitions 0 to 1, not 2");
     expect([site.committed(0), site.committed(1)]).toEqual([undefined, undefined]);
     await admin.resetOffsets("g", { topic, partitions: [0], to: 5n });
     await admin.resetOffsets("g", { topic, partitions: [1], to: "end" });
     expect([site.committed(0), site.committed(1)]).toEqual([5, 2]);
     site.cluster.applyRetention(topic, Date.now() + 1e12);
-    expect((await getError(admin.resetOffsets("g", { topic, partitions: [0], to: 4n }))).reason)
+    expect(
+      (await catchClientError(admin.resetOffsets("g", { topic, partitions: [0], to: 4n }))).reason,
+    )
       .toBe("NO_OFFSET");
   });
 
@@ -235,7 +246,7 @@ describe("resetOffsets", () => {
     const admin = await site.connectAdmin();
     const errorCode = ErrorCode.OFFSET_METADATA_TOO_LARGE;
     site.cluster.injectFault({ kind: "error", api: "OffsetCommit", ...P1, errorCode });
-    const error = await getError(admin.resetOffsets("g", { topic: "orders", to: "end" }));
+    const error = await catchClientError(admin.resetOffsets("g", { topic: "orders", to: "end" }));
     expect([error.succeeded, error.errors![0]!.partition]).toEqual([["orders-0"], 1]);
   });
 
@@ -248,7 +259,7 @@ describe("resetOffsets", () => {
       await admin.createTopics([{ name: "refunds" }]);
       const refunds = { topic: "refunds", partition: 0, offset: 0n };
       const offsets = [{ ...P1, offset: 1n }, refunds, { ...P0, offset: 4n }];
-      const error = await getError(
+      const error = await catchClientError(
         admin.resetOffsets("g", [offsets[0]!, { ...refunds, offset: 1n }]),
       );
       expect(error).toMatchObject({ reason: "NO_OFFSET", topic: "refunds", offset: 1n });
@@ -264,7 +275,7 @@ describe("resetOffsets", () => {
 
       const errorCode = ErrorCode.OFFSET_METADATA_TOO_LARGE;
       site.cluster.injectFault({ kind: "error", api: "OffsetCommit", ...P1, errorCode });
-      expect((await getError(admin.resetOffsets("g", offsets))).succeeded)
+      expect((await catchClientError(admin.resetOffsets("g", offsets))).succeeded)
         .toEqual(["orders-0", "refunds-0"]);
     },
   );
@@ -287,7 +298,7 @@ describe("resetOffsets", () => {
     const worker = await connect(site);
     worker.read();
     await site.sleep(3_000);
-    const error = await getError(admin.resetOffsets("g", { topic: "orders", to: "start" }));
+    const error = await catchClientError(admin.resetOffsets("g", { topic: "orders", to: "start" }));
     expect(error.errorCode).toBe(ErrorCode.NON_EMPTY_GROUP);
     expect(error.message).toContain("Stop its consumers first");
     await worker.consumer.close();

@@ -1,5 +1,3 @@
-import { expect } from "vitest";
-import { ClientError } from "kafka-wire";
 import {
   AclOperation,
   AclPatternType,
@@ -7,13 +5,6 @@ import {
   AclResourceType,
 } from "kafka-wire/messages";
 import type { FakeCluster } from "kafka-wire/testing";
-
-/** Returns the `ClientError` with which a promise rejects. */
-export async function getError(promise: Promise<unknown>): Promise<ClientError> {
-  const error = await promise.then(() => "it has resolved", (error) => error);
-  expect(error).toBeInstanceOf(ClientError);
-  return error;
-}
 
 /** Denies a client without a login every operation on a resource, except for the listed ones. */
 export function allowOnly(

@@ -1,8 +1,8 @@
 import { describe, expect } from "vitest";
 import { type Admin, ErrorCode, PartialGroupError } from "kafka-wire";
+import { catchClientError } from "../../support/promises.ts";
 import { type Scenario, scenario } from "../consumer/harness.ts";
 import { configure, connect } from "../share_consumer/kit.ts";
-import { getError } from "./kit.ts";
 
 /** Partition n is only on broker n + 1. */
 const UNREPLICATED = { topics: [{ name: "orders", assignments: [[1], [2], [3]] }] };
@@ -24,7 +24,7 @@ async function createLag(site: Scenario): Promise<void> {
 }
 
 async function getPartial(site: Scenario, admin: Admin): Promise<PartialGroupError> {
-  const failing = getError(admin.describeGroup("g"));
+  const failing = catchClientError(admin.describeGroup("g"));
   expect(await site.measure(failing)).toBeLessThan(SECONDS);
   expect(await failing).toBeInstanceOf(PartialGroupError);
   return await failing as PartialGroupError;
@@ -57,7 +57,7 @@ describe("describeGroup during an outage", () => {
     await createLag(site);
     const admin = await site.connectAdmin();
     site.cluster.freeze(1);
-    const failing = getError(admin.describeGroup("g"));
+    const failing = catchClientError(admin.describeGroup("g"));
     expect(await site.measure(failing)).toBeLessThan(SECONDS);
     expect((await failing).message).toMatch(/its coordinator: node 1 at broker-1:9092 has not/);
   }, UNREPLICATED);
@@ -69,7 +69,9 @@ describe("describeGroup during an outage", () => {
     await site.sleep(3_000);
     site.networks.get(admin)!.held.add("DescribeShareGroupOffsets");
     site.cluster.freeze(2);
-    const { partial, unavailable } = await getError(admin.describeGroup("g")) as PartialGroupError;
+    const { partial, unavailable } = await catchClientError(
+      admin.describeGroup("g"),
+    ) as PartialGroupError;
     expect([partial.members.length, unavailable.length]).toEqual([1, 3]);
     expect(unavailable[0]!.error.message).toMatch(
       /, and node 2 at broker-2:9092 cannot be reached/,
@@ -98,7 +100,7 @@ describe("describeGroup during an outage", () => {
     const admin = await site.connectAdmin();
     site.cluster.stop(2);
     site.sleep(20_000).then(() => site.cluster.start(2));
-    expect(await site.measure(getError(admin.describeGroup("g", { timeoutMs: 500 }))))
+    expect(await site.measure(catchClientError(admin.describeGroup("g", { timeoutMs: 500 }))))
       .toBeLessThan(1_000);
     expect((await admin.describeGroup("g", { timeoutMs: 30_000 })).offsets).toHaveLength(3);
   }, UNREPLICATED);
@@ -118,7 +120,7 @@ describe("describeGroup during an outage", () => {
     for (const id of [1, 2, 3]) {
       site.networks.get(admin)!.listener(`broker-${id}:9092`).mode = "down";
     }
-    const { message, lastFailure } = await getError(admin.describeGroup("g"));
+    const { message, lastFailure } = await catchClientError(admin.describeGroup("g"));
     expect([message, lastFailure])
       .toEqual([expect.stringContaining("no broker has responded"), "CONNECT_REFUSED"]);
   });
@@ -128,7 +130,7 @@ describe("describeGroup during an outage", () => {
     const admin = await site.connectAdmin({ bootstrapServers: "broker-1:9092" });
     site.cluster.freeze(2);
     site.sleep(2_000).then(() => admin.close());
-    expect(await getError(admin.describeGroup("g")))
+    expect(await catchClientError(admin.describeGroup("g")))
       .toMatchObject({ name: "ClientError", reason: "CLOSED" });
   }, UNREPLICATED);
 
@@ -159,7 +161,7 @@ describe("an admin client with a frozen bootstrap server", () => {
     const options = { bootstrapServers: "broker-3:9092", defaultApiTimeoutMs: 500 };
     const admin = await site.connectAdmin(options);
     site.cluster.freeze(3);
-    expect((await getError(admin.listGroups())).message)
+    expect((await catchClientError(admin.listGroups())).message)
       .toContain("broker-3:9092 (the address of node 3) has not responded");
   });
 

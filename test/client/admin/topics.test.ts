@@ -8,9 +8,10 @@ import {
   MetadataServer,
 } from "kafka-wire/messages";
 import { ClientConfigStore, enableClientConfigs } from "kafka-wire/testing";
+import { catchClientError } from "../../support/promises.ts";
 import { scenario } from "../consumer/harness.ts";
 import { runRelease } from "../producer/kit.ts";
-import { allowOnly, getError, OPEN_BY_DEFAULT } from "./kit.ts";
+import { allowOnly, OPEN_BY_DEFAULT } from "./kit.ts";
 
 describe("the admin client's topics", () => {
   scenario("are created, listed, described, grown and deleted", async (site) => {
@@ -50,7 +51,7 @@ describe("the admin client's topics", () => {
         () => admin.resetOffsets("g", { topic, to: "start" }),
       ]
     ) {
-      const failing = getError(read());
+      const failing = catchClientError(read());
       expect(await site.measure(failing)).toBeLessThan(1_000);
       expect((await failing).errorCode).toBe(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
       expect((await failing).message).toContain('"ordres"');
@@ -61,7 +62,7 @@ describe("the admin client's topics", () => {
   scenario("that have failed are named, with those that have succeeded", async (site) => {
     const admin = await site.connectAdmin();
     const topics = [{ name: "new" }, { name: "orders" }, { name: "wide", replicationFactor: 9 }];
-    const error = await getError(admin.createTopics(topics));
+    const error = await catchClientError(admin.createTopics(topics));
     expect(error.succeeded).toEqual(["new"]);
     expect(error.errors!.map(({ topic, name }) => [topic, name])).toEqual([
       ["orders", "TOPIC_ALREADY_EXISTS"],
@@ -70,7 +71,7 @@ describe("the admin client's topics", () => {
     expect(error.message).toMatch(
       /^Cannot create topics "new", "orders", "wide": .*It has succeeded for "new"\.$/,
     );
-    expect((await getError(admin.deleteTopics(["new", "old"]))).succeeded).toEqual(["new"]);
+    expect((await catchClientError(admin.deleteTopics(["new", "old"]))).succeeded).toEqual(["new"]);
   });
 
   scenario("may exist already, even if the user may not create them", async (site) => {
@@ -81,7 +82,7 @@ describe("the admin client's topics", () => {
       admin.createTopics([{ name: "orders", partitions: 9 }, { name: "b" }], { ifNotExists: true });
     await Promise.all([create(first), create(second)]);
     expect((await first.describeTopics()).map((it) => it.partitions.length)).toEqual([1, 2]);
-    const error = await getError(first.deleteTopics(["orders"]));
+    const error = await catchClientError(first.deleteTopics(["orders"]));
     expect(error.message).toMatch(/TOPIC_AUTHORIZATION_FAILED for topic "orders".*Check the ACLs/);
   }, OPEN_BY_DEFAULT);
 
@@ -97,7 +98,7 @@ describe("the admin client's topics", () => {
     await admin.createTopics([{ name: "new" }]);
     expect(site.clock.nowMs()).toBeGreaterThan(untilMs);
     untilMs = Infinity;
-    const error = await getError(admin.createTopics([{ name: "newer" }]));
+    const error = await catchClientError(admin.createTopics([{ name: "newer" }]));
     expect([error.nodeId, error.succeeded]).toEqual([2, ["newer"]]);
   });
 
@@ -154,7 +155,9 @@ describe("the admin client's topics", () => {
     }
     await admin.deleteTopics(["orders"]);
     untilMs = Infinity;
-    const error = await getError(admin.createTopics([{ name: "orders" }], { ifNotExists: true }));
+    const error = await catchClientError(
+      admin.createTopics([{ name: "orders" }], { ifNotExists: true }),
+    );
     expect([error.errorCode, error.succeeded]).toEqual([ErrorCode.TOPIC_ALREADY_EXISTS, undefined]);
   });
 
@@ -163,7 +166,7 @@ describe("the admin client's topics", () => {
     for (const kind of ["close", "silence"] as const) {
       await admin.createTopics([{ name: "new" }]);
       site.cluster.injectFault({ kind, api: "DeleteTopics" });
-      const error = await getError(admin.deleteTopics(["new"]));
+      const error = await catchClientError(admin.deleteTopics(["new"]));
       expect([error.reason, error.sent]).toEqual(["OUTCOME_UNKNOWN", "maybe"]);
       expect(error.message).toContain("The broker may have received the request. Check before");
     }
@@ -174,7 +177,9 @@ describe("the admin client's topics", () => {
     await admin.createTopics([{ name: "new" }]);
     const [topic] = await admin.describeTopics(["new"]);
     expect([topic!.topicId, topic!.partitions.length]).toEqual([undefined, 4]);
-    const error = await getError(admin.alterConfigs({ topic: "new" }, { "retention.ms": "1" }));
+    const error = await catchClientError(
+      admin.alterConfigs({ topic: "new" }, { "retention.ms": "1" }),
+    );
     expect(error.reason).toBe("UNSUPPORTED_VERSION");
     await admin.deleteTopics(["new"]);
     expect(await admin.listTopics()).toEqual(["orders"]);
@@ -190,7 +195,7 @@ describe("the admin client's configs", () => {
     const configs = await admin.describeConfigs(resource);
     expect(configs["retention.ms"]).toMatchObject({ value: "1000", isDefault: false });
     expect(configs["cleanup.policy"]).toMatchObject({ value: "delete", isDefault: true });
-    const error = await getError(admin.alterConfigs(resource, { "retention": "1" }));
+    const error = await catchClientError(admin.alterConfigs(resource, { "retention": "1" }));
     expect(error.message).toMatch(/^Cannot change the configs of topic "orders": .*retention/);
   });
 
@@ -220,7 +225,7 @@ describe("the admin client's configs", () => {
       (await admin.describeConfigs({ broker }))["message.max.bytes"];
     expect(await read(2)).toMatchObject({ value: "2000", isDefault: true });
     expect(await read(3)).toMatchObject({ value: "3000", isDefault: false });
-    const failing = getError(read(7));
+    const failing = catchClientError(read(7));
     expect(await site.measure(failing)).toBeLessThan(1_000);
     expect((await failing).message).toMatch(/broker 7.*lists nodes 1, 2, 3/);
   });
@@ -244,7 +249,7 @@ describe("the admin client's configs", () => {
 
   scenario("of a client need KIP-649", async (site) => {
     const admin = await site.connectAdmin();
-    const error = await getError(admin.alterConfigs({ client: "shop" }, { acks: "1" }));
+    const error = await catchClientError(admin.alterConfigs({ client: "shop" }, { acks: "1" }));
     expect(error.advice).toContain("KIP-649");
     const store = new ClientConfigStore();
     for (const broker of site.cluster.brokers) enableClientConfigs(broker, { store });
@@ -299,17 +304,17 @@ describe("the admin client", () => {
   scenario("rejects what is pending when it is closed, and what comes later", async (site) => {
     const admin = await site.connectAdmin();
     site.cluster.injectFault({ kind: "silence", api: "ListGroups" });
-    const pending = getError(admin.listGroups());
+    const pending = catchClientError(admin.listGroups());
     await site.sleep(100);
     await admin.close();
     expect((await pending).reason).toBe("CLOSED");
-    expect((await getError(admin.listTopics())).reason).toBe("CLOSED");
+    expect((await catchClientError(admin.listTopics())).reason).toBe("CLOSED");
   });
 
   scenario("does not report success if it is closed while brokers catch up", async (site) => {
     const admin = await site.connectAdmin();
     site.cluster.freeze(3);
-    const pending = getError(admin.createTopics([{ name: "new" }]));
+    const pending = catchClientError(admin.createTopics([{ name: "new" }]));
     await site.sleep(1_000);
     await admin.close();
     expect(await pending).toMatchObject({ reason: "CLOSED", succeeded: ["new"] });

@@ -7,9 +7,9 @@ import {
   COORDINATOR,
   expectAbout,
   LEADER,
-  range,
   startCluster,
 } from "../../support/cluster_harness.ts";
+import { range } from "../../support/lists.ts";
 
 describe("Cluster call results", () => {
   it("calls keep their IDs if the application reuses the command object", () => {
@@ -102,7 +102,7 @@ describe("Cluster call results", () => {
 
   it("calls to one node share a connection and complete in order", () => {
     const h = startCluster({ maxInFlightRequestsPerConnection: 2 }).hold("ListGroups", 1);
-    const ids = range(30).map(() => h.call({ node: 1 }));
+    const ids = range(1, 31).map(() => h.call({ node: 1 }));
     expect(h.run(10).requests("ListGroups")).toHaveLength(2);
     expect(h.release(1).run(100).effects("callCompleted").map(({ id }) => id)).toEqual(ids);
     expect(h.dials).toHaveLength(1);

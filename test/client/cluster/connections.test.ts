@@ -5,9 +5,9 @@ import {
   COORDINATOR,
   expectAbout,
   intervals,
-  range,
   startCluster,
 } from "../../support/cluster_harness.ts";
+import { range } from "../../support/lists.ts";
 
 describe("Cluster connections", () => {
   it("are opened only when a call or a refresh needs them", () => {
@@ -32,7 +32,7 @@ describe("Cluster connections", () => {
 
   it("make one attempt per reconnect backoff, however many calls wait", () => {
     const h = startCluster({ reconnectBackoffMs: 1_000 }).connect(2).setMode("down", 1);
-    for (const _ of range(100)) h.run(0).call({ node: 1 });
+    for (const _ of range(1, 101)) h.run(0).call({ node: 1 });
     const delays = intervals(h.run(3_600).times("open", "n:1/main"));
     expect(delays).toHaveLength(3);
     for (const delay of delays) expectAbout(delay, 1_000);

@@ -5,9 +5,9 @@ import {
   type ClusterHarness,
   COORDINATOR,
   intervals,
-  range,
   startCluster,
 } from "../../support/cluster_harness.ts";
+import { range } from "../../support/lists.ts";
 
 const countLookups = (h: ClusterHarness) => h.requests("FindCoordinator").length;
 
@@ -76,7 +76,7 @@ describe("Cluster coordinator lookup", () => {
 
   it("fails all waiting calls after an error that is not retriable", () => {
     const h = startCluster({}, [1]).patchCoordinator(() => ({ errorCode: 30 }));
-    for (const id of range(2).map(() => h.call(COORDINATOR))) {
+    for (const id of range(1, 3).map(() => h.call(COORDINATOR))) {
       expect(h.finish(id)).toMatchObject({
         reason: "ERROR_RESPONSE",
         sent: "no",
@@ -89,14 +89,14 @@ describe("Cluster coordinator lookup", () => {
 
   it("fails all waiting calls if the broker does not support FindCoordinator", () => {
     const h = startCluster({}, [{ nodeId: 1, versions: { FindCoordinator: null } }]);
-    for (const id of range(2).map(() => h.call(COORDINATOR))) {
+    for (const id of range(1, 3).map(() => h.call(COORDINATOR))) {
       expect(h.summarize(id)).toBe("UNSUPPORTED_VERSION, sent no");
     }
   });
 
   it("fails each waiting call once when the cluster closes", () => {
     const h = startCluster().hold("FindCoordinator", 1, 2);
-    for (const _ of range(3)) h.call(COORDINATOR);
+    for (const _ of range(1, 4)) h.call(COORDINATOR);
     expect(h.run(10).handle({ type: "close" }).timeline("callFailed"))
       .toEqual(Array(3).fill("callFailed CLOSED"));
   });

@@ -6,9 +6,9 @@ import {
   expectAbout,
   intervals,
   LEADER,
-  range,
   startCluster,
 } from "../../support/cluster_harness.ts";
+import { range } from "../../support/lists.ts";
 
 /** Checks that the delays between refreshes follow the backoff from 100 ms up to 1000 ms. */
 function expectBackoff(times: readonly number[], count: number): void {
@@ -50,7 +50,7 @@ describe("Cluster refreshes its metadata", () => {
   });
 
   it("with a growing backoff while refreshes fail, which a success resets", () => {
-    for (const seed of range(5)) {
+    for (const seed of range(1, 6)) {
       let failures = 6;
       const h = connectToOne({ seed, retryBackoffMaxMs: 1_000 });
       h.patchMetadata(() => failures-- > 0 && { brokers: [] }).requestRefresh().run(1_000);
@@ -70,7 +70,7 @@ describe("Cluster refreshes its metadata", () => {
 
   it("only once more if several refreshes are requested while one is in flight", () => {
     const h = connectToOne().hold("Metadata", 1).requestRefresh();
-    for (const _ of range(20)) h.requestRefresh().run(10);
+    for (const _ of range(1, 21)) h.requestRefresh().run(10);
     expectDelays(h.release(1).run(5_000), 300);
   });
 
@@ -120,7 +120,7 @@ describe("Cluster refreshes its metadata", () => {
   });
 
   it("from another bootstrap address if one lacks the Metadata API or lists no brokers", () => {
-    for (const seed of range(8)) {
+    for (const seed of range(1, 9)) {
       const options = { seed, bootstrapServers: "b1.test:9092,b2.test:9092,b3.test:9092" };
       const h = new ClusterHarness(options, {
         nodes: [{ nodeId: 1, versions: { Metadata: null } }, 2, 3],
@@ -177,7 +177,7 @@ describe("A cluster's Metadata request", () => {
   it("is sent once for a new topic, however often the topic is used", () => {
     const h = connectToOne();
     h.listener(1).latencyMs = 10;
-    for (const _ of range(10)) h.run(3).call(LEADER);
+    for (const _ of range(1, 11)) h.run(3).call(LEADER);
     expect(listTopics(h.useTopics(["t"]).run(2_000))).toEqual([["t"]]);
   });
 

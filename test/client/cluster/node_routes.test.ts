@@ -8,9 +8,9 @@ import {
   type ClusterHarness,
   COORDINATOR,
   LEADER,
-  range,
   startCluster,
 } from "../../support/cluster_harness.ts";
+import { range } from "../../support/lists.ts";
 
 const records = encodePlainBatch({ records: [{ timestamp: 0n, value: new Uint8Array(1) }] });
 const produce = (name = "t") => ({
@@ -83,7 +83,7 @@ describe("Leader hints (KIP-951)", () => {
   it("redirect calls with a leader route without a backoff or a refresh", () => {
     const h = moveReplica(startCluster().connect(1, 2), 2);
     h.patchMetadata(() => ({ brokers: [] }));
-    const ids = range(3).map(() => h.call(LEADER, FETCH));
+    const ids = range(1, 4).map(() => h.call(LEADER, FETCH));
     expect(ids.map((id) => h.servedBy(id, 20))).toEqual([2, 2, 2]);
   });
 });
@@ -93,7 +93,7 @@ describe("A node route", () => {
     it(`refreshes the metadata every second while its node is ${mode}`, () => {
       const h = startCluster().setMode(mode, 2);
       h.handle({ type: "awaitRoute", id: 1, route: { node: 2 } });
-      for (const epoch of range(8)) {
+      for (const epoch of range(1, 9)) {
         expect(h.setLeader(1, epoch).run(1_200).view.partitionsOf("t")[0]!.leaderEpoch).toBe(epoch);
       }
     });
@@ -104,7 +104,7 @@ describe("A node route", () => {
     const sendMany = (brokerId: number) => {
       h.kill(1, "normal").listener(1).broker = h.broker(brokerId);
       h.run(200);
-      for (const _ of range(20)) h.connect(1).run(150).finish(h.call({ node: 1 }, LEADER_FETCH));
+      for (const _ of range(1, 21)) h.connect(1).run(150).finish(h.call({ node: 1 }, LEADER_FETCH));
       return h.events("misrouteSuspected").length;
     };
     expect([sendMany(2), sendMany(1), sendMany(2)]).toEqual([1, 1, 2]);
@@ -113,7 +113,7 @@ describe("A node route", () => {
 
   it("does not report a node that the metadata does not name as the leader", () => {
     const h = startCluster();
-    for (const _ of range(10)) h.run(150).finish(h.call({ node: 2 }, FETCH));
+    for (const _ of range(1, 11)) h.run(150).finish(h.call({ node: 2 }, FETCH));
     expect(h.events("misrouteSuspected")).toEqual([]);
   });
 });
@@ -141,23 +141,23 @@ describe("Calls with the same node route and no retries", () => {
       // New metadata would reroute all calls, oldest first.
       const h = startCluster().connect(1, 2).hold("Metadata", 2).kill(1, "normal").run(200);
       h.requestRefresh().connect(1);
-      for (const id of range(4)) submit(h, id);
+      for (const id of range(1, 5)) submit(h, id);
       disturb(h);
       submit(h, 5);
       h.poll();
-      expect(listReceived(h.run(1_000))).toEqual(range(5));
+      expect(listReceived(h.run(1_000))).toEqual(range(1, 6));
     });
   }
 
   it("stay in order while the connection is throttled and the metadata is refreshed", () => {
     const h = startCluster();
     h.broker(1).injectFault({ kind: "throttle", api: "ListGroups", throttleTimeMs: 300, times: 3 });
-    for (const id of range(20)) {
+    for (const id of range(1, 21)) {
       submit(h, id);
       h.requestRefresh().run(30);
     }
     expect([listReceived(h.run(2_000)), h.effects("throttled").length > 0])
-      .toEqual([range(20), true]);
+      .toEqual([range(1, 21), true]);
   });
 
   it("wait for those in flight on a retired connection", () => {

@@ -1,12 +1,8 @@
 import { describe, expect, it } from "vitest";
-import {
-  type ClusterHarness,
-  expectAbout,
-  range,
-  startCluster,
-} from "../../support/cluster_harness.ts";
+import { type ClusterHarness, expectAbout, startCluster } from "../../support/cluster_harness.ts";
+import { range } from "../../support/lists.ts";
 
-const SEEDS = range(8);
+const SEEDS = range(1, 9);
 
 /** Prevents further metadata refreshes, which would open connections of their own. */
 const NO_REFRESH = {
@@ -17,7 +13,7 @@ const NO_REFRESH = {
 
 const withInFlight = (count: number) => (h: ClusterHarness, node: number) => {
   h.connect(node).hold("ListGroups", node);
-  for (const _ of range(count)) h.call({ node });
+  for (const _ of range(1, count + 1)) h.call({ node });
 };
 
 /** Each function puts a node into a state. */
@@ -82,7 +78,7 @@ describe('A cluster call for "any" node', () => {
 
   it("tries every node once before it tries any node again", () => {
     for (const seed of SEEDS) {
-      const h = startCluster({ ...NO_REFRESH, seed }, range(4)).setMode("down");
+      const h = startCluster({ ...NO_REFRESH, seed }, range(1, 5)).setMode("down");
       h.call("any");
       const { dials } = h.run(200);
       expect([new Set(dials.slice(0, 4)).size, dials.slice(4, 8)]).toEqual([4, dials.slice(0, 4)]);
@@ -110,8 +106,8 @@ describe('A cluster call for "any" node', () => {
   }
 
   it("reaches a live node after at most one connect timeout per unreachable node", () => {
-    for (const seed of range(12)) {
-      const h = startCluster({ seed }, range(5)).setMode("blackHole", 1, 4).setMode("down", 2);
+    for (const seed of range(1, 13)) {
+      const h = startCluster({ seed }, range(1, 6)).setMode("blackHole", 1, 4).setMode("down", 2);
       h.network.dns.set("b5.test", null);
       expect(h.servedBy(h.call("any"), 2 * 5_000 + 10)).toBe(3);
       expect(new Set(h.dials).size).toBe(h.dials.length);

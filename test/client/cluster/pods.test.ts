@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { ClusterOptions } from "kafka-wire/client-parts";
-import { ClusterHarness, range, startCluster } from "../../support/cluster_harness.ts";
+import { ClusterHarness, startCluster } from "../../support/cluster_harness.ts";
+import { range } from "../../support/lists.ts";
 
 type Pods = { readonly [nodeId: number]: string | undefined };
 
@@ -16,8 +17,8 @@ function setPods(h: ClusterHarness, pods: Pods): ClusterHarness {
 /** Starts four brokers in `PODS`. Node n leads partition n - 1. */
 function start(options: Partial<ClusterOptions> = {}): ClusterHarness {
   const setup = {
-    nodes: range(4),
-    topics: [{ name: "t", assignments: range(4).map((id) => [id]) }],
+    nodes: range(1, 5),
+    topics: [{ name: "t", assignments: range(1, 5).map((id) => [id]) }],
   };
   return setPods(new ClusterHarness(options, setup), PODS).useTopics(["t"]).start();
 }

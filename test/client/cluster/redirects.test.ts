@@ -7,8 +7,8 @@ import {
   ClusterHarness,
   COORDINATOR,
   LEADER,
-  range,
 } from "../../support/cluster_harness.ts";
+import { range } from "../../support/lists.ts";
 
 const toRedirector = (rules: string | Redirector | null) =>
   typeof rules === "string" ? parseRedirector(rules) : rules;
@@ -134,7 +134,7 @@ describe("Changing the redirector of a cluster", () => {
     const h = start(redirector).connect(1, 2);
     host = "tunnel.test";
     expect(h.connect(1).dials).toHaveLength(2);
-    for (const _ of range(2)) h.handle({ type: "setRedirector", redirector }).connect(1, 2);
+    for (const _ of range(1, 3)) h.handle({ type: "setRedirector", redirector }).connect(1, 2);
     expect(h.dials.slice(2)).toEqual(["n:1/main.2 tunnel.test:9092"]);
   });
 });
@@ -174,7 +174,7 @@ describe("The misrouteSuspected event", () => {
 
   it("is not emitted if the leader really has moved", () => {
     const h = start(null).respondWith(2, 6);
-    const ids = range(5).map(() => h.call(LEADER));
+    const ids = range(1, 6).map(() => h.call(LEADER));
     h.setLeader(3);
     expect([ids.map((id) => h.servedBy(id)), h.events("misrouteSuspected")])
       .toEqual([Array(5).fill(3), []]);

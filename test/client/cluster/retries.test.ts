@@ -3,13 +3,8 @@ import { parseRedirector } from "kafka-wire";
 import { Fetch } from "kafka-wire/messages/fetch";
 import { ListGroups } from "kafka-wire/messages/list-groups";
 import { Produce, ProduceServer } from "kafka-wire/messages/produce";
-import {
-  expectAbout,
-  intervals,
-  LEADER,
-  range,
-  startCluster,
-} from "../../support/cluster_harness.ts";
+import { expectAbout, intervals, LEADER, startCluster } from "../../support/cluster_harness.ts";
+import { range } from "../../support/lists.ts";
 
 describe("Cluster retries after a connection failure", () => {
   it("a request that was not written yet is sent again without using a retry", () => {
@@ -53,7 +48,7 @@ describe("Cluster retries after a connection failure", () => {
 
   it("calls that are not idempotent fail with OUTCOME_UNKNOWN and are not sent again", () => {
     const h = startCluster().connect(1).hold("ListGroups", 1);
-    const ids = range(3).map(() => h.call({ node: 1 }));
+    const ids = range(1, 4).map(() => h.call({ node: 1 }));
     h.deliver().kill(1, "normal").run(5_000);
     for (const id of ids) {
       expect(h.summarize(id)).toBe("OUTCOME_UNKNOWN PEER_CLOSED, sent maybe");

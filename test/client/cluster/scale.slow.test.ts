@@ -7,9 +7,9 @@ import {
   COORDINATOR,
   intervals,
   LEADER,
-  range,
   startCluster,
 } from "../../support/cluster_harness.ts";
+import { range } from "../../support/lists.ts";
 
 /** About ten times what these steps take on a busy machine. */
 const TIME_LIMIT_MS = 3_000;
@@ -36,7 +36,7 @@ describe("Cluster with many calls", () => {
       const countReads = {
         get: (route: object, name: string) => (reads++, Reflect.get(route, name)),
       };
-      for (const i of range(500)) {
+      for (const i of range(1, 501)) {
         h.call(new Proxy(createRoute(i), countReads) as Route, { timeoutMs: 3_000 });
       }
       expect(h.run(3_000).results.size).toBe(501);
@@ -47,7 +47,7 @@ describe("Cluster with many calls", () => {
   it("looks up each of more coordinators than the cache holds once, and forgets the oldest", () => {
     const h = startCluster({ maxInFlightRequestsPerConnection: 1_000 }, [1]);
     h.servedBy(h.call(COORDINATOR));
-    for (const i of range(10_050)) h.submitCall({ ...COORDINATOR, key: `g${i}` });
+    for (const i of range(1, 10051)) h.submitCall({ ...COORDINATOR, key: `g${i}` });
     h.poll();
     h.run(1_000);
     const countLookups = () => h.requests("FindCoordinator").length;
@@ -61,14 +61,14 @@ describe("Cluster with many calls", () => {
   it("refreshes at most once per backoff during a thousand leadership errors", () => {
     const h = startCluster({ maxInFlightRequestsPerConnection: 1_000 }).connect(1, 2);
     h.respondWith(1, 6);
-    for (const _ of range(1_000)) h.call(LEADER, { timeoutMs: 950 });
+    for (const _ of range(1, 1001)) h.call(LEADER, { timeoutMs: 950 });
     const delays = intervals(h.run(1_000).refreshTimes);
     expect([delays.length > 3, Math.min(...delays) >= 100, h.results.size])
       .toEqual([true, true, 1_002]);
   });
 
   it("requests many new topics together", () => {
-    const topics = range(300).map((i) => ({ name: `t${i}` }));
+    const topics = range(1, 301).map((i) => ({ name: `t${i}` }));
     const h = new ClusterHarness({}, { nodes: [1], topics }).start().connect(1);
     for (const id of topics.map(({ name }) => h.call({ leader: name, partition: 0 }))) {
       h.servedBy(id);
@@ -79,7 +79,7 @@ describe("Cluster with many calls", () => {
   it("stays fast while effects are not polled", () => {
     const h = startCluster().connect(1);
     const stale = { type: "opened", connection: "n:1/main", attempt: 9, remote: "" } as const;
-    expect(measureMs(() => range(15_000).forEach(() => h.submit(stale))))
+    expect(measureMs(() => range(1, 15001).forEach(() => h.submit(stale))))
       .toBeLessThan(TIME_LIMIT_MS);
     expect(h.poll()).toHaveLength(15_000);
   });
@@ -94,7 +94,7 @@ describe("Cluster with large metadata", () => {
       replicaNodes: [1],
       isrNodes: [1],
     };
-    const partitions = range(60_000).map((partitionIndex) => ({ ...partition, partitionIndex }));
+    const partitions = range(1, 60001).map((partitionIndex) => ({ ...partition, partitionIndex }));
     const h = startCluster().patchMetadata(() => ({
       topics: [{ errorCode: 0, name: "t", partitions }],
     }));
@@ -107,8 +107,8 @@ describe("Cluster with large metadata", () => {
   });
 
   it("replaces 60,000 topics in use quickly", () => {
-    const h = new ClusterHarness().useTopics(range(60_000).map((i) => `t${i}`));
-    expect(measureMs(() => h.useTopics(range(60_000).map((i) => `u${i}`)))).toBeLessThan(
+    const h = new ClusterHarness().useTopics(range(1, 60001).map((i) => `t${i}`));
+    expect(measureMs(() => h.useTopics(range(1, 60001).map((i) => `u${i}`)))).toBeLessThan(
       TIME_LIMIT_MS,
     );
   });

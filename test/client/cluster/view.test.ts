@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { CLUSTER_ID, ClusterHarness, range, startCluster } from "../../support/cluster_harness.ts";
+import { CLUSTER_ID, ClusterHarness, startCluster } from "../../support/cluster_harness.ts";
+import { range } from "../../support/lists.ts";
 
 describe("Cluster.view", () => {
   it("is empty at first, and then contains the nodes sorted by ID", () => {
@@ -140,7 +141,9 @@ describe("Leader epochs in cluster metadata (KIP-320)", () => {
         [1, 2].map((nodeId) => ({ nodeId, versions: { Metadata: { max } } })),
       );
       h.setLeader(1, 5).refresh().setLeader(2, 0);
-      expect(range(responses).map(() => getLeader(h.refresh())).indexOf(2)).toBe(responses - 1);
+      expect(range(1, responses + 1).map(() => getLeader(h.refresh())).indexOf(2)).toBe(
+        responses - 1,
+      );
     });
   }
 

@@ -1,17 +1,13 @@
 // Authentication and hostile brokers, in both clients, against the fake broker.
 
 import { describe, expect, it } from "vitest";
-import {
-  type ClientError,
-  type ClusterClientOptions,
-  connectBroker,
-  connectCluster,
-} from "kafka-wire";
+import { type ClusterClientOptions, connectBroker, connectCluster } from "kafka-wire";
 import { Metadata } from "kafka-wire/messages/metadata";
 import { FakeBroker } from "kafka-wire/testing";
 import type { OAuthBearerOptions } from "../../../codec/client/connection/sasl_options.ts";
 import { Network } from "../../support/network.ts";
-import { collect, getRejection, never } from "./kit.ts";
+import { catchClientError, hang } from "../../support/promises.ts";
+import { recordMachineEvents } from "./kit.ts";
 
 const CHALLENGE = '{"status":"invalid_token"}';
 
@@ -44,8 +40,6 @@ function createWorld(kind: "broker" | "cluster", sessionLifetimeMs = 0) {
   return { clock, received, connect };
 }
 
-const getError = async (promise: Promise<unknown>) => await getRejection(promise) as ClientError;
-
 for (const kind of ["broker", "cluster"] as const) {
   describe(`OAUTHBEARER in a ${kind} client`, () => {
     it("sends the token and the extensions as in RFC 7628", async () => {
@@ -57,7 +51,7 @@ for (const kind of ["broker", "cluster"] as const) {
 
     it("fails once with the broker's reason for a rejected token", async () => {
       const { received, connect } = createWorld(kind);
-      const error = await getError(connect({ token: () => "expired" }));
+      const error = await catchClientError(connect({ token: () => "expired" }));
       expect(error).toMatchObject({ reason: "AUTH_FAILED", errorCode: 58 });
       expect(error.message).toContain(CHALLENGE);
       expect(received.length).toBe(1);
@@ -73,7 +67,7 @@ for (const kind of ["broker", "cluster"] as const) {
       ];
       for (const [token, message] of providers) {
         const { received, connect } = createWorld(kind);
-        const error = await getError(connect({ token: token as never }));
+        const error = await catchClientError(connect({ token: token as never }));
         expect(error.reason).toBe("AUTH_FAILED");
         expect(error.message).toContain(message);
         expect([error.message.includes("secret"), received]).toEqual([false, []]);
@@ -82,8 +76,8 @@ for (const kind of ["broker", "cluster"] as const) {
 
     it("times out a provider that hangs, and aborts its signal", async () => {
       const signals: AbortSignal[] = [];
-      const token = (signal: AbortSignal) => (signals.push(signal), never<string>());
-      const error = await getError(createWorld(kind).connect({ token }, false));
+      const token = (signal: AbortSignal) => (signals.push(signal), hang());
+      const error = await catchClientError(createWorld(kind).connect({ token }, false));
       expect(error.lastFailure ?? error.reason).toBe("SETUP_TIMEOUT");
       expect(error.message).toContain("waiting for the token provider");
       expect(signals.map(({ aborted }) => aborted)).toEqual([true]);
@@ -99,15 +93,20 @@ for (const kind of ["broker", "cluster"] as const) {
       await clock.advance(120_000);
       const countRejections = () => received.filter((text) => text.includes("revoked")).length;
       expect(countRejections()).toBe(1);
-      expect(await getError(call())).toMatchObject({ reason: "AUTH_FAILED", errorCode: 58 });
+      expect(await catchClientError(call())).toMatchObject({
+        reason: "AUTH_FAILED",
+        errorCode: 58,
+      });
       await clock.advance(120_000);
       const count = countRejections();
       expect(count).toBeLessThan(10);
-      expect((await getError(call())).reason).toBe("AUTH_FAILED");
+      expect((await catchClientError(call())).reason).toBe("AUTH_FAILED");
       await clock.advance(60_000);
       expect(countRejections()).toBe(count + 1);
       if ("refreshMetadata" in client) {
-        expect((await getError(clock.run(client.refreshMetadata()))).reason).toBe("AUTH_FAILED");
+        expect((await catchClientError(clock.run(client.refreshMetadata()))).reason).toBe(
+          "AUTH_FAILED",
+        );
         expect(countRejections()).toBe(count + 2);
       }
       token = "valid";
@@ -151,9 +150,9 @@ describe("a host name with control characters in metadata", () => {
           ...options,
         }),
       );
-      const events = collect(client);
+      const events = recordMachineEvents(client);
       const call = client.call(Metadata, { topics: [] }, { route: { node: 1 }, timeoutMs: 300 });
-      const error = await getError(clock.run(call));
+      const error = await catchClientError(clock.run(call));
       await clock.run(client.close());
       texts.push(error.message, error.code);
       for (const event of events) {

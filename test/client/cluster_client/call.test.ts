@@ -5,17 +5,15 @@ import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 import { Produce, type ProduceRequestInit, ProduceServer } from "kafka-wire/messages/produce";
 import { EncodeError } from "kafka-wire/runtime";
 import { FakeBroker } from "kafka-wire/testing";
+import { catchRejection, nextTurn, track } from "../../support/promises.ts";
 import {
   connected,
   createNetwork,
   Echo,
   end,
   expectNothingLeft,
-  flush,
   getDetails,
-  getRejection,
   LOST,
-  track,
   TrackedAbortController,
 } from "./kit.ts";
 
@@ -24,16 +22,16 @@ describe("BrokerClient.call", () => {
     const { client, network } = await connected();
     const Unknown = { ...Echo, name: "Unknown", key: 99 };
     const errors = [
-      await getRejection(client.call(Echo, "x", { version: 5 })),
-      await getRejection(client.call({ ...Echo, minVersion: 5 }, "x")),
-      await getRejection(client.call(Unknown, "x")),
-      await getRejection(client.call(Echo, "invalid")),
-      await getRejection(
+      await catchRejection(client.call(Echo, "x", { version: 5 })),
+      await catchRejection(client.call({ ...Echo, minVersion: 5 }, "x")),
+      await catchRejection(client.call(Unknown, "x")),
+      await catchRejection(client.call(Echo, "invalid")),
+      await catchRejection(
         client.call(DescribeCluster, { includeClusterAuthorizedOperations: 1 as never }),
       ),
     ] as Error[];
     expect(errors.map((error) => error instanceof EncodeError)).toEqual(errors.map(() => true));
-    await flush();
+    await nextTurn();
     expect(network.socket.bodies).toEqual([]);
     await client.close();
   });
@@ -53,7 +51,7 @@ describe("BrokerClient.call", () => {
     world.network.held.clear();
     const { client, network } = world;
     const calls = ["a", "x".repeat(1000), "b"].map((text) => track(client.call(Echo, text)));
-    await flush();
+    await nextTurn();
     expect(calls.map(({ state }) => state)).toEqual(["resolved", "rejected", "resolved"]);
     expect(getDetails(calls[1]!.error)).toEqual({
       reason: "FRAME_TOO_LARGE",
@@ -91,7 +89,7 @@ describe("BrokerClient.call with a signal", () => {
     await clock.advance(10);
     expect(listeners.size).toBe(1);
     network.socket.close();
-    await flush();
+    await nextTurn();
     expect([calls.map(({ state }) => state), listeners.size]).toEqual([
       Array(3).fill("rejected"),
       0,
@@ -107,9 +105,9 @@ describe("BrokerClient.call with a signal", () => {
       { length: 100 },
       (_, at) => track(client.call(Echo, `${at}`, { signal })),
     );
-    await flush();
+    await nextTurn();
     controller.abort();
-    await flush();
+    await nextTurn();
     const sent = calls.map(({ error }) => getDetails(error)["sent"]);
     expect(sent).toEqual([...Array(5).fill("maybe"), ...Array(95).fill("no")]);
     expect(network.socket.bodies.length).toBe(5);
@@ -150,7 +148,7 @@ describe("BrokerClient timeouts", () => {
       ["maybe", "no"].map((sent) => ({ reason: "CALL_TIMEOUT", sent })),
     );
     socket.release();
-    await flush();
+    await nextTurn();
     expect(socket.bodies).toEqual(["0", "1", "3"]);
     await end(world);
   });
@@ -172,10 +170,10 @@ describe("BrokerClient.send", () => {
     const { client, network: { socket } } = world;
     const unblock = socket.blockWrites();
     const sent = track(client.send(Produce, message(0), options));
-    await flush();
+    await nextTurn();
     expect(sent.state).toBe("pending");
     unblock();
-    await flush();
+    await nextTurn();
     expect(sent).toEqual({ state: "resolved", value: undefined });
     expect(socket.bodies).toMatchObject([{ acks: 0 }]);
     await end(world);
@@ -184,10 +182,10 @@ describe("BrokerClient.send", () => {
   it("rejects requests that have a response, as call() rejects those that have none", async () => {
     const { client, network } = await connected();
     const errors = [
-      await getRejection(client.call(Produce, message(0), options)),
-      await getRejection(client.send(Produce, message(-1), options)),
-      await getRejection(client.send(Produce, message(1), options)),
-      await getRejection(client.send(Echo, "x")),
+      await catchRejection(client.call(Produce, message(0), options)),
+      await catchRejection(client.send(Produce, message(-1), options)),
+      await catchRejection(client.send(Produce, message(1), options)),
+      await catchRejection(client.send(Echo, "x")),
     ] as Error[];
     expect(errors.map(String)).toEqual([
       "TypeError: Cannot call Produce with acks=0: the broker sends no response. Use send() instead.",

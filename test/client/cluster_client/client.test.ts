@@ -16,15 +16,8 @@ import { ListGroups } from "kafka-wire/messages/list-groups";
 import { Metadata } from "kafka-wire/messages/metadata";
 import { Produce } from "kafka-wire/messages/produce";
 import { DecodeError, EncodeError } from "kafka-wire/runtime";
-import {
-  ClusterWorld,
-  expectNothingLeft,
-  getFailure,
-  getRejection,
-  never,
-  track,
-  TrackedAbortController,
-} from "./kit.ts";
+import { catchRejection, hang, track } from "../../support/promises.ts";
+import { ClusterWorld, expectNothingLeft, getFailure, TrackedAbortController } from "./kit.ts";
 
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
 
@@ -81,7 +74,7 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
 
     it("rejects with the error of the encoder or decoder and stays usable", async () => {
       const { clock, client, call, close } = await setUp();
-      const fail = (promise: Promise<unknown>) => getRejection(clock.run(promise));
+      const fail = (promise: Promise<unknown>) => catchRejection(clock.run(promise));
       expect(await fail(client.call(Metadata, { topics: [{ name: 5 as never }] })))
         .toMatchObject({ name: "EncodeError", path: ["topics", 0, "name"] });
       for (const message of [undefined, null, 1]) {
@@ -131,7 +124,7 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
       };
       for (const [setting, values] of Object.entries(invalid)) {
         for (const value of values) {
-          expect(await getRejection(call({ [setting]: value })))
+          expect(await catchRejection(call({ [setting]: value })))
             .toMatchObject({ name: "OptionsError", issues: [{ setting }] });
         }
       }
@@ -292,7 +285,7 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
     it("sends nothing if the signal is already aborted", async () => {
       const { clock, call, countRequests, close } = await setUp();
       const signal = AbortSignal.abort(new Error("too late"));
-      const error = await getRejection(call({ signal })) as ClientError;
+      const error = await catchRejection(call({ signal })) as ClientError;
       expect(error).toMatchObject({ reason: "ABORTED", sent: "no" });
       expect(error.cause).toBe(signal.reason);
       expect(error.message).toContain("the signal was aborted (too late)");
@@ -305,7 +298,7 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
       const { clock, call, delayResponse, close } = await setUp();
       const controller = new AbortController();
       delayResponse(500);
-      const aborted = getRejection(call({ signal: controller.signal }));
+      const aborted = catchRejection(call({ signal: controller.signal }));
       const other = call();
       await clock.advance(100);
       controller.abort();
@@ -340,10 +333,10 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
           client.call({ ...DescribeCluster, encodeRequest: () => Uint8Array.of(0, 0) }, message, {
             version: 0,
           });
-        await getRejection(call({ route: "invalid" as never }));
-        await getRejection(client.call(DescribeCluster, large, { signal: AbortSignal.abort() }));
+        await catchRejection(call({ route: "invalid" as never }));
+        await catchRejection(client.call(DescribeCluster, large, { signal: AbortSignal.abort() }));
         const calls = Array.from({ length: count }, start);
-        const error = getRejection(start());
+        const error = catchRejection(start());
         await calls[0];
         expect(await error).toMatchObject({
           reason: "QUEUE_FULL",
@@ -360,12 +353,12 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
     it("fails pending and later calls, and returns the same promise each time", async () => {
       const { world, clock, client, call, delayResponse } = await setUp();
       delayResponse(1_000);
-      const pending = getRejection(call());
+      const pending = catchRejection(call());
       await clock.advance(10);
       const closing = client.close();
       expect(client.close()).toBe(closing);
       expect(await pending).toMatchObject({ name: "ClientError", sent: "maybe" });
-      expect(await getRejection(call())).toMatchObject({ reason: "CLOSED", sent: "no" });
+      expect(await catchRejection(call())).toMatchObject({ reason: "CLOSED", sent: "no" });
       await clock.run(closing);
       await clock.advance(600_000);
       expectNothingLeft(world);
@@ -382,7 +375,7 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
         const pending = track(call());
         await clock.advance(0);
         const closing = track(client.close({ timeoutMs: 5_000 }));
-        expect(await getRejection(call())).toMatchObject({ reason: "CLOSED" });
+        expect(await catchRejection(call())).toMatchObject({ reason: "CLOSED" });
         await clock.advance(expectedMs - 1);
         expect([pending.state, closing.state]).toEqual(["pending", "pending"]);
         await clock.advance(1);
@@ -408,7 +401,7 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
         (dial) => (target, signal) =>
           dial(target, signal).then((duplex) => ({
             ...duplex,
-            close: () => (duplex.close!(), never<void>()),
+            close: () => (duplex.close!(), hang()),
           })),
       );
       const startMs = clock.nowMs();
@@ -419,7 +412,7 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
     it("rejects invalid options and leaves the client open", async () => {
       const { clock, client, call, close } = await setUp();
       for (const options of [null, 5_000, { drainTimeout: 5 }, { timeoutMs: -1 }]) {
-        expect(await getRejection(client.close(options as never))).toMatchObject({
+        expect(await catchRejection(client.close(options as never))).toMatchObject({
           name: "OptionsError",
         });
       }
@@ -442,7 +435,7 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
         expect(world.dialled).toEqual(["b2:9092"]);
       }
       for (const redirector of ["b1 b2", Promise.resolve("b1 => b2")]) {
-        expect(await getRejection(connect(never, { redirector }))).toMatchObject({
+        expect(await catchRejection(connect(hang, { redirector }))).toMatchObject({
           name: "OptionsError",
         });
       }
@@ -453,7 +446,7 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
       const { clock } = world;
       world.broker(1).injectFault({ kind: "blackHole" });
       const controller = new TrackedAbortController();
-      const connecting = getRejection(
+      const connecting = catchRejection(
         connect(world.network.dial, { clock, signal: controller.signal }),
       );
       await clock.advance(1_000);
@@ -465,7 +458,7 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
 
     it("does not dial if the signal is already aborted", async () => {
       const { dial, dials } = new ClusterWorld().network;
-      expect(await getRejection(connect(dial, { signal: AbortSignal.abort() })))
+      expect(await catchRejection(connect(dial, { signal: AbortSignal.abort() })))
         .toMatchObject({ reason: "ABORTED" });
       expect(dials).toEqual([]);
     });

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { Clock } from "kafka-wire";
 import { systemClock } from "../../../codec/client/driver/clock.ts";
-import { connected, createNetwork, Echo, end, getFailure, track } from "./kit.ts";
+import { track } from "../../support/promises.ts";
+import { connected, createNetwork, Echo, end, getFailure } from "./kit.ts";
 
 describe("the timer of a BrokerClient", () => {
   it("is the only one", async () => {

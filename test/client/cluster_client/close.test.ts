@@ -1,21 +1,19 @@
 import { describe, expect, it } from "vitest";
 import type { Dial } from "kafka-wire";
+import { hang, nextTurn, track } from "../../support/promises.ts";
 import {
-  collect,
   connected,
   connecting,
   createNetwork,
   Echo,
   end,
   expectNothingLeft,
-  flush,
   getDetails,
   getFailure,
   LOST,
-  never,
   Pipe,
   piped,
-  track,
+  recordMachineEvents,
 } from "./kit.ts";
 
 const CLOSED = { reason: "CLOSED", sent: "no" };
@@ -30,7 +28,7 @@ describe("BrokerClient.close", () => {
       call.catch(() => settled.push(text));
       return track(call);
     });
-    await flush();
+    await nextTurn();
     await client.close();
     const local = { reason: "LOCAL_CLOSE", sent: "maybe" };
     expect(calls.map(({ error }) => getDetails(error))).toEqual([local, local, CLOSED, CLOSED]);
@@ -41,7 +39,7 @@ describe("BrokerClient.close", () => {
   it("fails a call that waits for its retry with CLOSED, and not with its last failure", async () => {
     const { client, network, clock } = await connected();
     const call = track(client.call(Echo, "x", { idempotent: true }));
-    await flush();
+    await nextTurn();
     network.socket.close();
     await clock.advance(1);
     await client.close();
@@ -68,17 +66,17 @@ describe("BrokerClient.close", () => {
       const hangsIn = (name: string) => state === name && network.sockets[0]?.isActive === false;
       const world = await connected({
         tls: true,
-        redirector: () => hangsIn("redirecting") ? never<null>() : null,
+        redirector: () => hangsIn("redirecting") ? hang() : null,
         dialer: {
-          resolve: (...args) => hangsIn("resolving") ? never() : resolve(...args),
-          open: (...args) => hangsIn("tcp") ? never() : open(...args),
-          secure: (...args) => hangsIn("tls") ? never() : secure(...args),
+          resolve: (...args) => hangsIn("resolving") ? hang() : resolve(...args),
+          open: (...args) => hangsIn("tcp") ? hang() : open(...args),
+          secure: (...args) => hangsIn("tls") ? hang() : secure(...args),
         },
       }, network);
-      const events = collect(world.client);
+      const events = recordMachineEvents(world.client);
       network.held.add("ApiVersions");
       network.socket.close();
-      await flush();
+      await nextTurn();
       const call = track(world.client.call(Echo, "x"));
       await world.clock.advance(state === "backoff" ? 0 : 100);
       await end(world);
@@ -96,14 +94,14 @@ describe("BrokerClient.close", () => {
     await attempt.clock.advance(5000);
     expect(attempt.connecting.state).toBe("rejected");
     open();
-    await flush();
+    await nextTurn();
     expect(pipe.ended).toEqual({ cancel: 1, close: 0, abort: 1, free: 0 });
   });
 
   const fail = () => {
     throw new Error("no");
   };
-  for (const [what, hook] of [["hang", never], ["throw", fail]] as const) {
+  for (const [what, hook] of [["hang", hang], ["throw", fail]] as const) {
     it(`takes at most one second if the streams ${what}`, async () => {
       for (const name of ["write", "cancel", "close", "abort", "free"]) {
         for (const timeoutMs of [0, 10]) {
@@ -132,10 +130,10 @@ describe("BrokerClient.close with timeoutMs", () => {
   it("fails requests in flight if the broker disconnects", async () => {
     const world = await connected();
     const call = track(world.client.call(Echo, "a"));
-    await flush();
+    await nextTurn();
     const closing = track(world.client.close({ timeoutMs: 1000 }));
     world.network.socket.close();
-    await flush();
+    await nextTurn();
     expect(closing.state).toBe("resolved");
     expect(getDetails(call.error)).toEqual({ ...LOST, reason: "PEER_CLOSED" });
     expectNothingLeft(world);

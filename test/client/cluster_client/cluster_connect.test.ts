@@ -2,7 +2,8 @@ import { describe, expect, it } from "vitest";
 import type { ClusterClientOptions } from "kafka-wire";
 import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 import type { FakeNodeOptions } from "../../../codec/testing/node_options.ts";
-import { ClusterWorld, expectNothingLeft, getRejection, SERVERS, track } from "./kit.ts";
+import { catchRejection, track } from "../../support/promises.ts";
+import { ClusterWorld, expectNothingLeft, SERVERS } from "./kit.ts";
 
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
 
@@ -88,7 +89,7 @@ describe("connectCluster when the bootstrap servers fail", () => {
       advertised: last,
       dialled: last,
     });
-    const message = String(await getRejection(connecting));
+    const message = String(await catchRejection(connecting));
     for (const address of SERVERS.split(", ")) expect(message).toContain(address);
     expectNothingLeft(world);
   });
@@ -96,7 +97,7 @@ describe("connectCluster when the bootstrap servers fail", () => {
   it("lists at most ten servers in the error", async () => {
     const bootstrapServers = Array.from({ length: 30 }, (_, i) => `h${i}:9092`);
     const world = new ClusterWorld();
-    const message = String(await getRejection(world.run(world.connecting({ bootstrapServers }))));
+    const message = String(await catchRejection(world.run(world.connecting({ bootstrapServers }))));
     expect(new Set(message.match(/h\d+:9092/g)).size).toBe(10);
     expect(message).toContain("and 20 more");
     expectNothingLeft(world);
@@ -139,7 +140,7 @@ describe("connectCluster when the bootstrap servers fail", () => {
     const world = faulty("refuse", 1, 2);
     world.broker(3).injectFault({ kind: "silence", times: Infinity });
     const message = String(
-      await getRejection(world.run(
+      await catchRejection(world.run(
         world.connecting({ defaultApiTimeoutMs: 500 }),
       )),
     );

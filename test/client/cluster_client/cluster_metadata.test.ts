@@ -4,13 +4,8 @@ import type { ClusterView } from "kafka-wire/client-parts";
 import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 import { MetadataServer } from "kafka-wire/messages/metadata";
 
-import {
-  ClusterWorld,
-  expectNothingLeft,
-  getDetails,
-  track,
-  TrackedAbortController,
-} from "./kit.ts";
+import { track } from "../../support/promises.ts";
+import { ClusterWorld, expectNothingLeft, getDetails, TrackedAbortController } from "./kit.ts";
 
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
-import { ClusterWorld, track } from "./kit.ts";
+import { track } from "../../support/promises.ts";
+import { ClusterWorld } from "./kit.ts";
 
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
 const route = { node: 2 };

@@ -3,7 +3,8 @@ import type { ClusterClient } from "kafka-wire";
 import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 import { Metadata } from "kafka-wire/messages/metadata";
 import type { Api } from "kafka-wire/runtime";
-import { ClusterWorld, getRejection, track } from "./kit.ts";
+import { catchRejection, track } from "../../support/promises.ts";
+import { ClusterWorld } from "./kit.ts";
 
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
 const REENTRANCY_ERROR =
@@ -76,7 +77,7 @@ describe("a custom encoder on a ClusterClient", () => {
     const api = withHooks({ encoding: () => client.useTopics(null) });
     const route = { node: 2 };
     const [own, other] = await Promise.all([
-      getRejection(world.run(client.call(api, DESCRIBE_CLUSTER, { route }))),
+      catchRejection(world.run(client.call(api, DESCRIBE_CLUSTER, { route }))),
       world.run(client.call(Metadata, { topics: [] }, { route })),
     ]);
     expect(`${own}`).toBe(REENTRANCY_ERROR);

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { type BrokerClientOptions, connectBroker } from "kafka-wire";
 import { FakeBroker, type Fault } from "kafka-wire/testing";
 import type { Network } from "../../support/network.ts";
+import { hang, nextTurn } from "../../support/promises.ts";
 import {
   ADVERTISED,
   connected,
@@ -10,9 +11,7 @@ import {
   Echo,
   end,
   expectNothingLeft,
-  flush,
   getDetails,
-  never,
 } from "./kit.ts";
 
 const COMMON = { sent: "no", advertised: ADVERTISED, dialled: ADVERTISED };
@@ -59,10 +58,10 @@ describe("connectBroker", () => {
         connectTimeoutMs: null,
         socketConnectionSetupTimeoutMaxMs: 30_000,
       };
-      const { clock, connecting: attempt } = await connecting({ ...options, dialer: never });
+      const { clock, connecting: attempt } = await connecting({ ...options, dialer: hang });
       while (attempt.state === "pending") {
         clock.step(Infinity);
-        await flush();
+        await nextTurn();
       }
       waits.add(clock.nowMs());
     }
@@ -151,7 +150,7 @@ describe("connectBroker with a signal", () => {
     );
     await attempt.clock.advance(500);
     controller.abort();
-    await flush();
+    await nextTurn();
     expect(getDetails(attempt.connecting.error))
       .toEqual({
         ...COMMON,

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { connectBroker, connectCluster } from "kafka-wire";
 import { FakeBroker, memoryDial } from "kafka-wire/testing";
 import * as node from "../../../mod.ts";
-import { getRejection } from "./kit.ts";
+import { catchRejection } from "../../support/promises.ts";
 
 const PASSWORD = "correct-horse";
 
@@ -59,7 +59,7 @@ describe("a password", () => {
   };
   for (const [place, run] of Object.entries(mistakes)) {
     it(`that is passed as ${place} does not appear in the error`, async () => {
-      const error = await getRejection(Promise.resolve().then<unknown>(run));
+      const error = await catchRejection(Promise.resolve().then<unknown>(run));
       expect(error).toBeInstanceOf(node.OptionsError);
       expect(print(error)).not.toContain(PASSWORD);
     });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { BrokerClientOptions, Dialer, RedirectDecision, RedirectInput } from "kafka-wire";
 import { createSocketError } from "../../support/network.ts";
+import { catchRejection, nextTurn } from "../../support/promises.ts";
 import {
   ADDRESS,
   ADVERTISED,
@@ -10,10 +11,8 @@ import {
   Echo,
   end,
   expectNothingLeft,
-  flush,
   getDetails,
   getFailure,
-  getRejection,
   Pipe,
 } from "./kit.ts";
 
@@ -72,7 +71,7 @@ describe("a dialer with resolve(), open() and secure()", () => {
     const steps = recordSteps({ tls: true, redirector: "* => gw.test" }, {
       capabilities: { tlsNames: false },
     });
-    expect(await getRejection(steps)).toMatchObject({
+    expect(await catchRejection(steps)).toMatchObject({
       issues: [{ code: "TLS_NAMES_UNSUPPORTED" }],
     });
   });
@@ -157,7 +156,7 @@ describe("a dialer failure", () => {
       });
       expect(signal).toMatchObject({ aborted: true });
       finish();
-      await flush();
+      await nextTurn();
       expect(late.ended.free).toBe(step === "resolve" ? 0 : 1);
       expectNothingLeft(attempt);
     });
@@ -196,7 +195,7 @@ describe("an asynchronous redirector", () => {
     await attempt.clock.advance(10_000);
     expect(attempt.connecting.error).toMatchObject({ reason: "SETUP_TIMEOUT", phase: "redirect" });
     decide({ type: "keep" });
-    await flush();
+    await nextTurn();
     expect(attempt.network.dials).toEqual([]);
     expectNothingLeft(attempt);
   });

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { ClientError } from "kafka-wire";
 import { createFailureError } from "../../../codec/client/errors/causes.ts";
-import { connected, connecting, Echo, flush, getRejection, track } from "./kit.ts";
+import { catchRejection, nextTurn, track } from "../../support/promises.ts";
+import { connected, connecting, Echo } from "./kit.ts";
 
 describe("ClientError", () => {
   it("has only the properties that are known", () => {
@@ -34,7 +35,7 @@ describe("ClientError", () => {
   it("states whether the request of a failed call was sent", async () => {
     const { client, clock } = await connected({ maxInFlightRequestsPerConnection: 1 });
     const errors = ["a", "b"].map((text) =>
-      getRejection(client.call(Echo, text, { timeoutMs: 100 }))
+      catchRejection(client.call(Echo, text, { timeoutMs: 100 }))
     );
     await clock.advance(100);
     expect((await Promise.all(errors)).map(String)).toEqual(
@@ -53,8 +54,8 @@ describe("ClientError", () => {
     const { client, network, clock } = await connected();
     track(client.call(Echo, "lost"));
     network.socket.close("ECONNRESET");
-    await flush();
-    const error = getRejection(client.call(Echo, "a", { timeoutMs: 10 }));
+    await nextTurn();
+    const error = catchRejection(client.call(Echo, "a", { timeoutMs: 10 }));
     await clock.advance(10);
     expect(String(await error)).toMatch(/CALL_TIMEOUT.*b1\.internal.* reset/);
     await client.close();

@@ -1,17 +1,10 @@
 import { describe, expect, it } from "vitest";
 import type { ClientEvent } from "kafka-wire";
 import { receiveRepeats } from "../../../codec/client/cluster_client/repeated_events.ts";
+import { track } from "../../support/promises.ts";
 import { captureWarnings } from "../../support/warnings.ts";
 import { LOADING, ONE_BROKER, Scenario } from "../consumer/harness.ts";
-import {
-  ClusterWorld,
-  connected,
-  createNetwork,
-  Echo,
-  end,
-  expectNothingLeft,
-  track,
-} from "./kit.ts";
+import { ClusterWorld, connected, createNetwork, Echo, end, expectNothingLeft } from "./kit.ts";
 
 function summarize(events: readonly ClientEvent[]): string[] {
   return events.map(({ level, type }) => `${level} ${type}`);

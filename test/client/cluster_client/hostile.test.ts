@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { type BrokerClient, ClientError, type Dialer } from "kafka-wire";
 import type { Api } from "kafka-wire/runtime";
 import { FakeBroker } from "kafka-wire/testing";
+import { catchRejection, nextTurn, track } from "../../support/promises.ts";
 import {
   connected,
   connecting,
@@ -11,12 +12,9 @@ import {
   Echo,
   end,
   expectNothingLeft,
-  flush,
   getDetails,
-  getRejection,
   Pipe,
   piped,
-  track,
 } from "./kit.ts";
 
 function throwing(): never {
@@ -183,12 +181,12 @@ describe("a BrokerClient tolerates a dialer that", () => {
       calls.push(track(client.call(Echo, "from inside")));
     };
     network.socket.close();
-    await flush();
+    await nextTurn();
     calls.push(track(client.call(Echo, "from outside")));
     await clock.advance(50);
     expect(network.socket.bodies).toEqual(["from outside", "from inside"]);
     network.socket.close();
-    await flush();
+    await nextTurn();
     expect(calls.map(({ state }) => state)).toEqual(["rejected", "rejected"]);
     use = () => void client.close();
     calls.push(track(client.call(Echo, "never")));
@@ -213,7 +211,7 @@ describe("a BrokerClient tolerates a dialer that", () => {
     const { client } = world;
     for (let i = 0; i < 4; i++) {
       const call = track(client.call(Echo, "x"));
-      await flush();
+      await nextTurn();
       network.socket.close();
       await world.clock.advance(50);
       expect(call.state).toBe("rejected");
@@ -235,7 +233,7 @@ describe("a BrokerClient tolerates a socket write that", () => {
   it("closes the client", async () => {
     const world = await connectWithWriteHook((client) => void client.close());
     const calls = ["a", "b", "c"].map((text) => track(world.client.call(Echo, text)));
-    await flush();
+    await nextTurn();
     expect(calls.map(({ error }) => getDetails(error)["reason"])).toEqual([
       "LOCAL_CLOSE",
       "CLOSED",
@@ -251,8 +249,8 @@ describe("a BrokerClient tolerates a socket write that", () => {
     const calls = [...controllers].map(([text, { signal }]) =>
       track(world.client.call(Echo, text, { signal }))
     );
-    await flush();
-    for (let i = 0; i < 3; i++, await flush()) {
+    await nextTurn();
+    for (let i = 0; i < 3; i++, await nextTurn()) {
       world.network.socket.release(1);
     }
     expect(calls.map(({ error }) => getDetails(error)["sent"])).toEqual([
@@ -271,7 +269,7 @@ describe("a BrokerClient tolerates a socket write that", () => {
         throw error;
       };
       const call = track(world.client.call(Echo, "x"));
-      await flush();
+      await nextTurn();
       expect(getDetails(call.error)["reason"]).toBe("PEER_CLOSED");
       await end(world);
     }
@@ -297,7 +295,7 @@ describe("BrokerClient.call with a message that has a getter", () => {
       { text: Symbol("no") as never },
     ];
     const errors = await Promise.all(
-      odd.map((message) => getRejection(client.call(Read, message))),
+      odd.map((message) => catchRejection(client.call(Read, message))),
     );
     expect(errors[0]).toBe(error);
     expect(errors.slice(1).map((error) => (error as Error).name)).toEqual([
@@ -305,7 +303,7 @@ describe("BrokerClient.call with a message that has a getter", () => {
       "TypeError",
     ]);
     const call = client.call(Read, { text: "next" });
-    await flush();
+    await nextTurn();
     network.socket.release(1);
     expect(await call).toBe("next");
     await client.close();
@@ -321,7 +319,7 @@ describe("BrokerClient.call with a message that has a getter", () => {
         return "aborted";
       },
     }, { signal: controller.signal }));
-    await flush();
+    await nextTurn();
     expect([getDetails(aborting.error)["reason"], getDetails(aborting.error)["sent"]]).toEqual([
       "ABORTED",
       "no",
@@ -332,7 +330,7 @@ describe("BrokerClient.call with a message that has a getter", () => {
         return "closed";
       },
     }));
-    await flush();
+    await nextTurn();
     expect([getDetails(closing.error)["reason"], getDetails(closing.error)["sent"]]).toEqual([
       "CLOSED",
       "no",
@@ -350,7 +348,7 @@ describe("BrokerClient.call with a message that has a getter", () => {
         return "outer";
       },
     })));
-    await flush();
+    await nextTurn();
     expect(network.socket.bodies).toEqual(["inner", "outer"]);
     await client.close();
     expect(calls.map(({ state }) => state)).toEqual(["rejected", "rejected"]);
@@ -377,15 +375,15 @@ describe("BrokerClient.call with a custom Api object", () => {
       const first = waits && ["first", "second"].map((text) => track(client.call(Echo, text)));
       const calls = odd.map((api) => track(client.call(api, "x")));
       const last = track(client.call(Echo, "last"));
-      await flush();
+      await nextTurn();
       for (const _ of first || []) {
         network.socket.release(1);
-        await flush();
+        await nextTurn();
       }
       const states = calls.map(({ state }) => state);
       expect(states).toEqual(odd.map(() => "rejected"));
       network.socket.release(1);
-      await flush();
+      await nextTurn();
       expect(last.value).toBe("last");
     }
     expect(network.socket.bodies).toEqual(["last", "first", "second", "last"]);
@@ -414,9 +412,9 @@ describe("BrokerClient.call with a custom Api object", () => {
       const call = track(
         client.call({ ...Echo, throttlesFrom: 0, decodeResponse } as never, "x" as never),
       );
-      await flush();
+      await nextTurn();
       network.socket.release(1);
-      await flush();
+      await nextTurn();
       expect(call).toEqual(outcome);
     }
     expect(network.sockets.length).toBe(1);
@@ -440,7 +438,7 @@ describe("BrokerClient.call with a custom Api object", () => {
     }
     const { client, network } = await connected();
     const calls = [client.call(new Own(), "a"), client.call(new Own(), "b", { version: 2 })];
-    await flush();
+    await nextTurn();
     network.socket.release(1);
     network.socket.release(1);
     expect(await Promise.all(calls)).toEqual(["a!!", "b!!"]);
@@ -453,7 +451,7 @@ describe("a BrokerClient whose broker reports an inverted version range", () => 
     const broker = new FakeBroker();
     broker.versions = { Echo: { min: 4, max: 2 } };
     const { client } = await connected({}, createNetwork(broker));
-    const error = await getRejection(client.call(Echo, "x"));
+    const error = await catchRejection(client.call(Echo, "x"));
     expect((error as Error).name).toBe("EncodeError");
     await client.close();
   });
@@ -479,7 +477,7 @@ describe("ClientError", () => {
     controller.abort();
     await clock.advance(490);
     network.socket.close();
-    await flush();
+    await nextTurn();
     await client.close();
     const reasons = calls.map(({ error }) => getDetails(error)["reason"]);
     expect(reasons).toEqual(["CALL_TIMEOUT", "ABORTED", "CALL_TIMEOUT", "CLOSED", "CLOSED"]);

@@ -20,6 +20,7 @@ import type { BaseClient } from "../../../codec/client/cluster_client/client.ts"
 import type { MachineEvent } from "../../../codec/client/cluster_client/events.ts";
 import type { FakeNodeOptions } from "../../../codec/testing/node_options.ts";
 import { Network, type Socket } from "../../support/network.ts";
+import { catchRejection, nextTurn, track, type Tracked } from "../../support/promises.ts";
 
 // One broker
 
@@ -214,7 +215,7 @@ export class ClusterWorld {
   /** Connects the client. */
   async begin(options: Partial<ClusterClientOptions> = {}): Promise<this> {
     this.client = await this.run(this.connecting(options));
-    this.events = collect(this.client);
+    this.events = recordMachineEvents(this.client);
     return this;
   }
 
@@ -243,14 +244,9 @@ export class ClusterWorld {
 
 // Promises
 
-/** Waits until all pending promise callbacks have run. */
-export function flush(): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, 0));
-}
-
 /** Polls a condition that depends on real I/O or Web Crypto. */
 export async function until(holds: () => boolean): Promise<void> {
-  for (let i = 0; i < 10_000 && !holds(); i++) await flush();
+  for (let i = 0; i < 10_000 && !holds(); i++) await nextTurn();
   if (!holds()) throw new Error("The condition did not become true.");
 }
 
@@ -278,35 +274,6 @@ export class TrackedAbortController extends AbortController {
 
 type AddListener = (type: string, listener: () => void) => void;
 
-/** Returns a promise that never settles. */
-export function never<T>(): Promise<T> {
-  return new Promise(() => {});
-}
-
-/** The state of a promise. */
-export interface Tracked<T> {
-  state: "pending" | "resolved" | "rejected";
-  value?: T;
-  error?: unknown;
-}
-
-/** Makes the state of a promise readable without awaiting it. */
-export function track<T>(promise: Promise<T>): Tracked<T> {
-  const tracked: Tracked<T> = { state: "pending" };
-  promise.then(
-    (value) => Object.assign(tracked, { state: "resolved", value }),
-    (error) => Object.assign(tracked, { state: "rejected", error }),
-  );
-  return tracked;
-}
-
-/** Returns the error that a promise rejects with. */
-export async function getRejection(promise: Promise<unknown>): Promise<unknown> {
-  const outcome = await promise.then((value) => ({ value }), (error) => ({ error }));
-  if ("error" in outcome) return outcome.error;
-  throw new Error("Expected a rejection.");
-}
-
 /** Returns the properties of a `ClientError`, without its name and the parts of its message. */
 export function getDetails(error: unknown): Record<string, unknown> {
   if (!(error instanceof ClientError)) throw new Error(`Expected a ClientError, got ${error}.`);
@@ -316,11 +283,11 @@ export function getDetails(error: unknown): Record<string, unknown> {
 
 /** Returns the properties of the `ClientError` that a promise rejects with. */
 export async function getFailure(promise: Promise<unknown>): Promise<Record<string, unknown>> {
-  return getDetails(await getRejection(promise));
+  return getDetails(await catchRejection(promise));
 }
 
 /** Returns an array that fills with the events of the client's machine. */
-export function collect(client: Client): MachineEvent[] {
+export function recordMachineEvents(client: Client): MachineEvent[] {
   const events: MachineEvent[] = [];
   (client as unknown as BaseClient).observe((event) => events.push(event));
   return events;

@@ -6,9 +6,10 @@ import {
   connectProducer,
   OptionsError,
 } from "kafka-wire";
-import { ClusterWorld, getRejection, never } from "./kit.ts";
+import { catchRejection, hang } from "../../support/promises.ts";
+import { ClusterWorld } from "./kit.ts";
 
-const authenticator = { mechanism: "SCRAM-SHA-512", start: () => ({ respond: never }) };
+const authenticator = { mechanism: "SCRAM-SHA-512", start: () => ({ respond: hang }) };
 const plain = { mechanism: "PLAIN", username: "alice", password: "alice-secret" };
 
 for (
@@ -23,7 +24,7 @@ for (
   const getError = async (options: object): Promise<OptionsError> => {
     const world = new ClusterWorld();
     const all = { ...address, dialer: world.network.dial, clock: world.clock, ...options };
-    const error = await getRejection(connect(all as never));
+    const error = await catchRejection(connect(all as never));
     expect(error).toBeInstanceOf(OptionsError);
     expect([world.dialled, world.clock.pending]).toEqual([[], 0]);
     return error as OptionsError;

@@ -1,17 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { EncodeError } from "kafka-wire/runtime";
 import { FakeBroker } from "kafka-wire/testing";
-import {
-  ADVERTISED,
-  connected,
-  createNetwork,
-  Echo,
-  end,
-  flush,
-  getDetails,
-  LOST,
-  track,
-} from "./kit.ts";
+import { nextTurn, track } from "../../support/promises.ts";
+import { ADVERTISED, connected, createNetwork, Echo, end, getDetails, LOST } from "./kit.ts";
 
 const COMMON = { advertised: ADVERTISED, dialled: ADVERTISED };
 
@@ -23,14 +14,14 @@ describe("a BrokerClient that loses its connection", () => {
       const world = await connected();
       const { client, network, clock } = world;
       const calls = Array.from({ length: 8 }, (_, at) => track(client.call(Echo, `${at}`)));
-      await flush();
+      await nextTurn();
       const [first] = network.sockets;
       expect(first!.bodies).toEqual(["0", "1", "2", "3", "4"]);
       first!.release(1);
-      await flush();
+      await nextTurn();
       expect(first!.bodies.at(-1)).toBe("5");
       first!.close(code);
-      await flush();
+      await nextTurn();
       expect(calls.map(({ state }) => state)).toEqual([
         "resolved",
         ...Array(5).fill("rejected"),
@@ -46,7 +37,7 @@ describe("a BrokerClient that loses its connection", () => {
       expect(network.socket.bodies).toEqual(["6", "7"]);
       network.socket.release(1);
       network.socket.release(1);
-      await flush();
+      await nextTurn();
       expect(calls.slice(6).map(({ value }) => value)).toEqual(["6", "7"]);
       await end(world);
     });
@@ -56,7 +47,7 @@ describe("a BrokerClient that loses its connection", () => {
     const world = await connected({ maxInFlightRequestsPerConnection: 1 });
     const { client, network, clock } = world;
     const calls = [client.call(Echo, "a", { idempotent: true }), client.call(Echo, "b")];
-    await flush();
+    await nextTurn();
     network.held.clear();
     network.socket.close();
     expect(await clock.run(Promise.all(calls))).toEqual(["a", "b"]);
@@ -72,10 +63,10 @@ describe("a BrokerClient that loses its connection", () => {
     expect(network.sockets.length).toBe(1);
     expect(clock.pending).toBe(0);
     const call = track(client.call(Echo, "now"));
-    await flush();
+    await nextTurn();
     expect(network.sockets.length).toBe(2);
     network.socket.release(1);
-    await flush();
+    await nextTurn();
     expect(call.value).toBe("now");
     await end(world);
   });
@@ -87,7 +78,7 @@ describe("calls that wait for a BrokerClient to reconnect", () => {
     const { client, network, clock } = world;
     const call = (text: string) => void track(client.call(Echo, text));
     network.socket.close();
-    await flush();
+    await nextTurn();
     network.onRequest = ({ body }) => void (`${body}` === "a" && call("c"));
     call("a");
     call("b");
@@ -101,7 +92,7 @@ describe("calls that wait for a BrokerClient to reconnect", () => {
     const { client, clock, network } = world;
     network.socket.listener.mode = "down";
     network.socket.close();
-    await flush();
+    await nextTurn();
     const short = track(client.call(Echo, "short", { timeoutMs: 500 }));
     const long = track(client.call(Echo, "long"));
     await clock.advance(499);
@@ -118,7 +109,7 @@ describe("calls that wait for a BrokerClient to reconnect", () => {
     network.heal();
     await clock.advance(1000);
     network.socket.release(1);
-    await flush();
+    await nextTurn();
     expect(network.socket.bodies).toEqual(["long"]);
     expect(long.value).toBe("long");
     await end(world);
@@ -129,7 +120,7 @@ describe("calls that wait for a BrokerClient to reconnect", () => {
     const { client, clock, network } = world;
     network.socket.listener.mode = "blackHole";
     network.socket.close();
-    await flush();
+    await nextTurn();
     const call = track(client.call(Echo, "x", { timeoutMs: 1000 }));
     await clock.advance(1000);
     expect(getDetails(call.error)).toEqual({ reason: "CALL_TIMEOUT", sent: "no" });
@@ -143,7 +134,7 @@ describe("calls that wait for a BrokerClient to reconnect", () => {
     const world = await connected({ maxInFlightRequestsPerConnection: 1 });
     const { client, network, clock } = world;
     network.socket.close("ECONNRESET");
-    await flush();
+    await nextTurn();
     const first = track(client.call(Echo, "a"));
     const second = track(client.call(Echo, "b", { timeoutMs: 100 }));
     await clock.advance(50);
@@ -159,7 +150,7 @@ describe("calls that wait for a BrokerClient to reconnect", () => {
     const world = await connected({}, createNetwork(broker));
     const { client, network, clock } = world;
     network.socket.close();
-    await flush();
+    await nextTurn();
     const calls = [
       client.call(Echo, "any"),
       client.call(Echo, "four", { version: 4 }),

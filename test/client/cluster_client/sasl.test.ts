@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { FakeBroker } from "kafka-wire/testing";
 import type { SaslExchange } from "../../../codec/client/connection/sasl_authenticator.ts";
 import { startScram } from "../../../codec/client/sasl/scram.ts";
+import { hang, nextTurn } from "../../support/promises.ts";
 import { rfc7677 } from "../sasl/exchanges.ts";
 import {
   ADVERTISED,
@@ -12,9 +13,7 @@ import {
   Echo,
   end,
   expectNothingLeft,
-  flush,
   getDetails,
-  never,
   until,
 } from "./kit.ts";
 
@@ -79,7 +78,7 @@ describe("BrokerClient SASL", () => {
   for (
     const [sasl, reason, errorCode] of [
       [{ ...PLAIN, username: "bob" }, "AUTH_FAILED", 58],
-      [{ mechanism: "OTHER", start: () => ({ respond: never<never> }) }, "SASL_UNSUPPORTED", 33],
+      [{ mechanism: "OTHER", start: () => ({ respond: hang }) }, "SASL_UNSUPPORTED", 33],
     ] as const
   ) {
     it(`does not retry after ${reason}, and keeps the password out of the error`, async () => {
@@ -129,7 +128,7 @@ describe("BrokerClient SASL", () => {
     expect(getDetails(attempt.connecting.error))
       .toEqual({ ...COMMON, reason: "SETUP_TIMEOUT", code: "MECHANISM" });
     finish();
-    await flush();
+    await nextTurn();
     expectNothingLeft(attempt);
   });
 

@@ -1,16 +1,15 @@
 import { describe, expect, it } from "vitest";
 
+import { nextTurn, track } from "../../support/promises.ts";
 import {
-  collect,
   connected,
   Echo,
   end,
-  flush,
   getDetails,
   LOST,
   type Pipe,
   piped,
-  track,
+  recordMachineEvents,
   type World,
 } from "./kit.ts";
 import { createSocketError } from "../../support/network.ts";
@@ -35,7 +34,7 @@ describe("a BrokerClient whose broker stops reading", () => {
     ]);
     expect(socket.bodies).toEqual(["0"]);
     unblock();
-    await flush();
+    await nextTurn();
     expect(socket.bodies).toEqual(["0", "2"]);
     await end(world);
   });
@@ -57,11 +56,11 @@ describe("the bytes from a dialer", () => {
   it("close the connection if a chunk is not a Uint8Array", async () => {
     for (const chunk of ["text", new ArrayBuffer(4), [1, 2], undefined, null, 5, {}]) {
       const { client, pipe, clock } = await piped();
-      const events = collect(client);
+      const events = recordMachineEvents(client);
       const call = track(client.call(Echo, "x"));
-      await flush();
+      await nextTurn();
       pipe.source.enqueue(chunk as never);
-      await flush();
+      await nextTurn();
       expect(getDetails(call.error)).toEqual({
         ...LOST,
         reason: "PEER_CLOSED",
@@ -113,11 +112,11 @@ describe("the end of a dialer's streams", () => {
   for (const [name, [stop, reason, code]] of Object.entries(ends)) {
     it(`is reported once and releases the socket once when ${name}`, async () => {
       const { client, pipe, clock } = await piped();
-      const events = collect(client);
+      const events = recordMachineEvents(client);
       const call = track(client.call(Echo, "x"));
-      await flush();
+      await nextTurn();
       stop(pipe);
-      await flush();
+      await nextTurn();
       expect(getDetails(call.error)).toEqual({ ...LOST, reason, code });
       expect(disconnects(events).length).toBe(1);
       expect(pipe.ended.free).toBe(1);
@@ -130,9 +129,9 @@ describe("the end of a dialer's streams", () => {
   it("is noticed on either stream of an idle connection", async () => {
     for (const [stop] of Object.values(ends)) {
       const { client, pipe } = await piped();
-      const events = collect(client);
+      const events = recordMachineEvents(client);
       stop(pipe);
-      await flush();
+      await nextTurn();
       expect(disconnects(events)).toMatchObject([{ reason: "PEER_IDLE_CLOSE", phase: "ready" }]);
       expect(pipe.ended.free).toBe(1);
       await client.close();

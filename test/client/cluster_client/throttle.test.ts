@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { BrokerClientOptions } from "kafka-wire";
 import type { Api } from "kafka-wire/runtime";
-import { collect, connected, Echo, end, flush, track } from "./kit.ts";
+import { nextTurn, track } from "../../support/promises.ts";
+import { connected, Echo, end, recordMachineEvents } from "./kit.ts";
 
 /** An API whose response text is its throttle time, from version 3. */
 const Throttled: Api<string, { text: string; throttleTimeMs: number }> = {
@@ -25,11 +26,11 @@ describe("a throttled BrokerClient (KIP-219)", () => {
     const world = await connected(options);
     const { client, clock } = world;
     const { socket } = world.network;
-    const events = collect(client);
+    const events = recordMachineEvents(client);
     const first = track(client.call(Throttled, "250"));
-    await flush();
+    await nextTurn();
     socket.release(1);
-    await flush();
+    await nextTurn();
     expect(first.value).toEqual({ text: "250", throttleTimeMs: 250 });
     expect(throttled(events)).toMatchObject([{ untilMs: clock.nowMs() + 250 }]);
     const calls = ["a", "b"].map((text) => track(client.call(Echo, text)));
@@ -39,7 +40,7 @@ describe("a throttled BrokerClient (KIP-219)", () => {
     expect(socket.bodies).toEqual(["250", "a", "b"]);
     socket.release(1);
     socket.release(1);
-    await flush();
+    await nextTurn();
     expect(calls.map(({ value }) => value)).toEqual(["a", "b"]);
     await end(world);
   });
@@ -53,7 +54,7 @@ describe("a throttled BrokerClient (KIP-219)", () => {
     const calls = ["a", "b"].map((text) => track(client.call(Echo, text, { signal })));
     network.skewMs = 250; // The throttle has ended, but its timer has not fired yet.
     controller.abort();
-    await flush();
+    await nextTurn();
     expect(network.socket.bodies).toEqual(["250"]);
     const aborted = { reason: "ABORTED", sent: "no" };
     expect(calls.map(({ error }) => error)).toMatchObject([aborted, aborted]);
@@ -63,7 +64,7 @@ describe("a throttled BrokerClient (KIP-219)", () => {
     const { client, clock, network } = await connected({ ...options, requestTimeoutMs: 1000 });
     const first = client.call(Throttled, "5000");
     const inFlight = track(client.call(Echo, "in flight"));
-    await flush();
+    await nextTurn();
     network.socket.release(1);
     await first;
     const waiting = track(client.call(Echo, "waiting", { timeoutMs: 1000 }));
@@ -74,18 +75,18 @@ describe("a throttled BrokerClient (KIP-219)", () => {
     await clock.advance(4999);
     expect(inFlight.state).toBe("pending"); // KAFKA-16083
     network.socket.release(1);
-    await flush();
+    await nextTurn();
     expect(inFlight.value).toBe("in flight");
     await client.close();
   });
 
   it("ignores throttle times that are invalid or come from older versions", async () => {
     const { client, network, clock } = await connected(options);
-    const events = collect(client);
+    const events = recordMachineEvents(client);
     const cases = [["100", 2], ["0", 4], ["-5", 4], ["NaN", 4], ["Infinity", 4]] as const;
     for (const [text, version] of cases) {
       const call = client.call(Throttled, text, { version });
-      await flush();
+      await nextTurn();
       network.socket.release(1);
       expect((await call).text).toBe(text);
     }
@@ -96,13 +97,13 @@ describe("a throttled BrokerClient (KIP-219)", () => {
 
   it("honours the throttle time in the response to an aborted call", async () => {
     const { client, network } = await connected(options);
-    const events = collect(client);
+    const events = recordMachineEvents(client);
     const controller = new AbortController();
     const call = track(client.call(Throttled, "77", { signal: controller.signal }));
-    await flush();
+    await nextTurn();
     controller.abort();
     network.socket.release(1);
-    await flush();
+    await nextTurn();
     expect(call.state).toBe("rejected");
     expect(throttled(events).length).toBe(1);
     await client.close();
@@ -111,7 +112,7 @@ describe("a throttled BrokerClient (KIP-219)", () => {
   it("stays throttled across a reconnect", async () => {
     const { client, network, clock } = await connected(options);
     const call = client.call(Throttled, "1000");
-    await flush();
+    await nextTurn();
     network.socket.release(1);
     await call;
     network.socket.close();

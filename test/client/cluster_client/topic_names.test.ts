@@ -10,7 +10,8 @@ import { encodeBatch } from "kafka-wire/records";
 import { EncodeError } from "kafka-wire/runtime";
 import type { FakeNodeOptions } from "../../../codec/testing/node_options.ts";
 import * as messages from "../../../codec/protocol/catalog/mod.ts";
-import { ClusterWorld, expectNothingLeft, getRejection } from "./kit.ts";
+import { catchRejection } from "../../support/promises.ts";
+import { ClusterWorld, expectNothingLeft } from "./kit.ts";
 
 const route = { leader: "orders", partition: 0 };
 const records = await encodeBatch({ records: [{ timestamp: 1n, value: Uint8Array.of(1) }] });
@@ -119,7 +120,7 @@ describe("a cluster client", () => {
           [{}, {}, "topicData[0]: set name to the name of the topic"],
         ] as const
       ) {
-        const error = await getRejection(
+        const error = await catchRejection(
           world.run(client.call(Produce, produce(topic), options)),
         );
         expect(error).toBeInstanceOf(EncodeError);
@@ -160,7 +161,7 @@ describe("a cluster client", () => {
 it("a broker client uses a version with names, and never looks up an ID", () =>
   withClient("broker", async (world, client) => {
     await world.run(client.call(Produce, produce()));
-    const error = await getRejection(client.call(Produce, produce(), { version: 13 }));
+    const error = await catchRejection(client.call(Produce, produce(), { version: 13 }));
     expect(`${error}`).toContain("set topicId, or use a version below 13");
     expect([listVersions(world, Produce), world.requests(1)]).toEqual([[12], ["Produce"]]);
   }));

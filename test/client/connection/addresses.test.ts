@@ -1,18 +1,23 @@
 import { describe, expect, it } from "vitest";
 import { parseRedirector, type RedirectDecision, type RedirectInput } from "kafka-wire";
 import type { ConnectionOptions } from "kafka-wire/client-parts";
-import { dial, effectTypes, Harness, withoutSeq } from "../../support/connection_harness.ts";
+import {
+  ConnectionHarness,
+  dial,
+  effectTypes,
+  withoutSeq,
+} from "../../support/connection_harness.ts";
 
-function failOpen(conn: Harness): Harness {
+function failOpen(conn: ConnectionHarness): ConnectionHarness {
   conn.report("openFailed", { code: "ECONNREFUSED" });
   return conn;
 }
 
-function dialledAddresses(conn: Harness): (string | null)[] {
+function dialledAddresses(conn: ConnectionHarness): (string | null)[] {
   return conn.allOf("open").map(({ address }) => address);
 }
 
-function resolvedHosts(conn: Harness): string[] {
+function resolvedHosts(conn: ConnectionHarness): string[] {
   return conn.allOf("resolve").map(({ host }) => host);
 }
 
@@ -20,7 +25,7 @@ const TO = (host: string): RedirectDecision => ({ type: "to", host });
 
 describe("Connection address selection", () => {
   it("tries one resolved address per attempt, and resolves again after the last", () => {
-    const conn = new Harness();
+    const conn = new ConnectionHarness();
     const all = ["10.0.0.1", "10.0.0.2", "10.0.0.3"];
     for (let i = 0; i < 3; i++) failOpen(dial(conn, all));
     expect(dialledAddresses(conn)).toEqual(all);
@@ -30,7 +35,7 @@ describe("Connection address selection", () => {
     expect(resolvedHosts(conn).length).toBe(2);
   });
   it("skips the first address of a new DNS result if it was the last one tried", () => {
-    const conn = new Harness();
+    const conn = new ConnectionHarness();
     failOpen(dial(conn, ["10.0.0.1"]));
     failOpen(dial(conn, ["10.0.0.1", "10.0.0.2"]));
     expect(dialledAddresses(conn)).toEqual(["10.0.0.1", "10.0.0.2"]);
@@ -39,7 +44,7 @@ describe("Connection address selection", () => {
   });
   it("resolves the host again after an idle connection is closed", () => {
     for (const end of ["idle", "peer"]) {
-      const conn = dial(new Harness(), ["10.0.0.1", "10.0.0.2"]);
+      const conn = dial(new ConnectionHarness(), ["10.0.0.1", "10.0.0.2"]);
       conn.opened();
       conn.replyVersions();
       if (end === "idle") conn.tickAtDeadline();
@@ -59,7 +64,7 @@ describe("Connection address selection", () => {
   ];
   for (const [host, address] of HOSTS) {
     it(`dials the IP address ${host} without splitting it at a colon`, () => {
-      const conn = dial(new Harness({ host, port: 9_093 }));
+      const conn = dial(new ConnectionHarness({ host, port: 9_093 }));
       expect(conn.allOf("resolve")).toEqual([]);
       expect(conn.last("open")).toMatchObject({ host: address, address, port: 9_093 });
     });
@@ -73,7 +78,7 @@ describe("Connection address selection", () => {
   for (const [addressFamily, dialled] of FAMILIES) {
     it(`tries only the matching addresses with addressFamily ${addressFamily}`, () => {
       const all = ["fd00::1", "10.0.0.1", "fd00::2"];
-      const conn = new Harness({ addressFamily: addressFamily! });
+      const conn = new ConnectionHarness({ addressFamily: addressFamily! });
       for (let i = 0; i < dialled.length; i++) failOpen(dial(conn, all));
       expect(conn.last("resolve").family).toBe(addressFamily);
       expect(dialledAddresses(conn)).toEqual(dialled);
@@ -81,7 +86,7 @@ describe("Connection address selection", () => {
     });
   }
   it("mentions the addresses that addressFamily excluded in every failure message", () => {
-    const conn = new Harness({ addressFamily: 4, tls: true });
+    const conn = new ConnectionHarness({ addressFamily: 4, tls: true });
     failOpen(dial(conn, ["10.0.0.1", "fd00::1", "10.0.0.2", "10.0.0.3", "fd00::2", "10.0.0.4"]));
     failOpen(dial(conn));
     dial(conn);
@@ -95,22 +100,22 @@ describe("Connection address selection", () => {
     }
   });
   it("fails with DNS_FAILED if addressFamily excludes every address", () => {
-    const conn = dial(new Harness({ addressFamily: 6 }));
+    const conn = dial(new ConnectionHarness({ addressFamily: 6 }));
     const { reason, detail } = conn.last("disconnected");
     expect(reason).toBe("DNS_FAILED");
     expect(detail.message).toMatch(/address.family=6 excluded 1 of the addresses/);
   });
   it("does not mention addressFamily if it excluded nothing", () => {
-    const conn = failOpen(dial(new Harness({ addressFamily: 4 }), ["10.0.0.1"]));
+    const conn = failOpen(dial(new ConnectionHarness({ addressFamily: 4 }), ["10.0.0.1"]));
     expect(conn.last("disconnected").detail.message).not.toMatch(/excluded/);
   });
   it("passes the host name to a transport that resolves names itself", () => {
-    const conn = new Harness({ transport: { resolve: false } });
+    const conn = new ConnectionHarness({ transport: { resolve: false } });
     expect(withoutSeq(conn.step({ type: "connect" }))).toEqual([
       { type: "open", attempt: 1, host: "b1.internal", address: null, port: 9092 },
       { type: "stateChanged", from: "idle", to: "tcp", cause: expect.any(String) },
     ]);
-    const literal = new Harness({ host: "10.1.2.3", transport: { resolve: false } });
+    const literal = new ConnectionHarness({ host: "10.1.2.3", transport: { resolve: false } });
     literal.step({ type: "connect" });
     expect(literal.last("open")).toMatchObject({ host: "10.1.2.3", address: "10.1.2.3" });
   });
@@ -118,7 +123,7 @@ describe("Connection address selection", () => {
 
 describe("Connection retarget command", () => {
   it("clears the addresses, failure counts, throttle and backoff when the host changes", () => {
-    const conn = failOpen(dial(new Harness(), ["10.0.0.1", "10.0.0.2"]));
+    const conn = failOpen(dial(new ConnectionHarness(), ["10.0.0.1", "10.0.0.2"]));
     conn.step({ type: "throttle", throttleMs: 500 });
     expect(effectTypes(conn.step({ type: "retarget", host: "b9.internal", port: 9093 })))
       .toBe("backoff>idle");
@@ -134,7 +139,7 @@ describe("Connection retarget command", () => {
     });
   });
   it("treats a change of port as a new address", () => {
-    const conn = failOpen(dial(new Harness()));
+    const conn = failOpen(dial(new ConnectionHarness()));
     expect(effectTypes(conn.step({ type: "retarget", host: "b1.internal", port: 9_999 })))
       .toBe("backoff>idle");
     failOpen(dial(conn, ["10.0.0.1"]));
@@ -143,7 +148,9 @@ describe("Connection retarget command", () => {
   });
   it("passes a new rack and pod to the redirector without ending the backoff", () => {
     const inputs: RedirectInput[] = [];
-    const conn = failOpen(dial(new Harness({ redirector: (input) => (inputs.push(input), null) })));
+    const conn = failOpen(
+      dial(new ConnectionHarness({ redirector: (input) => (inputs.push(input), null) })),
+    );
     expect(conn.step({ type: "retarget", host: "b1.internal", port: 9092, rack: "r2", pod: "p2" }))
       .toEqual([]);
     expect(conn.state).toBe("backoff");
@@ -157,7 +164,7 @@ describe("Connection with a redirector", () => {
   it("calls the redirector once per attempt, before DNS", () => {
     let calls = 0;
     const redirector = () => (calls++, TO("gw.example.com"));
-    const conn = dial(new Harness({ redirector }), ["10.0.0.1", "10.0.0.2"]);
+    const conn = dial(new ConnectionHarness({ redirector }), ["10.0.0.1", "10.0.0.2"]);
     expect(resolvedHosts(conn)).toEqual(["gw.example.com"]);
     expect(calls).toBe(1);
     failOpen(conn);
@@ -174,7 +181,7 @@ describe("Connection with a redirector", () => {
   });
   it("applies stage:address rules to resolved addresses without changing the TLS names", () => {
     const redirector = parseRedirector("10.0.0.0/8 & stage:address => 127.0.0.1:+1");
-    const conn = dial(new Harness({ redirector, tls: true }));
+    const conn = dial(new ConnectionHarness({ redirector, tls: true }));
     expect(conn.last("open"))
       .toMatchObject({ host: "b1.internal", address: "127.0.0.1", port: 9093 });
     conn.opened();
@@ -183,20 +190,20 @@ describe("Connection with a redirector", () => {
   });
   it("skips addresses that a rule rejects, and fails with REDIRECT_REJECTED if none is left", () => {
     const redirector = parseRedirector('10.0.0.0/8 & stage:address => reject "inside"');
-    const some = dial(new Harness({ redirector }), ["10.0.0.1", "11.0.0.1"]);
+    const some = dial(new ConnectionHarness({ redirector }), ["10.0.0.1", "11.0.0.1"]);
     expect(dialledAddresses(some)).toEqual(["11.0.0.1"]);
-    const none = dial(new Harness({ redirector }), ["10.0.0.1", "10.0.0.2"]);
+    const none = dial(new ConnectionHarness({ redirector }), ["10.0.0.1", "10.0.0.2"]);
     expect(dialledAddresses(none)).toEqual([]);
     expect(none.last("disconnected").reason).toBe("REDIRECT_REJECTED");
   });
   it("applies stage:address rules to an advertised IP address", () => {
     const redirector = parseRedirector("10.0.0.0/8 & stage:address => 127.0.0.1");
-    const conn = dial(new Harness({ redirector, host: "10.0.0.7" }));
+    const conn = dial(new ConnectionHarness({ redirector, host: "10.0.0.7" }));
     expect(dialledAddresses(conn)).toEqual(["127.0.0.1"]);
   });
   it("rejects the attempt if a stage:address rule excludes the advertised IP address", () => {
     const redirector = parseRedirector("10.0.0.0/8 & stage:address => reject");
-    const conn = dial(new Harness({ redirector, host: "10.0.0.7" }));
+    const conn = dial(new ConnectionHarness({ redirector, host: "10.0.0.7" }));
     expect(dialledAddresses(conn)).toEqual([]);
     expect(conn.last("redirectDecided").target).toBeNull();
     expect(conn.last("disconnected"))
@@ -204,17 +211,17 @@ describe("Connection with a redirector", () => {
   });
   it("bases the port of a stage:address rule on the redirected port", () => {
     const rules = "b1.internal => gw:19092; 10.0.0.0/8 & stage:address => 127.0.0.1";
-    const kept = dial(new Harness({ redirector: parseRedirector(rules) }));
+    const kept = dial(new ConnectionHarness({ redirector: parseRedirector(rules) }));
     expect(kept.last("open")).toMatchObject({ address: "127.0.0.1", port: 19_092 });
     const moved = parseRedirector(`${rules}:+1`);
-    const conn = dial(new Harness({ redirector: moved }), ["10.0.0.1"]);
+    const conn = dial(new ConnectionHarness({ redirector: moved }), ["10.0.0.1"]);
     expect(conn.last("open")).toMatchObject({ address: "127.0.0.1", port: 19_093 });
   });
   it("passes the kind and the canonical form of the host to the redirector", () => {
     const seen: string[] = [];
     const redirector = (it: RedirectInput) => void seen.push(`${it.hostKind} ${it.canonicalHost}`);
     for (const host of ["B1.", "::ffff:10.9.8.7", "[2001:DB8::1%2]", "010.0.0.1"]) {
-      dial(new Harness({ host, redirector }));
+      dial(new ConnectionHarness({ host, redirector }));
     }
     expect(seen).toEqual(["name b1", "ipv4 10.9.8.7", "ipv6 2001:db8::1", "name 010.0.0.1"]);
   });
@@ -225,7 +232,7 @@ describe("Connection with a redirector", () => {
       return input.setupFailures > 0 ? TO("127.0.0.2") : TO("127.0.0.1");
     };
     const options = { redirector, nodeId: 4, rack: "r1", pod: "p1" };
-    const conn = dial(new Harness({ ...options, clusterId: "c" }));
+    const conn = dial(new ConnectionHarness({ ...options, clusterId: "c" }));
     dial(failOpen(conn));
     expect(dialledAddresses(conn)).toEqual(["127.0.0.1", "127.0.0.2"]);
     const node = { purpose: "broker", nodeId: 4, host: "b1.internal", port: 9092, rack: "r1" };
@@ -237,7 +244,7 @@ describe("Connection with a redirector", () => {
   it("passes the promise of an asynchronous redirector to the driver", () => {
     // Vitest would report this rejection if the connection left it unhandled.
     const decision = Promise.reject(new Error("down"));
-    const conn = new Harness({ redirector: () => decision });
+    const conn = new ConnectionHarness({ redirector: () => decision });
     expect(effectTypes(conn.step({ type: "connect" }))).toBe("redirect idle>redirecting");
     expect(conn.last("redirect").decision).toBe(decision);
     conn.report("redirectFailed", { message: "down" });
@@ -247,7 +254,7 @@ describe("Connection with a redirector", () => {
     const redirector = () => {
       throw new Error("no route");
     };
-    const conn = dial(new Harness({ redirector }));
+    const conn = dial(new ConnectionHarness({ redirector }));
 
     expect(conn.last("disconnected")).toMatchObject({
       reason: "REDIRECT_INVALID",
@@ -255,7 +262,9 @@ describe("Connection with a redirector", () => {
     });
   });
   it("neither resolves nor opens anything if a rule rejects the address", () => {
-    const conn = dial(new Harness({ redirector: parseRedirector('* => reject "not here"') }));
+    const conn = dial(
+      new ConnectionHarness({ redirector: parseRedirector('* => reject "not here"') }),
+    );
     expect(effectTypes(conn.effects))
       .toBe("idle>redirecting redirectDecided redirecting>backoff disconnected hint");
     expect(conn.last("redirectDecided")).toMatchObject({ rule: 0, target: null, verifyName: null });
@@ -263,12 +272,12 @@ describe("Connection with a redirector", () => {
   });
   it("passes a malformed host name to DNS if there are no rules", () => {
     for (const host of ["010.0.0.1", "a b", "1.2"]) {
-      const conn = dial(new Harness({ host }), ["10.0.0.1"]);
+      const conn = dial(new ConnectionHarness({ host }), ["10.0.0.1"]);
       expect(conn.last("open")).toMatchObject({ host, address: "10.0.0.1" });
     }
   });
   it("reports a malformed IPv4 address as invalid if a rule has to match it", () => {
-    const conn = new Harness({
+    const conn = new ConnectionHarness({
       host: "010.0.0.1",
       redirector: parseRedirector("b1.internal => a"),
     });
@@ -284,7 +293,7 @@ describe("Connection with several redirect candidates", () => {
   };
   const redirector = () => CANDIDATES;
   it("tries every address of every candidate in turn, one per attempt", () => {
-    const conn = new Harness({ redirector });
+    const conn = new ConnectionHarness({ redirector });
     for (let i = 0; i < 6; i++) failOpen(dial(conn, ["10.0.0.1", "10.0.0.2"]));
     expect(conn.allOf("open").map(({ host, address, port }) => [host, address, port])).toEqual([
       ["a", "10.0.0.1", 9092],
@@ -298,14 +307,14 @@ describe("Connection with several redirect candidates", () => {
     expect(candidates).toEqual([0, 0, 1, 1, 2, 0]);
   });
   it("moves to the next candidate after DNS_FAILED", () => {
-    const conn = new Harness({ redirector });
+    const conn = new ConnectionHarness({ redirector });
     conn.step({ type: "connect" });
     conn.report("resolveFailed", { code: "ENOTFOUND" });
     dial(conn, ["10.0.0.1"]);
     expect(resolvedHosts(conn)).toEqual(["a", "b"]);
   });
   it("returns to the same candidate after an established connection is lost", () => {
-    const conn = new Harness({ redirector });
+    const conn = new ConnectionHarness({ redirector });
     failOpen(dial(conn, ["10.0.0.1"]));
     dial(conn, ["10.0.0.2"]).opened();
     conn.replyVersions();
@@ -322,7 +331,7 @@ describe("Connection with several redirect candidates", () => {
       type: "candidates",
       candidates: [{ host: "a" }, { host: "b" }, { host: last }],
     });
-    const conn = new Harness({ redirector: changing });
+    const conn = new ConnectionHarness({ redirector: changing });
     failOpen(dial(conn, ["10.0.0.1"]));
     last = "d";
     failOpen(dial(conn, ["10.0.0.1"]));
@@ -330,7 +339,7 @@ describe("Connection with several redirect candidates", () => {
     expect(resolvedHosts(conn)).toEqual(["a", "a", "b"]);
   });
   it("moves to the next candidate after CLUSTER_MISMATCH", () => {
-    const conn = dial(new Harness({ redirector }), ["10.0.0.1"]);
+    const conn = dial(new ConnectionHarness({ redirector }), ["10.0.0.1"]);
     conn.opened();
     conn.replyVersions({}, 129);
     dial(conn, ["10.0.0.1"]);
@@ -341,7 +350,7 @@ describe("Connection with several redirect candidates", () => {
 describe("Connection redirectDecided event", () => {
   it("follows the state change and describes the decision", () => {
     const redirector = parseRedirector("node:1 => {label}.example.com:+10000 tls=target");
-    const conn = new Harness({ redirector, nodeId: 1, purpose: "controller" });
+    const conn = new ConnectionHarness({ redirector, nodeId: 1, purpose: "controller" });
     expect(withoutSeq(conn.step({ type: "connect" }))).toEqual([
       { type: "resolve", attempt: 1, host: "b1.example.com", family: "any" },
       { type: "stateChanged", from: "idle", to: "resolving", cause: expect.any(String) },
@@ -362,7 +371,9 @@ describe("Connection redirectDecided event", () => {
   });
   it("names the index of the matching rule, 'none' or 'function'", () => {
     const rules = ["b2.internal => a; b1.internal => b", "b2.internal => a"].map(parseRedirector);
-    const connections = [...rules, () => null].map((it) => dial(new Harness({ redirector: it })));
+    const connections = [...rules, () => null].map((it) =>
+      dial(new ConnectionHarness({ redirector: it }))
+    );
     expect(connections.map((it) => it.last("redirectDecided").rule)).toEqual([
       1,
       "none",

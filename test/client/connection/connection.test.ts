@@ -3,11 +3,15 @@ import { createSendCommand, readResponse } from "kafka-wire/client-parts";
 import { DescribeCluster, DescribeClusterServer } from "kafka-wire/messages/describe-cluster";
 import { Metadata } from "kafka-wire/messages/metadata";
 import { OffsetFetch } from "kafka-wire/messages/offset-fetch";
-import { effectTypes, Harness, readyConnection } from "../../support/connection_harness.ts";
+import {
+  ConnectionHarness,
+  effectTypes,
+  readyConnection,
+} from "../../support/connection_harness.ts";
 
 describe("Connection", () => {
   it("emits the expected effects from connect to ready", () => {
-    const conn = new Harness({ nodeId: 1 });
+    const conn = new ConnectionHarness({ nodeId: 1 });
     expect(conn.step({ type: "connect" }, 100)).toEqual([
       { type: "resolve", attempt: 1, host: "b1.internal", family: "any", seq: 0 },
       { type: "stateChanged", from: "idle", to: "resolving", cause: "connect", seq: 1 },

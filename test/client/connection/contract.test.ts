@@ -2,9 +2,9 @@ import { describe, expect, it } from "vitest";
 import fc from "fast-check";
 import { parseRedirector } from "kafka-wire";
 import type { ConnectionInput } from "kafka-wire/client-parts";
+import { concat } from "../../support/bytes.ts";
 import {
-  concat,
-  Harness,
+  ConnectionHarness,
   inFlight,
   int32,
   openConnection,
@@ -19,8 +19,8 @@ import {
 import { stateKey } from "../../support/machine_state.ts";
 
 /** Records a session with redirects, retries, TLS, SASL, requests, a throttle and a drain. */
-function recordSession(): Harness {
-  const conn = new Harness({
+function recordSession(): ConnectionHarness {
+  const conn = new ConnectionHarness({
     ...PLAIN,
     tls: true,
     seed: 7,
@@ -69,7 +69,7 @@ describe("Connection time handling", () => {
   }
   it("behaves the same if all times are shifted by a constant", () => {
     const shifted = (byMs: number) => {
-      const { machine } = new Harness(SESSION.options);
+      const { machine } = new ConnectionHarness(SESSION.options);
       return SESSION.inputs.map(({ input, nowMs }) => {
         const result = machine.handle(input, nowMs + byMs);
         const { deadlineMs } = machine;
@@ -85,7 +85,7 @@ describe("Connection time handling", () => {
     for (const byMs of [1, -5_000, 10 ** 12]) expect(shifted(byMs)).toEqual(here);
   });
   it("accepts the largest safe integer as a time, and nothing above it", () => {
-    const conn = new Harness({
+    const conn = new ConnectionHarness({
       reconnectBackoffMs: 0,
       redirector: () => ({ type: "reject", message: "no" }),
     });
@@ -97,7 +97,7 @@ describe("Connection time handling", () => {
 
 describe("Connection effects", () => {
   it("are plain objects without functions or undefined values", () => {
-    const { machine } = new Harness(SESSION.options);
+    const { machine } = new ConnectionHarness(SESSION.options);
     for (const { input, nowMs } of SESSION.inputs) {
       machine.handle(input, nowMs);
       for (let effect; (effect = machine.poll());) {
@@ -171,7 +171,7 @@ describe("Connection input validation", () => {
   }
   it("names the invalid field without revealing a SASL token", () => {
     const input = { type: "saslToken", attempt: 1, round: 0, token: "secret" };
-    expect(() => new Harness().handle(input as never))
+    expect(() => new ConnectionHarness().handle(input as never))
       .toThrow('Invalid token in the "saslToken" input: expected a Uint8Array, found a string');
   });
   it("never throws for arbitrary bytes from the broker", () => {
@@ -210,7 +210,7 @@ describe("Connection input validation", () => {
 });
 
 /** Returns a connection that is waiting for the response to one of its own requests. */
-function waitingFor(step: string): Harness {
+function waitingFor(step: string): ConnectionHarness {
   if (step === "versions") return openConnection();
   if (step === "reauthentication") {
     const conn = plainConnection({ connectionsMaxIdleMs: 50_000 }, 10_000n);

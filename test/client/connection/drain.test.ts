@@ -1,20 +1,23 @@
 import { describe, expect, it } from "vitest";
-import { effectTypes, type Harness, inFlight } from "../../support/connection_harness.ts";
+import { type ConnectionHarness, effectTypes, inFlight } from "../../support/connection_harness.ts";
 
 describe("Connection drain command", () => {
   const FAILED = "draining>closed requestFailed";
-  const ENDS:
-    readonly (readonly [string, (conn: Harness) => ReturnType<Harness["step"]>, string])[] = [
-      ["the last response", (c) => c.respond(2), "response close draining>closed drained closed"],
-      ["its timeout", (c) => c.tickAtDeadline(), `abort ${FAILED} closed`],
-      ["a close command", (c) => c.step({ type: "close" }), `abort ${FAILED} closed`],
-      [
-        "a reset",
-        (c) => c.step({ type: "reset", reason: "" }),
-        `abort ${FAILED} disconnected closed`,
-      ],
-      ["a disconnect", (c) => c.report("peerClosed", {}), `${FAILED} disconnected hint closed`],
-    ];
+  const ENDS: readonly (readonly [
+    string,
+    (conn: ConnectionHarness) => ReturnType<ConnectionHarness["step"]>,
+    string,
+  ])[] = [
+    ["the last response", (c) => c.respond(2), "response close draining>closed drained closed"],
+    ["its timeout", (c) => c.tickAtDeadline(), `abort ${FAILED} closed`],
+    ["a close command", (c) => c.step({ type: "close" }), `abort ${FAILED} closed`],
+    [
+      "a reset",
+      (c) => c.step({ type: "reset", reason: "" }),
+      `abort ${FAILED} disconnected closed`,
+    ],
+    ["a disconnect", (c) => c.report("peerClosed", {}), `${FAILED} disconnected hint closed`],
+  ];
   for (const [what, end, effects] of ENDS) {
     it(`ends with ${what}`, () => {
       const conn = inFlight(2);

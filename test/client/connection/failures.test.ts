@@ -2,9 +2,9 @@ import { describe, expect, it } from "vitest";
 import { parseRedirector } from "kafka-wire";
 import { type FailureReason, isRetriable } from "kafka-wire/client-parts";
 import {
+  ConnectionHarness,
   dial,
   type Effect,
-  Harness,
   inFlight,
   type Options,
   SCRAM,
@@ -21,8 +21,8 @@ const PHASE_OPTIONS: Partial<Record<ConnectionPhase, Options>> = {
 };
 
 /** Returns a connection in its first attempt. In `ready`, a request is in flight. */
-function connectionIn(phase: ConnectionPhase, options: Options = {}): Harness {
-  const conn = new Harness({ ...PHASE_OPTIONS[phase], ...options });
+function connectionIn(phase: ConnectionPhase, options: Options = {}): ConnectionHarness {
+  const conn = new ConnectionHarness({ ...PHASE_OPTIONS[phase], ...options });
   conn.step({ type: "connect" });
   if (phase === "redirect" || phase === "resolve") return conn;
   conn.report("resolved", { addresses: ADDRESSES });
@@ -33,7 +33,7 @@ function connectionIn(phase: ConnectionPhase, options: Options = {}): Harness {
   return conn;
 }
 
-type Act = (conn: Harness) => unknown;
+type Act = (conn: ConnectionHarness) => unknown;
 
 const waits: Act = (conn) => conn.tickAtDeadline();
 const closes = (code?: string): Act => (conn) => conn.report("peerClosed", code ? { code } : {});
@@ -193,7 +193,9 @@ describe("Connection failures", () => {
     expect(detailOf("negotiating", (c) => c.replyVersions({}, -1))).toEqual([undefined, -1]);
   });
   it("name the node, the advertised address, the dialled address and the timeout", () => {
-    const conn = dial(new Harness({ nodeId: 3, redirector: parseRedirector("* => 127.0.0.1:1") }));
+    const conn = dial(
+      new ConnectionHarness({ nodeId: 3, redirector: parseRedirector("* => 127.0.0.1:1") }),
+    );
     conn.tickAtDeadline();
     expect(conn.last("disconnected").detail).toEqual({
       message:
@@ -204,13 +206,13 @@ describe("Connection failures", () => {
     });
   });
   it("do not call the address of a bootstrap server advertised", () => {
-    const conn = new Harness({ purpose: "bootstrap", host: "10.0.0.1" });
+    const conn = new ConnectionHarness({ purpose: "bootstrap", host: "10.0.0.1" });
     openFails("ECONNREFUSED")(dial(conn));
     expect(conn.last("disconnected").detail.message)
       .toBe("bootstrap server 10.0.0.1:9092: cannot connect: ECONNREFUSED");
   });
   it("name both addresses if only their ports differ", () => {
-    const conn = new Harness({
+    const conn = new ConnectionHarness({
       host: "10.0.0.1",
       redirector: () => ({ type: "to", port: 19_092 }),
     });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { Connection, OptionsError, parseRedirector } from "kafka-wire";
-import { Harness, OPTIONS } from "../../support/connection_harness.ts";
+import { ConnectionHarness, OPTIONS } from "../../support/connection_harness.ts";
 
 function catchIssues(run: () => unknown): OptionsError["issues"] {
   try {
@@ -18,7 +18,7 @@ const invalidOptions = (options: object) => findIssues(options).map(({ setting }
 
 describe("Connection option validation", () => {
   it("suggests the nearest name for an unknown option", () => {
-    expect(() => new Harness({ conectTimeoutMs: 1 } as object))
+    expect(() => new ConnectionHarness({ conectTimeoutMs: 1 } as object))
       .toThrow('Unknown option "conectTimeoutMs". Did you mean "connectTimeoutMs"?');
   });
   it("throws an OptionsError if the options are missing", () => {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
+import { concat } from "../../support/bytes.ts";
 import {
-  concat,
+  type ConnectionHarness,
   dial,
   effectTypes,
-  type Harness,
   inFlight,
   int32,
   openConnection,
@@ -12,7 +12,7 @@ import {
 } from "../../support/connection_harness.ts";
 import { stateKey } from "../../support/machine_state.ts";
 
-function expectProtocolError(conn: Harness, code: string): void {
+function expectProtocolError(conn: ConnectionHarness, code: string): void {
   expect(conn.allOf("disconnected")).toMatchObject([{
     reason: "PROTOCOL_ERROR",
     detail: { code },
@@ -86,7 +86,7 @@ describe("Connection frame size checks", () => {
     dial(conn).opened();
     return conn;
   };
-  const LIMITS: readonly (readonly [number, string, () => Harness])[] = [
+  const LIMITS: readonly (readonly [number, string, () => ConnectionHarness])[] = [
     [524_288, "before the first response", openConnection],
     [524_288, "again on a new socket", reconnected],
     [104_857_600, "by default after the first response", () => inFlight(1)],

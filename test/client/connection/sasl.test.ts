@@ -3,13 +3,13 @@ import type { VersionTable } from "kafka-wire/client-parts";
 import { ApiVersionsServer } from "kafka-wire/messages/api-versions";
 import { SaslAuthenticateServer } from "kafka-wire/messages/sasl-authenticate";
 import { SaslHandshakeServer } from "kafka-wire/messages/sasl-handshake";
+import { concat, utf8 } from "../../support/bytes.ts";
 import { fromHex } from "../../support/hex.ts";
 import {
   BROKER_VERSIONS,
-  concat,
+  ConnectionHarness,
   dial,
   effectTypes,
-  Harness,
   int32,
   openConnection,
   PLAIN,
@@ -21,11 +21,10 @@ import {
 } from "../../support/connection_harness.ts";
 
 const HANDSHAKE_V0: VersionTable = { ...BROKER_VERSIONS, 17: { min: 0, max: 0 } };
-const text = (value: string) => new TextEncoder().encode(value);
 
 describe("Connection SASL handshake", () => {
   it("sends ApiVersions, SaslHandshake, SaslAuthenticate and ApiVersions again", () => {
-    const conn = dial(new Harness(PLAIN));
+    const conn = dial(new ConnectionHarness(PLAIN));
     expect(effectTypes(conn.opened())).toBe("write tcp>sasl");
     expect(conn.lastRequest(ApiVersionsServer).header.requestApiVersion).toBe(3);
     expect(effectTypes(conn.replyVersions())).toBe("write");
@@ -35,7 +34,7 @@ describe("Connection SASL handshake", () => {
     expect(effectTypes(conn.replyHandshake())).toBe("write");
     const authenticate = conn.lastRequest(SaslAuthenticateServer);
     expect(authenticate.header).toMatchObject({ requestApiVersion: 2, correlationId: 2 });
-    expect(authenticate.body.authBytes).toEqual(text("\0alice\0alice-secret"));
+    expect(authenticate.body.authBytes).toEqual(utf8("\0alice\0alice-secret"));
     expect(effectTypes(conn.replyToken())).toBe("write sasl>negotiating");
     expect(conn.lastRequest(ApiVersionsServer).header)
       .toMatchObject({ requestApiVersion: 3, correlationId: 3 });
@@ -117,7 +116,7 @@ describe("Connection with a broker other than Apache Kafka", () => {
   it("reports a rejection whose message is missing, empty, truncated or not UTF-8", () => {
     const rest = "ffffffff 0000000000000000";
     for (
-      const [hex, text] of [
+      const [hex, utf8] of [
         [`ffff ${rest}`, "authentication failed"],
         [`0000 ${rest}`, "authentication failed"],
         ["", "authentication failed"],
@@ -126,7 +125,7 @@ describe("Connection with a broker other than Apache Kafka", () => {
     ) {
       expect(respond(`003a ${hex}`, V1).last("disconnected")).toMatchObject({
         reason: "AUTH_FAILED",
-        detail: { message: expect.stringContaining(`: ${text} (error 58)`) },
+        detail: { message: expect.stringContaining(`: ${utf8} (error 58)`) },
       });
     }
   });
@@ -143,17 +142,17 @@ describe("Connection with a broker other than Apache Kafka", () => {
   it("keeps a session lifetime from an earlier round", () => {
     const conn = saslConnection();
     for (const [round, sessionLifetimeMs] of [10_000n, 0n].entries()) {
-      conn.report("saslToken", { round, token: text("t") });
+      conn.report("saslToken", { round, token: utf8("t") });
       conn.replyToken({ sessionLifetimeMs });
     }
-    conn.report("saslToken", { round: 2, token: text(""), done: true });
+    conn.report("saslToken", { round: 2, token: utf8(""), done: true });
     conn.replyVersions();
     expect(effectTypes(conn.tickAt(9_500))).toBe("write");
   });
   it("ends an exchange that never finishes", () => {
     const conn = saslConnection();
     for (let round = 0; round <= 100; round++) {
-      conn.report("saslToken", { round, token: text("t") });
+      conn.report("saslToken", { round, token: utf8("t") });
       conn.replyToken();
     }
     expect(conn.last("disconnected").detail.message).toContain("more than 100 rounds");
@@ -161,7 +160,7 @@ describe("Connection with a broker other than Apache Kafka", () => {
 });
 
 describe("Connection after an OAUTHBEARER error challenge", () => {
-  const endings: Record<string, (conn: Harness) => unknown> = {
+  const endings: Record<string, (conn: ConnectionHarness) => unknown> = {
     "returns an error": (conn) => conn.replyToken({ errorCode: 58 }),
     "reports success": (conn) => conn.replyToken(),
     "disconnects": (conn) => conn.report("peerClosed", {}),
@@ -170,8 +169,8 @@ describe("Connection after an OAUTHBEARER error challenge", () => {
   for (const [ending, end] of Object.entries(endings)) {
     it(`reports the challenge without the token if the broker ${ending}`, () => {
       const conn = saslConnection({ sasl: { mechanism: "OAUTHBEARER" } });
-      conn.report("saslToken", { round: 0, token: text("n,,\x01auth=Bearer a.b.c\x01\x01") });
-      conn.replyToken({ authBytes: text('{"status":"invalid_token","token":"a.b.c"}') });
+      conn.report("saslToken", { round: 0, token: utf8("n,,\x01auth=Bearer a.b.c\x01\x01") });
+      conn.replyToken({ authBytes: utf8('{"status":"invalid_token","token":"a.b.c"}') });
       expect(conn.lastRequest(SaslAuthenticateServer).body.authBytes).toEqual(Uint8Array.of(1));
       end(conn);
       const { reason, detail } = conn.last("disconnected");
@@ -219,17 +218,17 @@ describe("Connection with an external SASL mechanism", () => {
   it("emits one evaluateChallenge per round until the mechanism is done", () => {
     const conn = saslConnection();
     for (const round of [0, 1]) {
-      conn.report("saslToken", { round, token: text(`client ${round}`) });
+      conn.report("saslToken", { round, token: utf8(`client ${round}`) });
       expect(conn.lastRequest(SaslAuthenticateServer).body.authBytes).toEqual(
-        text(`client ${round}`),
+        utf8(`client ${round}`),
       );
-      conn.replyToken({ authBytes: text(`server ${round}`) });
+      conn.replyToken({ authBytes: utf8(`server ${round}`) });
     }
     const action = { type: "evaluateChallenge", attempt: 1, mechanism: "SCRAM-SHA-256" };
-    const challenges = [null, text("server 0"), text("server 1")];
+    const challenges = [null, utf8("server 0"), utf8("server 1")];
     expect(withoutSeq(conn.allOf("evaluateChallenge")))
       .toEqual(challenges.map((challenge, round) => ({ ...action, round, challenge })));
-    const effects = conn.report("saslToken", { round: 2, token: text(""), done: true });
+    const effects = conn.report("saslToken", { round: 2, token: utf8(""), done: true });
     expect(effectTypes(effects)).toBe("write sasl>negotiating");
     expect(conn.allOf("write").filter(({ secret }) => secret).length).toBe(2);
   });
@@ -252,7 +251,7 @@ describe("Connection with raw SASL tokens", () => {
     const conn = readyConnection(PLAIN, HANDSHAKE_V0);
     expect(conn.lastRequest(SaslHandshakeServer).header.requestApiVersion).toBe(0);
     conn.replyHandshake();
-    const token = text("\0alice\0alice-secret");
+    const token = utf8("\0alice\0alice-secret");
     expect(withoutSeq([conn.last("write")])).toEqual([{
       type: "write",
       attempt: 1,
@@ -271,16 +270,16 @@ describe("Connection with raw SASL tokens", () => {
   it("passes short, empty and fragmented tokens to an external mechanism", () => {
     const conn = readyConnection(SCRAM, HANDSHAKE_V0);
     conn.replyHandshake();
-    conn.report("saslToken", { round: 0, token: text("client-first") });
-    const challenge = text("s");
+    conn.report("saslToken", { round: 0, token: utf8("client-first") });
+    const challenge = utf8("s");
     for (const byte of concat(int32(1), challenge)) conn.receive(new Uint8Array([byte]));
     expect(conn.last("evaluateChallenge")).toMatchObject({ round: 1, challenge });
-    conn.report("saslToken", { round: 1, token: text("client-final") });
-    expect(conn.last("write").bytes).toEqual(concat(int32(12), text("client-final")));
+    conn.report("saslToken", { round: 1, token: utf8("client-final") });
+    expect(conn.last("write").bytes).toEqual(concat(int32(12), utf8("client-final")));
     conn.receive(int32(0));
     expect(conn.last("evaluateChallenge"))
       .toMatchObject({ round: 2, challenge: new Uint8Array(0) });
-    expect(effectTypes(conn.report("saslToken", { round: 2, token: text(""), done: true })))
+    expect(effectTypes(conn.report("saslToken", { round: 2, token: utf8(""), done: true })))
       .toBe("write sasl>negotiating");
   });
   it("rejects a token with a negative or excessive size", () => {
@@ -303,7 +302,7 @@ describe("Connection with raw SASL tokens", () => {
 });
 
 describe("Connection reauthentication (KIP-368)", () => {
-  const due = (conn: Harness) => conn.machine.deadlineMs! - conn.now;
+  const due = (conn: ConnectionHarness) => conn.machine.deadlineMs! - conn.now;
   it("is due after 85 to 95 % of the session lifetime", () => {
     for (let seed = 1; seed <= 16; seed++) {
       const delayMs = due(plainConnection({ seed }, 100_000n));
@@ -387,9 +386,9 @@ describe("Connection reauthentication (KIP-368)", () => {
       socketConnectionSetupTimeoutMs: 30_000,
       connectionsMaxIdleMs: 10_000,
     });
-    conn.report("saslToken", { round: 0, token: text("first") });
-    conn.replyToken({ authBytes: text("final"), sessionLifetimeMs: 10_000n });
-    conn.report("saslToken", { round: 1, token: text(""), done: true });
+    conn.report("saslToken", { round: 0, token: utf8("first") });
+    conn.replyToken({ authBytes: utf8("final"), sessionLifetimeMs: 10_000n });
+    conn.report("saslToken", { round: 1, token: utf8(""), done: true });
     conn.replyVersions();
     conn.tickAt(9_500);
     conn.replyHandshake(0, ["SCRAM-SHA-256"]);

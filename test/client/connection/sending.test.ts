@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
+import { concat } from "../../support/bytes.ts";
 import {
   BROKER_VERSIONS,
-  concat,
+  type ConnectionHarness,
   dial,
   effectTypes,
-  type Harness,
   int32,
   plainConnection,
   readyConnection,
@@ -15,7 +15,7 @@ import { fromHex } from "../../support/hex.ts";
 
 const UNSUPPORTED = { apiKey: 99 };
 
-function withCorrelationId(next: number): Harness {
+function withCorrelationId(next: number): ConnectionHarness {
   const conn = readyConnection({ maxInFlightRequestsPerConnection: 100 });
   conn.machine.skipToCorrelationId(next);
   return conn;
@@ -23,7 +23,8 @@ function withCorrelationId(next: number): Harness {
 
 describe("Connection with a large request", () => {
   const body = new Uint8Array(65_536);
-  const pollWrites = (conn: Harness) => conn.pollAll().filter((effect) => effect.type === "write");
+  const pollWrites = (conn: ConnectionHarness) =>
+    conn.pollAll().filter((effect) => effect.type === "write");
 
   it("writes the size and header, and then the body without copying it", () => {
     const conn = readyConnection();

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { timerDelayMs } from "kafka-wire/client-parts";
 import {
+  ConnectionHarness,
   dial,
   effectTypes,
-  Harness,
   inFlight,
   openConnection,
   type Options,
@@ -13,14 +13,14 @@ import {
 } from "../../support/connection_harness.ts";
 
 /** Lets time pass until the connection is lost, and returns the reason and how long that took. */
-function waitForFailure(conn: Harness): [string, number] {
+function waitForFailure(conn: ConnectionHarness): [string, number] {
   const [startMs, count] = [conn.now, conn.allOf("disconnected").length];
   while (conn.allOf("disconnected").length === count) conn.tickAtDeadline();
   return [conn.last("disconnected").reason, conn.now - startMs];
 }
 
-function resolving(options: Options): Harness {
-  const conn = new Harness(options);
+function resolving(options: Options): ConnectionHarness {
+  const conn = new ConnectionHarness(options);
   conn.step({ type: "connect" });
   return conn;
 }
@@ -49,7 +49,7 @@ describe("Connection connect and setup timeouts", () => {
     });
   }
   it("leave only the setup timeout if connectTimeoutMs is null", () => {
-    const conn = dial(new Harness({ ...NO_JITTER, connectTimeoutMs: null }));
+    const conn = dial(new ConnectionHarness({ ...NO_JITTER, connectTimeoutMs: null }));
     expect(waitForFailure(conn)).toEqual(["SETUP_TIMEOUT", 10_000]);
   });
   it("limit SASL in place of the request timeout", () => {
@@ -66,11 +66,11 @@ describe("Connection connect and setup timeouts", () => {
 });
 
 describe("Connection after repeated failures", () => {
-  const backoff = (conn: Harness) => {
+  const backoff = (conn: ConnectionHarness) => {
     waitForFailure(conn);
     return conn.last("disconnected").backoffUntilMs! - conn.now;
   };
-  const timeout = (conn: Harness) => waitForFailure(conn)[1];
+  const timeout = (conn: ConnectionHarness) => waitForFailure(conn)[1];
   /** What is measured, and its bounds in each attempt. */
   const GROWTH: readonly (readonly [string, Options, typeof timeout, number[][]])[] = [
     ["keeps the connect timeout", {}, timeout, Array(3).fill([5_000, 5_000])],
@@ -102,7 +102,7 @@ describe("Connection after repeated failures", () => {
   for (const [name, options, measure, bounds] of GROWTH) {
     it(name, () => {
       for (let seed = 1; seed <= 16; seed++) {
-        const conn = new Harness({ ...options, seed });
+        const conn = new ConnectionHarness({ ...options, seed });
         for (const [min, max] of bounds) {
           const ms = measure(dial(conn));
           expect(ms).toBeGreaterThanOrEqual(min!);
@@ -112,18 +112,21 @@ describe("Connection after repeated failures", () => {
     });
   }
   it("backs off for different times with different seeds", () => {
-    const waits = Array.from({ length: 20 }, (_, seed) => backoff(dial(new Harness({ seed }))));
+    const waits = Array.from(
+      { length: 20 },
+      (_, seed) => backoff(dial(new ConnectionHarness({ seed }))),
+    );
     expect(new Set(waits).size).toBeGreaterThan(5);
   });
   it("rejects connect during the backoff, or queues one attempt with asap", () => {
-    const conn = dial(new Harness());
+    const conn = dial(new ConnectionHarness());
     const untilMs = backoff(conn) + conn.now;
     expect(conn.handle({ type: "connect" })).toEqual({ ok: false, reason: "BACKOFF", untilMs });
     for (let i = 0; i < 3; i++) expect(conn.step({ type: "connect", asap: true })).toEqual([]);
     expect(effectTypes(conn.tickAt(untilMs))).toBe("backoff>idle available resolve idle>resolving");
   });
   it("drops the backoff and a queued attempt silently on reset", () => {
-    const conn = dial(new Harness());
+    const conn = dial(new ConnectionHarness());
     backoff(conn);
     conn.step({ type: "connect", asap: true });
     expect(conn.step({ type: "reset", reason: "moved" })).toEqual([]);
@@ -239,7 +242,7 @@ describe("Connection idle timeout", () => {
   it("is disabled if connectionsMaxIdleMs is -1", () => {
     expect(readyConnection({ connectionsMaxIdleMs: -1 }).machine.deadlineMs).toBeUndefined();
   });
-  const INPUTS: readonly (readonly [string, (conn: Harness) => unknown, boolean])[] = [
+  const INPUTS: readonly (readonly [string, (conn: ConnectionHarness) => unknown, boolean])[] = [
     ["received bytes", (conn) => conn.receive(new Uint8Array(1)), true],
     ["a flush", (conn) => conn.flush(), true],
     ["a request", (conn) => conn.send(1), true],

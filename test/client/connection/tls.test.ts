@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { parseRedirector } from "kafka-wire";
 import {
+  ConnectionHarness,
   dial,
   effectTypes,
-  Harness,
   openConnection,
   type Options,
 } from "../../support/connection_harness.ts";
@@ -12,7 +12,7 @@ const TLS: Options = { tls: true };
 
 describe("Connection TLS", () => {
   it("passes the TLS names with the open action to a with-open transport", () => {
-    const conn = dial(new Harness({ ...TLS, transport: { tls: "with-open" } }));
+    const conn = dial(new ConnectionHarness({ ...TLS, transport: { tls: "with-open" } }));
     expect(conn.last("open"))
       .toMatchObject({ tls: { serverName: "b1.internal", verifyName: "b1.internal" } });
     expect(effectTypes(conn.opened({ secured: true }))).toBe("write tcp>negotiating");
@@ -22,12 +22,12 @@ describe("Connection TLS", () => {
     expect(conn.last("disconnected").detail.code).toBe("DRIVER");
   });
   it("passes no TLS names for PLAINTEXT", () => {
-    const conn = dial(new Harness({ transport: { tls: "with-open" } }));
+    const conn = dial(new ConnectionHarness({ transport: { tls: "with-open" } }));
     expect("tls" in conn.last("open")).toBe(false);
     expect(effectTypes(conn.opened())).toBe("write tcp>negotiating");
   });
   it("accepts a secured socket for PLAINTEXT", () => {
-    expect(effectTypes(dial(new Harness()).opened({ secured: true })))
+    expect(effectTypes(dial(new ConnectionHarness()).opened({ secured: true })))
       .toBe("write tcp>negotiating");
   });
   it("distinguishes an untrusted certificate from one for another host", () => {
@@ -65,7 +65,7 @@ describe("Connection TLS", () => {
 
 describe("Connection TLS names", () => {
   it("are chosen separately for each candidate", () => {
-    const conn = new Harness({
+    const conn = new ConnectionHarness({
       ...TLS,
       redirector: () => ({
         type: "candidates",
@@ -81,7 +81,11 @@ describe("Connection TLS names", () => {
   });
   it("cause an OptionsError if a rule needs them and the transport cannot set them", () => {
     const make = (rules: string, tlsNames: boolean) =>
-      new Harness({ ...TLS, redirector: parseRedirector(rules), transport: { tlsNames } });
+      new ConnectionHarness({
+        ...TLS,
+        redirector: parseRedirector(rules),
+        transport: { tlsNames },
+      });
     const needs = "b1.internal => gw.example.com tls=original";
     expect(() => make(needs, true)).not.toThrow();
     expect(() => make("b1.internal => gw.example.com tls=target", false)).not.toThrow();

@@ -3,9 +3,9 @@ import { ApiVersionsServer } from "kafka-wire/messages/api-versions";
 import { VERSION } from "../../../codec/platform/version.ts";
 import {
   BROKER_VERSIONS,
+  type ConnectionHarness,
   dial,
   effectTypes,
-  type Harness,
   openConnection,
   readyConnection,
 } from "../../support/connection_harness.ts";
@@ -13,7 +13,7 @@ import { fromHex } from "../../support/hex.ts";
 
 const KNOWN = { clusterId: "c-1", nodeId: 3 };
 
-function requestedVersion(conn: Harness): number {
+function requestedVersion(conn: ConnectionHarness): number {
   return conn.lastRequest(ApiVersionsServer).header.requestApiVersion;
 }
 

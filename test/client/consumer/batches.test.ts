@@ -1,6 +1,7 @@
 import { describe, expect } from "vitest";
 import type { Consumer, ConsumerRecord, ForEachBatchOptions } from "kafka-wire";
 import { TurnOrder } from "../../../codec/client/consumer/delivery/turn_order.ts";
+import { range } from "../../support/lists.ts";
 import {
   describeGroups,
   EAGER,
@@ -8,7 +9,6 @@ import {
   ONE_PARTITION,
   P0,
   P1,
-  range,
   RARE_COMMITS,
   type Scenario,
   scenario,

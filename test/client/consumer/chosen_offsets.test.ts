@@ -1,6 +1,7 @@
 import { describe, expect } from "vitest";
 import { type Consumer, type ConsumerOptions, ErrorCode } from "kafka-wire";
 import { OffsetFetchServer } from "kafka-wire/messages/offset-fetch";
+import { range } from "../../support/lists.ts";
 import {
   describeGroups,
   EAGER,
@@ -9,7 +10,6 @@ import {
   ONE_PARTITION,
   P0,
   P1,
-  range,
   replaceTopic,
   type Scenario,
   scenario,

@@ -2,17 +2,9 @@
 
 import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
-import {
-  describeGroups,
-  EAGER,
-  hang,
-  KIP_848,
-  LOADING,
-  P0,
-  P1,
-  range,
-  scenario,
-} from "./harness.ts";
+import { range } from "../../support/lists.ts";
+import { hang } from "../../support/promises.ts";
+import { describeGroups, EAGER, KIP_848, LOADING, P0, P1, scenario } from "./harness.ts";
 
 const RARE_COMMITS = { ...EAGER, autoCommitIntervalMs: 100_000 };
 

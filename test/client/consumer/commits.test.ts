@@ -1,12 +1,12 @@
 import { describe, expect } from "vitest";
 import { type ConsumerOptions, ErrorCode } from "kafka-wire";
 import { OffsetCommitServer } from "kafka-wire/messages/offset-commit";
+import { range } from "../../support/lists.ts";
 import {
   EAGER,
   MANUAL,
   P0,
   P1,
-  range,
   type Reader,
   type Scenario,
   scenario,

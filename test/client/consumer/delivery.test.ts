@@ -1,17 +1,9 @@
 import { describe, expect } from "vitest";
 import { type ConsumerOptions, ErrorCode } from "kafka-wire";
 import { encodeBatch, encodePlainBatch } from "kafka-wire/records";
-import {
-  EAGER,
-  encodeOffsets,
-  encodeRecords,
-  hang,
-  P0,
-  P1,
-  range,
-  type Scenario,
-  scenario,
-} from "./harness.ts";
+import { range } from "../../support/lists.ts";
+import { hang } from "../../support/promises.ts";
+import { EAGER, encodeOffsets, encodeRecords, P0, P1, type Scenario, scenario } from "./harness.ts";
 
 /** Writes compressed batches, and returns a reader that takes 1 s to decompress one. */
 async function connectSlowly(t: Scenario, count: number, options?: ConsumerOptions) {

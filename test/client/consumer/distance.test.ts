@@ -1,6 +1,7 @@
 import { describe, expect } from "vitest";
 import type { ConsumerOptions } from "kafka-wire";
-import { ONE_BROKER, P0, P1, range, type Reader, type Scenario, scenario } from "./harness.ts";
+import { range } from "../../support/lists.ts";
+import { ONE_BROKER, P0, P1, type Reader, type Scenario, scenario } from "./harness.ts";
 
 const FAR = { latencyMs: 400, kbps: 50_000 };
 const NARROW = { latencyMs: 80, kbps: 256 };

@@ -4,7 +4,8 @@ import { FetchBuffer } from "../../../codec/client/consumer/fetching/fetch_buffe
 import { MemoryBudget } from "../../../codec/client/consumer/shared/memory_budget.ts";
 import type { FetchedRecord } from "../../../codec/client/consumer/shared/record.ts";
 import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
-import { encodeOffsets, P0, range } from "./harness.ts";
+import { range } from "../../support/lists.ts";
+import { encodeOffsets, P0 } from "./harness.ts";
 
 const origin = { owner: P0, signal: new AbortController().signal };
 

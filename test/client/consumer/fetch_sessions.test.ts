@@ -1,14 +1,14 @@
 import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { FetchServer } from "kafka-wire/messages/fetch";
+import { range } from "../../support/lists.ts";
+import { hang } from "../../support/promises.ts";
 import {
   COOPERATIVE,
   EAGER,
-  hang,
   ONE_BROKER,
   P0,
   P1,
-  range,
   type Reader,
   replaceTopic,
   scenario,

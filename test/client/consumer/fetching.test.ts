@@ -9,16 +9,16 @@ import { OffsetForLeaderEpochServer } from "kafka-wire/messages/offset-for-leade
 import { encodeBatch } from "kafka-wire/records";
 import { decompressLz4 } from "../../../codec/protocol/records/compression/lz4.ts";
 import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
+import { range } from "../../support/lists.ts";
+import { hang } from "../../support/promises.ts";
 import {
   EAGER,
   encodeOffsets,
   encodeRecords,
-  hang,
   ONE_BROKER,
   ONE_PARTITION,
   P0,
   P1,
-  range,
   replaceTopic,
   type Scenario,
   scenario,

@@ -16,6 +16,7 @@ import {
   type FinishedRange,
   MAX_METADATA_LENGTH,
 } from "../../../codec/client/consumer/group/finished_offsets.ts";
+import { range } from "../../support/lists.ts";
 import {
   describeGroups,
   EAGER,
@@ -24,7 +25,6 @@ import {
   MANUAL,
   ONE_PARTITION,
   P0,
-  range,
   RARE_COMMITS,
   type Reader,
   replaceTopic,

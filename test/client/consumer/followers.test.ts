@@ -2,7 +2,8 @@ import { describe, expect } from "vitest";
 import { type ConsumerOptions, ErrorCode } from "kafka-wire";
 import { decodeSubscription } from "kafka-wire/client-parts";
 import { type FetchRequest, FetchServer } from "kafka-wire/messages/fetch";
-import { EAGER, KIP_848, P0, range, type Reader, type Scenario, scenario } from "./harness.ts";
+import { range } from "../../support/lists.ts";
+import { EAGER, KIP_848, P0, type Reader, type Scenario, scenario } from "./harness.ts";
 
 const [LEADER, FOLLOWER] = [1, 2];
 const RACKS = {

@@ -5,17 +5,17 @@ import { JoinGroupServer } from "kafka-wire/messages/join-group";
 import { SyncGroupServer } from "kafka-wire/messages/sync-group";
 import { assignPartitions, toProtocol } from "../../../codec/client/consumer/group/group_leader.ts";
 import { encodeSubscription } from "../../../codec/protocol/consumer/consumer_protocol.ts";
+import { range } from "../../support/lists.ts";
+import { hang } from "../../support/promises.ts";
 import {
   COOPERATIVE,
   describeGroups,
   EAGER,
-  hang,
   KIP_848,
   LOADING,
   ONE_PARTITION,
   P0,
   P1,
-  range,
   type Reader,
   replaceTopic,
   type Scenario,

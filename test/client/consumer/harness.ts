@@ -211,11 +211,6 @@ export function describeGroups(subject: string, body: (group: ConsumerOptions) =
   }
 }
 
-/** Returns the numbers from `start` up to, but not including, `end`. */
-export function range(start: number, end: number): number[] {
-  return Array.from({ length: end - start }, (_, i) => start + i);
-}
-
 /** Encodes a batch with empty records at these offsets. */
 export function encodeOffsets(offsets: number[], init?: Partial<BatchInit>): Uint8Array {
   const records = offsets.map((offset) => ({ offset: BigInt(offset), timestamp: 0n }));
@@ -225,11 +220,6 @@ export function encodeOffsets(offsets: number[], init?: Partial<BatchInit>): Uin
 /** Returns the records of a batch without its header, as a decompressor would. */
 export function encodeRecords(records: BatchInit["records"]): Uint8Array {
   return encodePlainBatch({ records }).subarray(V2_HEADER_SIZE);
-}
-
-/** A handler that never finishes. */
-export function hang(): Promise<never> {
-  return new Promise(() => {});
 }
 
 /** Deletes `orders`, and creates it again with one partition of `count` records. */

@@ -10,13 +10,13 @@ import { MetadataServer } from "kafka-wire/messages/metadata";
 import { OffsetCommitServer } from "kafka-wire/messages/offset-commit";
 import { ClientConfigStore, enableClientConfigs } from "kafka-wire/testing";
 import { encodeSubscription } from "../../../codec/protocol/consumer/consumer_protocol.ts";
+import { range } from "../../support/lists.ts";
 import {
   COOPERATIVE,
   describeGroups,
   EAGER,
   KIP_848,
   LOADING,
-  range,
   type Reader,
   type Scenario,
   scenario,

@@ -2,17 +2,9 @@ import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { FetchServer } from "kafka-wire/messages/fetch";
 import { MetadataServer } from "kafka-wire/messages/metadata";
-import {
-  EAGER,
-  encodeOffsets,
-  hang,
-  ONE_BROKER,
-  P0,
-  P1,
-  range,
-  type Scenario,
-  scenario,
-} from "./harness.ts";
+import { range } from "../../support/lists.ts";
+import { hang } from "../../support/promises.ts";
+import { EAGER, encodeOffsets, ONE_BROKER, P0, P1, type Scenario, scenario } from "./harness.ts";
 
 const ONLY_P0 = { partitions: [P0] };
 

@@ -3,15 +3,15 @@ import { connectConsumer, type ConsumerOptions, ErrorCode } from "kafka-wire";
 import { MetadataServer } from "kafka-wire/messages/metadata";
 import { OffsetCommitServer } from "kafka-wire/messages/offset-commit";
 import { RELEASES } from "../../fixtures/old_brokers.ts";
+import { range } from "../../support/lists.ts";
+import { hang } from "../../support/promises.ts";
 import { runRelease } from "../producer/kit.ts";
 import {
   COOPERATIVE,
   describeGroups,
   EAGER,
-  hang,
   KIP_848,
   P0,
-  range,
   type Scenario,
   scenario,
 } from "./harness.ts";

@@ -1,18 +1,9 @@
 import { describe, expect } from "vitest";
 import { type ConsumerRecord, ErrorCode } from "kafka-wire";
 import { OffsetCommitServer } from "kafka-wire/messages/offset-commit";
-import {
-  describeGroups,
-  EAGER,
-  hang,
-  LOADING,
-  MANUAL,
-  P0,
-  P1,
-  range,
-  scenario,
-  TWO_TOPICS,
-} from "./harness.ts";
+import { range } from "../../support/lists.ts";
+import { hang } from "../../support/promises.ts";
+import { describeGroups, EAGER, LOADING, MANUAL, P0, P1, scenario, TWO_TOPICS } from "./harness.ts";
 
 function failAt(failing: bigint): (record: ConsumerRecord) => void {
   return ({ offset }) => {

@@ -5,17 +5,9 @@ import { ClientError, type ConsumerOptions, type ConsumerRecord, ErrorCode } fro
 import { Assignment } from "../../../codec/client/consumer/assignment.ts";
 import { TurnOrder } from "../../../codec/client/consumer/delivery/turn_order.ts";
 import { MemoryBudget } from "../../../codec/client/consumer/shared/memory_budget.ts";
-import {
-  EAGER,
-  hang,
-  ONE_PARTITION,
-  P0,
-  P1,
-  range,
-  type Reader,
-  type Scenario,
-  scenario,
-} from "./harness.ts";
+import { range } from "../../support/lists.ts";
+import { hang } from "../../support/promises.ts";
+import { EAGER, ONE_PARTITION, P0, P1, type Reader, type Scenario, scenario } from "./harness.ts";
 
 const MAIL_AND_ORDERS = { topics: [{ name: "mail", partitions: 10 }, { name: "orders" }] };
 const FETCH_MAX_BYTES = 1_000_000;

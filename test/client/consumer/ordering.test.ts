@@ -4,16 +4,16 @@ import { describe, expect } from "vitest";
 import { type ConsumerRecord, ErrorCode } from "kafka-wire";
 import { FetchServer } from "kafka-wire/messages/fetch";
 import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
+import { range } from "../../support/lists.ts";
+import { hang } from "../../support/promises.ts";
 import {
   COOPERATIVE,
   describeGroups,
   EAGER,
   encodeOffsets,
-  hang,
   MANUAL,
   ONE_PARTITION,
   P0,
-  range,
   type Reader,
   type Scenario,
   scenario,

@@ -1,12 +1,12 @@
 import { describe, expect } from "vitest";
 import { type ConsumerOptions, ErrorCode } from "kafka-wire";
+import { range } from "../../support/lists.ts";
 import {
   EAGER,
   encodeOffsets,
   ONE_PARTITION,
   P0,
   P1,
-  range,
   type Reader,
   replaceTopic,
   type Scenario,

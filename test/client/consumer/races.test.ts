@@ -3,14 +3,14 @@
 import { describe, expect } from "vitest";
 import type { ConsumerRecord } from "kafka-wire";
 import { encodeBatch } from "kafka-wire/records";
+import { range } from "../../support/lists.ts";
+import { hang } from "../../support/promises.ts";
 import {
   describeGroups,
   EAGER,
-  hang,
   MANUAL,
   ONE_PARTITION,
   P0,
-  range,
   RARE_COMMITS,
   type Reader,
   type Scenario,

@@ -1,9 +1,9 @@
 import { describe, expect } from "vitest";
 import { type ConsumerOptions, ErrorCode } from "kafka-wire";
+import { hang } from "../../support/promises.ts";
 import {
   COOPERATIVE,
   describeGroups,
-  hang,
   KIP_848,
   P0,
   P1,

@@ -1,7 +1,8 @@
 import { inspect } from "node:util";
 import { describe, expect } from "vitest";
 import type { ConsumerRecord, ProducerRecord } from "kafka-wire";
-import { range, type Scenario, scenario } from "./harness.ts";
+import { range } from "../../support/lists.ts";
+import { type Scenario, scenario } from "./harness.ts";
 
 async function roundTrip(t: Scenario, record: Partial<ProducerRecord>): Promise<ConsumerRecord> {
   const producer = await t.connectProducer();

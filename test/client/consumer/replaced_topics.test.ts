@@ -1,11 +1,11 @@
 import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
+import { range } from "../../support/lists.ts";
 import {
   EAGER,
   MANUAL,
   ONE_PARTITION,
   P0,
-  range,
   type Reader,
   replaceTopic,
   scenario,

@@ -2,13 +2,13 @@
 
 import { describe, expect } from "vitest";
 import { type ConsumerOptions, type ConsumerRecord, ErrorCode } from "kafka-wire";
+import { range } from "../../support/lists.ts";
 import {
   EAGER,
   LOADING,
   MANUAL,
   ONE_PARTITION,
   P0,
-  range,
   type Reader,
   replaceTopic,
   type Scenario,

@@ -3,6 +3,7 @@
 import { describe, expect } from "vitest";
 import { type ConsumerOptions, ErrorCode } from "kafka-wire";
 import { ConsumerGroupHeartbeatServer } from "kafka-wire/messages/consumer-group-heartbeat";
+import { range } from "../../support/lists.ts";
 import {
   COOPERATIVE,
   describeGroups,
@@ -11,7 +12,6 @@ import {
   LOADING,
   P0,
   P1,
-  range,
   RARE_COMMITS,
   type Reader,
   type Scenario,

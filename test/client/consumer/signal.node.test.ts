@@ -1,7 +1,8 @@
 import process from "node:process";
 import { setImmediate } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
-import { range, Scenario } from "./harness.ts";
+import { range } from "../../support/lists.ts";
+import { Scenario } from "./harness.ts";
 
 describe("The signal of a record", () => {
   it("can have a listener for each of many handlers without a warning", async () => {

@@ -1,10 +1,10 @@
 import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
+import { hang } from "../../support/promises.ts";
 import { captureWarnings } from "../../support/warnings.ts";
 import {
   describeGroups,
   EAGER,
-  hang,
   LOADING,
   P0,
   type Reader,

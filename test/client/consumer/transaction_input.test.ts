@@ -1,11 +1,11 @@
 import { describe, expect } from "vitest";
 import type { ConsumerOptions, ConsumerRecord, Producer } from "kafka-wire";
+import { range } from "../../support/lists.ts";
 import {
   EAGER,
   MANUAL,
   obscureOutcome,
   P0,
-  range,
   replaceTopic,
   type Scenario,
   scenario,

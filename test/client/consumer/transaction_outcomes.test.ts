@@ -1,11 +1,11 @@
 import { describe, expect } from "vitest";
 import { type ConsumerOptions, type ConsumerRecord, ErrorCode } from "kafka-wire";
+import { range } from "../../support/lists.ts";
 import {
   EAGER,
   obscureOutcome,
   ONE_PARTITION,
   P0,
-  range,
   type Scenario,
   scenario,
   TWO_TOPICS,

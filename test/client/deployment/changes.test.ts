@@ -5,7 +5,8 @@ import { type Consumer, type Dialer, type Duplex, ErrorCode } from "kafka-wire";
 import { ListGroups } from "kafka-wire/messages/list-groups";
 import { SaslAuthenticateServer } from "kafka-wire/messages/sasl-authenticate";
 import { FakeCluster, type FakeClusterOptions, memoryDial } from "kafka-wire/testing";
-import { BOTH_CLIENTS, Deployment, getError } from "./kit.ts";
+import { catchClientError } from "../../support/promises.ts";
+import { BOTH_CLIENTS, Deployment } from "./kit.ts";
 
 const SASL = { sasl: { users: { app: "secret" } } };
 const LOGIN = {
@@ -49,7 +50,7 @@ describe("a login that has worked before", () => {
       rejectLogins(site);
       await site.clock.advance(10);
       const logins = site.count("SaslAuthenticate");
-      const error = await getError(site.clock.run(client.call(ListGroups, {})));
+      const error = await catchClientError(site.clock.run(client.call(ListGroups, {})));
       expect(error).toMatchObject({ reason: "AUTH_FAILED", errorCode: 58, sent: "no" });
       expect(error.message).toContain("has logged in before");
       await site.clock.advance(120_000);
@@ -85,7 +86,9 @@ describe("a login that has worked before", () => {
     await site.clock.run(client.call(ListGroups, {}));
     dialer.secure = () => Promise.reject({ reason: "TLS_IDENTITY", code: "CERT_HAS_EXPIRED" });
     site.kafka.broker(1).disconnect();
-    expect((await getError(site.clock.run(client.refreshMetadata()))).reason).toBe("TLS_IDENTITY");
+    expect((await catchClientError(site.clock.run(client.refreshMetadata()))).reason).toBe(
+      "TLS_IDENTITY",
+    );
   });
 
   it("fails no record if it is rejected for 3 seconds", async () => {
@@ -113,7 +116,9 @@ describe("a login that has worked before", () => {
     const producer = await site.connectProducer(LOGIN);
     await site.clock.run(producer.send(RECORD));
     rejectLogins(site);
-    expect((await getError(site.clock.run(producer.send(RECORD)))).reason).toBe("AUTH_FAILED");
+    expect((await catchClientError(site.clock.run(producer.send(RECORD)))).reason).toBe(
+      "AUTH_FAILED",
+    );
   });
 
   it("fails a record whose partition has no leader, because none can be found", async () => {
@@ -125,7 +130,7 @@ describe("a login that has worked before", () => {
     const producer = await site.connectProducer(LOGIN);
     await site.clock.run(producer.send(RECORD));
     site.kafka.stop(2);
-    const failing = getError(producer.send(RECORD));
+    const failing = catchClientError(producer.send(RECORD));
     await site.clock.advance(5_000);
     rejectLogins(site);
     expect((await site.clock.run(failing)).reason).toBe("AUTH_FAILED");
@@ -154,7 +159,7 @@ it("a broker's limit on new connections is not blamed on the credentials", async
     errorMessage: "[7d0ab893]: Too many connects",
     authBytes: new Uint8Array(),
   }));
-  const { message } = await getError(site.connectCluster(LOGIN));
+  const { message } = await catchClientError(site.connectCluster(LOGIN));
   expect(message).toContain("limits how often clients log in");
   expect(message).not.toContain("credentials");
 });
@@ -225,7 +230,7 @@ for (const [age, options] of Object.entries(BROKER_AGES)) {
       await site.clock.advance(1_000);
       const startMs = site.clock.nowMs();
       for (let i = 0; i < 2; i++) {
-        const error = await getError(site.clock.run(producer.send(RECORD)));
+        const error = await catchClientError(site.clock.run(producer.send(RECORD)));
         expect(error.reason).toBe("CLUSTER_MISMATCH");
       }
       expect(site.clock.nowMs() - startMs).toBeLessThan(20_000);
@@ -243,7 +248,7 @@ for (const [age, options] of Object.entries(BROKER_AGES)) {
       await site.clock.advance(1_000);
       takeOver(1, 2);
       await site.clock.advance(1_000);
-      await getError(site.clock.run(producer.send(RECORD)));
+      await catchClientError(site.clock.run(producer.send(RECORD)));
       await site.clock.advance(1_000);
       expect(error).toMatchObject({ reason: "CLUSTER_MISMATCH", takenCount: 1, failures: [] });
     });
@@ -253,7 +258,7 @@ for (const [age, options] of Object.entries(BROKER_AGES)) {
       const client = await site.connectCluster({ dialer });
       takeOver(1, 2);
       for (const start of [() => client.refreshMetadata(), () => client.call(ListGroups, {})]) {
-        const error = await getError(site.clock.run<unknown>(start()));
+        const error = await catchClientError(site.clock.run<unknown>(start()));
         expect(error).toMatchObject({ reason: "CLUSTER_MISMATCH", sent: "no" });
         expect(error.message).toContain("b3RoZXItY2x1c3Rlci0wMQ");
       }

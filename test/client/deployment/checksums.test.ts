@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { FetchServer } from "kafka-wire/messages/fetch";
 import { ShareFetchServer } from "kafka-wire/messages/share-fetch";
-import { Deployment, getError } from "./kit.ts";
+import { catchClientError } from "../../support/promises.ts";
+import { Deployment } from "./kit.ts";
 
 const CRC_OFFSET = 17;
 
@@ -39,7 +40,7 @@ for (const connect of ["connectConsumer", "connectShareConsumer"] as const) {
     }
 
     it("stops the consumer, and the error does not advise to ignore it", async () => {
-      const error = await getError(readFirst({}));
+      const error = await catchClientError(readFirst({}));
       expect(error.reason).toBe("CORRUPT_BATCH");
       expect(error.message).not.toMatch(/check\.?crcs/i);
     });

@@ -5,7 +5,8 @@ import { ListGroups } from "kafka-wire/messages/list-groups";
 import { Produce, ProduceServer } from "kafka-wire/messages/produce";
 import { encodePlainBatch } from "kafka-wire/records";
 import { memoryDial } from "kafka-wire/testing";
-import { BOTH_CLIENTS, Deployment, getError } from "./kit.ts";
+import { catchClientError } from "../../support/promises.ts";
+import { BOTH_CLIENTS, Deployment } from "./kit.ts";
 
 function createProduce(acks: number, bytes: number) {
   const records = encodePlainBatch({ records: [{ timestamp: 0n, value: new Uint8Array(bytes) }] });
@@ -67,20 +68,23 @@ for (const connect of BOTH_CLIENTS) {
       const client = await site[connect]();
       site.kafka.freeze(1);
       const request = createProduce(-1, 1 << 20);
-      const calls = Array.from({ length: 100 }, () => getError(client.call(Produce, request)));
-      calls.push(getError(client.call(Metadata, { topics: [] })));
+      const calls = Array.from(
+        { length: 100 },
+        () => catchClientError(client.call(Produce, request)),
+      );
+      calls.push(catchClientError(client.call(Metadata, { topics: [] })));
       const errors = await site.clock.run(Promise.all(calls));
       const rejected = errors.filter(({ reason, sent }) =>
         reason === "QUEUE_FULL" && sent === "no"
       );
       expect(rejected).toEqual(errors.slice(63, 100));
-      const later = await site.clock.run(getError(client.call(Produce, request)));
+      const later = await site.clock.run(catchClientError(client.call(Produce, request)));
       expect(later.reason).not.toBe("QUEUE_FULL");
     });
 
     it("names the URL as the problem if tls is set and a tunnel is not encrypted", async () => {
       const dialer = webSocketDialer(class {} as never, () => "ws://tunnel.example");
-      const error = await getError(
+      const error = await catchClientError(
         new Deployment()[connect]({ dialer, tls: true, retryConnect: true }),
       );
       expect(error).toMatchObject({ reason: "DIALER_UNSUPPORTED", code: "NOT_ENCRYPTED" });
@@ -88,7 +92,7 @@ for (const connect of BOTH_CLIENTS) {
     });
 
     it("blames the dialer and not the network for a TypeError", async () => {
-      const error = await getError(
+      const error = await catchClientError(
         new Deployment()[connect]({ dialer: () => (undefined as never)["open"] }),
       );
       expect(error.message).toMatch(/TypeError\. The dialer threw this error/);
@@ -99,7 +103,7 @@ for (const connect of BOTH_CLIENTS) {
       site.kafka.injectFault({ kind: "garbage", bytes: Uint8Array.of(21, 3, 3, 0, 2, 2, 80) });
       const dial = memoryDial(site.kafka.brokers);
       const dialer: Dial = ({ tls: _, ...target }, signal) => dial(target, signal);
-      expect((await getError(site[connect]({ dialer, tls: true }))).message).toContain(
+      expect((await catchClientError(site[connect]({ dialer, tls: true }))).message).toContain(
         "the dialer has not started TLS",
       );
     });
@@ -111,7 +115,7 @@ for (const connect of BOTH_CLIENTS) {
 
     it("blames a redirector that does not return in time", async () => {
       const redirector = () => new Promise<null>(() => {});
-      const { message } = await getError(new Deployment()[connect]({ redirector }));
+      const { message } = await catchClientError(new Deployment()[connect]({ redirector }));
       expect(message).toMatch(/after \d+ ms .*waiting for the redirector function/);
     });
 
@@ -120,7 +124,7 @@ for (const connect of BOTH_CLIENTS) {
       const dial = memoryDial(site.kafka.brokers);
       const dialer: Dial = ({ host, address, port }, signal) =>
         dial({ host, address, port }, signal);
-      const error = await getError(site[connect]({ dialer, tls: true }));
+      const error = await catchClientError(site[connect]({ dialer, tls: true }));
       expect(error).toMatchObject({ reason: "DIALER_UNSUPPORTED", code: "NOT_ENCRYPTED" });
       expect(site.kafka.broker(1)).toMatchObject({ requests: [], openConnections: 0 });
     });

@@ -1,7 +1,6 @@
 import {
   type AdminOptions,
   type BrokerClientOptions,
-  ClientError,
   type ClusterClientOptions,
   connectAdmin,
   connectBroker,
@@ -73,12 +72,6 @@ export const TO_LEADER = { route: { leader: "t", partition: 0 }, idempotent: tru
 export const LIST_OFFSETS = {
   topics: [{ name: "t", partitions: [{ partitionIndex: 0, timestamp: -1n }] }],
 };
-
-export async function getError(promise: Promise<unknown>): Promise<ClientError> {
-  const error = await promise.then(() => new Error("Expected a failure."), (error) => error);
-  if (error instanceof ClientError) return error;
-  throw error;
-}
 
 /** Lists every string that can be reached through properties and getters, also inherited ones. */
 export function listStrings(value: unknown, seen = new Set<unknown>()): string[] {

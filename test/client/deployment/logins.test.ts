@@ -2,7 +2,8 @@ import { describe, expect, it } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { ListGroups } from "kafka-wire/messages/list-groups";
 import { SaslAuthenticateServer } from "kafka-wire/messages/sasl-authenticate";
-import { BOTH_CLIENTS, Deployment, getError, listStrings } from "./kit.ts";
+import { catchClientError } from "../../support/promises.ts";
+import { BOTH_CLIENTS, Deployment, listStrings } from "./kit.ts";
 
 const PASSWORD = "hunter2-secret";
 const users = { alice: PASSWORD };
@@ -22,7 +23,7 @@ for (const connect of BOTH_CLIENTS) {
         return "token";
       };
       const options = { tls: false, sasl: { mechanism: "OAUTHBEARER", token } } as const;
-      const error = await getError(site[connect](options));
+      const error = await catchClientError(site[connect](options));
       expect(error.lastFailure ?? error.reason).toBe("TOKEN_UNAVAILABLE");
       expect(error.message).toContain("HTTP 503");
       expect(error.message).not.toContain("credentials");
@@ -33,7 +34,7 @@ for (const connect of BOTH_CLIENTS) {
 
     it("reports a wrong password with the broker's error code, and does not retry", async () => {
       const site = new Deployment({ sasl: { users } });
-      const error = await getError(
+      const error = await catchClientError(
         site[connect]({ ...login("PLAIN", "wrong"), retryConnect: true }),
       );
       expect(error)
@@ -108,7 +109,7 @@ for (const connect of BOTH_CLIENTS) {
             authBytes: new Uint8Array(),
           };
         });
-        const error = await getError(site[connect](login(mechanism)));
+        const error = await catchClientError(site[connect](login(mechanism)));
         expect(error.message).toContain("Bad token [redacted] (error 58)");
       });
     }

@@ -12,7 +12,8 @@ import { FindCoordinator } from "kafka-wire/messages/find-coordinator";
 import { ListOffsets } from "kafka-wire/messages/list-offsets";
 import { OffsetFetch } from "kafka-wire/messages/offset-fetch";
 import { memoryDial } from "kafka-wire/testing";
-import { BOTH_CLIENTS, Deployment, getError, LIST_OFFSETS, TO_LEADER } from "./kit.ts";
+import { catchClientError } from "../../support/promises.ts";
+import { BOTH_CLIENTS, Deployment, LIST_OFFSETS, TO_LEADER } from "./kit.ts";
 
 describe("cached metadata", () => {
   for (const max of [7, 8, 9, 13]) {
@@ -101,7 +102,7 @@ describe("an error code of a lookup", () => {
       const client = await site.connectCluster();
       const heal = site.kafka.injectFault({ kind: "error", api: "Metadata", errorCode, times: 99 });
       const call = () => site.clock.run(client.call(ListOffsets, LIST_OFFSETS, TO_LEADER), 2_000);
-      const error = await getError(call());
+      const error = await catchClientError(call());
       expect(error).toMatchObject({ reason: "ERROR_RESPONSE", errorCode, sent: "no" });
       expect(error.message).toContain(`${name} for topic "t"`);
       expect(error.message).not.toContain("timeout");
@@ -120,7 +121,9 @@ describe("an error code of a lookup", () => {
     site.kafka.injectFault({ kind: "error", api: "Metadata", errorCode: 29, times: 99 });
     const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1 }];
     const request = { maxWaitMs: 0, minBytes: 0, topics: [{ topic: "t", partitions }] };
-    const error = await getError(site.clock.run(client.call(Fetch, request, { version: 17 })));
+    const error = await catchClientError(
+      site.clock.run(client.call(Fetch, request, { version: 17 })),
+    );
     expect(error).toMatchObject({ reason: "ERROR_RESPONSE", errorCode: 29 });
   });
 
@@ -129,7 +132,7 @@ describe("an error code of a lookup", () => {
       const site = new Deployment();
       const client = await site.connectCluster();
       const call = client.call(ListOffsets, LIST_OFFSETS, { route, timeoutMs: 3_000 });
-      const error = await getError(site.clock.run(call));
+      const error = await catchClientError(site.clock.run(call));
       expect(error).toMatchObject({ reason: "CALL_TIMEOUT", errorCode: 3 });
       expect(error.message).toMatch(/UNKNOWN_TOPIC_OR_PARTITION.*topic and the partition exist\.$/);
     });
@@ -150,7 +153,7 @@ describe("an error code of a lookup", () => {
       const call = client.call(OffsetFetch, { groups: [{ groupId: "g", topics: null }] }, {
         route,
       });
-      const error = await getError(site.clock.run(call));
+      const error = await catchClientError(site.clock.run(call));
       expect(error).toMatchObject({ reason, errorCode, sent: "no" });
       expect(error.message).toContain(name);
     });
@@ -163,7 +166,7 @@ describe("an error code of a lookup", () => {
       kafka.controller.injectFault({ kind: "error", api, errorCode, times: Infinity });
       const dialer = memoryDial(kafka.controllers, { clock });
       const { bootstrapControllers } = kafka;
-      const error = await getError(
+      const error = await catchClientError(
         clock.run(connectCluster({ dialer, clock, bootstrapControllers })),
       );
       expect(error).toMatchObject({ reason, errorCode });

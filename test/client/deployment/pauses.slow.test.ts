@@ -8,7 +8,7 @@ import { socketDialer } from "kafka-wire/client-parts";
 import { followConfig } from "kafka-wire/dynamic-config";
 import { ListGroups } from "kafka-wire/messages/list-groups";
 import { type RunningCluster, startCluster } from "kafka-wire/testing";
-import { getError } from "./kit.ts";
+import { catchClientError } from "../../support/promises.ts";
 
 async function start() {
   const kafka = await startCluster({ brokers: 1 });
@@ -69,7 +69,7 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
       await client.call(ListGroups, {});
       const calls = [
         client.call(ListGroups, {}),
-        getError(client.call(ListGroups, {}, { timeoutMs: 100 })),
+        catchClientError(client.call(ListGroups, {}, { timeoutMs: 100 })),
       ];
       pause(400);
       expect((await Promise.all(calls))[1]).toMatchObject({ reason: "CALL_TIMEOUT", sent: "no" });

@@ -14,7 +14,8 @@ import { OffsetFetch } from "kafka-wire/messages/offset-fetch";
 import { Produce } from "kafka-wire/messages/produce";
 import { encodePlainBatch } from "kafka-wire/records";
 import { memoryDial } from "kafka-wire/testing";
-import { BOTH_CLIENTS, Deployment, getError, LIST_OFFSETS, TO_LEADER } from "./kit.ts";
+import { catchClientError, hang } from "../../support/promises.ts";
+import { BOTH_CLIENTS, Deployment, LIST_OFFSETS, TO_LEADER } from "./kit.ts";
 
 const topics = [{ name: "t", assignments: [[1, 2]] }];
 
@@ -84,7 +85,9 @@ describe("a cluster client", () => {
       route: { coordinator: "group", key: "g" },
       signal: controller.signal,
     } as const;
-    const failure = getError(client.call(OffsetFetch, { groupId: "g", topics: null }, options));
+    const failure = catchClientError(
+      client.call(OffsetFetch, { groupId: "g", topics: null }, options),
+    );
     await site.clock.advance(1_000);
     controller.abort();
     await failure;
@@ -114,10 +117,10 @@ describe("a timeout of a cluster client", () => {
     site.kafka.broker(1).disconnect();
     site.kafka.injectFault({ kind: "refuse", times: Infinity });
     const errors = await site.clock.run(Promise.all([
-      getError(client.refreshMetadata()),
-      getError(client.call(ListGroups, {})),
-      getError(client.call(ListOffsets, LIST_OFFSETS, TO_LEADER)),
-      getError(client.call(OffsetFetch, { groupId: "g", topics: null }, toCoordinator)),
+      catchClientError(client.refreshMetadata()),
+      catchClientError(client.call(ListGroups, {})),
+      catchClientError(client.call(ListOffsets, LIST_OFFSETS, TO_LEADER)),
+      catchClientError(client.call(OffsetFetch, { groupId: "g", topics: null }, toCoordinator)),
     ]));
     for (const { lastFailure, message } of errors) {
       expect(lastFailure).toBe("CONNECT_REFUSED");
@@ -129,7 +132,7 @@ describe("a timeout of a cluster client", () => {
     const site = new Deployment({ brokers: 2, topics });
     const client = await connectToFirst(site);
     site.kafka.broker(2).injectFault({ kind: "refuse", times: Infinity });
-    const error = await getError(
+    const error = await catchClientError(
       site.clock.run(client.call(ListGroups, {}, { route: { node: 2 } })),
     );
     expect(error.lastFailure).toBe("CONNECT_REFUSED");
@@ -150,8 +153,8 @@ describe("a timeout of a cluster client", () => {
         (request, context) => ({ ...context.next(request)!, ...change }),
       );
       const call = client.call(ListOffsets, LIST_OFFSETS, TO_LEADER);
-      expect((await getError(site.clock.run(call))).message).toContain(text);
-      expect((await getError(site.connectCluster())).message).toContain(text);
+      expect((await catchClientError(site.clock.run(call))).message).toContain(text);
+      expect((await catchClientError(site.connectCluster())).message).toContain(text);
     });
   }
 });
@@ -174,7 +177,9 @@ it("a broker client resolves the host again after its address had a wrong certif
   const client = await site.connectBroker({ dialer, tls: true, connectionsMaxIdleMs: 100 });
   await site.clock.advance(200);
   address = "10.0.0.2";
-  expect((await getError(site.clock.run(client.call(ListGroups, {})))).reason).toBe("TLS_IDENTITY");
+  expect((await catchClientError(site.clock.run(client.call(ListGroups, {})))).reason).toBe(
+    "TLS_IDENTITY",
+  );
   address = "10.0.0.3";
   expect((await site.clock.run(client.call(ListGroups, {}))).errorCode).toBe(0);
 });
@@ -202,23 +207,24 @@ for (const connect of BOTH_CLIENTS) {
       await site.clock.run(client.call(ListGroups, {}));
       isBroken = true;
       const [error, queued] = await site.clock.run(
-        Promise.all([getError(client.call(ListGroups, {})), client.call(ListGroups, {})]),
+        Promise.all([catchClientError(client.call(ListGroups, {})), client.call(ListGroups, {})]),
       );
       expect(error.message).not.toContain("credentials");
       expect(queued.errorCode).toBe(0);
     });
 
-    const never = () => new Promise<never>(() => {});
     for (
       const [advice, options] of [
-        ["Check the host name", { dialer: { open: never, resolve: never } }],
-        ["Check what the redirector", { redirector: never }],
-        ["Check the service", { tls: false, sasl: { mechanism: "OAUTHBEARER", token: never } }],
+        ["Check the host name", { dialer: { open: hang, resolve: hang } }],
+        ["Check what the redirector", { redirector: hang }],
+        ["Check the service", { tls: false, sasl: { mechanism: "OAUTHBEARER", token: hang } }],
       ] as const
     ) {
       it(`advises "${advice}" if that is what the setup has waited for`, async () => {
         const mechanisms = { OAUTHBEARER: () => () => ({ principal: "alice" }) };
-        const error = await getError(new Deployment({ sasl: { mechanisms } })[connect](options));
+        const error = await catchClientError(
+          new Deployment({ sasl: { mechanisms } })[connect](options),
+        );
         expect(error.lastFailure ?? error.reason).toBe("SETUP_TIMEOUT");
         expect(error.message).toContain(advice);
       });

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { type ConsumerOptions, EncodeError, OptionsError } from "kafka-wire";
 import { ApiKey, ListOffsets, Metadata, OffsetSpec } from "kafka-wire/messages";
-import { BOTH_CLIENTS, Deployment, getError } from "./kit.ts";
+import { catchClientError } from "../../support/promises.ts";
+import { BOTH_CLIENTS, Deployment } from "./kit.ts";
 
 function listVersions({ kafka }: Deployment, api: string): number[] {
   const requests = kafka.broker(1).requests.filter(({ apiName }) => apiName === api);
@@ -63,7 +64,7 @@ describe("maxApiVersions", () => {
 
   it("is blamed when it is below the broker's versions of Metadata", async () => {
     const site = new Deployment({ versions: { Metadata: { min: 9, max: 12 } } });
-    const error = await getError(site.connectCluster({ maxApiVersions: { Metadata: 8 } }));
+    const error = await catchClientError(site.connectCluster({ maxApiVersions: { Metadata: 8 } }));
     expect(error.problem).toContain("Metadata versions 9 to 12, but the client caps it at 8");
   });
 });
@@ -96,7 +97,7 @@ describe("a cap that would remove a guarantee", () => {
       const site = new Deployment();
       const start = (version: number) =>
         site[connect]({ ...options as object, maxApiVersions: { [api]: version } });
-      const error = await getError(start(cap));
+      const error = await catchClientError(start(cap));
       expect(error).toMatchObject({ reason: "UNSUPPORTED_VERSION", sent: "no" });
       expect(error.action).toContain(feature);
       expect(error.problem).toContain(
@@ -133,7 +134,7 @@ describe("a cap that would remove a guarantee", () => {
   for (const [api, cap] of [["TxnOffsetCommit", 2], ["OffsetFetch", 6]] as const) {
     it(`fails a transaction with input at ${api} ${cap}`, async () => {
       const site = new Deployment();
-      const error = await getError(copy(site, { maxApiVersions: { [api]: cap } }));
+      const error = await catchClientError(copy(site, { maxApiVersions: { [api]: cap } }));
       expect(error.reason).toBe("UNSUPPORTED_VERSION");
       expect(error.problem).toContain(
         `${api} version ${cap + 1}, but the client caps it at ${cap}`,

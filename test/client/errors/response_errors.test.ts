@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { ClientError, throwOnError } from "kafka-wire";
 
-function catchError(response: object): ClientError {
+function catchResponseError(response: object): ClientError {
   try {
     throwOnError(response);
   } catch (error) {
@@ -18,7 +18,7 @@ describe("throwOnError", () => {
 
   it("names the first errors with their partitions, starting with one that is not retriable", () => {
     const partitions = [6, 6, 0, 10, 6].map((errorCode, index) => ({ index, errorCode }));
-    const error = catchError({ responses: [{ name: "a", partitions }] });
+    const error = catchResponseError({ responses: [{ name: "a", partitions }] });
     expect(error).toMatchObject({ reason: "ERROR_RESPONSE", sent: "maybe", errorCode: 10 });
     expect(error.errors!.map(({ partition }) => partition)).toEqual([0, 1, 3, 4]);
     expect(error.message).toBe(
@@ -30,7 +30,7 @@ describe("throwOnError", () => {
 
   it("escapes and limits the text from the broker", () => {
     const text = `x\x1b[2J\n\x9b\u202e${"y".repeat(30_000)}`;
-    const { message } = catchError({
+    const { message } = catchResponseError({
       errorCode: 42,
       errorMessage: text,
       name: text,

@@ -4,7 +4,8 @@
 import type { RedirectDecision } from "kafka-wire";
 import { ApiKey } from "kafka-wire/messages";
 import type { ConnectionInput, ConnectionOptions, ConnectionReport } from "kafka-wire/client-parts";
-import { concat, responseFrame } from "../../support/connection_harness.ts";
+import { concat } from "../../support/bytes.ts";
+import { responseFrame } from "../../support/connection_harness.ts";
 import { type Delivery, liveAttempts, type Observed } from "./observer.ts";
 import {
   APPLICATION_API,

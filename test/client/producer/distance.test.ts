@@ -1,15 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { ProduceServer } from "kafka-wire/messages/produce";
-import {
-  NO_CREATION,
-  type Options,
-  placeOn,
-  range,
-  type Setup,
-  toOutcome,
-  withProducer,
-} from "./kit.ts";
+import { range } from "../../support/lists.ts";
+import { NO_CREATION, type Options, placeOn, type Setup, toOutcome, withProducer } from "./kit.ts";
 
 const FAR = { latencyMs: 400, kbps: 50_000 };
 const NARROW = { latencyMs: 80, kbps: 256 };
@@ -88,7 +81,7 @@ describe("a producer's backlog", () => {
       t.fail("Produce", "REQUEST_TIMED_OUT", { applied: true });
       const first = t.send("b");
       await t.sleep(5);
-      expect((await Promise.all([first, t.send(createValues(0.1))])).flat()).toEqual(range(11, 1));
+      expect((await Promise.all([first, t.send(createValues(0.1))])).flat()).toEqual(range(1, 12));
       expect(t.listBatches().map(({ count }) => count)).toEqual([1, 1, 1, 10]);
     }));
 
@@ -180,7 +173,7 @@ describe("a producer's backlog", () => {
     withProducer({}, async (t) => {
       await t.send(createValues(1));
       t.network.setLink(NARROW);
-      expect(await t.send(createValues(1.3))).toEqual(range(130, 100));
+      expect(await t.send(createValues(1.3))).toEqual(range(100, 230));
       expect(t.producer.metrics().recordRetries).toBeGreaterThan(0);
       const count = t.listBatches().length;
       await t.send(createValues(1));

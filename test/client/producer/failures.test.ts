@@ -5,12 +5,12 @@ import { ErrorCode } from "kafka-wire";
 import { InitProducerIdServer } from "kafka-wire/messages/init-producer-id";
 import { ProducerBatch } from "../../../codec/client/producer/batch.ts";
 import { BufferPool } from "../../../codec/protocol/records/buffer_pool.ts";
+import { range } from "../../support/lists.ts";
+import { catchClientError } from "../../support/promises.ts";
 import {
   AUTO_CREATION,
-  catchError,
   type ErrorName,
   placeOn,
-  range,
   runRelease,
   type Setup,
   summarize,
@@ -32,7 +32,7 @@ describe("an idempotent producer", () => {
       withProducer({ batchSize: 0 }, async (t) => {
         await t.send("a");
         t.cluster.injectFault({ kind, api: "Produce", times: 2 });
-        expect(await t.send("bcdefghi")).toEqual(range(8, 1));
+        expect(await t.send("bcdefghi")).toEqual(range(1, 9));
         expect(await t.readLog()).toBe("abcdefghi");
       }));
   }
@@ -79,7 +79,7 @@ describe("an idempotent producer", () => {
       await t.sleep(100);
       t.network.held.clear();
       for (const socket of t.network.listOpenSockets()) socket.cut();
-      expect([await sending, await t.readLog()]).toEqual([range(8, 1), "abcdefghi"]);
+      expect([await sending, await t.readLog()]).toEqual([range(1, 9), "abcdefghi"]);
     }));
 
   it("does not write a batch behind a later one that a broker has accepted after forgetting it", () =>
@@ -200,7 +200,7 @@ describe("an idempotent producer", () => {
   it("fails to connect if it may not request an ID, and names the option that needs one", () =>
     withProducer({}, async (t) => {
       t.fail("InitProducerId", "CLUSTER_AUTHORIZATION_FAILED");
-      const error = await catchError(t.connectProducer());
+      const error = await catchClientError(t.connectProducer());
       expect(summarize(error)).toBe("CLUSTER_AUTHORIZATION_FAILED no");
       expect(error.message).toContain("enableIdempotence");
     }));
@@ -301,7 +301,7 @@ describe("a producer's delivery timeout", () => {
         await t.send("a");
         disturb(t);
         await t.sleep(100);
-        const failing = catchError(t.producer.send({ topic: "orders", value: "b" }));
+        const failing = catchClientError(t.producer.send({ topic: "orders", value: "b" }));
         expect(await t.measure(failing)).toBe(5_000);
         const error = await failing;
         expect(error).toMatchObject({ reason: "DELIVERY_TIMEOUT", topic: "orders", partition: 0 });
@@ -319,7 +319,7 @@ describe("a producer's delivery timeout", () => {
       t.network.listener("broker-1:9092").mode = "down";
       const first = t.send("b");
       await t.sleep(3_000);
-      const second = catchError(t.producer.send({ topic: "orders", value: "c" }));
+      const second = catchClientError(t.producer.send({ topic: "orders", value: "c" }));
       await first;
       t.network.heal();
       expect(await second).toMatchObject({
@@ -403,7 +403,7 @@ describe("a producer's delivery timeout", () => {
     withProducer({ ...options, batchSize: 0 }, async (t) => {
       t.fail("Produce", "NOT_ENOUGH_REPLICAS", { times: Infinity });
       const errors = range(2).map(() =>
-        catchError(t.producer.send({ topic: "orders", value: "" }))
+        catchClientError(t.producer.send({ topic: "orders", value: "" }))
       );
       for (const error of errors) expect((await error).message).toContain("NOT_ENOUGH_REPLICAS");
     }));
@@ -468,7 +468,7 @@ describe("a batch that is too large for its topic", () => {
         const sending = t.send(values, fields);
         await t.producer.flush();
         expect(await t.readLog()).toBe(values.filter((_, i) => i !== 40).join(""));
-        expect(await sending).toEqual([...range(40), "MESSAGE_TOO_LARGE no", ...range(59, 40)]);
+        expect(await sending).toEqual([...range(40), "MESSAGE_TOO_LARGE no", ...range(40, 99)]);
         for (const { key, headers, raw } of await t.cluster.readRecords("orders")) {
           expect({ key, headers, timestamp: Number(raw.timestamp) }).toEqual(fields);
         }
@@ -483,7 +483,7 @@ describe("a batch that is too large for its topic", () => {
     withProducer({ cluster: limited, batchSize: 262_144 }, async (t) => {
       expect(await t.send(kilobytes)).toEqual(range(200));
       const countBefore = t.listBatches().length;
-      expect(await t.send(kilobytes)).toEqual(range(200, 200));
+      expect(await t.send(kilobytes)).toEqual(range(200, 400));
       const sizes = t.listBatches().slice(countBefore).map(({ bytes }) => bytes.length);
       expect(Math.max(...sizes)).toBeLessThanOrEqual(20_000);
       expect(sizes[0]).toBeGreaterThan(10_000);
@@ -553,7 +553,7 @@ describe("a batch that is too large for its topic", () => {
         if (fault === "a leader move") t.moveLeader();
         else t.cluster.injectFault({ kind: "close", api: "Produce" });
         expect(await t.send(["x".repeat(600), ..."bcdefg"]))
-          .toEqual(["MESSAGE_TOO_LARGE maybe", ...range(6, 1)]);
+          .toEqual(["MESSAGE_TOO_LARGE maybe", ...range(1, 7)]);
         expect(await t.readLog()).toBe("abcdefg");
       }));
   }
@@ -617,7 +617,7 @@ describe("a record for a broker that cannot be reached", () => {
         await t.send("a");
         for (const id of [1, 2, 3]) t.network.listener(`broker-${id}:9092`).mode = "blackHole";
         for (const socket of t.network.listOpenSockets()) socket.cut();
-        const error = await catchError(t.producer.send({ topic, value: "b" }));
+        const error = await catchClientError(t.producer.send({ topic, value: "b" }));
         expect(error).toMatchObject({ sent: "no", lastFailure: "CONNECT_TIMEOUT" });
         expect(error.message).toContain("connect timed out after 300 ms");
       }));
@@ -629,7 +629,7 @@ describe("a record for a broker that cannot be reached", () => {
       connectTimeoutMs: 300,
       cluster: AUTO_CREATION,
     }, async (t) => {
-      const failure = catchError(t.producer.send({ topic: "new", value: "a" }));
+      const failure = catchClientError(t.producer.send({ topic: "new", value: "a" }));
       while (!t.producerEvents.some(({ type }) => type === "retrying")) await t.sleep(1);
       for (const id of [1, 2, 3]) t.network.listener(`broker-${id}:9092`).mode = "blackHole";
       for (const socket of t.network.listOpenSockets()) socket.cut();

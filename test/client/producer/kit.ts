@@ -131,10 +131,6 @@ export function summarize(error: unknown): string {
   return `${error.reason === "ERROR_RESPONSE" ? name : error.reason} ${error.sent}`;
 }
 
-export function catchError(promise: Promise<unknown>): Promise<ClientError> {
-  return promise.then(() => Promise.reject(new Error("Expected a rejection.")), (error) => error);
-}
-
 /** Sends records, and returns the partitions that they are written to. */
 export async function findPartitions(
   t: Setup,
@@ -142,10 +138,6 @@ export async function findPartitions(
 ): Promise<number[]> {
   const results = await Promise.all(records.map((it) => t.producer.send({ ...ORDER, ...it })));
   return results.map(({ partition }) => partition);
-}
-
-export function range(length: number, start = 0): number[] {
-  return Array.from({ length }, (_, i) => start + i);
 }
 
 /** A cluster in which `orders` has one partition on each of these brokers, and no other replica. */

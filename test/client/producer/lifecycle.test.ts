@@ -3,7 +3,9 @@
 import { describe, expect, it } from "vitest";
 import { type ClientEvent, ErrorCode } from "kafka-wire";
 import { InitProducerIdServer } from "kafka-wire/messages/init-producer-id";
-import { catchError, NO_CREATION, ORDER, placeOn, range, summarize, withProducer } from "./kit.ts";
+import { range } from "../../support/lists.ts";
+import { catchClientError } from "../../support/promises.ts";
+import { NO_CREATION, ORDER, placeOn, summarize, withProducer } from "./kit.ts";
 
 function listRetried(events: ClientEvent[]): string[] {
   return events.flatMap((it) => it.type === "retrying" ? [summarize(it.error)] : []);
@@ -36,7 +38,7 @@ describe("a producer's options", () => {
 
   it("do not allow acks 0 with idempotence", () =>
     withProducer({}, async (t) => {
-      const error = await catchError(t.connectProducer({ acks: 0, enableIdempotence: true }));
+      const error = await catchClientError(t.connectProducer({ acks: 0, enableIdempotence: true }));
       expect(error.message).toMatch(/acks.*idempotence is enabled/);
     }));
 
@@ -83,11 +85,11 @@ describe("a producer's events", () => {
       t.network.listener("broker-2:9092").mode = "blackHole";
       t.listRequests("Produce")[0]!.socket.cut();
       await t.sleep(10);
-      const sends = range(10, 1).map((i) => t.sleep(10 * i).then(() => t.send("b")));
+      const sends = range(1, 11).map((i) => t.sleep(10 * i).then(() => t.send("b")));
       await t.sleep(2_800);
       expect(listRetried(events)).toEqual(["CALL_TIMEOUT no", "CALL_TIMEOUT no"]);
       t.network.heal();
-      expect((await Promise.all(sends)).flat()).toEqual(range(10, 1));
+      expect((await Promise.all(sends)).flat()).toEqual(range(1, 11));
     }));
 });
 
@@ -96,7 +98,7 @@ describe("connecting a producer", () => {
     withProducer({}, async (t) => {
       t.fail("InitProducerId", "COORDINATOR_LOAD_IN_PROGRESS");
       t.cluster.injectFault({ kind: "silence", api: "InitProducerId", times: Infinity });
-      const failing = catchError(t.connectProducer({ maxBlockMs: 2_000 }));
+      const failing = catchClientError(t.connectProducer({ maxBlockMs: 2_000 }));
       expect(await t.measure(failing)).toBeLessThan(2_100);
       expect(await failing)
         .toMatchObject({ errorCode: ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, sent: "no" });
@@ -115,7 +117,7 @@ describe("connecting a producer", () => {
           { ...context.next(request)!, [field]: field === "producerId" ? -1n : -1 }
         ));
         for (const options of [{}, { transactionalId: "t" }]) {
-          const error = await catchError(t.connectProducer({ ...options, maxBlockMs: 500 }));
+          const error = await catchClientError(t.connectProducer({ ...options, maxBlockMs: 500 }));
           expect(summarize(error)).toBe("PROTOCOL_ERROR no");
         }
       }));
@@ -126,7 +128,7 @@ describe("connecting a producer", () => {
       t.cluster.injectFault({ kind: "silence", api: "InitProducerId" });
       const controller = new AbortController();
       t.clock.schedule(500, () => controller.abort("why"));
-      expect(await catchError(t.connectProducer({ signal: controller.signal })))
+      expect(await catchClientError(t.connectProducer({ signal: controller.signal })))
         .toMatchObject({ reason: "ABORTED", cause: "why" });
     }));
 

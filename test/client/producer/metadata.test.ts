@@ -5,14 +5,14 @@ import { ErrorCode } from "kafka-wire";
 import { type MetadataRequest, MetadataServer } from "kafka-wire/messages/metadata";
 import { FakeCluster } from "kafka-wire/testing";
 import { storedZstd } from "../../interop/stored_zstd.ts";
+import { range } from "../../support/lists.ts";
+import { catchClientError } from "../../support/promises.ts";
 import {
   AUTO_CREATION,
-  catchError,
   findPartitions,
   NO_CREATION,
   ORDER,
   placeOn,
-  range,
   runRelease,
   type Setup,
   summarize,
@@ -69,7 +69,7 @@ describe("a record that waits for metadata", () => {
     withProducer({ cluster: NO_CREATION, maxBlockMs: 1_000, retryBackoffMs: 5_000 }, async (t) => {
       const failures = range(3).map(async (partition) => {
         await t.sleep(1 + 300 * partition);
-        const failing = catchError(t.producer.send({ topic: "new", partition, value: "" }));
+        const failing = catchClientError(t.producer.send({ topic: "new", partition, value: "" }));
         expect(await t.measure(failing)).toBe(1_000);
         expect(await failing).toMatchObject({ topic: "new", partition, sent: "no" });
       });
@@ -350,7 +350,7 @@ describe("a replaced cluster", () => {
       expect(await t.measure(sending)).toBeLessThan(50_000);
       expect([await sending, await lookup, await t.send("c")].flat())
         .toEqual(range(3).map(() => "CLUSTER_MISMATCH no"));
-      expect(summarize(await catchError(t.producer.ready()))).toBe("CLUSTER_MISMATCH no");
+      expect(summarize(await catchClientError(t.producer.ready()))).toBe("CLUSTER_MISMATCH no");
       expect(await other.readRecords("orders")).toEqual([]);
     }));
 
@@ -381,7 +381,7 @@ describe("a delivery timeout", () => {
   it("has the last error as its cause, unless a batch has succeeded since", () =>
     withProducer(options, async (t) => {
       const errorCode = ErrorCode.NOT_ENOUGH_REPLICAS;
-      const send = () => catchError(t.producer.send({ ...ORDER, partition: 0 }));
+      const send = () => catchClientError(t.producer.send({ ...ORDER, partition: 0 }));
       const heal = t.fail("Produce", "NOT_ENOUGH_REPLICAS", { times: Infinity });
       expect(await send()).toMatchObject({ errorCode, cause: { errorCode } });
       heal();
@@ -402,7 +402,7 @@ describe("a delivery timeout", () => {
         else cut();
         await t.sleep(100);
         t.network.held.add("Produce");
-        const error = await catchError(t.producer.send({ ...ORDER, partition: 1 }));
+        const error = await catchClientError(t.producer.send({ ...ORDER, partition: 1 }));
         expect([error.reason, error.lastFailure]).toEqual(["DELIVERY_TIMEOUT", undefined]);
       }));
   }

@@ -5,7 +5,9 @@ import type { ProducerRecord } from "kafka-wire";
 import { partitionForKey } from "kafka-wire/client-parts";
 import { storedZstd } from "../../interop/stored_zstd.ts";
 import { decompressors } from "../../protocol/records/decompressors.ts";
-import { catchError, ORDER, placeOn, range, withProducer } from "./kit.ts";
+import { range } from "../../support/lists.ts";
+import { catchClientError } from "../../support/promises.ts";
+import { ORDER, placeOn, withProducer } from "./kit.ts";
 
 describe("a record's fields", () => {
   it("stay with it when it waits for metadata, and when its batch is split", () =>
@@ -47,7 +49,7 @@ describe("a record's fields", () => {
         ) => [it.partition, Object.keys(it.headers)]),
       )
         .toEqual([[1, ["b"]], [1, ["b"]]]);
-      const error = await catchError(
+      const error = await catchClientError(
         t.producer.send({ ...ORDER, partition: null, key: 1 as never }),
       );
       expect([error.partition, error.action]).toEqual([undefined, 'send to topic "orders"']);
@@ -64,7 +66,7 @@ describe("a record's fields", () => {
           [{ headers: "a" as never }, { topic: "orders" }],
         ] as const
       ) {
-        const failing = catchError(t.producer.send({ ...ORDER, ...fields }));
+        const failing = catchClientError(t.producer.send({ ...ORDER, ...fields }));
         expect(await t.measure(failing)).toBe(0);
         expect(await failing).toMatchObject({ reason: "INVALID_RECORD", sent: "no", ...details });
       }
@@ -92,7 +94,7 @@ describe("a record's key", () => {
         throw record;
       },
     }, async (t) => {
-      const { cause } = await catchError(t.producer.send({ ...ORDER, key: "k" }));
+      const { cause } = await catchClientError(t.producer.send({ ...ORDER, key: "k" }));
       expect(Object.entries(cause!).join(" ")).toBe("topic,orders key,k value,a");
     }));
 });

@@ -1,16 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { type ProducerRecord, SendAllError, type Transaction } from "kafka-wire";
 import { Random } from "../../../codec/client/machine/random.ts";
-import {
-  catchError,
-  MISTAKE,
-  ORDER,
-  placeOn,
-  range,
-  type Setup,
-  summarize,
-  withProducer,
-} from "./kit.ts";
+import { range } from "../../support/lists.ts";
+import { catchClientError } from "../../support/promises.ts";
+import { MISTAKE, ORDER, placeOn, type Setup, summarize, withProducer } from "./kit.ts";
 
 const SMALL = { bufferMemory: 10_000, cluster: placeOn(1) };
 const TOO_LARGE = { ...ORDER, value: "x".repeat(2 << 20) };
@@ -55,7 +48,7 @@ async function readKeys(t: Setup): Promise<number[]> {
 }
 
 async function catchSendAllError(sending: Promise<unknown>): Promise<SendAllError> {
-  const error = await catchError(sending);
+  const error = await catchClientError(sending);
   expect(error).toBeInstanceOf(SendAllError);
   return error as SendAllError;
 }
@@ -114,7 +107,7 @@ describe("sendAll", () => {
       const records = range(30).map((index) => createRecord(index));
       const sending = t.producer.sendAll(records);
       records.length = 0;
-      records.push(...range(10, 30).map((index) => createRecord(index)));
+      records.push(...range(30, 40).map((index) => createRecord(index)));
       expect((await sending).count).toBe(30);
       expect(await readKeys(t)).toEqual(range(30));
     }));
@@ -122,7 +115,7 @@ describe("sendAll", () => {
   it("is what QUEUE_FULL advises", () =>
     withProducer({ bufferMemory: 100 }, async (t) => {
       t.send("a");
-      expect((await catchError(t.producer.send(ORDER))).advice).toContain("sendAll");
+      expect((await catchClientError(t.producer.send(ORDER))).advice).toContain("sendAll");
     }));
 
   it("lets timers run while a source never waits", () =>
@@ -162,7 +155,7 @@ describe("sendAll beside other callers", () => {
 
   it("takes turns with other calls and with callers of ready(), who never overflow", () =>
     withProducer(SMALL, async (t) => {
-      const endless = catchError(
+      const endless = catchClientError(
         t.producer.sendAll(new Source().generate(Infinity, () => createRecord(-1))),
       );
       const sends: Promise<unknown>[] = [];
@@ -293,7 +286,7 @@ describe("a sendAll that fails", () => {
           await Promise.reject(MISTAKE);
         }
       }
-      const error = await catchError(t.producer.sendAll(generate()));
+      const error = await catchClientError(t.producer.sendAll(generate()));
       expect([summarize(error), isClosed]).toEqual(["RECORD_TOO_LARGE no", true]);
     }));
 
@@ -409,8 +402,8 @@ describe("sendAll in a transaction", () => {
         return createRecord(index);
       });
       let inner: unknown;
-      const outer = await catchError(
-        t.producer.transaction(async (it) => inner = await catchError(it.sendAll(records))),
+      const outer = await catchClientError(
+        t.producer.transaction(async (it) => inner = await catchClientError(it.sendAll(records))),
       );
       for (const error of [inner, outer]) {
         expect(error).toMatchObject({ name: "ClientError", cause: MISTAKE });
@@ -430,13 +423,13 @@ describe("sendAll in a transaction", () => {
       withProducer(options, async (t) => {
         const source = new Source();
         let calls: Promise<unknown>[] = [];
-        await catchError(t.producer.transaction(async (it) => {
+        await catchClientError(t.producer.transaction(async (it) => {
           calls = [it.sendAll(yieldAndHang(ORDER)), it.sendAll(source.generate(Infinity))];
           await t.sleep(20);
           await abort(it);
         }));
         await t.producer.transaction((it) => it.sendAll([createRecord(7)]));
-        for (const call of calls) expect((await catchError(call)).sent).toBe("no");
+        for (const call of calls) expect((await catchClientError(call)).sent).toBe("no");
         expect([source.isClosed, await readKeys(t)]).toEqual([true, [7]]);
       }));
   }
@@ -444,7 +437,9 @@ describe("sendAll in a transaction", () => {
   it("is named when its source outlasts the transaction", () =>
     withProducer({ ...options, transactionTimeoutMs: 2_000 }, async (t) => {
       const running = t.producer.transaction((it) => void it.sendAll(yieldAndHang(ORDER)));
-      expect((await catchError(running)).message).toContain("source of a sendAll has not ended");
+      expect((await catchClientError(running)).message).toContain(
+        "source of a sendAll has not ended",
+      );
     }));
 
   it("goes on while the producer closes", () =>
@@ -457,7 +452,9 @@ describe("sendAll in a transaction", () => {
   it("is rejected outside the callback", () =>
     withProducer(options, async (t) => {
       const { sendAll } = await t.producer.transaction((it) => it);
-      expect(summarize(await catchError(sendAll([ORDER])))).toBe("TRANSACTION_ABORTED no");
-      expect((await catchError(t.producer.sendAll([ORDER]))).advice).toContain("transaction(");
+      expect(summarize(await catchClientError(sendAll([ORDER])))).toBe("TRANSACTION_ABORTED no");
+      expect((await catchClientError(t.producer.sendAll([ORDER]))).advice).toContain(
+        "transaction(",
+      );
     }));
 });

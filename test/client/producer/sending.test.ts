@@ -6,14 +6,14 @@ import { FakeCluster, memoryDial } from "kafka-wire/testing";
 import { storedZstd } from "../../interop/stored_zstd.ts";
 import { decompressors } from "../../protocol/records/decompressors.ts";
 import { RELEASES } from "../../fixtures/old_brokers.ts";
+import { range } from "../../support/lists.ts";
+import { catchClientError, catchRejection } from "../../support/promises.ts";
 import {
   AUTO_CREATION,
-  catchError,
   findPartitions,
   NO_CREATION,
   ORDER,
   placeOn,
-  range,
   runRelease,
   type Setup,
   summarize,
@@ -101,7 +101,7 @@ describe("a producer's batches", () => {
         await t.sleep(1_000);
         expect(t.listBatches()).toHaveLength(1 + limit);
         t.release();
-        expect(await sending).toEqual(range(8, 1));
+        expect(await sending).toEqual(range(1, 9));
       }));
   }
 
@@ -150,7 +150,7 @@ describe("a producer's batches", () => {
       compressionType: "lz4",
       compressors: { lz4: () => Promise.reject(new Error("broken")) },
     }, async (t) => {
-      const error = await catchError(t.producer.send(ORDER));
+      const error = await catchClientError(t.producer.send(ORDER));
       expect(error).toMatchObject({
         reason: "COMPRESSOR_FAILED",
         sent: "no",
@@ -165,7 +165,7 @@ describe("a producer's batches", () => {
       compressionType: "zstd",
       compressors: { zstd: storedZstd },
     }, async (t) => {
-      const error = await catchError(t.producer.send(ORDER));
+      const error = await catchClientError(t.producer.send(ORDER));
       expect(summarize(error)).toBe("UNSUPPORTED_VERSION no");
       expect(error.message).toContain("Kafka 2.1");
       expect(t.listBatches()).toEqual([]);
@@ -297,7 +297,7 @@ describe("a producer's records", () => {
         const record = { topic: "orders", partition: 0, key: "secret", value: "secret", ...fields };
         const [before, error, after] = await Promise.all([
           t.send("b"),
-          catchError(t.producer.send(record as never)),
+          catchClientError(t.producer.send(record as never)),
           t.send("c"),
         ]);
         expect(error).toMatchObject({ name: "ClientError", sent: "no" });
@@ -312,7 +312,7 @@ describe("a producer's records", () => {
     it(`are written or rejected at once near ${limit}`, () =>
       withProducer({ [limit]: 1_000 }, async (t) => {
         const outcomes = new Set();
-        for (const size of range(100, 901)) {
+        for (const size of range(901, 1001)) {
           const [outcome] = await t.send(["x".repeat(size)]);
           outcomes.add(typeof outcome === "number" ? "written" : outcome);
           expect(await t.send("a")).toEqual([expect.any(Number)]);
@@ -378,7 +378,7 @@ describe("a producer's partitioning", () => {
     };
     it(`rejects a record if the partitioner's result is ${typeof result} ${result}`, () =>
       withProducer({ partitioner }, async (t) => {
-        const error = await catchError(t.producer.send(ORDER));
+        const error = await catchClientError(t.producer.send(ORDER));
         expect(error.message).toMatch(
           /^Cannot send to topic "orders" \(PARTITIONER_FAILED\): the partitioner/,
         );
@@ -392,7 +392,7 @@ describe("a producer's topics", () => {
 
   it("can be missing for maxBlockMs, without delaying others or being requested for ever", () =>
     withProducer({ cluster: { ...NO_TOPICS, ...placeOn(1) }, maxBlockMs: 5_000 }, async (t) => {
-      const failing = catchError(t.producer.send({ topic: "odrers", value: "a" }));
+      const failing = catchClientError(t.producer.send({ topic: "odrers", value: "a" }));
       expect(await t.measure(t.send("a"))).toBeLessThan(500);
       expect(await t.measure(failing)).toBeLessThanOrEqual(5_000);
       expect((await failing).message).toMatch(/"odrers".*UNKNOWN_TOPIC_OR_PARTITION/);
@@ -453,7 +453,9 @@ describe("a producer's topics", () => {
           // An old broker rejects an unknown producer, and the attempt at the old leader is uncertain.
           const first = release && gapMs === 1 ? "UNKNOWN_PRODUCER_ID maybe" : 0;
           expect(await t.send("c", { partition: 0 })).toEqual([first]);
-          expect(await t.send("defghij")).toEqual(range(7, first === 0 ? 1 : 0));
+          expect(await t.send("defghij")).toEqual(
+            range(first === 0 ? 1 : 0, first === 0 ? 1 : 0 + 7),
+          );
         }));
     }
   }
@@ -516,7 +518,7 @@ describe("a producer's topics", () => {
     withProducer({ cluster: { ...NO_TOPICS, ...placeOn(1) } }, async (t) => {
       await t.send("a");
       t.cluster.deleteTopic("orders");
-      const failing = catchError(t.producer.send(ORDER));
+      const failing = catchClientError(t.producer.send(ORDER));
       const failedMs = await t.measure(failing);
       expect(failedMs).toBeGreaterThanOrEqual(10_000);
       expect(failedMs).toBeLessThan(13_000);
@@ -647,7 +649,7 @@ describe("closing a producer", () => {
         else if (way === "asyncDispose") Reflect.get(producer, asyncDispose)();
         else for (const _ of range(way === "close" ? 1 : 2)) producer.close();
         expect(await t.send("c")).toEqual(["CLOSED no"]);
-        expect(summarize(await catchError(producer.ready()))).toBe("CLOSED no");
+        expect(summarize(await catchClientError(producer.ready()))).toBe("CLOSED no");
         expect(await sending).toEqual([0, 1]);
         await t.sleep(100);
         expect(t.network.listOpenSockets()).toEqual([]);
@@ -712,7 +714,7 @@ describe("connectProducer", () => {
   ) {
     it(`rejects ${Object.entries(options).map((it) => it.join(": ")).join(" with ")}`, async () => {
       const common = { bootstrapServers: "a:1", dialer: memoryDial([]) };
-      const error = await catchError(connectProducer({ ...common, ...options } as never));
+      const error = await catchRejection(connectProducer({ ...common, ...options } as never)) as OptionsError;
       expect(error).toBeInstanceOf(OptionsError);
       expect(error.message).toMatch(message);
     });

@@ -3,15 +3,9 @@
 import { describe, expect, it } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { ProduceServer } from "kafka-wire/messages/produce";
-import {
-  catchError,
-  type ErrorName,
-  type Outcome,
-  placeOn,
-  range,
-  type Setup,
-  withProducer,
-} from "./kit.ts";
+import { range } from "../../support/lists.ts";
+import { catchClientError } from "../../support/promises.ts";
+import { type ErrorName, type Outcome, placeOn, type Setup, withProducer } from "./kit.ts";
 
 /** With this `batchSize`, a batch holds two letters. */
 const TWO_LETTERS = 80;
@@ -346,7 +340,7 @@ describe("a Produce response", () => {
             { batchIndex, batchIndexErrorMessage: "bad record" }
           )),
         }));
-        const { message } = await catchError(t.producer.send({ topic: "orders", value: "" }));
+        const { message } = await catchClientError(t.producer.send({ topic: "orders", value: "" }));
         expect(message).toMatch(new RegExp(`bad ${expected}.*was not written`));
       }
     }));

@@ -12,12 +12,12 @@ import { ApiKey } from "kafka-wire/messages";
 import { AddPartitionsToTxnServer } from "kafka-wire/messages/add-partitions-to-txn";
 import { ApiVersionsServer } from "kafka-wire/messages/api-versions";
 import type { TxnOffsetCommitRequest } from "kafka-wire/messages/txn-offset-commit";
+import { range } from "../../support/lists.ts";
+import { catchClientError } from "../../support/promises.ts";
 import {
-  catchError,
   MISTAKE,
   type Options,
   type Outcome,
-  range,
   type Setup,
   summarize,
   toOutcome,
@@ -277,7 +277,7 @@ for (const transactionVersion of [1, 2] as const) {
         let error: unknown;
         const outcome = transact(t, async (it) => {
           write(it, "x");
-          error = await catchError(it.send({ topic: "orders", partition: 1, value: "y" }));
+          error = await catchClientError(it.send({ topic: "orders", partition: 1, value: "y" }));
           expect(await write(it, "z", 1)).toBe("TRANSACTION_ABORTED no");
         });
         expect(await t.measure(outcome)).toBeLessThan(2_000);
@@ -418,7 +418,7 @@ describe("the partitions of a transaction of version 1", () => {
         }],
       }));
       const both = (it: Transaction) => [write(it, "x", 0), write(it, "y", 1)];
-      expect(await catchError(t.producer.transaction(both)))
+      expect(await catchClientError(t.producer.transaction(both)))
         .toMatchObject({ errorCode: codes[1], topic: "orders", partition: 1, sent: "no" });
     }));
 });

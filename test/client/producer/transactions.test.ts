@@ -8,12 +8,12 @@ import {
 } from "kafka-wire";
 import { TxnOffsetCommitServer } from "kafka-wire/messages/txn-offset-commit";
 import { RELEASES } from "../../fixtures/old_brokers.ts";
+import { range } from "../../support/lists.ts";
+import { catchClientError, catchRejection } from "../../support/promises.ts";
 import {
-  catchError,
   MISTAKE,
   NO_CREATION,
   type Options,
-  range,
   runRelease,
   type Setup,
   summarize,
@@ -132,7 +132,9 @@ for (const transactionVersion of [1, 2] as const) {
       withTransactions({}, async (t) => {
         const read = await readInput(t);
         const input = await read();
-        expect(await catchError(t.producer.transaction(writeAndThrow, { input }))).toBe(MISTAKE);
+        expect(await catchRejection(t.producer.transaction(writeAndThrow, { input }))).toBe(
+          MISTAKE,
+        );
         expect(await transact(t.producer, "z", { input })).toBe("STALE_RECORD no");
         expect(await transact(t.producer, "a", { input: await read() })).toBe("committed");
         expect([await t.readLog(), listCommitted(t)]).toEqual(["a", ["0@1"]]);
@@ -209,7 +211,7 @@ for (const transactionVersion of [1, 2] as const) {
     it("aborts at transactionTimeoutMs if the callback hangs", () =>
       withTransactions({ transactionTimeoutMs: 5_000 }, async (t) => {
         const hang = (it: Transaction) => new Promise(() => write(it, "x"));
-        const error = await catchError(t.producer.transaction(hang));
+        const error = await catchClientError(t.producer.transaction(hang));
         expect(error.message).toContain("transactionTimeoutMs (5000 ms)");
         expect([await transact(t.producer, "a"), await t.readLog()]).toEqual(["committed", "a"]);
       }));
@@ -338,12 +340,12 @@ for (const transactionVersion of [1, 2] as const) {
     it("has errors that say what failed, what became of it and what to do", () =>
       withTransactions({ transactionTimeoutMs: 5_000, maxBlockMs: 1_000 }, async (t) => {
         const explain = async (work: (transaction: Transaction) => unknown) =>
-          (await catchError(t.producer.transaction(work))).message;
+          (await catchClientError(t.producer.transaction(work))).message;
         expect(await explain(() => t.sleep(6_000)))
           .toMatch(/transactionTimeoutMs.*callback is still running.*cannot be nested/);
         await t.sleep(2_000);
         const ended = await t.producer.transaction((it) => it);
-        expect((await catchError(ended.send({ topic: "orders", value: "x" }))).message)
+        expect((await catchClientError(ended.send({ topic: "orders", value: "x" }))).message)
           .toMatch(/^Cannot send.*has ended.*wait for all work/);
         t.fail("EndTxn", "REQUEST_TIMED_OUT", { times: Infinity });
         expect(await explain((it) => write(it, "a")))
@@ -419,7 +421,7 @@ for (const transactionVersion of [1, 2] as const) {
           t.cluster.stop(2);
           const input = await (await readInput(t))();
           const both = (it: Transaction) => [write(it, "x", 0), write(it, "y", 1)];
-          const error = await catchError(t.producer.transaction(both, { input }));
+          const error = await catchClientError(t.producer.transaction(both, { input }));
           expect(error).toMatchObject({ sent: "no", topic: "orders", partition: 1 });
           expect(error.message).toContain(limit);
           expect(t.listRequests("EndTxn")).toMatchObject([{ body: { committed: false } }]);
@@ -454,10 +456,10 @@ for (const transactionVersion of [1, 2] as const) {
             if (moment === "before its abort") throw MISTAKE;
           });
           expect(outcome).toBe(moment.endsWith("abort") ? "Error: mistake" : "PRODUCER_FENCED no");
-          const error = await catchError(t.producer.transaction(() => {}));
+          const error = await catchClientError(t.producer.transaction(() => {}));
           expect(summarize(error)).toBe("PRODUCER_FENCED no");
           expect(error.message).toMatch(/^Cannot start a transaction.*Close this producer/);
-          expect(summarize(await catchError(t.producer.ready()))).toBe("PRODUCER_FENCED no");
+          expect(summarize(await catchClientError(t.producer.ready()))).toBe("PRODUCER_FENCED no");
           expect([await succeeding, await t.readLog()]).toEqual(["committed", "a"]);
         }));
     }
@@ -559,7 +561,7 @@ describe("a transactional producer", () => {
       withProducer(options, async (t) => {
         for (const work of ["a", writeAndThrow, "b"]) await transact(t.producer, work);
         t.fail("Produce", "INVALID_RECORD");
-        const error = await catchError(t.producer.transaction((it) => write(it, "x")));
+        const error = await catchClientError(t.producer.transaction((it) => write(it, "x")));
         expect(error.message).toContain("INVALID_RECORD");
         expect(await transact(t.producer, "c"))
           .toBe(isOld ? "UNSUPPORTED_VERSION no" : "committed");
@@ -596,7 +598,9 @@ describe("a transactional producer", () => {
       transactionTimeoutMs: 3_000,
     }, async (t) => {
       const mistyped = t.producer.transaction((it) => it.send({ topic: "odrers", value: "a" }));
-      expect((await catchError(mistyped)).message).toMatch(/"odrers".*UNKNOWN_TOPIC_OR_PARTITION/);
+      expect((await catchClientError(mistyped)).message).toMatch(
+        /"odrers".*UNKNOWN_TOPIC_OR_PARTITION/,
+      );
     }));
 
   it("explains how it is misused", () =>
@@ -612,14 +616,14 @@ describe("a transactional producer", () => {
           [() => producer.close({ timeoutMs: -1 }), /timeoutMs/],
         ] as const
       ) {
-        const error = await catchError(misuse());
+        const error = await catchRejection(misuse()) as OptionsError;
         expect(error).toBeInstanceOf(OptionsError);
         expect(error.message).toMatch(message);
       }
-      const outside = await catchError(producer.send({ topic: "orders", value: "x" }));
+      const outside = await catchClientError(producer.send({ topic: "orders", value: "x" }));
       expect(summarize(outside)).toBe("TRANSACTION_REQUIRED no");
       expect(outside.message).toMatch(/Cannot send.*only in a transaction.*producer.transaction/);
       const tooLong = t.connectProducer({ transactionalId: "u", transactionTimeoutMs: 3_600_000 });
-      expect((await catchError(tooLong)).message).toMatch(/"u".*INVALID_TRANSACTION_TIMEOUT/);
+      expect((await catchClientError(tooLong)).message).toMatch(/"u".*INVALID_TRANSACTION_TIMEOUT/);
     }));
 });

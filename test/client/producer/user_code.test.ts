@@ -2,7 +2,8 @@
 
 import { describe, expect, it } from "vitest";
 import type { Producer } from "kafka-wire";
-import { catchError, type Outcome, placeOn, summarize, toOutcome, withProducer } from "./kit.ts";
+import { catchClientError, hang } from "../../support/promises.ts";
+import { type Outcome, placeOn, summarize, toOutcome, withProducer } from "./kit.ts";
 import { storedZstd } from "../../interop/stored_zstd.ts";
 
 function detach(bytes: Uint8Array): void {
@@ -10,8 +11,6 @@ function detach(bytes: Uint8Array): void {
 }
 
 describe("a producer's compressor", () => {
-  const hang = () => new Promise<never>(() => {});
-
   it("is called again if it has not finished within requestTimeoutMs", () =>
     withProducer({ cluster: placeOn(1) }, async (t) => {
       let calls = 0;
@@ -30,7 +29,9 @@ describe("a producer's compressor", () => {
       deliveryTimeoutMs: 40_000,
     }, async (t) => {
       const writing = t.producer.transaction((it) => it.send({ topic: "orders", value: "a" }));
-      expect((await catchError(writing)).message).toContain("zstd compressor has not finished");
+      expect((await catchClientError(writing)).message).toContain(
+        "zstd compressor has not finished",
+      );
       expect(await t.producer.transaction(() => "committed")).toBe("committed");
     }));
 });
@@ -116,7 +117,7 @@ describe("a getter of a record", () => {
           },
         });
       });
-      expect(summarize(await catchError(writing))).toBe("INVALID_RECORD no");
+      expect(summarize(await catchClientError(writing))).toBe("INVALID_RECORD no");
       expect(await t.readLog()).toBe("");
     }));
 });
@@ -128,7 +129,7 @@ describe("a transaction's callback", () => {
         const producer = await t.connectProducer({ transactionalId: "t" });
         await producer.transaction((it) => it.send({ topic: "orders", value: "a" }));
         let outcome: Outcome = "pending";
-        await catchError(producer.transaction(async (transaction) => {
+        await catchClientError(producer.transaction(async (transaction) => {
           producer.close({ timeoutMs: 0 });
           for (let i = 0; i < steps; i++) await undefined;
           outcome = await toOutcome(transaction.send({ topic: "orders", value: `x${steps};` }));

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { dial, Harness } from "../../support/connection_harness.ts";
+import { ConnectionHarness, dial } from "../../support/connection_harness.ts";
 
 /** Starts a TLS connection to `B1.Internal.:9092`, whose redirector function returns a decision. */
-function connect(decision: unknown): Harness {
+function connect(decision: unknown): ConnectionHarness {
   return dial(
-    new Harness({ host: "B1.Internal.", tls: true, redirector: () => decision as never }),
+    new ConnectionHarness({ host: "B1.Internal.", tls: true, redirector: () => decision as never }),
   );
 }
 

@@ -1,7 +1,8 @@
 import { describe, expect } from "vitest";
 import type { ConsumerRecord, ForEachBatchOptions, ShareConsumerOptions } from "kafka-wire";
 import { decompressSnappy } from "../../../codec/protocol/records/compression/snappy.ts";
-import { ONE_PARTITION, range, type Scenario, scenario } from "../consumer/harness.ts";
+import { range } from "../../support/lists.ts";
+import { ONE_PARTITION, type Scenario, scenario } from "../consumer/harness.ts";
 import { configure, connect, LOCK_MS, readRest } from "./kit.ts";
 
 const FAILURE = new Error("failed");

@@ -2,8 +2,9 @@ import { describe, expect } from "vitest";
 import { ErrorCode, OptionsError } from "kafka-wire";
 import { ShareFetchServer } from "kafka-wire/messages";
 import { toClientOptions } from "../../../codec/client/properties/read.ts";
-import { getError } from "../admin/kit.ts";
-import { hang, ONE_PARTITION, range, scenario } from "../consumer/harness.ts";
+import { range } from "../../support/lists.ts";
+import { catchClientError, hang } from "../../support/promises.ts";
+import { ONE_PARTITION, scenario } from "../consumer/harness.ts";
 import { runRelease } from "../producer/kit.ts";
 import { configure, connect, readRest } from "./kit.ts";
 
@@ -111,7 +112,7 @@ describe("a share consumer", () => {
     await configure(site);
     site.append(1);
     const options = { acknowledgementMode: "explicit", maxPollIntervalMs: 20_000 } as const;
-    const error = await getError((await connect(site, options)).read());
+    const error = await catchClientError((await connect(site, options)).read());
     expect(error).toMatchObject({ reason: "NOT_ACKNOWLEDGED", offset: 0n });
   });
 
@@ -151,7 +152,7 @@ describe("a share consumer", () => {
       if (isDamaged && records?.length) records[records.length - 1]! ^= 1;
       return response;
     });
-    const error = await getError((await connect(site)).read());
+    const error = await catchClientError((await connect(site)).read());
     expect(error).toMatchObject({ reason: "CORRUPT_BATCH", topic: "orders", offset: 0n });
     isDamaged = false;
     expect(await readRest(site)).toEqual(["0#2"]);
@@ -175,7 +176,7 @@ describe("a share consumer", () => {
     await configure(site);
     site.append(100);
     const { read, records } = await connect(site);
-    const error = await getError(read(({ offset, value }) => {
+    const error = await catchClientError(read(({ offset, value }) => {
       if (offset === 50n) structuredClone(value, { transfer: [value!.buffer as ArrayBuffer] });
     }));
     expect([error.message, records.length]).toEqual([
@@ -213,7 +214,7 @@ describe("a share consumer", () => {
   }, ONE_PARTITION);
 
   scenario("names the version that it needs", async (site) => {
-    const error = await getError(site.connectShareConsumer());
+    const error = await catchClientError(site.connectShareConsumer());
     expect([error.reason, /Kafka 4\.2/.test(error.message)]).toEqual(["UNSUPPORTED_VERSION", true]);
   }, runRelease("3.3.2"));
 
@@ -246,7 +247,7 @@ describe("a share consumer", () => {
     const reading = read(({ value }) => {
       structuredClone(value, { transfer: [value!.buffer as ArrayBuffer] });
     }, 2);
-    expect((await getError(reading)).message).toContain("Transfer a copy");
+    expect((await catchClientError(reading)).message).toContain("Transfer a copy");
     expect(records).toHaveLength(1);
   }, ONE_PARTITION);
 
@@ -325,7 +326,10 @@ describe("a share consumer", () => {
       await site.sleep(5_000);
       site.append(1);
       await site.until(() => records.length === 2);
-      expect(await getError(reading)).toMatchObject({ reason: "NOT_ACKNOWLEDGED", offset: 0n });
+      expect(await catchClientError(reading)).toMatchObject({
+        reason: "NOT_ACKNOWLEDGED",
+        offset: 0n,
+      });
     },
     ONE_PARTITION,
   );
@@ -474,7 +478,7 @@ describe("a share consumer's fetching", () => {
         }
         return response;
       });
-      const error = await getError((await connect(site)).read());
+      const error = await catchClientError((await connect(site)).read());
       expect(error).toMatchObject({ topic: "orders", partition: denied });
     }, { brokers: 1 });
   }

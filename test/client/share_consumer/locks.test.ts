@@ -2,8 +2,9 @@ import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { ShareFetchServer, ShareGroupHeartbeatServer } from "kafka-wire/messages";
 import { decompressSnappy } from "../../../codec/protocol/records/compression/snappy.ts";
-import { allowOnly, getError, OPEN_BY_DEFAULT } from "../admin/kit.ts";
-import { hang, ONE_PARTITION, type Scenario, scenario } from "../consumer/harness.ts";
+import { catchClientError, hang } from "../../support/promises.ts";
+import { allowOnly, OPEN_BY_DEFAULT } from "../admin/kit.ts";
+import { ONE_PARTITION, type Scenario, scenario } from "../consumer/harness.ts";
 import { configure, connect, LOCK_MS, readRest } from "./kit.ts";
 
 /** Starts a worker whose first delivery takes this long, and waits until it has begun. */
@@ -311,7 +312,7 @@ describe("closing a share consumer", () => {
     const { consumer, records } = await startSlow(site, 1_000);
     site.fail("ShareAcknowledge", ErrorCode.SHARE_SESSION_NOT_FOUND);
     consumer.acknowledge(records[0]!, "reject");
-    expect((await getError(consumer.close())).message).toContain("offset 0 in orders-0");
+    expect((await catchClientError(consumer.close())).message).toContain("offset 0 in orders-0");
   }, ONE_PARTITION);
 
   scenario("succeeds if it only cuts a long poll short", async (site) => {
@@ -337,10 +338,10 @@ describe("closing a share consumer", () => {
       await configure(site);
       const { consumer, reading, events } = await startSlow(site, 1_000);
       site.cluster.injectFault({ kind, api: "ShareAcknowledge" });
-      const failing = getError(consumer.close({ timeoutMs: 4_000 }));
+      const failing = catchClientError(consumer.close({ timeoutMs: 4_000 }));
       expect(await site.measure(failing)).toBeLessThan(4_100);
       expect((await failing).message).toMatch(/offset 0 in orders-0.*may be delivered again/);
-      expect(await getError(reading)).toBe(await failing);
+      expect(await catchClientError(reading)).toBe(await failing);
       expect(events("lockLost")).toMatchObject([{ offsets: [0n] }]);
     }, ONE_PARTITION);
   }
@@ -361,7 +362,7 @@ describe("closing a share consumer", () => {
     const { consumer, read, records } = await connect(site, { acknowledgementMode: "explicit" });
     read();
     await site.until(() => records.length === 2);
-    const closing = getError(consumer.close());
+    const closing = catchClientError(consumer.close());
     await site.sleep(2_000);
     site.fail("ShareAcknowledge", ErrorCode.INVALID_RECORD_STATE);
     consumer.acknowledge(records[0]!, "release");
@@ -465,14 +466,14 @@ describe("a share consumer's membership", () => {
 
   scenario("fails for the ID of a consumer group", async (site) => {
     await (await site.connectAdmin()).resetOffsets("g", { topic: "orders", to: "start" });
-    const { message } = await getError((await connect(site)).read());
+    const { message } = await catchClientError((await connect(site)).read());
     expect(message).toMatch(/Cannot consume in share group "g".*not a share group/);
   });
 
   for (const [type, name] of [["GROUP", "g"], ["TOPIC", "orders"]] as const) {
     scenario(`fails if the user may only describe the ${type.toLowerCase()}`, async (site) => {
       allowOnly(site.cluster, type, name, "DESCRIBE");
-      const { message } = await getError((await connect(site)).read());
+      const { message } = await catchClientError((await connect(site)).read());
       expect(message).toMatch(new RegExp(`"${name}".*${type}_AUTHORIZATION_FAILED.*ACLs`));
     }, OPEN_BY_DEFAULT);
   }

@@ -1,8 +1,9 @@
 import { describe, expect } from "vitest";
 import type { ConsumerRecord } from "kafka-wire";
 import { ErrorCode, ShareFetchServer } from "kafka-wire/messages";
-import { getError } from "../admin/kit.ts";
-import { hang, ONE_PARTITION, range, type Scenario, scenario } from "../consumer/harness.ts";
+import { range } from "../../support/lists.ts";
+import { catchClientError, hang } from "../../support/promises.ts";
+import { ONE_PARTITION, type Scenario, scenario } from "../consumer/harness.ts";
 import { configure, connect, readRest } from "./kit.ts";
 
 const THREE_LEADERS = { topics: [{ name: "orders", assignments: [[1], [2], [3]] }] };
@@ -683,7 +684,7 @@ describe("a share consumer's limits", () => {
       site.append(100, 0, { bytes });
       const options = { ...EXPLICIT, maxPollIntervalMs: 20_000 };
       const { read, records } = await connect(site, options, LIMITS);
-      const { message } = await getError(read());
+      const { message } = await catchClientError(read());
       expect(message).toContain(`Delivery has stopped at the limit of ${limit}`);
       expect(records.length).toBeLessThan(50);
     }, ONE_PARTITION);
@@ -739,7 +740,7 @@ describe("a share consumer's limits", () => {
     await configure(site);
     for (let i = 0; i < 100; i++) site.append(1);
     const { read } = await connect(site);
-    const { message } = await getError(read(({ offset, value }) => {
+    const { message } = await catchClientError(read(({ offset, value }) => {
       if (offset === 50n) structuredClone(value, { transfer: [value!.buffer as ArrayBuffer] });
     }));
     expect(message).toContain("Transfer a copy");

@@ -52,11 +52,6 @@ export async function describeComparisons(
   it("the shared clients close", () => Promise.all([admin.close(), producer.close()]));
 }
 
-/** Returns the integers from `start` up to, but not including, `end`. */
-export function range(start: number, end: number): number[] {
-  return Array.from({ length: end - start }, (_, i) => start + i);
-}
-
 /** Returns whether a function throws or rejects. */
 export async function isRejected(run: () => unknown): Promise<boolean> {
   try {

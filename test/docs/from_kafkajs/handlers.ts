@@ -3,7 +3,8 @@ import type { ConsumerRecord } from "kafka-wire";
 import type kafkajs from "kafkajs";
 import { expect } from "vitest";
 import { eventually } from "../../interop/eventually.ts";
-import { type Comparison, range } from "./comparison.ts";
+import { range } from "../../support/lists.ts";
+import type { Comparison } from "./comparison.ts";
 import type { Side } from "./side.ts";
 
 /** Makes kafkajs stop at a handler's first error. */

@@ -1,7 +1,8 @@
 import type { Consumer } from "kafka-wire";
 import { expect } from "vitest";
 import { eventually } from "../../interop/eventually.ts";
-import { type Comparison, isRejected, range } from "./comparison.ts";
+import { range } from "../../support/lists.ts";
+import { type Comparison, isRejected } from "./comparison.ts";
 import type { Side } from "./side.ts";
 
 const NOW_MS = Date.now();

@@ -1,6 +1,7 @@
 import kafkajs from "kafkajs";
 import { expect } from "vitest";
-import { type Comparison, isRejected, range } from "./comparison.ts";
+import { range } from "../../support/lists.ts";
+import { type Comparison, isRejected } from "./comparison.ts";
 import type { Side } from "./side.ts";
 
 const compression = kafkajs.CompressionTypes.GZIP;

@@ -13,22 +13,6 @@ export const METADATA = fromHex("0000000e0003000100000007ffffffffffff");
 /** An ApiVersions v0 response with the error UNSUPPORTED_VERSION. */
 export const UNSUPPORTED = fromHex("0000001000000001002300000001001200000004");
 
-/** Encodes ASCII text. */
-export function ascii(text: string): Uint8Array<ArrayBuffer> {
-  return new TextEncoder().encode(text);
-}
-
-/** Concatenates byte arrays. */
-export function concat(...parts: Uint8Array[]): Uint8Array<ArrayBuffer> {
-  const all = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
-  let position = 0;
-  for (const part of parts) {
-    all.set(part, position);
-    position += part.length;
-  }
-  return all;
-}
-
 /** Returns a frame with `size` bytes after its prefix, in which adjacent bytes differ. */
 export function createFrame(size: number): Uint8Array<ArrayBuffer> {
   const frame = new Uint8Array(4 + size);

@@ -1,10 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { DecodeError, FrameReader, OptionsError } from "kafka-wire";
 import { getReadBuffer } from "../../../codec/protocol/frame/read_buffer.ts";
+import { concat, utf8 } from "../../support/bytes.ts";
 import { detached } from "../../support/detached.ts";
-import { ascii, concat, createFrame, createPrefix } from "./bytes.ts";
+import { sum } from "../../support/lists.ts";
+import { createFrame, createPrefix, METADATA, REQUEST, RESPONSE, UNSUPPORTED } from "./bytes.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
-import { METADATA, REQUEST, RESPONSE, UNSUPPORTED } from "./bytes.ts";
 import { catchDecodeError, catchError, errorReason } from "../../support/codec_errors.ts";
 
 const MIB = 1_048_576;
@@ -281,18 +282,18 @@ const otherProtocols: [name: string, bytes: Uint8Array, found: string][] = [
   ["an SSL 3.0 alert", fromHex("15 03 00 00 02 02 28"), "a TLS record"],
   ["a TLS client hello", fromHex("16 03 01 02 00 01 00 01 fc"), "a TLS record"],
   ["a TLS server hello", fromHex("16 03 03 00 7a 02"), "a TLS record"],
-  ["an HTTP response", ascii("HTTP/1.1 400 Bad Request\r\n"), "an HTTP response"],
-  ["SSH", ascii("SSH-2.0-OpenSSH_9.6\r\n"), "an SSH greeting"],
-  ["GET", ascii("GET / HTTP/1.1\r\n"), "an HTTP request"],
-  ["HEAD", ascii("HEAD / HTTP/1.1\r\n"), "an HTTP request"],
-  ["POST", ascii("POST / HTTP/1.1\r\n"), "an HTTP request"],
-  ["PUT", ascii("PUT / HTTP/1.1\r\n"), "an HTTP request"],
-  ["PATCH", ascii("PATCH / HTTP/1.1\r\n"), "an HTTP request"],
-  ["DELETE", ascii("DELETE / HTTP/1.1\r\n"), "an HTTP request"],
-  ["OPTIONS", ascii("OPTIONS * HTTP/1.1\r\n"), "an HTTP request"],
-  ["CONNECT", ascii("CONNECT b:9092 HTTP/1.1\r\n"), "an HTTP request"],
-  ["HTTP/2", ascii("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"), "an HTTP request"],
-  ["PROXY v1", ascii("PROXY TCP4 10.0.0.1 10.0.0.2 1 9092\r\n"), "a PROXY protocol header"],
+  ["an HTTP response", utf8("HTTP/1.1 400 Bad Request\r\n"), "an HTTP response"],
+  ["SSH", utf8("SSH-2.0-OpenSSH_9.6\r\n"), "an SSH greeting"],
+  ["GET", utf8("GET / HTTP/1.1\r\n"), "an HTTP request"],
+  ["HEAD", utf8("HEAD / HTTP/1.1\r\n"), "an HTTP request"],
+  ["POST", utf8("POST / HTTP/1.1\r\n"), "an HTTP request"],
+  ["PUT", utf8("PUT / HTTP/1.1\r\n"), "an HTTP request"],
+  ["PATCH", utf8("PATCH / HTTP/1.1\r\n"), "an HTTP request"],
+  ["DELETE", utf8("DELETE / HTTP/1.1\r\n"), "an HTTP request"],
+  ["OPTIONS", utf8("OPTIONS * HTTP/1.1\r\n"), "an HTTP request"],
+  ["CONNECT", utf8("CONNECT b:9092 HTTP/1.1\r\n"), "an HTTP request"],
+  ["HTTP/2", utf8("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"), "an HTTP request"],
+  ["PROXY v1", utf8("PROXY TCP4 10.0.0.1 10.0.0.2 1 9092\r\n"), "a PROXY protocol header"],
   ["PROXY v2", fromHex("0d0a0d0a000d0a515549540a 21 11 000c"), "a PROXY protocol header"],
 ];
 
@@ -699,10 +700,10 @@ function streams(): [name: string, stream: Uint8Array, end: string][] {
     ["size 2^31 - 1", concat(createPrefix(2 ** 31 - 1), REQUEST), limit(0, 2 ** 31 - 1)],
     ["a size above the limit", concat(METADATA, createPrefix(DEFAULT + 1)), limit(18, DEFAULT + 1)],
     ["a TLS alert", fromHex("15030300020228"), notKafka(0, "a TLS record")],
-    ["HTTP", ascii("HTTP/1.1 400 Bad Request\r\n\r\n"), notKafka(0, "an HTTP response")],
+    ["HTTP", utf8("HTTP/1.1 400 Bad Request\r\n\r\n"), notKafka(0, "an HTTP response")],
     [
       "HTTP after a frame",
-      concat(REQUEST, ascii("HTTP/1.1 400")),
+      concat(REQUEST, utf8("HTTP/1.1 400")),
       notKafka(20, "an HTTP response"),
     ],
   ];
@@ -792,10 +793,6 @@ function allocations(run: () => void): number[] {
     globalThis.Uint8Array = Original;
   }
   return lengths;
-}
-
-function sum(numbers: number[]): number {
-  return numbers.reduce((a, b) => a + b, 0);
 }
 
 function timed<T>(run: () => T): T {

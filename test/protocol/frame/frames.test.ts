@@ -16,9 +16,9 @@ import { DescribeCluster, DescribeClusterServer } from "kafka-wire/messages/desc
 import { Metadata, MetadataServer } from "kafka-wire/messages/metadata";
 import { decodeRequestHeader, encodeRequestHeader } from "kafka-wire/messages/request-header";
 import { decodeResponseHeader, encodeResponseHeader } from "kafka-wire/messages/response-header";
-import { concat, createPrefix } from "./bytes.ts";
+import { concat } from "../../support/bytes.ts";
+import { createPrefix, METADATA, REQUEST, RESPONSE, UNSUPPORTED } from "./bytes.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
-import { METADATA, REQUEST, RESPONSE, UNSUPPORTED } from "./bytes.ts";
 import { catchDecodeError, catchError } from "../../support/codec_errors.ts";
 
 const cluster = {

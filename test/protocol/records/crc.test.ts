@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { xxhash32 } from "../../../codec/protocol/records/compression/lz4.ts";
 import { crc32, crc32c, fastCrc32c } from "../../../codec/protocol/records/crc32.ts";
+import { utf8 } from "../../support/bytes.ts";
 import { Random } from "../../support/random.ts";
 
-const ascii = (text: string) => new TextEncoder().encode(text);
 const bytes = new Random(32).bytes(64);
 
 describe("crc32c()", () => {
   it("returns the standard check value", () => {
-    expect(crc32c(ascii("123456789"))).toBe(0xe3069283);
+    expect(crc32c(utf8("123456789"))).toBe(0xe3069283);
   });
   it("matches the test vectors of RFC 3720", () => {
     const up = Uint8Array.from({ length: 32 }, (_, i) => i);
@@ -52,11 +52,11 @@ for (const [name, checksum, wordSize] of IMPLEMENTATIONS) {
 
 describe("crc32()", () => {
   it("continues from the checksum of the preceding bytes", () => {
-    const bytes = ascii("123456789");
+    const bytes = utf8("123456789");
     expect(crc32(bytes, 4, 9, crc32(bytes, 0, 4))).toBe(0xcbf43926);
   });
   it("returns the standard check value", () => {
-    expect(crc32(ascii("123456789"))).toBe(0xcbf43926);
+    expect(crc32(utf8("123456789"))).toBe(0xcbf43926);
   });
   it("matches a bitwise reference for every start and length", () => {
     expect(differences(crc32, 0xedb88320)).toEqual([]);
@@ -67,7 +67,7 @@ describe("xxhash32()", () => {
   it("matches the published test vectors", () => {
     const texts = ["", "a", "abc", "Nobody inspects the spammish repetition"];
     const hashes = [0x02cc5d05, 0x550d7456, 0x32d153ff, 0xe2293b2f];
-    expect(texts.map((text) => xxhash32(ascii(text)))).toEqual(hashes);
+    expect(texts.map((text) => xxhash32(utf8(text)))).toEqual(hashes);
   });
 });
 

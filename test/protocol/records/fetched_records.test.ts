@@ -6,6 +6,7 @@ import {
   readFetchedRecords,
 } from "kafka-wire/records";
 import type { FetchedPartition } from "../../../codec/protocol/records/fetched_records.ts";
+import { concat } from "../../support/bytes.ts";
 import { V1_GZIP } from "./reference_batches.ts";
 
 function toRecords(offsets: readonly number[]) {
@@ -26,10 +27,6 @@ function marker(producerId: bigint, offset: number, type: "abort" | "commit"): U
   const key = Uint8Array.of(0, 0, 0, type === "abort" ? 0 : 1);
   const records = [{ timestamp: 0n, key, value: new Uint8Array(6) }];
   return transactional(producerId, [offset], { isControl: true, records });
-}
-
-function concat(...batches: Uint8Array[]): Uint8Array {
-  return Uint8Array.from(batches.flatMap((bytes) => [...bytes]));
 }
 
 async function read(partition: FetchedPartition, fetchOffset: number) {

@@ -13,8 +13,8 @@ import {
   readRecords,
   type RecordInit,
 } from "kafka-wire/records";
+import { concat } from "../../support/bytes.ts";
 import { readRegistrations } from "../../support/registrations.ts";
-import { concat } from "../../support/capture_writer.ts";
 import { toHex } from "../../support/hex.ts";
 import { Random } from "../../support/random.ts";
 import { decompressors } from "./decompressors.ts";

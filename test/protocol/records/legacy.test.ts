@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { DecodeError } from "kafka-wire";
 import { type LogRecord, openBatch, type OpenBatchOptions, readBatches } from "kafka-wire/records";
-import { concat } from "../../support/capture_writer.ts";
+import { concat } from "../../support/bytes.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
 import {
   outcome,

@@ -1,8 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { DecodeError } from "kafka-wire";
 import { type Batch, encodePlainBatch, readBatches, readRecords } from "kafka-wire/records";
-import { concat } from "../../support/capture_writer.ts";
+import { concat } from "../../support/bytes.ts";
 import { toHex } from "../../support/hex.ts";
+import { sum } from "../../support/lists.ts";
 import {
   outcome,
   patch,
@@ -310,8 +311,4 @@ function readAll(bytes: Uint8Array | null): [batches: number, partial: number] {
 
 function hexInt32(n: number): string {
   return (n >>> 0).toString(16).padStart(8, "0");
-}
-
-function sum(list: readonly number[]): number {
-  return list.reduce((total, n) => total + n, 0);
 }

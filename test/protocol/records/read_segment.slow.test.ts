@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { registry } from "kafka-wire/messages";
 import { encodePlainBatch } from "kafka-wire/records";
-import { concat } from "../../support/capture_writer.ts";
+import { concat } from "../../support/bytes.ts";
 import {
   batchesIn,
   chunked,

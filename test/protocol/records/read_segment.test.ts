@@ -7,7 +7,7 @@ import {
   readSegment,
   type ReadSegmentOptions,
 } from "kafka-wire/records";
-import { concat } from "../../support/capture_writer.ts";
+import { concat } from "../../support/bytes.ts";
 import { Random } from "../../support/random.ts";
 import { withoutBuiltins } from "../../support/builtins.ts";
 import { encodeLegacyMessage } from "../../support/legacy_message.ts";

@@ -2,7 +2,7 @@
 
 import { crc32, crc32c } from "../../../codec/protocol/records/crc32.ts";
 import { type Batch, readBatches } from "../../../codec/protocol/records/mod.ts";
-import { concat } from "../../support/capture_writer.ts";
+import { concat } from "../../support/bytes.ts";
 import { fromHex } from "../../support/hex.ts";
 
 /** A minimal metadata log segment (the first two batches) and snapshot (the other three). */

@@ -12,13 +12,13 @@ import {
 } from "kafka-wire/messages/metadata";
 import { decodeRequestHeader } from "kafka-wire/messages/request-header";
 import { decodeResponseHeader, encodeResponseHeader } from "kafka-wire/messages/response-header";
+import { concat } from "../../support/bytes.ts";
 import { getMessageVersion } from "../../support/plan.ts";
 import { createMinimalMessage } from "../../support/values.ts";
 import { varint } from "../../support/varint.ts";
 import { getCodec } from "../../support/vectors.ts";
 import { withTags } from "../../fuzz/hostile/amplification.ts";
 import { errorMessage } from "../../support/codec_errors.ts";
-import { concat } from "../frame/bytes.ts";
 
 /** Returns the reason of the error that `run` throws, or "ok". */
 function outcome(run: () => unknown): string {

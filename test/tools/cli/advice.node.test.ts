@@ -9,7 +9,8 @@ import { readCapture } from "../../analysis/diagnosis/captures.ts";
 import { Consumer } from "../../analysis/diagnosis/consumer.ts";
 import { every, ONE, Scenario } from "../../analysis/diagnosis/scenario.ts";
 import { eventually } from "../../interop/eventually.ts";
-import { runCli, utf8 } from "./run_cli.ts";
+import { utf8 } from "../../support/bytes.ts";
+import { runCli } from "./run_cli.ts";
 import { startCluster as startAdvertising } from "./socket_cluster.ts";
 
 const NAME = "my capture.pcap";

@@ -8,7 +8,8 @@ import { ErrorCode } from "kafka-wire/messages";
 import { encodeBatch } from "kafka-wire/records";
 import { clientApis } from "../../../codec/protocol/catalog/client_apis.ts";
 import * as messages from "../../../codec/protocol/catalog/mod.ts";
-import { runCli, splitLines, utf8 } from "./run_cli.ts";
+import { utf8 } from "../../support/bytes.ts";
+import { runCli, splitLines } from "./run_cli.ts";
 import { startCluster } from "./socket_cluster.ts";
 
 const { cluster, address } = await startCluster(3);

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { readExample, readRecording, runCli, splitLines, utf8 } from "./run_cli.ts";
+import { utf8 } from "../../support/bytes.ts";
+import { readExample, readRecording, runCli, splitLines } from "./run_cli.ts";
 
 async function decodeExample(...args: string[]): Promise<string[]> {
   const { status, out, err } = await runCli(["decode", ...args, "a.pcap"], {

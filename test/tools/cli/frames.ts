@@ -75,10 +75,3 @@ function getApi(apiKey: number): Api<object, object> & ServerApi<object, object>
     decodeResponse: response.decode,
   };
 }
-
-/** Concatenates frames into the byte stream of one direction. */
-export function concat(...frames: readonly Uint8Array[]): Uint8Array {
-  const bytes = new Uint8Array(frames.reduce((sum, frame) => sum + frame.length, 0));
-  frames.reduce((at, frame) => (bytes.set(frame, at), at + frame.length), 0);
-  return bytes;
-}

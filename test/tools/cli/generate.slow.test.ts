@@ -19,7 +19,8 @@ import { createRegistry, findShape, messages } from "kafka-wire/messages";
 import { encodeBatch, encodeMetadataRecord } from "kafka-wire/records";
 import { FakeBroker, FakeCluster, memoryDial } from "kafka-wire/testing";
 import { LEASE_SCHEMAS, ZONE_OVERLAY } from "../../docs/custom_schemas.ts";
-import { runCli, utf8 } from "./run_cli.ts";
+import { utf8 } from "../../support/bytes.ts";
+import { runCli } from "./run_cli.ts";
 
 const root = fs.mkdtempSync(join(tmpdir(), "generate-"));
 process.on("exit", () => fs.rmSync(root, { recursive: true }));

@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { concat } from "../../support/bytes.ts";
 import { readExample, runCli, splitLines } from "./run_cli.ts";
-import { concat, request, response } from "./frames.ts";
+import { request, response } from "./frames.ts";
 
 const FORMATS = [["--details=all"], ["--ndjson"], ["--request-log"], ["--summary"]];
 const requests = concat(

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { COMMANDS } from "../../../codec/tools/cli/command_list.ts";
-import { type Files, readExample, runCli, splitLines, systemError, utf8 } from "./run_cli.ts";
+import { utf8 } from "../../support/bytes.ts";
+import { type Files, readExample, runCli, splitLines, systemError } from "./run_cli.ts";
 
 /** Runs a command that must exit with status 1 and print nothing, and returns its error line. */
 async function expectFailure(args: readonly string[], files: Files = {}): Promise<string> {

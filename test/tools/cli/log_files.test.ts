@@ -5,9 +5,9 @@ import { RemoveTopicRecordCodec } from "kafka-wire/messages/remove-topic-record"
 import { TopicRecordCodec } from "kafka-wire/messages/topic-record";
 import { encodeMetadataRecord, encodePlainBatch } from "kafka-wire/records";
 import { topicId } from "../../capture/support/frames.ts";
-import { concat } from "../../support/capture_writer.ts";
+import { concat, utf8 } from "../../support/bytes.ts";
 import { readRepoFile } from "../../support/read_file.ts";
-import { readExample, runCli, splitLines, systemError, utf8 } from "./run_cli.ts";
+import { readExample, runCli, splitLines, systemError } from "./run_cli.ts";
 
 type Files = Record<string, Uint8Array>;
 

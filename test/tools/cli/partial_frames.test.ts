@@ -2,9 +2,10 @@ import { describe, expect, it } from "vitest";
 import { ApiKey, ErrorCode } from "kafka-wire/messages";
 import { encodePlainBatch } from "kafka-wire/records";
 import { framed, heartbeatRequest } from "../../capture/support/frames.ts";
+import { concat, utf8 } from "../../support/bytes.ts";
 import { conversation, pcapFile } from "../../support/capture_writer.ts";
-import { concat, request, response } from "./frames.ts";
-import { readExample, runCli, splitLines, utf8 } from "./run_cli.ts";
+import { request, response } from "./frames.ts";
+import { readExample, runCli, splitLines } from "./run_cli.ts";
 
 function addTrailingByte(frame: Uint8Array): Uint8Array {
   return framed(frame.subarray(4), Uint8Array.of(0));

@@ -6,9 +6,10 @@ import {
   encodePlainBatch,
   readSegment,
 } from "../../../codec/protocol/records/mod.ts";
+import { concat } from "../../support/bytes.ts";
 import { conversation, pcapFile, timeAt } from "../../support/capture_writer.ts";
 import { readRepoFile } from "../../support/read_file.ts";
-import { concat, request, response } from "./frames.ts";
+import { request, response } from "./frames.ts";
 
 /** The type, version and fields of a metadata record. */
 export type LogRecord = readonly [type: number, version: number, data: object];

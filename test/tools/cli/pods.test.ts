@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { utf8 } from "../../support/bytes.ts";
 import {
   type BrokerResponse,
   captureOnOneConnection,
@@ -15,7 +16,7 @@ import {
   topic,
   topicId,
 } from "./pod_fixtures.ts";
-import { type CliResult, readExample, runCli, splitLines, utf8 } from "./run_cli.ts";
+import { type CliResult, readExample, runCli, splitLines } from "./run_cli.ts";
 
 const CANARY = "canary-broker";
 

@@ -4,7 +4,8 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { type Clock, connectProducer, ErrorCode } from "kafka-wire";
 import { startCluster, type StartClusterOptions } from "kafka-wire/testing";
 import { eventually } from "../../interop/eventually.ts";
-import { runCli, splitLines, systemError, utf8 } from "./run_cli.ts";
+import { utf8 } from "../../support/bytes.ts";
+import { runCli, splitLines, systemError } from "./run_cli.ts";
 
 const GROUP = "--topic orders --group billing --from-beginning";
 

@@ -60,8 +60,3 @@ export function readRecording(name: string): Promise<Uint8Array<ArrayBuffer>> {
 export function splitLines(text: string): string[] {
   return text.replace(/\n$/, "").split("\n");
 }
-
-/** Returns the UTF-8 bytes of a string. */
-export function utf8(text: string): Uint8Array {
-  return new TextEncoder().encode(text);
-}

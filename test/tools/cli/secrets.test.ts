@@ -3,9 +3,10 @@ import type { StructShape } from "kafka-wire/json";
 import type { FieldShape } from "../../../codec/protocol/json/shape.ts";
 import { findMessage, findShape } from "kafka-wire/messages";
 import { type SecretField, secrets } from "../../../codec/protocol/catalog/secrets.ts";
+import { concat, utf8 } from "../../support/bytes.ts";
 import { readRepoFile } from "../../support/read_file.ts";
-import { readRecording, runCli, splitLines, utf8 } from "./run_cli.ts";
-import { concat, request, response } from "./frames.ts";
+import { readRecording, runCli, splitLines } from "./run_cli.ts";
+import { request, response } from "./frames.ts";
 
 /** The passwords, SCRAM proof and salt in sasl.pcap and sasl-v0.pcap. */
 const SECRETS = [

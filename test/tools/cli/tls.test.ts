@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { findLeakedSecrets, readTlsRecording } from "../../capture/tls/recordings.ts";
+import { utf8 } from "../../support/bytes.ts";
 import { readRepoFile } from "../../support/read_file.ts";
-import { runCli, utf8 } from "./run_cli.ts";
+import { runCli } from "./run_cli.ts";
 
 const SASL_PLAIN = "tls13-aes128gcm-sasl-plain-aiokafka.pcap";
 

@@ -4,7 +4,7 @@ import { ApiVersions, ApiVersionsServer } from "kafka-wire/messages/api-versions
 import { Fetch } from "kafka-wire/messages/fetch";
 import { Metadata } from "kafka-wire/messages/metadata";
 import { Produce } from "kafka-wire/messages/produce";
-import { concat } from "./frames.ts";
+import { concat } from "../../support/bytes.ts";
 import { readExample, readRecording, runCli, splitLines } from "./run_cli.ts";
 
 const etl = { clientId: "etl" };

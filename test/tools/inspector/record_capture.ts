@@ -1,8 +1,8 @@
 import { ApiKey, ErrorCode } from "../../../codec/protocol/catalog/mod.ts";
 import { encodeBatch } from "../../../codec/protocol/records/mod.ts";
+import { utf8 } from "../../support/bytes.ts";
 import { conversation, pcapFile } from "../../support/capture_writer.ts";
 import { request, response } from "../cli/frames.ts";
-import { utf8 } from "../cli/run_cli.ts";
 
 /** A value whose ID a JavaScript number cannot hold. */
 export const ORDER_JSON = `{"id":9007199254740993,"note":"${"long ".repeat(300)}end","tags":["a"]}`;

@@ -20,9 +20,10 @@ import {
 } from "../../../codec/tools/inspector/protocol.ts";
 import { Session } from "../../../codec/tools/inspector/worker/session.ts";
 import { eventually } from "../../interop/eventually.ts";
-import { concat, conversation, pcapFile } from "../../support/capture_writer.ts";
+import { concat, utf8 } from "../../support/bytes.ts";
+import { conversation, pcapFile } from "../../support/capture_writer.ts";
 import { request, response } from "../cli/frames.ts";
-import { runCli, splitLines, utf8 } from "../cli/run_cli.ts";
+import { runCli, splitLines } from "../cli/run_cli.ts";
 import { createProduceRequest, createRecordCapture, ORDER_JSON } from "./record_capture.ts";
 
 // The build defines this constant.

@@ -9,7 +9,7 @@ import {
   decompressSnappy,
 } from "../../../../codec/protocol/records/compression/snappy.ts";
 import { crc32 } from "../../../../codec/protocol/records/crc32.ts";
-import { concat } from "../../../support/capture_writer.ts";
+import { concat } from "../../../support/bytes.ts";
 import { fromHex } from "../../../support/hex.ts";
 import { GIB, gzipZeros, lz4Zeros, snappyZeros, zstdPairs, zstdZeros } from "./bombs.ts";
 import { type Decompressor, outcome } from "./hostile.ts";

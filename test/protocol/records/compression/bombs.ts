@@ -2,7 +2,7 @@
 
 import { compressLz4 } from "../../../../codec/protocol/records/compression/lz4.ts";
 import { compressSnappy } from "../../../../codec/protocol/records/compression/snappy.ts";
-import { concat } from "../../../support/capture_writer.ts";
+import { concat } from "../../../support/bytes.ts";
 import { fromHex } from "../../../support/hex.ts";
 import { Bits, HEADER, lengths, trailer } from "./deflate_builder.ts";
 import { repeated } from "./hostile.ts";

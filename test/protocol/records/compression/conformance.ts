@@ -7,7 +7,7 @@ import type {
   CompressionCodec,
   Decompress,
 } from "../../../../codec/protocol/records/mod.ts";
-import { concat } from "../../../support/capture_writer.ts";
+import { concat } from "../../../support/bytes.ts";
 import { Random } from "../../../support/random.ts";
 import { sameBytes } from "../../../support/same.ts";
 import { gzipZeros, lz4Zeros, snappyZeros, zstdPairs, zstdZeros } from "./bombs.ts";

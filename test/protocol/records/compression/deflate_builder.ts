@@ -1,7 +1,7 @@
 // Builds DEFLATE streams bit by bit, including ones that no encoder would produce.
 
 import { crc32 } from "../../../../codec/protocol/records/crc32.ts";
-import { concat } from "../../../support/capture_writer.ts";
+import { concat } from "../../../support/bytes.ts";
 
 /** A bit writer that fills each byte from its least significant bit. */
 export class Bits {

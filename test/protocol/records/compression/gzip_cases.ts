@@ -1,7 +1,7 @@
 // Unusual gzip blocks and how kafka-clients 4.4.0 on Java 25 reads them.
 
 import { crc32 } from "../../../../codec/protocol/records/crc32.ts";
-import { concat } from "../../../support/capture_writer.ts";
+import { concat } from "../../../support/bytes.ts";
 import { Bits, HEADER, member, stored, trailer } from "./deflate_builder.ts";
 
 /** A description, the block, and the text that Kafka reads, or `null` if it rejects the block. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { compressLz4, decompressLz4 } from "../../../../codec/protocol/records/compression/lz4.ts";
-import { concat } from "../../../support/capture_writer.ts";
+import { concat } from "../../../support/bytes.ts";
 import { fromHex } from "../../../support/hex.ts";
 import { Random } from "../../../support/random.ts";
 import { sameBytes } from "../../../support/same.ts";

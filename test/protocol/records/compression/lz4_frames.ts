@@ -1,7 +1,7 @@
 // Hand-built LZ4 frames and how kafka-clients 4.4.0 reads them.
 
 import { xxhash32 } from "../../../../codec/protocol/records/compression/lz4.ts";
-import { concat } from "../../../support/capture_writer.ts";
+import { concat } from "../../../support/bytes.ts";
 import { fromHex } from "../../../support/hex.ts";
 
 /** A frame, Kafka's result and, if it differs, this library's. `null` means rejected. */

@@ -9,7 +9,7 @@ import {
   compressSnappy,
   decompressSnappy,
 } from "../../../../codec/protocol/records/compression/snappy.ts";
-import { concat } from "../../../support/capture_writer.ts";
+import { concat } from "../../../support/bytes.ts";
 import { Random } from "../../../support/random.ts";
 import { sameBytes } from "../../../support/same.ts";
 import { describeCodec } from "./conformance.ts";

@@ -4,7 +4,7 @@ import {
   decompressSnappy,
   detectSnappyFraming,
 } from "../../../../codec/protocol/records/compression/snappy.ts";
-import { concat } from "../../../support/capture_writer.ts";
+import { concat } from "../../../support/bytes.ts";
 import { sameBytes } from "../../../support/same.ts";
 import { describeCodec } from "./conformance.ts";
 import {

@@ -1,6 +1,6 @@
 // Unusual snappy blocks and how kafka-clients 4.4.0 and this library read them.
 
-import { concat } from "../../../support/capture_writer.ts";
+import { concat } from "../../../support/bytes.ts";
 import { fromHex } from "../../../support/hex.ts";
 
 /** A block, Kafka's result and, if it differs, this library's. `null` means rejected. */

@@ -4,7 +4,7 @@ import { createZstdDecompressor, validateZstdBlock } from "kafka-wire/records";
 import { OutputBuffer } from "../../../../codec/protocol/records/compression/output.ts";
 import { readZstdHeader } from "../../../../codec/protocol/records/compression/zstd.ts";
 import { storedZstd } from "../../../interop/stored_zstd.ts";
-import { concat } from "../../../support/capture_writer.ts";
+import { concat } from "../../../support/bytes.ts";
 import { describeCodec } from "./conformance.ts";
 import { outcome, repeated } from "./hostile.ts";
 import { kafkaBlocks } from "./kafka_blocks.ts";

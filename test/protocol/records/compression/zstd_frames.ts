@@ -1,6 +1,6 @@
 // Builds zstd frames by hand.
 
-import { concat } from "../../../support/capture_writer.ts";
+import { concat } from "../../../support/bytes.ts";
 import { repeated } from "./hostile.ts";
 
 /** Frame header flags. */
