@@ -8,7 +8,7 @@ import { type CaptureEvent, decodeCapture } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
 import { type Captured, pcapFile } from "../support/capture_writer.ts";
 import { readRepoFile } from "../support/read_file.ts";
-import { readItems, selectPackets } from "./files/helpers.ts";
+import { readItems, selectPackets } from "./files/read_items.ts";
 import { describeEvent, selectFrames } from "./support/events.ts";
 
 const BROKER_PORT = 24_092;

@@ -2,10 +2,10 @@ import { describe, expect, it } from "vitest";
 import { ErrorCode, OptionsError } from "kafka-wire";
 import { checkCluster } from "kafka-wire/check";
 import { FakeCluster } from "kafka-wire/testing";
-import { allowOnly, OPEN_BY_DEFAULT } from "../client/admin/kit.ts";
-import { scenario } from "../client/consumer/harness.ts";
-import { runRelease } from "../client/producer/kit.ts";
-import { check } from "./kit.ts";
+import { allowOnly, OPEN_BY_DEFAULT } from "../client/admin/grants.ts";
+import { runRelease } from "../client/producer/fixtures.ts";
+import { scenario } from "../support/kit.ts";
+import { check } from "./run_check.ts";
 
 const FIRST = { bootstrapServers: "broker-1:9092" };
 const SASL = { sasl: { users: { alice: "alice-secret" } } };
@@ -190,12 +190,12 @@ describe("checkCluster's coordinator steps", () => {
   const UNAVAILABLE = ErrorCode.COORDINATOR_NOT_AVAILABLE;
 
   scenario("wait for a new cluster to create the topic for offsets", async (site) => {
-    site.fail("FindCoordinator", UNAVAILABLE, 4);
+    site.fail("FindCoordinator", UNAVAILABLE, { times: 4 });
     expect((await check(site)).kinds).toEqual([]);
   }, { brokers: 1, defaultConfigs: { "offsets.topic.replication.factor": "1" } });
 
   scenario("name a replication factor that exceeds the brokers", async (site) => {
-    site.fail("FindCoordinator", UNAVAILABLE, Infinity);
+    site.fail("FindCoordinator", UNAVAILABLE, { times: Infinity });
     const { text, kinds } = await check(site, { groupId: "g", transactionalId: "t" });
     expect(kinds).toEqual(["error no-coordinator", "error no-coordinator"]);
     expect(text).toContain("offsets.topic.replication.factor is 3 and the cluster has 1 live");

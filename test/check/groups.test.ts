@@ -1,22 +1,16 @@
 import { describe, expect } from "vitest";
 import { ShareGroupDescribeServer } from "kafka-wire/messages/share-group-describe";
-import { allowOnly, OPEN_BY_DEFAULT } from "../client/admin/kit.ts";
-import {
-  describeGroups,
-  EAGER,
-  ONE_PARTITION,
-  type Scenario,
-  scenario,
-  TWO_TOPICS,
-} from "../client/consumer/harness.ts";
-import { runRelease } from "../client/producer/kit.ts";
-import { configure, connect } from "../client/share_consumer/kit.ts";
+import { allowOnly, OPEN_BY_DEFAULT } from "../client/admin/grants.ts";
+import { describeGroups, EAGER } from "../client/consumer/fixtures.ts";
+import { runRelease } from "../client/producer/fixtures.ts";
+import { configure, connect } from "../client/share_consumer/fixtures.ts";
+import { type Deployment, ONE_PARTITION, scenario, TWO_TOPICS } from "../support/kit.ts";
 import { hang } from "../support/promises.ts";
-import { check, produce } from "./kit.ts";
+import { check, produce } from "./run_check.ts";
 
 const GROUP = { groupId: "g" };
 
-async function commit(site: Scenario, to: bigint, groupId = "g"): Promise<void> {
+async function commit(site: Deployment, to: bigint, groupId = "g"): Promise<void> {
   const admin = await site.connectAdmin();
   await admin.resetOffsets(groupId, { topic: "orders", partitions: [0], to });
 }

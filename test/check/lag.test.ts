@@ -1,7 +1,8 @@
 import { describe, expect } from "vitest";
-import { EAGER, MANUAL, type Scenario, scenario } from "../client/consumer/harness.ts";
+import { EAGER, MANUAL } from "../client/consumer/fixtures.ts";
+import { type Deployment, scenario } from "../support/kit.ts";
 import { hang } from "../support/promises.ts";
-import { check, produce } from "./kit.ts";
+import { check, produce } from "./run_check.ts";
 
 const GROUP = { groupId: "g" };
 const LONG = { durationMs: 200_000 };
@@ -9,7 +10,7 @@ const ONE_BROKER = { brokers: 1 };
 /** Fewer fetches keep the long scenarios quick. */
 const CALM = { ...EAGER, fetchMaxWaitMs: 2_000 };
 
-function appendOld(site: Scenario, count: number): void {
+function appendOld(site: Deployment, count: number): void {
   const record = { partition: 0, value: "a", timestamp: Date.now() - 3_600_000 };
   for (let i = 0; i < count; i++) site.cluster.appendRecords("orders", [record]);
 }

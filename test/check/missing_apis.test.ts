@@ -1,6 +1,7 @@
 import { describe, expect } from "vitest";
-import { KIP_848, scenario } from "../client/consumer/harness.ts";
-import { check } from "./kit.ts";
+import { KIP_848 } from "../client/consumer/fixtures.ts";
+import { scenario } from "../support/kit.ts";
+import { check } from "./run_check.ts";
 
 const OPTIONS = { groupId: "g", topics: ["orders"], sessionTimeoutMs: 10_000 };
 

@@ -1,15 +1,16 @@
 import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
-import { EAGER, type Scenario, scenario } from "../client/consumer/harness.ts";
+import { EAGER } from "../client/consumer/fixtures.ts";
+import { type Deployment, scenario } from "../support/kit.ts";
 import { hang } from "../support/promises.ts";
-import { check, produce } from "./kit.ts";
+import { check, produce } from "./run_check.ts";
 
 const GROUP = { groupId: "g" };
 const SPREAD = { topics: [{ name: "orders", assignments: [[1], [2], [3]] }] };
 const PARTIAL = /passed The members of group g keep up .* in the 2 of 3 partitions that could be/;
 
 /** Starts a group whose coordinator is broker 2. */
-async function start(site: Scenario, autoCommitIntervalMs = 5_000): Promise<void> {
+async function start(site: Deployment, autoCommitIntervalMs = 5_000): Promise<void> {
   site.cluster.setCoordinator("g", 2);
   await site.start({ ...EAGER, autoCommitIntervalMs });
   void produce(site, 200, { partition: 1 });

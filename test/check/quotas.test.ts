@@ -1,8 +1,9 @@
 import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { DescribeClientQuotasServer } from "kafka-wire/messages/describe-client-quotas";
-import { EAGER, type Scenario, scenario } from "../client/consumer/harness.ts";
-import { check } from "./kit.ts";
+import { EAGER } from "../client/consumer/fixtures.ts";
+import { type Deployment, scenario } from "../support/kit.ts";
+import { check } from "./run_check.ts";
 
 type Entity = { readonly [type: string]: string | null };
 
@@ -12,7 +13,7 @@ const ALICE = {
   sasl: { mechanism: "PLAIN", username: "alice", password: "alice-secret" },
 } as const;
 
-function setQuotas(site: Scenario, quotas: (readonly [Entity, number, string?])[]): void {
+function setQuotas(site: Deployment, quotas: (readonly [Entity, number, string?])[]): void {
   const entries = quotas.map(([entity, value, key = "producer_byte_rate"]) => ({
     entity: Object.entries(entity).map(([entityType, entityName]) => ({ entityType, entityName })),
     values: [{ key, value }],

@@ -1,9 +1,9 @@
 import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
-import { allowOnly, OPEN_BY_DEFAULT } from "../client/admin/kit.ts";
-import { scenario } from "../client/consumer/harness.ts";
-import { runRelease } from "../client/producer/kit.ts";
-import { check } from "./kit.ts";
+import { allowOnly, OPEN_BY_DEFAULT } from "../client/admin/grants.ts";
+import { runRelease } from "../client/producer/fixtures.ts";
+import { scenario } from "../support/kit.ts";
+import { check } from "./run_check.ts";
 
 const ORDERS = { topics: ["orders"] };
 const MIN_2 = { "min.insync.replicas": "2" };

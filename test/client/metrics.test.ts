@@ -1,8 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { ProduceServer } from "kafka-wire/messages/produce";
-import { describeGroups, MANUAL, RARE_COMMITS, scenario } from "./consumer/harness.ts";
-import { NO_CREATION, ORDER, withProducer } from "./producer/kit.ts";
+import { scenario } from "../support/kit.ts";
+import { describeGroups, MANUAL, RARE_COMMITS } from "./consumer/fixtures.ts";
+import { NO_CREATION, ORDER, withProducer } from "./producer/fixtures.ts";
 
 describe("producer.metrics", () => {
   it("counts a record once when it is acknowledged, and its retries and bytes separately", () =>
@@ -42,7 +43,7 @@ describe("producer.metrics", () => {
       await t.sleep(500);
       const second = t.send("c");
       expect(await first).toEqual(["DELIVERY_TIMEOUT maybe"]);
-      t.release();
+      t.network.release();
       expect(await second).toEqual([2]);
       expect(t.producer.metrics()).toMatchObject({ recordsSent: 2, recordErrors: 1 });
     }));
@@ -57,7 +58,7 @@ describe("producer.metrics", () => {
       t.network.held.add("Produce");
       const sending = t.producer.send(ORDER);
       await t.sleep(300);
-      t.release();
+      t.network.release();
       await sending;
       const after = t.producer.metrics();
       expect(after).toMatchObject({

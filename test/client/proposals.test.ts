@@ -9,7 +9,7 @@ import {
   type FakeClusterOptions,
 } from "kafka-wire/testing";
 import { toClientOptions } from "../../codec/client/properties/read.ts";
-import { Deployment } from "../support/deployment.ts";
+import { Deployment, ONE_PARTITION } from "../support/kit.ts";
 
 const POLL_MS = 1_000;
 const shop = { clientId: "shop", metadataMaxAgeMs: POLL_MS };
@@ -39,7 +39,7 @@ describe("connect.timeout.ms", () => {
   for (const [form, options] of Object.entries(forms)) {
     const isSet = form !== "its default";
     it(`as ${form} decides how soon clients try again to reach a new leader`, () =>
-      new Deployment({ brokers: 1 }).run(async (deployment) => {
+      new Deployment({ ...ONE_PARTITION, brokers: 1 }).run(async (deployment) => {
         const { cluster, networks } = deployment;
         const producer = await deployment.connectProducer(options);
         const values = collect(await deployment.connectConsumer(options));
@@ -106,7 +106,7 @@ describe("broker.redirector", () => {
   }
 
   it("is needed to reach those brokers", () =>
-    new Deployment({ brokers }).run(async (deployment) => {
+    new Deployment({ ...ONE_PARTITION, brokers }).run(async (deployment) => {
       const sending = deployment.connectProducer({ bootstrapServers })
         .then((producer) => producer.send({ topic: "orders", value: "a" }));
       await expect(sending).rejects.toThrow(/kafka-\d\.internal/);
@@ -118,7 +118,7 @@ describe("dynamic configuration", () => {
     scenario: (deployment: Deployment, store: ClientConfigStore) => Promise<void>,
     options: FakeClusterOptions = {},
   ): Promise<void> {
-    const deployment = new Deployment(options);
+    const deployment = new Deployment({ ...ONE_PARTITION, ...options });
     // The store accepts a session timeout that the group coordinator rejects.
     const store = new ClientConfigStore({ minSessionTimeoutMs: 1 });
     for (const broker of deployment.cluster.brokers) enableClientConfigs(broker, { store });
@@ -242,7 +242,7 @@ describe("dynamic configuration", () => {
     }));
 
   it("probes by default, and sends no DescribeConfigs to a broker without KIP-649", () =>
-    new Deployment().run(async (deployment) => {
+    new Deployment(ONE_PARTITION).run(async (deployment) => {
       const clients = [
         await deployment.connectProducer(shop),
         await deployment.connectConsumer({ ...shop, groupId: "billing" }),

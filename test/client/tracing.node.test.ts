@@ -4,8 +4,9 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import type { ConsumerRecord, ProcessTrace, SendTrace } from "kafka-wire";
 import { readBatches, readRecords } from "kafka-wire/records";
 import { withoutBuiltins } from "../support/builtins.ts";
-import { EAGER, scenario } from "./consumer/harness.ts";
-import { MISTAKE, ORDER, withProducer } from "./producer/kit.ts";
+import { scenario } from "../support/kit.ts";
+import { EAGER } from "./consumer/fixtures.ts";
+import { MISTAKE, ORDER, withProducer } from "./producer/fixtures.ts";
 
 /** Subscribes until the end of the test. */
 function listen<Message>(channel: string, listener: (message: Message) => unknown): void {

@@ -12,7 +12,7 @@ import {
 } from "../../codec/testing/mod.ts";
 import { readPem } from "../client/dialers/loopback.ts";
 import { eventually } from "../interop/eventually.ts";
-import { toEndpoint } from "./harness.ts";
+import { toEndpoint } from "./scripted_proxy.ts";
 
 const SERVER_TLS = { cert: readPem("cert"), key: readPem("key") };
 const tls = { ca: readPem("ca") };

@@ -22,10 +22,10 @@ import {
   request,
   response,
   shortenTimers,
-  startHarness,
+  startScriptedProxy,
   toEndpoint,
   toFrame,
-} from "./harness.ts";
+} from "./scripted_proxy.ts";
 
 const { ApiVersions, ApiVersionsServer, Fetch, FetchServer, Metadata, Produce } = messages;
 const MIB = 1 << 20;
@@ -48,7 +48,7 @@ describe("the proxy", () => {
   it("opens a port that leads to each broker, and changes nothing else", async () => {
     const other = await Listener.start();
     onTestFinished(() => other.stop());
-    const { connect } = await startHarness({
+    const { connect } = await startScriptedProxy({
       redirector: `rack:r2 => 127.0.0.1:${other.endpoint.port}`,
     });
     const connection = await connect();
@@ -85,7 +85,7 @@ describe("the proxy", () => {
 
   for (const intercept of [undefined, () => {}]) {
     it(`forwards Kafka's own frames byte for byte, ${intercept ? "with" : "without"} a hook`, async () => {
-      const { connect, errors } = await startHarness(intercept ? { intercept } : {});
+      const { connect, errors } = await startScriptedProxy(intercept ? { intercept } : {});
       const lines = await allGoldenFrames();
       const changed = new Set<string>();
       for (const { api, version, direction, frame } of lines) {
@@ -105,14 +105,14 @@ describe("the proxy", () => {
     });
 
     it(`forwards a request's trailing bytes, ${intercept ? "with" : "without"} a hook`, async () => {
-      const { connect } = await startHarness(intercept ? { intercept } : {});
+      const { connect } = await startScriptedProxy(intercept ? { intercept } : {});
       const frame = addTrailingBytes(request(1), "xyz");
       expect(await exchange(await connect(), frame, response(1))).toEqual([frame, response(1)]);
     });
   }
 
   it("forwards frames that arrive byte by byte or several at a time", async () => {
-    const [client, broker] = await (await startHarness()).connect();
+    const [client, broker] = await (await startScriptedProxy()).connect();
     for (const byte of request(1)) await nextTurn(client.send(Uint8Array.of(byte)));
     client.send(request(2), request(3));
     for (const id of [1, 2, 3]) expect(await broker.readFrame()).toEqual(request(id));
@@ -121,7 +121,7 @@ describe("the proxy", () => {
   });
 
   it("gives a port to a broker that has moved more often than there are ports", async () => {
-    const { connect, listener, errors } = await startHarness();
+    const { connect, listener, errors } = await startScriptedProxy();
     const connection = await connect();
     const advertise = async (...brokers: { nodeId: number; host: string; port: number }[]) => {
       const [, frame] = await exchange(connection, request(1), response(1, { brokers }));
@@ -140,7 +140,7 @@ describe("the proxy", () => {
   });
 
   it("expects no response to acks=0, and discards one that a broker sends anyway", async () => {
-    const connection = await (await startHarness()).connect();
+    const connection = await (await startScriptedProxy()).connect();
     const [client, broker] = connection;
     for (let id = 0; id < 2_000; id++) client.send(produce(id, 0));
     for (let id = 0; id < 2_000; id++) await broker.readFrame();
@@ -152,7 +152,8 @@ describe("the proxy", () => {
   });
 
   it("delivers every request of a client that disconnects at once", async () => {
-    const [client, broker] = await (await startHarness({ intercept: () => nextTurn() })).connect();
+    const [client, broker] = await (await startScriptedProxy({ intercept: () => nextTurn() }))
+      .connect();
     const frames = Array.from({ length: 200 }, (_, id) => produce(id, 0, 1_000));
     client.socket.end(Buffer.concat(frames), () => client.socket.destroy());
     for (const frame of frames) expect(await broker.readFrame()).toEqual(frame);
@@ -160,7 +161,7 @@ describe("the proxy", () => {
   });
 
   it("delivers the response to a client that has stopped sending", async () => {
-    const [client, broker] = await (await startHarness()).connect();
+    const [client, broker] = await (await startScriptedProxy()).connect();
     client.socket.end(request(1));
     await broker.waitForEnd();
     broker.socket.end(response(1));
@@ -168,7 +169,7 @@ describe("the proxy", () => {
   });
 
   it("closes each side after the other was reset, without an error", async () => {
-    const { connect, errors } = await startHarness();
+    const { connect, errors } = await startScriptedProxy();
     for (const side of [0, 1]) {
       const connection = await connect();
       await exchange(connection, request(1), response(1));
@@ -179,7 +180,7 @@ describe("the proxy", () => {
   });
 
   it("forwards the raw tokens after SaslHandshake v0, and then rewrites addresses again", async () => {
-    const connection = await (await startHarness()).connect();
+    const connection = await (await startScriptedProxy()).connect();
     const { SaslHandshake, SaslHandshakeServer } = messages;
     await exchange(
       connection,
@@ -201,7 +202,7 @@ describe("the proxy", () => {
 
 describe("between a client and a broker that are both newer, the proxy", () => {
   it("rejects ApiVersions in a version that it does not know, as an older broker would", async () => {
-    const connection = await (await startHarness()).connect();
+    const connection = await (await startScriptedProxy()).connect();
     const [client] = connection;
     client.send(toFrame([0, ApiKey.ApiVersions, 0, 99, 0, 0, 0, 5, 255, 255, 0, 1, 2, 3]));
     const { header, body } = decodeResponseFrame(ApiVersions, (await client.readFrame())!, 0);
@@ -222,7 +223,7 @@ describe("between a client and a broker that are both newer, the proxy", () => {
     const encode = (...apiKeys: ReturnType<typeof toApiKey>[]) =>
       encodeResponseFrame(ApiVersionsServer, { correlationId: 1 }, { errorCode: 0, apiKeys }, 2);
     const [, frame] = await exchange(
-      await (await startHarness()).connect(),
+      await (await startScriptedProxy()).connect(),
       encodeRequestFrame(ApiVersions, { correlationId: 1 }, {}, 2),
       encode(
         toApiKey(ApiKey.Produce, 0, 7),
@@ -238,7 +239,7 @@ describe("between a client and a broker that are both newer, the proxy", () => {
   });
 
   it("removes the unknown tagged fields that contain a broker's host, and trailing bytes", async () => {
-    const connection = await (await startHarness()).connect();
+    const connection = await (await startScriptedProxy()).connect();
     const brokers = [{ nodeId: 1, host: "b.internal", port: 9092 }];
     await exchange(connection, request(1), response(1, { brokers }));
     const tags = ["harmless", "\x0bb.internal#"].map((text, i) => ({
@@ -301,7 +302,7 @@ describe("the proxy closes only the affected connection, and reports why,", () =
   ];
   for (const [what, sender, bytes, why] of CASES) {
     it(`if the ${sender} sends ${what}`, async () => {
-      const { connect, errors } = await startHarness({ receiveMaxFrameBytes: 1_000 });
+      const { connect, errors } = await startScriptedProxy({ receiveMaxFrameBytes: 1_000 });
       const [healthy, [client, broker]] = [await connect(), await connect()];
       client.send(sender === "client" ? bytes : request(1));
       if (sender === "broker") await broker.readFrame().then(() => broker.send(bytes));
@@ -312,7 +313,7 @@ describe("the proxy closes only the affected connection, and reports why,", () =
   }
 
   it("if a response matches no request after one with acks=0", async () => {
-    const { connect, errors } = await startHarness();
+    const { connect, errors } = await startScriptedProxy();
     const [client, broker] = await connect();
     client.send(produce(1, 0), request(2));
     await broker.readFrame().then(() => broker.readFrame());
@@ -322,7 +323,7 @@ describe("the proxy closes only the affected connection, and reports why,", () =
   });
 
   it("if a login is malformed, without quoting its password as a number", async () => {
-    const { connect, errors } = await startHarness();
+    const { connect, errors } = await startScriptedProxy();
     const [client] = await connect();
     // The token lacks its length, so the decoder reads "hunt" as that.
     client.send(addTrailingBytes(toFrame([0, 36, 0, 1, 0, 0, 0, 1, 255, 255]), "hunter2"));
@@ -332,7 +333,7 @@ describe("the proxy closes only the affected connection, and reports why,", () =
   });
 
   it("if a request exceeds a limit of the decoder, without advising a larger frame", async () => {
-    const { connect, errors } = await startHarness();
+    const { connect, errors } = await startScriptedProxy();
     const [client] = await connect();
     const unknownTaggedFields = [{ tag: 99, data: new Uint8Array(200_000) }];
     const message = { topics: null, unknownTaggedFields };
@@ -342,7 +343,7 @@ describe("the proxy closes only the affected connection, and reports why,", () =
   });
 
   it("if a response has more brokers than it has ports for", async () => {
-    const { connect, errors } = await startHarness();
+    const { connect, errors } = await startScriptedProxy();
     const brokers = Array.from({ length: 1_001 }, (_, nodeId) => ({ nodeId, host: "b", port: 1 }));
     const [, frame] = await exchange(await connect(), request(1), response(1, { brokers }));
     expect([frame, errors]).toEqual([undefined, [
@@ -356,9 +357,9 @@ describe("the proxy closes only the affected connection, and reports why,", () =
 
 describe("when a broker cannot be reached, the proxy", () => {
   async function getErrors(
-    options: Parameters<typeof startHarness>[0],
+    options: Parameters<typeof startScriptedProxy>[0],
   ): Promise<readonly string[]> {
-    const { proxy, errors } = await startHarness(options);
+    const { proxy, errors } = await startScriptedProxy(options);
     const client = await Peer.connect(toEndpoint(proxy));
     await client.waitForEnd();
     client.socket.destroy();
@@ -420,7 +421,7 @@ describe("when a broker cannot be reached, the proxy", () => {
     const listeners = [await Listener.start(), await Listener.start()];
     onTestFinished(async () => void await Promise.all(listeners.map((it) => it.stop())));
     const endpoints = [listeners[0]!.endpoint, await findFreeEndpoint(), listeners[1]!.endpoint];
-    const { proxy, errors } = await startHarness({
+    const { proxy, errors } = await startScriptedProxy({
       bootstrapServers: endpoints.map(({ port }) => `127.0.0.1:${port}`),
     });
     for (const listener of listeners) {
@@ -460,7 +461,7 @@ describe("a slow side slows the other, and loses nothing:", () => {
   }
 
   it("a client that does not read", async () => {
-    const [client, broker] = await (await startHarness()).connect();
+    const [client, broker] = await (await startScriptedProxy()).connect();
     const body = { maxWaitMs: 0, minBytes: 0, topics: [] };
     client.send(
       ...IDS.map((correlationId) => encodeRequestFrame(Fetch, { correlationId }, body, 11)),
@@ -477,7 +478,7 @@ describe("a slow side slows the other, and loses nothing:", () => {
   });
 
   it("a broker that does not read", async () => {
-    const [client, broker] = await (await startHarness()).connect();
+    const [client, broker] = await (await startScriptedProxy()).connect();
     broker.socket.pause();
     let written = 0;
     const writeNext = () =>
@@ -491,7 +492,7 @@ describe("a slow side slows the other, and loses nothing:", () => {
   });
 
   it("a broker that does not read for five minutes loses its connection", async () => {
-    const { connect, errors } = await startHarness();
+    const { connect, errors } = await startScriptedProxy();
     const [client, broker] = await connect();
     shortenTimers(300_000);
     broker.socket.pause();
@@ -504,7 +505,8 @@ describe("a slow side slows the other, and loses nothing:", () => {
     it(`a silent broker, whose requests are not kept decoded ${intercept ? "with" : "without"} a hook`, async () => {
       setFlagsFromString("--expose-gc");
       const measureHeap = () => (runInNewContext("gc")(), process.memoryUsage().heapUsed);
-      const [client, broker] = await (await startHarness(intercept && { intercept })).connect();
+      const [client, broker] = await (await startScriptedProxy(intercept && { intercept }))
+        .connect();
       const topics = new Array(100_000).fill({ name: "" });
       const frame = encodeRequestFrame(Metadata, { correlationId: 1 }, { topics }, 1);
       const before = measureHeap();
@@ -517,7 +519,7 @@ describe("a slow side slows the other, and loses nothing:", () => {
   }
 
   it("a broker that reads but does not respond", async () => {
-    const [client, broker] = await (await startHarness()).connect();
+    const [client, broker] = await (await startScriptedProxy()).connect();
     const ids = Array.from({ length: 3_000 }, (_, id) => id);
     client.send(...ids.map(request));
     await broker.readFrame();
@@ -534,7 +536,7 @@ describe("a slow side slows the other, and loses nothing:", () => {
 
 describe("startProxy", () => {
   it("returns a proxy whose close() ends all connections and frees its ports", async () => {
-    const { proxy, connect, errors } = await startHarness();
+    const { proxy, connect, errors } = await startScriptedProxy();
     const connection = await connect();
     const brokers = [{ nodeId: 1, host: "b", port: 1 }];
     const { port } = readMetadata(

@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { Metadata, Produce } from "../../codec/protocol/catalog/mod.ts";
 import { decodeResponseFrame, encodeRequestFrame } from "../../codec/protocol/frame/mod.ts";
 import type { ProxyExchange, StartProxyOptions } from "../../codec/proxy/mod.ts";
-import { exchange, request, response, startHarness } from "./harness.ts";
+import { exchange, request, response, startScriptedProxy } from "./scripted_proxy.ts";
 
 type Hook = NonNullable<StartProxyOptions["intercept"]>;
 
@@ -20,7 +20,9 @@ function atNth(n: number, direction: "request" | "response", hook: Hook): Hook {
 describe("the intercept hook", () => {
   it("receives each request, and each response with its request and the real addresses", async () => {
     const seen: ProxyExchange[] = [];
-    const { connect, listener } = await startHarness({ intercept: (it) => void seen.push(it) });
+    const { connect, listener } = await startScriptedProxy({
+      intercept: (it) => void seen.push(it),
+    });
     const brokers = [{ nodeId: 7, ...listener.endpoint }];
     const [, frame] = await exchange(await connect(), request(1), response(1, { brokers }));
     const { port } = decodeResponseFrame(Metadata, frame!, 12).body.brokers[0]!;
@@ -37,7 +39,7 @@ describe("the intercept hook", () => {
   });
 
   it("replaces a message that it modifies or assigns", async () => {
-    const { connect } = await startHarness({
+    const { connect } = await startScriptedProxy({
       intercept(exchange) {
         if (!exchange.is(Metadata)) return;
         if (exchange.response) exchange.response = { ...exchange.response, clusterId: "new" };
@@ -53,7 +55,7 @@ describe("the intercept hook", () => {
   it("responds in the broker's place, after the earlier responses and with replaced addresses", async () => {
     const canned = { brokers: [{ nodeId: 1, host: "b.internal", port: 9092 }], topics: [] };
     const intercept = atNth(2, "request", (exchange) => void (exchange.response = canned));
-    const [client, broker] = await (await startHarness({ intercept })).connect();
+    const [client, broker] = await (await startScriptedProxy({ intercept })).connect();
     client.send(request(1), request(2), request(3));
     for (const id of [1, 3]) {
       expect(await broker.readFrame()).toEqual(request(id));
@@ -69,7 +71,8 @@ describe("the intercept hook", () => {
   it("drops one request or one response", async () => {
     const hooks = [atNth(1, "request", () => "drop"), atNth(1, "response", () => "drop")];
     const [client, broker] =
-      await (await startHarness({ intercept: (it) => hooks[0]!(it) ?? hooks[1]!(it) })).connect();
+      await (await startScriptedProxy({ intercept: (it) => hooks[0]!(it) ?? hooks[1]!(it) }))
+        .connect();
     client.send(request(1), request(2), request(3));
     expect([await broker.readFrame(), await broker.readFrame()]).toEqual([request(2), request(3)]);
     broker.send(response(2), response(3));
@@ -79,7 +82,7 @@ describe("the intercept hook", () => {
   it("delays a message and those behind it, but not other connections", async () => {
     let release = () => {};
     const intercept = atNth(1, "request", () => new Promise<void>((resolve) => release = resolve));
-    const { connect } = await startHarness({ intercept });
+    const { connect } = await startScriptedProxy({ intercept });
     const [client, broker] = await connect();
     client.socket.end(Buffer.concat([request(1), request(2)]));
     expect((await exchange(await connect(), request(9), response(9)))[1]).toEqual(response(9));
@@ -91,7 +94,7 @@ describe("the intercept hook", () => {
   for (const direction of ["request", "response"] as const) {
     it(`closes both sides at a ${direction}, and then receives no more of their messages`, async () => {
       let count = 0;
-      const { connect, errors } = await startHarness({
+      const { connect, errors } = await startScriptedProxy({
         intercept: (exchange) => exchange.direction === direction && ++count ? "close" : undefined,
       });
       const [client, broker] = await connect();
@@ -108,8 +111,9 @@ describe("the intercept hook", () => {
   it("receives the messages that arrived before a reset, however long it delays them", async () => {
     let release = () => {};
     const held = new Promise<void>((resolve) => release = resolve);
-    const [client, broker] = await (await startHarness({ intercept: (it) => it.response && held }))
-      .connect();
+    const [client, broker] =
+      await (await startScriptedProxy({ intercept: (it) => it.response && held }))
+        .connect();
     const ids = [1, 2, 3];
     client.send(...ids.map(request));
     for (const _ of ids) await broker.readFrame();
@@ -126,7 +130,7 @@ describe("the intercept hook", () => {
     const countTimers = () =>
       process.getActiveResourcesInfo().filter((it) => it === "Timeout").length;
     const before = countTimers();
-    const { proxy, connect } = await startHarness({
+    const { proxy, connect } = await startScriptedProxy({
       intercept: (it) => it.response && new Promise(() => {}),
     });
     const [client, broker] = await connect();
@@ -143,7 +147,7 @@ describe("the intercept hook", () => {
     const onError = (error: unknown) => {
       throw error;
     };
-    const { proxy, connect } = await startHarness({
+    const { proxy, connect } = await startScriptedProxy({
       intercept: () => Promise.reject(error),
       onError,
     });
@@ -161,7 +165,9 @@ describe("the intercept hook", () => {
   ];
   for (const [what, hook, message] of MISTAKES) {
     it(`ends only its own connection if it ${what}`, async () => {
-      const { connect, errors } = await startHarness({ intercept: atNth(1, "request", hook) });
+      const { connect, errors } = await startScriptedProxy({
+        intercept: atNth(1, "request", hook),
+      });
       const [healthy, [client, broker]] = [await connect(), await connect()];
       client.send(request(1));
       expect([await client.readFrame(), await broker.readFrame()]).toEqual([undefined, undefined]);
@@ -177,7 +183,7 @@ describe("the intercept hook", () => {
     onTestFinished(() => void (console.error = printError));
     let fail: ((error: Error) => void) | undefined;
     const intercept = () => new Promise<void>((_, reject) => fail = reject);
-    const { proxy, connect } = await startHarness({ intercept, onError: undefined as never });
+    const { proxy, connect } = await startScriptedProxy({ intercept, onError: undefined as never });
     const [client, broker] = await connect();
     client.send(request(1));
     while (!fail) await nextTurn();

@@ -9,7 +9,7 @@ import { startCluster, type StartClusterOptions } from "../../codec/testing/mod.
 import { readPem } from "../client/dialers/loopback.ts";
 import { eventually } from "../interop/eventually.ts";
 import { Listener } from "../support/sockets.ts";
-import { findFixedPort, shortenTimers } from "./harness.ts";
+import { findFixedPort, shortenTimers } from "./scripted_proxy.ts";
 
 const SASL = { users: { alice: "secret" } };
 const alice = { mechanism: "PLAIN", username: "alice", password: "secret" } as const;

@@ -15,7 +15,7 @@ import {
   type StructSpec,
 } from "../../schemas/generate/spec.ts";
 import { structName } from "../../schemas/generate/types.ts";
-import { schemaError } from "./helpers.ts";
+import { schemaError } from "./schema_texts.ts";
 
 function readOverlay(file: string): OverlaySource {
   return { file, text: readFileSync(file, "utf8") };

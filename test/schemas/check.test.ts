@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { checkMessages } from "../../schemas/generate/check.ts";
 import { parseOverlays } from "../../schemas/generate/overlay.ts";
 import type { Module } from "../../schemas/generate/spec.ts";
-import { parseAll, schemaError } from "./helpers.ts";
+import { parseAll, schemaError } from "./schema_texts.ts";
 
 type Source = [module: Module, text: string];
 

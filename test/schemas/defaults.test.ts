@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Default } from "../../schemas/generate/spec.ts";
-import { dataText, parse, parseField, schemaError } from "./helpers.ts";
+import { dataText, parse, parseField, schemaError } from "./schema_texts.ts";
 
 function parseDefault(type: string, json: string, more = ""): Default {
   return parseField(`"type": "${type}", "default": ${json}${more}`).default;

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { parseError } from "./helpers.ts";
+import { parseError } from "./schema_texts.ts";
 
 describe("parseMessage() with hostile schemas", () => {
   const hostile = [

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import fc from "fast-check";
 import { type JsonValue, parseJson } from "../../schemas/generate/json.ts";
-import { schemaError } from "./helpers.ts";
+import { schemaError } from "./schema_texts.ts";
 
 function read(text: string): JsonValue {
   return parseJson("a.json", text).members.get("a")!.value;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { checkNames } from "../../schemas/generate/names.ts";
-import { parseAll, schemaError } from "./helpers.ts";
+import { parseAll, schemaError } from "./schema_texts.ts";
 
 describe("checkNames()", () => {
   const struct = (name: string) => `{ "name": "${name}", "versions": "0" }`;

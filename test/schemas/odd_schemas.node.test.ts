@@ -7,7 +7,7 @@ import { describe, expect, it } from "vitest";
 import { formatJson, parseJson } from "kafka-wire/json";
 import { emitMessageFile, groupIntoFiles } from "../../schemas/generate/emit_message.ts";
 import { parseOverlays } from "../../schemas/generate/overlay.ts";
-import { parse, parseError, schemaError } from "./helpers.ts";
+import { parse, parseError, schemaError } from "./schema_texts.ts";
 
 const RUNTIME = pathToFileURL(resolve("codec/protocol/wire/mod.ts")).href;
 const root = fs.mkdtempSync(join(tmpdir(), "odd-schemas-"));

@@ -6,7 +6,7 @@ import {
   secretPaths,
 } from "../../schemas/generate/overlay.ts";
 import type { MessageSpec } from "../../schemas/generate/spec.ts";
-import { dataText, parse, schemaError } from "./helpers.ts";
+import { dataText, parse, schemaError } from "./schema_texts.ts";
 
 function overlay(text: string, file = "schemas/overlays/kip-1/M.json"): Overlay[] {
   return parseOverlays([{ file, text }]);

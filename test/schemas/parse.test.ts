@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { MessageSpec } from "../../schemas/generate/spec.ts";
-import { dataText, messageText, parse, parseError, parseField } from "./helpers.ts";
+import { dataText, messageText, parse, parseError, parseField } from "./schema_texts.ts";
 
 const NONE = { lowest: 0, highest: -1 };
 

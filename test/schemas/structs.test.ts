@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { dataText, messageText, parse, parseError } from "./helpers.ts";
+import { dataText, messageText, parse, parseError } from "./schema_texts.ts";
 
 /** Returns a message with versions 0-3, its common structs from line 2 on, and then its fields. */
 function withCommon(structs: string[], fields: string[] = []): string {

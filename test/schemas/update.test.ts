@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { planUpdate, type Update } from "../../schemas/update/update.ts";
-import { FILE, schemaError } from "./helpers.ts";
+import { FILE, schemaError } from "./schema_texts.ts";
 
 const CODES = "schemas/codes.json";
 const NO_CODES = '{\n  "apiKeys": []\n}\n';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { dataText, messageText, parseError } from "./helpers.ts";
+import { dataText, messageText, parseError } from "./schema_texts.ts";
 
 /** Returns the error for a field F on line 2 with the given keys. */
 function fieldError(keys: string): string {

@@ -224,6 +224,12 @@ export class Network {
     for (const socket of this.listOpenSockets()) socket.deliver();
   }
 
+  /** Sends the responses that `held` has kept back, and holds no more. */
+  release(): void {
+    this.held.clear();
+    for (const socket of this.listOpenSockets()) socket.release();
+  }
+
   /**
    * Stops the client's process for the next `ms`, while brokers and packets carry on. As in a real
    * runtime, its overdue timers then fire before it reads its sockets.
@@ -242,6 +248,12 @@ export class Network {
   /** Returns the sockets that are open or opening at the client's end. */
   listOpenSockets(listener?: Listener): Socket[] {
     return this.sockets.filter((it) => it.isActive && (!listener || it.listener === listener));
+  }
+
+  /** Returns the requests that brokers have received, of one API or of all, oldest first. */
+  listRequests(api?: string): SeenRequest[] {
+    return this.sockets.flatMap(({ requests }) => requests)
+      .filter(({ apiName }) => apiName === (api ?? apiName)).sort((a, b) => a.atMs - b.atMs);
   }
 
   /** Counts what a closed client must not leave behind. */

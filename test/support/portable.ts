@@ -10,6 +10,7 @@ import {
   JestExtend,
   setState,
 } from "@vitest/expect";
+import { runWithReport } from "./failure_report.ts";
 
 const globals = globalThis as unknown as {
   Deno: { test(name: string, body: () => Promise<void>): void };
@@ -46,7 +47,7 @@ describe.concurrent = describe;
 
 /** Registers a test with `Deno.test`. */
 export function it(name: string, body: () => unknown): void {
-  globals.Deno.test([...suiteNames, name].join(" > "), async () => void (await body()));
+  globals.Deno.test([...suiteNames, name].join(" > "), () => runWithReport(body));
 }
 
 /** Lets Deno type-check the Node tests that use it. Portable tests must not call it. */

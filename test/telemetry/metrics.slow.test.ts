@@ -7,7 +7,9 @@ import * as prometheus from "prom-client";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { OptionsError } from "kafka-wire";
 import { registerMetrics } from "kafka-wire/telemetry";
-import { EAGER, Scenario, scenario } from "../client/consumer/harness.ts";
+import { EAGER } from "../client/consumer/fixtures.ts";
+import { forgetClients } from "../support/failure_report.ts";
+import { Deployment, scenario } from "../support/kit.ts";
 import { range } from "../support/lists.ts";
 import { hang } from "../support/promises.ts";
 import { loadCopy } from "./copy.ts";
@@ -121,8 +123,9 @@ describe("registerMetrics", () => {
       runInNewContext("gc")();
     };
     const connect = async (shouldClose: boolean) => {
-      const t = new Scenario({});
-      const producer = await t.clock.run(t.connectProducer({ clientId: "weak" }));
+      const t = new Deployment({});
+      const producer = await t.connectProducer({ clientId: "weak" });
+      forgetClients();
       await collectGarbage();
       expect(await scrape('"weak"', '"running"} 1')).toHaveLength(1);
       if (shouldClose) await t.clock.run(producer.close());

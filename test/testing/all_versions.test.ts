@@ -8,7 +8,7 @@ import { encodePlainBatch } from "kafka-wire/records";
 import { FakeBroker } from "kafka-wire/testing";
 import { findApi } from "../../codec/protocol/frame/mod.ts";
 import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
-import { GROUP_APIS } from "./groups/harness.ts";
+import { GROUP_APIS } from "./groups/group_harness.ts";
 import { call } from "./requests.ts";
 
 const { ErrorCode } = messages;

@@ -5,7 +5,7 @@ import * as messages from "kafka-wire/messages";
 import { encodePlainBatch } from "kafka-wire/records";
 import { FakeCluster } from "kafka-wire/testing";
 import { GROUP_APIS, TOPIC_APIS } from "../../codec/testing/faults/fault_target.ts";
-import { GroupHarness } from "./groups/harness.ts";
+import { GroupHarness } from "./groups/group_harness.ts";
 import { call } from "./requests.ts";
 
 const errorCode = ErrorCode.KAFKA_STORAGE_ERROR;

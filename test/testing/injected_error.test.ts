@@ -12,7 +12,7 @@ import {
 import { encodePlainBatch } from "kafka-wire/records";
 import { FakeCluster } from "kafka-wire/testing";
 import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
-import { GROUP_APIS, GroupHarness } from "./groups/harness.ts";
+import { GROUP_APIS, GroupHarness } from "./groups/group_harness.ts";
 import { call } from "./requests.ts";
 
 const errorCode = ErrorCode.UNKNOWN_SERVER_ERROR;

@@ -3,13 +3,13 @@ import { ErrorCode } from "kafka-wire";
 import { Diagnosis, formatDiagnosis } from "kafka-wire/analysis";
 import { decodeCapture } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
+import { readItems, selectPackets } from "../../capture/files/read_items.ts";
 import {
   enhancedPacket,
   interfaceBlock,
   pcapFile,
   pcapngFile,
 } from "../../support/capture_writer.ts";
-import { readItems, selectPackets } from "../../capture/files/helpers.ts";
 import { all, describeCases, type Stage } from "./cases.ts";
 import { Consumer } from "./consumer.ts";
 import { BROKER, diagnose, every, ONE, Scenario, SECOND_BROKER, TWO } from "./scenario.ts";

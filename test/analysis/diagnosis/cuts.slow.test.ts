@@ -3,7 +3,7 @@
 import { gunzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { elapsedMs } from "../../../codec/capture/time.ts";
-import { readItems, selectPackets } from "../../capture/files/helpers.ts";
+import { readItems, selectPackets } from "../../capture/files/read_items.ts";
 import { pcapFile } from "../../support/capture_writer.ts";
 import { INCIDENTS, readCapture } from "./captures.ts";
 import { diagnose } from "./scenario.ts";

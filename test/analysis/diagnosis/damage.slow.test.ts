@@ -1,7 +1,7 @@
 import { gunzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
+import { readItems, selectPackets } from "../../capture/files/read_items.ts";
 import { type Captured, pcapFile } from "../../support/capture_writer.ts";
-import { readItems, selectPackets } from "../../capture/files/helpers.ts";
 import { HEALTHY, readCapture } from "./captures.ts";
 import { diagnose, listProblems } from "./scenario.ts";
 

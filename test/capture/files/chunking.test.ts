@@ -25,7 +25,7 @@ import {
   udp,
 } from "../../support/capture_writer.ts";
 import { Random } from "../../support/random.ts";
-import { enumerateSplits, readItems, readSegmentItems, toJsonLines } from "./helpers.ts";
+import { enumerateSplits, readItems, readSegmentItems, toJsonLines } from "./read_items.ts";
 
 const data = counting(5);
 const smallPcap = pcapFile([{ data }, { data: counting(2), origLen: 9 }, { data: counting(0) }]);

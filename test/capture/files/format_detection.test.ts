@@ -3,7 +3,7 @@ import { DecodeError } from "kafka-wire";
 import { outcome } from "../../protocol/records/reference_batches.ts";
 import { ascii, counting } from "../../support/capture_writer.ts";
 import { fromHex } from "../../support/hex.ts";
-import { formatProblems, readItems } from "./helpers.ts";
+import { formatProblems, readItems } from "./read_items.ts";
 
 /** Reads a file in chunks of `size` bytes. */
 function read(file: Uint8Array, size = Infinity) {

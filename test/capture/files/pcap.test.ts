@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { concat } from "../../support/bytes.ts";
 import { type Captured, counting, pack, pcapFile } from "../../support/capture_writer.ts";
-import { formatProblems, readItems, selectPackets } from "./helpers.ts";
+import { formatProblems, readItems, selectPackets } from "./read_items.ts";
 
 const ONE: Captured = { t: { seconds: 7, nanoseconds: 123_456_789 }, data: counting(5) };
 const TWO: Captured = {

@@ -14,7 +14,7 @@ import {
   simplePacket,
   statistics,
 } from "../../support/capture_writer.ts";
-import { formatProblems, readItems, selectPackets } from "./helpers.ts";
+import { formatProblems, readItems, selectPackets } from "./read_items.ts";
 
 const T = { seconds: 1_700_000_000, nanoseconds: 123_456_789 };
 const data = counting(5);

@@ -14,7 +14,7 @@ import {
   selectPackets,
   selectSegments,
   toJsonLines,
-} from "./helpers.ts";
+} from "./read_items.ts";
 
 /**
  * The packet count from tshark 4.0.17, and the CRC-32 of its output with these fields:

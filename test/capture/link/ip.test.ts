@@ -20,7 +20,7 @@ import {
   readItems,
   segmentItems,
   selectPackets,
-} from "../files/helpers.ts";
+} from "../files/read_items.ts";
 
 const payload = counting(6);
 const segment = tcp(1, 2, { payload });

@@ -32,7 +32,7 @@ import {
   readSegmentItems,
   segmentItems,
   selectSegments,
-} from "../files/helpers.ts";
+} from "../files/read_items.ts";
 
 const requests = [counting(10)];
 const V4 = { requests, link: (ip: Uint8Array) => ip };

@@ -1,16 +1,17 @@
 import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { ListGroupsServer, ListOffsetsServer } from "kafka-wire/messages";
+import { type Deployment, P0, P1, scenario } from "../../support/kit.ts";
 import { catchClientError, hang } from "../../support/promises.ts";
-import { describeGroups, P0, P1, type Scenario, scenario } from "../consumer/harness.ts";
-import { runRelease } from "../producer/kit.ts";
-import { configure, connect, readRest } from "../share_consumer/kit.ts";
-import { allowOnly, OPEN_BY_DEFAULT } from "./kit.ts";
+import { describeGroups } from "../consumer/fixtures.ts";
+import { runRelease } from "../producer/fixtures.ts";
+import { configure, connect, readRest } from "../share_consumer/fixtures.ts";
+import { allowOnly, OPEN_BY_DEFAULT } from "./grants.ts";
 
 const NINE = Array.from({ length: 9 }, (_, i) => `group-${i}`);
 
 /** Creates nine groups, three on each broker. */
-async function createGroups(site: Scenario): Promise<void> {
+async function createGroups(site: Deployment): Promise<void> {
   for (const [i, groupId] of NINE.entries()) {
     site.cluster.setCoordinator(groupId, i % 3 + 1);
     await commit(site, 0n, groupId);
@@ -18,7 +19,7 @@ async function createGroups(site: Scenario): Promise<void> {
 }
 
 /** Creates a group with an offset for `orders-0`. */
-async function commit(site: Scenario, to: bigint, groupId = "g"): Promise<void> {
+async function commit(site: Deployment, to: bigint, groupId = "g"): Promise<void> {
   const admin = await site.connectAdmin();
   await admin.resetOffsets(groupId, { topic: "orders", partitions: [0], to });
 }
@@ -194,7 +195,7 @@ describe("deleteGroups", () => {
 });
 
 describe("resetOffsets", () => {
-  const append = (site: Scenario, partition: number, ...times: number[]) =>
+  const append = (site: Deployment, partition: number, ...times: number[]) =>
     site.cluster.appendRecords("orders", times.map((timestamp) => ({ partition, timestamp })));
 
   scenario("moves a partition without a later record to its end", async (site) => {

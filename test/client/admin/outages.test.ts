@@ -1,29 +1,29 @@
 import { describe, expect } from "vitest";
 import { type Admin, ErrorCode, PartialGroupError } from "kafka-wire";
+import { type Deployment, scenario } from "../../support/kit.ts";
 import { catchClientError } from "../../support/promises.ts";
-import { type Scenario, scenario } from "../consumer/harness.ts";
-import { configure, connect } from "../share_consumer/kit.ts";
+import { configure, connect } from "../share_consumer/fixtures.ts";
 
 /** Partition n is only on broker n + 1. */
 const UNREPLICATED = { topics: [{ name: "orders", assignments: [[1], [2], [3]] }] };
 const SECONDS = 9_000;
 
 const OUTAGES = {
-  stopped: (site: Scenario, _: Admin, id: number) => site.cluster.stop(id),
-  frozen: (site: Scenario, _: Admin, id: number) => site.cluster.freeze(id),
-  "cut off": (site: Scenario, admin: Admin, id: number) => {
+  stopped: (site: Deployment, _: Admin, id: number) => site.cluster.stop(id),
+  frozen: (site: Deployment, _: Admin, id: number) => site.cluster.freeze(id),
+  "cut off": (site: Deployment, admin: Admin, id: number) => {
     site.networks.get(admin)!.listener(`broker-${id}:9092`).isPartitioned = true;
   },
 };
 
 /** Gives the group "g" a lag of 2 in each partition, and broker 1 as its coordinator. */
-async function createLag(site: Scenario): Promise<void> {
+async function createLag(site: Deployment): Promise<void> {
   site.cluster.setCoordinator("g", 1);
   for (const partition of [0, 1, 2]) site.append(3, partition);
   await (await site.connectAdmin()).resetOffsets("g", { topic: "orders", to: 1n });
 }
 
-async function getPartial(site: Scenario, admin: Admin): Promise<PartialGroupError> {
+async function getPartial(site: Deployment, admin: Admin): Promise<PartialGroupError> {
   const failing = catchClientError(admin.describeGroup("g"));
   expect(await site.measure(failing)).toBeLessThan(SECONDS);
   expect(await failing).toBeInstanceOf(PartialGroupError);

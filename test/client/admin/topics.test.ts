@@ -8,10 +8,10 @@ import {
   MetadataServer,
 } from "kafka-wire/messages";
 import { ClientConfigStore, enableClientConfigs } from "kafka-wire/testing";
+import { scenario } from "../../support/kit.ts";
 import { catchClientError } from "../../support/promises.ts";
-import { scenario } from "../consumer/harness.ts";
-import { runRelease } from "../producer/kit.ts";
-import { allowOnly, OPEN_BY_DEFAULT } from "./kit.ts";
+import { runRelease } from "../producer/fixtures.ts";
+import { allowOnly, OPEN_BY_DEFAULT } from "./grants.ts";
 
 describe("the admin client's topics", () => {
   scenario("are created, listed, described, grown and deleted", async (site) => {

@@ -7,7 +7,7 @@ import { FakeBroker } from "kafka-wire/testing";
 import type { OAuthBearerOptions } from "../../../codec/client/connection/sasl_options.ts";
 import { Network } from "../../support/network.ts";
 import { catchClientError, hang } from "../../support/promises.ts";
-import { recordMachineEvents } from "./kit.ts";
+import { recordMachineEvents } from "./worlds.ts";
 
 const CHALLENGE = '{"status":"invalid_token"}';
 

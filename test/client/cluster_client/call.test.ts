@@ -15,7 +15,7 @@ import {
   getDetails,
   LOST,
   TrackedAbortController,
-} from "./kit.ts";
+} from "./worlds.ts";
 
 describe("BrokerClient.call", () => {
   it("rejects with EncodeError for an invalid message or an unsupported version", async () => {

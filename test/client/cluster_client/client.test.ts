@@ -17,7 +17,7 @@ import { Metadata } from "kafka-wire/messages/metadata";
 import { Produce } from "kafka-wire/messages/produce";
 import { DecodeError, EncodeError } from "kafka-wire/runtime";
 import { catchRejection, hang, track } from "../../support/promises.ts";
-import { ClusterWorld, expectNothingLeft, getFailure, TrackedAbortController } from "./kit.ts";
+import { ClusterWorld, expectNothingLeft, getFailure, TrackedAbortController } from "./worlds.ts";
 
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
 

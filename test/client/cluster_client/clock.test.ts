@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { Clock } from "kafka-wire";
 import { systemClock } from "../../../codec/client/driver/clock.ts";
 import { track } from "../../support/promises.ts";
-import { connected, createNetwork, Echo, end, getFailure } from "./kit.ts";
+import { connected, createNetwork, Echo, end, getFailure } from "./worlds.ts";
 
 describe("the timer of a BrokerClient", () => {
   it("is the only one", async () => {

@@ -14,7 +14,7 @@ import {
   Pipe,
   piped,
   recordMachineEvents,
-} from "./kit.ts";
+} from "./worlds.ts";
 
 const CLOSED = { reason: "CLOSED", sent: "no" };
 

@@ -3,7 +3,7 @@ import type { ClusterClientOptions } from "kafka-wire";
 import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 import type { FakeNodeOptions } from "../../../codec/testing/node_options.ts";
 import { catchRejection, track } from "../../support/promises.ts";
-import { ClusterWorld, expectNothingLeft, SERVERS } from "./kit.ts";
+import { ClusterWorld, expectNothingLeft, SERVERS } from "./worlds.ts";
 
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
 

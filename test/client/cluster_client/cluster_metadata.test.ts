@@ -5,7 +5,7 @@ import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 import { MetadataServer } from "kafka-wire/messages/metadata";
 
 import { track } from "../../support/promises.ts";
-import { ClusterWorld, expectNothingLeft, getDetails, TrackedAbortController } from "./kit.ts";
+import { ClusterWorld, expectNothingLeft, getDetails, TrackedAbortController } from "./worlds.ts";
 
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 import { track } from "../../support/promises.ts";
-import { ClusterWorld } from "./kit.ts";
+import { ClusterWorld } from "./worlds.ts";
 
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
 const route = { node: 2 };

@@ -4,7 +4,7 @@ import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 import { Metadata } from "kafka-wire/messages/metadata";
 import type { Api } from "kafka-wire/runtime";
 import { catchRejection, track } from "../../support/promises.ts";
-import { ClusterWorld } from "./kit.ts";
+import { ClusterWorld } from "./worlds.ts";
 
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
 const REENTRANCY_ERROR =

@@ -12,7 +12,7 @@ import {
   end,
   expectNothingLeft,
   getDetails,
-} from "./kit.ts";
+} from "./worlds.ts";
 
 const COMMON = { sent: "no", advertised: ADVERTISED, dialled: ADVERTISED };
 const REFUSING: Fault = { kind: "refuse", times: Infinity };

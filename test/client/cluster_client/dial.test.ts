@@ -14,7 +14,7 @@ import {
   getDetails,
   getFailure,
   Pipe,
-} from "./kit.ts";
+} from "./worlds.ts";
 
 const DIALLED = { host: ADDRESS, port: 9092 };
 const NAMES = { serverName: "b1.internal", verifyName: "b1.internal" };

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { ClientError } from "kafka-wire";
 import { createFailureError } from "../../../codec/client/errors/causes.ts";
 import { catchRejection, nextTurn, track } from "../../support/promises.ts";
-import { connected, connecting, Echo } from "./kit.ts";
+import { connected, connecting, Echo } from "./worlds.ts";
 
 describe("ClientError", () => {
   it("has only the properties that are known", () => {

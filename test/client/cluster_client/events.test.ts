@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import type { ClientEvent } from "kafka-wire";
-import { receiveRepeats } from "../../../codec/client/cluster_client/repeated_events.ts";
+import { Deployment, ONE_BROKER } from "../../support/kit.ts";
 import { track } from "../../support/promises.ts";
 import { captureWarnings } from "../../support/warnings.ts";
-import { LOADING, ONE_BROKER, Scenario } from "../consumer/harness.ts";
-import { ClusterWorld, connected, createNetwork, Echo, end, expectNothingLeft } from "./kit.ts";
+import { LOADING } from "../consumer/fixtures.ts";
+import { ClusterWorld, connected, createNetwork, Echo, end, expectNothingLeft } from "./worlds.ts";
 
 function summarize(events: readonly ClientEvent[]): string[] {
   return events.map(({ level, type }) => `${level} ${type}`);
@@ -83,11 +83,12 @@ describe("a failure that repeats", () => {
     events.reduce((sum, { repeats = 1 }) => sum + repeats, 0);
 
   /** Returns the events of a consumer whose brokers are down for a while. */
-  async function runOutage(outageMs: number, wrap: typeof receiveRepeats): Promise<ClientEvent[]> {
-    const events: ClientEvent[] = [];
-    await new Scenario(ONE_BROKER).run(async (t) => {
-      const onEvent = wrap((event: ClientEvent) => events.push(event));
-      const reader = await t.start({ groupId: "g", onEvent });
+  async function runOutage(outageMs: number, repeats: "all" | "limited"): Promise<ClientEvent[]> {
+    let events: ClientEvent[] = [];
+    await new Deployment(ONE_BROKER).run(async (t) => {
+      const onEvent = (event: ClientEvent) => events.push(event);
+      const reader = await t.start({ groupId: "g", ...repeats === "limited" && { onEvent } });
+      if (repeats === "all") events = t.events.get(reader.consumer)!;
       await t.until(() => reader.owned.length === 2);
       const repairs = t.cluster.brokers.map((it) =>
         it.injectFault({ kind: "refuse", times: Infinity })
@@ -103,8 +104,8 @@ describe("a failure that repeats", () => {
   }
 
   it("is reported once a minute with its count, and every change of state at once", async () => {
-    const all = await runOutage(65_000, receiveRepeats);
-    const limited = await runOutage(65_000, (listener) => listener);
+    const all = await runOutage(65_000, "all");
+    const limited = await runOutage(65_000, "limited");
     expect(limited.length).toBeLessThan(all.length / 2);
     expect(count(limited)).toBe(all.length);
     const isRefusal = (it: ClientEvent) => "reason" in it && it.reason === "CONNECT_REFUSED";
@@ -128,8 +129,8 @@ describe("a failure that repeats", () => {
   });
 
   it("is not reported after a recovery that needs no new connection", () =>
-    new Scenario(ONE_BROKER).run(async (t) => {
-      const heal = t.fail("OffsetFetch", LOADING, Infinity);
+    new Deployment(ONE_BROKER).run(async (t) => {
+      const heal = t.fail("OffsetFetch", LOADING, { times: Infinity });
       const events: ClientEvent[] = [];
       await t.start({ groupId: "g", onEvent: (event) => events.push(event) });
       await t.until(() => events.some(({ type }) => type === "stalled"));

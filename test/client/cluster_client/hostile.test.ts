@@ -15,7 +15,7 @@ import {
   getDetails,
   Pipe,
   piped,
-} from "./kit.ts";
+} from "./worlds.ts";
 
 function throwing(): never {
   throw new Error("a getter");

@@ -7,7 +7,7 @@ import {
   OptionsError,
 } from "kafka-wire";
 import { catchRejection, hang } from "../../support/promises.ts";
-import { ClusterWorld } from "./kit.ts";
+import { ClusterWorld } from "./worlds.ts";
 
 const authenticator = { mechanism: "SCRAM-SHA-512", start: () => ({ respond: hang }) };
 const plain = { mechanism: "PLAIN", username: "alice", password: "alice-secret" };

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { EncodeError } from "kafka-wire/runtime";
 import { FakeBroker } from "kafka-wire/testing";
 import { nextTurn, track } from "../../support/promises.ts";
-import { ADVERTISED, connected, createNetwork, Echo, end, getDetails, LOST } from "./kit.ts";
+import { ADVERTISED, connected, createNetwork, Echo, end, getDetails, LOST } from "./worlds.ts";
 
 const COMMON = { advertised: ADVERTISED, dialled: ADVERTISED };
 

@@ -15,7 +15,7 @@ import {
   expectNothingLeft,
   getDetails,
   until,
-} from "./kit.ts";
+} from "./worlds.ts";
 
 const PASSWORD = "alice-secret";
 const PLAIN = { mechanism: "PLAIN", username: "alice", password: PASSWORD } as const;

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 
 import { nextTurn, track } from "../../support/promises.ts";
+import { createSocketError } from "../../support/network.ts";
 import {
   connected,
   Echo,
@@ -11,8 +12,7 @@ import {
   piped,
   recordMachineEvents,
   type World,
-} from "./kit.ts";
-import { createSocketError } from "../../support/network.ts";
+} from "./worlds.ts";
 
 function disconnects(events: readonly { type: string }[]): readonly unknown[] {
   return events.filter(({ type }) => type === "disconnected");

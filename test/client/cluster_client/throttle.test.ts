@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { BrokerClientOptions } from "kafka-wire";
 import type { Api } from "kafka-wire/runtime";
 import { nextTurn, track } from "../../support/promises.ts";
-import { connected, Echo, end, recordMachineEvents } from "./kit.ts";
+import { connected, Echo, end, recordMachineEvents } from "./worlds.ts";
 
 /** An API whose response text is its throttle time, from version 3. */
 const Throttled: Api<string, { text: string; throttleTimeMs: number }> = {

@@ -11,7 +11,7 @@ import { EncodeError } from "kafka-wire/runtime";
 import type { FakeNodeOptions } from "../../../codec/testing/node_options.ts";
 import * as messages from "../../../codec/protocol/catalog/mod.ts";
 import { catchRejection } from "../../support/promises.ts";
-import { ClusterWorld, expectNothingLeft } from "./kit.ts";
+import { ClusterWorld, expectNothingLeft } from "./worlds.ts";
 
 const route = { leader: "orders", partition: 0 };
 const records = await encodeBatch({ records: [{ timestamp: 1n, value: Uint8Array.of(1) }] });

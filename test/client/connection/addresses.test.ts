@@ -176,7 +176,9 @@ describe("Connection with a redirector", () => {
     for (
       const redirector of ["*.internal => gw.example.com", { "b1.internal": "gw.example.com" }]
     ) {
-      expect(resolvedHosts(dial(new Harness({ redirector })))).toEqual(["gw.example.com"]);
+      expect(resolvedHosts(dial(new ConnectionHarness({ redirector })))).toEqual([
+        "gw.example.com",
+      ]);
     }
   });
   it("applies stage:address rules to resolved addresses without changing the TLS names", () => {

@@ -12,7 +12,7 @@ const SCRIPT = `
   import { setFlagsFromString } from "node:v8";
   import { runInNewContext } from "node:vm";
   import { parentPort } from "node:worker_threads";
-  import { dial, Harness, readyConnection } from "../../support/connection_harness.ts";
+  import { dial, ConnectionHarness, readyConnection } from "../../support/connection_harness.ts";
   setFlagsFromString("--expose-gc");
   const collect = runInNewContext("gc");
   const tick = { type: "tick" };
@@ -33,7 +33,7 @@ const SCRIPT = `
   const connections = {
     ready: readyConnection(NEVER),
     "five in flight": busy,
-    opening: dial(new Harness({ connectTimeoutMs: 2 ** 31 - 1 })),
+    opening: dial(new ConnectionHarness({ connectTimeoutMs: 2 ** 31 - 1 })),
   };
   const minimums = Object.entries(connections).map(([name, { machine }]) => {
     const rounds = Array.from({ length: 16 }, () => grown(machine)); // Later rounds run optimized code.

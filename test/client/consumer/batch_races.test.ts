@@ -1,7 +1,7 @@
 import { describe, expect } from "vitest";
 import type { ConsumerRecord } from "kafka-wire";
+import { ONE_BROKER, ONE_PARTITION, P0, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
-import { ONE_BROKER, ONE_PARTITION, P0, scenario } from "./harness.ts";
 
 const LARGE = { bytes: 1_000 };
 /** A Fetch returns one large record of each partition. */

@@ -1,18 +1,9 @@
 import { describe, expect } from "vitest";
 import type { Consumer, ConsumerRecord, ForEachBatchOptions } from "kafka-wire";
 import { TurnOrder } from "../../../codec/client/consumer/delivery/turn_order.ts";
+import { type Deployment, ONE_PARTITION, P0, P1, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
-import {
-  describeGroups,
-  EAGER,
-  MANUAL,
-  ONE_PARTITION,
-  P0,
-  P1,
-  RARE_COMMITS,
-  type Scenario,
-  scenario,
-} from "./harness.ts";
+import { describeGroups, EAGER, MANUAL, RARE_COMMITS } from "./fixtures.ts";
 
 const FAILURE = new Error("failed");
 const LONG_WAIT = { maxWaitMs: 100_000 };
@@ -30,7 +21,7 @@ const LOOPS = {
 
 /** Reads in the background, and notes each batch as its sorted `partition:offset` pairs. */
 function read(
-  t: Scenario,
+  t: Deployment,
   consumer: Consumer,
   options?: ForEachBatchOptions,
   handle?: Handler,
@@ -48,7 +39,7 @@ function read(
 }
 
 /** Appends `count` batches of ten records. */
-function appendTens(t: Scenario, count: number, partition = 0, bytes = 100): void {
+function appendTens(t: Deployment, count: number, partition = 0, bytes = 100): void {
   const records = range(0, 10).map(() => ({ partition, value: new Uint8Array(bytes) }));
   for (const _ of range(0, count)) t.cluster.appendRecords("orders", records);
 }
@@ -387,7 +378,7 @@ describe("forEachBatch", () => {
 });
 
 describe("a batch that spans partitions", () => {
-  async function readBatch(t: Scenario) {
+  async function readBatch(t: Deployment) {
     t.append(3, 0);
     t.append(3, 1);
     const producer = await t.connectProducer({ transactionalId: "copy" });

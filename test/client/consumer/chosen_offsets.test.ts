@@ -1,21 +1,11 @@
 import { describe, expect } from "vitest";
 import { type Consumer, type ConsumerOptions, ErrorCode } from "kafka-wire";
 import { OffsetFetchServer } from "kafka-wire/messages/offset-fetch";
+import { type Deployment, ONE_PARTITION, P0, P1, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
-import {
-  describeGroups,
-  EAGER,
-  LOADING,
-  MANUAL,
-  ONE_PARTITION,
-  P0,
-  P1,
-  replaceTopic,
-  type Scenario,
-  scenario,
-} from "./harness.ts";
+import { describeGroups, EAGER, LOADING, MANUAL, replaceTopic } from "./fixtures.ts";
 
-async function join(t: Scenario, options: ConsumerOptions = MANUAL) {
+async function join(t: Deployment, options: ConsumerOptions = MANUAL) {
   const reader = await t.start(options);
   await t.until(() => reader.consumer.status().state === "running");
   return reader;
@@ -41,7 +31,7 @@ describe("commitOffsets", () => {
 
   scenario("lets the last call decide, even if an earlier one is being retried", async (t) => {
     const { consumer } = await join(t);
-    t.fail("OffsetCommit", LOADING, 2);
+    t.fail("OffsetCommit", LOADING, { times: 2 });
     const first = consumer.commitOffsets([{ ...P0, offset: 9n }]);
     await t.sleep(20);
     await Promise.all([first, consumer.commitOffsets([{ ...P0, offset: 4n }])]);
@@ -93,7 +83,7 @@ describe("commitOffsets", () => {
     t.append(5);
     const { consumer, records } = await join(t, { ...MANUAL, metadataMaxAgeMs: 1_000 });
     await t.until(() => records.length === 5);
-    const heal = t.fail("OffsetCommit", LOADING, Infinity);
+    const heal = t.fail("OffsetCommit", LOADING, { times: Infinity });
     const outcome = consumer.commitOffsets([{ ...P0, offset: 5n }]).catch((error) => error);
     replaceTopic(t, 8);
     await t.until(() => records[0]!.signal.aborted);
@@ -103,7 +93,7 @@ describe("commitOffsets", () => {
   }, ONE_PARTITION);
 
   scenario("rejects a partition that onPartitionsAssigned has yet to receive", async (t) => {
-    t.fail("OffsetFetch", ErrorCode.UNSTABLE_OFFSET_COMMIT, Infinity);
+    t.fail("OffsetFetch", ErrorCode.UNSTABLE_OFFSET_COMMIT, { times: Infinity });
     const reader = await t.start({ ...MANUAL, onPartitionsAssigned() {} });
     await t.until(() => reader.requests("OffsetFetch").length > 0);
     await expect(reader.consumer.commitOffsets([{ ...P0, offset: 7n }])).rejects
@@ -160,7 +150,7 @@ describeGroups("onPartitionsAssigned", (group) => {
     t.append(6, 0);
     t.append(3, 1);
     t.setCommitted(5);
-    const heal = t.fail("OffsetFetch", ErrorCode.UNSTABLE_OFFSET_COMMIT, Infinity);
+    const heal = t.fail("OffsetFetch", ErrorCode.UNSTABLE_OFFSET_COMMIT, { times: Infinity });
     const calls: string[] = [];
     const reader = await t.start({ ...group, ...seekIfNew(calls) });
     await t.sleep(5_000);
@@ -175,7 +165,7 @@ describeGroups("onPartitionsAssigned", (group) => {
 
   scenario("holds up neither a rebalance nor close meanwhile, and is left out", async (t) => {
     t.setCommitted(5);
-    t.fail("OffsetFetch", ErrorCode.UNSTABLE_OFFSET_COMMIT, Infinity);
+    t.fail("OffsetFetch", ErrorCode.UNSTABLE_OFFSET_COMMIT, { times: Infinity });
     const calls: string[] = [];
     const a = await t.start({ ...group, ...seekIfNew(calls) });
     await t.until(() => a.requests("OffsetFetch").length > 0);
@@ -196,7 +186,7 @@ describe("onPartitionsAssigned", () => {
   });
 
   scenario("is not preceded by onPartitionsLost if the member is removed meanwhile", async (t) => {
-    const heal = t.fail("OffsetFetch", ErrorCode.UNSTABLE_OFFSET_COMMIT, Infinity);
+    const heal = t.fail("OffsetFetch", ErrorCode.UNSTABLE_OFFSET_COMMIT, { times: Infinity });
     const calls: string[] = [];
     const reader = await t.start({ ...EAGER, ...seekIfNew(calls) });
     await t.until(() => reader.requests("OffsetFetch").length > 0);
@@ -209,7 +199,7 @@ describe("onPartitionsAssigned", () => {
   });
 
   /** Fails the OffsetFetch of partition 0 until the result is called. */
-  function failFirstPartition(t: Scenario, errorCode: number): () => void {
+  function failFirstPartition(t: Deployment, errorCode: number): () => void {
     let isFailing = true;
     t.on(OffsetFetchServer, (request, next) => {
       const response = next(request)!;

@@ -2,9 +2,10 @@
 
 import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
+import { P0, P1, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { hang } from "../../support/promises.ts";
-import { describeGroups, EAGER, KIP_848, LOADING, P0, P1, scenario } from "./harness.ts";
+import { describeGroups, EAGER, KIP_848, LOADING } from "./fixtures.ts";
 
 const RARE_COMMITS = { ...EAGER, autoCommitIntervalMs: 100_000 };
 
@@ -73,7 +74,7 @@ describe("close", () => {
 
   scenario("leaves its error to a loop that continues afterwards", async (t) => {
     t.append(2);
-    t.fail("OffsetCommit", LOADING, Infinity);
+    t.fail("OffsetCommit", LOADING, { times: Infinity });
     const consumer = await t.connectConsumer(RARE_COMMITS);
     const loop = consumer[Symbol.asyncIterator]();
     await loop.next();
@@ -148,7 +149,7 @@ describeGroups("maxPollIntervalMs", (group) => {
 
   scenario("makes the member leave although its commit and its first attempt fail", async (t) => {
     t.append(2);
-    t.fail("OffsetCommit", LOADING, Infinity);
+    t.fail("OffsetCommit", LOADING, { times: Infinity });
     t.fail("LeaveGroup", LOADING);
     const reader = await t.start(options, ({ offset }) => offset === 1n && hang());
     await t.sleep(9_000);

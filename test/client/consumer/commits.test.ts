@@ -1,22 +1,14 @@
 import { describe, expect } from "vitest";
 import { type ConsumerOptions, ErrorCode } from "kafka-wire";
 import { OffsetCommitServer } from "kafka-wire/messages/offset-commit";
+import { type Deployment, P0, P1, type Reader, scenario, TWO_TOPICS } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
-import {
-  EAGER,
-  MANUAL,
-  P0,
-  P1,
-  type Reader,
-  type Scenario,
-  scenario,
-  TWO_TOPICS,
-} from "./harness.ts";
+import { EAGER, MANUAL } from "./fixtures.ts";
 
 const { COORDINATOR_LOAD_IN_PROGRESS, TOPIC_AUTHORIZATION_FAILED } = ErrorCode;
 
 /** Returns a member that has finished ten records of partition 0, and then paused. */
-async function readTen(t: Scenario, options?: ConsumerOptions): Promise<Reader> {
+async function readTen(t: Deployment, options?: ConsumerOptions): Promise<Reader> {
   t.append(10);
   const reader = await t.start({ ...MANUAL, ...options });
   await t.until(() => reader.records.length === 10, 1_000);
@@ -24,7 +16,7 @@ async function readTen(t: Scenario, options?: ConsumerOptions): Promise<Reader> 
   return reader;
 }
 
-function failPartition(t: Scenario, api: string, errorCode: number, times = Infinity) {
+function failPartition(t: Deployment, api: string, errorCode: number, times = Infinity) {
   return t.cluster.injectFault({ kind: "error", api, errorCode, times, ...P1 });
 }
 
@@ -54,14 +46,14 @@ describe("commits that share a request", () => {
     const second = reader.consumer.commit(reader.records[6]);
     await t.sleep(100);
     expect(t.committed()).toBe(3);
-    reader.release();
+    reader.network.release();
     await Promise.all([first, second]);
     expect(t.committed()).toBe(7);
   });
 
   scenario("all fail at once if the group has rejected the member", async (t) => {
     const { consumer, records } = await readTen(t, { retryBackoffMs: 1_000 });
-    t.fail("OffsetCommit", COORDINATOR_LOAD_IN_PROGRESS, 3);
+    t.fail("OffsetCommit", COORDINATOR_LOAD_IN_PROGRESS, { times: 3 });
     t.fail("OffsetCommit", ErrorCode.ILLEGAL_GENERATION);
     const first = consumer.commit(records[2]).catch((error) => error);
     await t.sleep(2_000);
@@ -101,7 +93,7 @@ describe("a commit after a seek", () => {
     const first = reader.consumer.commit();
     await t.until(() => t.committed() === 10, 1_000);
     reader.consumer.seek(P0, 2n);
-    reader.release();
+    reader.network.release();
     await first;
     await reader.consumer.commit();
     expect(t.committed()).toBe(2);
@@ -157,7 +149,9 @@ describe("a commit that is being retried", () => {
       t.setCommitted(0, 1);
       const { consumer, records } = await readTen(t, { heartbeatIntervalMs: 500 });
       await consumer.commit(records[isStored ? 9 : 8]);
-      t.sleep(3_000).then(t.fail("OffsetCommit", COORDINATOR_LOAD_IN_PROGRESS, Infinity));
+      t.sleep(3_000).then(
+        t.fail("OffsetCommit", COORDINATOR_LOAD_IN_PROGRESS, { times: Infinity }),
+      );
       t.fail("Heartbeat", ErrorCode.UNKNOWN_MEMBER_ID);
       const reason = await consumer.commit().catch(({ reason }) => reason);
       expect([reason, t.committed()]).toEqual(isStored ? [undefined, 10] : ["NOT_ASSIGNED", 9]);
@@ -177,7 +171,7 @@ describe("a commit that is being retried", () => {
 
   scenario("rejects at defaultApiTimeoutMs, with the broker's error", async (t) => {
     const { consumer } = await readTen(t, { defaultApiTimeoutMs: 5_000 });
-    t.fail("OffsetCommit", COORDINATOR_LOAD_IN_PROGRESS, Infinity);
+    t.fail("OffsetCommit", COORDINATOR_LOAD_IN_PROGRESS, { times: Infinity });
     const error = { errorCode: COORDINATOR_LOAD_IN_PROGRESS };
     const elapsedMs = await t.measure(expect(consumer.commit()).rejects.toMatchObject(error));
     expect(elapsedMs).toBeGreaterThan(3_500);
@@ -278,7 +272,7 @@ describe("the commit of a record", () => {
     const reader = await readTen(t);
     const commit = (i: number) => t.measure(reader.consumer.commit(reader.records[i]));
     await t.sleep(3_000);
-    t.fail("Metadata", ErrorCode.LEADER_NOT_AVAILABLE, Infinity);
+    t.fail("Metadata", ErrorCode.LEADER_NOT_AVAILABLE, { times: Infinity });
     reader.network.held.add("Metadata");
     expect(await commit(1)).toBeLessThan(2_000);
     expect(t.committed()).toBe(2);
@@ -330,7 +324,7 @@ describe("automatic commits", () => {
 
   scenario("stop the consumer if the group is denied", async (t) => {
     const errorCode = ErrorCode.GROUP_AUTHORIZATION_FAILED;
-    t.fail("OffsetCommit", errorCode, Infinity);
+    t.fail("OffsetCommit", errorCode, { times: Infinity });
     const reader = await t.connect({ ...EAGER, autoCommitIntervalMs: 500 });
     await expect(reader.read()).rejects.toMatchObject({ errorCode });
     await expect(reader.consumer.commit()).rejects.toMatchObject({ reason: "CLOSED" });

@@ -1,19 +1,20 @@
 import { describe, expect } from "vitest";
 import { type ConsumerOptions, ErrorCode } from "kafka-wire";
 import { encodeBatch, encodePlainBatch } from "kafka-wire/records";
+import { type Deployment, P0, P1, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { hang } from "../../support/promises.ts";
-import { EAGER, encodeOffsets, encodeRecords, P0, P1, type Scenario, scenario } from "./harness.ts";
+import { EAGER, encodeOffsets, encodeRecords } from "./fixtures.ts";
 
 /** Writes compressed batches, and returns a reader that takes 1 s to decompress one. */
-async function connectSlowly(t: Scenario, count: number, options?: ConsumerOptions) {
+async function connectSlowly(t: Deployment, count: number, options?: ConsumerOptions) {
   for (const _ of range(0, count)) await appendCompressed(t);
   const lz4 = () => t.sleep(1_000).then(() => encodeRecords([{ timestamp: 0n }]));
   return t.connect({ ...options, maxPollRecords: 1, decompressors: { lz4 } });
 }
 
 /** Appends a batch whose records are left to the consumer's decompressor. */
-async function appendCompressed(t: Scenario): Promise<void> {
+async function appendCompressed(t: Deployment): Promise<void> {
   const producer = await t.connectProducer({ compressionType: "lz4" });
   await producer.send({ ...P0, value: "x".repeat(100) });
 }

@@ -1,7 +1,7 @@
 import { describe, expect } from "vitest";
 import type { ConsumerOptions } from "kafka-wire";
+import { type Deployment, ONE_BROKER, P0, P1, type Reader, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
-import { ONE_BROKER, P0, P1, type Reader, type Scenario, scenario } from "./harness.ts";
 
 const FAR = { latencyMs: 400, kbps: 50_000 };
 const NARROW = { latencyMs: 80, kbps: 256 };
@@ -13,7 +13,7 @@ const withPartitions = (partitions: number) => ({ topics: [{ name: "orders", par
 
 /** Reads until every partition has delivered `count` records, and checks their offsets. */
 async function readBacklog(
-  t: Scenario,
+  t: Deployment,
   counts: readonly number[],
   options: ConsumerOptions = {},
   onRecord?: (reader: Reader) => void,
@@ -29,7 +29,7 @@ async function readBacklog(
   return reader;
 }
 
-function appendBacklog(t: Scenario, counts: number[], bytes = RECORD_BYTES): number[] {
+function appendBacklog(t: Deployment, counts: number[], bytes = RECORD_BYTES): number[] {
   counts.forEach((count, partition) => t.append(count, partition, { bytes }));
   return counts;
 }

@@ -4,8 +4,9 @@ import { FetchBuffer } from "../../../codec/client/consumer/fetching/fetch_buffe
 import { MemoryBudget } from "../../../codec/client/consumer/shared/memory_budget.ts";
 import type { FetchedRecord } from "../../../codec/client/consumer/shared/record.ts";
 import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
+import { P0 } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
-import { encodeOffsets, P0 } from "./harness.ts";
+import { encodeOffsets } from "./fixtures.ts";
 
 const origin = { owner: P0, signal: new AbortController().signal };
 

@@ -1,18 +1,10 @@
 import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { FetchServer } from "kafka-wire/messages/fetch";
+import { ONE_BROKER, P0, P1, type Reader, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { hang } from "../../support/promises.ts";
-import {
-  COOPERATIVE,
-  EAGER,
-  ONE_BROKER,
-  P0,
-  P1,
-  type Reader,
-  replaceTopic,
-  scenario,
-} from "./harness.ts";
+import { COOPERATIVE, EAGER, replaceTopic } from "./fixtures.ts";
 
 const WIDE = { ...ONE_BROKER, topics: [{ name: "orders", partitions: 50 }] };
 
@@ -124,7 +116,7 @@ describe("a fetch session", () => {
     reader.network.held.add("Fetch");
     await (await t.start(EAGER)).consumer.close();
     await t.until(() => reader.events("assigned").length > 1 && reader.owned.length === 2);
-    reader.release();
+    reader.network.release();
     await t.sleep(1_000);
     for (const partition of [0, 1]) t.append(1, partition);
     await t.until(() => reader.records.length === 2, 100);
@@ -205,7 +197,7 @@ describe("a fetch session", () => {
   }
 
   scenario("that a broker rejects even in a full request is retried with backoff", async (t) => {
-    t.fail("Fetch", ErrorCode.FETCH_SESSION_ID_NOT_FOUND, 200);
+    t.fail("Fetch", ErrorCode.FETCH_SESSION_ID_NOT_FOUND, { times: 200 });
     const reader = await t.start();
     await t.sleep(3_000);
     expect(reader.requests("Fetch").length).toBeLessThan(20);

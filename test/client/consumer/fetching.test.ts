@@ -9,25 +9,15 @@ import { OffsetForLeaderEpochServer } from "kafka-wire/messages/offset-for-leade
 import { encodeBatch } from "kafka-wire/records";
 import { decompressLz4 } from "../../../codec/protocol/records/compression/lz4.ts";
 import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
+import { type Deployment, ONE_BROKER, ONE_PARTITION, P0, P1, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { hang } from "../../support/promises.ts";
-import {
-  EAGER,
-  encodeOffsets,
-  encodeRecords,
-  ONE_BROKER,
-  ONE_PARTITION,
-  P0,
-  P1,
-  replaceTopic,
-  type Scenario,
-  scenario,
-} from "./harness.ts";
+import { EAGER, encodeOffsets, encodeRecords, replaceTopic } from "./fixtures.ts";
 
 const ONE_BATCH_PER_FETCH = { maxPartitionFetchBytes: 1 };
 
 /** Changes what brokers return for the partitions of a Fetch. */
-function editFetches(t: Scenario, edit: (partition: number, offset: number) => object): void {
+function editFetches(t: Deployment, edit: (partition: number, offset: number) => object): void {
   t.on(FetchServer, (request, next) => {
     const response = next(request);
     for (const [i, topic] of response?.responses?.entries() ?? []) {
@@ -41,7 +31,7 @@ function editFetches(t: Scenario, edit: (partition: number, offset: number) => o
 }
 
 /** Appends `r` as a record of one transactional producer, and `C` and `A` as its markers. */
-function appendTransactions(t: Scenario, script: string, producerId = 7n): void {
+function appendTransactions(t: Deployment, script: string, producerId = 7n): void {
   const producer = { producerId, producerEpoch: 0, isTransactional: true };
   let baseSequence = 0;
   for (const step of script) {
@@ -437,7 +427,7 @@ describe("fetching", () => {
       reader.network.held.add(api);
       await t.until(() => reader.requests(api).length > 0);
       reader.consumer.seek(P0, 50n);
-      reader.release();
+      reader.network.release();
       await t.sleep(2_000);
       expect(reader.offsets()).toEqual(range(50, 60));
       expect(reader.events("offsetReset")).toEqual([]);
@@ -563,7 +553,7 @@ describe("a position that is no longer in the log", () => {
       if (partition) Object.assign(partition, { leaderId: -1, leaderEpoch: -1 });
       return response;
     });
-    const removeFault = t.fail("Fetch", ErrorCode.NOT_LEADER_OR_FOLLOWER, Infinity);
+    const removeFault = t.fail("Fetch", ErrorCode.NOT_LEADER_OR_FOLLOWER, { times: Infinity });
     await t.sleep(2_000);
     removeFault();
     await t.sleep(10_000);
@@ -615,7 +605,7 @@ describe("a position that is no longer in the log", () => {
 });
 
 describe("a leader that fails", () => {
-  const failures: Record<string, (t: Scenario, leaderId: number) => void> = {
+  const failures: Record<string, (t: Deployment, leaderId: number) => void> = {
     "moves": (t) => t.moveLeader(),
     "stops": (t, id) => t.cluster.stop(id),
     "freezes": (t, id) => (t.cluster.freeze(id), t.cluster.controller.fence(id)),
@@ -763,7 +753,7 @@ describe("the lag", () => {
     const { consumer } = await t.start({ partitions: [P0] });
     await t.sleep(1_000);
     const repairs = ["Fetch", "ListOffsets"].map((api) =>
-      t.fail(api, ErrorCode.KAFKA_STORAGE_ERROR, Infinity)
+      t.fail(api, ErrorCode.KAFKA_STORAGE_ERROR, { times: Infinity })
     );
     await t.sleep(15_000);
     expect(consumer.assignment()[0]!.lag).toBeUndefined();

@@ -16,6 +16,7 @@ import {
   type FinishedRange,
   MAX_METADATA_LENGTH,
 } from "../../../codec/client/consumer/group/finished_offsets.ts";
+import { type Deployment, ONE_PARTITION, P0, type Reader, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import {
   describeGroups,
@@ -23,14 +24,9 @@ import {
   encodeOffsets,
   LOADING,
   MANUAL,
-  ONE_PARTITION,
-  P0,
   RARE_COMMITS,
-  type Reader,
   replaceTopic,
-  type Scenario,
-  scenario,
-} from "./harness.ts";
+} from "./fixtures.ts";
 
 const SUBJECT = { groupId: "g", topicId: "AAAAAAAAAAAAAAAAAAAAAg", partition: 1, offset: 10n };
 
@@ -43,7 +39,7 @@ const roundTrip = (...args: Parameters<typeof encode>) =>
   decodeFinishedOffsets(SUBJECT, encode(...args));
 
 /** Starts a member that keeps retrying the records at these offsets, and finishes the others. */
-async function startMember(t: Scenario, failing: number[], options?: ConsumerOptions) {
+async function startMember(t: Deployment, failing: number[], options?: ConsumerOptions) {
   const handle = (record: ConsumerRecord) => {
     if (failing.includes(Number(record.offset))) reader.consumer.retry(record, { delayMs: 1e6 });
   };
@@ -53,18 +49,18 @@ async function startMember(t: Scenario, failing: number[], options?: ConsumerOpt
 }
 
 /** Runs such a member until it closes, and returns the offsets that it has received. */
-async function runMember(t: Scenario, failing: number[] = [], options?: ConsumerOptions) {
+async function runMember(t: Deployment, failing: number[] = [], options?: ConsumerOptions) {
   const reader = await startMember(t, failing, options);
   await reader.consumer.close();
   return reader.offsets();
 }
 
-function test(name: string, body: (t: Scenario) => Promise<void>): void {
+function test(name: string, body: (t: Deployment) => Promise<void>): void {
   scenario(name, body, ONE_PARTITION);
 }
 
 /** Appends one record for each key. Fetches leave out the offsets in the result, as after compaction. */
-function appendCompactable(t: Scenario, keys: string): Set<number> {
+function appendCompactable(t: Deployment, keys: string): Set<number> {
   const removed = new Set<number>();
   t.cluster.appendRecords("orders", [...keys].map((key) => ({ key })));
   t.on(FetchServer, (request, next) => {
@@ -81,7 +77,7 @@ function appendCompactable(t: Scenario, keys: string): Set<number> {
   return removed;
 }
 
-function getMetadata(t: Scenario): string {
+function getMetadata(t: Deployment): string {
   return t.cluster.offsets.get("g", "orders", 0)!.metadata;
 }
 
@@ -400,7 +396,7 @@ describe("Finished offsets", () => {
   test("are still written after the coordinator has been unavailable", async (t) => {
     t.append(4);
     const reader = await startMember(t, [1], RARE_COMMITS);
-    t.fail("OffsetCommit", LOADING, 4);
+    t.fail("OffsetCommit", LOADING, { times: 4 });
     await reader.consumer.close();
     expect(await runMember(t)).toEqual([1]);
   });
@@ -465,7 +461,7 @@ describe("Finished offsets", () => {
   test("that cannot be committed make close reject", async (t) => {
     t.append(1);
     const reader = await startMember(t, [0]);
-    t.fail("OffsetCommit", LOADING, Infinity);
+    t.fail("OffsetCommit", LOADING, { times: Infinity });
     t.append(1);
     await t.until(() => reader.records.length === 2);
     await expect(reader.consumer.close()).rejects.toThrow(/will be delivered again/);

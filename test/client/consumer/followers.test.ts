@@ -2,8 +2,9 @@ import { describe, expect } from "vitest";
 import { type ConsumerOptions, ErrorCode } from "kafka-wire";
 import { decodeSubscription } from "kafka-wire/client-parts";
 import { type FetchRequest, FetchServer } from "kafka-wire/messages/fetch";
+import { type Deployment, P0, type Reader, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
-import { EAGER, KIP_848, P0, type Reader, type Scenario, scenario } from "./harness.ts";
+import { EAGER, KIP_848 } from "./fixtures.ts";
 
 const [LEADER, FOLLOWER] = [1, 2];
 const RACKS = {
@@ -15,7 +16,7 @@ const RACKS = {
 };
 
 /** Starts a consumer in the follower's rack, and waits until it has read one record from there. */
-async function startOnFollower(t: Scenario, options?: ConsumerOptions): Promise<Reader> {
+async function startOnFollower(t: Deployment, options?: ConsumerOptions): Promise<Reader> {
   const reader = await t.start({ clientRack: "b", ...options });
   await t.sleep(1_000);
   expect(await findSource(t, reader)).toBe(FOLLOWER);
@@ -23,7 +24,7 @@ async function startOnFollower(t: Scenario, options?: ConsumerOptions): Promise<
 }
 
 /** Appends a record, and returns the broker from which the consumer receives it without delay. */
-async function findSource(t: Scenario, reader: Reader): Promise<number> {
+async function findSource(t: Deployment, reader: Reader): Promise<number> {
   const { length } = reader.records;
   t.append(1);
   await t.until(() => reader.records.length === length + 1, 1_000);
@@ -36,12 +37,12 @@ async function findSource(t: Scenario, reader: Reader): Promise<number> {
   return sources[0]!;
 }
 
-function listFetches(t: Scenario, nodeId: number): FetchRequest[] {
+function listFetches(t: Deployment, nodeId: number): FetchRequest[] {
   return t.cluster.broker(nodeId).requests.filter(({ apiName }) => apiName === "Fetch")
     .map(({ body }) => body as FetchRequest);
 }
 
-function expectEveryRecordOnce(t: Scenario, reader: Reader): void {
+function expectEveryRecordOnce(t: Deployment, reader: Reader): void {
   expect(reader.offsets()).toEqual(range(0, Number(t.log().endOffset)));
   expect([...reader.events("offsetReset"), ...reader.events("truncated")]).toEqual([]);
 }

@@ -5,30 +5,25 @@ import { JoinGroupServer } from "kafka-wire/messages/join-group";
 import { SyncGroupServer } from "kafka-wire/messages/sync-group";
 import { assignPartitions, toProtocol } from "../../../codec/client/consumer/group/group_leader.ts";
 import { encodeSubscription } from "../../../codec/protocol/consumer/consumer_protocol.ts";
-import { range } from "../../support/lists.ts";
-import { hang } from "../../support/promises.ts";
 import {
-  COOPERATIVE,
-  describeGroups,
-  EAGER,
-  KIP_848,
-  LOADING,
+  type Deployment,
   ONE_PARTITION,
   P0,
   P1,
   type Reader,
-  replaceTopic,
-  type Scenario,
   scenario,
   TWO_TOPICS,
-} from "./harness.ts";
+} from "../../support/kit.ts";
+import { range } from "../../support/lists.ts";
+import { hang } from "../../support/promises.ts";
+import { COOPERATIVE, describeGroups, EAGER, KIP_848, LOADING, replaceTopic } from "./fixtures.ts";
 
 /** Waits until each of two members has one of the two partitions. */
-function untilShared(t: Scenario, a: Reader, b: Reader, withinMs?: number): Promise<void> {
+function untilShared(t: Deployment, a: Reader, b: Reader, withinMs?: number): Promise<void> {
   return t.until(() => a.owned.length === 1 && a.owned[0]! + b.owned[0]! === 1, withinMs);
 }
 
-function appendToBoth(t: Scenario, count: number): void {
+function appendToBoth(t: Deployment, count: number): void {
   t.append(count, 0);
   t.append(count, 1);
 }
@@ -217,7 +212,7 @@ describeGroups("a member", (group) => {
     await t.until(() => a.requests(api).length > 0 && a.requests(api).at(-1).memberId);
     const oldId = a.requests(api).at(-1).memberId;
     // The consumer cannot know whether its request has arrived.
-    const repair = t.fail("LeaveGroup", LOADING, Infinity);
+    const repair = t.fail("LeaveGroup", LOADING, { times: Infinity });
     await t.sleep(15_000);
     repair();
     await t.until(() => t.committed() === 2, 90_000);
@@ -386,7 +381,7 @@ describe("a classic group", () => {
     await t.until(() => a.requests("JoinGroup").length === 3);
     const committing = a.consumer.commit();
     await t.sleep(5_000);
-    a.release();
+    a.network.release();
     await committing;
     await t.sleep(10_000);
     expect([t.committed(0), t.committed(1), a.records.length]).toEqual([1, 1, 2]);
@@ -440,7 +435,7 @@ describe("a classic group", () => {
     const joinCount = a.requests("JoinGroup").length;
     const b = await t.start(COOPERATIVE);
     await t.until(() => a.requests("JoinGroup").length > joinCount, 3_000);
-    const heal = t.fail("Heartbeat", LOADING, Infinity);
+    const heal = t.fail("Heartbeat", LOADING, { times: Infinity });
     await t.until(() => a.events("lost").length === 1);
     heal();
     await untilShared(t, a, b, 60_000);
@@ -561,7 +556,7 @@ describe("a classic group", () => {
   }
 
   scenario("fails the loop if the session timeout is out of the broker's range", async (t) => {
-    t.fail("JoinGroup", ErrorCode.INVALID_SESSION_TIMEOUT, Infinity);
+    t.fail("JoinGroup", ErrorCode.INVALID_SESSION_TIMEOUT, { times: Infinity });
     const reader = await t.connect({ ...EAGER, sessionTimeoutMs: 1_000 });
     await expect(reader.read()).rejects.toThrow(/INVALID_SESSION_TIMEOUT.*sessionTimeoutMs/);
   });
@@ -598,7 +593,7 @@ describe("a KIP-848 group", () => {
     await t.sleep(2_000);
     const committing = a.consumer.commit();
     await t.sleep(2_000);
-    a.release();
+    a.network.release();
     await committing;
     const [stale, current, ...others] = a.requests("OffsetCommit");
     expect(current.generationIdOrMemberEpoch).toBeGreaterThan(stale.generationIdOrMemberEpoch);
@@ -705,7 +700,7 @@ describe("A KIP-848 member whose topic is created again", () => {
   scenario("reads the new topic only when the coordinator has assigned that", async (t) => {
     const reader = await t.start(KIP_848);
     await t.sleep(2_000);
-    const restore = t.fail("ConsumerGroupHeartbeat", LOADING, Infinity);
+    const restore = t.fail("ConsumerGroupHeartbeat", LOADING, { times: Infinity });
     t.cluster.deleteTopic("orders");
     t.cluster.createTopic({ name: "orders", partitions: 2 });
     t.append(1);
@@ -721,7 +716,7 @@ describe("A KIP-848 member whose topic is created again", () => {
     await t.until(() => reader.records.length === 1);
     await t.start(KIP_848);
     await t.sleep(10_000);
-    const restore = t.fail("ConsumerGroupHeartbeat", LOADING, Infinity);
+    const restore = t.fail("ConsumerGroupHeartbeat", LOADING, { times: Infinity });
     t.cluster.deleteTopic("orders");
     t.cluster.createTopic({ name: "orders", partitions: 2 });
     t.append(1);

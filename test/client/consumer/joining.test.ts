@@ -10,27 +10,18 @@ import { MetadataServer } from "kafka-wire/messages/metadata";
 import { OffsetCommitServer } from "kafka-wire/messages/offset-commit";
 import { ClientConfigStore, enableClientConfigs } from "kafka-wire/testing";
 import { encodeSubscription } from "../../../codec/protocol/consumer/consumer_protocol.ts";
+import { type Deployment, type Reader, scenario, TWO_TOPICS } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
-import {
-  COOPERATIVE,
-  describeGroups,
-  EAGER,
-  KIP_848,
-  LOADING,
-  type Reader,
-  type Scenario,
-  scenario,
-  TWO_TOPICS,
-} from "./harness.ts";
+import { COOPERATIVE, describeGroups, EAGER, KIP_848, LOADING } from "./fixtures.ts";
 
-async function join(t: Scenario, options: ConsumerOptions): Promise<Reader> {
+async function join(t: Deployment, options: ConsumerOptions): Promise<Reader> {
   const reader = await t.start(options);
   await t.until(() => reader.owned.length > 0);
   return reader;
 }
 
 /** Makes a classic member join again, and waits until it has tried. */
-async function rebalance(t: Scenario, reader: Reader): Promise<void> {
+async function rebalance(t: Deployment, reader: Reader): Promise<void> {
   const count = reader.requests("JoinGroup").length;
   t.fail("Heartbeat", ErrorCode.REBALANCE_IN_PROGRESS);
   await t.until(() => reader.requests("JoinGroup").length > count, 4_000);
@@ -135,7 +126,7 @@ describe("a cooperative member that joins again", () => {
       t.fail("Heartbeat", ErrorCode[name]);
       reader.network.held.add("Heartbeat");
       await t.sleep(5_000);
-      reader.release();
+      reader.network.release();
       await t.sleep(1_000);
       expect([reader.events("lost"), reader.requests("SyncGroup").length]).toEqual([[], 2]);
     });
@@ -182,7 +173,7 @@ describe("a cooperative member that joins again", () => {
 describe("a classic member that cannot join", () => {
   for (const name of ["MEMBER_ID_REQUIRED", "REBALANCE_IN_PROGRESS", "NOT_COORDINATOR"] as const) {
     scenario(`because of ${name} backs off, and starts again after a success`, async (t) => {
-      const repair = t.fail("JoinGroup", ErrorCode[name], Infinity);
+      const repair = t.fail("JoinGroup", ErrorCode[name], { times: Infinity });
       const reader = await t.start({ ...EAGER, retryBackoffMaxMs: 5_000 });
       await t.sleep(10_000);
       expect(reader.requests("JoinGroup").length).toBeLessThan(12);
@@ -202,7 +193,7 @@ describe("a classic member that cannot join", () => {
   });
 
   scenario("closes at once, without LeaveGroup", async (t) => {
-    t.fail("JoinGroup", LOADING, Infinity);
+    t.fail("JoinGroup", LOADING, { times: Infinity });
     const reader = await t.start(EAGER);
     await t.sleep(1_000);
     expect(await t.measure(reader.consumer.close())).toBeLessThan(100);
@@ -465,7 +456,7 @@ describe("a KIP-848 member", () => {
   scenario("does not take its lost partitions again when the metadata changes", async (t) => {
     const reader = await join(t, { ...KIP_848, metadataMaxAgeMs: 500 });
     t.fail(HEARTBEAT, ErrorCode.FENCED_MEMBER_EPOCH);
-    t.fail(HEARTBEAT, LOADING, Infinity);
+    t.fail(HEARTBEAT, LOADING, { times: Infinity });
     await t.until(() => reader.events("lost").length === 1);
     t.moveLeader();
     await t.sleep(2_000);
@@ -501,21 +492,21 @@ describe("a KIP-848 member", () => {
 
   scenario("fails if its group is of another kind", async (t) => {
     const errorCode = ErrorCode.GROUP_ID_NOT_FOUND;
-    t.fail(HEARTBEAT, errorCode, Infinity);
+    t.fail(HEARTBEAT, errorCode, { times: Infinity });
     await expect((await t.connect(KIP_848)).read()).rejects.toMatchObject({ errorCode });
   });
 
   scenario("waits for three sessions each time that its instance ID is taken", async (t) => {
     t.limitMs = 400_000;
     const errorCode = ErrorCode.UNRELEASED_INSTANCE_ID;
-    const repair = t.fail(HEARTBEAT, errorCode, Infinity);
+    const repair = t.fail(HEARTBEAT, errorCode, { times: Infinity });
     const reader = await t.connect({ ...KIP_848, groupInstanceId: "a", retryBackoffMaxMs: 5_000 });
     const failing = reader.read().catch((error) => error);
     await t.sleep(60_000);
     repair();
     await t.until(() => reader.owned.length === 2);
     t.fail(HEARTBEAT, ErrorCode.UNKNOWN_MEMBER_ID);
-    t.fail(HEARTBEAT, errorCode, Infinity);
+    t.fail(HEARTBEAT, errorCode, { times: Infinity });
     expect(Math.round(await t.measure(failing) / 45_000)).toBe(3);
     expect((await failing).message).toMatch(/UNRELEASED_INSTANCE_ID.*same groupInstanceId/);
   });

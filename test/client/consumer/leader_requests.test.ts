@@ -2,14 +2,15 @@ import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { FetchServer } from "kafka-wire/messages/fetch";
 import { MetadataServer } from "kafka-wire/messages/metadata";
+import { type Deployment, ONE_BROKER, P0, P1, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { hang } from "../../support/promises.ts";
-import { EAGER, encodeOffsets, ONE_BROKER, P0, P1, type Scenario, scenario } from "./harness.ts";
+import { EAGER, encodeOffsets } from "./fixtures.ts";
 
 const ONLY_P0 = { partitions: [P0] };
 
 /** Changes the topic `orders` in Metadata responses. */
-function editMetadata(t: Scenario, edit: (topic: { partitions?: readonly object[] }) => object) {
+function editMetadata(t: Deployment, edit: (topic: { partitions?: readonly object[] }) => object) {
   t.on(MetadataServer, (request, next) => {
     const response = next(request);
     for (const topic of response?.topics ?? []) Object.assign(topic, edit(topic));
@@ -97,7 +98,7 @@ describe("requests to a leader", () => {
 
   scenario("do not wait out the backoff of the former leader", async (t) => {
     t.append(1);
-    t.fail("Fetch", ErrorCode.KAFKA_STORAGE_ERROR, 8);
+    t.fail("Fetch", ErrorCode.KAFKA_STORAGE_ERROR, { times: 8 });
     const options = { ...ONLY_P0, retryBackoffMaxMs: 60_000, metadataMaxAgeMs: 1_000 };
     const reader = await t.start(options);
     await t.until(() => reader.requests("Fetch").length === 8, 30_000);
@@ -135,7 +136,7 @@ describe("a Fetch response", () => {
       t.append(5);
       const reader = await t.connect(ONLY_P0);
       await t.sleep(100);
-      t.fail("Fetch", ErrorCode[name], Infinity);
+      t.fail("Fetch", ErrorCode[name], { times: Infinity });
       await t.sleep(2_000);
       const reading = Promise.race([reader.read(), t.sleep(5_000)]);
       await expect(reading).rejects.toMatchObject({ errorCode: ErrorCode[name], offset: 5n });
@@ -160,7 +161,7 @@ describe("a Fetch response", () => {
     t.cluster.truncate("orders", 0, 1n);
     await t.until(() => reader.records.length > 0, 3_000);
     t.append(1, 0, { bytes: 2 });
-    reader.release();
+    reader.network.release();
     await t.sleep(1_000);
     expect(reader.records.map(({ value }) => value!.length)).toEqual([1, 2]);
   }, { topics: [{ name: "orders", assignments: [[1, 2]] }] });

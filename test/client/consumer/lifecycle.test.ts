@@ -1,31 +1,30 @@
 import { describe, expect, it } from "vitest";
-import { connectConsumer, type ConsumerOptions, ErrorCode } from "kafka-wire";
+import {
+  connectConsumer,
+  type Consumer,
+  type ConsumerOptions,
+  ErrorCode,
+  type Producer,
+} from "kafka-wire";
 import { MetadataServer } from "kafka-wire/messages/metadata";
 import { OffsetCommitServer } from "kafka-wire/messages/offset-commit";
 import { RELEASES } from "../../fixtures/old_brokers.ts";
+import { type Deployment, P0, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { hang } from "../../support/promises.ts";
-import { runRelease } from "../producer/kit.ts";
-import {
-  COOPERATIVE,
-  describeGroups,
-  EAGER,
-  KIP_848,
-  P0,
-  type Scenario,
-  scenario,
-} from "./harness.ts";
+import { runRelease } from "../producer/fixtures.ts";
+import { COOPERATIVE, describeGroups, EAGER, KIP_848 } from "./fixtures.ts";
 
 const MODES = { "no group": {}, eager: EAGER, cooperative: COOPERATIVE, "KIP-848": KIP_848 };
 const BROKER_IDS = [1, 2, 3];
 
 /** Checks that the group is empty, because a new member gets all partitions at once. */
-async function expectToHaveLeft(t: Scenario, group: ConsumerOptions): Promise<void> {
+async function expectToHaveLeft(t: Deployment, group: ConsumerOptions): Promise<void> {
   const next = await t.start(group);
   await t.until(() => next.owned.length === 2, 1_000);
 }
 
-function denyTopics(t: Scenario): void {
+function denyTopics(t: Deployment): void {
   const errorCode = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
   t.on(MetadataServer, (request, next) => {
     const response = next(request)!;
@@ -211,7 +210,7 @@ describe("a request that keeps failing", () => {
     for (const errorCode of transientCodes) {
       scenario(`is repeated with backoff: ${api} with error ${errorCode}`, async (t) => {
         t.append(1);
-        const removeFault = t.fail(api, errorCode, Infinity);
+        const removeFault = t.fail(api, errorCode, { times: Infinity });
         const reader = await t.start(group);
         await t.sleep(30_000);
         expect(reader.requests(api).length).toBeLessThan(100);
@@ -221,7 +220,7 @@ describe("a request that keeps failing", () => {
     }
 
     scenario(`makes the loop throw if it is denied: ${api}`, async (t) => {
-      t.fail(api, fatalCode, Infinity);
+      t.fail(api, fatalCode, { times: Infinity });
       const reading = (await t.connect(group)).read();
       await expect(reading).rejects.toThrow(/(group "g"|topic "orders").*AUTHORIZATION_FAILED/);
     });
@@ -279,7 +278,7 @@ describe("close", () => {
 
   scenario("rejects once if the last commit fails", async (t) => {
     t.append(5);
-    t.fail("OffsetCommit", ErrorCode.COORDINATOR_NOT_AVAILABLE, Infinity);
+    t.fail("OffsetCommit", ErrorCode.COORDINATOR_NOT_AVAILABLE, { times: Infinity });
     const consumer = await t.connectConsumer(RARE_COMMITS);
     for await (const { offset } of consumer) if (offset === 4n) break;
     await expect(consumer.close()).rejects.toThrow(error);
@@ -288,7 +287,7 @@ describe("close", () => {
 
   scenario("can be ignored by a signal handler, because the loop throws its error", async (t) => {
     t.append(5);
-    t.fail("OffsetCommit", ErrorCode.COORDINATOR_NOT_AVAILABLE, Infinity);
+    t.fail("OffsetCommit", ErrorCode.COORDINATOR_NOT_AVAILABLE, { times: Infinity });
     const reader = await t.connect(RARE_COMMITS);
     const reading = reader.read();
     await t.sleep(1_000);
@@ -303,7 +302,7 @@ describe("close", () => {
     t.append(5, 1);
     t.log(1).deleteBefore(2n);
     t.setCommitted(5);
-    t.fail("OffsetCommit", ErrorCode.COORDINATOR_NOT_AVAILABLE, Infinity);
+    t.fail("OffsetCommit", ErrorCode.COORDINATOR_NOT_AVAILABLE, { times: Infinity });
     const consumer = await t.connectConsumer(RARE_COMMITS);
     for await (const _ of consumer) break;
     await expect(consumer.close()).resolves.toBeUndefined();
@@ -390,10 +389,10 @@ describeGroups("close", (group) => {
     }
   });
 
-  const moments: Record<string, (t: Scenario) => unknown> = {
+  const moments: Record<string, (t: Deployment) => unknown> = {
     "a Fetch": () => {},
     "a rebalance": (t) => t.start(group),
-    "a backoff": (t) => t.fail("Fetch", ErrorCode.KAFKA_STORAGE_ERROR, Infinity),
+    "a backoff": (t) => t.fail("Fetch", ErrorCode.KAFKA_STORAGE_ERROR, { times: Infinity }),
   };
   for (const [name, prepare] of Object.entries(moments)) {
     scenario(`keeps its time limit if the brokers freeze during ${name}`, async (t) => {
@@ -403,7 +402,7 @@ describeGroups("close", (group) => {
       await prepare(t);
       await t.sleep(2_000);
       for (const id of BROKER_IDS) t.cluster.freeze(id);
-      for (const client of t.networks.keys()) {
+      for (const client of t.networks.keys() as Iterable<Consumer | Producer>) {
         const closing = Promise.allSettled([client.close({ timeoutMs: 2_000 })]);
         expect(await t.measure(closing)).toBeLessThanOrEqual(2_000);
       }

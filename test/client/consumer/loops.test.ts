@@ -1,9 +1,10 @@
 import { describe, expect } from "vitest";
 import { type ConsumerRecord, ErrorCode } from "kafka-wire";
 import { OffsetCommitServer } from "kafka-wire/messages/offset-commit";
+import { P0, P1, scenario, TWO_TOPICS } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { hang } from "../../support/promises.ts";
-import { describeGroups, EAGER, LOADING, MANUAL, P0, P1, scenario, TWO_TOPICS } from "./harness.ts";
+import { describeGroups, EAGER, LOADING, MANUAL } from "./fixtures.ts";
 
 function failAt(failing: bigint): (record: ConsumerRecord) => void {
   return ({ offset }) => {
@@ -354,7 +355,7 @@ describe("commit", () => {
     t.append(1);
     const { consumer, records } = await t.start({ ...MANUAL, defaultApiTimeoutMs: 10_000 });
     await t.until(() => records.length === 1);
-    t.sleep(12_000).then(t.fail("OffsetCommit", LOADING, Infinity));
+    t.sleep(12_000).then(t.fail("OffsetCommit", LOADING, { times: Infinity }));
     const first = consumer.commit().catch((error) => error);
     await t.sleep(5_000);
     await consumer.commit();

@@ -5,9 +5,17 @@ import { ClientError, type ConsumerOptions, type ConsumerRecord, ErrorCode } fro
 import { Assignment } from "../../../codec/client/consumer/assignment.ts";
 import { TurnOrder } from "../../../codec/client/consumer/delivery/turn_order.ts";
 import { MemoryBudget } from "../../../codec/client/consumer/shared/memory_budget.ts";
+import {
+  type Deployment,
+  ONE_PARTITION,
+  P0,
+  P1,
+  type Reader,
+  scenario,
+} from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { hang } from "../../support/promises.ts";
-import { EAGER, ONE_PARTITION, P0, P1, type Reader, type Scenario, scenario } from "./harness.ts";
+import { EAGER } from "./fixtures.ts";
 
 const MAIL_AND_ORDERS = { topics: [{ name: "mail", partitions: 10 }, { name: "orders" }] };
 const FETCH_MAX_BYTES = 1_000_000;
@@ -17,7 +25,7 @@ const BATCH_SIZES = { small: 5, large: 100 };
 const RECORD_BYTES = 2_000;
 
 /** Appends `count` records of 2 kB to each partition of a topic. */
-function fill(t: Scenario, topic: string, count: number, batchSize: number): void {
+function fill(t: Deployment, topic: string, count: number, batchSize: number): void {
   const value = new Uint8Array(RECORD_BYTES);
   for (const { index: partition } of t.cluster.topic(topic)!.partitions) {
     for (const _ of range(0, count / batchSize)) {
@@ -27,14 +35,14 @@ function fill(t: Scenario, topic: string, count: number, batchSize: number): voi
 }
 
 /** Appends records of half a MiB to `orders`. */
-function fillLarge(t: Scenario, count: number, partition: number, key?: string): void {
+function fillLarge(t: Deployment, count: number, partition: number, key?: string): void {
   const value = new Uint8Array(1 << 19);
   for (const _ of range(0, count)) t.cluster.appendRecords("orders", [{ partition, key, value }]);
 }
 
 for (const [size, batchSize] of Object.entries(BATCH_SIZES)) {
   describe(`Backlogs of ${size} batches`, () => {
-    const test = (name: string, body: (t: Scenario) => Promise<void>) =>
+    const test = (name: string, body: (t: Deployment) => Promise<void>) =>
       scenario(name, body, MAIL_AND_ORDERS);
     const maxBufferedBytes = FETCH_MAX_BYTES + batchSize * (RECORD_BYTES + 200);
 
@@ -226,11 +234,11 @@ describe("Records that wait for their key", () => {
 });
 
 describe("A partition that has stopped at a limit", () => {
-  const test = (name: string, body: (t: Scenario) => Promise<void>) =>
+  const test = (name: string, body: (t: Deployment) => Promise<void>) =>
     scenario(name, body, ONE_PARTITION);
 
   for (const [limit, text] of [["records", /5000 records/], ["bytes", /67108864 bytes/]] as const) {
-    const append = (t: Scenario) => {
+    const append = (t: Deployment) => {
       if (limit === "bytes") fillLarge(t, 135, 0, "a");
       else t.cluster.appendRecords("orders", Array(5_010).fill({ key: "a" }));
     };

@@ -4,32 +4,22 @@ import { describe, expect } from "vitest";
 import { type ConsumerRecord, ErrorCode } from "kafka-wire";
 import { FetchServer } from "kafka-wire/messages/fetch";
 import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
+import { type Deployment, ONE_PARTITION, P0, type Reader, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { hang } from "../../support/promises.ts";
-import {
-  COOPERATIVE,
-  describeGroups,
-  EAGER,
-  encodeOffsets,
-  MANUAL,
-  ONE_PARTITION,
-  P0,
-  type Reader,
-  type Scenario,
-  scenario,
-} from "./harness.ts";
+import { COOPERATIVE, describeGroups, EAGER, encodeOffsets, MANUAL } from "./fixtures.ts";
 
 const EXPLICIT = { ...EAGER, acknowledgementMode: "explicit" } as const;
 const WITH_OUTPUT = { topics: [{ name: "orders" }, { name: "invoices" }] };
 
 /** Appends a record for each letter, with that letter as its key. A dash has no key. */
-function appendKeys(t: Scenario, keys: string): void {
+function appendKeys(t: Deployment, keys: string): void {
   const records = [...keys].map((key) => ({ partition: 0, key: key === "-" ? null : key }));
   t.cluster.appendRecords("orders", records);
 }
 
 /** Runs `forEach` with handlers that end only when the test says so. */
-function readByHand(t: Scenario, reader: Reader, ordering: "key" | "unordered") {
+function readByHand(t: Deployment, reader: Reader, ordering: "key" | "unordered") {
   const handlers: { offset: number; end(error?: Error): void }[] = [];
   const reading = reader.read(
     ({ offset }) =>
@@ -50,7 +40,7 @@ function readByHand(t: Scenario, reader: Reader, ordering: "key" | "unordered") 
   return { reading, end, running: () => handlers.map(({ offset }) => offset) };
 }
 
-async function commit(t: Scenario, reader: Reader): Promise<number | undefined> {
+async function commit(t: Deployment, reader: Reader): Promise<number | undefined> {
   await reader.consumer.commit();
   return t.committed();
 }
@@ -435,7 +425,7 @@ describe("a damaged log is reported only after", () => {
     const reader = await t.connect();
     const reading = reader.read(() => t.sleep(2_000), 10, "key");
     await t.until(() => reader.records.length === 1);
-    t.fail("Fetch", ErrorCode.CORRUPT_MESSAGE, Infinity);
+    t.fail("Fetch", ErrorCode.CORRUPT_MESSAGE, { times: Infinity });
     await expect(reading).rejects.toMatchObject({ errorCode: ErrorCode.CORRUPT_MESSAGE });
     expect(reader.offsets()).toEqual([0, 1, 2, 3]);
   }, ONE_PARTITION);
@@ -561,7 +551,7 @@ describe("retry", () => {
     const reading = reader.read((record) => reader.consumer.retry(record, { delayMs: 1e6 }));
     await t.until(() => reader.records.length === 1);
     const errorCode = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
-    t.fail("Fetch", errorCode, Infinity);
+    t.fail("Fetch", errorCode, { times: Infinity });
     await expect(Promise.race([reading, t.sleep(5_000)])).rejects.toMatchObject({ errorCode });
   }, ONE_PARTITION);
 

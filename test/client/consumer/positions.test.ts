@@ -1,18 +1,16 @@
 import { describe, expect } from "vitest";
 import { type ConsumerOptions, ErrorCode } from "kafka-wire";
-import { range } from "../../support/lists.ts";
 import {
-  EAGER,
-  encodeOffsets,
+  type Deployment,
   ONE_PARTITION,
   P0,
   P1,
   type Reader,
-  replaceTopic,
-  type Scenario,
   scenario,
   TWO_TOPICS,
-} from "./harness.ts";
+} from "../../support/kit.ts";
+import { range } from "../../support/lists.ts";
+import { EAGER, encodeOffsets, replaceTopic } from "./fixtures.ts";
 
 const LATEST: ConsumerOptions = {
   ...EAGER,
@@ -21,7 +19,7 @@ const LATEST: ConsumerOptions = {
   heartbeatIntervalMs: 500,
 };
 
-async function rebalance(t: Scenario, reader: Reader): Promise<void> {
+async function rebalance(t: Deployment, reader: Reader): Promise<void> {
   const { length } = reader.events("assigned");
   t.fail("Heartbeat", ErrorCode.REBALANCE_IN_PROGRESS);
   await t.until(() => reader.events("assigned").length > length, 5_000);
@@ -87,14 +85,14 @@ describe("the first position without a group", () => {
 describe("connecting while an end cannot be found", () => {
   scenario('rejects with until: "end", but only at defaultApiTimeoutMs', async (t) => {
     const errorCode = ErrorCode.OFFSET_NOT_AVAILABLE;
-    t.fail("ListOffsets", errorCode, Infinity);
+    t.fail("ListOffsets", errorCode, { times: Infinity });
     const connecting = t.connect({ until: "end", defaultApiTimeoutMs: 15_000 });
     const elapsedMs = await t.measure(expect(connecting).rejects.toMatchObject({ errorCode }));
     expect(elapsedMs).toBeGreaterThan(13_000);
   }, ONE_PARTITION);
 
   scenario('succeeds with "latest" within 10 seconds', async (t) => {
-    t.fail("ListOffsets", ErrorCode.OFFSET_NOT_AVAILABLE, Infinity);
+    t.fail("ListOffsets", ErrorCode.OFFSET_NOT_AVAILABLE, { times: Infinity });
     expect(await t.measure(t.connect(LATEST))).toBeLessThan(10_500);
   }, ONE_PARTITION);
 
@@ -105,7 +103,7 @@ describe("connecting while an end cannot be found", () => {
 });
 
 describe('a member with "latest" that has not committed', () => {
-  async function readThree(t: Scenario, options?: ConsumerOptions): Promise<Reader> {
+  async function readThree(t: Deployment, options?: ConsumerOptions): Promise<Reader> {
     t.append(1);
     const reader = await t.start({ ...LATEST, ...options });
     t.append(3);
@@ -134,7 +132,7 @@ describe('a member with "latest" that has not committed', () => {
     expect(reader.offsets()).toEqual([0, 1, 2, 0, 1, 2]);
   }, ONE_PARTITION);
 
-  const reasons: Record<string, (t: Scenario, reader: Reader) => Promise<unknown>> = {
+  const reasons: Record<string, (t: Deployment, reader: Reader) => Promise<unknown>> = {
     "there was no rebalance": async () => {},
     "the group has got an offset": (t, reader) => (t.setCommitted(4), rebalance(t, reader)),
     "it has sought": (t, reader) => rebalance(t, reader).then(() => reader.consumer.seek(P0, 4n)),

@@ -3,21 +3,12 @@
 import { describe, expect } from "vitest";
 import type { ConsumerRecord } from "kafka-wire";
 import { encodeBatch } from "kafka-wire/records";
+import { type Deployment, ONE_PARTITION, P0, type Reader, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { hang } from "../../support/promises.ts";
-import {
-  describeGroups,
-  EAGER,
-  MANUAL,
-  ONE_PARTITION,
-  P0,
-  RARE_COMMITS,
-  type Reader,
-  type Scenario,
-  scenario,
-} from "./harness.ts";
+import { describeGroups, EAGER, MANUAL, RARE_COMMITS } from "./fixtures.ts";
 
-function test(name: string, body: (t: Scenario) => Promise<void>): void {
+function test(name: string, body: (t: Deployment) => Promise<void>): void {
   scenario(name, body, ONE_PARTITION);
 }
 

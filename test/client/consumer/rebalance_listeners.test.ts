@@ -1,20 +1,11 @@
 import { describe, expect } from "vitest";
 import { type ConsumerOptions, ErrorCode } from "kafka-wire";
+import { type Deployment, P0, P1, type Reader, scenario } from "../../support/kit.ts";
 import { hang } from "../../support/promises.ts";
-import {
-  COOPERATIVE,
-  describeGroups,
-  KIP_848,
-  P0,
-  P1,
-  RARE_COMMITS,
-  type Reader,
-  type Scenario,
-  scenario,
-} from "./harness.ts";
+import { COOPERATIVE, describeGroups, KIP_848, RARE_COMMITS } from "./fixtures.ts";
 
 /** Makes the coordinator tell a member that it has been removed, and waits until that has noticed. */
-async function expel(t: Scenario, reader: Reader, group: ConsumerOptions): Promise<void> {
+async function expel(t: Deployment, reader: Reader, group: ConsumerOptions): Promise<void> {
   const count = reader.events("lost").length;
   const heartbeat = group === KIP_848 ? "ConsumerGroupHeartbeat" : "Heartbeat";
   const repair = t.fail(heartbeat, ErrorCode.UNKNOWN_MEMBER_ID);
@@ -23,7 +14,7 @@ async function expel(t: Scenario, reader: Reader, group: ConsumerOptions): Promi
 }
 
 /** Returns listeners that log their calls. The first call of `slow` takes 10 seconds. */
-function logCalls(t: Scenario, calls: string[], slow?: string): ConsumerOptions {
+function logCalls(t: Deployment, calls: string[], slow?: string): ConsumerOptions {
   const listen = (name: string) => async (partitions: readonly unknown[]) => {
     const isSlow = name === slow && !calls.includes("returned");
     calls.push(`${name} ${partitions.length}`);
@@ -72,7 +63,9 @@ describeGroups("partitions that are lost", (group) => {
         2,
       );
       await t.until(() => reader.records.length === 4, 1_000);
-      if (slow === "the commit") t.fail("OffsetCommit", ErrorCode.REQUEST_TIMED_OUT, Infinity);
+      if (slow === "the commit") {
+        t.fail("OffsetCommit", ErrorCode.REQUEST_TIMED_OUT, { times: Infinity });
+      }
       await t.connect({ ...group, enableAutoCommit: false });
       await t.sleep(3_100);
       await expel(t, reader, group);
@@ -141,7 +134,7 @@ describeGroups("a revocation", (group) => {
       onPartitionsRevoked: (_, consumer) => void consumer.commit(),
     });
     await t.until(() => reader.records.length === 3);
-    t.fail("OffsetCommit", ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, 2);
+    t.fail("OffsetCommit", ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, { times: 2 });
     await reader.consumer.close();
     expect(t.committed()).toBe(3);
   });

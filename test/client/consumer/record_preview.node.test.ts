@@ -1,10 +1,10 @@
 import { inspect } from "node:util";
 import { describe, expect } from "vitest";
 import type { ConsumerRecord, ProducerRecord } from "kafka-wire";
+import { type Deployment, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
-import { type Scenario, scenario } from "./harness.ts";
 
-async function roundTrip(t: Scenario, record: Partial<ProducerRecord>): Promise<ConsumerRecord> {
+async function roundTrip(t: Deployment, record: Partial<ProducerRecord>): Promise<ConsumerRecord> {
   const producer = await t.connectProducer();
   await producer.send({ topic: "orders", partition: 0, ...record, value: record.value ?? null });
   const reader = await t.connect({ until: "end" });

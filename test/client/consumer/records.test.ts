@@ -2,12 +2,12 @@ import { describe, expect } from "vitest";
 import { type ConsumerRecord, OptionsError } from "kafka-wire";
 import { FetchServer } from "kafka-wire/messages/fetch";
 import { encodeBatch } from "kafka-wire/records";
+import { type Deployment, scenario, TWO_TOPICS } from "../../support/kit.ts";
 import { encodeLegacyMessage } from "../../support/legacy_message.ts";
-import { type Scenario, scenario, TWO_TOPICS } from "./harness.ts";
 
 const encode = (text: string) => new TextEncoder().encode(text);
 
-async function readFirst(t: Scenario, topic = "orders"): Promise<ConsumerRecord> {
+async function readFirst(t: Deployment, topic = "orders"): Promise<ConsumerRecord> {
   const reader = await t.connect({ topics: [topic], until: "end" });
   await reader.read();
   return reader.records[0]!;

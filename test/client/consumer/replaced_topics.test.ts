@@ -1,15 +1,8 @@
 import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
+import { ONE_PARTITION, P0, type Reader, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
-import {
-  EAGER,
-  MANUAL,
-  ONE_PARTITION,
-  P0,
-  type Reader,
-  replaceTopic,
-  scenario,
-} from "./harness.ts";
+import { EAGER, MANUAL, replaceTopic } from "./fixtures.ts";
 
 describe("a topic that is deleted and created again", () => {
   scenario("does not get the offset of a paused partition from a commit by name", async (t) => {
@@ -76,7 +69,7 @@ describe("a topic that is deleted and created again", () => {
     await owner.consumer.close();
     await t.until(() => idle.owned.length > 0);
     await t.sleep(100);
-    idle.release();
+    idle.network.release();
     await t.sleep(5_000);
     expect([idle.owned, idle.offsets()]).toEqual([[0], []]);
   }, ONE_PARTITION);
@@ -120,7 +113,7 @@ describe("a topic that is deleted and created again", () => {
     t.append(3);
     const { consumer, records } = await t.start(MANUAL);
     await t.until(() => records.length === 3);
-    t.fail("ListOffsets", ErrorCode.OFFSET_NOT_AVAILABLE, Infinity);
+    t.fail("ListOffsets", ErrorCode.OFFSET_NOT_AVAILABLE, { times: Infinity });
     replaceTopic(t, 5);
     await t.until(() => consumer.assignment()[0]!.position === undefined);
     await expect(consumer.commit(records[1])).rejects.toThrow(/no longer owns/);
@@ -162,7 +155,7 @@ describe("a topic that is deleted and created again", () => {
     await t.until(() => reader.requests("OffsetFetch").length > 0, 1_000);
     replaceTopic(t, 5);
     await t.sleep(1_500);
-    reader.release();
+    reader.network.release();
     await t.sleep(1_000);
     expect(reader.offsets()).toEqual(range(0, 5));
   }, ONE_PARTITION);

@@ -2,28 +2,19 @@
 
 import { describe, expect } from "vitest";
 import { type ConsumerOptions, type ConsumerRecord, ErrorCode } from "kafka-wire";
+import { type Deployment, ONE_PARTITION, P0, type Reader, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
-import {
-  EAGER,
-  LOADING,
-  MANUAL,
-  ONE_PARTITION,
-  P0,
-  type Reader,
-  replaceTopic,
-  type Scenario,
-  scenario,
-} from "./harness.ts";
+import { EAGER, LOADING, MANUAL, replaceTopic } from "./fixtures.ts";
 
 const EXPLICIT = { ...EAGER, acknowledgementMode: "explicit" } as const;
 const FAR_FUTURE = new Date("3000-01-01");
 
-function test(name: string, body: (t: Scenario) => Promise<void>): void {
+function test(name: string, body: (t: Deployment) => Promise<void>): void {
   scenario(name, body, ONE_PARTITION);
 }
 
 /** Starts a member whose handlers of the first `count` deliveries wait for `end`. */
-async function startHeld(t: Scenario, count: number, options: ConsumerOptions = EAGER) {
+async function startHeld(t: Deployment, count: number, options: ConsumerOptions = EAGER) {
   let end = () => {};
   const ending = new Promise<void>((resolve) => end = resolve);
   t.append(count);
@@ -39,7 +30,7 @@ async function startHeld(t: Scenario, count: number, options: ConsumerOptions = 
 }
 
 /** Starts a member that retries offset 0 with a long delay, and finishes the other records. */
-async function startRetrying(t: Scenario): Promise<Reader> {
+async function startRetrying(t: Deployment): Promise<Reader> {
   const handle = (record: ConsumerRecord) => {
     if (record.offset === 0n) reader.consumer.retry(record, { delayMs: 1e6 });
   };
@@ -170,7 +161,7 @@ describe("Seeks of concurrent handlers", () => {
 
   test("skip nothing while a new assignment waits for its committed offset", async (t) => {
     const { consumer, records, listRepeated } = await startHeld(t, 3);
-    const repair = t.fail("OffsetFetch", LOADING, Infinity);
+    const repair = t.fail("OffsetFetch", LOADING, { times: Infinity });
     t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
     await t.until(() => records[0]!.signal.aborted && consumer.assignment().length === 1);
     consumer.seek(P0, 2n);

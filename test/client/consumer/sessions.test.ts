@@ -3,24 +3,12 @@
 import { describe, expect } from "vitest";
 import { type ConsumerOptions, ErrorCode } from "kafka-wire";
 import { ConsumerGroupHeartbeatServer } from "kafka-wire/messages/consumer-group-heartbeat";
+import { type Deployment, P0, P1, type Reader, scenario, TWO_TOPICS } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
-import {
-  COOPERATIVE,
-  describeGroups,
-  EAGER,
-  KIP_848,
-  LOADING,
-  P0,
-  P1,
-  RARE_COMMITS,
-  type Reader,
-  type Scenario,
-  scenario,
-  TWO_TOPICS,
-} from "./harness.ts";
+import { COOPERATIVE, describeGroups, EAGER, KIP_848, LOADING, RARE_COMMITS } from "./fixtures.ts";
 
 /** Starts a member, and waits until it has finished one record. */
-async function startMember(t: Scenario, options: ConsumerOptions): Promise<Reader> {
+async function startMember(t: Deployment, options: ConsumerOptions): Promise<Reader> {
   t.append(1);
   const reader = await t.start({ ...RARE_COMMITS, ...options });
   await t.until(() => reader.records.length === 1, 5_000);
@@ -35,7 +23,7 @@ function untilRequest(reader: Reader, api: string): Promise<void> {
 }
 
 /** Checks that a record is delivered half a second before a time, and none just after it. */
-async function expectDeliveryToEnd(t: Scenario, reader: Reader, endMs: number): Promise<void> {
+async function expectDeliveryToEnd(t: Deployment, reader: Reader, endMs: number): Promise<void> {
   const count = reader.records.length;
   await t.sleep(endMs - 500 - t.clock.nowMs());
   t.append(1);
@@ -63,7 +51,7 @@ describeGroups("a session", (group) => {
     const reader = await startMember(t, { ...timed, retryBackoffMaxMs: 2_000 });
     const countRetries = async (ms: number) => {
       const before = reader.events("retrying").length;
-      const repair = t.fail(heartbeat, LOADING, Infinity);
+      const repair = t.fail(heartbeat, LOADING, { times: Infinity });
       await untilRequest(reader, heartbeat);
       await t.sleep(ms);
       repair();
@@ -79,7 +67,7 @@ describeGroups("a session", (group) => {
 
   scenario("that ends in failed heartbeats reports their error, and starts again", async (t) => {
     const reader = await startMember(t, timed);
-    const repair = t.fail(heartbeat, LOADING, Infinity);
+    const repair = t.fail(heartbeat, LOADING, { times: Infinity });
     await t.sleep(sessionMs + 2_000);
     const error = { reason: "MEMBERSHIP_LOST", errorCode: LOADING, cause: { errorCode: LOADING } };
     expect(reader.events("lost")).toMatchObject([{ error }]);
@@ -177,7 +165,7 @@ describeGroups("a session", (group) => {
       if (how === "is rejected") t.fail(heartbeat, ErrorCode.FENCED_INSTANCE_ID);
       reader.network.held.add(heartbeat);
       await t.until(() => reader.events("lost").length === 1, 3_000);
-      reader.release();
+      reader.network.release();
       await t.sleep(2_000);
       expect([reader.owned, t.cluster.groups.peek("g")!.members]).toEqual([[], []]);
       await t.until(() => reader.records.length === 2, 2_000);
@@ -188,10 +176,10 @@ describeGroups("a session", (group) => {
 describe("the session of a classic member", () => {
   scenario("is counted from when its SyncGroup was sent", async (t) => {
     t.cluster.injectFault({ kind: "slow", api: "SyncGroup", delayMs: 2_000 });
-    t.fail("Heartbeat", LOADING, Infinity);
+    t.fail("Heartbeat", LOADING, { times: Infinity });
     const reader = await t.start({ ...EAGER, sessionTimeoutMs: 6_000 });
     await untilRequest(reader, "SyncGroup");
-    t.fail("JoinGroup", LOADING, Infinity);
+    t.fail("JoinGroup", LOADING, { times: Infinity });
     await expectDeliveryToEnd(t, reader, t.clock.nowMs() + 6_000);
   });
 
@@ -218,7 +206,7 @@ describe("the session of a classic member", () => {
     a.network.held.add("JoinGroup");
     await t.start(COOPERATIVE);
     await untilRequest(a, "JoinGroup");
-    t.fail("Heartbeat", ErrorCode.UNKNOWN_MEMBER_ID, Infinity);
+    t.fail("Heartbeat", ErrorCode.UNKNOWN_MEMBER_ID, { times: Infinity });
     await t.until(() => a.events("lost").length === 1, 4_000);
   });
 
@@ -228,7 +216,7 @@ describe("the session of a classic member", () => {
     a.network.held.add("JoinGroup");
     await t.start(options);
     await untilRequest(a, "JoinGroup");
-    t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION, Infinity);
+    t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION, { times: Infinity });
     await expectDeliveryToEnd(t, a, t.clock.nowMs() + 6_000);
   });
 });
@@ -238,13 +226,13 @@ describe("the session of a KIP-848 member", () => {
     t.edit(ConsumerGroupHeartbeatServer, { heartbeatIntervalMs: 20_000 });
     const reader = await startMember(t, KIP_848);
     await untilRequest(reader, "ConsumerGroupHeartbeat");
-    t.fail("ConsumerGroupHeartbeat", LOADING, Infinity);
+    t.fail("ConsumerGroupHeartbeat", LOADING, { times: Infinity });
     await expectDeliveryToEnd(t, reader, t.clock.nowMs() + 60_000);
   });
 });
 
 describe("a member that the coordinator removes at the rebalance timeout", () => {
-  const losses: [string, ConsumerOptions, (t: Scenario, reader: Reader) => void][] = [
+  const losses: [string, ConsumerOptions, (t: Deployment, reader: Reader) => void][] = [
     ["its JoinGroup is lost while its heartbeats succeed", COOPERATIVE, (t, { network }) => {
       network.onRequest = ({ apiName, socket }) => {
         if (apiName !== "Heartbeat") return;
@@ -306,7 +294,7 @@ describeGroups("a commit", (group) => {
   scenario("that is rejected fails promptly if a heartbeat shows no rebalance", async (t) => {
     const reader = await startMember(t, { ...group, enableAutoCommit: false });
     await untilRequest(reader, heartbeat);
-    t.fail("OffsetCommit", errorCode, Infinity);
+    t.fail("OffsetCommit", errorCode, { times: Infinity });
     const committing = reader.consumer.commit().catch((error) => error);
     expect(await t.measure(committing)).toBeLessThan(700);
     expect(await committing).toMatchObject({ errorCode });
@@ -317,7 +305,7 @@ describeGroups("a commit", (group) => {
     const options = { ...group, enableAutoCommit: false, defaultApiTimeoutMs: 3_000 };
     const reader = await startMember(t, options);
     t.fail("OffsetCommit", errorCode);
-    t.fail(heartbeat, LOADING, Infinity);
+    t.fail(heartbeat, LOADING, { times: Infinity });
     const committing = reader.consumer.commit().catch((error) => error);
     expect(await t.measure(committing)).toBeLessThanOrEqual(3_000);
     expect(await committing).toMatchObject({ errorCode });

@@ -1,15 +1,15 @@
 import process from "node:process";
 import { setImmediate } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
+import { Deployment } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
-import { Scenario } from "./harness.ts";
 
 describe("The signal of a record", () => {
   it("can have a listener for each of many handlers without a warning", async () => {
     const warnings: string[] = [];
     const onWarning = ({ name }: Error) => void warnings.push(name);
     process.on("warning", onWarning);
-    await new Scenario({}).run(async (t) => {
+    await new Deployment({}).run(async (t) => {
       t.append(1);
       const { records } = await t.start();
       await t.until(() => records.length === 1);

@@ -1,17 +1,9 @@
 import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
+import { type Deployment, P0, type Reader, scenario, TWO_TOPICS } from "../../support/kit.ts";
 import { hang } from "../../support/promises.ts";
 import { captureWarnings } from "../../support/warnings.ts";
-import {
-  describeGroups,
-  EAGER,
-  LOADING,
-  P0,
-  type Reader,
-  type Scenario,
-  scenario,
-  TWO_TOPICS,
-} from "./harness.ts";
+import { describeGroups, EAGER, LOADING } from "./fixtures.ts";
 
 /** `orders` has one partition on broker 1 and one on broker 2, without other replicas. */
 const SPREAD = { topics: [{ name: "orders", assignments: [[1], [2]] }] };
@@ -20,20 +12,20 @@ function getState({ consumer }: Reader): string {
   return consumer.status().state;
 }
 
-function listWarnings(t: Scenario, { consumer }: Reader): string[] {
+function listWarnings(t: Deployment, { consumer }: Reader): string[] {
   return t.events.get(consumer)!.filter(({ level }) => level === "warn" || level === "error")
     .map(({ message }) => message);
 }
 
 /** Waits for a stall, and returns its message. */
-async function expectStall(t: Scenario, reader: Reader): Promise<string> {
+async function expectStall(t: Deployment, reader: Reader): Promise<string> {
   await t.sleep(8_000);
   expect(reader.events("stalled")).toEqual([]);
   await t.until(() => getState(reader) === "stalled", 12_000);
   return reader.consumer.status().error!.message;
 }
 
-async function expectRecovery(t: Scenario, reader: Reader): Promise<void> {
+async function expectRecovery(t: Deployment, reader: Reader): Promise<void> {
   await t.until(() => getState(reader) === "running", 40_000);
   expect(reader.consumer.status().error).toBeUndefined();
   expect(reader.events("recovered")).toHaveLength(1);
@@ -80,7 +72,7 @@ describe("a consumer is stalled", () => {
     scenario(`while ${api} keeps failing`, async (t) => {
       const isToLeader = api === "Fetch" || api === "ListOffsets";
       const name = isToLeader ? "KAFKA_STORAGE_ERROR" : "COORDINATOR_LOAD_IN_PROGRESS";
-      const repair = t.fail(api, ErrorCode[name], Infinity);
+      const repair = t.fail(api, ErrorCode[name], { times: Infinity });
       const reader = await t.start(EAGER);
       expect(await expectStall(t, reader)).toContain(name);
       repair();
@@ -148,14 +140,16 @@ describeGroups("a consumer's status", (group) => {
   }, SPREAD);
 
   scenario("is stalled while there is no coordinator, or commits fail", async (t) => {
-    const repair = t.fail("FindCoordinator", ErrorCode.COORDINATOR_NOT_AVAILABLE, Infinity);
+    const repair = t.fail("FindCoordinator", ErrorCode.COORDINATOR_NOT_AVAILABLE, {
+      times: Infinity,
+    });
     const reader = await t.start(group);
     await t.sleep(12_000);
     expect(reader.consumer.status().error?.message)
       .toMatch(/group "g".*no coordinator.*offsets\.topic\.replication\.factor/);
     repair();
     await expectRecovery(t, reader);
-    t.fail("OffsetCommit", LOADING, Infinity);
+    t.fail("OffsetCommit", LOADING, { times: Infinity });
     await t.until(() => getState(reader) === "stalled");
     expect(reader.consumer.status().error!.message).toMatch(/^Cannot commit .*COORDINATOR_LOAD/);
   });
@@ -236,7 +230,7 @@ describe("a consumer's status and warnings", () => {
   });
 
   scenario("print a commit that keeps failing once a minute", async (t) => {
-    t.fail("OffsetCommit", ErrorCode.OFFSET_METADATA_TOO_LARGE, Infinity);
+    t.fail("OffsetCommit", ErrorCode.OFFSET_METADATA_TOO_LARGE, { times: Infinity });
     const warnings = await captureWarnings(async () => {
       await t.start({ ...EAGER, onEvent: undefined as never });
       await t.sleep(100_000);

@@ -1,7 +1,8 @@
 import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { MetadataServer } from "kafka-wire/messages/metadata";
-import { EAGER, P0, P1, type Reader, type Scenario, scenario, TWO_TOPICS } from "./harness.ts";
+import { type Deployment, P0, P1, type Reader, scenario, TWO_TOPICS } from "../../support/kit.ts";
+import { EAGER } from "./fixtures.ts";
 
 const UNKNOWN = ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
 
@@ -10,7 +11,7 @@ function listOwned({ consumer }: Reader): string[] {
 }
 
 /** Makes Metadata responses have an error for a topic, until the result is called. */
-function hide(t: Scenario, name: string, errorCode: number): () => void {
+function hide(t: Deployment, name: string, errorCode: number): () => void {
   let isHidden = true;
   t.on(MetadataServer, (request, next) => {
     const response = next(request)!;

@@ -1,15 +1,8 @@
 import { describe, expect } from "vitest";
 import type { ConsumerOptions, ConsumerRecord, Producer } from "kafka-wire";
+import { type Deployment, P0, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
-import {
-  EAGER,
-  MANUAL,
-  obscureOutcome,
-  P0,
-  replaceTopic,
-  type Scenario,
-  scenario,
-} from "./harness.ts";
+import { EAGER, MANUAL, obscureOutcome, replaceTopic } from "./fixtures.ts";
 
 const TOPICS = { topics: [{ name: "orders" }, { name: "invoices" }] };
 const REPLAYING: ConsumerOptions = {
@@ -27,7 +20,7 @@ function copy(producer: Producer, batches: ConsumerRecord[][]): Promise<void> {
 }
 
 /** Copies two records at a time, and continues after failures, until the topic has been idle. */
-async function copyAll(t: Scenario, options: ConsumerOptions, batchCount = 1): Promise<number[]> {
+async function copyAll(t: Deployment, options: ConsumerOptions, batchCount = 1): Promise<number[]> {
   const producer = await t.connectProducer({ transactionalId: "copy" });
   const consumer = await t.connectConsumer(options);
   t.sleep(20_000).then(() => consumer.close());
@@ -89,7 +82,7 @@ describe("after a transaction with an unknown outcome, the consumer", () => {
     }
     replaceTopic(t, 6);
     await t.sleep(3_000);
-    reader.release();
+    reader.network.release();
     reader.read();
     await t.sleep(3_000);
     expect(reader.offsets()).toEqual(range(0, 6));

@@ -1,18 +1,11 @@
 import { describe, expect } from "vitest";
 import { type ConsumerOptions, type ConsumerRecord, ErrorCode } from "kafka-wire";
+import { type Deployment, ONE_PARTITION, P0, scenario, TWO_TOPICS } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
-import {
-  EAGER,
-  obscureOutcome,
-  ONE_PARTITION,
-  P0,
-  type Scenario,
-  scenario,
-  TWO_TOPICS,
-} from "./harness.ts";
+import { EAGER, obscureOutcome } from "./fixtures.ts";
 
 /** Connects a producer and a member, which reads two records at a time. */
-async function connect(t: Scenario, options?: ConsumerOptions) {
+async function connect(t: Deployment, options?: ConsumerOptions) {
   const producer = await t.connectProducer({ transactionalId: "copy" });
   const reader = await t.connect({ ...EAGER, enableAutoCommit: false, ...options });
   const { consumer } = reader;
@@ -62,7 +55,7 @@ describe("the input of a transaction that commits", () => {
   scenario("is not repeated by a new owner that reads uncommitted records", async (t) => {
     t.append(4);
     const { consumer, next, commit } = await connect(t);
-    const heal = t.fail("EndTxn", ErrorCode.CONCURRENT_TRANSACTIONS, Infinity);
+    const heal = t.fail("EndTxn", ErrorCode.CONCURRENT_TRANSACTIONS, { times: Infinity });
     const committing = commit(await next());
     await t.sleep(500);
     await consumer.close({ timeoutMs: 1_000 });

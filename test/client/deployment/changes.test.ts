@@ -5,23 +5,24 @@ import { type Consumer, type Dialer, type Duplex, ErrorCode } from "kafka-wire";
 import { ListGroups } from "kafka-wire/messages/list-groups";
 import { SaslAuthenticateServer } from "kafka-wire/messages/sasl-authenticate";
 import { FakeCluster, type FakeClusterOptions, memoryDial } from "kafka-wire/testing";
+import type { Deployment } from "../../support/kit.ts";
 import { catchClientError } from "../../support/promises.ts";
-import { BOTH_CLIENTS, Deployment } from "./kit.ts";
+import { BOTH_CLIENTS, createSite } from "./fixtures.ts";
 
 const SASL = { sasl: { users: { app: "secret" } } };
 const LOGIN = {
   tls: false,
   sasl: { mechanism: "PLAIN", username: "app", password: "secret" },
 } as const;
-const RECORD = { topic: "t", value: "x" };
+const RECORD = { topic: "orders", value: "x" };
 const GROUPS = [{}, { groupId: "g" }];
 const REFUSE = { kind: "refuse", times: Infinity } as const;
 
 /** Drops all connections and rejects logins, until the returned function is called. */
-function rejectLogins({ kafka }: Deployment, times = Infinity): () => void {
+function rejectLogins({ cluster }: Deployment, times = Infinity): () => void {
   const errorCode = ErrorCode.SASL_AUTHENTICATION_FAILED;
-  const accept = kafka.injectFault({ kind: "error", api: "SaslAuthenticate", errorCode, times });
-  for (const broker of kafka.brokers) broker.disconnect();
+  const accept = cluster.injectFault({ kind: "error", api: "SaslAuthenticate", errorCode, times });
+  for (const broker of cluster.brokers) broker.disconnect();
   return accept;
 }
 
@@ -35,7 +36,7 @@ function read(consumer: Consumer): { values: unknown[]; error?: unknown } {
 describe("a login that has worked before", () => {
   for (const connect of BOTH_CLIENTS) {
     it(`fails no call of ${connect} if it is rejected for 20 seconds, each time`, async () => {
-      const site = new Deployment(SASL);
+      const site = createSite(SASL);
       const client = await site[connect](LOGIN);
       for (let i = 0; i < 2; i++) {
         site.clock.schedule(20_000, rejectLogins(site));
@@ -45,7 +46,7 @@ describe("a login that has worked before", () => {
     });
 
     it(`fails a call of ${connect} after a few rejections, without blaming the options`, async () => {
-      const site = new Deployment(SASL);
+      const site = createSite(SASL);
       const client = await site[connect](LOGIN);
       rejectLogins(site);
       await site.clock.advance(10);
@@ -58,10 +59,10 @@ describe("a login that has worked before", () => {
     });
 
     it(`fails no call of ${connect} while the broker's certificate is being replaced`, async () => {
-      const site = new Deployment();
+      const site = createSite();
       let isExpired = false;
       const dialer: Dialer = {
-        open: memoryDial(site.kafka.brokers, { clock: site.clock }),
+        open: memoryDial(site.cluster.brokers, { clock: site.clock }),
         secure: (duplex) =>
           isExpired
             ? Promise.reject({ reason: "TLS_IDENTITY", code: "CERT_HAS_EXPIRED" })
@@ -77,42 +78,42 @@ describe("a login that has worked before", () => {
   }
 
   it("fails a refresh with the real cause if the certificate stays invalid", async () => {
-    const site = new Deployment();
+    const site = createSite();
     const dialer = {
-      open: memoryDial(site.kafka.brokers, { clock: site.clock }),
+      open: memoryDial(site.cluster.brokers, { clock: site.clock }),
       secure: (duplex: Duplex) => Promise.resolve(duplex),
     };
     const client = await site.connectCluster({ dialer, tls: true });
     await site.clock.run(client.call(ListGroups, {}));
     dialer.secure = () => Promise.reject({ reason: "TLS_IDENTITY", code: "CERT_HAS_EXPIRED" });
-    site.kafka.broker(1).disconnect();
+    site.cluster.broker(1).disconnect();
     expect((await catchClientError(site.clock.run(client.refreshMetadata()))).reason).toBe(
       "TLS_IDENTITY",
     );
   });
 
   it("fails no record if it is rejected for 3 seconds", async () => {
-    const site = new Deployment(SASL);
+    const site = createSite(SASL);
     const producer = await site.connectProducer(LOGIN);
     await site.clock.run(producer.send(RECORD));
     site.clock.schedule(3_000, rejectLogins(site));
     await site.clock.advance(10);
     await site.clock.run(Promise.all([1, 2, 3].map(() => producer.send(RECORD))));
-    expect(await site.kafka.readRecords("t")).toHaveLength(4);
+    expect(await site.cluster.readRecords("orders")).toHaveLength(4);
   });
 
   it("does not fail a commit if it is rejected three times", async () => {
-    const site = new Deployment(SASL);
+    const site = createSite(SASL);
     const producer = await site.connectProducer({ ...LOGIN, transactionalId: "shop" });
     await site.clock.run(producer.transaction(async (transaction) => {
       await transaction.send(RECORD);
       rejectLogins(site, 3);
     }));
-    expect(await site.kafka.readRecords("t")).toHaveLength(1);
+    expect(await site.cluster.readRecords("orders")).toHaveLength(1);
   });
 
   it("fails a record with the real cause if it stays rejected", async () => {
-    const site = new Deployment({ ...SASL, brokers: 3 });
+    const site = createSite({ ...SASL, brokers: 3 });
     const producer = await site.connectProducer(LOGIN);
     await site.clock.run(producer.send(RECORD));
     rejectLogins(site);
@@ -122,14 +123,14 @@ describe("a login that has worked before", () => {
   });
 
   it("fails a record whose partition has no leader, because none can be found", async () => {
-    const site = new Deployment({
+    const site = createSite({
       ...SASL,
       brokers: 2,
-      topics: [{ name: "t", assignments: [[2]] }],
+      topics: [{ name: "orders", assignments: [[2]] }],
     });
     const producer = await site.connectProducer(LOGIN);
     await site.clock.run(producer.send(RECORD));
-    site.kafka.stop(2);
+    site.cluster.stop(2);
     const failing = catchClientError(producer.send(RECORD));
     await site.clock.advance(5_000);
     rejectLogins(site);
@@ -138,11 +139,11 @@ describe("a login that has worked before", () => {
 
   for (const group of GROUPS) {
     it(`ends a loop with ${JSON.stringify(group)} only if it stays rejected`, async () => {
-      const site = new Deployment({ ...SASL, brokers: 3 });
+      const site = createSite({ ...SASL, brokers: 3 });
       const loop = read(await site.connectConsumer({ ...LOGIN, ...group }));
       await site.clock.advance(5_000);
       site.clock.schedule(5_000, rejectLogins(site));
-      site.kafka.appendRecords("t", ["a"]);
+      site.cluster.appendRecords("orders", ["a"]);
       await site.clock.advance(15_000);
       expect(loop).toEqual({ values: ["a"] });
       rejectLogins(site);
@@ -153,8 +154,8 @@ describe("a login that has worked before", () => {
 });
 
 it("a broker's limit on new connections is not blamed on the credentials", async () => {
-  const site = new Deployment(SASL);
-  site.kafka.broker(1).on(SaslAuthenticateServer, () => ({
+  const site = createSite(SASL);
+  site.cluster.broker(1).on(SaslAuthenticateServer, () => ({
     errorCode: ErrorCode.SASL_AUTHENTICATION_FAILED,
     errorMessage: "[7d0ab893]: Too many connects",
     authBytes: new Uint8Array(),
@@ -173,21 +174,21 @@ for (const [age, options] of Object.entries(BROKER_AGES)) {
   describe(`another cluster at the addresses of brokers ${age}`, () => {
     /** Returns two brokers, and a function that gives their addresses to another cluster. */
     function createSites() {
-      const site = new Deployment({ ...options, brokers: 2 });
+      const site = createSite({ ...options, brokers: 2 });
       const other = new FakeCluster({
         ...options,
         brokers: 2,
         clusterId: "b3RoZXItY2x1c3Rlci0wMQ",
-        topics: [{ name: "t", topicId: "CCCCCCCCCCCCCCCCCCCCCQ" }],
+        topics: [{ name: "orders", topicId: "CCCCCCCCCCCCCCCCCCCCCQ" }],
       });
-      other.appendRecords("t", ["foreign 0", "foreign 1"]);
-      const brokers = [...site.kafka.brokers];
+      other.appendRecords("orders", ["foreign 0", "foreign 1"]);
+      const brokers = [...site.cluster.brokers];
       const dialer: Dialer["open"] = (target, signal) =>
         memoryDial(brokers, { clock: site.clock })(target, signal);
       const takeOver = (...nodeIds: number[]) => {
         for (const nodeId of nodeIds) {
           brokers[nodeId - 1] = other.broker(nodeId);
-          site.kafka.broker(nodeId).disconnect();
+          site.cluster.broker(nodeId).disconnect();
         }
       };
       return { site, other, dialer, takeOver };
@@ -196,13 +197,13 @@ for (const [age, options] of Object.entries(BROKER_AGES)) {
     for (const group of GROUPS) {
       it(`ends a loop with ${JSON.stringify(group)}, which reads and commits nothing`, async () => {
         const { site, other, dialer, takeOver } = createSites();
-        site.kafka.appendRecords("t", ["own"]);
+        site.cluster.appendRecords("orders", ["own"]);
         const loop = read(await site.connectConsumer({ dialer, ...group }));
         await site.clock.advance(4_000);
         takeOver(1, 2);
         await site.clock.advance(30_000);
         expect(loop).toMatchObject({ values: ["own"], error: { reason: "CLUSTER_MISMATCH" } });
-        expect(other.offsets.get("g", "t", 0)).toBeUndefined();
+        expect(other.offsets.get("g", "orders", 0)).toBeUndefined();
       });
     }
 
@@ -270,11 +271,11 @@ for (const [age, options] of Object.entries(BROKER_AGES)) {
       const { site, dialer, takeOver } = createSites();
       const loop = read(await site.connectConsumer({ dialer }));
       await site.clock.advance(1_000);
-      const leader = site.kafka.findLeader("t", 0)!;
+      const leader = site.cluster.findLeader("orders", 0)!;
       takeOver(3 - leader);
-      site.clock.schedule(60_000, site.kafka.broker(leader).injectFault(REFUSE));
-      site.kafka.broker(leader).disconnect();
-      site.kafka.appendRecords("t", ["own"]);
+      site.clock.schedule(60_000, site.cluster.broker(leader).injectFault(REFUSE));
+      site.cluster.broker(leader).disconnect();
+      site.cluster.appendRecords("orders", ["own"]);
       await site.clock.advance(70_000);
       expect(loop).toEqual({ values: ["own"] });
     });
@@ -283,7 +284,7 @@ for (const [age, options] of Object.entries(BROKER_AGES)) {
       const { site, dialer, takeOver } = createSites();
       const loop = read(await site.connectConsumer({ dialer }));
       takeOver(1);
-      site.kafka.stop(2);
+      site.cluster.stop(2);
       await site.clock.advance(330_000);
       expect(loop).toMatchObject({ values: [], error: { reason: "CLUSTER_MISMATCH" } });
     });

@@ -1,22 +1,23 @@
 import { describe, expect, it } from "vitest";
 import { FetchServer } from "kafka-wire/messages/fetch";
 import { ShareFetchServer } from "kafka-wire/messages/share-fetch";
+import type { Deployment } from "../../support/kit.ts";
 import { catchClientError } from "../../support/promises.ts";
-import { Deployment } from "./kit.ts";
+import { createSite } from "./fixtures.ts";
 
 const CRC_OFFSET = 17;
 
 /** Returns a cluster with one record, whose broker returns it with a checksum of zero. */
 async function setUp(): Promise<Deployment> {
-  const site = new Deployment();
+  const site = createSite();
   const [producer, admin] = [await site.connectProducer(), await site.connectAdmin()];
-  await site.clock.run(producer.send({ topic: "t", value: "v" }));
+  await site.clock.run(producer.send({ topic: "orders", value: "v" }));
   await site.clock.run(
     admin.alterConfigs({ group: "g" }, { "share.auto.offset.reset": "earliest" }),
   );
   await site.clock.run(Promise.all([producer.close(), admin.close()]));
   for (const api of [FetchServer, ShareFetchServer] as (typeof FetchServer)[]) {
-    site.kafka.broker(1).on(api, (request, context) => {
+    site.cluster.broker(1).on(api, (request, context) => {
       const response = context.next(request)!;
       for (const partition of response.responses!.flatMap(({ partitions }) => partitions)) {
         const records = partition.records?.slice().fill(0, CRC_OFFSET, CRC_OFFSET + 4);

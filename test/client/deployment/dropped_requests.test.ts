@@ -6,13 +6,13 @@ import { FindCoordinatorServer } from "kafka-wire/messages/find-coordinator";
 import { JoinGroupServer } from "kafka-wire/messages/join-group";
 import { MetadataServer } from "kafka-wire/messages/metadata";
 import type { FakeClusterOptions } from "kafka-wire/testing";
-import { Deployment } from "./kit.ts";
+import { createSite } from "./fixtures.ts";
 
 const { NOT_COORDINATOR } = ErrorCode;
 const ALWAYS = { times: Infinity };
 
 function setUp(options: FakeClusterOptions = {}) {
-  const site = new Deployment({ brokers: 3, topics: [{ name: "t", partitions: 3 }], ...options });
+  const site = createSite({ brokers: 3, topics: [{ name: "orders", partitions: 3 }], ...options });
   const warnings: ClientEvent[] = [];
   const onEvent = (event: ClientEvent) => event.type === "requestsDropped" && warnings.push(event);
   return {
@@ -34,9 +34,9 @@ describe("a broker that keeps dropping one kind of request", () => {
     for (const api of ["FindCoordinator", "JoinGroup", "Heartbeat", "Fetch"] as const) {
       it(`is reported once with the cap to try, after each ${api} ends in a ${kind}`, async () => {
         const { site, warnings, consume } = setUp();
-        site.kafka.injectFault({ kind, api, ...ALWAYS });
+        site.cluster.injectFault({ kind, api, ...ALWAYS });
         await consume(() => site.clock.advance(25_000));
-        const { apiVersion: version } = site.kafka.brokers.flatMap(({ requests }) => requests)
+        const { apiVersion: version } = site.cluster.brokers.flatMap(({ requests }) => requests)
           .find(({ apiName }) => apiName === api)!;
         expect(warnings).toMatchObject([{ level: "warn", api, version }]);
         expect(warnings[0]!.message).toContain(`closing the connection when it receives ${api}`);
@@ -48,8 +48,8 @@ describe("a broker that keeps dropping one kind of request", () => {
   it("is reported by a producer, and again after a minute", async () => {
     const { site, warnings, onEvent } = setUp();
     const producer = await site.connectProducer({ onEvent });
-    site.kafka.injectFault({ kind: "close", api: "Produce", ...ALWAYS });
-    await site.clock.run(producer.send({ topic: "t", value: "v" }).catch(() => {}));
+    site.cluster.injectFault({ kind: "close", api: "Produce", ...ALWAYS });
+    await site.clock.run(producer.send({ topic: "orders", value: "v" }).catch(() => {}));
     expect(warnings).toMatchObject([{ api: "Produce" }, { api: "Produce" }]);
     await site.clock.run(producer.close());
   });
@@ -57,7 +57,7 @@ describe("a broker that keeps dropping one kind of request", () => {
   it("is reported by the admin client", async () => {
     const { site, warnings, onEvent } = setUp();
     const admin = await site.connectAdmin({ onEvent });
-    site.kafka.injectFault({ kind: "close", api: "ListGroups", ...ALWAYS });
+    site.cluster.injectFault({ kind: "close", api: "ListGroups", ...ALWAYS });
     await site.clock.run(admin.listGroups().catch(() => {}));
     expect(warnings).toMatchObject([{ api: "ListGroups" }]);
     await site.clock.run(admin.close());
@@ -65,7 +65,7 @@ describe("a broker that keeps dropping one kind of request", () => {
 
   it("gets no cap that the broker would reject", async () => {
     const { site, warnings, consume } = setUp({ versions: { JoinGroup: { min: 5, max: 5 } } });
-    site.kafka.injectFault({ kind: "close", api: "JoinGroup", ...ALWAYS });
+    site.cluster.injectFault({ kind: "close", api: "JoinGroup", ...ALWAYS });
     await consume(() => site.clock.advance(20_000));
     expect(warnings[0]!.message).toContain("no lower version");
     expect(warnings[0]!.message).not.toContain("maxApiVersions");
@@ -79,10 +79,10 @@ describe("a broker whose responses cannot be decoded", () => {
       const { site, warnings, consume } = setUp();
       await consume(async () => {
         const broken = { ...server as typeof FetchServer, encodeResponse: () => Uint8Array.of(0) };
-        for (const broker of site.kafka.brokers) {
+        for (const broker of site.cluster.brokers) {
           broker.on(broken, (request, context) => context.next(request));
         }
-        site.kafka.injectFault({ kind: "error", api: "Heartbeat", errorCode: NOT_COORDINATOR });
+        site.cluster.injectFault({ kind: "error", api: "Heartbeat", errorCode: NOT_COORDINATOR });
         await site.clock.advance(20_000);
       }, { metadataMaxAgeMs: 1_000 });
       expect(warnings).toMatchObject([{ api }]);
@@ -96,7 +96,7 @@ describe("no cap is advised", () => {
     const { site, warnings, consume } = setUp();
     await consume(async () => {
       for (let i = 0; i < 3; i++) {
-        const remove = site.kafka.injectFault({ kind: "close", api: "Fetch", ...ALWAYS });
+        const remove = site.cluster.injectFault({ kind: "close", api: "Fetch", ...ALWAYS });
         await site.clock.advance(8_000);
         remove();
         await site.clock.advance(3_000);
@@ -107,7 +107,7 @@ describe("no cap is advised", () => {
 
   it("for one bad broker, while the others handle the same version", async () => {
     const { site, warnings, consume } = setUp();
-    site.kafka.broker(2).injectFault({ kind: "close", api: "Fetch", ...ALWAYS });
+    site.cluster.broker(2).injectFault({ kind: "close", api: "Fetch", ...ALWAYS });
     await consume(() => site.clock.advance(30_000));
     expect(warnings).toEqual([]);
   });
@@ -117,7 +117,7 @@ describe("no cap is advised", () => {
     await consume(async () => {
       await site.clock.advance(5_000);
       for (const api of Object.keys(ApiKey).filter((it) => it !== "ApiVersions")) {
-        site.kafka.injectFault({ kind: "close", api, ...ALWAYS });
+        site.cluster.injectFault({ kind: "close", api, ...ALWAYS });
       }
       await site.clock.advance(20_000);
     });
@@ -129,8 +129,8 @@ describe("no cap is advised", () => {
     const client = await site.connectBroker({ onEvent });
     for (let i = 0; i < 10; i++) {
       await site.clock.run(client.call(Metadata, { topics: [] }));
-      site.kafka.injectFault({ kind: "reset", api: "ListGroups" });
-      site.kafka.injectFault({ kind: "refuse", times: 6 });
+      site.cluster.injectFault({ kind: "reset", api: "ListGroups" });
+      site.cluster.injectFault({ kind: "refuse", times: 6 });
       await expect(site.clock.run(client.call(ListGroups, {}))).rejects.toThrow();
     }
     expect(site.clock.nowMs()).toBeGreaterThan(15_000);
@@ -142,7 +142,7 @@ describe("no cap is advised", () => {
     it(`for a load balancer's idle timeout: ${count} warnings after ${idleMs} ms idle`, async () => {
       const { site, warnings, onEvent } = setUp();
       const client = await site.connectBroker({ onEvent });
-      site.kafka.injectFault({ kind: "reset", api: "ListGroups", ...ALWAYS });
+      site.cluster.injectFault({ kind: "reset", api: "ListGroups", ...ALWAYS });
       for (let i = 0; i < 8; i++) {
         await site.clock.run(client.call(Metadata, { topics: [] }));
         await site.clock.advance(idleMs);
@@ -157,7 +157,7 @@ describe("no cap is advised", () => {
   it("for a connection that is cut while a long poll waits", async () => {
     const { site, warnings, consume } = setUp();
     // Unlike "close", this fault waits until the response is due.
-    site.kafka.injectFault({ kind: "truncate", bytes: 0, api: "Fetch", ...ALWAYS });
+    site.cluster.injectFault({ kind: "truncate", bytes: 0, api: "Fetch", ...ALWAYS });
     await consume(() => site.clock.advance(50_000), { fetchMaxWaitMs: 4_000 });
     expect(site.count("Fetch")).toBeGreaterThan(10);
     expect(warnings).toEqual([]);
@@ -166,9 +166,9 @@ describe("no cap is advised", () => {
   it("for requests that may exceed the broker's size limit", async () => {
     const { site, warnings, onEvent } = setUp();
     const client = await site.connectBroker({ onEvent });
-    site.kafka.injectFault({ kind: "close", api: "Produce", ...ALWAYS });
+    site.cluster.injectFault({ kind: "close", api: "Produce", ...ALWAYS });
     const partitionData = [{ index: 0, records: new Uint8Array(600_000) }];
-    const request = { acks: -1, timeoutMs: 1_000, topicData: [{ name: "t", partitionData }] };
+    const request = { acks: -1, timeoutMs: 1_000, topicData: [{ name: "orders", partitionData }] };
     for (let i = 0; i < 6; i++) {
       await site.clock.run(client.call(Metadata, { topics: [] }));
       await expect(site.clock.run(client.call(Produce, request))).rejects.toThrow();

@@ -2,8 +2,9 @@ import { describe, expect, it } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { ListGroups } from "kafka-wire/messages/list-groups";
 import { SaslAuthenticateServer } from "kafka-wire/messages/sasl-authenticate";
+import type { Deployment } from "../../support/kit.ts";
 import { catchClientError } from "../../support/promises.ts";
-import { BOTH_CLIENTS, Deployment, listStrings } from "./kit.ts";
+import { BOTH_CLIENTS, createSite, listStrings } from "./fixtures.ts";
 
 const PASSWORD = "hunter2-secret";
 const users = { alice: PASSWORD };
@@ -16,7 +17,7 @@ function login(mechanism: "PLAIN" | "SCRAM-SHA-256", password: string = PASSWORD
 for (const connect of BOTH_CLIENTS) {
   describe(connect, () => {
     it("retries a token provider that fails, with backoff, and reports its error", async () => {
-      const site = new Deployment({ sasl: { mechanisms } });
+      const site = createSite({ sasl: { mechanisms } });
       const attemptsMs: number[] = [];
       const token = () => {
         if (attemptsMs.push(site.clock.nowMs()) <= 2) throw new Error("HTTP 503");
@@ -33,7 +34,7 @@ for (const connect of BOTH_CLIENTS) {
     });
 
     it("reports a wrong password with the broker's error code, and does not retry", async () => {
-      const site = new Deployment({ sasl: { users } });
+      const site = createSite({ sasl: { users } });
       const error = await catchClientError(
         site[connect]({ ...login("PLAIN", "wrong"), retryConnect: true }),
       );
@@ -43,27 +44,27 @@ for (const connect of BOTH_CLIENTS) {
     });
 
     it("logs in again on a new connection if only the renewal is rejected", async () => {
-      const site = new Deployment({
+      const site = createSite({
         sasl: { users },
         defaultConfigs: { "connections.max.reauth.ms": "5000" },
       });
       const client = await site[connect](login("PLAIN"));
-      site.kafka.injectFault({ kind: "slow", api: "ListGroups", delayMs: 4_500 });
+      site.cluster.injectFault({ kind: "slow", api: "ListGroups", delayMs: 4_500 });
       const first = client.call(ListGroups, {});
       await site.clock.advance(4_200);
-      site.kafka.injectFault({ kind: "error", api: "SaslAuthenticate", errorCode: 58 });
+      site.cluster.injectFault({ kind: "error", api: "SaslAuthenticate", errorCode: 58 });
       const responses = await site.clock.run(Promise.all([first, client.call(ListGroups, {})]));
       expect(responses.map(({ errorCode }) => errorCode)).toEqual([0, 0]);
     });
 
     it("counts a session's lifetime from its login, also if the response is read late", async () => {
-      const site = new Deployment({
+      const site = createSite({
         sasl: { users },
         defaultConfigs: { "connections.max.reauth.ms": "5000" },
       });
       const client = await site[connect](login("PLAIN"));
       await site.clock.run(client.call(ListGroups, {}));
-      site.kafka.injectFault({ kind: "slow", api: "SaslAuthenticate", delayMs: 3_000 });
+      site.cluster.injectFault({ kind: "slow", api: "SaslAuthenticate", delayMs: 3_000 });
       const logins = site.count("SaslAuthenticate");
       await site.clock.advance(10_000); // The first renewal is at 4 s, so its session ends at 9 s.
       expect(site.count("SaslAuthenticate") - logins).toBe(2);
@@ -75,7 +76,7 @@ for (const connect of BOTH_CLIENTS) {
         new Promise<{ principal: string }>((resolve) =>
           site.clock.schedule(1_200, () => resolve({ principal: "alice" }))
         );
-      const site: Deployment = new Deployment({
+      const site: Deployment = createSite({
         sasl: { mechanisms: { PLAIN: () => checkSlowly } },
         defaultConfigs: { "connections.max.reauth.ms": "1000" },
       });
@@ -85,7 +86,7 @@ for (const connect of BOTH_CLIENTS) {
     });
 
     it("has no property that leads to the password", async () => {
-      const client = await new Deployment({ sasl: { users } })[connect](login("PLAIN"));
+      const client = await createSite({ sasl: { users } })[connect](login("PLAIN"));
       expect(listStrings(client)).not.toContain(PASSWORD);
     });
 
@@ -99,8 +100,8 @@ for (const connect of BOTH_CLIENTS) {
     ];
     for (const [i, [mechanism, echo]] of echoes.entries()) {
       it(`hides ${mechanism} credentials that the broker quotes, in form ${i + 1}`, async () => {
-        const site = new Deployment({ sasl: { users } });
-        site.kafka.broker(1).on(SaslAuthenticateServer, (request, context) => {
+        const site = createSite({ sasl: { users } });
+        site.cluster.broker(1).on(SaslAuthenticateServer, (request, context) => {
           const quoted = echo(new TextDecoder().decode(request.authBytes));
           if (quoted === undefined) return context.next(request);
           return {

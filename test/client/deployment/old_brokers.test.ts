@@ -20,8 +20,8 @@ import {
 import { encodeBatch } from "kafka-wire/records";
 import type { Api } from "kafka-wire/runtime";
 import { MAX_VERSIONS, RELEASES } from "../../fixtures/old_brokers.ts";
-import { runRelease } from "../producer/kit.ts";
-import { BOTH_CLIENTS, Deployment, LIST_OFFSETS, TO_LEADER } from "./kit.ts";
+import { runRelease } from "../producer/fixtures.ts";
+import { BOTH_CLIENTS, createSite, LIST_OFFSETS, TO_LEADER } from "./fixtures.ts";
 
 type Release = typeof RELEASES[number];
 
@@ -31,7 +31,7 @@ const FETCH = {
   maxWaitMs: 0,
   minBytes: 0,
   topics: [{
-    topic: "t",
+    topic: "orders",
     partitions: [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1000 }],
   }],
 };
@@ -39,7 +39,7 @@ const records = await encodeBatch({ records: [{ timestamp: 1n, value: Uint8Array
 
 /** Connects to a fake broker with the version ranges of a release. */
 async function connectTo(release: Release, connect: typeof BOTH_CLIENTS[number]) {
-  const site = new Deployment(runRelease(release));
+  const site = createSite(runRelease(release));
   const client = await site[connect]();
   const call = async <Req, Res extends object>(
     api: Api<Req, Res>,
@@ -57,7 +57,9 @@ async function getProblem(promise: Promise<unknown>): Promise<string> {
 
 function listOffsetsAt(timestamp: bigint) {
   const { partitions } = LIST_OFFSETS.topics[0]!;
-  return { topics: [{ name: "t", partitions: [...partitions, { partitionIndex: 0, timestamp }] }] };
+  return {
+    topics: [{ name: "orders", partitions: [...partitions, { partitionIndex: 0, timestamp }] }],
+  };
 }
 
 for (const connect of BOTH_CLIENTS) {
@@ -65,15 +67,18 @@ for (const connect of BOTH_CLIENTS) {
     describe(`${connect} with the versions of Kafka ${release}`, () => {
       it("produces, fetches and lists offsets, also after recreating the topic", async () => {
         const { call } = await connectTo(release, connect);
-        const topicData = [{ name: "t", partitionData: [{ index: 0, records }] }];
-        for (const deletion of [{ topics: [{ name: "t" }] }, { topicNames: ["t"] }]) {
+        const topicData = [{ name: "orders", partitionData: [{ index: 0, records }] }];
+        for (const deletion of [{ topics: [{ name: "orders" }] }, { topicNames: ["orders"] }]) {
           const deleted = await call(DeleteTopics, deletion, { route: "controller" });
-          expect(deleted.responses).toMatchObject([{ name: "t", errorCode: 0 }]);
-          const topics = [{ name: "t", numPartitions: 1, replicationFactor: 1 }];
+          expect(deleted.responses).toMatchObject([{ name: "orders", errorCode: 0 }]);
+          const topics = [{ name: "orders", numPartitions: 1, replicationFactor: 1 }];
           throwOnError(await call(CreateTopics, { topics }, { route: "controller" }));
           throwOnError(await call(Produce, { acks: -1, timeoutMs: 1000, topicData }, TO_LEADER));
           expect((await call(Fetch, FETCH, TO_LEADER)).responses)
-            .toMatchObject([{ topic: "t", partitions: [{ errorCode: 0, highWatermark: 1n }] }]);
+            .toMatchObject([{
+              topic: "orders",
+              partitions: [{ errorCode: 0, highWatermark: 1n }],
+            }]);
           expect((await call(ListOffsets, LIST_OFFSETS, TO_LEADER)).topics)
             .toMatchObject([{ partitions: [{ offset: 1n }] }]);
         }
@@ -100,8 +105,11 @@ for (const connect of BOTH_CLIENTS) {
         const { generationId } = throwOnError(joined);
         throwOnError(await call(SyncGroup, { ...member, ...protocol, generationId }, TO_GROUP));
         // Kafka 2.8 fails a SyncGroup request without a client ID.
-        expect(site.kafka.broker(1).requests.at(-1)).toMatchObject({ clientId: "kafka-wire" });
-        const topics = [{ name: "t", partitions: [{ partitionIndex: 0, committedOffset: 7n }] }];
+        expect(site.cluster.broker(1).requests.at(-1)).toMatchObject({ clientId: "kafka-wire" });
+        const topics = [{
+          name: "orders",
+          partitions: [{ partitionIndex: 0, committedOffset: 7n }],
+        }];
         await call(
           OffsetCommit,
           { ...member, generationIdOrMemberEpoch: generationId, topics },
@@ -131,7 +139,12 @@ for (const connect of BOTH_CLIENTS) {
     const TOO_NEW: [Release, Api<any, object>, request: object, advice: string][] = [
       ["2.1.1", DescribeCluster, {}, "Use Metadata instead."],
       ["2.1.1", CreateTopics, { topics: [{ name: "u" }] }, "Use an explicit number instead."],
-      ["2.1.1", DeleteTopics, { topics: [{ name: "t", topicId: TOPIC_ID }] }, "Use topic names"],
+      [
+        "2.1.1",
+        DeleteTopics,
+        { topics: [{ name: "orders", topicId: TOPIC_ID }] },
+        "Use topic names",
+      ],
       [
         "2.1.1",
         LeaveGroup,
@@ -162,7 +175,7 @@ for (const connect of BOTH_CLIENTS) {
       const { call } = await connectTo("3.3.2", connect);
       const request = {
         topics: [{
-          name: "t",
+          name: "orders",
           partitions: [{ partitionIndex: 0, timestamp: OffsetSpec.MAX_TIMESTAMP }],
         }],
       };

@@ -14,61 +14,73 @@ import { OffsetFetch } from "kafka-wire/messages/offset-fetch";
 import { Produce } from "kafka-wire/messages/produce";
 import { encodePlainBatch } from "kafka-wire/records";
 import { memoryDial } from "kafka-wire/testing";
+import type { Deployment } from "../../support/kit.ts";
 import { catchClientError, hang } from "../../support/promises.ts";
-import { BOTH_CLIENTS, Deployment, LIST_OFFSETS, TO_LEADER } from "./kit.ts";
+import { BOTH_CLIENTS, createSite, LIST_OFFSETS, TO_LEADER } from "./fixtures.ts";
 
-const topics = [{ name: "t", assignments: [[1, 2]] }];
+const topics = [{ name: "orders", assignments: [[1, 2]] }];
 
 function createProduce(acks: number) {
   const records = encodePlainBatch({ records: [{ timestamp: 0n, value: new Uint8Array(1) }] });
   return {
     acks,
     timeoutMs: 1_000,
-    topicData: [{ name: "t", partitionData: [{ index: 0, records }] }],
+    topicData: [{ name: "orders", partitionData: [{ index: 0, records }] }],
   };
 }
 
 /** Returns a client that is connected to broker 1 only. */
 async function connectToFirst(site: Deployment) {
-  const { host, port } = site.kafka.broker(1);
-  const client = await site.connectCluster({ bootstrapServers: `${host}:${port}`, topics: ["t"] });
+  const { host, port } = site.cluster.broker(1);
+  const client = await site.connectCluster({
+    bootstrapServers: `${host}:${port}`,
+    topics: ["orders"],
+  });
   await site.clock.run(client.call(ListOffsets, LIST_OFFSETS, TO_LEADER));
   return client;
 }
 
 describe("a cluster client", () => {
   it("finds the new leader when the old one disconnects after Produce with acks=0", async () => {
-    const site = new Deployment({ brokers: 2, topics });
+    const site = createSite({ brokers: 2, topics });
     const client = await connectToFirst(site);
     await site.clock.advance(1_000);
-    site.kafka.setLeader("t", 0, 2);
+    site.cluster.setLeader("orders", 0, 2);
     // As on a real network, the write has finished before the broker disconnects.
-    site.kafka.broker(1).injectFault({ kind: "slow", api: "Produce", delayMs: 5, times: Infinity });
+    site.cluster.broker(1).injectFault({
+      kind: "slow",
+      api: "Produce",
+      delayMs: 5,
+      times: Infinity,
+    });
     for (let i = 0; i < 10; i++) {
       await site.clock.run(client.send(Produce, createProduce(0), { route: TO_LEADER.route }));
       await site.clock.advance(1_000);
     }
-    expect(await site.kafka.readRecords("t")).toHaveLength(9);
+    expect(await site.cluster.readRecords("orders")).toHaveLength(9);
   });
 
   it("asks another broker if the metadata of its only one never changes", async () => {
-    const site = new Deployment({ brokers: 2, topics });
+    const site = createSite({ brokers: 2, topics });
     let frozen: MetadataResponseInit | null;
-    site.kafka.broker(1).on(MetadataServer, (request, context) => frozen ??= context.next(request));
+    site.cluster.broker(1).on(
+      MetadataServer,
+      (request, context) => frozen ??= context.next(request),
+    );
     const client = await connectToFirst(site);
-    site.kafka.setLeader("t", 0, 2);
+    site.cluster.setLeader("orders", 0, 2);
     const call = client.call(ListOffsets, LIST_OFFSETS, TO_LEADER);
     expect(throwOnError(await site.clock.run(call, 15_000)).topics).toHaveLength(1);
   });
 
   it("returns to a broker whose metadata was unusable once, if no other is reachable", async () => {
-    const site = new Deployment({ brokers: 4, topics });
+    const site = createSite({ brokers: 4, topics });
     const client = await connectToFirst(site);
-    for (const broker of site.kafka.brokers.slice(1)) {
+    for (const broker of site.cluster.brokers.slice(1)) {
       broker.injectFault({ kind: "blackHole", times: Infinity });
     }
     let count = 0;
-    site.kafka.broker(1).on(
+    site.cluster.broker(1).on(
       MetadataServer,
       (request, context) => ({ ...context.next(request)!, ...(count++ === 0 && { brokers: [] }) }),
     );
@@ -76,10 +88,10 @@ describe("a cluster client", () => {
   });
 
   it("stops looking for a coordinator when no call needs it", async () => {
-    const site = new Deployment();
+    const site = createSite();
     const client = await site.connectCluster();
     const errorCode = ErrorCode.COORDINATOR_NOT_AVAILABLE;
-    site.kafka.injectFault({ kind: "error", api: "FindCoordinator", errorCode, times: Infinity });
+    site.cluster.injectFault({ kind: "error", api: "FindCoordinator", errorCode, times: Infinity });
     const controller = new AbortController();
     const options = {
       route: { coordinator: "group", key: "g" },
@@ -97,12 +109,12 @@ describe("a cluster client", () => {
   });
 
   it("waits for the ID of a topic that is being created", async () => {
-    const site = new Deployment();
+    const site = createSite();
     const client = await site.connectCluster();
     const errorCode = ErrorCode.LEADER_NOT_AVAILABLE;
-    site.kafka.injectFault({ kind: "error", api: "Metadata", errorCode, times: 3 });
+    site.cluster.injectFault({ kind: "error", api: "Metadata", errorCode, times: 3 });
     const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1 }];
-    const request = { maxWaitMs: 0, minBytes: 0, topics: [{ topic: "t", partitions }] };
+    const request = { maxWaitMs: 0, minBytes: 0, topics: [{ topic: "orders", partitions }] };
     const response = await site.clock.run(client.call(Fetch, request, { version: 17 }));
     expect(throwOnError(response).responses).toHaveLength(1);
   });
@@ -112,10 +124,10 @@ describe("a timeout of a cluster client", () => {
   const toCoordinator = { route: { coordinator: "group", key: "g" } } as const;
 
   it("names the connection failure that keeps metadata from arriving", async () => {
-    const site = new Deployment();
+    const site = createSite();
     const client = await site.connectCluster();
-    site.kafka.broker(1).disconnect();
-    site.kafka.injectFault({ kind: "refuse", times: Infinity });
+    site.cluster.broker(1).disconnect();
+    site.cluster.injectFault({ kind: "refuse", times: Infinity });
     const errors = await site.clock.run(Promise.all([
       catchClientError(client.refreshMetadata()),
       catchClientError(client.call(ListGroups, {})),
@@ -129,9 +141,9 @@ describe("a timeout of a cluster client", () => {
   });
 
   it("gives the advice for the failure of its node's connection", async () => {
-    const site = new Deployment({ brokers: 2, topics });
+    const site = createSite({ brokers: 2, topics });
     const client = await connectToFirst(site);
-    site.kafka.broker(2).injectFault({ kind: "refuse", times: Infinity });
+    site.cluster.broker(2).injectFault({ kind: "refuse", times: Infinity });
     const error = await catchClientError(
       site.clock.run(client.call(ListGroups, {}, { route: { node: 2 } })),
     );
@@ -146,9 +158,9 @@ describe("a timeout of a cluster client", () => {
     ] as const
   ) {
     it(`says that ${text}`, async () => {
-      const site = new Deployment();
+      const site = createSite();
       const client = await site.connectCluster();
-      site.kafka.broker(1).on(
+      site.cluster.broker(1).on(
         MetadataServer,
         (request, context) => ({ ...context.next(request)!, ...change }),
       );
@@ -160,8 +172,8 @@ describe("a timeout of a cluster client", () => {
 });
 
 it("a broker client resolves the host again after its address had a wrong certificate", async () => {
-  const site = new Deployment();
-  const dial = memoryDial(site.kafka.brokers, { clock: site.clock });
+  const site = createSite();
+  const dial = memoryDial(site.cluster.brokers, { clock: site.clock });
   let address = "10.0.0.1";
   const dialer: Dialer = {
     resolve: () => Promise.resolve([address]),
@@ -187,8 +199,8 @@ it("a broker client resolves the host again after its address had a wrong certif
 for (const connect of BOTH_CLIENTS) {
   describe(connect, () => {
     it("does not blame the credentials for a TLS alert on a working connection", async () => {
-      const site = new Deployment();
-      const dial = memoryDial(site.kafka.brokers, { clock: site.clock });
+      const site = createSite();
+      const dial = memoryDial(site.cluster.brokers, { clock: site.clock });
       let isBroken = false;
       const dialer: Dialer["open"] = async (target, signal): Promise<Duplex> => {
         const duplex = await dial(target, signal);
@@ -223,7 +235,7 @@ for (const connect of BOTH_CLIENTS) {
       it(`advises "${advice}" if that is what the setup has waited for`, async () => {
         const mechanisms = { OAUTHBEARER: () => () => ({ principal: "alice" }) };
         const error = await catchClientError(
-          new Deployment({ sasl: { mechanisms } })[connect](options),
+          createSite({ sasl: { mechanisms } })[connect](options),
         );
         expect(error.lastFailure ?? error.reason).toBe("SETUP_TIMEOUT");
         expect(error.message).toContain(advice);

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { Connection } from "kafka-wire";
 import { toOptions } from "../../support/properties.ts";
-import { Deployment, listStrings } from "./kit.ts";
+import { createSite, listStrings } from "./fixtures.ts";
 
 it("a Connection has no property that leads to the password", () => {
   const sasl = { mechanism: "PLAIN", username: "alice", password: "hunter2" };
@@ -10,7 +10,7 @@ it("a Connection has no property that leads to the password", () => {
 });
 
 it("connectBroker rejects a host with credentials, and does not quote it", async () => {
-  const error = await new Deployment().connectBroker({ host: "alice:hunter2@b" }).catch((e) => e);
+  const error = await createSite().connectBroker({ host: "alice:hunter2@b" }).catch((e) => e);
   expect(error.name).toBe("OptionsError");
   expect(error.message).not.toContain("hunter2");
 });

@@ -3,7 +3,8 @@
 import { describe, expect, it } from "vitest";
 import type { ConsumerOptions, ConsumerRecord } from "kafka-wire";
 import { ApiKey } from "kafka-wire/messages";
-import { Deployment } from "./kit.ts";
+import type { Deployment } from "../../support/kit.ts";
+import { createSite } from "./fixtures.ts";
 
 type Caps = NonNullable<ConsumerOptions["maxApiVersions"]>;
 type Group = "classic" | "consumer" | "share";
@@ -20,7 +21,7 @@ async function run(site: Deployment, group: Group, maxApiVersions: Caps): Promis
   const producer = await site.connectProducer({ transactionalId: "x", maxApiVersions });
   const write = (value: string) =>
     clock.run(producer.transaction(async (transaction) => {
-      await transaction.send({ topic: "t", value });
+      await transaction.send({ topic: "orders", value });
       if (value === "aborted") throw value;
     }));
   await write("aborted").catch((error) => error === "aborted" || Promise.reject(error));
@@ -43,17 +44,17 @@ async function run(site: Deployment, group: Group, maxApiVersions: Caps): Promis
 describe("any one cap", () => {
   for (const group of ["classic", "consumer", "share"] as const) {
     it(`lets transactions and a ${group} group work, or is named in an error`, async () => {
-      const uncapped = new Deployment();
+      const uncapped = createSite();
       await run(uncapped, group, {});
       const used = new Map<string, number>();
-      for (const { apiKey, apiVersion } of uncapped.kafka.broker(1).requests) {
+      for (const { apiKey, apiVersion } of uncapped.cluster.broker(1).requests) {
         const [api] = Object.entries(ApiKey).find(([, key]) => key === apiKey)!;
         used.set(api, Math.max(used.get(api) ?? 0, apiVersion));
       }
       expect(used.size).toBeGreaterThan(8);
       for (const [api, highest] of used) {
         for (let cap = 0; cap < highest; cap++) {
-          const outcome = await run(new Deployment(), group, { [api]: cap }).catch((it) => it);
+          const outcome = await run(createSite(), group, { [api]: cap }).catch((it) => it);
           if (outcome instanceof Error) {
             expect(outcome.message).toMatch(new RegExp(`the client caps (it|${api}) at ${cap}`));
           } else expect([api, cap, outcome]).toEqual([api, cap, ["a", "b"]]);

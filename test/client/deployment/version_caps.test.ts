@@ -1,11 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { type ConsumerOptions, EncodeError, OptionsError } from "kafka-wire";
 import { ApiKey, ListOffsets, Metadata, OffsetSpec } from "kafka-wire/messages";
+import type { Deployment } from "../../support/kit.ts";
 import { catchClientError } from "../../support/promises.ts";
-import { BOTH_CLIENTS, Deployment } from "./kit.ts";
+import { BOTH_CLIENTS, createSite } from "./fixtures.ts";
 
-function listVersions({ kafka }: Deployment, api: string): number[] {
-  const requests = kafka.broker(1).requests.filter(({ apiName }) => apiName === api);
+function listVersions({ cluster }: Deployment, api: string): number[] {
+  const requests = cluster.broker(1).requests.filter(({ apiName }) => apiName === api);
   return [...new Set(requests.map(({ apiVersion }) => apiVersion))];
 }
 
@@ -13,7 +14,7 @@ describe("maxApiVersions", () => {
   const CLIENTS = ["connectCluster", "connectProducer", "connectConsumer"] as const;
   for (const connect of [...CLIENTS, "connectShareConsumer", "connectAdmin"] as const) {
     it(`applies to the requests that ${connect} makes by itself`, async () => {
-      const site = new Deployment();
+      const site = createSite();
       const client = await site[connect]({ maxApiVersions: { Metadata: 11, ApiVersions: 2 } });
       await site.clock.run(client.close());
       expect(listVersions(site, "Metadata")).toEqual([11]);
@@ -22,7 +23,7 @@ describe("maxApiVersions", () => {
   }
 
   it("shows in a broker client's versions, and cannot raise one", async () => {
-    const site = new Deployment({ versions: { Metadata: { min: 0, max: 9 } } });
+    const site = createSite({ versions: { Metadata: { min: 0, max: 9 } } });
     const client = await site.connectBroker({ maxApiVersions: { Metadata: 12, ListOffsets: 3 } });
     expect(client.versions[ApiKey.Metadata]).toEqual({ min: 0, max: 9 });
     expect(client.versions[ApiKey.ListOffsets]).toMatchObject({ max: 3, uncappedMax: 11 });
@@ -31,7 +32,7 @@ describe("maxApiVersions", () => {
 
   it("rejects a misspelt API and an invalid version", async () => {
     const maxApiVersions = { joinGroup: 5, Fetch: -1, Produce: "7" } as object;
-    const error = await new Deployment().connectConsumer({ maxApiVersions }).catch((it) => it);
+    const error = await createSite().connectConsumer({ maxApiVersions }).catch((it) => it);
     expect(error).toBeInstanceOf(OptionsError);
     expect(error.message).toContain('Did you mean "maxApiVersions.JoinGroup"?');
     expect(error.message).toContain("maxApiVersions.Fetch");
@@ -40,7 +41,7 @@ describe("maxApiVersions", () => {
 
   for (const connect of BOTH_CLIENTS) {
     it(`is blamed when a call of ${connect} needs a later version`, async () => {
-      const site = new Deployment({ versions: { ListOffsets: { min: 1, max: 7 } } });
+      const site = createSite({ versions: { ListOffsets: { min: 1, max: 7 } } });
       const client = await site[connect]({ maxApiVersions: { ListOffsets: 6, Metadata: 9 } });
       const getProblem = async (call: Promise<unknown>) => {
         const error = await site.clock.run(call).catch((it) => it);
@@ -49,7 +50,7 @@ describe("maxApiVersions", () => {
       };
       const list = (timestamp: bigint) =>
         client.call(ListOffsets, {
-          topics: [{ name: "t", partitions: [{ partitionIndex: 0, timestamp }] }],
+          topics: [{ name: "orders", partitions: [{ partitionIndex: 0, timestamp }] }],
         });
       expect(await getProblem(list(OffsetSpec.MAX_TIMESTAMP)))
         .toContain("needs version 7 or later, but the client caps ListOffsets at 6");
@@ -63,7 +64,7 @@ describe("maxApiVersions", () => {
   }
 
   it("is blamed when it is below the broker's versions of Metadata", async () => {
-    const site = new Deployment({ versions: { Metadata: { min: 9, max: 12 } } });
+    const site = createSite({ versions: { Metadata: { min: 9, max: 12 } } });
     const error = await catchClientError(site.connectCluster({ maxApiVersions: { Metadata: 8 } }));
     expect(error.problem).toContain("Metadata versions 9 to 12, but the client caps it at 8");
   });
@@ -94,7 +95,7 @@ describe("a cap that would remove a guarantee", () => {
   ] as const;
   for (const [connect, options, api, cap, feature] of CASES) {
     it(`fails ${connect}(${JSON.stringify(options)}) at ${api} ${cap}, and no higher`, async () => {
-      const site = new Deployment();
+      const site = createSite();
       const start = (version: number) =>
         site[connect]({ ...options as object, maxApiVersions: { [api]: version } });
       const error = await catchClientError(start(cap));
@@ -117,7 +118,7 @@ describe("a cap that would remove a guarantee", () => {
       enableAutoCommit: false,
       maxApiVersions,
     });
-    const record = { topic: "t", value: "v" };
+    const record = { topic: "orders", value: "v" };
     const run = async () => {
       await producer.transaction((it) => it.send(record));
       for await (const input of consumer.batches()) {
@@ -133,7 +134,7 @@ describe("a cap that would remove a guarantee", () => {
 
   for (const [api, cap] of [["TxnOffsetCommit", 2], ["OffsetFetch", 6]] as const) {
     it(`fails a transaction with input at ${api} ${cap}`, async () => {
-      const site = new Deployment();
+      const site = createSite();
       const error = await catchClientError(copy(site, { maxApiVersions: { [api]: cap } }));
       expect(error.reason).toBe("UNSUPPORTED_VERSION");
       expect(error.problem).toContain(
@@ -145,7 +146,7 @@ describe("a cap that would remove a guarantee", () => {
 
   for (const [api, cap] of [["Produce", 11], ["EndTxn", 4], ["TxnOffsetCommit", 4]] as const) {
     it(`is not ${api} ${cap}, which selects the first transaction protocol throughout`, async () => {
-      const site = new Deployment();
+      const site = createSite();
       await copy(site, { maxApiVersions: { [api]: cap } });
       expect(["Produce", "EndTxn", "TxnOffsetCommit"].map((it) => listVersions(site, it)))
         .toEqual([[11], [4], [4]]);

@@ -3,7 +3,7 @@ import type { StaticConfig } from "kafka-wire/dynamic-config";
 import {
   ACKS_0,
   applied,
-  Harness,
+  ConfigHarness,
   HEARTBEAT,
   ignored,
   LOCKED,
@@ -15,7 +15,7 @@ import {
   STATIC,
   times,
   type Values,
-} from "./harness.ts";
+} from "./config_harness.ts";
 
 /** Passes the first response and returns its events. */
 function respondOnce(
@@ -23,8 +23,8 @@ function respondOnce(
   client: Values,
   defaults: Values = {},
   config: StaticConfig = STATIC,
-): { readonly events: object[]; readonly harness: Harness } {
-  const harness = new Harness(role, config);
+): { readonly events: object[]; readonly harness: ConfigHarness } {
+  const harness = new ConfigHarness(role, config);
   const events = harness.respond(client, defaults);
   return { events, harness };
 }
@@ -71,7 +71,7 @@ describe("EffectiveConfig precedence", () => {
   });
   it("prefers the client ID's value to the default in either order", () => {
     for (const sources of [[7, 8], [8, 7]]) {
-      const harness = new Harness("consumer");
+      const harness = new ConfigHarness("consumer");
       harness.respondEntries(sources.map((source) => entry(SESSION, source)));
       expect(harness.emitted("applied")).toEqual([applied([SESSION, 45_000, 7_000, "client"])]);
     }
@@ -89,13 +89,13 @@ describe("EffectiveConfig precedence", () => {
       .toEqual([ignored(SESSION, "null"), applied([SESSION, 45_000, 20_000, "default"]), REJOIN]);
   });
   it("uses the first of two entries from the same source", () => {
-    const harness = new Harness("consumer");
+    const harness = new ConfigHarness("consumer");
     harness.respondEntries([entry(SESSION, 8, "20000"), entry(SESSION, 8, "30000")]);
     expect(harness.effective).toEqual(times(20_000, 3_000));
   });
   it("ignores entries whose source is not a client config", () => {
     for (const source of [-1, 0, 1, 4, 5, 6, 9, 127]) {
-      const harness = new Harness("consumer");
+      const harness = new ConfigHarness("consumer");
       expect(harness.respondEntries([entry(SESSION, source, "20000")]))
         .toEqual([ignored(SESSION, "source")]);
       expect(harness.effective).toEqual(times(45_000, 3_000));
@@ -105,7 +105,7 @@ describe("EffectiveConfig precedence", () => {
 
 describe("EffectiveConfig response evaluation", () => {
   it("reports unknown, sensitive and null entries as ignored", () => {
-    const harness = new Harness("producer");
+    const harness = new ConfigHarness("producer");
     expect(harness.respondEntries([
       { name: "linger.ms", value: "5", isSensitive: false, configSource: 7 },
       { name: "acks", value: "0", isSensitive: true, configSource: 7 },
@@ -125,7 +125,7 @@ describe("EffectiveConfig response evaluation", () => {
   });
   it("reports at most 100 ignored keys and truncates names longer than 99 characters", () => {
     const many = Object.fromEntries(Array.from({ length: 5_000 }, (_, i) => [`key.${i}`, i]));
-    const harness = new Harness("producer");
+    const harness = new ConfigHarness("producer");
     expect(harness.respond(many)).toHaveLength(100);
     const long = startActive("producer", { ["k".repeat(100)]: 1, ["n".repeat(99)]: 1 });
     expect(long.events).toEqual(
@@ -169,10 +169,10 @@ describe("EffectiveConfig acks lock", () => {
     expect(harness.respond({ acks: 0 })).toEqual([ignored("acks", "locked")]);
   });
   it("throws if the static acks of a producer conflicts with the lock", () => {
-    expect(() => new Harness("producer", { ...LOCKED, acks: 1 })).toThrow(
+    expect(() => new ConfigHarness("producer", { ...LOCKED, acks: 1 })).toThrow(
       new RangeError("Invalid acks 1: it must be -1 (all) when acksLocked is set"),
     );
-    expect(new Harness("consumer", { ...LOCKED, acks: 1 }).events).toEqual([]);
+    expect(new ConfigHarness("consumer", { ...LOCKED, acks: 1 }).events).toEqual([]);
   });
 });
 
@@ -191,13 +191,13 @@ describe("EffectiveConfig consumer timeouts", () => {
   for (const [session, heartbeat] of [[3_000, 3_000], [3_000, 4_000], [3_000, 0], [3_000, -1]]) {
     it(`throws for a static session timeout of ${session} with a heartbeat interval of ${heartbeat}`, () => {
       const config = { ...STATIC, sessionTimeoutMs: session!, heartbeatIntervalMs: heartbeat! };
-      expect(() => new Harness("consumer", config)).toThrow(
+      expect(() => new ConfigHarness("consumer", config)).toThrow(
         new RangeError(
           `Invalid heartbeatIntervalMs ${heartbeat}: it must be positive and less than ` +
             `sessionTimeoutMs (${session})`,
         ),
       );
-      expect(new Harness("producer", config).events).toEqual([]);
+      expect(new ConfigHarness("producer", config).events).toEqual([]);
     });
   }
 });
@@ -263,7 +263,7 @@ describe("EffectiveConfig with acks=0", () => {
 });
 
 describe("EffectiveConfig after INVALID_SESSION_TIMEOUT from JoinGroup", () => {
-  const reject = (config: Harness["config"]) => config.rollBackSessionTimeout();
+  const reject = (config: ConfigHarness["config"]) => config.rollBackSessionTimeout();
   it("restores the previous timeouts and does not reapply the rejected ones", () => {
     const harness = startActive("consumer", times(10_000, 1_000));
     harness.respond({}, times(7_000));
@@ -301,7 +301,7 @@ describe("EffectiveConfig after INVALID_SESSION_TIMEOUT from JoinGroup", () => {
 
 describe("EffectiveConfig with group.protocol=consumer", () => {
   it("ignores both timeouts", () => {
-    const harness = new Harness("consumer", MANAGED);
+    const harness = new ConfigHarness("consumer", MANAGED);
     expect(harness.respond(times(10_000), times(undefined, 1_000)))
       .toEqual([ignored(SESSION, "broker-managed"), ignored(HEARTBEAT, "broker-managed")]);
     expect(harness.respond(times(10_000), times(undefined, 1_000))).toEqual([]);
@@ -312,7 +312,7 @@ describe("EffectiveConfig with group.protocol=consumer", () => {
 });
 
 describe("EffectiveConfig.revert", () => {
-  const revert = (harness: Harness) => harness.run((config) => config.revert());
+  const revert = (harness: ConfigHarness) => harness.run((config) => config.revert());
   it("requests a rejoin only if the session timeout changes", () => {
     expect(revert(startActive("consumer", times(10_000, 1_000))))
       .toEqual([{ type: "reverted", keys: [SESSION, HEARTBEAT] }, REJOIN]);

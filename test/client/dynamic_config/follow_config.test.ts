@@ -15,8 +15,8 @@ import {
   memoryDial,
   VirtualClock,
 } from "kafka-wire/testing";
-import { ClusterWorld } from "../cluster_client/kit.ts";
-import { MANAGED, type Role, SESSION, STATIC } from "./harness.ts";
+import { ClusterWorld } from "../cluster_client/worlds.ts";
+import { MANAGED, type Role, SESSION, STATIC } from "./config_harness.ts";
 
 const MAX_AGE_MS = 300_000;
 const PROBE = "ListConfigResources";

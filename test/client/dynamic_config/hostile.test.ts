@@ -2,9 +2,9 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { ConfigEntry } from "../../../codec/client/dynamic_config/effective_config.ts";
 import { leaks, SECRET } from "../../fuzz/hostile/secrets.ts";
-import { Harness, HEARTBEAT, SESSION } from "./harness.ts";
+import { ConfigHarness, HEARTBEAT, SESSION } from "./config_harness.ts";
 
-function serializeState({ config }: Harness): string {
+function serializeState({ config }: ConfigHarness): string {
   return JSON.stringify(config, (_, value) => value instanceof Map ? [...value] : value);
 }
 
@@ -29,7 +29,7 @@ describe("EffectiveConfig with hostile responses", () => {
         fc.constantFrom("producer" as const, "consumer" as const),
         fc.array(fc.array(anyEntry, { maxLength: 12 }), { maxLength: 8 }),
         (role, responses) => {
-          const harness = new Harness(role);
+          const harness = new ConfigHarness(role);
           for (const entries of responses) {
             harness.respondEntries(entries);
             const { acks, sessionTimeoutMs, heartbeatIntervalMs } = harness.config.values;
@@ -49,7 +49,7 @@ describe("EffectiveConfig with hostile responses", () => {
       isSensitive: false,
       configSource: 7 + i % 2,
     }));
-    const harness = new Harness("producer");
+    const harness = new ConfigHarness("producer");
     const events = harness.respondEntries(entries);
     expect(events).toHaveLength(101);
     expect(serializeState(harness).length).toBeLessThan(5_000);
@@ -57,14 +57,14 @@ describe("EffectiveConfig with hostile responses", () => {
   });
   it("keeps only the start of a huge name or value", () => {
     const huge = "7".repeat(3_000_000);
-    const harness = new Harness("consumer");
+    const harness = new ConfigHarness("consumer");
     harness.respond({ [huge]: huge, [SESSION]: huge });
     expect(JSON.stringify(harness.events).length).toBeLessThan(600);
     expect(serializeState(harness).length).toBeLessThan(1_500);
   });
   it("treats the names of Object.prototype members as unknown keys", () => {
     const names = ["__proto__", "constructor", "toString", "hasOwnProperty", "valueOf"];
-    const harness = new Harness("producer");
+    const harness = new ConfigHarness("producer");
     const entries = names.map((name) => ({
       name,
       value: "0",
@@ -88,7 +88,7 @@ describe("EffectiveConfig with sensitive entries", () => {
   }));
   it("keeps their values out of its events and state", () => {
     for (const role of ["producer", "consumer"] as const) {
-      const harness = new Harness(role);
+      const harness = new ConfigHarness(role);
       harness.respondEntries(entries);
       harness.respondEntries(entries.map((entry) => ({ ...entry, configSource: 5 })));
       expect(leaks(JSON.stringify(harness.events))).toBe(false);

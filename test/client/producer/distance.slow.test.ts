@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { Deployment } from "../../support/deployment.ts";
+import { Deployment } from "../../support/kit.ts";
 
 const COUNT = 40_000;
 const LINKS = {
@@ -18,6 +18,7 @@ for (const [name, link] of Object.entries(LINKS)) {
       it(`is written and read with acks ${acks} and ${partitions} partitions`, () =>
         new Deployment({ topics: [{ name: "orders", partitions }] }).run(async (t) => {
           t.link = link;
+          t.limitMs = 24 * 3_600_000;
           const producer = await t.connectProducer({ acks });
           let maxBufferedBytes = 0;
           if (partitions === 1) {

@@ -2,7 +2,14 @@ import { describe, expect, it } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { ProduceServer } from "kafka-wire/messages/produce";
 import { range } from "../../support/lists.ts";
-import { NO_CREATION, type Options, placeOn, type Setup, toOutcome, withProducer } from "./kit.ts";
+import {
+  NO_CREATION,
+  type Options,
+  placeOn,
+  type ProducerDeployment,
+  toOutcome,
+  withProducer,
+} from "./fixtures.ts";
 
 const FAR = { latencyMs: 400, kbps: 50_000 };
 const NARROW = { latencyMs: 80, kbps: 256 };
@@ -13,12 +20,16 @@ function createValues(megabytes: number): string[] {
   return range(megabytes * 100).map(() => VALUE);
 }
 
-function listSizesInKb(t: Setup, partition = 0): number[] {
+function listSizesInKb(t: ProducerDeployment, partition = 0): number[] {
   return t.listBatches(partition).map(({ bytes }) => Math.round(bytes.length / 1_000));
 }
 
 /** Sends each value after `ready`, and returns the failures. */
-async function sendWhenReady(t: Setup, values: string[], getPartition = (_: number) => 0) {
+async function sendWhenReady(
+  t: ProducerDeployment,
+  values: string[],
+  getPartition = (_: number) => 0,
+) {
   const sends = [];
   for (const [i, value] of values.entries()) {
     await t.producer.ready();
@@ -27,7 +38,7 @@ async function sendWhenReady(t: Setup, values: string[], getPartition = (_: numb
   return (await Promise.all(sends)).filter((outcome) => typeof outcome === "string");
 }
 
-function listWarnings(t: Setup): string[] {
+function listWarnings(t: ProducerDeployment): string[] {
   return t.producerEvents.filter(({ level }) => level === "warn").map(({ message }) => message);
 }
 
@@ -127,7 +138,7 @@ describe("a producer's backlog", () => {
         sends.push(t.send(value));
         await t.sleep(10);
       }
-      t.release();
+      t.network.release();
       expect((await Promise.all(sends)).flat()).toEqual([1, 2, 3]);
       expect(t.listBatches().filter(({ count }) => count !== 1)).toEqual([]);
     }));
@@ -243,7 +254,7 @@ describe("a caller that awaits ready", () => {
         .toBeLessThan(transferMs + 2 * FAR.latencyMs);
     }));
 
-  const outages: Record<string, (t: Setup) => unknown> = {
+  const outages: Record<string, (t: ProducerDeployment) => unknown> = {
     "has no leader": (t) => t.cluster.stop(2),
     "has an unreachable leader": (t) => t.network.listener("broker-2:9092").isPartitioned = true,
     "has too few replicas": (t) => {

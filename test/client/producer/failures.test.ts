@@ -5,17 +5,17 @@ import { ErrorCode } from "kafka-wire";
 import { InitProducerIdServer } from "kafka-wire/messages/init-producer-id";
 import { ProducerBatch } from "../../../codec/client/producer/batch.ts";
 import { BufferPool } from "../../../codec/protocol/records/buffer_pool.ts";
+import type { ErrorName } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { catchClientError } from "../../support/promises.ts";
 import {
   AUTO_CREATION,
-  type ErrorName,
   placeOn,
+  type ProducerDeployment,
   runRelease,
-  type Setup,
   summarize,
   withProducer,
-} from "./kit.ts";
+} from "./fixtures.ts";
 
 describe("an idempotent producer", () => {
   for (const batchSize of [0, 16_384]) {
@@ -219,7 +219,7 @@ describe("a producer's retries", () => {
         await t.sleep(1_000);
         const second = t.send("b");
         await t.sleep(500);
-        t.release();
+        t.network.release();
         expect([await first, await second]).toEqual([[0], [1]]);
       }));
   }
@@ -294,7 +294,7 @@ describe("a producer's delivery timeout", () => {
         "no",
         /NOT_ENOUGH_REPLICAS/,
       ],
-    ] as [string, (t: Setup) => void, string, RegExp][]
+    ] as [string, (t: ProducerDeployment) => void, string, RegExp][]
   ) {
     it(`fails a record on time with ${situation}, and explains why`, () =>
       withProducer(options, async (t) => {
@@ -575,7 +575,7 @@ describe("a batch that is too large for its topic", () => {
 describe("a record that its topic rejects", () => {
   const cluster = { topics: [{ name: "orders", configs: { "cleanup.policy": "compact" } }] };
   /** Sends each letter with a key, except for `x`, which has none, and `y`, which is too new. */
-  const send = async (t: Setup, values: string) =>
+  const send = async (t: ProducerDeployment, values: string) =>
     (await Promise.all(
       Array.from(values, (it) =>
         t.send(it, { key: it === "x" ? null : it, timestamp: it === "y" ? 2 ** 50 : 0 })),

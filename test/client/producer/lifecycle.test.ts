@@ -4,8 +4,8 @@ import { describe, expect, it } from "vitest";
 import { type ClientEvent, ErrorCode } from "kafka-wire";
 import { InitProducerIdServer } from "kafka-wire/messages/init-producer-id";
 import { range } from "../../support/lists.ts";
-import { catchClientError } from "../../support/promises.ts";
-import { NO_CREATION, ORDER, placeOn, summarize, withProducer } from "./kit.ts";
+import { catchClientError, catchRejection } from "../../support/promises.ts";
+import { NO_CREATION, ORDER, placeOn, summarize, withProducer } from "./fixtures.ts";
 
 function listRetried(events: ClientEvent[]): string[] {
   return events.flatMap((it) => it.type === "retrying" ? [summarize(it.error)] : []);
@@ -38,8 +38,8 @@ describe("a producer's options", () => {
 
   it("do not allow acks 0 with idempotence", () =>
     withProducer({}, async (t) => {
-      const error = await catchClientError(t.connectProducer({ acks: 0, enableIdempotence: true }));
-      expect(error.message).toMatch(/acks.*idempotence is enabled/);
+      const error = await catchRejection(t.connectProducer({ acks: 0, enableIdempotence: true }));
+      expect((error as Error).message).toMatch(/acks.*idempotence is enabled/);
     }));
 
   it("give a record two minutes by default, for which close() waits, and its topic one minute", () =>

@@ -13,15 +13,15 @@ import {
   NO_CREATION,
   ORDER,
   placeOn,
+  type ProducerDeployment,
   runRelease,
-  type Setup,
   summarize,
   withProducer,
-} from "./kit.ts";
+} from "./fixtures.ts";
 
 /** Overrides fields of each topic in Metadata responses, for a while. */
 function editTopics(
-  t: Setup,
+  t: ProducerDeployment,
   durationMs: number,
   edit: (partitions: readonly object[], isOfLookup: boolean) => object | false,
 ): void {
@@ -132,7 +132,7 @@ describe("a record that waits for metadata", () => {
 describe("the first records to many topics", () => {
   const names = range(150).map((i) => `topic-${i}`);
   const cluster = { ...NO_CREATION, topics: names.map((name) => ({ name })) };
-  const countTopics = (t: Setup) =>
+  const countTopics = (t: ProducerDeployment) =>
     t.listRequests("Metadata").map(({ body }) => (body as MetadataRequest).topics!.length);
 
   it("share a few Metadata requests if they are sent together", () =>
@@ -436,7 +436,7 @@ describe("a record whose leader cannot take it yet", () => {
       t.network.held.add("Metadata");
       for (const nodeId of [1, 2, 3]) t.cluster.start(nodeId);
       await t.sleep(10_000);
-      t.release();
+      t.network.release();
       expect(await sending).toEqual([1]);
     }));
 });

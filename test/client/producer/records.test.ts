@@ -7,7 +7,7 @@ import { storedZstd } from "../../interop/stored_zstd.ts";
 import { decompressors } from "../../protocol/records/decompressors.ts";
 import { range } from "../../support/lists.ts";
 import { catchClientError } from "../../support/promises.ts";
-import { ORDER, placeOn, withProducer } from "./kit.ts";
+import { ORDER, placeOn, withProducer } from "./fixtures.ts";
 
 describe("a record's fields", () => {
   it("stay with it when it waits for metadata, and when its batch is split", () =>

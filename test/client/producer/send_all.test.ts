@@ -2,8 +2,15 @@ import { describe, expect, it } from "vitest";
 import { type ProducerRecord, SendAllError, type Transaction } from "kafka-wire";
 import { Random } from "../../../codec/client/machine/random.ts";
 import { range } from "../../support/lists.ts";
-import { catchClientError } from "../../support/promises.ts";
-import { MISTAKE, ORDER, placeOn, type Setup, summarize, withProducer } from "./kit.ts";
+import { catchClientError, catchRejection } from "../../support/promises.ts";
+import {
+  MISTAKE,
+  ORDER,
+  placeOn,
+  type ProducerDeployment,
+  summarize,
+  withProducer,
+} from "./fixtures.ts";
 
 const SMALL = { bufferMemory: 10_000, cluster: placeOn(1) };
 const TOO_LARGE = { ...ORDER, value: "x".repeat(2 << 20) };
@@ -27,7 +34,7 @@ class Source {
   }
 }
 
-async function* delayEach(t: Setup, records: Iterable<ProducerRecord>, delayMs = 0) {
+async function* delayEach(t: ProducerDeployment, records: Iterable<ProducerRecord>, delayMs = 0) {
   for (const record of records) {
     if (delayMs > 0) await t.sleep(delayMs);
     yield record;
@@ -39,7 +46,7 @@ async function* yieldAndHang(record: ProducerRecord) {
   await new Promise(() => {});
 }
 
-async function readKeys(t: Setup): Promise<number[]> {
+async function readKeys(t: ProducerDeployment): Promise<number[]> {
   let keys: number[] | undefined;
   t.cluster.readRecords("orders").then((records) => keys = records.map(({ key }) => Number(key)));
   // Reading many batches takes so many steps that the clock would report a hang without a timer.
@@ -423,7 +430,7 @@ describe("sendAll in a transaction", () => {
       withProducer(options, async (t) => {
         const source = new Source();
         let calls: Promise<unknown>[] = [];
-        await catchClientError(t.producer.transaction(async (it) => {
+        await catchRejection(t.producer.transaction(async (it) => {
           calls = [it.sendAll(yieldAndHang(ORDER)), it.sendAll(source.generate(Infinity))];
           await t.sleep(20);
           await abort(it);

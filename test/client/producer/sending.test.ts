@@ -14,12 +14,12 @@ import {
   NO_CREATION,
   ORDER,
   placeOn,
+  type ProducerDeployment,
   runRelease,
-  type Setup,
   summarize,
   toOutcome,
   withProducer,
-} from "./kit.ts";
+} from "./fixtures.ts";
 
 describe("a producer's batches", () => {
   it("wait for lingerMs, unless they are full or flushed", () =>
@@ -76,7 +76,7 @@ describe("a producer's batches", () => {
       await t.sleep(100);
       const listCounts = (partition: number) => t.listBatches(partition).map(({ count }) => count);
       expect([0, 1].map(listCounts)).toEqual([[1, 1, 2], [1, 1, 1]]);
-      t.release();
+      t.network.release();
       expect((await Promise.all(sends)).flat()).toEqual([1, 2, 1, 2, 3]);
     }));
 
@@ -100,7 +100,7 @@ describe("a producer's batches", () => {
         const sending = t.send("bcdefghi");
         await t.sleep(1_000);
         expect(t.listBatches()).toHaveLength(1 + limit);
-        t.release();
+        t.network.release();
         expect(await sending).toEqual(range(1, 9));
       }));
   }
@@ -453,9 +453,8 @@ describe("a producer's topics", () => {
           // An old broker rejects an unknown producer, and the attempt at the old leader is uncertain.
           const first = release && gapMs === 1 ? "UNKNOWN_PRODUCER_ID maybe" : 0;
           expect(await t.send("c", { partition: 0 })).toEqual([first]);
-          expect(await t.send("defghij")).toEqual(
-            range(first === 0 ? 1 : 0, first === 0 ? 1 : 0 + 7),
-          );
+          const start = first === 0 ? 1 : 0;
+          expect(await t.send("defghij")).toEqual(range(start, start + 7));
         }));
     }
   }
@@ -481,7 +480,7 @@ describe("a producer's topics", () => {
       await t.sleep(2_000);
       const second = t.send("c");
       await t.sleep(100);
-      t.release();
+      t.network.release();
       expect(await Promise.all([first, second])).toEqual([[0], [1]]);
     }));
 
@@ -500,7 +499,7 @@ describe("a producer's topics", () => {
       delayMs = 2_000;
       const second = t.send("c");
       await t.sleep(10);
-      t.release();
+      t.network.release();
       expect(await Promise.all([first, second])).toEqual([[0], [1]]);
     }));
 
@@ -553,6 +552,7 @@ describe("a producer's topics", () => {
   it("keep their sequence numbers while they are idle", () =>
     withProducer({}, async (t) => {
       await t.send("a");
+      t.limitMs += 3_600_000;
       await t.sleep(3_600_000);
       t.moveLeader();
       expect(await t.send("b")).toEqual([1]);
@@ -666,7 +666,7 @@ describe("closing a producer", () => {
         t.cluster.start(1);
         await t.sleep(10);
       }, "CLOSED no"],
-    ] as [string, (t: Setup) => unknown, string][]
+    ] as [string, (t: ProducerDeployment) => unknown, string][]
   ) {
     for (const timeoutMs of [0, 500]) {
       it(`ends after ${timeoutMs} ms if the brokers freeze during ${during}`, () =>

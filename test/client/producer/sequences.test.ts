@@ -3,9 +3,10 @@
 import { describe, expect, it } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { ProduceServer } from "kafka-wire/messages/produce";
+import type { ErrorName } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { catchClientError } from "../../support/promises.ts";
-import { type ErrorName, type Outcome, placeOn, type Setup, withProducer } from "./kit.ts";
+import { type Outcome, placeOn, type ProducerDeployment, withProducer } from "./fixtures.ts";
 
 /** With this `batchSize`, a batch holds two letters. */
 const TWO_LETTERS = 80;
@@ -15,7 +16,7 @@ const OUT_OF_ORDER = "OUT_OF_ORDER_SEQUENCE_NUMBER";
 /** `uncertain` writes the batch and returns an error. `ok` leaves the request alone. */
 type Response = ErrorName | "uncertain" | "ok";
 
-function script(t: Setup, responses: readonly Response[]): void {
+function script(t: ProducerDeployment, responses: readonly Response[]): void {
   for (const it of responses) {
     if (it === "ok") t.cluster.injectFault({ kind: "slow", api: "Produce", delayMs: 0 });
     else if (it === "uncertain") t.fail("Produce", "REQUEST_TIMED_OUT", { applied: true });
@@ -23,7 +24,7 @@ function script(t: Setup, responses: readonly Response[]): void {
   }
 }
 
-function listGapsMs(t: Setup): number[] {
+function listGapsMs(t: ProducerDeployment): number[] {
   const times = t.listRequests("Produce").map(({ atMs }) => atMs);
   return times.slice(1).map((atMs, i) => atMs - times[i]!);
 }
@@ -134,7 +135,7 @@ describe("batches that are in flight together", () => {
       const rest = t.send("c");
       expect(await expired).toEqual(["DELIVERY_TIMEOUT maybe"]);
       const next = t.send("d");
-      t.clock.schedule(100, () => t.release());
+      t.clock.schedule(100, () => t.network.release());
       await t.producer.flush();
       expect([await rest, await next, t.listSequences()]).toEqual([[2], [3], "0:0 0:1 0:3"]);
     }));
@@ -153,7 +154,7 @@ describe("a partition's sequence numbers", () => {
         script(t, ["INVALID_RECORD"]);
         return t.send("x", { topic: "other" });
       }],
-    ] as [string, (t: Setup) => Promise<unknown>][]
+    ] as [string, (t: ProducerDeployment) => Promise<unknown>][]
   ) {
     it(`keep the order at a broker that has forgotten the producer, after ${situation}`, () =>
       withProducer({ batchSize: 0, metadataMaxAgeMs: 1_000 }, async (t) => {

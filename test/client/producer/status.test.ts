@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { NO_CREATION, ORDER, placeOn, Setup, withProducer } from "./kit.ts";
+import { NO_CREATION, ORDER, placeOn, ProducerDeployment, withProducer } from "./fixtures.ts";
 
-function listWarnings(t: Setup): string[] {
+function listWarnings(t: ProducerDeployment): string[] {
   return t.producerEvents.filter(({ level }) => level === "warn").map(({ message }) => message);
 }
 
 /** Checks that the producer stalls after about ten seconds, and returns the message. */
-async function expectStall(t: Setup): Promise<string> {
+async function expectStall(t: ProducerDeployment): Promise<string> {
   await t.sleep(9_000);
   expect(t.producer.status().state).toBe("running");
   await t.sleep(3_000);
@@ -87,7 +87,7 @@ describe("a producer's status", () => {
 
 describe("connectProducer with retryConnect", () => {
   it("waits for a producer ID for longer than maxBlockMs", () =>
-    new Setup().run(async (t) => {
+    new ProducerDeployment().run(async (t) => {
       const repair = t.fail("InitProducerId", "COORDINATOR_LOAD_IN_PROGRESS", { times: Infinity });
       t.clock.schedule(100_000, repair);
       t.producer = await t.connectProducer({ retryConnect: true });
@@ -96,7 +96,7 @@ describe("connectProducer with retryConnect", () => {
     }));
 
   it("rejects if the producer ID is denied", () =>
-    new Setup().run(async (t) => {
+    new ProducerDeployment().run(async (t) => {
       t.fail("InitProducerId", "CLUSTER_AUTHORIZATION_FAILED");
       await expect(t.connectProducer({ retryConnect: true })).rejects.toThrow("AUTHORIZATION");
     }));

@@ -18,11 +18,11 @@ import {
   MISTAKE,
   type Options,
   type Outcome,
-  type Setup,
+  type ProducerDeployment,
   summarize,
   toOutcome,
   withProducer,
-} from "./kit.ts";
+} from "./fixtures.ts";
 
 const TOPICS = [
   { name: "orders", assignments: [[1], [2]] },
@@ -36,7 +36,7 @@ function write(transaction: Transaction, value: string, partition = 0): Promise<
 
 /** Runs a transaction, and returns `"committed"` or a summary of its error. */
 function transact(
-  t: Setup,
+  t: ProducerDeployment,
   work: string | ((transaction: Transaction) => unknown),
   options?: { input: ConsumerRecord | ConsumerRecord[] },
 ): Promise<string> {
@@ -51,7 +51,7 @@ async function writeAndThrow(transaction: Transaction): Promise<never> {
 
 /** Connects a consumer of `input`, after adding a record to that many of its partitions. */
 async function openInput(
-  t: Setup,
+  t: ProducerDeployment,
   partitions = 1,
   options: ConsumerOptions = {},
 ): Promise<{ consumer: Consumer; read(): Promise<ConsumerRecord> }> {
@@ -62,7 +62,7 @@ async function openInput(
   return { consumer, read: async () => (await records.next()).value };
 }
 
-function listCommitted(t: Setup, groupId = "g"): string[] {
+function listCommitted(t: ProducerDeployment, groupId = "g"): string[] {
   return t.cluster.offsets.list(groupId).map((it) => `${it.topic}-${it.partition}@${it.offset}`)
     .sort();
 }
@@ -70,7 +70,7 @@ function listCommitted(t: Setup, groupId = "g"): string[] {
 /** Broker 3 coordinates the transactions, and leads no partition of `orders`. */
 function withCoordinator(
   { cluster, ...options }: Options,
-  scenario: (t: Setup) => Promise<void>,
+  scenario: (t: ProducerDeployment) => Promise<void>,
 ): Promise<void> {
   return withProducer({ cluster: { topics: TOPICS, ...cluster } }, async (t) => {
     t.cluster.setCoordinator("t", 3);
@@ -81,7 +81,7 @@ function withCoordinator(
 }
 
 for (const transactionVersion of [1, 2] as const) {
-  const withTransactions = (options: Options, scenario: (t: Setup) => Promise<void>) =>
+  const withTransactions = (options: Options, scenario: (t: ProducerDeployment) => Promise<void>) =>
     withCoordinator({ cluster: { transactionVersion }, ...options }, scenario);
 
   describe(`the input of a transaction of version ${transactionVersion}`, () => {
@@ -310,7 +310,7 @@ for (const transactionVersion of [1, 2] as const) {
           });
           await t.sleep(2_000);
           expect(t.listRequests("EndTxn")).toEqual([]);
-          t.release();
+          t.network.release();
           await outcome;
           expect(await Promise.all(sends)).toEqual([0, "TRANSACTION_ABORTED no"]);
           expect([await transact(t, "a"), await t.readLog()]).toEqual(["committed", "a"]);
@@ -361,7 +361,7 @@ for (const transactionVersion of [1, 2] as const) {
 
 describe("the partitions of a transaction of version 1", () => {
   const cluster = { transactionVersion: 1 } as const;
-  const listAdded = (t: Setup) =>
+  const listAdded = (t: ProducerDeployment) =>
     t.listRequests("AddPartitionsToTxn")
       .map(({ body }) => Object(body).v3AndBelowTopics[0].partitions);
 
@@ -373,7 +373,7 @@ describe("the partitions of a transaction of version 1", () => {
         await t.sleep(500);
         write(it, "b", 1);
         await t.sleep(500);
-        t.release();
+        t.network.release();
       });
       expect([outcome, await t.readLog()]).toEqual(["committed", "ab"]);
       await transact(t, (it) => [write(it, "c", 0), write(it, "d", 1)]);
@@ -400,7 +400,7 @@ describe("the partitions of a transaction of version 1", () => {
       const failing = t.producer.close({ timeoutMs: 5_000 });
       await t.sleep(4_100);
       expect(t.listRequests("EndTxn")).toEqual([]);
-      t.release();
+      t.network.release();
       await failing;
       expect([await outcome, t.listRequests("EndTxn").length]).toEqual(["CLOSED no", 1]);
     }));

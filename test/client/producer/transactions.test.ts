@@ -14,11 +14,11 @@ import {
   MISTAKE,
   NO_CREATION,
   type Options,
+  type ProducerDeployment,
   runRelease,
-  type Setup,
   summarize,
   withProducer,
-} from "./kit.ts";
+} from "./fixtures.ts";
 
 const TOPICS = [{ name: "orders", assignments: [[1], [2]] }, { name: "input", partitions: 3 }];
 
@@ -44,20 +44,23 @@ async function writeAndThrow(transaction: Transaction): Promise<never> {
 }
 
 /** Returns a function that reads the next record of `input`, which has one record per partition. */
-async function readInput(t: Setup, partitions = 1): Promise<() => Promise<ConsumerRecord>> {
+async function readInput(
+  t: ProducerDeployment,
+  partitions = 1,
+): Promise<() => Promise<ConsumerRecord>> {
   t.cluster.appendRecords("input", range(partitions).map((partition) => ({ partition })));
   const options = { groupId: "g", topics: ["input"], enableAutoCommit: false };
   const records = (await t.connectConsumer(options))[Symbol.asyncIterator]();
   return async () => (await records.next()).value;
 }
 
-function listCommitted(t: Setup): string[] {
+function listCommitted(t: ProducerDeployment): string[] {
   return t.cluster.offsets.list("g").map(({ partition, offset }) => `${partition}@${offset}`);
 }
 
 for (const transactionVersion of [1, 2] as const) {
   /** Broker 3 coordinates the transactions, and leads no partition of `orders`. */
-  const withTransactions = (options: Options, scenario: (t: Setup) => Promise<void>) =>
+  const withTransactions = (options: Options, scenario: (t: ProducerDeployment) => Promise<void>) =>
     withProducer({ cluster: { topics: TOPICS, transactionVersion } }, async (t) => {
       t.cluster.setCoordinator("t", 3);
       await t.producer.close();

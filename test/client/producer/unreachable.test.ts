@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { connectProducer, type Dial } from "kafka-wire";
 import { FakeCluster, memoryDial, VirtualClock } from "kafka-wire/testing";
-import { scenario } from "../consumer/harness.ts";
+import { scenario } from "../../support/kit.ts";
 
 it("connectProducer names the unreachable advertised address whenever its time runs out", async () => {
   for (let maxBlockMs = 1_000; maxBlockMs < 4_000; maxBlockMs += 111) {

@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import type { Producer } from "kafka-wire";
 import { catchClientError, hang } from "../../support/promises.ts";
-import { type Outcome, placeOn, summarize, toOutcome, withProducer } from "./kit.ts";
+import { type Outcome, placeOn, summarize, toOutcome, withProducer } from "./fixtures.ts";
 import { storedZstd } from "../../interop/stored_zstd.ts";
 
 function detach(bytes: Uint8Array): void {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { parseRedirector } from "kafka-wire";
-import { findIssues } from "./helpers.ts";
+import { findIssues } from "./inputs.ts";
 
 /** Returns each issue as `code@rule`. */
 function findCodes(text: string): string[] {

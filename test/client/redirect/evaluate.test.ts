@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { explainRedirect, OptionsError, parseRedirector } from "kafka-wire";
-import { createInput, type Overrides } from "./helpers.ts";
+import { createInput, type Overrides } from "./inputs.ts";
 
 /** Applies rules to node 1 at b1.internal:9092, with some fields replaced. */
 function evaluate(rules: string, overrides?: Overrides) {

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { explainRedirect, parseRedirector } from "kafka-wire";
-import { words } from "./helpers.ts";
+import { words } from "./inputs.ts";
 
 const LABEL = "a".repeat(63);
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { parseRedirector, type RedirectRule } from "kafka-wire";
-import { findIssues } from "./helpers.ts";
+import { findIssues } from "./inputs.ts";
 
 const WARNING_CODES = ["CIDR_HOST_BITS", "DUPLICATE_CANDIDATE", "COLLAPSE", "IDENTITY_MISMATCH"];
 

@@ -8,7 +8,7 @@ import {
   type RedirectRule,
   type RedirectRules,
 } from "kafka-wire";
-import { createInput, words } from "./helpers.ts";
+import { createInput, words } from "./inputs.ts";
 
 const label = fc.constantFrom("a", "b", "ab", "kafka-1", "svc", "xsvc");
 const name = fc.array(label, { minLength: 1, maxLength: 4 }).map((labels) => labels.join("."));

@@ -1,20 +1,20 @@
 import { describe, expect } from "vitest";
 import type { ConsumerRecord, ForEachBatchOptions, ShareConsumerOptions } from "kafka-wire";
 import { decompressSnappy } from "../../../codec/protocol/records/compression/snappy.ts";
+import { type Deployment, ONE_PARTITION, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
-import { ONE_PARTITION, type Scenario, scenario } from "../consumer/harness.ts";
-import { configure, connect, LOCK_MS, readRest } from "./kit.ts";
+import { configure, connect, LOCK_MS, readRest } from "./fixtures.ts";
 
 const FAILURE = new Error("failed");
 const THREE_LEADERS = { topics: [{ name: "orders", assignments: [[1], [2], [3]] }] };
 
-function countDeliveries(site: Scenario, state: string): number {
+function countDeliveries(site: Deployment, state: string): number {
   return site.cluster.listDeliveries("g", "orders").filter((it) => it.state === state).length;
 }
 
 for (const loop of ["forEachBatch", "batches"]) {
   const start = async (
-    site: Scenario,
+    site: Deployment,
     options: ForEachBatchOptions,
     handle?: (records: ConsumerRecord[]) => unknown,
     consumerOptions?: ShareConsumerOptions,

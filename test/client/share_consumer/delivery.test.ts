@@ -2,11 +2,11 @@ import { describe, expect } from "vitest";
 import { ErrorCode, OptionsError } from "kafka-wire";
 import { ShareFetchServer } from "kafka-wire/messages";
 import { toClientOptions } from "../../../codec/client/properties/read.ts";
+import { ONE_PARTITION, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { catchClientError, hang } from "../../support/promises.ts";
-import { ONE_PARTITION, scenario } from "../consumer/harness.ts";
-import { runRelease } from "../producer/kit.ts";
-import { configure, connect, readRest } from "./kit.ts";
+import { runRelease } from "../producer/fixtures.ts";
+import { configure, connect, readRest } from "./fixtures.ts";
 
 const THREE_LEADERS = { topics: [{ name: "orders", assignments: [[1], [2], [3]] }] };
 
@@ -452,7 +452,7 @@ describe("a share consumer's fetching", () => {
     scenario(`backs off and is stalled while it fails with ${name}`, async (site) => {
       await configure(site);
       site.append(1);
-      const repair = site.fail("ShareFetch", ErrorCode[name], Infinity);
+      const repair = site.fail("ShareFetch", ErrorCode[name], { times: Infinity });
       const { consumer, read, records, requests, events } = await connect(site);
       read();
       await site.until(() => consumer.status().state === "stalled");

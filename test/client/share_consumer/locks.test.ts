@@ -2,13 +2,13 @@ import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { ShareFetchServer, ShareGroupHeartbeatServer } from "kafka-wire/messages";
 import { decompressSnappy } from "../../../codec/protocol/records/compression/snappy.ts";
+import { type Deployment, ONE_PARTITION, scenario } from "../../support/kit.ts";
 import { catchClientError, hang } from "../../support/promises.ts";
-import { allowOnly, OPEN_BY_DEFAULT } from "../admin/kit.ts";
-import { ONE_PARTITION, type Scenario, scenario } from "../consumer/harness.ts";
-import { configure, connect, LOCK_MS, readRest } from "./kit.ts";
+import { allowOnly, OPEN_BY_DEFAULT } from "../admin/grants.ts";
+import { configure, connect, LOCK_MS, readRest } from "./fixtures.ts";
 
 /** Starts a worker whose first delivery takes this long, and waits until it has begun. */
-async function startSlow(site: Scenario, durationMs: number, options = {}) {
+async function startSlow(site: Deployment, durationMs: number, options = {}) {
   site.append(1);
   const worker = await connect(site, options);
   const reading = worker.read(() => worker.records.length === 1 && site.sleep(durationMs));

@@ -1,10 +1,10 @@
 import { describe, expect } from "vitest";
 import type { ConsumerRecord } from "kafka-wire";
 import { ErrorCode, ShareFetchServer } from "kafka-wire/messages";
+import { type Deployment, ONE_PARTITION, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { catchClientError, hang } from "../../support/promises.ts";
-import { ONE_PARTITION, type Scenario, scenario } from "../consumer/harness.ts";
-import { configure, connect, readRest } from "./kit.ts";
+import { configure, connect, readRest } from "./fixtures.ts";
 
 const THREE_LEADERS = { topics: [{ name: "orders", assignments: [[1], [2], [3]] }] };
 const ONE_LEADER = { topics: [{ name: "orders", assignments: [[1], [1], [1]] }] };
@@ -13,7 +13,7 @@ const EXPLICIT = { acknowledgementMode: "explicit" } as const;
 const FAILURE = new Error("failed");
 
 /** Makes the brokers report an earlier delivery for each mention of an offset of a partition. */
-function redeliver(site: Scenario, offsets: readonly number[], index = 0): void {
+function redeliver(site: Deployment, offsets: readonly number[], index = 0): void {
   site.on(ShareFetchServer, (request, next) => {
     const response = structuredClone(next(request)!);
     for (const partition of response?.responses.flatMap(({ partitions }) => partitions) ?? []) {
@@ -32,7 +32,7 @@ function redeliver(site: Scenario, offsets: readonly number[], index = 0): void 
 }
 
 /** While `reachesBacklog` handles offset 50, the offsets 51 to 59 are fetched ahead. */
-async function connectToBacklog(site: Scenario, options = {}) {
+async function connectToBacklog(site: Deployment, options = {}) {
   await configure(site);
   site.append(51);
   redeliver(site, [57, 58]);
@@ -46,7 +46,7 @@ async function connectToBacklog(site: Scenario, options = {}) {
   return { ...worker, reachesBacklog, later: () => worker.deliveries().slice(51) };
 }
 
-function countUnseen(site: Scenario, seen: readonly ConsumerRecord[]): number {
+function countUnseen(site: Deployment, seen: readonly ConsumerRecord[]): number {
   return site.cluster.listDeliveries("g", "orders").filter(({ partition, offset, state }) =>
     state === "exhausted" && !seen.some((it) => it.partition === partition && it.offset === offset)
   ).length;
@@ -340,7 +340,7 @@ describe("a share consumer whose for await loop ends early", () => {
 describe("a share consumer's for await loop", () => {
   /** Connects a consumer, and runs a loop until it closes. */
   async function iterate(
-    site: Scenario,
+    site: Deployment,
     handle?: (record: ConsumerRecord) => unknown,
     options = {},
   ) {
@@ -358,7 +358,7 @@ describe("a share consumer's for await loop", () => {
 
   /** Makes the leader of a partition fail each request for records. Returns what repairs it. */
   function failLeader(
-    site: Scenario,
+    site: Deployment,
     partitionIndex: number,
     scope: "partition" | "session",
   ): () => void {

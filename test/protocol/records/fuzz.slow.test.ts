@@ -19,7 +19,7 @@ import { toHex } from "../../support/hex.ts";
 import { Random } from "../../support/random.ts";
 import { decompressors } from "./decompressors.ts";
 import { logFile } from "./files.ts";
-import { batchesIn, readEvents } from "./segment_helpers.ts";
+import { batchesIn, readEvents } from "./segment_events.ts";
 import { outcome, readSingleBatch, referenceBatches, withBlock } from "./reference_batches.ts";
 
 const { twoRecords } = referenceBatches;

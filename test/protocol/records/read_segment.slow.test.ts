@@ -11,7 +11,7 @@ import {
   second,
   third,
   warningsIn,
-} from "./segment_helpers.ts";
+} from "./segment_events.ts";
 
 const SCAN_LIMIT = 2 ** 28;
 

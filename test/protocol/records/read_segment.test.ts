@@ -23,7 +23,7 @@ import {
   summarizeLog,
   third,
   warningsIn,
-} from "./segment_helpers.ts";
+} from "./segment_events.ts";
 
 describe("readSegment()", () => {
   it("numbers its events and emits each batch before its records", async () => {

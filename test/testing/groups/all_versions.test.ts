@@ -12,7 +12,7 @@ import {
   SyncGroup,
 } from "kafka-wire/messages";
 import { FakeBroker } from "kafka-wire/testing";
-import { GROUP_APIS, GroupHarness, groupId, topicId } from "./harness.ts";
+import { GROUP_APIS, GroupHarness, groupId, topicId } from "./group_harness.ts";
 
 const STABLE = { groups: [{ groupId, groupState: "Stable" }] };
 

@@ -7,7 +7,7 @@ import {
   groupId,
   REBALANCE_TIMEOUT_MS,
   SESSION_TIMEOUT_MS,
-} from "./harness.ts";
+} from "./group_harness.ts";
 
 describe("A classic group", () => {
   it("requires a member ID from JoinGroup v4, and waits for members that have received one", () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { ConsumerGroupDescribe, CreatePartitions, ErrorCode } from "kafka-wire/messages";
 import { LONGEST_STRING } from "../requests.ts";
-import { GroupHarness, groupId, REBALANCE_TIMEOUT_MS, topicId } from "./harness.ts";
+import { GroupHarness, groupId, REBALANCE_TIMEOUT_MS, topicId } from "./group_harness.ts";
 
 const own = (...partitions: number[]) => ({ topicPartitions: [{ topicId, partitions }] });
 

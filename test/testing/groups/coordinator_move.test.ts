@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { CoordinatorType, ErrorCode, FindCoordinator } from "kafka-wire/messages";
 import { FakeCluster } from "kafka-wire/testing";
 import { call } from "../requests.ts";
-import { GroupHarness, groupId, ORDERS, SESSION_TIMEOUT_MS } from "./harness.ts";
+import { GroupHarness, groupId, ORDERS, SESSION_TIMEOUT_MS } from "./group_harness.ts";
 
 const { NONE, NOT_COORDINATOR, UNKNOWN_MEMBER_ID } = ErrorCode;
 

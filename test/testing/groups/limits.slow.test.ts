@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { ErrorCode, OffsetCommit, OffsetDelete } from "kafka-wire/messages";
 import { FakeBroker } from "kafka-wire/testing";
 import { ClassicGroup } from "../../../codec/testing/groups/classic_group.ts";
-import { GroupHarness, topicId } from "./harness.ts";
+import { GroupHarness, topicId } from "./group_harness.ts";
 
 describe("The group coordinator", () => {
   it("forgets the least recently used empty group when it has 10,000 groups", () => {

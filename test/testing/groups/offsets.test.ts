@@ -7,7 +7,7 @@ import {
   OffsetFetch,
 } from "kafka-wire/messages";
 import { FakeCluster } from "kafka-wire/testing";
-import { GroupHarness, groupId, ORDERS } from "./harness.ts";
+import { GroupHarness, groupId, ORDERS } from "./group_harness.ts";
 
 const staged = { topic: "orders", partition: 0, offset: 9n, leaderEpoch: -1, metadata: "" };
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { ConfigResourceType, ErrorCode, OffsetCommit } from "kafka-wire/messages";
 import { FakeBroker, type FakeConfigs } from "kafka-wire/testing";
-import { GroupHarness, groupId, ORDERS, topicId } from "./harness.ts";
+import { GroupHarness, groupId, ORDERS, topicId } from "./group_harness.ts";
 
 function createGroup(defaultConfigs: FakeConfigs): GroupHarness {
   return new GroupHarness(new FakeBroker({ topics: [ORDERS], defaultConfigs }));

@@ -13,7 +13,7 @@ import {
 } from "kafka-wire/messages";
 import { FakeCluster, type FakeConfigs, memoryDial, VirtualClock } from "kafka-wire/testing";
 import { AcknowledgeType } from "../../../codec/protocol/enums.ts";
-import { GroupHarness, groupId, ORDERS, topicId } from "./harness.ts";
+import { GroupHarness, groupId, ORDERS, topicId } from "./group_harness.ts";
 
 const { ACCEPT, GAP, REJECT, RELEASE, RENEW } = AcknowledgeType;
 const LOCK_MS = 30_000;

@@ -5,7 +5,7 @@ import {
   decodeAssignment,
   encodeAssignment,
 } from "../../../codec/protocol/consumer/consumer_protocol.ts";
-import { GroupHarness, groupId, ORDERS, topicId } from "./harness.ts";
+import { GroupHarness, groupId, ORDERS, topicId } from "./group_harness.ts";
 
 /** Starts to wait. `getOutcome` returns "stable", the error message, or "waiting". */
 function setUp(members?: number) {

@@ -10,10 +10,10 @@ import { consumeCommand } from "../../../codec/tools/cli/commands/consume.ts";
 import { groupsCommand } from "../../../codec/tools/cli/commands/groups.ts";
 import type { CliIo } from "../../../codec/tools/cli/io.ts";
 import { Output } from "../../../codec/tools/cli/output.ts";
-import { allowOnly, OPEN_BY_DEFAULT } from "../../client/admin/kit.ts";
-import { type Scenario, scenario } from "../../client/consumer/harness.ts";
-import { runRelease } from "../../client/producer/kit.ts";
-import { configure, connect } from "../../client/share_consumer/kit.ts";
+import { allowOnly, OPEN_BY_DEFAULT } from "../../client/admin/grants.ts";
+import { runRelease } from "../../client/producer/fixtures.ts";
+import { configure, connect } from "../../client/share_consumer/fixtures.ts";
+import { type Deployment, scenario } from "../../support/kit.ts";
 import { Network } from "../../support/network.ts";
 import { splitLines } from "./run_cli.ts";
 
@@ -23,14 +23,14 @@ const SECONDS = 9_000;
 const ALL = ["0a", "0b", "0c", "1a", "1b", "1c", "2a", "2b", "2c"];
 
 /** Appends `ALL`, and gives the group "g" a lag of 2 in each partition. */
-async function fill(site: Scenario): Promise<void> {
+async function fill(site: Deployment): Promise<void> {
   site.cluster.setCoordinator("g", 1);
   for (const value of ALL) site.cluster.appendRecords("orders", [{ value, partition: +value[0]! }]);
   await (await site.connectAdmin()).resetOffsets("g", { topic: "orders", to: 1n });
 }
 
 /** Creates groups with a lag of 3, on all brokers. */
-async function createGroups(site: Scenario, count: number): Promise<void> {
+async function createGroups(site: Deployment, count: number): Promise<void> {
   const admin = await site.connectAdmin();
   const topics = [{ name: "orders", partitions: [{ partitionIndex: 0, committedOffset: 0n }] }];
   await Promise.all(Array.from({ length: count }, (_, i) => {
@@ -41,7 +41,7 @@ async function createGroups(site: Scenario, count: number): Promise<void> {
 }
 
 /** Unlike `runCli`, it imports nothing on demand, during which virtual time would run ahead. */
-async function run(site: Scenario, line: string, overrides: Partial<CliIo> = {}) {
+async function run(site: Deployment, line: string, overrides: Partial<CliIo> = {}) {
   const { clock, cluster, link } = site;
   const network = new Network(cluster.brokers, { clock });
   network.setLink(link);
@@ -69,7 +69,7 @@ async function run(site: Scenario, line: string, overrides: Partial<CliIo> = {})
 
 for (const [outage, cause] of [["stop", "no leader"], ["freeze", "has not responded"]] as const) {
   describe(`after a ${outage} of one broker`, () => {
-    const runPartly = async (site: Scenario, line: string) => {
+    const runPartly = async (site: Deployment, line: string) => {
       await fill(site);
       site.cluster[outage](2);
       const { status, lines, lastError, durationMs } = await run(site, line);
@@ -200,7 +200,7 @@ describe("consume --until-end", () => {
 
 describe("consume, behind an open transaction", () => {
   /** Writes "a", a transaction with "b" that stays open for a while, and "c". */
-  async function open(site: Scenario, durationMs: number): Promise<void> {
+  async function open(site: Deployment, durationMs: number): Promise<void> {
     site.cluster.appendRecords("orders", ["a"]);
     const producer = await site.connectProducer({ transactionalId: "t" });
     await new Promise<void>((resolve) => {

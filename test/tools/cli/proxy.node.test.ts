@@ -16,8 +16,8 @@ import { DescribeConfigs, IncrementalAlterConfigs, SaslHandshake } from "kafka-w
 import { startCluster, type StartClusterOptions } from "kafka-wire/testing";
 import { readPem } from "../../client/dialers/loopback.ts";
 import { eventually } from "../../interop/eventually.ts";
+import { findFixedPort, toFrame } from "../../proxy/scripted_proxy.ts";
 import { findFreeEndpoint, Listener, Peer } from "../../support/sockets.ts";
-import { findFixedPort, toFrame } from "../../proxy/harness.ts";
 import { runCli } from "./run_cli.ts";
 
 const PASSWORD = "top-secret";

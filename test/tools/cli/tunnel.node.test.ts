@@ -9,8 +9,8 @@ import { FakeBroker, memoryDial, startCluster } from "kafka-wire/testing";
 import { MAX_MESSAGE_BYTES } from "../../../codec/client/dialers/web_socket_dialer.ts";
 import { startTunnel, type Tunnel } from "../../../codec/tools/cli/tunnel/server.ts";
 import { eventually } from "../../interop/eventually.ts";
-import { request, shortenTimers } from "../../proxy/harness.ts";
 import { readPem } from "../../client/dialers/loopback.ts";
+import { request, shortenTimers } from "../../proxy/scripted_proxy.ts";
 import { runCli } from "./run_cli.ts";
 import { listen } from "./socket_cluster.ts";
 

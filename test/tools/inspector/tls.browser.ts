@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { expect } from "vitest";
 import { findApi } from "../../../codec/protocol/frame/headers.ts";
+import { readItems, selectPackets } from "../../capture/files/read_items.ts";
 import { decodeAll, selectMessages } from "../../capture/support/events.ts";
 import {
   findLeakedSecrets,
@@ -16,7 +17,6 @@ import {
   pcapngFile,
   secretsBlock,
 } from "../../support/capture_writer.ts";
-import { readItems, selectPackets } from "../../capture/files/helpers.ts";
 import { browserTest, openInspector } from "./inspector_page.ts";
 
 const SASL_PLAIN = `${TLS_CAPTURES}/tls13-aes128gcm-sasl-plain-aiokafka`;

@@ -8,7 +8,7 @@ import type { MetadataResponseInit } from "../../codec/protocol/messages/metadat
 import { type RunningProxy, startProxy, type StartProxyOptions } from "../../codec/proxy/mod.ts";
 import { Listener, Peer } from "../support/sockets.ts";
 
-export interface Harness {
+export interface ScriptedProxy {
   readonly proxy: RunningProxy;
   readonly listener: Listener;
   /** The messages of the errors that the proxy has reported. */
@@ -17,8 +17,8 @@ export interface Harness {
   connect(port?: number): Promise<[client: Peer, broker: Peer]>;
 }
 
-/** Starts a harness that is stopped when the test ends. */
-export async function startHarness(options: StartProxyOptions = {}): Promise<Harness> {
+/** Starts a proxy and a listener, which are stopped when the test ends. */
+export async function startScriptedProxy(options: StartProxyOptions = {}): Promise<ScriptedProxy> {
   const listener = await Listener.start();
   const errors: string[] = [];
   const proxy = await startProxy({

@@ -47,7 +47,7 @@ export function times(session?: string | number, heartbeat?: string | number): V
 }
 
 /** An `EffectiveConfig` whose methods return the resulting events. */
-export class Harness {
+export class ConfigHarness {
   readonly config: EffectiveConfig;
   /** Every event so far. */
   readonly events: { readonly type: string }[] = [];
@@ -88,8 +88,8 @@ export function startActive(
   role: Role,
   client: Values = {},
   config: StaticConfig = STATIC,
-): Harness {
-  const harness = new Harness(role, config);
+): ConfigHarness {
+  const harness = new ConfigHarness(role, config);
   harness.respond(client);
   return harness;
 }

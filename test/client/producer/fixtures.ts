@@ -1,6 +1,5 @@
 // A producer on a fake cluster in virtual time, and ways to observe and disturb it.
 
-import { expect } from "vitest";
 import {
   ClientError,
   type ClientEvent,
@@ -15,35 +14,36 @@ import { type ProduceRequest, ProduceServer } from "kafka-wire/messages/produce"
 import { type Batch, readBatches } from "kafka-wire/records";
 import type { FakeBroker, FakeClusterOptions } from "kafka-wire/testing";
 import { MAX_VERSIONS, RELEASES } from "../../fixtures/old_brokers.ts";
-import { Deployment } from "../../support/deployment.ts";
+import { Deployment, ONE_PARTITION } from "../../support/kit.ts";
 import type { Network, SeenRequest } from "../../support/network.ts";
 
-export type ErrorName = keyof typeof ErrorCode;
-export type Options = ProducerOptions & { readonly cluster?: FakeClusterOptions };
+export type Options = Partial<ProducerOptions> & { readonly cluster?: FakeClusterOptions };
 
 export const ORDER = { topic: "orders", value: "a" };
 export const MISTAKE = new Error("mistake");
 export const NO_CREATION = { defaultConfigs: { "auto.create.topics.enable": "false" } };
 export const AUTO_CREATION = { defaultConfigs: { "auto.create.topics.enable": "true" } };
 
-/** Runs a scenario with a connected producer, and checks that closing leaves nothing behind. */
+/** Runs a scenario with a connected producer. */
 export async function withProducer(
   { cluster, ...options }: Options,
-  scenario: (setup: Setup) => Promise<void>,
+  scenario: (t: ProducerDeployment) => Promise<void>,
 ): Promise<void> {
-  const setup = new Setup(cluster);
-  await setup.run(async () => {
-    setup.producer = await setup.connectProducer(options);
-    await scenario(setup);
+  await new ProducerDeployment(cluster).run(async (t) => {
+    t.producer = await t.connectProducer(options);
+    await scenario(t);
   });
-  await setup.clock.advance(10);
-  for (const network of setup.networks.values()) {
-    expect(network.countLeaks()).toEqual({ timers: 0, dials: 0, sockets: 0 });
-  }
 }
 
-export class Setup extends Deployment {
+/** By default, `orders` has one partition. */
+export class ProducerDeployment extends Deployment {
   producer!: Producer;
+  /** A waiting producer is cheap, and several of its timeouts are minutes long. */
+  override limitMs = 3_600_000;
+
+  constructor(options: FakeClusterOptions = {}) {
+    super({ ...ONE_PARTITION, ...options });
+  }
 
   get network(): Network {
     return this.networks.get(this.producer)!;
@@ -74,8 +74,7 @@ export class Setup extends Deployment {
 
   /** Returns the producer's requests of one API, in the order of their arrival. */
   listRequests(api: string): SeenRequest[] {
-    return this.network.sockets.flatMap(({ requests }) => requests)
-      .filter(({ apiName }) => apiName === api).sort((a, b) => a.atMs - b.atMs);
+    return this.network.listRequests(api);
   }
 
   /** Returns the batches that the brokers have received for a partition. */
@@ -92,11 +91,6 @@ export class Setup extends Deployment {
       .join(" ");
   }
 
-  /** Makes the next request fail. Returns a function that removes the fault. */
-  fail(api: string, name: ErrorName, more?: { times?: number; applied?: boolean }): () => void {
-    return this.cluster.injectFault({ kind: "error", api, errorCode: ErrorCode[name], ...more });
-  }
-
   /** Overrides fields of each partition's result in Produce responses. */
   editResults(edit: (partition: number) => object | undefined): void {
     for (const broker of this.cluster.brokers) {
@@ -108,12 +102,6 @@ export class Setup extends Deployment {
         return response;
       });
     }
-  }
-
-  /** Delivers the responses that `network.held` has held back, and holds no more. */
-  release(): void {
-    this.network.held.clear();
-    for (const socket of this.network.listOpenSockets()) socket.release();
   }
 }
 
@@ -133,7 +121,7 @@ export function summarize(error: unknown): string {
 
 /** Sends records, and returns the partitions that they are written to. */
 export async function findPartitions(
-  t: Setup,
+  t: ProducerDeployment,
   records: Partial<ProducerRecord>[],
 ): Promise<number[]> {
   const results = await Promise.all(records.map((it) => t.producer.send({ ...ORDER, ...it })));

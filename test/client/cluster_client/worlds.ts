@@ -1,4 +1,5 @@
-// Helpers for the tests of the promise clients, which run on the simulated network.
+// A `BrokerClient` or a `ClusterClient` whose brokers, sockets and clock a test moves step by step.
+// Tests that only need working clients use support/kit.ts.
 
 import { expect } from "vitest";
 
@@ -19,6 +20,7 @@ import { FakeBroker, FakeCluster, type VirtualClock } from "kafka-wire/testing";
 import type { BaseClient } from "../../../codec/client/cluster_client/client.ts";
 import type { MachineEvent } from "../../../codec/client/cluster_client/events.ts";
 import type { FakeNodeOptions } from "../../../codec/testing/node_options.ts";
+import { ClientLog } from "../../support/failure_report.ts";
 import { Network, type Socket } from "../../support/network.ts";
 import { catchRejection, nextTurn, track, type Tracked } from "../../support/promises.ts";
 
@@ -54,8 +56,6 @@ export const ADDRESS = "10.0.0.1";
 
 /** Options without jitter: every backoff is 50 ms and every setup timeout is 10 s. */
 const NO_JITTER = { reconnectBackoffMs: 50, socketConnectionSetupTimeoutMaxMs: 10_000, seed: 1 };
-/** Keeps warnings out of the output of the tests. */
-const QUIET = { onEvent() {} };
 
 /** Returns a network on which every address leads to one broker. Its `Echo` responses are held. */
 export function createNetwork(broker: FakeBroker = new FakeBroker()): Network {
@@ -82,14 +82,15 @@ export async function connecting(
   network: Network = createNetwork(),
 ): Promise<Attempt> {
   const { clock, clientClock, dial } = network;
-  const promise = connectBroker({
+  const log = new ClientLog("Broker client", network);
+  const promise = log.follow(connectBroker({
     ...ADVERTISED,
     ...NO_JITTER,
-    ...QUIET,
+    onEvent: log.record,
     dialer: dial,
     clock: clientClock,
-    ...options,
-  });
+    ...log.tap(options),
+  }));
   const attempt = { clock, network, connecting: track(promise) };
   await clock.advance(0);
   return attempt;
@@ -202,14 +203,15 @@ export class ClusterWorld {
   /** Calls `connectCluster` without advancing the clock. */
   connecting(options: Partial<ClusterClientOptions> = {}): Promise<ClusterClient> {
     const { dial: dialer, clientClock: clock } = this.network;
-    return connectCluster({
+    const log = new ClientLog("Cluster client", this.network);
+    return log.follow(connectCluster({
       bootstrapServers: SERVERS,
       ...NO_JITTER,
-      ...QUIET,
+      onEvent: log.record,
       dialer,
       clock,
-      ...options,
-    });
+      ...log.tap(options),
+    }));
   }
 
   /** Connects the client. */

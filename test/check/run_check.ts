@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { checkCluster, type CheckOptions } from "kafka-wire/check";
-import type { Scenario } from "../client/consumer/harness.ts";
+import type { Deployment } from "../support/kit.ts";
 import { Network } from "../support/network.ts";
 
 /** The requests that change nothing. */
@@ -13,7 +13,7 @@ const READS =
  * for each step, with the severity and all texts of a finding.
  */
 export async function check(
-  site: Scenario,
+  site: Deployment,
   options: CheckOptions = {},
   prepare: (network: Network) => void = () => {},
 ) {
@@ -43,7 +43,7 @@ export async function check(
 
 /** Appends a record to a partition of `orders` at this interval. */
 export async function produce(
-  site: Scenario,
+  site: Deployment,
   intervalMs: number,
   { partition = 0, durationMs = 30_000 } = {},
 ): Promise<void> {

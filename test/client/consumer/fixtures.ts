@@ -1,0 +1,50 @@
+// The options, batches and faults that the tests of the consumer share.
+
+import { describe } from "vitest";
+import { type ConsumerOptions, ErrorCode } from "kafka-wire";
+import { type BatchInit, encodePlainBatch } from "kafka-wire/records";
+import { V2_HEADER_SIZE } from "../../../codec/protocol/records/layout.ts";
+import type { Deployment } from "../../support/kit.ts";
+
+export const EAGER = { groupId: "g" } as const;
+export const COOPERATIVE: ConsumerOptions = {
+  groupId: "g",
+  partitionAssignmentStrategy: ["cooperative-sticky"],
+};
+export const KIP_848 = { groupId: "g", groupProtocol: "consumer" } as const;
+export const MANUAL = { ...EAGER, enableAutoCommit: false };
+export const RARE_COMMITS = { autoCommitIntervalMs: 100_000 };
+export const LOADING = ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
+
+/** Registers tests for each way of rebalancing. */
+export function describeGroups(subject: string, body: (group: ConsumerOptions) => void): void {
+  const groups = { eager: EAGER, cooperative: COOPERATIVE, "KIP-848": KIP_848 };
+  for (const [name, group] of Object.entries(groups)) {
+    describe(`${subject} (${name})`, () => body(group));
+  }
+}
+
+/** Encodes a batch with empty records at these offsets. */
+export function encodeOffsets(offsets: number[], init?: Partial<BatchInit>): Uint8Array {
+  const records = offsets.map((offset) => ({ offset: BigInt(offset), timestamp: 0n }));
+  return encodePlainBatch({ baseOffset: records[0]?.offset ?? 0n, records, ...init });
+}
+
+/** Returns the records of a batch without its header, as a decompressor would. */
+export function encodeRecords(records: BatchInit["records"]): Uint8Array {
+  return encodePlainBatch({ records }).subarray(V2_HEADER_SIZE);
+}
+
+/** Deletes `orders`, and creates it again with one partition of `count` records. */
+export function replaceTopic(t: Deployment, count: number): void {
+  t.cluster.deleteTopic("orders");
+  t.cluster.createTopic({ name: "orders" });
+  t.append(count);
+}
+
+/** Makes the outcome of the next transaction unknown to its producer. */
+export function obscureOutcome(t: Deployment, applied: boolean): void {
+  const errorCode = ErrorCode.REQUEST_TIMED_OUT;
+  t.cluster.injectFault({ kind: "error", api: "EndTxn", errorCode, applied });
+  t.fail("EndTxn", ErrorCode.TRANSACTION_ABORTABLE);
+}
