@@ -210,7 +210,7 @@ describe("checkCluster's group steps", () => {
 
   scenario("find a rebalance that does not end", async (site) => {
     const first = await site.start(EAGER);
-    await site.until(() => first.owned.length === 2);
+    await site.untilEqual(() => first.owned.length, 2);
     first.isolate();
     await site.start(EAGER);
     await site.sleep(500);

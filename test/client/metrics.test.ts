@@ -87,7 +87,7 @@ describe("consumer.metrics", () => {
   scenario("counts a commit that is retried once, and one that fails as an error", async (t) => {
     t.append(1);
     const { consumer, records } = await t.start(MANUAL);
-    await t.until(() => records.length === 1);
+    await t.untilEqual(() => records.length, 1);
     t.fail("OffsetCommit", ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
     await consumer.commit();
     t.fail("OffsetCommit", ErrorCode.OFFSET_METADATA_TOO_LARGE);

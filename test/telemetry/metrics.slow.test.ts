@@ -94,7 +94,7 @@ describe("registerMetrics", () => {
     const scrape = register();
     t.append(1);
     const reader = await t.start({ clientId: "stall" }, hang);
-    await t.until(() => reader.records.length === 1);
+    await t.untilEqual(() => reader.records.length, 1);
     reader.isolate();
     await t.sleep(15_000);
     expect(await scrape('"stall"', "_clients", "} 1")).toEqual([expect.stringMatching("stalled")]);

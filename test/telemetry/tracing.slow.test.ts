@@ -61,7 +61,7 @@ describe("enableTracing", () => {
       tracer.startSpan(`query ${record.partition}`).end();
       await producer.send(record.toProducerRecord("refunds"));
     }, 2);
-    await t.until(() => listSpans("process orders").length === 2);
+    await t.untilEqual(() => listSpans("process orders").length, 2);
 
     const sends = listSpans("send orders");
     expect(sends.map((it) => it.parentSpanContext?.spanId)).toEqual([

@@ -84,7 +84,7 @@ describeGroups("describeGroup", (group) => {
     await commit(site, 3n);
     const reader = await site.connect({ ...group, clientId: "shop", enableAutoCommit: false });
     reader.read();
-    await site.until(() => reader.owned.length === 2);
+    await site.untilEqual(() => reader.owned.length, 2);
     await site.sleep(2_000);
     const admin = await site.connectAdmin();
     const type = group.groupProtocol ?? "classic";
@@ -111,7 +111,7 @@ describeGroups("describeGroup", (group) => {
   scenario("is refused a reset and a deletion until its members have stopped", async (site) => {
     site.append(5);
     const reader = await site.start(group);
-    await site.until(() => site.committed() === 5);
+    await site.untilEqual(() => site.committed(), 5);
     const admin = await site.connectAdmin();
     const reset = () => admin.resetOffsets("g", { topic: "orders", to: "start" });
     for (

@@ -89,7 +89,7 @@ describe("a failure that repeats", () => {
       const onEvent = (event: ClientEvent) => events.push(event);
       const reader = await t.start({ groupId: "g", ...repeats === "limited" && { onEvent } });
       if (repeats === "all") events = t.events.get(reader.consumer)!;
-      await t.until(() => reader.owned.length === 2);
+      await t.untilEqual(() => reader.owned.length, 2);
       const repairs = t.cluster.brokers.map((it) =>
         it.injectFault({ kind: "refuse", times: Infinity })
       );
@@ -97,7 +97,7 @@ describe("a failure that repeats", () => {
       await t.sleep(outageMs);
       for (const repair of repairs) repair();
       t.append(1);
-      await t.until(() => reader.records.length === 1);
+      await t.untilEqual(() => reader.records.length, 1);
       await t.sleep(1_000);
     });
     return events;

@@ -17,7 +17,7 @@ describe("A batch of a backlog that arrives slowly", () => {
     void consumer.forEachBatch(([first]) => {
       if (!firstMs.has(first!.partition)) firstMs.set(first!.partition, t.clock.nowMs() - startMs);
     }, { maxRecords: 60, maxWaitMs: 1_000, concurrency: 4 });
-    await t.until(() => firstMs.size === 4);
+    await t.untilEqual(() => firstMs.size, 4);
     expect(Math.max(...firstMs.values())).toBeLessThan(2_000);
     // A response that is still on its way after `close` would count as a leak.
     network.jittersMs = [0];
@@ -70,7 +70,7 @@ describe("A batch that is waiting to fill", () => {
     }, { maxRecords: 25, maxWaitMs: 10_000 });
     await t.sleep(500);
     t.append(25, 1, { bytes: 15_000 });
-    await t.until(() => records.length === 50, 30_000);
+    await t.untilEqual(() => records.length, 50, 30_000);
     consumer.resume(P0);
     await t.until(() => records.length > 50, 1_000);
   }, ONE_BROKER);
@@ -87,7 +87,7 @@ describe("A batch that is retried again and again", () => {
     });
     await t.sleep(4_000);
     t.append(1, 1);
-    await t.until(() => records.length === 1, 1_000);
+    await t.untilEqual(() => records.length, 1, 1_000);
   });
 });
 
@@ -102,7 +102,7 @@ describe("A retried batch", () => {
       if (own[0]?.offset !== 0n) return;
       if (timesMs.push(t.clock.nowMs()) < 6) consumer.retry(own, { delayMs: 300 });
     }, { maxWaitMs: 2_000, concurrency: 2 });
-    await t.until(() => timesMs.length === 6);
+    await t.untilEqual(() => timesMs.length, 6);
     expect(timesMs.at(-1)! - timesMs[0]!).toBeLessThan(2_000);
     network.jittersMs = [0];
   }, ONE_BROKER);

@@ -55,7 +55,7 @@ for (const loop of ["forEachBatch", "batches"] as const) {
         t.append(1, partition);
         await t.sleep(400);
       }
-      await t.until(() => batches.length === 2);
+      await t.untilEqual(() => batches.length, 2);
       expect(batches).toEqual([["0:0", "0:1", "1:0"], ["1:1"]]);
       expect(startsMs[0]! - firstMs).toBeGreaterThanOrEqual(1_000);
       expect(startsMs[0]! - firstMs).toBeLessThan(1_100);
@@ -110,7 +110,7 @@ for (const loop of ["forEachBatch", "batches"] as const) {
       const { sizes } = read(t, consumer, LONG_WAIT, () => t.sleep(1_000), loop);
       await t.sleep(5_000);
       const next = await t.start(group);
-      await t.until(() => next.owned.length === 1);
+      await t.untilEqual(() => next.owned.length, 1);
       await t.sleep(2_000);
       expect([sizes(), next.records]).toEqual([[4], []]);
     });
@@ -125,7 +125,7 @@ describe("the wait for a batch", () => {
       if (startsMs.length === 1) t.append(1);
       return t.sleep(3_000);
     });
-    await t.until(() => startsMs.length === 2);
+    await t.untilEqual(() => startsMs.length, 2);
     expect(startsMs[1]! - startsMs[0]!).toBeLessThan(3_100);
   });
 
@@ -316,7 +316,7 @@ describe("forEachBatch", () => {
     t.append(1, 1);
     await t.sleep(1_000);
     expect(batches).toEqual([["0:0"], ["1:0"]]);
-    await t.until(() => batches.length === 3);
+    await t.untilEqual(() => batches.length, 3);
   });
 
   scenario("reaches a backlog although live records could fill every batch", async (t) => {
@@ -345,7 +345,7 @@ describe("forEachBatch", () => {
       await t.until(() => doomed.signal.aborted);
       throw FAILURE;
     });
-    await t.until(() => t.committed() === 2);
+    await t.untilEqual(() => t.committed(), 2);
     expect(sizes()).toEqual([3, 2]);
     expect(reader.events("handlerFailed")).toMatchObject([
       { level: "debug", message: expect.stringMatching(/in a batch of 3 records/) },

@@ -7,7 +7,7 @@ import { describeGroups, EAGER, LOADING, MANUAL, replaceTopic } from "./fixtures
 
 async function join(t: Deployment, options: ConsumerOptions = MANUAL) {
   const reader = await t.start(options);
-  await t.until(() => reader.consumer.status().state === "running");
+  await t.untilEqual(() => reader.consumer.status().state, "running");
   return reader;
 }
 
@@ -15,7 +15,7 @@ describe("commitOffsets", () => {
   scenario("stores the offsets and their metadata in one request, without an epoch", async (t) => {
     t.append(5);
     const reader = await join(t);
-    await t.until(() => reader.records.length === 5);
+    await t.untilEqual(() => reader.records.length, 5);
     await reader.consumer.commitOffsets([{ ...P0, offset: 3n, metadata: "é" }, {
       ...P1,
       offset: 9n,
@@ -41,7 +41,7 @@ describe("commitOffsets", () => {
   scenario("does not keep a later commit from going back, or forward again", async (t) => {
     t.append(3);
     const { consumer, records } = await join(t);
-    await t.until(() => records.length === 3);
+    await t.untilEqual(() => records.length, 3);
     const committed = [];
     for (const offset of [50n, 1n]) {
       await consumer.commitOffsets([{ ...P0, offset }]);
@@ -54,7 +54,7 @@ describe("commitOffsets", () => {
   scenario("gives way to a later commit of a record in the same request", async (t) => {
     t.append(3);
     const { consumer, records } = await join(t);
-    await t.until(() => records.length === 3);
+    await t.untilEqual(() => records.length, 3);
     await Promise.all([
       consumer.commitOffsets([{ ...P0, offset: 50n }]),
       consumer.commit(records[2]),
@@ -82,7 +82,7 @@ describe("commitOffsets", () => {
   scenario("fails if the topic is replaced while it is being retried", async (t) => {
     t.append(5);
     const { consumer, records } = await join(t, { ...MANUAL, metadataMaxAgeMs: 1_000 });
-    await t.until(() => records.length === 5);
+    await t.untilEqual(() => records.length, 5);
     const heal = t.fail("OffsetCommit", LOADING, { times: Infinity });
     const outcome = consumer.commitOffsets([{ ...P0, offset: 5n }]).catch((error) => error);
     replaceTopic(t, 8);
@@ -113,7 +113,7 @@ describe("commitOffsets", () => {
   scenario("says what is wrong with its arguments or the options", async (t) => {
     t.append(1);
     const { consumer, records } = await join(t);
-    await t.until(() => records.length === 1);
+    await t.untilEqual(() => records.length, 1);
     const valid = { ...P0, offset: 1n };
     const misuses: [Consumer, unknown, RegExp][] = [
       [consumer, [{ ...P0, offset: "1" }], /offset.*bigint/],
@@ -159,7 +159,7 @@ describeGroups("onPartitionsAssigned", (group) => {
     expect(reader.owned).toEqual([]);
     expect(() => reader.consumer.seek(P0, 0n)).toThrow(/not assigned/);
     heal();
-    await t.until(() => reader.records.length === 2);
+    await t.untilEqual(() => reader.records.length, 2);
     expect([calls, reader.offsets(0), reader.offsets(1)]).toEqual([["0@5,1@undefined"], [5], [2]]);
   });
 
@@ -170,7 +170,7 @@ describeGroups("onPartitionsAssigned", (group) => {
     const a = await t.start({ ...group, ...seekIfNew(calls) });
     await t.until(() => a.requests("OffsetFetch").length > 0);
     const b = await t.start(group);
-    await t.until(() => b.owned.length === 1, 10_000);
+    await t.untilEqual(() => b.owned.length, 1, 10_000);
     expect(await t.measure(a.consumer.close())).toBeLessThan(500);
     expect([calls, t.committed(0), t.committed(1)]).toEqual([[], 5, undefined]);
   });
@@ -181,7 +181,7 @@ describe("onPartitionsAssigned", () => {
     t.append(4);
     t.setCommitted(0, 1);
     const reader = await t.start({ ...EAGER, autoOffsetReset: "none", ...seekIfNew([]) });
-    await t.until(() => t.committed() === 4);
+    await t.untilEqual(() => t.committed(), 4);
     expect(reader.offsets()).toEqual([2, 3]);
   });
 
@@ -194,7 +194,7 @@ describe("onPartitionsAssigned", () => {
     t.fail("Heartbeat", ErrorCode.UNKNOWN_MEMBER_ID);
     await t.until(() => reader.requests("JoinGroup").length > joinCount);
     heal();
-    await t.until(() => reader.owned.length === 2, 60_000);
+    await t.untilEqual(() => reader.owned.length, 2, 60_000);
     expect([calls, reader.events("lost")]).toEqual([["0@undefined,1@undefined"], []]);
   });
 
@@ -221,7 +221,7 @@ describe("onPartitionsAssigned", () => {
     heal();
     // The next request may have failed already.
     reader.read().catch(() => reader.read());
-    await t.until(() => reader.records.length === 1);
+    await t.untilEqual(() => reader.records.length, 1);
     expect([calls, reader.offsets()]).toEqual([["1@undefined", "0@5"], [5]]);
   });
 

@@ -16,7 +16,7 @@ describe("close", () => {
       scenario(`with timeoutMs ${timeoutMs} ${verb} a record that takes ${ms} ms`, async (t) => {
         t.append(1);
         const reader = await t.start(RARE_COMMITS, () => t.sleep(ms));
-        await t.until(() => reader.records.length === 1, 1_000);
+        await t.untilEqual(() => reader.records.length, 1, 1_000);
         await reader.consumer.close(timeoutMs ? { timeoutMs } : {});
         expect(t.committed()).toBe(verb === "commits" ? 1 : 0);
         expect([reader.events("lost"), t.cluster.groups.peek("g")!.members]).toEqual([[], []]);
@@ -27,7 +27,7 @@ describe("close", () => {
   scenario("gives a slow onPartitionsRevoked most of its time", async (t) => {
     t.append(1);
     const reader = await t.start({ ...RARE_COMMITS, onPartitionsRevoked: () => t.sleep(8_000) });
-    await t.until(() => reader.records.length === 1);
+    await t.untilEqual(() => reader.records.length, 1);
     await reader.consumer.close();
     expect(t.committed()).toBe(1);
   });
@@ -37,7 +37,7 @@ describe("close", () => {
     async (t) => {
       t.append(2, 1);
       const reader = await t.start(RARE_COMMITS, ({ offset }) => offset === 1n && hang());
-      await t.until(() => reader.records.length === 2);
+      await t.untilEqual(() => reader.records.length, 2);
       void reader.consumer.close({ timeoutMs: 60_000 });
       await t.sleep(1_000);
       expect(await t.measure(reader.consumer.close({ timeoutMs: 100 }))).toBeLessThanOrEqual(100);
@@ -52,7 +52,7 @@ describe("close", () => {
       const controller = new AbortController();
       const options = { ...RARE_COMMITS, signal: controller.signal };
       const reader = await t.start(options, () => t.sleep(15_000));
-      await t.until(() => reader.records.length === 1);
+      await t.untilEqual(() => reader.records.length, 1);
       const closing = reader.consumer.close({ timeoutMs: 25_000 });
       if (interruption === "an aborted signal") controller.abort();
       else await reader.consumer.close();
@@ -65,9 +65,9 @@ describe("close", () => {
     t.append(1);
     for (const enableAutoCommit of [false, true]) {
       const reader = await t.start({ ...RARE_COMMITS, enableAutoCommit });
-      await t.until(() => reader.records.length === 1);
+      await t.untilEqual(() => reader.records.length, 1);
       t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
-      await t.until(() => reader.records.length === 2);
+      await t.untilEqual(() => reader.records.length, 2);
       await expect(reader.consumer.close()).resolves.toBeUndefined();
     }
   });
@@ -97,7 +97,7 @@ describe("close", () => {
     const reader = await t.start();
     await expect(reader.consumer.close({ timeoutMs: -1 })).rejects.toThrow(/timeoutMs/);
     t.append(1);
-    await t.until(() => reader.records.length === 1);
+    await t.untilEqual(() => reader.records.length, 1);
   });
 
   scenario("at the end of the topics waits for the last record of every partition", async (t) => {
@@ -122,7 +122,7 @@ describeGroups("maxPollIntervalMs", (group) => {
       options,
       ({ offset }) => !seen.has(offset) && seen.add(offset) && t.sleep(3_000),
     );
-    await t.until(() => reader.records.length === 8);
+    await t.untilEqual(() => reader.records.length, 8);
     expect(reader.offsets()).toEqual([0, 0, 1, 1, 2, 2, 3, 3]);
   });
 
@@ -141,9 +141,9 @@ describeGroups("maxPollIntervalMs", (group) => {
   scenario("commits nothing if onPartitionsRevoked exceeds it", async (t) => {
     for (const partition of [0, 1]) t.append(1, partition);
     const reader = await t.start({ ...options, onPartitionsRevoked: hang });
-    await t.until(() => reader.records.length === 2, 1_000);
+    await t.untilEqual(() => reader.records.length, 2, 1_000);
     await t.start({ ...options, enableAutoCommit: false });
-    await t.until(() => reader.events("lost").length === 1, 4_000);
+    await t.untilEqual(() => reader.events("lost").length, 1, 4_000);
     expect(reader.requests("OffsetCommit")).toEqual([]);
   });
 
@@ -159,7 +159,7 @@ describeGroups("maxPollIntervalMs", (group) => {
   scenario("does not cut short the wait of close() for a record", async (t) => {
     t.append(1);
     const reader = await t.start(options, () => t.sleep(4_000));
-    await t.until(() => reader.records.length === 1, 1_000);
+    await t.untilEqual(() => reader.records.length, 1, 1_000);
     await reader.consumer.close();
     expect([reader.events("lost"), t.committed()]).toEqual([[], 1]);
   });
@@ -207,7 +207,7 @@ describe("a consumer's methods", () => {
     reader.read();
     await t.sleep(1_000);
     reader.consumer.resume([other, { topic: "orders" }]);
-    await t.until(() => reader.records.length === 1, 100);
+    await t.untilEqual(() => reader.records.length, 1, 100);
   });
 });
 
@@ -228,7 +228,7 @@ describe("a request that ends its connection", () => {
       t.cluster.injectFault({ kind: "close", api: "Fetch", times: 4 });
       await t.sleep(4_000);
       t.append(1);
-      await t.until(() => reader.records.length === count);
+      await t.untilEqual(() => reader.records.length, count);
     }
   });
 
@@ -246,7 +246,7 @@ describe("a request that ends its connection", () => {
     await t.sleep(40_000);
     repair();
     t.append(1);
-    await t.until(() => reader.records.length === 1);
+    await t.untilEqual(() => reader.records.length, 1);
   });
 
   scenario("once, by text in place of a response, is repeated", async (t) => {

@@ -11,7 +11,7 @@ const { COORDINATOR_LOAD_IN_PROGRESS, TOPIC_AUTHORIZATION_FAILED } = ErrorCode;
 async function readTen(t: Deployment, options?: ConsumerOptions): Promise<Reader> {
   t.append(10);
   const reader = await t.start({ ...MANUAL, ...options });
-  await t.until(() => reader.records.length === 10, 1_000);
+  await t.untilEqual(() => reader.records.length, 10, 1_000);
   reader.consumer.pause();
   return reader;
 }
@@ -33,7 +33,7 @@ describe("commits that share a request", () => {
     t.append(3);
     t.append(5, 0, { topic: "refunds" });
     const { consumer, records } = await t.start({ ...MANUAL, topics: ["orders", "refunds"] });
-    await t.until(() => records.length === 8);
+    await t.untilEqual(() => records.length, 8);
     await consumer.commit();
     expect([t.committed(), t.committed(0, "refunds")]).toEqual([3, 5]);
   }, { topics: [{ name: "orders" }, { name: "refunds" }] });
@@ -65,7 +65,7 @@ describe("commits that share a request", () => {
   scenario("store the offset of the later commit(), if more has finished", async (t) => {
     t.append(2);
     const { consumer, records } = await t.start({ ...MANUAL, acknowledgementMode: "explicit" });
-    await t.until(() => records.length === 2);
+    await t.untilEqual(() => records.length, 2);
     await Promise.all(records.map((record) => {
       consumer.acknowledge(record);
       return consumer.commit();
@@ -82,7 +82,7 @@ describe("a commit after a seek", () => {
     await consumer.commit();
     expect(t.committed()).toBe(0);
     consumer.resume();
-    await t.until(() => records.length === 20);
+    await t.untilEqual(() => records.length, 20);
     await consumer.commit(records[10]);
     expect(t.committed()).toBe(1);
   });
@@ -91,7 +91,7 @@ describe("a commit after a seek", () => {
     const reader = await readTen(t);
     reader.network.held.add("OffsetCommit");
     const first = reader.consumer.commit();
-    await t.until(() => t.committed() === 10, 1_000);
+    await t.untilEqual(() => t.committed(), 10, 1_000);
     reader.consumer.seek(P0, 2n);
     reader.network.release();
     await first;
@@ -181,7 +181,7 @@ describe("a commit that is being retried", () => {
   scenario("resolves only when each of its partitions is stored", async (t) => {
     t.append(3, 1);
     const { consumer, records } = await t.start(MANUAL);
-    await t.until(() => records.length === 3);
+    await t.untilEqual(() => records.length, 3);
     failPartition(t, "OffsetCommit", ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, 2);
     await consumer.commit();
     expect([t.committed(0), t.committed(1)]).toEqual([0, 3]);
@@ -192,7 +192,7 @@ describe("the commit of a record", () => {
   scenario("stores the leader epoch of that record, not of the next", async (t) => {
     for (const _ of range(0, 3)) t.append(2), t.moveLeader();
     const { consumer, records } = await t.start(MANUAL);
-    await t.until(() => records.length === 6);
+    await t.untilEqual(() => records.length, 6);
     const epochs = [];
     for (const record of records) {
       await consumer.commit(record);
@@ -214,7 +214,7 @@ describe("the commit of a record", () => {
   scenario("rejects after a rebalance, even if the partition has returned", async (t) => {
     const reader = await readTen(t, { heartbeatIntervalMs: 500 });
     t.fail("Heartbeat", ErrorCode.REBALANCE_IN_PROGRESS);
-    await t.until(() => reader.events("assigned").length === 2);
+    await t.untilEqual(() => reader.events("assigned").length, 2);
     await expect(reader.consumer.commit(reader.records[5])).rejects.toThrow(/no longer owns/);
     expect([t.committed(), reader.consumer.assignment()[0]!.position]).toEqual([undefined, 0n]);
   });
@@ -222,7 +222,7 @@ describe("the commit of a record", () => {
   scenario("rejects in another consumer of that partition", async (t) => {
     const { records } = await readTen(t);
     const other = await t.connect({ ...MANUAL, groupId: "other" });
-    await t.until(() => other.owned.length === 2);
+    await t.untilEqual(() => other.owned.length, 2);
     await expect(other.consumer.commit(records[5])).rejects.toThrow(/no longer owns/);
   });
 
@@ -290,7 +290,7 @@ describe("automatic commits", () => {
 
   scenario("with an interval of 0 let time pass while there is nothing to commit", async (t) => {
     await t.start({ ...EAGER, autoCommitIntervalMs: 0, onPartitionsAssigned: () => t.sleep(50) });
-    await t.until(() => t.committed() === 0, 200);
+    await t.untilEqual(() => t.committed(), 0, 200);
   });
 
   scenario("are repeated after a late request has moved the group's offset back", async (t) => {
@@ -298,7 +298,7 @@ describe("automatic commits", () => {
     await t.start(EAGER);
     await t.sleep(6_000);
     t.setCommitted(1);
-    await t.until(() => t.committed() === 2, 6_000);
+    await t.untilEqual(() => t.committed(), 2, 6_000);
   });
 
   scenario("leave out a partition until onPartitionsAssigned has returned", async (t) => {
@@ -311,13 +311,13 @@ describe("automatic commits", () => {
     });
     await t.sleep(1_900);
     expect(reader.requests("OffsetCommit")).toEqual([]);
-    await t.until(() => t.committed() === 5, 1_000);
+    await t.untilEqual(() => t.committed(), 5, 1_000);
   });
 
   scenario('with "latest" store the first position once, and then keep the interval', async (t) => {
     t.append(5);
     const reader = await t.start({ ...EAGER, autoOffsetReset: "latest" });
-    await t.until(() => t.committed() === 5, 1_000);
+    await t.untilEqual(() => t.committed(), 5, 1_000);
     await t.sleep(3_000);
     expect(reader.requests("OffsetCommit").length).toBeLessThanOrEqual(2);
   });
@@ -333,18 +333,18 @@ describe("automatic commits", () => {
   scenario("do not make a loop throw for another error", async (t) => {
     t.fail("OffsetCommit", ErrorCode.INVALID_COMMIT_OFFSET_SIZE);
     const reader = await t.start({ ...EAGER, autoCommitIntervalMs: 500 });
-    await t.until(() => reader.events("commitFailed").length === 1);
+    await t.untilEqual(() => reader.events("commitFailed").length, 1);
     t.append(1);
-    await t.until(() => reader.records.length === 1);
+    await t.untilEqual(() => reader.records.length, 1);
   });
 
   scenario("do not make a later loop throw for a denial that has ended", async (t) => {
     failPartition(t, "OffsetCommit", TOPIC_AUTHORIZATION_FAILED, 1);
     const reader = await t.connect({ ...EAGER, autoCommitIntervalMs: 1_000 });
-    await t.until(() => t.committed(1) === 0, 3_000);
+    await t.untilEqual(() => t.committed(1), 0, 3_000);
     t.append(1, 1);
     reader.read();
-    await t.until(() => reader.records.length === 1, 1_000);
+    await t.untilEqual(() => reader.records.length, 1, 1_000);
   });
 
   scenario("are not reported as failed when the consumer closes", async (t) => {
@@ -372,7 +372,7 @@ describe("the committed offsets of a group", () => {
       t.append(2);
       for (const partition of [0, 1]) t.setCommitted(0, partition);
       const reader = await t.start({ ...EAGER, autoOffsetReset });
-      await t.until(() => reader.records.length === 2, 1_000);
+      await t.untilEqual(() => reader.records.length, 2, 1_000);
     });
   }
 
@@ -410,7 +410,7 @@ describe("a commit that the broker rejects for good", () => {
     t.append(1, 0);
     t.append(1, 1);
     const { consumer, records } = await t.start(MANUAL);
-    await t.until(() => records.length === 2);
+    await t.untilEqual(() => records.length, 2);
     const [first, second] = [...records].sort((a, b) => a.partition - b.partition);
     let count = 0;
     t.on(OffsetCommitServer, (request, next) => {
@@ -431,7 +431,7 @@ describe("commit() with a topic that has just been deleted", () => {
     t.append(1);
     t.append(1, 0, { topic: "refunds" });
     const reader = await t.start({ ...MANUAL, topics: [/^(orders|refunds)$/] });
-    await t.until(() => reader.records.length === 2);
+    await t.untilEqual(() => reader.records.length, 2);
     t.cluster.deleteTopic("refunds");
     expect(await t.measure(reader.consumer.commit())).toBeLessThan(5_000);
     expect(t.committed()).toBe(1);

@@ -98,7 +98,7 @@ describe("a loop that is ended from outside", () => {
     await old.next();
     await old.return!();
     reader.read(hang);
-    await t.until(() => reader.records.length === 1);
+    await t.untilEqual(() => reader.records.length, 1);
     await old.next();
     await reader.consumer.commit();
     expect(t.committed()).toBe(0);
@@ -135,12 +135,12 @@ describe("forEach with several loops", () => {
   scenario("does not pass a partition that has returned to a second handler", async (t) => {
     t.append(1);
     const reader = await t.start({ ...EAGER, heartbeatIntervalMs: 500 }, () => t.sleep(5_000), 2);
-    await t.until(() => reader.records.length === 1, 1_000);
+    await t.untilEqual(() => reader.records.length, 1, 1_000);
     t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
-    await t.until(() => reader.events("assigned").length === 2, 3_000);
+    await t.untilEqual(() => reader.events("assigned").length, 2, 3_000);
     await t.sleep(1_000);
     expect(reader.records).toMatchObject([{ signal: { reason: { reason: "MEMBERSHIP_LOST" } } }]);
-    await t.until(() => reader.records.length === 2, 5_000);
+    await t.untilEqual(() => reader.records.length, 2, 5_000);
   });
 
   scenario("names the slow record when it exceeds maxPollIntervalMs", async (t) => {
@@ -164,7 +164,7 @@ describe("maxPollIntervalMs", () => {
     await loop.return!();
     await t.sleep(1_900);
     expect(reader.events("lost")).toEqual([]);
-    await t.until(() => reader.events("lost").length === 1, 200);
+    await t.untilEqual(() => reader.events("lost").length, 1, 200);
   });
 
   scenario("counts from the delivery of each record", async (t) => {

@@ -79,7 +79,7 @@ describe("a fetch session", () => {
     expect(reader.consumer.metrics().bytesReceived).toBe(0);
     expect(reader.requests("Fetch").length).toBeLessThan(15);
     reader.consumer.resume(P1);
-    await t.until(() => reader.records.length === 2, 600);
+    await t.untilEqual(() => reader.records.length, 2, 600);
     expect(listFetches(reader).flatMap(({ forgotten }) => forgotten)).toEqual([1]);
     expect(countFull(reader)).toBe(1);
   }, ONE_BROKER);
@@ -95,13 +95,13 @@ describe("a fetch session", () => {
 
   scenario("forgets a revoked partition, and resumes it where the group is", async (t) => {
     const first = await t.start(COOPERATIVE);
-    await t.until(() => first.owned.length === 2);
+    await t.untilEqual(() => first.owned.length, 2);
     const second = await t.start(COOPERATIVE);
-    await t.until(() => second.owned.length === 1);
+    await t.untilEqual(() => second.owned.length, 1);
     const [moved] = second.owned;
     await t.sleep(1_000);
     t.append(3, moved);
-    await t.until(() => second.records.length === 3);
+    await t.untilEqual(() => second.records.length, 3);
     expect(listFetches(first).flatMap(({ forgotten }) => forgotten)).toEqual([moved]);
     await second.consumer.close();
     t.append(1, moved);
@@ -119,7 +119,7 @@ describe("a fetch session", () => {
     reader.network.release();
     await t.sleep(1_000);
     for (const partition of [0, 1]) t.append(1, partition);
-    await t.until(() => reader.records.length === 2, 100);
+    await t.untilEqual(() => reader.records.length, 2, 100);
   }, { brokers: 2, topics: [{ name: "orders", assignments: [[1], [1]] }] });
 
   scenario("forgets a partition whose leader has moved, and takes it back", async (t) => {
@@ -128,7 +128,7 @@ describe("a fetch session", () => {
       await t.sleep(1_000);
       t.cluster.setLeader("orders", 0, count % 2 + 1);
       t.append(1);
-      await t.until(() => reader.records.length === count, 2_000);
+      await t.untilEqual(() => reader.records.length, count, 2_000);
     }
     expect(reader.offsets()).toEqual([0, 1, 2]);
     expect(listFetches(reader).flatMap(({ forgotten }) => forgotten)).toEqual([0, 0, 0]);
@@ -141,7 +141,7 @@ describe("a fetch session", () => {
     for (const nodeId of [2, 1]) t.cluster.setLeader("orders", 0, nodeId);
     await t.sleep(2_000);
     t.append(1);
-    await t.until(() => reader.records.length === 1, 100);
+    await t.untilEqual(() => reader.records.length, 1, 100);
   }, { topics: [{ name: "orders", assignments: [[1, 2]] }] });
 
   scenario("does not list an idle partition again when the buffers fill and empty", async (t) => {
@@ -160,7 +160,7 @@ describe("a fetch session", () => {
     const reader = await t.start({ autoOffsetReset: "latest", from: "start" });
     await t.sleep(1_000);
     reader.consumer.seek(P0, 1n);
-    await t.until(() => reader.records.length === 5, 600);
+    await t.untilEqual(() => reader.records.length, 5, 600);
     reader.consumer.seek(P0, 3n);
     await t.sleep(1_500);
     // Once a Fetch has confirmed the offset, it is no longer the application's mistake if it is gone.
@@ -176,7 +176,7 @@ describe("a fetch session", () => {
     t.append(1);
     await t.sleep(10);
     t.append(1, 1);
-    await t.until(() => reader.records.length === 2, 100);
+    await t.untilEqual(() => reader.records.length, 2, 100);
     expect(countFull(reader)).toBe(2);
     expect(reader.events("retrying")).toEqual([]);
   }, ONE_BROKER);
@@ -189,7 +189,7 @@ describe("a fetch session", () => {
       t.fail("Fetch", ErrorCode[name]);
       await t.sleep(1_000);
       t.append(1);
-      await t.until(() => reader.records.length === 1, 100);
+      await t.untilEqual(() => reader.records.length, 1, 100);
       expect(reader.requests("Fetch").filter(({ sessionEpoch }) => sessionEpoch === 0))
         .toMatchObject([{ sessionId: 0 }, { sessionId }]);
       expect(reader.events("retrying")).toEqual([]);
@@ -220,7 +220,7 @@ describe("a fetch session", () => {
     t.append(2);
     await t.sleep(100);
     reader.network.held.clear();
-    await t.until(() => reader.records.length === 2, 5_000);
+    await t.untilEqual(() => reader.records.length, 2, 5_000);
     expect(countFull(reader)).toBe(2);
     expect(reader.events("retrying")).toHaveLength(1);
   }, ONE_BROKER);
@@ -232,7 +232,7 @@ describe("a fetch session", () => {
     t.cluster.injectFault({ kind: "throttle", api: "Fetch", throttleTimeMs: 500, times: 2 });
     reader.consumer.resume(P1);
     t.append(1, 1);
-    await t.until(() => reader.records.length === 1, 3_000);
+    await t.untilEqual(() => reader.records.length, 1, 3_000);
     expect(countFull(reader)).toBe(1);
     expect(reader.events("retrying")).toEqual([]);
   }, ONE_BROKER);
@@ -245,12 +245,12 @@ describe("a fetch session", () => {
         const reader = await t.start({ topics: ["orders", "refunds"], metadataMaxAgeMs });
         await t.sleep(1_200);
         replaceTopic(t, 2);
-        await t.until(() => reader.records.length === 2, 3_000);
+        await t.untilEqual(() => reader.records.length, 2, 3_000);
         const { length } = reader.requests("Fetch");
         await t.sleep(2_000);
         expect(reader.requests("Fetch").length).toBeLessThan(length + 7);
         t.append(1, 0, { topic: "refunds" });
-        await t.until(() => reader.records.length === 3, 100);
+        await t.untilEqual(() => reader.records.length, 3, 100);
       },
       { ...ONE_BROKER, topics: [{ name: "orders" }, { name: "refunds" }] },
     );

@@ -92,7 +92,7 @@ describe("a consumer without a group", () => {
       await expect(reader.read()).rejects.toThrow(message);
       reader.consumer.seek(P0, "start");
       reader.read();
-      await t.until(() => reader.records.length === 2);
+      await t.untilEqual(() => reader.records.length, 2);
     });
   }
 
@@ -160,7 +160,7 @@ describe("gaps in a log", () => {
     await t.start(options, ({ offset }) => offset === 4n && t.sleep(15_000));
     await t.sleep(14_000);
     expect(t.committed()).toBe(4);
-    await t.until(() => t.committed() === 11);
+    await t.untilEqual(() => t.committed(), 11);
   });
 
   // https://github.com/segmentio/kafka-go/issues/407
@@ -262,7 +262,7 @@ describe("fetching", () => {
       log.read = (offset, limits) => read(offset, { ...limits, maxBytes: 100 });
       const options = { topics: ["orders", "refunds"], maxPartitionFetchBytes: 10_000 };
       const reader = await t.start(options);
-      await t.until(() => reader.records.length === 201);
+      await t.untilEqual(() => reader.records.length, 201);
       expect(reader.records.findIndex(({ value }) => value!.length > 1)).toBeLessThan(10);
     }, { ...ONE_BROKER, topics: [{ name: "orders", partitions: 2 }, { name: "refunds" }] });
   }
@@ -270,7 +270,7 @@ describe("fetching", () => {
   scenario("does not let idle partitions delay a backlog", async (t) => {
     t.append(200, 0, { bytes: 1_000 });
     const reader = await t.start({ maxPartitionFetchBytes: 5_000 }, () => t.sleep(5));
-    await t.until(() => reader.records.length === 200, 1_500);
+    await t.untilEqual(() => reader.records.length, 200, 1_500);
   }, ONE_BROKER);
 
   scenario("does not spin behind a backlog if compaction has removed a log's end", async (t) => {
@@ -292,7 +292,7 @@ describe("fetching", () => {
     await t.sleep(5_000);
     expect(count).toBeLessThan(20);
     count = 200;
-    await t.until(() => reader.records.length === 2);
+    await t.untilEqual(() => reader.records.length, 2);
   });
 
   // https://github.com/IBM/sarama/pull/1383
@@ -302,7 +302,7 @@ describe("fetching", () => {
     const throttled = { throttleTimeMs: 1_000, responses: [] };
     t.on(FetchServer, (request, next) => count++ < 3 ? throttled : next(request));
     const reader = await t.start({ partitions: [P0] });
-    await t.until(() => reader.records.length === 3);
+    await t.untilEqual(() => reader.records.length, 3);
     expect(reader.events("retrying")).toEqual([]);
     expect(t.clock.nowMs()).toBeGreaterThan(3_000);
   });
@@ -335,9 +335,9 @@ describe("fetching", () => {
       maxAhead = Math.max(maxAhead, fetchedBytes - 10_072 * reader.records.length);
       return t.sleep(200);
     });
-    await t.until(() => reader.records.length === 100, 30_000);
+    await t.untilEqual(() => reader.records.length, 100, 30_000);
     expect(maxAhead).toBeLessThan(3 * options.fetchMaxBytes);
-    await t.until(() => reader.records.length === 600, 110_000);
+    await t.untilEqual(() => reader.records.length, 600, 110_000);
   }, { ...ONE_BROKER, topics: [{ name: "orders", partitions: 30 }] });
 
   scenario("alternates between the partitions of a slow handler", async (t) => {
@@ -360,7 +360,7 @@ describe("fetching", () => {
     const reader = await t.start({ fetchMaxBytes: 10_000 }, handle, 2);
     await t.sleep(3_000);
     t.append(3, 1, { bytes: 8_000 });
-    await t.until(() => reader.offsets(1).length === 3, 3_000);
+    await t.untilEqual(() => reader.offsets(1).length, 3, 3_000);
   }, ONE_BROKER);
 
   scenario("requests no more than fits into receiveMaxFrameBytes", async (t) => {
@@ -443,7 +443,7 @@ describe("a position that is no longer in the log", () => {
       t.setCommitted(3);
       t.log().deleteBefore(8n);
       const reader = await t.start({ ...EAGER, autoOffsetReset });
-      await t.until(() => t.committed() === 10);
+      await t.untilEqual(() => t.committed(), 10);
       expect(reader.offsets()).toEqual(range(to, 10));
       expect(reader.events("offsetReset")).toMatchObject([{ ...P0, from: 3n, to: BigInt(to) }]);
     });
@@ -462,7 +462,7 @@ describe("a position that is no longer in the log", () => {
     t.append(2);
     const reader = await t.connect({ partitions: [P0], from: "start", autoOffsetReset: "none" });
     const reading = reader.read();
-    await t.until(() => reader.records.length === 2);
+    await t.untilEqual(() => reader.records.length, 2);
     replaceTopic(t, 5);
     await expect(reading).rejects.toThrow(/"orders".*created again/);
     await expect(reader.read()).rejects.toMatchObject({ reason: "NO_OFFSET" });
@@ -472,10 +472,10 @@ describe("a position that is no longer in the log", () => {
     scenario(`moves back to where a new leader has diverged, if that ends at ${end}`, async (t) => {
       t.append(100);
       const reader = await t.start(EAGER);
-      await t.until(() => t.committed() === 100);
+      await t.untilEqual(() => t.committed(), 100);
       t.cluster.truncate("orders", 0, 90n);
       t.append(end - 90);
-      await t.until(() => t.committed() === end);
+      await t.untilEqual(() => t.committed(), end);
       expect(reader.events("truncated")).toMatchObject([{ ...P0, from: 100n, to: 90n }]);
       expect(reader.offsets()).toEqual([...range(0, 100), ...range(90, end)]);
     });
@@ -484,7 +484,7 @@ describe("a position that is no longer in the log", () => {
   scenario("is detected by the next member, from the epoch of the commit", async (t) => {
     t.append(10);
     const first = await t.start(EAGER);
-    await t.until(() => t.committed() === 10);
+    await t.untilEqual(() => t.committed(), 10);
     await first.consumer.close();
     t.cluster.truncate("orders", 0, 8n);
     t.append(4);
@@ -515,7 +515,7 @@ describe("a position that is no longer in the log", () => {
     const outOfRange = { errorCode: ErrorCode.OFFSET_OUT_OF_RANGE };
     editFetches(t, (partition) => partition === 0 && isStale() ? outOfRange : {});
     const reader = await t.start(EAGER);
-    await t.until(() => t.committed() === 10);
+    await t.untilEqual(() => t.committed(), 10);
     expect(reader.offsets()).toEqual([8, 9]);
   });
 
@@ -523,7 +523,7 @@ describe("a position that is no longer in the log", () => {
     t.append(10);
     t.cluster.offsets.commit("g", { ...P0, offset: 8n, leaderEpoch: 99, metadata: "" });
     const reader = await t.start(EAGER);
-    await t.until(() => t.committed() === 10, 30_000);
+    await t.untilEqual(() => t.committed(), 10, 30_000);
     expect(reader.offsets()).toEqual([8, 9]);
   });
 
@@ -535,17 +535,17 @@ describe("a position that is no longer in the log", () => {
     });
     t.append(2);
     const reader = await t.start();
-    await t.until(() => reader.records.length === 2);
+    await t.untilEqual(() => reader.records.length, 2);
     t.moveLeader();
     t.append(2);
-    await t.until(() => reader.records.length === 4);
+    await t.untilEqual(() => reader.records.length, 4);
   });
 
   // https://github.com/twmb/franz-go/issues/1331
   scenario("is detected after a time without a leader", async (t) => {
     t.append(100);
     const reader = await t.start();
-    await t.until(() => reader.records.length === 100);
+    await t.untilEqual(() => reader.records.length, 100);
     let isLeaderless = true;
     t.on(MetadataServer, (request, next) => {
       const response = next(request);
@@ -560,7 +560,7 @@ describe("a position that is no longer in the log", () => {
     t.cluster.truncate("orders", 0, 90n);
     t.append(30);
     isLeaderless = false;
-    await t.until(() => reader.records.length === 130, 5_000);
+    await t.untilEqual(() => reader.records.length, 130, 5_000);
     expect(reader.events("truncated")).toMatchObject([{ from: 100n, to: 90n }]);
   });
 
@@ -617,7 +617,7 @@ describe("a leader that fails", () => {
       await t.sleep(1_000);
       fail(t, t.cluster.findLeader("orders", 0));
       t.append(2);
-      await t.until(() => reader.consumer.assignment()[0]!.lag === 3n, 45_000);
+      await t.untilEqual(() => reader.consumer.assignment()[0]!.lag, 3n, 45_000);
     });
   }
 });
@@ -689,7 +689,7 @@ describe("compressed batches", () => {
     await t.sleep(1_900);
     // Each counts as 20 MB, and unfinished records can take 128 MiB.
     expect(reader.records.length).toBeLessThanOrEqual(7);
-    await t.until(() => reader.records.length === 12);
+    await t.untilEqual(() => reader.records.length, 12);
   }, { topics: [{ name: "orders", partitions: 12 }] });
 
   scenario("are decompressed one at a time, however many loops wait", async (t) => {
@@ -704,7 +704,7 @@ describe("compressed batches", () => {
     };
     const reader = await t.connect({ decompressors: { lz4 }, maxPartitionFetchBytes: 5_000 });
     for (const _ of range(0, 3)) reader.read();
-    await t.until(() => reader.records.length === 4, 1_000);
+    await t.untilEqual(() => reader.records.length, 4, 1_000);
     expect(steps).toEqual(range(0, 4).flatMap(() => ["start", "end"]));
   });
 
@@ -733,7 +733,7 @@ describe("compressed batches", () => {
     // The two partitions that have been decompressed alternate.
     expect(reader.records.slice(0, 6).map(({ offset }) => Number(offset)))
       .toEqual([0, 0, 1, 1, 2, 2]);
-    await t.until(() => reader.records.length === 400, 100_000);
+    await t.untilEqual(() => reader.records.length, 400, 100_000);
   }, { topics: [{ name: "orders", partitions: 20 }] });
 });
 
@@ -758,7 +758,7 @@ describe("the lag", () => {
     await t.sleep(15_000);
     expect(consumer.assignment()[0]!.lag).toBeUndefined();
     for (const repair of repairs) repair();
-    await t.until(() => consumer.assignment()[0]!.lag === 0n);
+    await t.untilEqual(() => consumer.assignment()[0]!.lag, 0n);
   });
 
   scenario("of a group is 0 once a transaction has committed the last input", async (t) => {

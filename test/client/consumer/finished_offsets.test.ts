@@ -185,9 +185,9 @@ describeGroups("A handover", (group) => {
     for (const partition of [0, 1]) t.append(10, partition);
     await startMember(t, [2, 7], { ...group, ...RARE_COMMITS });
     const next = await startMember(t, [], group);
-    await t.until(() => next.owned.length === 1);
+    await t.untilEqual(() => next.owned.length, 1);
     const [moved] = next.owned;
-    await t.until(() => t.committed(moved) === 10);
+    await t.untilEqual(() => t.committed(moved), 10);
     expect(next.offsets(moved)).toEqual([2, 7]);
   });
 });
@@ -196,7 +196,7 @@ describe("Finished offsets", () => {
   test("are not written by a consumer that finishes its records in order", async (t) => {
     t.append(10);
     const reader = await t.start({ ...EAGER, autoCommitIntervalMs: 50 }, () => t.sleep(100));
-    await t.until(() => t.committed() === 10);
+    await t.untilEqual(() => t.committed(), 10);
     const commits = reader.requests("OffsetCommit").map(({ topics }) => topics[0].partitions[0]);
     expect([...new Set(commits.map((it) => it.committedMetadata))]).toEqual([""]);
   });
@@ -208,7 +208,7 @@ describe("Finished offsets", () => {
     first.isolate();
     t.append(2);
     const next = await t.start(EAGER);
-    await t.until(() => t.committed() === 12, 40_000);
+    await t.untilEqual(() => t.committed(), 12, 40_000);
     expect(next.offsets()).toEqual([2, 10, 11]);
   });
 
@@ -335,7 +335,7 @@ describe("Finished offsets", () => {
     replaceTopic(t, 10);
     await t.sleep(6_000);
     reader.read();
-    await t.until(() => t.committed() === 10);
+    await t.untilEqual(() => t.committed(), 10);
     expect(reader.offsets()).toEqual(range(0, 10));
   });
 
@@ -353,7 +353,7 @@ describe("Finished offsets", () => {
     t.append(5);
     await runMember(t, [1]);
     const reader = await t.connect(EAGER);
-    await t.until(() => reader.consumer.assignment()[0]?.committed === 1n);
+    await t.untilEqual(() => reader.consumer.assignment()[0]?.committed, 1n);
     reader.consumer.seek(P0, 1n);
     await reader.consumer.close();
     expect(await runMember(t)).toEqual([1, 2, 3, 4]);
@@ -463,7 +463,7 @@ describe("Finished offsets", () => {
     const reader = await startMember(t, [0]);
     t.fail("OffsetCommit", LOADING, { times: Infinity });
     t.append(1);
-    await t.until(() => reader.records.length === 2);
+    await t.untilEqual(() => reader.records.length, 2);
     await expect(reader.consumer.close()).rejects.toThrow(/will be delivered again/);
   });
 });
@@ -501,7 +501,7 @@ describe("commit(records)", () => {
     const { consumer, records } = await startMember(t, [0], MANUAL);
     await consumer.commit();
     t.append(2);
-    await t.until(() => records.length === 5);
+    await t.untilEqual(() => records.length, 5);
     await consumer.commit(records[4]);
     await consumer.close();
     expect(await runMember(t)).toEqual([0, 3]);

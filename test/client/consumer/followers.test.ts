@@ -27,7 +27,7 @@ async function startOnFollower(t: Deployment, options?: ConsumerOptions): Promis
 async function findSource(t: Deployment, reader: Reader): Promise<number> {
   const { length } = reader.records;
   t.append(1);
-  await t.until(() => reader.records.length === length + 1, 1_000);
+  await t.untilEqual(() => reader.records.length, length + 1, 1_000);
   await t.sleep(10);
   const sources = [1, 2, 3].filter((nodeId) => {
     const partitions = listFetches(t, nodeId).flatMap(({ topics }) => topics[0]?.partitions ?? []);
@@ -87,7 +87,7 @@ describe("a consumer with a rack", () => {
   scenario("lets the leader choose again after a seek", async (t) => {
     const reader = await startOnFollower(t);
     reader.consumer.seek(P0, "start");
-    await t.until(() => reader.records.length === 2, 1_000);
+    await t.untilEqual(() => reader.records.length, 2, 1_000);
     expect(listFetches(t, LEADER).length).toBe(2);
     expect(await findSource(t, reader)).toBe(FOLLOWER);
   }, RACKS);
@@ -95,10 +95,10 @@ describe("a consumer with a rack", () => {
   scenario("detects that a new leader has lost records", async (t) => {
     t.append(9);
     const reader = await t.start({ clientRack: "c" });
-    await t.until(() => reader.records.length === 9);
+    await t.untilEqual(() => reader.records.length, 9);
     t.cluster.truncate("orders", 0, 6n);
     t.append(5);
-    await t.until(() => reader.records.length === 14, 3_000);
+    await t.untilEqual(() => reader.records.length, 14, 3_000);
     expect(reader.events("truncated")).toMatchObject([{ from: 9n, to: 6n }]);
     expect(await findSource(t, reader)).toBe(3);
   }, RACKS);
@@ -122,7 +122,7 @@ describe("a consumer with a rack", () => {
     await t.sleep(20_000);
     t.cluster.injectFault({ kind: "throttle", api: "Fetch", throttleTimeMs: 8_000 });
     reader.consumer.resume();
-    await t.until(() => reader.records.length === 4, 10_000);
+    await t.untilEqual(() => reader.records.length, 4, 10_000);
     expect(listFetches(t, LEADER).length).toBe(1);
   }, RACKS);
 
@@ -196,8 +196,8 @@ describe("a consumer returns to the leader", () => {
       const reader = await startOnFollower(t);
       t.cluster.holdFollower("orders", 0, FOLLOWER, { inSync });
       t.append(3);
-      await t.until(() => reader.consumer.assignment()[0]!.lag === 3n, 6_500);
-      await t.until(() => reader.records.length === 4, 6_000);
+      await t.untilEqual(() => reader.consumer.assignment()[0]!.lag, 3n, 6_500);
+      await t.untilEqual(() => reader.records.length, 4, 6_000);
       await t.sleep(1_000);
       expect(await findSource(t, reader)).toBe(LEADER);
       expect(reader.events("retrying")).toMatchObject([{ level: "info" }]);
@@ -210,14 +210,14 @@ describe("a consumer returns to the leader", () => {
     const reader = await startOnFollower(t, { metadataMaxAgeMs: 1_000 });
     t.cluster.holdFollower("orders", 0, FOLLOWER, { inSync: true });
     t.append(3);
-    await t.until(() => reader.records.length === 4, 10_000);
+    await t.untilEqual(() => reader.records.length, 4, 10_000);
   }, RACKS);
 
   scenario("without spinning if the follower's high watermark is below its position", async (t) => {
     t.cluster.holdFollower("orders", 0, FOLLOWER, { inSync: true });
     t.append(5);
     const reader = await t.start({ clientRack: "b", from: 3n });
-    await t.until(() => reader.records.length === 2, 6_000);
+    await t.untilEqual(() => reader.records.length, 2, 6_000);
     expect(listFetches(t, FOLLOWER).length).toBeLessThan(15);
   }, RACKS);
 
@@ -249,7 +249,7 @@ describe("a consumer returns to the leader", () => {
     t.append(5);
     t.log().deleteBefore(4n);
     reader.consumer.resume();
-    await t.until(() => reader.records.length === 3, 3_000);
+    await t.untilEqual(() => reader.records.length, 3, 3_000);
     expect(reader.events("offsetReset")).toMatchObject([{ from: 1n, to: 4n }]);
   }, RACKS);
 

@@ -85,7 +85,7 @@ describeGroups("a rebalance", (group) => {
       await t.sleep(1_000);
       const b = await t.start(options);
       await expect(reading).rejects.toBe(error);
-      await t.until(() => b.records.length === 3);
+      await t.untilEqual(() => b.records.length, 3);
     });
   }
 
@@ -111,11 +111,11 @@ describeGroups("a rebalance", (group) => {
     const b = await t.connect(group);
     await untilShared(t, a, b);
     await b.consumer.close();
-    await t.until(() => a.owned.length === 2);
+    await t.untilEqual(() => a.owned.length, 2);
     await t.sleep(1_000);
     expect(a.records).toEqual([]);
     a.consumer.resume();
-    await t.until(() => a.records.length === 100);
+    await t.untilEqual(() => a.records.length, 100);
   });
 
   // https://github.com/confluentinc/librdkafka/issues/4533
@@ -124,7 +124,7 @@ describeGroups("a rebalance", (group) => {
     await t.start(options);
     await t.sleep(1_000);
     const b = await t.start({ ...options, topics: ["refunds"], autoOffsetReset: "latest" });
-    await t.until(() => b.owned.length === 1);
+    await t.untilEqual(() => b.owned.length, 1);
     t.cluster.addPartitions({ name: "refunds", partitions: 2 }, false);
     t.append(2, 2, { topic: "refunds" });
     await t.until(() => b.owned.length === 3 && b.records.length === 2);
@@ -137,20 +137,20 @@ describeGroups("a member", (group) => {
     const lost: unknown[] = [];
     const options = { ...group, onPartitionsLost: (list: unknown) => lost.push(list) };
     const a = await t.start(options, ({ offset }) => offset === 10n && t.sleep(70_000));
-    await t.until(() => t.committed() === 10);
+    await t.untilEqual(() => t.committed(), 10);
     a.isolate();
     const b = await t.start(group);
-    await t.until(() => t.committed() === 100, 60_000);
+    await t.untilEqual(() => t.committed(), 100, 60_000);
     const inHand = a.records.at(-1)!;
     expect([lost, a.owned, inHand.signal.aborted]).toEqual([[[P0, P1]], [], true]);
     expect(a.events("lost")).toMatchObject([{ error: { reason: "MEMBERSHIP_LOST" } }]);
     await b.consumer.close();
     a.network.heal();
-    await t.until(() => a.owned.length === 2, 60_000);
+    await t.untilEqual(() => a.owned.length, 2, 60_000);
     await expect(a.consumer.commit(inHand)).rejects.toThrow(/no longer owns the partition/);
     expect(t.committed()).toBe(100);
     t.append(1);
-    await t.until(() => t.committed() === 101, 60_000);
+    await t.untilEqual(() => t.committed(), 101, 60_000);
     expect(a.offsets()).toEqual([...range(0, 11), 100]);
   });
 
@@ -196,7 +196,7 @@ describeGroups("a member", (group) => {
       /within 4000 ms\. Increase maxPollIntervalMs/,
     );
     const b = await t.start(options);
-    await t.until(() => b.owned.length === 2, 2_000);
+    await t.untilEqual(() => b.owned.length, 2, 2_000);
     await untilShared(t, a, b, 30_000);
     expect([a.offsets(), b.offsets()]).toEqual([[0, 1, 2], [2, 3, 4]]);
   });
@@ -215,15 +215,15 @@ describeGroups("a member", (group) => {
     const repair = t.fail("LeaveGroup", LOADING, { times: Infinity });
     await t.sleep(15_000);
     repair();
-    await t.until(() => t.committed() === 2, 90_000);
+    await t.untilEqual(() => t.committed(), 2, 90_000);
     expect(a.requests("OffsetCommit").at(-1).memberId).not.toBe(oldId);
   });
 
   scenario("leaves while a listener takes longer than maxPollIntervalMs", async (t) => {
     const a = await t.start({ ...group, maxPollIntervalMs: 4_000, onPartitionsAssigned: hang });
-    await t.until(() => a.events("lost").length === 1, 5_000);
+    await t.untilEqual(() => a.events("lost").length, 1, 5_000);
     const b = await t.start(group);
-    await t.until(() => b.owned.length === 2, 2_000);
+    await t.untilEqual(() => b.owned.length, 2, 2_000);
   });
 
   // https://github.com/confluentinc/confluent-kafka-javascript/issues/150
@@ -240,7 +240,7 @@ describeGroups("a member", (group) => {
     await t.sleep(30_000);
     expect(count() - before).toBeLessThan(3 * 30);
     t.append(1);
-    await t.until(() => owner.records.length === 1, 1_000);
+    await t.untilEqual(() => owner.records.length, 1, 1_000);
     expect(readers.flatMap((it) => it.events("lost"))).toEqual([]);
   });
 
@@ -252,7 +252,7 @@ describeGroups("a member", (group) => {
     t.fail("OffsetFetch", ErrorCode.UNSTABLE_OFFSET_COMMIT);
     t.cluster.injectFault({ kind: "silence", api: "OffsetFetch" });
     const reader = await t.start({ ...group, autoOffsetReset: "latest" });
-    await t.until(() => t.committed() === 50, 60_000);
+    await t.untilEqual(() => t.committed(), 50, 60_000);
     expect(reader.offsets()).toEqual(range(40, 50));
   });
 
@@ -303,12 +303,12 @@ describeGroups("a static member", (group) => {
     await a.consumer.close();
     const restarted = await t.start({ ...named("a"), topics: ["orders", "refunds"] });
     t.append(1, 0, { topic: "refunds" });
-    await t.until(() => restarted.offsets(0, "refunds").length === 1);
+    await t.untilEqual(() => restarted.offsets(0, "refunds").length, 1);
   }, TWO_TOPICS);
 
   scenario("that restarts in the middle of a revocation leaves no partition behind", async (t) => {
     const a = await t.start({ ...named("a"), onPartitionsRevoked: hang });
-    await t.until(() => a.owned.length === 2);
+    await t.untilEqual(() => a.owned.length, 2);
     const b = await t.start(named("b"));
     await t.sleep(5_000);
     await a.consumer.close({ timeoutMs: 1_000 });
@@ -317,11 +317,11 @@ describeGroups("a static member", (group) => {
 
   scenario("that restarts reads the partitions that were added meanwhile", async (t) => {
     const a = await t.start(named("a"));
-    await t.until(() => a.owned.length === 2);
+    await t.untilEqual(() => a.owned.length, 2);
     await a.consumer.close();
     t.cluster.addPartitions({ name: "orders", partitions: 1 }, false);
     const restarted = await t.start(named("a"));
-    await t.until(() => restarted.owned.length === 3);
+    await t.untilEqual(() => restarted.owned.length, 3);
   });
 
   scenario("or its double fails if both run", async (t) => {
@@ -338,7 +338,7 @@ describeGroups("a static member", (group) => {
     t.cluster.injectFault({ kind: "reset", api });
     const options = { ...named("a"), maxPollIntervalMs: 4_000 };
     const a = await t.start(options, () => a.records.length === 1 && t.sleep(6_000));
-    await t.until(() => t.committed() === 2, 90_000);
+    await t.untilEqual(() => t.committed(), 2, 90_000);
     expect(a.offsets()).toEqual([0, 0, 1]);
   });
 });
@@ -351,7 +351,7 @@ describe("a classic group", () => {
       partitionAssignmentStrategy,
       onPartitionsRevoked: () => t.sleep(5_000),
     });
-    await t.until(() => upgraded.owned.length === 2);
+    await t.untilEqual(() => upgraded.owned.length, 2);
     const old = await t.start({ ...EAGER, partitionAssignmentStrategy: ["range"] });
     await t.until(() => old.owned.length > 0);
     expect(upgraded.owned).not.toContain(old.owned[0]);
@@ -360,14 +360,14 @@ describe("a classic group", () => {
   scenario("checks a static member's old assignment again after a failed join", async (t) => {
     const options = { ...EAGER, groupInstanceId: "a" };
     const first = await t.start(options);
-    await t.until(() => first.owned.length === 2);
+    await t.untilEqual(() => first.owned.length, 2);
     await first.consumer.close();
     t.cluster.addPartitions({ name: "orders", partitions: 1 }, false);
     // The first coordinator cannot describe the group, and then hands it over.
     t.fail("DescribeGroups", ErrorCode.GROUP_ID_NOT_FOUND);
     t.fail("JoinGroup", ErrorCode.NOT_COORDINATOR);
     const restarted = await t.start(options);
-    await t.until(() => restarted.owned.length === 3);
+    await t.untilEqual(() => restarted.owned.length, 3);
   });
 
   // https://github.com/confluentinc/librdkafka/pull/4908
@@ -378,7 +378,7 @@ describe("a classic group", () => {
     await t.sleep(1_000);
     a.network.held.add("JoinGroup");
     await t.start({ ...options, topics: ["refunds"] });
-    await t.until(() => a.requests("JoinGroup").length === 3);
+    await t.untilEqual(() => a.requests("JoinGroup").length, 3);
     const committing = a.consumer.commit();
     await t.sleep(5_000);
     a.network.release();
@@ -423,7 +423,7 @@ describe("a classic group", () => {
   // https://github.com/zendesk/ruby-kafka/issues/941
   scenario("assigns withheld partitions that their owner lost while it joined", async (t) => {
     const a = await t.start({ ...COOPERATIVE, sessionTimeoutMs: 6_000 });
-    await t.until(() => a.owned.length === 2);
+    await t.untilEqual(() => a.owned.length, 2);
     // The rebalance waits for this member's session to expire.
     const absent = await t.start({
       ...COOPERATIVE,
@@ -436,7 +436,7 @@ describe("a classic group", () => {
     const b = await t.start(COOPERATIVE);
     await t.until(() => a.requests("JoinGroup").length > joinCount, 3_000);
     const heal = t.fail("Heartbeat", LOADING, { times: Infinity });
-    await t.until(() => a.events("lost").length === 1);
+    await t.untilEqual(() => a.events("lost").length, 1);
     heal();
     await untilShared(t, a, b, 60_000);
   }, TWO_TOPICS);
@@ -451,7 +451,7 @@ describe("a classic group", () => {
     a.read();
     await t.sleep(10_000);
     expect(a.owned).toEqual([]);
-    await t.until(() => a.owned.length === 2, 50_000);
+    await t.untilEqual(() => a.owned.length, 2, 50_000);
   });
 
   scenario("keeps one member ID through a long JoinGroup and a lost connection", async (t) => {
@@ -477,7 +477,7 @@ describe("a classic group", () => {
       }));
     const options = { ...EAGER, topics: [/^ord/], partitionAssignmentStrategy: [assignAll] };
     const a = await t.start(options);
-    await t.until(() => t.committed() === 1);
+    await t.untilEqual(() => t.committed(), 1);
     expect(a.records).toMatchObject([P0]);
     expect(t.committed(0, "refunds")).toBeUndefined();
   }, TWO_TOPICS);
@@ -489,7 +489,7 @@ describe("a classic group", () => {
       return next(request.sessionTimeoutMs === 7_000 ? { ...request, protocols } : request);
     });
     const a = await t.start(EAGER);
-    await t.until(() => a.owned.length === 2);
+    await t.untilEqual(() => a.owned.length, 2);
     await t.start({ ...EAGER, sessionTimeoutMs: 7_000 });
     await t.sleep(10_000);
     expect([a.events("assigned").length, a.owned]).toEqual([2, [0, 1]]);
@@ -501,7 +501,7 @@ describe("a classic group", () => {
       return next(request.sessionTimeoutMs === 7_000 ? { ...request, protocols } : request);
     });
     const a = await t.start(EAGER);
-    await t.until(() => a.owned.length === 2);
+    await t.untilEqual(() => a.owned.length, 2);
     await t.start({ ...EAGER, sessionTimeoutMs: 7_000 });
     await t.until(() => a.events("assigned").length === 2 && a.owned.length === 2);
     expect(Object(a.events("memberIgnored")[0]).error.message).toMatch(
@@ -519,7 +519,7 @@ describe("a classic group", () => {
 
   scenario("accepts a static member although the brokers lack DescribeGroups", async (t) => {
     const reader = await t.start({ ...EAGER, groupInstanceId: "a" });
-    await t.until(() => reader.owned.length === 2);
+    await t.untilEqual(() => reader.owned.length, 2);
   }, { versions: { DescribeGroups: null } });
 
   scenario("fails the loop if the assignor throws, or the members share none", async (t) => {
@@ -570,15 +570,15 @@ describe("a KIP-848 group", () => {
     a.network.held.add("ConsumerGroupHeartbeat");
     let held = 0;
     a.network.onRequest = ({ apiName }) => void (apiName === "ConsumerGroupHeartbeat" && held++);
-    await t.until(() => held === 1);
+    await t.untilEqual(() => held, 1);
     await b.consumer.close();
     // The next response has the new assignment.
     for (const socket of a.network.sockets) socket.release();
-    await t.until(() => held === 2);
+    await t.untilEqual(() => held, 2);
     a.network.held.clear();
     t.moveCoordinator();
     for (const socket of a.network.listOpenSockets()) socket.cut();
-    await t.until(() => a.owned.length === 2);
+    await t.untilEqual(() => a.owned.length, 2);
     expect(a.events("lost")).toEqual([]);
   });
 
@@ -606,13 +606,13 @@ describe("a KIP-848 group", () => {
     const options = { ...KIP_848, maxPollIntervalMs: 10_000, metadataMaxAgeMs: 500 };
     const a: Reader = await t.start({ ...options, ...listeners });
     t.append(1);
-    await t.until(() => a.records.length === 1);
+    await t.untilEqual(() => a.records.length, 1);
     t.cluster.addPartitions({ name: "orders", partitions: 1 }, false);
-    await t.until(() => a.owned.length === 3);
+    await t.untilEqual(() => a.owned.length, 3);
     const b = await t.start(options);
     await t.sleep(9_700);
     a.network.held.add("ConsumerGroupHeartbeat");
-    await t.until(() => b.owned.length === 3, 5_000);
+    await t.untilEqual(() => b.owned.length, 3, 5_000);
     appendToBoth(t, 1);
     await t.sleep(600);
     expect(a.records).toHaveLength(1);
@@ -649,7 +649,7 @@ describeGroups("a failure outside the loop", (group) => {
       enableAutoCommit: false,
       defaultApiTimeoutMs: 100_000,
     });
-    await t.until(() => reader.records.length === 2);
+    await t.untilEqual(() => reader.records.length, 2);
     reader.isolate();
     const committing = reader.consumer.commit().then(() => undefined, (error) => error);
     await t.until(() => reader.events("lost").length > 0, 60_000);
@@ -662,7 +662,7 @@ describe("a KIP-848 member that closes", () => {
   for (let turns = 0; turns < 12; turns++) {
     scenario(`stays away if a heartbeat ends ${turns} microtasks after its commit`, async (t) => {
       const reader = await t.start(KIP_848);
-      await t.until(() => t.committed() === 0);
+      await t.untilEqual(() => t.committed(), 0);
       reader.network.held.add("OffsetCommit");
       const closing = reader.consumer.close();
       await t.sleep(1_500);
@@ -688,7 +688,7 @@ describe("A member that has had no partitions since its topic was created again"
     const [, owner, idle] = [await start("z"), await start("a"), await start("b")];
     await t.sleep(5_000);
     replaceTopic(t, 3);
-    await t.until(() => t.committed() === 3);
+    await t.untilEqual(() => t.committed(), 3);
     await owner.consumer.close();
     t.append(1);
     await t.until(() => idle.records.length > 0);
@@ -707,13 +707,13 @@ describe("A KIP-848 member whose topic is created again", () => {
     await t.sleep(5_000);
     expect(reader.records).toEqual([]);
     restore();
-    await t.until(() => reader.records.length === 1);
+    await t.untilEqual(() => reader.records.length, 1);
   });
 
   scenario("does not read the new topic while a handler holds up a revocation", async (t) => {
     t.append(1, 1);
     const reader = await t.start(KIP_848, ({ partition }) => partition === 1 && t.sleep(30_000), 2);
-    await t.until(() => reader.records.length === 1);
+    await t.untilEqual(() => reader.records.length, 1);
     await t.start(KIP_848);
     await t.sleep(10_000);
     const restore = t.fail("ConsumerGroupHeartbeat", LOADING, { times: Infinity });

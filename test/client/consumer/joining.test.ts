@@ -69,7 +69,7 @@ describe("a JoinGroup request", () => {
     await t.start(options, () => t.sleep(20_000));
     await t.sleep(1_000);
     const b = await t.start({ ...options, groupInstanceId: "b" });
-    await t.until(() => b.owned.length === 1, 25_000);
+    await t.untilEqual(() => b.owned.length, 1, 25_000);
     expect(b.events("retrying")).toEqual([]);
   });
 
@@ -113,7 +113,7 @@ describe("a cooperative member that joins again", () => {
   scenario("after a loss claims no partition and no generation", async (t) => {
     const reader = await join(t, COOPERATIVE);
     t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
-    await t.until(() => reader.events("assigned").length === 2);
+    await t.untilEqual(() => reader.events("assigned").length, 2);
     expect(decodeSubscription(reader.requests("JoinGroup").at(-1).protocols[0].metadata))
       .toMatchObject({ generationId: -1, ownedPartitions: [] });
   });
@@ -151,7 +151,7 @@ describe("a cooperative member that joins again", () => {
       t.append(1);
       const options = { ...COOPERATIVE, maxPollIntervalMs: 6_000, enableAutoCommit: false };
       const reader = await t.start(options, () => t.sleep(30_000));
-      await t.until(() => reader.records.length === 1, 1_000);
+      await t.untilEqual(() => reader.records.length, 1, 1_000);
       t.cluster.injectFault({ kind: "slow", api, delayMs: 6_000 });
       await rebalance(t, reader);
       await t.sleep(10_000);
@@ -178,10 +178,10 @@ describe("a classic member that cannot join", () => {
       await t.sleep(10_000);
       expect(reader.requests("JoinGroup").length).toBeLessThan(12);
       repair();
-      await t.until(() => reader.owned.length === 2);
+      await t.untilEqual(() => reader.owned.length, 2);
       t.fail("JoinGroup", ErrorCode[name]);
       await rebalance(t, reader);
-      await t.until(() => reader.owned.length === 2, 1_000);
+      await t.untilEqual(() => reader.owned.length, 2, 1_000);
     });
   }
 
@@ -189,7 +189,7 @@ describe("a classic member that cannot join", () => {
     t.fail("JoinGroup", LOADING);
     const reader = await t.start({ ...EAGER, retryBackoffMs: 5_000, retryBackoffMaxMs: 5_000 });
     await t.until(() => reader.requests("JoinGroup").length > 1, 7_000);
-    await t.until(() => reader.owned.length === 2, 1_000);
+    await t.untilEqual(() => reader.owned.length, 2, 1_000);
   });
 
   scenario("closes at once, without LeaveGroup", async (t) => {
@@ -278,7 +278,7 @@ describe("the leader of a classic group", () => {
     await t.sleep(2_000);
     t.cluster.addPartitions({ name: "orders", partitions: 1 }, false);
     await rebalance(t, reader);
-    await t.until(() => reader.owned.length === 3, 2_000);
+    await t.untilEqual(() => reader.owned.length, 3, 2_000);
     const count = reader.requests("JoinGroup").length;
     t.moveLeader();
     await t.sleep(5_000);
@@ -294,7 +294,7 @@ describe("a classic member whose metadata changes while it joins", () => {
       const reader = await t.start({ ...COOPERATIVE, topics: [/^ord/], metadataMaxAgeMs: 500 });
       await t.sleep(api === "JoinGroup" ? 3_500 : 500);
       t.cluster.createTopic({ name: "orders-eu" });
-      await t.until(() => reader.owned.length === 3, 5_000);
+      await t.untilEqual(() => reader.owned.length, 3, 5_000);
     });
   }
 });
@@ -308,7 +308,7 @@ describe("a static classic member", () => {
     t.append(1);
     const options = { ...EAGER, groupInstanceId: "a", maxPollIntervalMs: 2_000 };
     const reader = await t.start(options, () => reader.records.length === 1 && t.sleep(3_000));
-    await t.until(() => reader.records.length === 2);
+    await t.untilEqual(() => reader.records.length, 2);
     const [first, ...others] = reader.requests("SyncGroup");
     expect(others).toMatchObject([{ memberId: first.memberId }]);
   });
@@ -376,10 +376,10 @@ describe("a classic member whose cluster sets a longer session and heartbeat int
       sessionTimeoutMs: 6_000,
     };
     const reader = await t.start(options, () => t.sleep(15_000));
-    await t.until(() => reader.records.length === 1, 1_000);
+    await t.untilEqual(() => reader.records.length, 1, 1_000);
     store.put("shop", "session.timeout.ms", "60000");
     store.put("shop", "heartbeat.interval.ms", "20000");
-    await t.until(() => reader.events("assigned").length === 2);
+    await t.untilEqual(() => reader.events("assigned").length, 2);
     expect([reader.events("lost"), t.committed()]).toEqual([[], 1]);
     expect(reader.requests("Heartbeat").length).toBeLessThan(12);
   });
@@ -389,7 +389,7 @@ describe("a KIP-848 member", () => {
   scenario("joins again if it is fenced while it joins", async (t) => {
     t.fail("ConsumerGroupHeartbeat", ErrorCode.FENCED_MEMBER_EPOCH);
     const reader = await t.start(KIP_848);
-    await t.until(() => reader.owned.length === 2);
+    await t.untilEqual(() => reader.owned.length, 2);
   });
 
   const HEARTBEAT = "ConsumerGroupHeartbeat";
@@ -399,9 +399,9 @@ describe("a KIP-848 member", () => {
     const options = { ...KIP_848, topics: [/^ord/], metadataMaxAgeMs: 1_000 };
     const a = await join(t, { ...options, maxPollIntervalMs: 70_000 });
     t.cluster.createTopic({ name: "orders-eu" });
-    await t.until(() => a.owned.length === 3, 3_000);
+    await t.untilEqual(() => a.owned.length, 3, 3_000);
     await t.start(options);
-    await t.until(() => a.events("revoked").length === 1);
+    await t.untilEqual(() => a.events("revoked").length, 1);
     await t.sleep(100);
     const { topicPartitions, rebalanceTimeoutMs } = a.requests(HEARTBEAT).at(-1);
     expect(topicPartitions.flatMap((it: { partitions: number[] }) => it.partitions))
@@ -432,7 +432,7 @@ describe("a KIP-848 member", () => {
     await t.sleep(1_000);
     t.cluster.deleteTopic("refunds");
     t.cluster.createTopic({ name: "refunds", partitions: 3 });
-    await t.until(() => reader.owned.length === 5, 3_000);
+    await t.untilEqual(() => reader.owned.length, 5, 3_000);
   }, TWO_TOPICS);
 
   scenario("keeps its partitions while their topic is missing from the metadata", async (t) => {
@@ -457,7 +457,7 @@ describe("a KIP-848 member", () => {
     const reader = await join(t, { ...KIP_848, metadataMaxAgeMs: 500 });
     t.fail(HEARTBEAT, ErrorCode.FENCED_MEMBER_EPOCH);
     t.fail(HEARTBEAT, LOADING, { times: Infinity });
-    await t.until(() => reader.events("lost").length === 1);
+    await t.untilEqual(() => reader.events("lost").length, 1);
     t.moveLeader();
     await t.sleep(2_000);
     expect(reader.owned).toEqual([]);
@@ -504,7 +504,7 @@ describe("a KIP-848 member", () => {
     const failing = reader.read().catch((error) => error);
     await t.sleep(60_000);
     repair();
-    await t.until(() => reader.owned.length === 2);
+    await t.untilEqual(() => reader.owned.length, 2);
     t.fail(HEARTBEAT, ErrorCode.UNKNOWN_MEMBER_ID);
     t.fail(HEARTBEAT, errorCode, { times: Infinity });
     expect(Math.round(await t.measure(failing) / 45_000)).toBe(3);
@@ -517,10 +517,10 @@ describeGroups("a member that has left because of a slow handler", (group) => {
     t.append(2);
     const options = { ...group, maxPollIntervalMs: 2_000, metadataMaxAgeMs: 500 };
     const reader = await t.start(options, () => reader.records.length === 2 && t.sleep(8_000));
-    await t.until(() => reader.events("lost").length === 1, 2_500);
+    await t.untilEqual(() => reader.events("lost").length, 1, 2_500);
     t.cluster.addPartitions({ name: "orders", partitions: 1 }, false);
     await t.sleep(4_000);
     expect([reader.owned, t.cluster.groups.peek("g")!.members, t.committed()]).toEqual([[], [], 1]);
-    await t.until(() => reader.owned.length === 3, 3_000);
+    await t.untilEqual(() => reader.owned.length, 3, 3_000);
   });
 });

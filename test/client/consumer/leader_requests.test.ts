@@ -54,7 +54,7 @@ describe("requests to a leader", () => {
     t.cluster.createTopic({ name: "refunds", assignments: [[0]] });
     t.append(1, 0, { topic: "refunds" });
     const reader = await t.start({ topics: ["refunds"] });
-    await t.until(() => reader.records.length === 1, 1_000);
+    await t.untilEqual(() => reader.records.length, 1, 1_000);
   });
 
   scenario("end when the consumer starts to close", async (t) => {
@@ -92,7 +92,7 @@ describe("requests to a leader", () => {
       t.fail("Fetch", ErrorCode.KAFKA_STORAGE_ERROR);
       await t.sleep(1_500);
       t.append(1);
-      await t.until(() => reader.records.length === count, 100);
+      await t.untilEqual(() => reader.records.length, count, 100);
     }
   });
 
@@ -101,9 +101,9 @@ describe("requests to a leader", () => {
     t.fail("Fetch", ErrorCode.KAFKA_STORAGE_ERROR, { times: 8 });
     const options = { ...ONLY_P0, retryBackoffMaxMs: 60_000, metadataMaxAgeMs: 1_000 };
     const reader = await t.start(options);
-    await t.until(() => reader.requests("Fetch").length === 8, 30_000);
+    await t.untilEqual(() => reader.requests("Fetch").length, 8, 30_000);
     t.moveLeader();
-    await t.until(() => reader.records.length === 1, 3_000);
+    await t.untilEqual(() => reader.records.length, 1, 3_000);
   });
 });
 
@@ -118,7 +118,7 @@ describe("a Fetch response", () => {
       const isOdd = () => t.clock.nowMs() < 1_000;
       t.on(FetchServer, (request, next) => isOdd() ? { ...fields, responses: [] } : next(request));
       const reader = await t.start(ONLY_P0);
-      await t.until(() => reader.records.length === 1, 3_000);
+      await t.untilEqual(() => reader.records.length, 1, 3_000);
       expect(reader.requests("Fetch").length).toBeLessThan(10);
       expect(Object(reader.events("retrying")[0]).error.message).toMatch(message);
     });
@@ -128,7 +128,7 @@ describe("a Fetch response", () => {
     t.append(1);
     for (const broker of t.cluster.brokers) broker.throttleTimeMs = 10;
     const reader = await t.start(ONLY_P0);
-    await t.until(() => reader.records.length === 1, 1_000);
+    await t.untilEqual(() => reader.records.length, 1, 1_000);
   });
 
   for (const name of ["CORRUPT_MESSAGE", "TOPIC_AUTHORIZATION_FAILED"] as const) {
@@ -184,14 +184,14 @@ describe("the buffer of a partition", () => {
     await t.sleep(1_200);
     expect(reader.requests("Fetch").length).toBeLessThan(10);
     t.append(30, 1, { bytes: 1_000 });
-    await t.until(() => reader.offsets(1).length === 30, 1_000);
+    await t.untilEqual(() => reader.offsets(1).length, 30, 1_000);
   }, { ...ONE_BROKER, topics: [{ name: "orders", partitions: 3 }] });
 
   scenario("that is full is refilled without waiting for the poll of an idle one", async (t) => {
     t.append(10, 0, { bytes: 1_000 });
     const options = { maxPartitionFetchBytes: 2_000, fetchMaxWaitMs: 1_000 };
     const reader = await t.start(options, ({ offset }) => offset === 0n && t.sleep(1_200));
-    await t.until(() => reader.records.length === 10, 1_500);
+    await t.untilEqual(() => reader.records.length, 10, 1_500);
   }, ONE_BROKER);
 
   scenario("that is paused is kept while there is room", async (t) => {
@@ -203,7 +203,7 @@ describe("the buffer of a partition", () => {
     reader.isolate();
     reader.consumer.resume();
     reader.read();
-    await t.until(() => reader.records.length === 5, 100);
+    await t.untilEqual(() => reader.records.length, 5, 100);
   });
 
   scenario("that is paused does not take the room of the others", async (t) => {
@@ -215,7 +215,7 @@ describe("the buffer of a partition", () => {
     await t.sleep(1_000);
     reader.isolate();
     reader.read();
-    await t.until(() => reader.offsets(1).length === 5, 100);
+    await t.untilEqual(() => reader.offsets(1).length, 5, 100);
   });
 });
 
@@ -230,7 +230,7 @@ describe("a partition without a leader", () => {
       expect(reader.requests("Metadata").length).toBeLessThan(100);
       t.cluster.start(2);
       t.append(1, 1);
-      await t.until(() => reader.records.length === 1, 3_000);
+      await t.untilEqual(() => reader.records.length, 1, 3_000);
     }, { topics: [{ name: "orders", assignments: [[1], [2]] }] });
   }
 
@@ -242,7 +242,7 @@ describe("a partition without a leader", () => {
     t.fail("Fetch", ErrorCode.NOT_LEADER_OR_FOLLOWER);
     await t.until(() => count > 4);
     t.append(1, 1);
-    await t.until(() => reader.records.length === 1, 3_000);
+    await t.untilEqual(() => reader.records.length, 1, 3_000);
   });
 
   for (const [name, options] of Object.entries({ listed: ONLY_P0, "not listed": {} })) {
@@ -254,7 +254,7 @@ describe("a partition without a leader", () => {
       t.cluster.createTopic({ name: "orders" });
       await t.sleep(8_000);
       t.append(1);
-      await t.until(() => reader.records.length === 1, 3_000);
+      await t.untilEqual(() => reader.records.length, 1, 3_000);
     });
   }
 });

@@ -21,7 +21,7 @@ const BROKER_IDS = [1, 2, 3];
 /** Checks that the group is empty, because a new member gets all partitions at once. */
 async function expectToHaveLeft(t: Deployment, group: ConsumerOptions): Promise<void> {
   const next = await t.start(group);
-  await t.until(() => next.owned.length === 2, 1_000);
+  await t.untilEqual(() => next.owned.length, 2, 1_000);
 }
 
 function denyTopics(t: Deployment): void {
@@ -74,7 +74,7 @@ describe("connectConsumer", () => {
   scenario("waits for a topic that is late with retryConnect", async (t) => {
     t.sleep(80_000).then(() => t.cluster.createTopic({ name: "refunds" }));
     const reader = await t.start({ topics: ["refunds"], retryConnect: true });
-    await t.until(() => reader.owned.length === 1);
+    await t.untilEqual(() => reader.owned.length, 1);
     expect(reader.events("stalled")[0]!.message).toMatch(/UNKNOWN_TOPIC.*Check that the topic/);
   });
 
@@ -90,7 +90,7 @@ describe("connectConsumer", () => {
     const max = 2 ** 31 - 1;
     const limits = { maxPollIntervalMs: max, requestTimeoutMs: max, defaultApiTimeoutMs: max };
     const reader = await t.start({ ...EAGER, ...limits, autoCommitIntervalMs: max });
-    await t.until(() => reader.records.length === 1);
+    await t.untilEqual(() => reader.records.length, 1);
     await reader.consumer.close({ timeoutMs: max });
     expect(t.committed()).toBe(1);
   });
@@ -108,7 +108,7 @@ for (const [mode, group] of Object.entries(MODES)) {
         t.cluster.createTopic({ name });
         t.append(1, 0, { topic: name });
       }
-      await t.until(() => reader.records.length === 2);
+      await t.untilEqual(() => reader.records.length, 2);
       t.cluster.addPartitions({ name: "eu-a", partitions: 1 }, false);
       t.append(1, 1, { topic: "eu-a" });
       await t.sleep(15_000);
@@ -121,7 +121,7 @@ for (const [mode, group] of Object.entries(MODES)) {
         t.append(2);
         const reader = await t.start({ ...options, autoOffsetReset: "latest" });
         t.append(1);
-        await t.until(() => reader.records.length === 1);
+        await t.untilEqual(() => reader.records.length, 1);
         t.cluster.deleteTopic("orders");
         await t.sleep(gapMs);
         t.cluster.createTopic({ name: "orders", partitions: 2 });
@@ -136,11 +136,11 @@ for (const [mode, group] of Object.entries(MODES)) {
       t.cluster.createTopic({ name: "refunds" });
       t.append(3, 0, { topic: "refunds" });
       const reader = await t.start({ ...options, topics: ["orders", "refunds"] });
-      await t.until(() => reader.records.length === 3);
+      await t.untilEqual(() => reader.records.length, 3);
       t.cluster.deleteTopic("refunds");
       await t.sleep(6_000);
       t.append(1);
-      await t.until(() => reader.records.length === 4, 2_000);
+      await t.untilEqual(() => reader.records.length, 4, 2_000);
       const errors = reader.events("retrying").map((event) => Object(event).error.message);
       expect(errors.join()).toMatch(/"refunds".*UNKNOWN_TOPIC/);
       expect(await t.measure(reader.consumer.close())).toBeLessThan(1_000);
@@ -161,7 +161,7 @@ for (const [mode, group] of Object.entries(MODES)) {
       t.append(1);
       await t.sleep(25_000);
       reader.network.heal();
-      await t.until(() => reader.records.length === 1, 60_000);
+      await t.untilEqual(() => reader.records.length, 1, 60_000);
     });
 
     scenario("throws from the loop when its topic is denied later", async (t) => {
@@ -215,7 +215,7 @@ describe("a request that keeps failing", () => {
         await t.sleep(30_000);
         expect(reader.requests(api).length).toBeLessThan(100);
         removeFault();
-        await t.until(() => t.committed() === 1);
+        await t.untilEqual(() => t.committed(), 1);
       });
     }
 
@@ -243,7 +243,7 @@ describe("a topic that matches a pattern and is denied", () => {
     reader.read();
     await t.sleep(10_000);
     t.append(1);
-    await t.until(() => t.committed() === 1);
+    await t.untilEqual(() => t.committed(), 1);
     await reader.consumer.close();
   }, { topics: [{ name: "orders" }, { name: "refunds" }] });
 });
@@ -268,7 +268,7 @@ describe("a request that always ends its connection", () => {
     await t.sleep(60_000);
     for (const repair of repairs) repair();
     t.append(1);
-    await t.until(() => reader.records.length === 1, 60_000);
+    await t.untilEqual(() => reader.records.length, 1, 60_000);
   });
 });
 
@@ -341,7 +341,7 @@ describeGroups("close", (group) => {
     t.append(5);
     const reader = await t.connect(group);
     const reading = reader.read(() => t.sleep(1_000));
-    await t.until(() => reader.records.length === 2);
+    await t.untilEqual(() => reader.records.length, 2);
     await Promise.all([reader.consumer.close(), reader.consumer.close(), reading]);
     await reader.consumer.close();
     await reader.read();
@@ -369,7 +369,7 @@ describeGroups("close", (group) => {
       const controller = new AbortController();
       const reader = await t.connect({ ...group, signal: controller.signal });
       const reading = reader.read();
-      await t.until(() => reader.records.length === 2);
+      await t.untilEqual(() => reader.records.length, 2);
       if (how === "a signal") controller.abort();
       else await reader.consumer[Symbol.asyncDispose]();
       await reading;
@@ -381,7 +381,7 @@ describeGroups("close", (group) => {
   scenario("at any moment of joining leaves no member behind", async (t) => {
     const a = await t.start(group);
     for (const delayMs of [...range(1, 12), 1_000]) {
-      await t.until(() => a.owned.length === 2, 8_000);
+      await t.untilEqual(() => a.owned.length, 2, 8_000);
       const b = await t.start(group);
       await t.sleep(delayMs);
       expect(await t.measure(b.consumer.close())).toBeLessThan(1_000);
@@ -420,7 +420,7 @@ for (const [i, release] of RELEASES.entries()) {
         await t.until(() => a.owned.length === 1 && b.owned.length === 1);
         t.moveLeader();
         t.append(2);
-        await t.until(() => t.committed() === 4);
+        await t.untilEqual(() => t.committed(), 4);
         await Promise.all([a.consumer.close(), b.consumer.close()]);
         await expectToHaveLeft(t, group);
         expect([...a.offsets(), ...b.offsets()].sort()).toEqual(range(0, 4));
@@ -435,7 +435,7 @@ for (const [i, release] of RELEASES.entries()) {
       const connecting = t.start({ ...EAGER, groupInstanceId: "a" });
       if (i === 0) return await expect(connecting).rejects.toThrow(/groupInstanceId.*Kafka 2\.3/);
       const reader = await connecting;
-      await t.until(() => reader.owned.length === 2);
+      await t.untilEqual(() => reader.owned.length, 2);
     }, runRelease(release));
   });
 }

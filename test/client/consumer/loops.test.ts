@@ -90,7 +90,7 @@ describe("a loop", () => {
       };
       const options = { ...EAGER, clock: { nowMs, schedule } };
       const reader = await t.start(options, () => workMs += 100, concurrency);
-      await t.until(() => reader.records.length === 600, 2_000);
+      await t.untilEqual(() => reader.records.length, 600, 2_000);
       expect(reader.requests("Heartbeat").length).toBeGreaterThan(workMs / 5_000);
       expect(reader.events("lost")).toEqual([]);
     });
@@ -105,7 +105,7 @@ describe("a loop", () => {
       timesMs.push(t.clock.nowMs());
       reader.network.skewMs += 500;
     }, 4);
-    await t.until(() => timesMs.length === 20);
+    await t.untilEqual(() => timesMs.length, 20);
     expect(timesMs.filter((it, i) => it === timesMs[i + 4])).toEqual([]);
   }, { topics: [{ name: "orders", partitions: 4 }] });
 
@@ -234,7 +234,7 @@ describe("pause, resume and seek", () => {
     t.cluster.addPartitions({ name: "orders", partitions: 1 }, false);
     t.append(1, 2);
     t.append(1, 0, { topic: "refunds" });
-    await t.until(() => listPaused() === "1110");
+    await t.untilEqual(() => listPaused(), "1110");
     await t.sleep(1_000);
     expect(reader.records.map(({ topic }) => topic)).toEqual(["refunds"]);
 
@@ -245,7 +245,7 @@ describe("pause, resume and seek", () => {
     reader.consumer.pause();
     reader.consumer.resume({ topic: "orders" });
     expect(listPaused()).toBe("0001");
-    await t.until(() => reader.offsets(2).length === 1);
+    await t.untilEqual(() => reader.offsets(2).length, 1);
   }, TWO_TOPICS);
 
   scenario("reject invalid arguments", async (t) => {
@@ -320,7 +320,7 @@ describe("commit", () => {
       ...MANUAL,
       onPartitionsAssigned: (_, consumer) => (consumer.seek(P0, 7n), consumer.commit()),
     });
-    await t.until(() => t.committed() === 7);
+    await t.untilEqual(() => t.committed(), 7);
   });
 
   scenario("shares a request with those of other partitions", async (t) => {
@@ -341,7 +341,7 @@ describe("commit", () => {
         return response;
       });
       const { consumer, records } = await t.start({ ...MANUAL, defaultApiTimeoutMs: 10_000 });
-      await t.until(() => records.length === 2);
+      await t.untilEqual(() => records.length, 2);
       const commit = (partition: number) =>
         consumer.commit(records.find((it) => it.partition === partition));
       const failing = commit(1).catch((error) => error);
@@ -354,7 +354,7 @@ describe("commit", () => {
   scenario("has its own time limit while an earlier one keeps failing", async (t) => {
     t.append(1);
     const { consumer, records } = await t.start({ ...MANUAL, defaultApiTimeoutMs: 10_000 });
-    await t.until(() => records.length === 1);
+    await t.untilEqual(() => records.length, 1);
     t.sleep(12_000).then(t.fail("OffsetCommit", LOADING, { times: Infinity }));
     const first = consumer.commit().catch((error) => error);
     await t.sleep(5_000);
@@ -367,9 +367,9 @@ describe("commit", () => {
     t.append(10);
     const reader = await t.start({ ...EAGER, retryBackoffMs: 1_000 });
     t.fail("OffsetCommit", ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
-    await t.until(() => reader.requests("OffsetCommit").length === 1);
+    await t.untilEqual(() => reader.requests("OffsetCommit").length, 1);
     t.append(10);
-    await t.until(() => reader.records.length === 20);
+    await t.untilEqual(() => reader.records.length, 20);
     await reader.consumer.commit(reader.records[14]);
     await t.sleep(2_000);
     expect(t.committed()).toBe(20);
@@ -379,7 +379,7 @@ describe("commit", () => {
     t.append(1);
     t.fail("OffsetCommit", ErrorCode.INVALID_COMMIT_OFFSET_SIZE);
     const reader = await t.start({ ...EAGER, autoCommitIntervalMs: 1_000 });
-    await t.until(() => t.committed() === 1, 3_000);
+    await t.untilEqual(() => t.committed(), 1, 3_000);
     await t.sleep(10_000);
     expect(reader.events("commitFailed")).toHaveLength(1);
   });
@@ -402,7 +402,7 @@ describeGroups("a handler that throws", (group) => {
     await expect(crashing.read(failAt(3n))).rejects.toThrow("handler failed");
     crashing.isolate();
     const next = await t.start(options);
-    await t.until(() => next.records.length === 2, 60_000);
+    await t.untilEqual(() => next.records.length, 2, 60_000);
     expect(next.offsets()).toEqual([3, 4]);
   });
 });
@@ -417,7 +417,7 @@ describe("a group without an offset for one of its partitions", () => {
     const reader = await t.start(latest);
     await t.sleep(20_000);
     expect(reader.requests("OffsetCommit")).toHaveLength(1);
-    await t.until(() => t.committed() === 3, 60_000);
+    await t.untilEqual(() => t.committed(), 3, 60_000);
   });
 
   scenario("continues where it was after a rebalance, if it never commits", async (t) => {
@@ -425,9 +425,9 @@ describe("a group without an offset for one of its partitions", () => {
     const a = await t.start(options);
     t.append(3, 0);
     t.append(3, 1);
-    await t.until(() => a.records.length === 6);
+    await t.untilEqual(() => a.records.length, 6);
     const b = await t.start(options);
-    await t.until(() => b.owned.length === 1);
+    await t.untilEqual(() => b.owned.length, 1);
     await b.consumer.close();
     t.append(1);
     await t.sleep(10_000);
@@ -438,12 +438,12 @@ describe("a group without an offset for one of its partitions", () => {
     const options = { ...latest, enableAutoCommit: false };
     const a = await t.start(options);
     t.append(3);
-    await t.until(() => a.records.length === 3);
+    await t.untilEqual(() => a.records.length, 3);
     const b = await t.start(options);
-    await t.until(() => b.owned.length === 1);
+    await t.untilEqual(() => b.owned.length, 1);
     await b.consumer.close();
     t.append(1);
-    await t.until(() => a.offsets().at(-1) === 3);
+    await t.untilEqual(() => a.offsets().at(-1), 3);
     await expect(a.consumer.commit(a.records.at(-1))).rejects.toThrow(/deliver it again/);
     await t.sleep(1_000);
     expect(a.offsets()).toEqual([...range(0, 4), ...range(0, 4)]);
@@ -456,7 +456,7 @@ describe("a group without an offset for one of its partitions", () => {
     t.cluster.setCoordinator("g", 1);
     t.cluster.stop(2);
     const reader = await t.start(latest);
-    await t.until(() => reader.records.length === 1);
+    await t.untilEqual(() => reader.records.length, 1);
     t.cluster.start(2);
     t.cluster.appendRecords("orders", [{ partition: 1, timestamp: Date.now() }]);
     await t.sleep(5_000);
@@ -473,6 +473,6 @@ describe("a group without an offset for one of its partitions", () => {
     t.setCommitted(1);
     await expect(reader.read()).rejects.toMatchObject({ reason: "NO_OFFSET" });
     reader.read();
-    await t.until(() => reader.records.length === 2);
+    await t.untilEqual(() => reader.records.length, 2);
   });
 });

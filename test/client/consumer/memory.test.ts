@@ -62,7 +62,7 @@ for (const [size, batchSize] of Object.entries(BATCH_SIZES)) {
         await t.sleep(3_000);
         expect(reader.records).toHaveLength(10);
         fill(t, "orders", 1_000, batchSize);
-        await t.until(() => reader.offsets().length === 1_000, 2_000);
+        await t.untilEqual(() => reader.offsets().length, 1_000, 2_000);
 
         // Nothing is fetched again while it waits.
         const { bytesReceived } = reader.consumer.metrics();
@@ -82,7 +82,7 @@ for (const [size, batchSize] of Object.entries(BATCH_SIZES)) {
       for (const count of range(1, 4)) {
         await t.sleep(5_300);
         t.append(1);
-        await t.until(() => reader.offsets().length === count, 3_000);
+        await t.untilEqual(() => reader.offsets().length, count, 3_000);
       }
       expect(reader.consumer.metrics().bufferedBytes).toBeLessThanOrEqual(maxBufferedBytes);
     });
@@ -90,7 +90,7 @@ for (const [size, batchSize] of Object.entries(BATCH_SIZES)) {
     test("are fetched only once by a loop that keeps busy", async (t) => {
       fill(t, "mail", 200, batchSize);
       const reader = await t.start(BOTH, () => t.sleep(20));
-      await t.until(() => reader.records.length === 2_000, 42_000);
+      await t.untilEqual(() => reader.records.length, 2_000, 42_000);
       expect(reader.consumer.metrics().bytesReceived).toBeLessThan(2_000 * RECORD_BYTES * 1.02);
     });
 
@@ -140,7 +140,7 @@ describe("Backlogs", () => {
     const reader: Reader = await t.start({ fetchMaxBytes: 100_000 }, (record) => {
       if (reader.records.length === 1) reader.consumer.pause(record);
     });
-    await t.until(() => reader.records.length === 51, 2_000);
+    await t.untilEqual(() => reader.records.length, 51, 2_000);
   });
 });
 
@@ -159,9 +159,9 @@ describe("With a fetchMaxBytes below the size of a batch", () => {
     await t.sleep(100);
     reader.consumer.pause(P0);
     reader.read(() => t.sleep(100));
-    await t.until(() => reader.records.length === 1, 1_000);
+    await t.untilEqual(() => reader.records.length, 1, 1_000);
     for (const _ of range(0, 3)) t.append(1, 1, { bytes: 50_000 });
-    await t.until(() => reader.records.length === 4, 2_000);
+    await t.untilEqual(() => reader.records.length, 4, 2_000);
     expect(reader.consumer.metrics().bytesReceived).toBeLessThan(160_000);
   });
 
@@ -181,7 +181,7 @@ describe("Large batches that arrive in many idle partitions", () => {
     await t.sleep(5_000);
     expect(reader.consumer.metrics().bufferedBytes).toBeLessThan(FETCH_MAX_BYTES + 210_000);
     reader.read();
-    await t.until(() => reader.records.length === 1_000, 2_000);
+    await t.untilEqual(() => reader.records.length, 1_000, 2_000);
   }, MAIL_AND_ORDERS);
 
   scenario("stay within that limit if each broker returns one at the same time", async (t) => {
@@ -191,7 +191,7 @@ describe("Large batches that arrive in many idle partitions", () => {
     await t.sleep(1_000);
     expect(reader.consumer.metrics().bufferedBytes).toBeLessThan(100_000 + 90_000);
     reader.read();
-    await t.until(() => reader.records.length === 120, 2_000);
+    await t.untilEqual(() => reader.records.length, 120, 2_000);
   }, { topics: [{ name: "orders", assignments: [[1], [2], [3]] }] });
 });
 
@@ -199,7 +199,7 @@ describe("The records of a slow partition", () => {
   scenario("do not keep a response for many partitions in memory", async (t) => {
     fill(t, "mail", 20, 10);
     const reader = await t.start({ topics: ["mail"], maxPollRecords: 1 }, () => t.sleep(100));
-    await t.until(() => reader.records.length === 200, 30_000);
+    await t.untilEqual(() => reader.records.length, 200, 30_000);
     const retained = reader.records.slice(40).map(({ value }) => value!.buffer.byteLength);
     expect(Math.max(...retained)).toBeLessThan(2 * 20 * RECORD_BYTES);
   }, { ...MAIL_AND_ORDERS, brokers: 1 });
@@ -207,7 +207,7 @@ describe("The records of a slow partition", () => {
   scenario("do not keep their large batches in memory while many are running", async (t) => {
     fill(t, "mail", 100, 100);
     const reader = await t.start(BOTH, hang, 10);
-    await t.until(() => reader.records.length === 10, 3_000);
+    await t.untilEqual(() => reader.records.length, 10, 3_000);
     const shared = reader.records.filter(({ value }) => value!.buffer.byteLength > RECORD_BYTES);
     expect(shared.length * 100 * RECORD_BYTES).toBeLessThan(FETCH_MAX_BYTES);
   }, MAIL_AND_ORDERS);
@@ -222,14 +222,14 @@ describe("Records that wait for their key", () => {
     const reader = await t.start({}, handle, 10, "key");
     await t.sleep(5_000);
     fillLarge(t, 10, 1, "a");
-    await t.until(() => reader.offsets(1).length === 10, 2_000);
+    await t.untilEqual(() => reader.offsets(1).length, 10, 2_000);
     expect(reader.offsets(0)).toEqual([0]);
   });
 
   scenario("are all that counts, and not those that have finished", async (t) => {
     fillLarge(t, 135, 0);
     const reader = await t.start({}, handle, 10, "key");
-    await t.until(() => reader.offsets().length === 135, 5_000);
+    await t.untilEqual(() => reader.offsets().length, 135, 5_000);
   });
 });
 
@@ -256,16 +256,16 @@ describe("A partition that has stopped at a limit", () => {
       );
       await t.sleep(8_000);
       expect(reader.consumer.status().state).toBe("running");
-      await t.until(() => reader.consumer.status().state === "stalled");
+      await t.untilEqual(() => reader.consumer.status().state, "stalled");
       const { error } = reader.consumer.status();
       expect(error).toMatchObject({ ...P0, offset: 2n, message: expect.stringMatching(text) });
       expect(reader.events("stalled")[0]!.message).toMatch(/offset 2 of orders-0 is being retried/);
       reader.consumer.pause();
-      await t.until(() => reader.consumer.status().state === "running", 2_000);
+      await t.untilEqual(() => reader.consumer.status().state, "running", 2_000);
       reader.consumer.resume();
-      await t.until(() => reader.consumer.status().state === "stalled", 2_000);
+      await t.untilEqual(() => reader.consumer.status().state, "stalled", 2_000);
       isDown = false;
-      await t.until(() => reader.events("recovered").length === 2, 3_000);
+      await t.untilEqual(() => reader.events("recovered").length, 2, 3_000);
     });
 
     test(`of ${limit} without acknowledgements names that limit`, async (t) => {
@@ -343,7 +343,7 @@ describe("A partition that has stopped at a limit", () => {
     await t.sleep(14_000);
     expect(reader.consumer.status().state).toBe("running");
     isDown = true;
-    await t.until(() => reader.consumer.status().state === "stalled");
+    await t.untilEqual(() => reader.consumer.status().state, "stalled");
     expect(reader.consumer.status().error).toMatchObject({ ...P1, offset: 0n, reason: "STALLED" });
   }, { brokers: 1 });
 
@@ -356,7 +356,7 @@ describe("A partition that has stopped at a limit", () => {
       reader.read(handle, 10, "unordered");
       await t.until(() => reader.records.length > 0, 1_000);
       t.append(2, 0, { bytes: 5_000 });
-      await t.until(() => reader.consumer.status().state === "stalled");
+      await t.untilEqual(() => reader.consumer.status().state, "stalled");
       const message = expect.stringMatching(
         /partition 0 .* offset 1 of orders-1 is being retried/,
       );

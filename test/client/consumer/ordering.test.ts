@@ -100,7 +100,7 @@ describe('forEach with ordering "key"', () => {
       appendKeys(t, "abcab");
       const reader = await t.connect(EAGER);
       const { reading, end, running } = readByHand(t, reader, "key");
-      await t.until(() => running().length === 3);
+      await t.untilEqual(() => running().length, 3);
       await end(1, new Error("no"));
       await end(0);
       expect(running()).toEqual([2]);
@@ -159,7 +159,7 @@ describe('forEach with ordering "key"', () => {
     appendKeys(t, "ab");
     const reader = await t.connect({ ...EAGER, heartbeatIntervalMs: 500 });
     const { end, running } = readByHand(t, reader, "key");
-    await t.until(() => running().length === 2);
+    await t.untilEqual(() => running().length, 2);
     t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
     await t.sleep(5_000);
     await end(1);
@@ -182,7 +182,7 @@ describe("a partition with a stuck record", () => {
       const reader = await t.start(EAGER, handler, 10, ordering);
       await t.sleep(15_000);
       expect([reader.offsets().length, t.committed(0), t.committed(1)]).toEqual([5_000, 0, 1]);
-      await t.until(() => t.committed() === 6_000);
+      await t.untilEqual(() => t.committed(), 6_000);
     });
   }
 
@@ -198,7 +198,7 @@ describe("a partition with a stuck record", () => {
     const handler = ({ offset }: ConsumerRecord) =>
       offset ? offset === 5_000n && hang() : t.sleep(50);
     const reader = await t.start({}, handler, 2, "unordered");
-    await t.until(() => reader.records.length === 5_002, 1_000);
+    await t.untilEqual(() => reader.records.length, 5_002, 1_000);
   });
 });
 
@@ -223,9 +223,9 @@ describeGroups("a rebalance during concurrent processing", (group) => {
     const a = await t.start(group, (record) => {
       if (record.offset === 1n) a.consumer.retry(record, { delayMs: 100_000 });
     });
-    await t.until(() => a.records.length === 4);
+    await t.untilEqual(() => a.records.length, 4);
     const b = await t.start(group);
-    await t.until(() => b.records.length === 2, 10_000);
+    await t.untilEqual(() => b.records.length, 2, 10_000);
     expect(listDeliveries(b)).toEqual(["1#1", "2#1"]);
   });
 
@@ -237,7 +237,7 @@ describeGroups("a rebalance during concurrent processing", (group) => {
     const b = await t.start(group);
     await t.sleep(4_500);
     a.consumer.acknowledge(a.records.filter(({ offset }) => offset !== 1n));
-    await t.until(() => t.committed(b.owned[0]) === 3, 15_000);
+    await t.untilEqual(() => t.committed(b.owned[0]), 3, 15_000);
     expect(listDeliveries(b)).toEqual(["1#1"]);
     const moved = a.records.filter(({ partition }) => partition === b.owned[0]);
     a.consumer.acknowledge(moved);
@@ -247,12 +247,12 @@ describeGroups("a rebalance during concurrent processing", (group) => {
   scenario("waits for the acknowledgement that holds up a key, however long", async (t) => {
     for (const partition of [0, 1]) t.append(1, partition);
     const a = await t.start({ ...group, acknowledgementMode: "explicit" }, undefined, 5, "key");
-    await t.until(() => a.records.length === 2);
+    await t.untilEqual(() => a.records.length, 2);
     const b = await t.start(group);
     await t.sleep(20_000);
     expect(b.owned).toEqual([]);
     a.consumer.acknowledge(a.records);
-    await t.until(() => b.owned.length === 1);
+    await t.untilEqual(() => b.owned.length, 1);
     await t.sleep(2_000);
     expect([b.records, a.events("abandoned")]).toEqual([[], []]);
   });
@@ -266,7 +266,7 @@ describe("close during concurrent processing", () => {
     expect(await t.measure(reader.consumer.close())).toBeLessThan(600);
     expect([reader.offsets(), t.committed()]).toEqual([[0, 3], 1]);
     const next = await t.start(EAGER);
-    await t.until(() => t.committed() === 6);
+    await t.untilEqual(() => t.committed(), 6);
     expect(next.offsets()).toEqual([1, 2, 4, 5]);
   });
 
@@ -278,7 +278,7 @@ describe("close during concurrent processing", () => {
       return t.sleep(500);
     };
     const reader = await t.start(EAGER, handler, 2, "unordered");
-    await t.until(() => reader.records.length === 2, 5_000);
+    await t.untilEqual(() => reader.records.length, 2, 5_000);
     await reader.consumer.close();
     expect(listDeliveries(reader)).toEqual(["0#1", "1#1"]);
   });
@@ -287,7 +287,7 @@ describe("close during concurrent processing", () => {
     t.append(2);
     const reader = await t.connect(EAGER);
     const { reading, end, running } = readByHand(t, reader, "unordered");
-    await t.until(() => running().length === 2);
+    await t.untilEqual(() => running().length, 2);
     await end(1);
     await end(0, new Error("no"));
     await expect(reading).rejects.toThrow("no");
@@ -315,10 +315,10 @@ describe("commit during concurrent processing", () => {
   scenario("does not catch up with a commit from before a seek back", async (t) => {
     t.append(3);
     const reader = await t.start(MANUAL);
-    await t.until(() => reader.records.length === 3);
+    await t.untilEqual(() => reader.records.length, 3);
     await reader.consumer.commit(reader.records[2]);
     reader.consumer.seek(P0, 0n);
-    await t.until(() => reader.records.length === 6);
+    await t.untilEqual(() => reader.records.length, 6);
     await reader.consumer.commit(reader.records[3]);
     expect(t.committed()).toBe(1);
   });
@@ -327,7 +327,7 @@ describe("commit during concurrent processing", () => {
     t.append(3);
     const reader = await t.connect(MANUAL);
     const { reading, end, running } = readByHand(t, reader, "unordered");
-    await t.until(() => running().length === 3);
+    await t.untilEqual(() => running().length, 3);
     reader.consumer.retry(reader.records[1]!, { delayMs: 60_000 });
     for (const offset of [0, 1, 2]) await end(offset, offset ? undefined : new Error("no"));
     await expect(reading).rejects.toThrow("no");
@@ -341,10 +341,10 @@ describe("commit during concurrent processing", () => {
     t.append(2);
     const reader = await t.connect(MANUAL);
     const { end } = readByHand(t, reader, "unordered");
-    await t.until(() => reader.records.length === 2);
+    await t.untilEqual(() => reader.records.length, 2);
     await end(0);
     t.append(1);
-    await t.until(() => reader.records.length === 3);
+    await t.untilEqual(() => reader.records.length, 3);
     await end(2);
     expect(await commit(t, reader)).toBe(1);
   });
@@ -357,7 +357,7 @@ describe("seek during concurrent processing", () => {
       t.cluster.appendRecords("orders", range(0, 4).map((i) => ({ timestamp: 1_000 * i })));
       const reader = await t.connect(EAGER);
       const { end, running } = readByHand(t, reader, "unordered");
-      await t.until(() => running().length === 4);
+      await t.untilEqual(() => running().length, 4);
       reader.consumer.seek(P0, target);
       await t.sleep(1_000);
       expect(running()).toEqual([0, 1, 2, 3, 2, 3]);
@@ -374,7 +374,7 @@ describe("seek during concurrent processing", () => {
     t.append(1);
     const reader = await t.connect(MANUAL);
     const { end, running } = readByHand(t, reader, "key");
-    await t.until(() => running().length === 2);
+    await t.untilEqual(() => running().length, 2);
     reader.consumer.seek(P0, new Date(2_000));
     await t.sleep(1_000);
     await end(0);
@@ -386,7 +386,7 @@ describe("seek during concurrent processing", () => {
     appendKeys(t, "aa");
     const reader = await t.connect(EAGER);
     const { end, running } = readByHand(t, reader, "key");
-    await t.until(() => running().length === 1);
+    await t.untilEqual(() => running().length, 1);
     await end(0);
     reader.consumer.seek(P0, "start");
     await t.sleep(1_000);
@@ -400,7 +400,7 @@ describe("seek during concurrent processing", () => {
     const reader = await t.start(EAGER, (record) => {
       if (record.offset === 1n) reader.consumer.retry(record, { delayMs: 5_000 });
     });
-    await t.until(() => reader.records.length === 2, 4_000);
+    await t.untilEqual(() => reader.records.length, 2, 4_000);
     reader.consumer.seek(P0, 8n);
     await t.sleep(10_000);
     expect([reader.offsets(), t.committed()]).toEqual([[0, 1, 8, 9], 10]);
@@ -414,7 +414,7 @@ describe("seek during concurrent processing", () => {
     expect(reader.consumer.assignment()[0]).toMatchObject({ position: 1n, lag: 2n });
     reader.consumer.seek(P0, 2n);
     reader.read();
-    await t.until(() => t.committed() === 3);
+    await t.untilEqual(() => t.committed(), 3);
     expect(reader.offsets()).toEqual([0, 1, 2]);
   });
 });
@@ -424,7 +424,7 @@ describe("a damaged log is reported only after", () => {
     appendKeys(t, "aaaa");
     const reader = await t.connect();
     const reading = reader.read(() => t.sleep(2_000), 10, "key");
-    await t.until(() => reader.records.length === 1);
+    await t.untilEqual(() => reader.records.length, 1);
     t.fail("Fetch", ErrorCode.CORRUPT_MESSAGE, { times: Infinity });
     await expect(reading).rejects.toMatchObject({ errorCode: ErrorCode.CORRUPT_MESSAGE });
     expect(reader.offsets()).toEqual([0, 1, 2, 3]);
@@ -469,7 +469,7 @@ describe("retry", () => {
       );
       await t.sleep(70_000);
       expect([t.committed(), reader.consumer.assignment()[0]!.lag]).toEqual([0, 3n]);
-      await t.until(() => t.committed() === 3);
+      await t.untilEqual(() => t.committed(), 3);
       expect(listDeliveries(reader)).toEqual(expected[ordering]);
       expect(timesMs[2]! - timesMs[0]!).toBeGreaterThanOrEqual(80_000);
     });
@@ -491,7 +491,7 @@ describe("retry", () => {
     await t.sleep(5_000);
     expect(listDeliveries(reader)).toEqual(["0#1"]);
     reader.consumer.resume();
-    await t.until(() => reader.records.length === 2, 100);
+    await t.untilEqual(() => reader.records.length, 2, 100);
   });
 
   scenario("keeps its delay in the next loop, and keeps `until` from ending", async (t) => {
@@ -523,7 +523,7 @@ describe("retry", () => {
     const reader = await t.start(EAGER, (record) => {
       if (record.deliveryCount === 1) reader.consumer.retry(record);
     });
-    await t.until(() => t.committed() === 1);
+    await t.untilEqual(() => t.committed(), 1);
     reader.consumer.retry(reader.records[0]!);
     await t.sleep(5_000);
     expect(listDeliveries(reader)).toEqual(["0#1", "0#2"]);
@@ -533,7 +533,7 @@ describe("retry", () => {
   scenario("throws for a finished record, and for anything that is not its record", async (t) => {
     t.append(1);
     const [a, b] = [await t.start(), await t.start()];
-    await t.until(() => a.records.length + b.records.length === 2);
+    await t.untilEqual(() => a.records.length + b.records.length, 2);
     const [record] = a.records as [ConsumerRecord];
     expect(() => a.consumer.retry(record)).toThrow(/offset 0 of orders-0: it is finished/);
     expect(() => b.consumer.retry(record)).toThrow(/another consumer/);
@@ -549,7 +549,7 @@ describe("retry", () => {
     t.append(1);
     const reader = await t.connect();
     const reading = reader.read((record) => reader.consumer.retry(record, { delayMs: 1e6 }));
-    await t.until(() => reader.records.length === 1);
+    await t.untilEqual(() => reader.records.length, 1);
     const errorCode = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
     t.fail("Fetch", errorCode, { times: Infinity });
     await expect(Promise.race([reading, t.sleep(5_000)])).rejects.toMatchObject({ errorCode });
@@ -575,7 +575,7 @@ describe("explicit acknowledgement", () => {
     await reader.consumer.commit(reader.records[4]);
     expect(t.committed()).toBe(1);
     reader.read((record) => reader.consumer.acknowledge(record));
-    await t.until(() => t.committed() === 5);
+    await t.untilEqual(() => t.committed(), 5);
     expect(listDeliveries(reader).slice(5)).toEqual(["1#2", "3#2"]);
   });
 
@@ -593,11 +593,11 @@ describe("explicit acknowledgement", () => {
   scenario("ignores the acknowledgement of a delivery that has ended", async (t) => {
     t.append(2);
     const reader = await t.start(EXPLICIT);
-    await t.until(() => reader.records.length === 2);
+    await t.untilEqual(() => reader.records.length, 2);
     const [first, second] = reader.records as [ConsumerRecord, ConsumerRecord];
     reader.consumer.retry(first);
     reader.consumer.seek(P0, 1n);
-    await t.until(() => reader.records.length === 4);
+    await t.untilEqual(() => reader.records.length, 4);
     reader.consumer.acknowledge([first, second]);
     expect(await commit(t, reader)).toBe(0);
     reader.consumer.acknowledge(reader.records[2]!);
@@ -611,7 +611,7 @@ describe("explicit acknowledgement", () => {
       await t.sleep(5_000);
       expect(reader.offsets()).toEqual([0]);
       reader.consumer.acknowledge(reader.records[0]!);
-      await t.until(() => reader.records.length === 2, 100);
+      await t.untilEqual(() => reader.records.length, 2, 100);
     });
   }
 
@@ -643,7 +643,7 @@ describe("explicit acknowledgement", () => {
       EXPLICIT,
       (it) => it.offset !== 1n && reader.consumer.acknowledge(it),
     );
-    await t.until(() => reader.records.length === 3);
+    await t.untilEqual(() => reader.records.length, 3);
     await reader.consumer.close();
     const message = expect.stringMatching(/^Offset 1 of orders-0 was not acknowledged in time/);
     expect(reader.events("abandoned")).toMatchObject([{
@@ -656,7 +656,7 @@ describe("explicit acknowledgement", () => {
   scenario("rejects the type of a share consumer, and finishes nothing", async (t) => {
     t.append(1);
     const reader = await t.start(EXPLICIT);
-    await t.until(() => reader.records.length === 1);
+    await t.untilEqual(() => reader.records.length, 1);
     const args = [reader.records[0], "release"];
     expect(() => Reflect.apply(reader.consumer.acknowledge, reader.consumer, args))
       .toThrow(/only a share consumer/);
@@ -668,7 +668,7 @@ describe("explicit acknowledgement", () => {
     const acknowledgeLater = (record: ConsumerRecord) =>
       void t.sleep(12_000).then(() => reader.consumer.acknowledge(record));
     const reader = await t.start(EXPLICIT, acknowledgeLater, 5, "key");
-    await t.until(() => reader.records.length === 1, 5_000);
+    await t.untilEqual(() => reader.records.length, 1, 5_000);
     await reader.consumer.close({ timeoutMs: 30_000 });
     expect([reader.offsets(), t.committed()]).toEqual([[0], 1]);
   });
@@ -678,7 +678,7 @@ describe("explicit acknowledgement", () => {
     const reader = await t.start(EXPLICIT, (record) => {
       t.sleep(15_000).then(() => reader.consumer.acknowledge(record));
     });
-    await t.until(() => reader.records.length === 1, 5_000);
+    await t.untilEqual(() => reader.records.length, 1, 5_000);
     const closing = reader.consumer.close({ timeoutMs: 30_000 });
     const next = await t.start(EAGER);
     await closing;
@@ -691,7 +691,7 @@ describe("explicit acknowledgement", () => {
     const reader = await t.start(EXPLICIT, (record) => {
       t.sleep(2_000).then(() => reader.consumer.acknowledge(record));
     });
-    await t.until(() => reader.records.length === 2, 5_000);
+    await t.untilEqual(() => reader.records.length, 2, 5_000);
     expect(await t.measure(reader.consumer.close())).toBeLessThan(3_000);
     expect([t.committed(), reader.events("abandoned")]).toEqual([2, []]);
   });
@@ -715,9 +715,9 @@ describe("explicit acknowledgement", () => {
       await t.sleep(12_000);
       a.consumer.acknowledge(record);
     });
-    await t.until(() => a.records.length === 1);
+    await t.untilEqual(() => a.records.length, 1);
     const b = await t.start(EAGER);
-    await t.until(() => t.committed() === 1);
+    await t.untilEqual(() => t.committed(), 1);
     expect([a.offsets(), b.offsets()]).toEqual([[0], []]);
   });
 
@@ -736,7 +736,7 @@ describe("explicit acknowledgement", () => {
   scenario("keeps a second loop from taking the records of a running one", async (t) => {
     t.append(1);
     const reader = await t.start(EXPLICIT);
-    await t.until(() => reader.records.length === 1);
+    await t.untilEqual(() => reader.records.length, 1);
     await expect(reader.read()).rejects.toThrow(/another loop/);
   });
 
@@ -775,7 +775,7 @@ describe("explicit acknowledgement", () => {
   scenario('holds up a rebalance with ordering "partition", however long', async (t) => {
     t.append(1);
     const a = await t.start(EXPLICIT, undefined, 1, "partition");
-    await t.until(() => a.records.length === 1);
+    await t.untilEqual(() => a.records.length, 1);
     await t.start(EAGER);
     await t.sleep(15_000);
     expect(a.records[0]!.signal.aborted).toBe(false);
@@ -801,7 +801,7 @@ describe("explicit acknowledgement", () => {
     t.append(1);
     await t.sleep(4_500);
     expect(reader.consumer.status().state).toBe("running");
-    await t.until(() => reader.consumer.status().state === "closed", 1_000);
+    await t.untilEqual(() => reader.consumer.status().state, "closed", 1_000);
     expect(await failing).toMatchObject({ ...P0, offset: 0n, reason: "NOT_ACKNOWLEDGED" });
   });
 });
@@ -934,7 +934,7 @@ describe("a seek that does not go forward", () => {
       appendKeys(t, "aab");
       const reader = await t.connect(EAGER);
       const { reading, end, running } = readByHand(t, reader, "key");
-      await t.until(() => running().length === 2);
+      await t.untilEqual(() => running().length, 2);
       await end(2, new Error("no"));
       await end(0);
       await expect(reading).rejects.toThrow("no");
@@ -966,7 +966,7 @@ describe("a rebalance in explicit mode with an ordering", () => {
       t.append(1, 0);
       t.append(1, 1);
       const a = await t.start({ ...EXPLICIT, ...COOPERATIVE }, () => t.sleep(10), 1, "key");
-      await t.until(() => a.records.length === 2);
+      await t.untilEqual(() => a.records.length, 2);
       const b = await t.start(COOPERATIVE);
       await t.sleep(15_000);
       for (const partition of [0, 1]) t.append(1, partition);

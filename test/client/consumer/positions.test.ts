@@ -53,7 +53,7 @@ describe("the first position without a group", () => {
     t.cluster.injectFault({ kind: "error", api: "ListOffsets", errorCode, times: 3, ...P1 });
     t.sleep(200).then(() => t.append(1));
     const reader = await t.start({ from: "end" });
-    await t.until(() => reader.records.length === 1, 1_000);
+    await t.untilEqual(() => reader.records.length, 1, 1_000);
   });
 
   for (const from of [2n, "end"] as const) {
@@ -107,7 +107,7 @@ describe('a member with "latest" that has not committed', () => {
     t.append(1);
     const reader = await t.start({ ...LATEST, ...options });
     t.append(3);
-    await t.until(() => reader.records.length === 3, 1_000);
+    await t.untilEqual(() => reader.records.length, 3, 1_000);
     return reader;
   }
 
@@ -142,7 +142,7 @@ describe('a member with "latest" that has not committed', () => {
       const reader = await readThree(t);
       await prepare(t, reader);
       t.append(1);
-      await t.until(() => reader.records.length === 4, 2_000);
+      await t.untilEqual(() => reader.records.length, 4, 2_000);
       await reader.consumer.commit();
       await t.sleep(1_000);
       expect([reader.offsets(), t.committed()]).toEqual([[1, 2, 3, 4], 5]);
@@ -213,7 +213,7 @@ describe("a position that has been deleted", () => {
     scenario(`moves to the ${autoOffsetReset} offset long after a seek`, async (t) => {
       t.append(3);
       const reader = await t.start({ ...LATEST, autoOffsetReset, onPartitionsAssigned: seekTo1 });
-      await t.until(() => reader.records.length === 2, 1_000);
+      await t.untilEqual(() => reader.records.length, 2, 1_000);
       reader.consumer.pause();
       await t.sleep(1_000);
       t.append(5);
@@ -237,7 +237,7 @@ describe("a new leader that has lost records", () => {
     t.moveLeader();
     t.append(3);
     const reader = await t.start();
-    await t.until(() => reader.records.length === 6, 1_000);
+    await t.untilEqual(() => reader.records.length, 6, 1_000);
     // The new leader never had the second epoch, and has more records of the first.
     t.cluster.truncate("orders", 0, 3n);
     for (const _ of range(0, 2)) t.log().append(encodeOffsets([0]), 0);
@@ -279,7 +279,7 @@ describe("a new leader that has lost records", () => {
   scenario("is not assumed after a seek, from the epochs of the earlier position", async (t) => {
     t.append(3);
     const reader = await t.start();
-    await t.until(() => reader.records.length === 3, 1_000);
+    await t.untilEqual(() => reader.records.length, 3, 1_000);
     reader.consumer.pause();
     await t.sleep(1_000);
     t.moveLeader();
@@ -295,10 +295,10 @@ describe("a new leader that has lost records", () => {
     t.moveLeader();
     t.append(1);
     const reader = await t.start();
-    await t.until(() => reader.records.length === 4, 1_000);
+    await t.untilEqual(() => reader.records.length, 4, 1_000);
     t.cluster.truncate("orders", 0, 2n);
     t.append(2);
-    await t.until(() => reader.records.length === 6, 3_000);
+    await t.untilEqual(() => reader.records.length, 6, 3_000);
     // The first leader returns, with five records of its own epoch.
     t.cluster.truncate("orders", 0, 2n);
     for (const _ of range(0, 3)) t.log().append(encodeOffsets([0]), 0);
@@ -324,7 +324,7 @@ describe("a new leader that has lost records", () => {
       t.append(1);
     }
     const reader = await t.start();
-    await t.until(() => reader.records.length === 110, 1_000);
+    await t.untilEqual(() => reader.records.length, 110, 1_000);
     t.moveLeader();
     await t.sleep(2_000);
     expect([reader.offsets(), reader.events("truncated")]).toEqual([range(0, 110), []]);
@@ -357,7 +357,7 @@ describe("a new leader that has lost records", () => {
     const reader = await t.connect(EAGER);
     for await (const _ of reader.consumer.batches()) {
       t.cluster.truncate("orders", 0, 3n);
-      await t.until(() => reader.events("truncated").length === 1, 3_000);
+      await t.untilEqual(() => reader.events("truncated").length, 1, 3_000);
       break;
     }
     await reader.consumer.close();
@@ -371,7 +371,7 @@ describe("a new leader that has lost records", () => {
       if (reader.records.length !== 4) return;
       t.cluster.truncate("orders", 0, offset - 1n);
       t.append(6);
-      await t.until(() => reader.events("truncated").length === 1);
+      await t.untilEqual(() => reader.events("truncated").length, 1);
     });
     expect(reader.offsets()).toEqual(range(0, 4));
   }, ONE_PARTITION);

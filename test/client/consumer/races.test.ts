@@ -31,7 +31,7 @@ describe("A transaction that aborts", () => {
       await producer.transaction(async () => {
         t.cluster.truncate("orders", 0, 1n);
         t.append(4);
-        await t.until(() => reader.events("truncated").length === 1, 5_000);
+        await t.untilEqual(() => reader.events("truncated").length, 1, 5_000);
         await t.sleep(1_000);
         throw new Error("no");
       }, { input }).catch((error) => expect(error.message).toBe("no"));
@@ -70,7 +70,7 @@ describe("A transferred buffer", () => {
     );
     await Promise.race([reading.catch(() => {}), t.sleep(9_000)]);
     reader.read();
-    await t.until(() => t.committed() === 5);
+    await t.untilEqual(() => t.committed(), 5);
     expect(reader.offsets()).toEqual(range(0, 5));
   });
 });
@@ -93,7 +93,7 @@ describeGroups("close with a stuck handler", (group) => {
               10,
               "key",
             );
-            await t.until(() => reader.records.length === 8);
+            await t.untilEqual(() => reader.records.length, 8);
             const starting = t.start(group);
             if (order === "rebalance first") await t.sleep(4_000);
             const closing = t.measure(reader.consumer.close());

@@ -33,7 +33,7 @@ describeGroups("partitions that are lost", (group) => {
     const calls: string[] = [];
     const options = { ...group, ...logCalls(t, calls, "assigned") };
     const reader = await t.start(options, () => calls.push("record"));
-    await t.until(() => calls.length === 1, 1_000);
+    await t.untilEqual(() => calls.length, 1, 1_000);
     await expel(t, reader, group);
     expect(reader.owned).toEqual([]);
     await t.until(() => calls.includes("record"));
@@ -44,7 +44,7 @@ describeGroups("partitions that are lost", (group) => {
     const calls: string[] = [];
     const reader = await t.start({ ...group, ...logCalls(t, calls, "lost") });
     for (const count of [1, 4]) {
-      await t.until(() => calls.length === count);
+      await t.untilEqual(() => calls.length, count);
       await expel(t, reader, group);
     }
     await t.sleep(1_000);
@@ -62,7 +62,7 @@ describeGroups("partitions that are lost", (group) => {
         ({ offset }) => offset === 1n && slow === "a record" && hang(),
         2,
       );
-      await t.until(() => reader.records.length === 4, 1_000);
+      await t.untilEqual(() => reader.records.length, 4, 1_000);
       if (slow === "the commit") {
         t.fail("OffsetCommit", ErrorCode.REQUEST_TIMED_OUT, { times: Infinity });
       }
@@ -81,14 +81,14 @@ describeGroups("a revocation", (group) => {
   scenario("is reported, and aborts the signals of its partitions after the commit", async (t) => {
     for (const partition of [0, 1]) t.append(1, partition);
     const a = await t.start({ ...group, ...RARE_COMMITS });
-    await t.until(() => a.records.length === 2);
+    await t.untilEqual(() => a.records.length, 2);
     const aborted: unknown[] = [];
     for (const { signal, partition } of a.records) {
       signal.onabort = () =>
         aborted.push([partition, signal.reason.reason, t.committed(partition)]);
     }
     const b = await t.start(group);
-    await t.until(() => b.owned.length === 1);
+    await t.untilEqual(() => b.owned.length, 1);
     const indexes = group === COOPERATIVE || group === KIP_848 ? b.owned : [0, 1];
     expect(aborted.sort()).toEqual(indexes.map((partition) => [partition, "NOT_ASSIGNED", 1]));
     expect(a.events("revoked")).toMatchObject([{ partitions: indexes.map((i) => [P0, P1][i]) }]);
@@ -100,9 +100,9 @@ describeGroups("a revocation", (group) => {
       t.cluster.addPartitions({ name: "orders", partitions: 2 }, false);
       for (const partition of [busy, busy + 2]) t.append(1, partition);
       const a = await t.start(group, () => t.sleep(8_000), 4);
-      await t.until(() => a.records.length === 2, 1_000);
+      await t.untilEqual(() => a.records.length, 2, 1_000);
       const b = await t.start(group);
-      await t.until(() => b.owned.length === 2);
+      await t.untilEqual(() => b.owned.length, 2);
       await t.sleep(1_000);
       expect(b.records).toEqual([]);
     });
@@ -119,7 +119,7 @@ describeGroups("a revocation", (group) => {
         return t.sleep(2_000);
       },
     });
-    await t.until(() => a.owned.length === 2);
+    await t.untilEqual(() => a.owned.length, 2);
     await t.start(group);
     await t.until(() => revoked.length > 0, 4_000);
     await t.sleep(1_500);
@@ -133,7 +133,7 @@ describeGroups("a revocation", (group) => {
       enableAutoCommit: false,
       onPartitionsRevoked: (_, consumer) => void consumer.commit(),
     });
-    await t.until(() => reader.records.length === 3);
+    await t.untilEqual(() => reader.records.length, 3);
     t.fail("OffsetCommit", ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, { times: 2 });
     await reader.consumer.close();
     expect(t.committed()).toBe(3);
@@ -142,7 +142,7 @@ describeGroups("a revocation", (group) => {
   scenario("that outlasts close() loses the partitions, reports that and leaves", async (t) => {
     t.append(1);
     const reader = await t.start({ ...group, ...RARE_COMMITS, onPartitionsRevoked: hang });
-    await t.until(() => reader.records.length === 1);
+    await t.untilEqual(() => reader.records.length, 1);
     await expect(reader.consumer.close()).rejects.toMatchObject({ ...P0, reason: "CLOSED" });
     expect(reader.events("lost")).toMatchObject([{ error: { reason: "CLOSED" } }]);
     expect([t.committed(), t.cluster.groups.peek("g")!.members]).toEqual([undefined, []]);

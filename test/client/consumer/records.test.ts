@@ -46,7 +46,7 @@ describe("the bytes of a consumed record", () => {
     const reader = await t.start({}, (record) => {
       if (record.deliveryCount === 1) reader.consumer.retry(record);
     });
-    await t.until(() => reader.records.length === 2);
+    await t.untilEqual(() => reader.records.length, 2);
     const { key, value, headers } = reader.records[1]!;
     expect(`${key} ${value} ${headers[0]!.value}`).toBe("42 paid 1");
   });

@@ -8,7 +8,7 @@ describe("a topic that is deleted and created again", () => {
   scenario("does not get the offset of a paused partition from a commit by name", async (t) => {
     t.append(5);
     const reader = await t.start(EAGER);
-    await t.until(() => t.committed() === 5);
+    await t.untilEqual(() => t.committed(), 5);
     reader.consumer.pause();
     await t.sleep(2_000);
     replaceTopic(t, 8);
@@ -63,7 +63,7 @@ describe("a topic that is deleted and created again", () => {
     await t.sleep(5_000);
     const [owner, idle] = first.owned.length > 0 ? [first, second] : [second, first];
     replaceTopic(t, 5);
-    await t.until(() => owner.records.length === 5);
+    await t.untilEqual(() => owner.records.length, 5);
     // Its first commit is due before it has noticed the new topic.
     idle.network.held.add("Metadata");
     await owner.consumer.close();
@@ -79,7 +79,7 @@ describe("a topic that is deleted and created again", () => {
     t.cluster.setCoordinator("g", nodeId);
     t.append(5);
     const reader = await t.start({ ...EAGER, enableAutoCommit: false });
-    await t.until(() => reader.records.length === 5);
+    await t.untilEqual(() => reader.records.length, 5);
     t.cluster.broker(nodeId).disconnect();
     await t.sleep(10);
     reader.network.listener(`broker-${nodeId}:9092`).latencyMs = 1_000;
@@ -112,10 +112,10 @@ describe("a topic that is deleted and created again", () => {
   scenario("does not get the offset of an old record while its start is looked up", async (t) => {
     t.append(3);
     const { consumer, records } = await t.start(MANUAL);
-    await t.until(() => records.length === 3);
+    await t.untilEqual(() => records.length, 3);
     t.fail("ListOffsets", ErrorCode.OFFSET_NOT_AVAILABLE, { times: Infinity });
     replaceTopic(t, 5);
-    await t.until(() => consumer.assignment()[0]!.position === undefined);
+    await t.untilEqual(() => consumer.assignment()[0]!.position, undefined);
     await expect(consumer.commit(records[1])).rejects.toThrow(/no longer owns/);
     expect(t.committed()).toBeUndefined();
   }, ONE_PARTITION);
@@ -165,10 +165,10 @@ describe("a topic that is deleted and created again", () => {
     const reader = await t.start({ ...EAGER, metadataMaxAgeMs: 1_000 }, (record) => {
       if (record.offset === 0n) reader.consumer.retry(record, { delayMs: 1e6 });
     });
-    await t.until(() => reader.records.length === 1);
+    await t.untilEqual(() => reader.records.length, 1);
     replaceTopic(t, 5);
     t.log().deleteBefore(3n);
-    await t.until(() => t.committed() === 5);
+    await t.untilEqual(() => t.committed(), 5);
     expect(reader.offsets()).toEqual([0, 3, 4]);
   }, ONE_PARTITION);
 });
@@ -178,7 +178,7 @@ describe("a topic that is deleted", () => {
     t.append(5);
     const options = { ...EAGER, autoCommitIntervalMs: 60_000, heartbeatIntervalMs: 20_000 };
     const reader = await t.start(options, ({ offset }) => offset === 4n && t.sleep(3_000));
-    await t.until(() => reader.records.length === 5, 1_000);
+    await t.untilEqual(() => reader.records.length, 5, 1_000);
     t.cluster.deleteTopic("orders");
     await expect(reader.consumer.close()).resolves.toBeUndefined();
   }, ONE_PARTITION);

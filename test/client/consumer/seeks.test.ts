@@ -20,7 +20,7 @@ async function startHeld(t: Deployment, count: number, options: ConsumerOptions 
   t.append(count);
   const handle = () => reader.records.length <= count && ending;
   const reader: Reader = await t.start(options, handle, count, "unordered");
-  await t.until(() => reader.records.length === count);
+  await t.untilEqual(() => reader.records.length, count);
   const listRepeated = async () => {
     end();
     await t.sleep(3_000);
@@ -54,7 +54,7 @@ describe("Seeks of concurrent handlers", () => {
     test(`to ${form} skip nothing if the work outlasts the handlers`, async (t) => {
       t.append(5);
       const reader = await t.start(EXPLICIT, undefined, 5, "unordered");
-      await t.until(() => reader.records.length === 5);
+      await t.untilEqual(() => reader.records.length, 5);
       for (const record of reader.records.splice(0)) {
         reader.consumer.seek(toTarget(record), record.offset);
       }
@@ -83,7 +83,7 @@ describe("Seeks of concurrent handlers", () => {
   test("to a time within the delivered records skip nothing after a seek back", async (t) => {
     t.cluster.appendRecords("orders", range(0, 3).map((i) => ({ timestamp: 1_000 * i })));
     const reader: Reader = await t.start(EAGER, () => t.sleep(2_000), 3, "unordered");
-    await t.until(() => reader.records.length === 3, 5_000);
+    await t.untilEqual(() => reader.records.length, 3, 5_000);
     reader.consumer.seek(P0, 0n);
     reader.consumer.seek(P0, new Date(2_000));
     await t.sleep(5_000);
@@ -108,7 +108,7 @@ describe("Seeks of concurrent handlers", () => {
   test("skip nothing for an unacknowledged record of an earlier assignment", async (t) => {
     t.append(3);
     const { consumer, records } = await t.start(EXPLICIT);
-    await t.until(() => records.length === 3);
+    await t.untilEqual(() => records.length, 3);
     consumer.pause();
     t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
     await t.until(() => records[0]!.signal.aborted && consumer.assignment()[0]?.position === 0n);
@@ -121,7 +121,7 @@ describe("Seeks of concurrent handlers", () => {
       t.append(5);
       const handle = () => reader.records.length <= runningCount && t.sleep(2_000);
       const reader: Reader = await t.start(EXPLICIT, handle, 5, "unordered");
-      await t.until(() => reader.records.length === 5, 5_000);
+      await t.untilEqual(() => reader.records.length, 5, 5_000);
       for (const offset of [3n, 0n, 4n]) reader.consumer.seek(P0, offset);
       await t.sleep(3_000);
       expect(reader.offsets().slice(5)).toEqual(range(0, 5));
@@ -177,7 +177,7 @@ describe("Seeks of concurrent handlers", () => {
       onPartitionsAssigned: (_, consumer) => void (++count === 1 && consumer.seek(P0, 0n)),
     });
     t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
-    await t.until(() => count === 2);
+    await t.untilEqual(() => count, 2);
     await t.sleep(1_000);
     consumer.seek(P0, 1n);
     expect(await listRepeated()).toEqual([1, 2]);
@@ -197,7 +197,7 @@ describe("A seek to the offset after a record", () => {
       5,
       "key",
     );
-    await t.until(() => t.committed() === 3);
+    await t.untilEqual(() => t.committed(), 3);
     expect(reader.offsets()).toEqual([0, 2, 0, 1]);
   });
 
@@ -213,7 +213,7 @@ describe("A seek to the offset after a record", () => {
     await expect(reader.read(handle, 5, "unordered")).rejects.toThrow("no");
     for (const i of [1, 0]) reader.consumer.seek(reader.records[i]!, BigInt(i + 1));
     reader.read();
-    await t.until(() => t.committed() === 3);
+    await t.untilEqual(() => t.committed(), 3);
     expect(reader.offsets().slice(3)).toEqual([1, 2]);
   });
 
@@ -231,14 +231,14 @@ describe("A seek to the offset after a record", () => {
     await expect(reading).rejects.toThrow("no");
     reader.consumer.seek(P0, 2n);
     reader.read();
-    await t.until(() => t.committed() === 3);
+    await t.untilEqual(() => t.committed(), 3);
     expect(reader.offsets().slice(3)).toEqual([1, 2]);
   });
 
   test("keeps that record if it is in progress, and only its partition is named", async (t) => {
     t.append(1);
     const { consumer, records } = await t.start(EXPLICIT);
-    await t.until(() => records.length === 1);
+    await t.untilEqual(() => records.length, 1);
     consumer.seek(P0, 1n);
     await consumer.commit();
     expect(t.committed()).toBe(0);
@@ -248,7 +248,7 @@ describe("A seek to the offset after a record", () => {
     t.cluster.appendRecords("orders", [..."aa"].map((key) => ({ key })));
     const reader = await startRetrying(t);
     reader.consumer.seek(P0, 1n);
-    await t.until(() => t.committed() === 2);
+    await t.untilEqual(() => t.committed(), 2);
     expect(reader.offsets()).toEqual([0, 1]);
   });
 
@@ -263,7 +263,7 @@ describe("A seek to the offset after a record", () => {
     t.append(1);
     const { consumer, records } = await startRetrying(t);
     t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
-    await t.until(() => records.length === 2);
+    await t.untilEqual(() => records.length, 2);
     consumer.seek(records[0]!, 1n);
     await consumer.commit();
     expect(t.committed()).toBe(0);
@@ -273,11 +273,11 @@ describe("A seek to the offset after a record", () => {
     t.cluster.appendRecords("orders", [..."aa"].map((key) => ({ key })));
     const reader = await t.start(EXPLICIT, undefined, 5, "key");
     const { consumer, records } = reader;
-    await t.until(() => records.length === 1);
+    await t.untilEqual(() => records.length, 1);
     consumer.acknowledge(records[0]!);
-    await t.until(() => records.length === 2);
+    await t.untilEqual(() => records.length, 2);
     consumer.seek(P0, 0n);
-    await t.until(() => records.length === 3);
+    await t.untilEqual(() => records.length, 3);
     consumer.seek(P0, 2n);
     consumer.acknowledge(records[2]!);
     await t.sleep(1_000);
@@ -326,7 +326,7 @@ describe("A seek forward", () => {
     };
     const { listRepeated } = await startHeld(t, 3, { ...EAGER, onPartitionsAssigned });
     t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
-    await t.until(() => count === 2);
+    await t.untilEqual(() => count, 2);
     expect(await listRepeated()).toEqual([2]);
   });
 
@@ -343,7 +343,7 @@ describe("A seek forward", () => {
     const reader = await startRetrying(t);
     expect(reader.consumer.assignment()[0]!.position).toBe(1n);
     reader.consumer.seek(P0, 2n);
-    await t.until(() => t.committed() === 4);
+    await t.untilEqual(() => t.committed(), 4);
     expect(reader.offsets()).toEqual([0, 2, 3]);
   });
 
@@ -383,7 +383,7 @@ describe("A seek to a delivered record", () => {
     await t.sleep(6_000);
     t.cluster.truncate("orders", 0, 2n);
     t.append(5);
-    await t.until(() => t.committed() === 7);
+    await t.untilEqual(() => t.committed(), 7);
     expect(reader.offsets().slice(5)).toEqual([2, 3, 4, 5, 6]);
   });
 
@@ -394,9 +394,9 @@ describe("A seek to a delivered record", () => {
       await new Promise((resolve) => record.signal.addEventListener("abort", resolve));
       reader.consumer.seek(record, record.offset);
     });
-    await t.until(() => reader.records.length === 6);
+    await t.untilEqual(() => reader.records.length, 6);
     replaceTopic(t, 10);
-    await t.until(() => t.committed() === 10);
+    await t.untilEqual(() => t.committed(), 10);
     expect(reader.offsets().slice(6)).toEqual(range(0, 10));
   });
 
@@ -407,7 +407,7 @@ describe("A seek to a delivered record", () => {
     await expect(reader.read(fail, 3, "unordered")).rejects.toThrow("no");
     for (const record of reader.records.splice(0)) reader.consumer.seek(record, record.offset);
     reader.read();
-    await t.until(() => t.committed() === 3);
+    await t.untilEqual(() => t.committed(), 3);
     expect(reader.offsets()).toEqual([0, 1, 2]);
   });
 

@@ -11,7 +11,7 @@ import { COOPERATIVE, describeGroups, EAGER, KIP_848, LOADING, RARE_COMMITS } fr
 async function startMember(t: Deployment, options: ConsumerOptions): Promise<Reader> {
   t.append(1);
   const reader = await t.start({ ...RARE_COMMITS, ...options });
-  await t.until(() => reader.records.length === 1, 5_000);
+  await t.untilEqual(() => reader.records.length, 1, 5_000);
   return reader;
 }
 
@@ -72,7 +72,7 @@ describeGroups("a session", (group) => {
     const error = { reason: "MEMBERSHIP_LOST", errorCode: LOADING, cause: { errorCode: LOADING } };
     expect(reader.events("lost")).toMatchObject([{ error }]);
     repair();
-    await t.until(() => reader.records.length === 2);
+    await t.untilEqual(() => reader.records.length, 2);
     expect([reader.offsets(), t.committed()]).toEqual([[0, 0], undefined]);
   });
 
@@ -84,7 +84,7 @@ describeGroups("a session", (group) => {
     t.cluster.injectFault({ kind: "slow", api: heartbeat, delayMs: 700 });
     await t.sleep(sessionMs);
     t.append(1);
-    await t.until(() => reader.records.length === 2, 1_000);
+    await t.untilEqual(() => reader.records.length, 2, 1_000);
     expect([reader.offsets(), reader.events("lost")]).toEqual([[0, 1], []]);
   });
 
@@ -99,7 +99,7 @@ describeGroups("a session", (group) => {
       await untilRequest(reader, heartbeat);
       await t.sleep(limitMs - 100);
       expect(reader.events("retrying")).toEqual([]);
-      await t.until(() => reader.events("retrying").length === 1, 200);
+      await t.untilEqual(() => reader.events("retrying").length, 1, 200);
     });
   }
 
@@ -130,7 +130,7 @@ describeGroups("a session", (group) => {
       await t.sleep(50);
       expect(calls).toEqual(["assigned", "lost", "assigned"]);
       expect(reader.events("lost")).toMatchObject([{ error: { errorCode: ErrorCode[name] } }]);
-      await t.until(() => reader.records.length === 2, 2_000);
+      await t.untilEqual(() => reader.records.length, 2, 2_000);
       expect([reader.offsets(), reader.requests("OffsetCommit")]).toEqual([[0, 0], []]);
     });
   }
@@ -139,7 +139,7 @@ describeGroups("a session", (group) => {
     t.append(1);
     const reader = await t.connect({ ...group, ...RARE_COMMITS, groupInstanceId: "a" });
     const reading = reader.read();
-    await t.until(() => reader.records.length === 1);
+    await t.untilEqual(() => reader.records.length, 1);
     const errorCode = ErrorCode.FENCED_INSTANCE_ID;
     t.fail(heartbeat, errorCode);
     await expect(reading).rejects.toThrow(/FENCED_INSTANCE_ID.*same groupInstanceId/);
@@ -160,15 +160,15 @@ describeGroups("a session", (group) => {
       t.append(1);
       const options = { ...group, maxPollIntervalMs: 6_000, enableAutoCommit: false };
       const reader = await t.start(options, () => reader.records.length === 1 && t.sleep(9_000));
-      await t.until(() => reader.records.length === 1, 1_000);
+      await t.untilEqual(() => reader.records.length, 1, 1_000);
       await t.sleep(group === KIP_848 ? 4_500 : 3_500);
       if (how === "is rejected") t.fail(heartbeat, ErrorCode.FENCED_INSTANCE_ID);
       reader.network.held.add(heartbeat);
-      await t.until(() => reader.events("lost").length === 1, 3_000);
+      await t.untilEqual(() => reader.events("lost").length, 1, 3_000);
       reader.network.release();
       await t.sleep(2_000);
       expect([reader.owned, t.cluster.groups.peek("g")!.members]).toEqual([[], []]);
-      await t.until(() => reader.records.length === 2, 2_000);
+      await t.untilEqual(() => reader.records.length, 2, 2_000);
     });
   }
 });
@@ -187,13 +187,13 @@ describe("the session of a classic member", () => {
     const options = { ...COOPERATIVE, sessionTimeoutMs: 6_000 };
     const a = await startMember(t, options);
     const absent = await t.start({ ...options, topics: ["refunds"], sessionTimeoutMs: 20_000 });
-    await t.until(() => absent.owned.length === 1);
+    await t.untilEqual(() => absent.owned.length, 1);
     absent.isolate();
     const joinCount = a.requests("JoinGroup").length;
     const b = await t.start({ ...options, topics: ["refunds"] });
     await t.sleep(15_000);
     t.append(1);
-    await t.until(() => a.records.length === 2, 100);
+    await t.untilEqual(() => a.records.length, 2, 100);
     expect(await t.measure(a.consumer.commit())).toBeLessThan(1_100);
     expect([t.committed(), b.owned]).toEqual([2, []]);
     await t.sleep(10_000);
@@ -207,7 +207,7 @@ describe("the session of a classic member", () => {
     await t.start(COOPERATIVE);
     await untilRequest(a, "JoinGroup");
     t.fail("Heartbeat", ErrorCode.UNKNOWN_MEMBER_ID, { times: Infinity });
-    await t.until(() => a.events("lost").length === 1, 4_000);
+    await t.untilEqual(() => a.events("lost").length, 1, 4_000);
   });
 
   scenario("is not renewed by a heartbeat that a newer generation has rejected", async (t) => {

@@ -12,7 +12,7 @@ describe("The signal of a record", () => {
     await new Deployment({}).run(async (t) => {
       t.append(1);
       const { records } = await t.start();
-      await t.until(() => records.length === 1);
+      await t.untilEqual(() => records.length, 1);
       for (const _ of range(0, 1_000)) records[0]!.signal.addEventListener("abort", () => {});
     });
     await setImmediate();

@@ -21,12 +21,12 @@ function listWarnings(t: Deployment, { consumer }: Reader): string[] {
 async function expectStall(t: Deployment, reader: Reader): Promise<string> {
   await t.sleep(8_000);
   expect(reader.events("stalled")).toEqual([]);
-  await t.until(() => getState(reader) === "stalled", 12_000);
+  await t.untilEqual(() => getState(reader), "stalled", 12_000);
   return reader.consumer.status().error!.message;
 }
 
 async function expectRecovery(t: Deployment, reader: Reader): Promise<void> {
-  await t.until(() => getState(reader) === "running", 40_000);
+  await t.untilEqual(() => getState(reader), "running", 40_000);
   expect(reader.consumer.status().error).toBeUndefined();
   expect(reader.events("recovered")).toHaveLength(1);
 }
@@ -82,7 +82,7 @@ describe("a consumer is stalled", () => {
 
   scenario("while a topic is missing", async (t) => {
     const reader = await t.start({ ...EAGER, topics: ["orders", "refunds"] });
-    await t.until(() => getState(reader) === "running");
+    await t.untilEqual(() => getState(reader), "running");
     t.cluster.deleteTopic("refunds");
     expect(await expectStall(t, reader)).toMatch(/"refunds".*UNKNOWN_TOPIC/);
     t.cluster.createTopic({ name: "refunds" });
@@ -108,7 +108,7 @@ describe("a consumer is stalled", () => {
     t.cluster.setCoordinator("g", 3);
     t.append(1);
     const slow = await t.start(EAGER, hang);
-    await t.until(() => slow.records.length === 1);
+    await t.untilEqual(() => slow.records.length, 1);
     const reader = await t.start(EAGER);
     await t.sleep(30_000);
     expect([getState(reader), listWarnings(t, reader)]).toEqual(["joining", []]);
@@ -132,7 +132,7 @@ describeGroups("a consumer's status", (group) => {
   scenario("is stalled while only the coordinator is frozen", async (t) => {
     t.cluster.setCoordinator("g", 3);
     const reader = await t.start({ ...group, enableAutoCommit: false });
-    await t.until(() => reader.owned.length === 2);
+    await t.untilEqual(() => reader.owned.length, 2);
     t.cluster.freeze(3);
     expect(await expectStall(t, reader)).toMatch(/group "g".* node 3 at broker-3:9092/);
     t.cluster.start(3);
@@ -150,7 +150,7 @@ describeGroups("a consumer's status", (group) => {
     repair();
     await expectRecovery(t, reader);
     t.fail("OffsetCommit", LOADING, { times: Infinity });
-    await t.until(() => getState(reader) === "stalled");
+    await t.untilEqual(() => getState(reader), "stalled");
     expect(reader.consumer.status().error!.message).toMatch(/^Cannot commit .*COORDINATOR_LOAD/);
   });
 
@@ -184,7 +184,7 @@ describe("a consumer is not stalled", () => {
   scenario("by a slow handler, whose record has an age", async (t) => {
     t.append(20, 0, { bytes: 1_000 });
     const reader = await t.start({ ...EAGER, maxPartitionFetchBytes: 2_000 }, hang);
-    await t.until(() => reader.records.length === 1);
+    await t.untilEqual(() => reader.records.length, 1);
     await t.sleep(45_000);
     expect([getState(reader), listWarnings(t, reader)]).toEqual(["running", []]);
     expect(reader.consumer.status().oldestRecordAgeMs).toBeCloseTo(45_000, -3);
@@ -251,7 +251,7 @@ describe("a consumer without a loop", () => {
       expect.stringMatching(/^Cannot consume .* its loop has ended with an error/),
     ]);
     reader.read();
-    await t.until(() => getState(reader) === "running", 2_000);
+    await t.untilEqual(() => getState(reader), "running", 2_000);
   });
 
   scenario("is stalled after its loop has thrown the error of a partition", async (t) => {
@@ -305,9 +305,9 @@ describe("handlers that throw", () => {
       await t.sleep(5_000);
       signal.throwIfAborted();
     });
-    await t.until(() => reader.records.length === 1);
+    await t.untilEqual(() => reader.records.length, 1);
     t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
-    await t.until(() => reader.records.length === 2);
+    await t.untilEqual(() => reader.records.length, 2);
     expect(reader.events("handlerFailed")).toMatchObject([{ level: "debug" }]);
   });
 });

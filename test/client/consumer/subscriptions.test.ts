@@ -138,7 +138,7 @@ describe("a topic that is missing from the metadata", () => {
     const failing = reader.read().catch((error) => error);
     for (const count of [1, 2]) {
       t.append(1);
-      await t.until(() => reader.records.length === count, 3_000);
+      await t.untilEqual(() => reader.records.length, count, 3_000);
       await t.sleep(3_000).then(hide(t, "orders", UNKNOWN));
       await t.sleep(2_000);
     }
@@ -165,7 +165,7 @@ describe("a topic that is missing from the metadata", () => {
       t.cluster.addPartitions({ name: "refunds", partitions: 1 }, false);
       await t.sleep(3_000);
       t.append(1, 1, { topic: "refunds" });
-      await t.until(() => reader.records.length === 1, 2_000);
+      await t.untilEqual(() => reader.records.length, 1, 2_000);
       const errors = reader.events("retrying").map((event) => Object(event).error);
       expect(errors.filter(({ partition }) => partition === undefined))
         .toMatchObject([{ topic: "orders", errorCode: UNKNOWN }]);

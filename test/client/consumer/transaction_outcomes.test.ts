@@ -29,7 +29,7 @@ async function connect(t: Deployment, options?: ConsumerOptions) {
       await t.sleep(500);
       t.cluster.truncate("orders", 0, offset);
       t.append(count);
-      await t.until(() => reader.events("truncated").length === 1, 3_000);
+      await t.untilEqual(() => reader.events("truncated").length, 1, 3_000);
       network.held.clear();
       for (const socket of network.sockets) socket.release();
     },
@@ -201,7 +201,7 @@ describe("a transaction refuses a batch", () => {
     const batch = await next();
     t.setCommitted(4);
     t.fail("Heartbeat", ErrorCode.UNKNOWN_MEMBER_ID);
-    await t.until(() => reader.events("assigned").length === 2, 60_000);
+    await t.untilEqual(() => reader.events("assigned").length, 2, 60_000);
     await expect(commit(batch)).rejects.toThrow(/no longer owns/);
     expect([t.committed(), await readRest()]).toEqual([4, [[4, 5]]]);
   }, ONE_PARTITION);

@@ -48,7 +48,7 @@ for (const loop of ["forEachBatch", "batches"]) {
           site.append(1, name === "one" ? 0 : i);
           await site.sleep(100);
         }
-        await site.until(() => countDeliveries(site, "accepted") === 3);
+        await site.untilEqual(() => countDeliveries(site, "accepted"), 3);
         expect(sizes).toEqual([3]);
         expect(startMs - firstMs).toBeLessThan(name === "one" ? 750 : 900);
       }, layout);
@@ -83,7 +83,7 @@ for (const loop of ["forEachBatch", "batches"]) {
       await configure(site);
       site.cluster.appendRecords("orders", range(0, 400).map(String));
       const { sizes, deliveries } = await start(site, { maxRecords: 50 }, () => site.sleep(3_000));
-      await site.until(() => countDeliveries(site, "accepted") === 400, 60_000);
+      await site.untilEqual(() => countDeliveries(site, "accepted"), 400, 60_000);
       expect([sizes.length < 16, Math.max(...sizes)]).toEqual([true, 50]);
       // A slow handler fetches nothing ahead, which would be released.
       expect(deliveries().filter((it) => !it.endsWith("#1"))).toEqual([]);
@@ -94,7 +94,7 @@ for (const loop of ["forEachBatch", "batches"]) {
       await start(site, { maxRecords: 2 ** 31 - 1, maxWaitMs: 1_000 });
       for (const i of range(1, 4)) {
         site.append(50);
-        await site.until(() => countDeliveries(site, "accepted") === 50 * i);
+        await site.untilEqual(() => countDeliveries(site, "accepted"), 50 * i);
       }
     }, ONE_PARTITION);
 
@@ -116,7 +116,7 @@ for (const loop of ["forEachBatch", "batches"]) {
         snappy: (bytes: Uint8Array) => site.sleep(10).then(() => decompressSnappy(bytes)),
       };
       const { sizes } = await start(site, { maxWaitMs: 1_000 }, undefined, { decompressors });
-      await site.until(() => countDeliveries(site, "accepted") === 5);
+      await site.untilEqual(() => countDeliveries(site, "accepted"), 5);
       expect(sizes).toEqual([5]);
     }, ONE_PARTITION);
 
@@ -147,7 +147,7 @@ for (const loop of ["forEachBatch", "batches"]) {
         consumer.acknowledge(records.splice(0).slice(2), "reject");
         expect(() => consumer.acknowledge(records, "release")).toThrow(/removed from their batch/);
       });
-      await site.until(() => countDeliveries(site, "accepted") === 2);
+      await site.untilEqual(() => countDeliveries(site, "accepted"), 2);
       expect(countDeliveries(site, "rejected")).toBe(1);
     }, ONE_PARTITION);
   });
@@ -164,7 +164,7 @@ describe("a share consumer's forEachBatch", () => {
       await site.sleep(1_000);
       running--;
     }, { maxRecords: 10, concurrency: 4 });
-    await site.until(() => countDeliveries(site, "accepted") === 200, 15_000);
+    await site.untilEqual(() => countDeliveries(site, "accepted"), 200, 15_000);
     expect(most).toBe(4);
   }, ONE_PARTITION);
 });

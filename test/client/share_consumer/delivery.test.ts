@@ -209,7 +209,7 @@ describe("a share consumer", () => {
     site.append(100);
     const { consumer, read, records } = await connect(site);
     read(({ offset }) => offset >= 50n && site.sleep(5_000));
-    await site.until(() => records.length === 52);
+    await site.untilEqual(() => records.length, 52);
     expect(consumer.status().oldestRecordAgeMs).toBeLessThan(1_000);
   }, ONE_PARTITION);
 
@@ -256,7 +256,7 @@ describe("a share consumer", () => {
     site.cluster.appendRecords("orders", Array(10).fill({ value: new Uint8Array(1_000) }));
     const { read, records } = await connect(site);
     read(hang);
-    await site.until(() => records.length === 1);
+    await site.untilEqual(() => records.length, 1);
     expect(records[0]!.value!.buffer.byteLength).toBeLessThan(1_100);
   }, ONE_PARTITION);
 
@@ -275,7 +275,7 @@ describe("a share consumer", () => {
     });
     const { read, records } = await connect(site);
     read(hang);
-    await site.until(() => records.length === 1);
+    await site.untilEqual(() => records.length, 1);
     expect(records[0]!.value!.buffer.byteLength).toBeLessThan(1_100);
   }, ONE_PARTITION);
 
@@ -298,7 +298,7 @@ describe("a share consumer", () => {
       });
       const { consumer, read, deliveries } = await connect(site);
       read(undefined, 4);
-      await site.until(() => consumer.metrics().recordsAccepted === 4);
+      await site.untilEqual(() => consumer.metrics().recordsAccepted, 4);
       expect(deliveries()).toEqual(["0#1", "1#1", "2#1", "3#1"]);
     },
     ONE_PARTITION,
@@ -322,10 +322,10 @@ describe("a share consumer", () => {
       const options = { acknowledgementMode: "explicit", maxPollIntervalMs: 10_000 } as const;
       const { read, records } = await connect(site, options);
       const reading = read(({ offset }) => offset === 0n && hang(), 2);
-      await site.until(() => records.length === 1);
+      await site.untilEqual(() => records.length, 1);
       await site.sleep(5_000);
       site.append(1);
-      await site.until(() => records.length === 2);
+      await site.untilEqual(() => records.length, 2);
       expect(await catchClientError(reading)).toMatchObject({
         reason: "NOT_ACKNOWLEDGED",
         offset: 0n,
@@ -425,9 +425,9 @@ describe("a share consumer's fetching", () => {
     const listener = Object.assign(network.listener("broker-3:9092"), { mode: "down" });
     for (const socket of network.listOpenSockets(listener)) socket.cut("ECONNRESET");
     read(() => site.sleep(3_000));
-    await site.until(() => consumer.status().state === "stalled", 20_000);
+    await site.untilEqual(() => consumer.status().state, "stalled", 20_000);
     network.heal();
-    await site.until(() => consumer.status().state === "running");
+    await site.untilEqual(() => consumer.status().state, "running");
   }, THREE_LEADERS);
 
   scenario("does not let its first long poll use up a lock", async (site) => {
@@ -455,13 +455,13 @@ describe("a share consumer's fetching", () => {
       const repair = site.fail("ShareFetch", ErrorCode[name], { times: Infinity });
       const { consumer, read, records, requests, events } = await connect(site);
       read();
-      await site.until(() => consumer.status().state === "stalled");
+      await site.untilEqual(() => consumer.status().state, "stalled");
       expect(consumer.status().error!.message).toContain(name);
       const error = { errorCode: ErrorCode[name] };
       expect(events("retrying").at(-1)).toMatchObject({ level: "debug", error });
       expect(requests("ShareFetch").length).toBeLessThan(30);
       repair();
-      await site.until(() => records.length === 1, 3_000);
+      await site.untilEqual(() => records.length, 1, 3_000);
     }, ONE_PARTITION);
   }
 

@@ -101,11 +101,11 @@ describe("a share consumer's lock", () => {
     site.append(1);
     const { read, records } = await connect(site);
     read(hang, 2);
-    await site.until(() => records.length === 1);
+    await site.untilEqual(() => records.length, 1);
     const leaderId = site.cluster.findLeader("orders", 0);
     site.moveLeader();
     site.cluster.setLeader("orders", 0, leaderId);
-    await site.until(() => records.length === 2, 5_000);
+    await site.untilEqual(() => records.length, 2, 5_000);
     expect(records.map(({ signal }) => signal.aborted)).toEqual([true, false]);
   }, ONE_PARTITION);
 
@@ -142,7 +142,7 @@ describe("a share consumer's lock", () => {
       site.moveLeader();
       await site.sleep(Math.min(durationMs + 2_000, 17_000));
       expect(signal.aborted).toBe(true);
-      await site.until(() => consumer.metrics().recordsAccepted === 1);
+      await site.untilEqual(() => consumer.metrics().recordsAccepted, 1);
       expect([records.length, consumer.metrics().locksLost]).toEqual([2, 1]);
     }, ONE_PARTITION);
   }
@@ -154,7 +154,7 @@ describe("a share consumer's lock", () => {
       site.append(2);
       const { consumer, read, records } = await connect(site);
       read(hang, 2);
-      await site.until(() => records.length === 2);
+      await site.untilEqual(() => records.length, 2);
       site.moveLeader();
       consumer.acknowledge(records[0]!);
       await site.sleep(1_000);
@@ -217,7 +217,7 @@ describe("a share consumer's lock", () => {
     for (const partition of [0, 1]) site.append(1, partition);
     const first = await connect(site);
     first.read(() => site.sleep(5_000), 2);
-    await site.until(() => first.records.length === 2);
+    await site.untilEqual(() => first.records.length, 2);
     await connect(site);
     await site.sleep(2_000);
     for (const partition of [0, 1]) site.append(1, partition);
@@ -231,7 +231,7 @@ describe("a share consumer's lock", () => {
     for (const partition of [0, 1]) site.append(1, partition);
     const first = await connect(site);
     first.read(() => site.sleep(10_000), 3);
-    await site.until(() => first.records.length === 2);
+    await site.untilEqual(() => first.records.length, 2);
     const second = await connect(site);
     second.read();
     await site.sleep(12_000);
@@ -248,7 +248,7 @@ describe("a share consumer's lock", () => {
       await configure(site);
       const { events, consumer } = await startSlow(site, 1_000);
       site.fail("ShareFetch", errorCode);
-      await site.until(() => consumer.metrics().recordsAccepted === 1, 2 * LOCK_MS);
+      await site.untilEqual(() => consumer.metrics().recordsAccepted, 1, 2 * LOCK_MS);
       expect(events("lockLost")).toMatchObject([{ offsets: [0n], error: { errorCode } }]);
     }, ONE_PARTITION);
   }
@@ -361,7 +361,7 @@ describe("closing a share consumer", () => {
     site.append(2);
     const { consumer, read, records } = await connect(site, { acknowledgementMode: "explicit" });
     read();
-    await site.until(() => records.length === 2);
+    await site.untilEqual(() => records.length, 2);
     const closing = catchClientError(consumer.close());
     await site.sleep(2_000);
     site.fail("ShareAcknowledge", ErrorCode.INVALID_RECORD_STATE);
@@ -379,7 +379,7 @@ describe("a share consumer's membership", () => {
     site.moveCoordinator();
     await site.sleep(12_000);
     site.append(1);
-    await site.until(() => consumer.metrics().recordsAccepted === 2);
+    await site.untilEqual(() => consumer.metrics().recordsAccepted, 2);
     expect([signal.aborted, consumer.status().state]).toEqual([false, "running"]);
   }, ONE_PARTITION);
 
@@ -437,10 +437,10 @@ describe("a share consumer's membership", () => {
     await admin.deleteTopics(["orders"]);
     await admin.createTopics([{ name: "orders", partitions: 1 }]);
     site.append(1);
-    await site.until(() => records.length === 1);
+    await site.untilEqual(() => records.length, 1);
     await admin.createPartitions([{ name: "orders", partitions: 2 }]);
     site.append(1, 1);
-    await site.until(() => records.length === 2);
+    await site.untilEqual(() => records.length, 2);
   });
 
   scenario("begins when a topic matches its pattern", async (site) => {
@@ -452,7 +452,7 @@ describe("a share consumer's membership", () => {
     expect(consumer.status().state).toBe("running");
     await admin.createTopics([{ name: "jobs", partitions: 1 }]);
     site.append(1, 0, { topic: "jobs" });
-    await site.until(() => records.length === 1);
+    await site.untilEqual(() => records.length, 1);
   });
 
   scenario("names a deleted topic as the reason why it has no partitions", async (site) => {

@@ -78,12 +78,12 @@ describe("a share consumer starts its redeliveries", () => {
       if (offset === 51n) site.append(1, 1);
       if (offset >= 50n) await site.sleep(30);
     });
-    await site.until(() => records.length === 50);
+    await site.untilEqual(() => records.length, 50);
     const value = new Uint8Array(10_000);
     await Promise.all(
       range(0, 6).map(() => producer.send({ topic: "orders", partition: 0, value })),
     );
-    await site.until(() => records.length === 57, 1_000);
+    await site.untilEqual(() => records.length, 57, 1_000);
     expect(records.at(-1)!.partition).toBe(1);
   }, THREE_LEADERS);
 
@@ -384,7 +384,7 @@ describe("a share consumer's for await loop", () => {
     scenario(`fetches many records at a time from three ${name}, in turn`, async (site) => {
       for (const partition of [0, 1, 2]) site.append(1_500, partition);
       const { records, requests } = await iterate(site);
-      await site.until(() => records.length === 4_500);
+      await site.untilEqual(() => records.length, 4_500);
       const ends = [0, 1, 2].map((it) =>
         records.findIndex((r) => r.partition === it && r.offset === 200n)
       );
@@ -396,7 +396,7 @@ describe("a share consumer's for await loop", () => {
     scenario(`seldom asks the idle ones of three ${name} during a backlog`, async (site) => {
       site.append(1_000);
       const { records, requests } = await iterate(site, () => {}, { maxPollRecords: 10 });
-      await site.until(() => records.length === 1_000, 2_000);
+      await site.untilEqual(() => records.length, 1_000, 2_000);
       expect(requests("ShareFetch").filter((it) => it.maxWaitMs === 0).length).toBeLessThan(130);
     }, options);
 
@@ -406,7 +406,7 @@ describe("a share consumer's for await loop", () => {
       await site.until(() => records.length >= 500);
       const { length } = records;
       site.append(1, 2);
-      await site.until(() => records.length === 1_501);
+      await site.untilEqual(() => records.length, 1_501);
       expect(records.findIndex(({ partition }) => partition === 2)).toBeLessThan(length + 50);
       expect(site.clock.nowMs()).toBeLessThan(1_500 * 5 + 1_000);
     }, options);
@@ -417,7 +417,7 @@ describe("a share consumer's for await loop", () => {
       expect(requests("ShareFetch").length).toBeLessThan(name === "brokers" ? 220 : 30);
       for (const [i, partition] of [0, 0, 2, 1, 1, 2].entries()) {
         site.append(1, partition);
-        await site.until(() => records.length === i + 1, 120);
+        await site.untilEqual(() => records.length, i + 1, 120);
         await site.sleep(530);
       }
     }, options);
@@ -431,7 +431,7 @@ describe("a share consumer's for await loop", () => {
       );
       site.cluster.compact("orders");
       const { records, requests } = await iterate(site, () => site.sleep(5_000));
-      await site.until(() => records.length === 2);
+      await site.untilEqual(() => records.length, 2);
       expect(requests("ShareFetch").length).toBeLessThan(60);
     }, options);
   }
@@ -439,7 +439,7 @@ describe("a share consumer's for await loop", () => {
   scenario("soon reaches each of 30 partitions with a backlog", async (site) => {
     for (const partition of range(0, 30)) site.append(50, partition);
     const { records } = await iterate(site, () => site.sleep(10));
-    await site.until(() => new Set(records.map((it) => it.partition)).size === 30, 2_000);
+    await site.untilEqual(() => new Set(records.map((it) => it.partition)).size, 30, 2_000);
   }, { topics: [{ name: "orders", assignments: range(0, 30).map(() => [1]) }] });
 
   scenario(
@@ -448,7 +448,7 @@ describe("a share consumer's for await loop", () => {
       site.append(1_000);
       const { records, network } = await iterate(site);
       for (const id of [1, 2, 3]) network.listener(`broker-${id}:9092`).latencyMs = 200;
-      await site.until(() => records.length === 1_000, 30_000);
+      await site.untilEqual(() => records.length, 1_000, 30_000);
     },
     { topics: [{ name: "orders", assignments: range(0, 6).map((i) => [i % 3 + 1]) }] },
   );
@@ -472,10 +472,10 @@ describe("a share consumer's for await loop", () => {
     scenario(`is stalled while one of its brokers fails the ${scope}`, async (site) => {
       const repair = failLeader(site, 1, scope);
       const { consumer, records } = await iterate(site);
-      await site.until(() => consumer.status().state === "stalled");
+      await site.untilEqual(() => consumer.status().state, "stalled");
       expect(consumer.status().error!.message).toContain("KAFKA_STORAGE_ERROR");
       site.append(1);
-      await site.until(() => records.length === 1, 200);
+      await site.untilEqual(() => records.length, 1, 200);
       repair();
       site.append(1, 1);
       await site.until(() => records.length === 2 && consumer.status().state === "running", 3_000);
@@ -507,7 +507,7 @@ describe("a share consumer with uneven work", () => {
     async (site) => {
       const { consumer, read, reachesBacklog } = await connectToBacklog(site);
       read(async (record) => await reachesBacklog(record) && hang());
-      await site.until(() => consumer.metrics().recordsConsumed === 51);
+      await site.untilEqual(() => consumer.metrics().recordsConsumed, 51);
       await site.sleep(1_800);
       expect(consumer.metrics().recordsReleased).toBe(0);
       await site.sleep(1_200);
@@ -549,7 +549,7 @@ describe("a share consumer with uneven work", () => {
     site.append(1_000);
     const { read, records, requests } = await connect(site);
     read(({ offset }) => offset % 100n === 99n && site.sleep(500));
-    await site.until(() => records.length === 1_000);
+    await site.untilEqual(() => records.length, 1_000);
     const counts = requests("ShareFetch").map(({ maxRecords }) => maxRecords);
     expect(Math.max(...counts)).toBeLessThanOrEqual(101);
   }, ONE_PARTITION);
@@ -572,7 +572,7 @@ describe("a share consumer with uneven work", () => {
     redeliver(site, range(0, 20));
     const { read, records, requests } = await connect(site);
     read();
-    await site.until(() => records.length === 1_000);
+    await site.untilEqual(() => records.length, 1_000);
     const counts = requests("ShareFetch").map(({ maxRecords }) => maxRecords);
     expect([Math.max(...counts.slice(0, 20)), counts.length < 50]).toEqual([1, true]);
   }, ONE_PARTITION);
@@ -587,7 +587,7 @@ describe("a share consumer with uneven work", () => {
     site.cluster.compact("orders");
     const { read, records, requests } = await connect(site);
     read(() => site.sleep(1_000));
-    await site.until(() => records.length === 2);
+    await site.untilEqual(() => records.length, 2);
     expect(requests("ShareFetch").length).toBeLessThan(15);
   }, ONE_PARTITION);
 
@@ -597,7 +597,7 @@ describe("a share consumer with uneven work", () => {
     redeliver(site, range(20, 120));
     const { read, records, requests } = await connect(site);
     read();
-    await site.until(() => records.length === 120);
+    await site.untilEqual(() => records.length, 120);
     const counts = requests("ShareFetch").map(({ maxRecords }) => maxRecords);
     expect([Math.max(...counts) > 1, Math.max(...counts.slice(-50))]).toEqual([true, 1]);
   }, ONE_PARTITION);
@@ -607,7 +607,7 @@ describe("a share consumer with uneven work", () => {
     site.append(50);
     const { read, records, requests } = await connect(site);
     read();
-    await site.until(() => records.length === 50);
+    await site.untilEqual(() => records.length, 50);
     await site.sleep(1_000);
     site.cluster.broker(site.cluster.findLeader("orders", 0)).disconnect();
     site.append(50);
@@ -619,7 +619,7 @@ describe("a share consumer with uneven work", () => {
   scenario("frees the records that were waiting when their locks were lost", async (site) => {
     const { consumer, read, reachesBacklog } = await connectToBacklog(site);
     read(async (record) => await reachesBacklog(record) && hang());
-    await site.until(() => consumer.metrics().recordsConsumed === 51);
+    await site.untilEqual(() => consumer.metrics().recordsConsumed, 51);
     await site.sleep(500);
     expect(consumer.metrics().bufferedBytes).toBeGreaterThan(0);
     site.cluster.broker(site.cluster.findLeader("orders", 0)).disconnect();
@@ -638,7 +638,7 @@ describe("a share consumer's limits", () => {
     for (let i = 0; i < 60; i++) await producer.send({ topic: "orders", value });
     const { consumer, read, records } = await connect(site);
     read(({ offset }) => offset === 40n && hang());
-    await site.until(() => records.length === 41);
+    await site.untilEqual(() => records.length, 41);
     await site.sleep(500);
     expect(consumer.metrics().bufferedBytes).toBeGreaterThan(0);
     expect(consumer.metrics().bufferedBytes).toBeLessThan(value.length);
@@ -649,7 +649,7 @@ describe("a share consumer's limits", () => {
     site.append(200, 0, { bytes: 5_000 });
     const { consumer, read, records } = await connect(site, { fetchMaxBytes: 20_000 });
     read(({ offset }) => offset === 100n && hang());
-    await site.until(() => records.length === 101);
+    await site.untilEqual(() => records.length, 101);
     await site.sleep(500);
     expect(consumer.metrics().bufferedBytes).toBeLessThan(20_000);
   }, ONE_PARTITION);
@@ -675,7 +675,7 @@ describe("a share consumer's limits", () => {
     await site.until(() => records.length > 0);
     await site.sleep(500);
     expect(records.length).toBeLessThanOrEqual(10);
-    await site.until(() => records.length === 100);
+    await site.untilEqual(() => records.length, 100);
   }, ONE_PARTITION);
 
   for (const [limit, bytes] of [["20 records", 10], ["memory", 10_000]] as const) {
@@ -729,11 +729,11 @@ describe("a share consumer's limits", () => {
     site.append(1, 0);
     const { read, records } = await connect(site, EXPLICIT, LIMITS);
     read();
-    await site.until(() => records.length === 1);
+    await site.untilEqual(() => records.length, 1);
     site.append(5, 1, { bytes: 10_000 });
-    await site.until(() => records.length === 6);
+    await site.untilEqual(() => records.length, 6);
     site.cluster.broker(2).disconnect();
-    await site.until(() => records.length === 11, 5_000);
+    await site.untilEqual(() => records.length, 11, 5_000);
   }, THREE_LEADERS);
 
   scenario("do not turn a transferred batch into gaps", async (site) => {
@@ -752,6 +752,6 @@ describe("a share consumer's limits", () => {
     site.append(20, 0, { bytes: 10_000 });
     const { read, records } = await connect(site, {}, LIMITS);
     read();
-    await site.until(() => records.length === 20, 5_000);
+    await site.untilEqual(() => records.length, 20, 5_000);
   }, ONE_PARTITION);
 });
