@@ -306,24 +306,6 @@ describe("parseFilter with hostile input", () => {
       expect(parseFilter("topic==a && !(topic~z)")(event)).toBe(true);
     }
   });
-
-  it("searches a long client ID for a long substring in under a second", () => {
-    const clientId = "a".repeat(32_000);
-    const event = request({}, { header: { ...query.header, clientId } });
-    const filter = parseFilter(`client~"${"a".repeat(2_000)}b" || client~"${"ab".repeat(900)}"`);
-    const start = performance.now();
-    for (let i = 0; i < 20; i++) expect(filter(event)).toBe(false);
-    expect(performance.now() - start).toBeLessThan(1_000);
-  });
-
-  it("parses or rejects expressions of the maximum length in under a second", () => {
-    const start = performance.now();
-    for (const text of ["(", "!", "a", "&", '"', "a&&", "(a)", "message.", "~", "\\"]) {
-      expect(parseError(text.repeat(4_000 / text.length))).toBeInstanceOf(OptionsError);
-    }
-    expect(parseError("error!=0||".repeat(390) + "gap")).toBeUndefined();
-    expect(performance.now() - start).toBeLessThan(1_000);
-  });
 });
 
 describe("filterFields", () => {

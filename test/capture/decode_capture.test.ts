@@ -6,6 +6,7 @@ import { encodeMetadataRecord, encodePlainBatch } from "kafka-wire/records";
 import { concat } from "../support/bytes.ts";
 import { ascii, conversation, pack, pcapFile, timeAt } from "../support/capture_writer.ts";
 import { fromHex, toHex } from "../support/hex.ts";
+import { nextTurn } from "../support/promises.ts";
 import { recordingBytes } from "./recordings.ts";
 import {
   createCapture,
@@ -259,7 +260,7 @@ describe("The iterator of decodeCapture", () => {
     live.controller.enqueue(heartbeatRequest(1).subarray(0, 4));
     const events = decodeCapture(live.stream, registry)[Symbol.asyncIterator]();
     const pending = events.next();
-    await new Promise((done) => setTimeout(done));
+    await nextTurn();
     expect(await events.return!()).toEqual({ value: undefined, done: true });
     live.controller.enqueue(heartbeatRequest(1).subarray(4));
     await pending;

@@ -13,7 +13,7 @@ import { readClientProperties } from "kafka-wire/client-parts";
 import { FakeCluster, memoryDial } from "kafka-wire/testing";
 import { parsePropertiesFile } from "../../codec/client/properties/file.ts";
 import { parseJaasConfig } from "../../codec/client/properties/jaas.ts";
-import { readPem } from "./dialers/loopback.ts";
+import { readPem } from "../support/pem.ts";
 
 const directory = "build/properties";
 mkdirSync(directory, { recursive: true });

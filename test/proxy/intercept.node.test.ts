@@ -1,7 +1,7 @@
 // Tests the hook of startProxy.
 
 import process from "node:process";
-import { setImmediate as nextTurn } from "node:timers/promises";
+import { setImmediate } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { Metadata, Produce } from "../../codec/protocol/catalog/mod.ts";
 import { decodeResponseFrame, encodeRequestFrame } from "../../codec/protocol/frame/mod.ts";
@@ -120,7 +120,7 @@ describe("the intercept hook", () => {
     for (const id of [...ids, undefined]) {
       if (id) broker.send(response(id));
       else broker.socket.resetAndDestroy();
-      for (let turn = 0; turn < 100; turn++) await nextTurn();
+      for (let turn = 0; turn < 100; turn++) await setImmediate();
     }
     release();
     for (const id of ids) expect(await client.readFrame()).toEqual(response(id));
@@ -186,11 +186,11 @@ describe("the intercept hook", () => {
     const { proxy, connect } = await startScriptedProxy({ intercept, onError: undefined as never });
     const [client, broker] = await connect();
     client.send(request(1));
-    while (!fail) await nextTurn();
+    while (!fail) await setImmediate();
     broker.socket.end();
     await client.waitForEnd();
     const error = new Error("oops");
-    await nextTurn(fail(error));
+    await setImmediate(fail(error));
     await expect(proxy.close()).rejects.toBe(error);
     expect(printed).toEqual(["kafka-wire proxy:", error]);
   });

@@ -6,8 +6,8 @@ import { Metadata } from "../../codec/protocol/catalog/mod.ts";
 import { startProxy, type StartProxyOptions } from "../../codec/proxy/mod.ts";
 import { POLL_INTERVAL_MS } from "../../codec/proxy/watch_brokers.ts";
 import { startCluster, type StartClusterOptions } from "../../codec/testing/mod.ts";
-import { readPem } from "../client/dialers/loopback.ts";
 import { eventually } from "../interop/eventually.ts";
+import { readPem } from "../support/pem.ts";
 import { Listener } from "../support/sockets.ts";
 import { findFixedPort, shortenTimers } from "./scripted_proxy.ts";
 

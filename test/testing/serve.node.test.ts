@@ -1,39 +1,10 @@
 // Runs a fake broker on a real Node socket.
 
-import { once } from "node:events";
-import * as net from "node:net";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { type BrokerClient, connectBroker } from "kafka-wire";
+import { connectBroker } from "kafka-wire";
 import { Metadata, MetadataServer } from "kafka-wire/messages";
-import { FakeBroker, type Fault, memoryDial, serve } from "kafka-wire/testing";
-import { socketDialer } from "../../codec/client/mod.ts";
-
-const dialer = socketDialer();
-
-/** Runs a test against a listening broker and checks that no connection stays open. */
-async function withListeningBroker(
-  test: (broker: FakeBroker, connect: () => Promise<BrokerClient>) => Promise<void>,
-): Promise<void> {
-  const broker = new FakeBroker({ topics: [{ name: "orders" }] });
-  const ends: Promise<unknown>[] = [];
-  const server = net.createServer((socket) => {
-    ends.push(once(socket, "close"));
-    const peer = serve(broker.accept(), {
-      send: (bytes) => void socket.write(bytes),
-      close: () => void socket.end(),
-      fail: () => void socket.resetAndDestroy(),
-    });
-    socket.on("data", (bytes) => void peer.receive(bytes));
-    socket.on("error", () => {}).on("close", () => peer.closed());
-  });
-  server.listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address() as net.AddressInfo;
-  await test(broker, () => connectBroker({ dialer, host: "127.0.0.1", port }));
-  server.close();
-  await Promise.all([once(server, "close"), ...ends]);
-  expect(broker.openConnections).toBe(0);
-}
+import { FakeBroker, type Fault, memoryDial } from "kafka-wire/testing";
+import { withListeningBroker } from "./listening_broker.ts";
 
 describe("serve() on a Node socket", () => {
   it("responds to a client", () =>
@@ -41,15 +12,6 @@ describe("serve() on a Node socket", () => {
       const client = await connect();
       const { topics } = await client.call(Metadata, { topics: null });
       expect(topics.map(({ name }) => name)).toEqual(["orders"]);
-      await client.close();
-    }));
-  it("delays a response in real time", () =>
-    withListeningBroker(async (broker, connect) => {
-      const client = await connect();
-      broker.injectFault({ kind: "slow", delayMs: 100 });
-      const startMs = performance.now();
-      await client.call(Metadata, { topics: [] });
-      expect(performance.now() - startMs).toBeGreaterThan(95);
       await client.close();
     }));
   const responseFaults: [kind: Fault["kind"], reason: string][] = [

@@ -1,5 +1,4 @@
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
 import * as net from "node:net";
 import process from "node:process";
 import { describe, expect, it, onTestFinished } from "vitest";
@@ -7,6 +6,7 @@ import { connectBroker, encodeRequestFrame } from "kafka-wire";
 import { DescribeQuorum, Fetch, Metadata, MetadataServer } from "kafka-wire/messages";
 import { startCluster, type StartClusterOptions } from "kafka-wire/testing";
 import { eventually } from "../interop/eventually.ts";
+import { readPem } from "../support/pem.ts";
 
 type Address = { readonly host: string; readonly port: number };
 
@@ -230,7 +230,6 @@ describe("A running cluster", () => {
 });
 
 describe("A cluster with TLS", () => {
-  const readPem = (name: string) => readFileSync(`test/fixtures/tls/${name}.pem`, "utf8");
   const [ca, cert, key] = [readPem("ca"), readPem("cert"), readPem("key")];
 
   it("serves clients that trust its certificate, and can reset their connections", async () => {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { VirtualClock } from "kafka-wire/testing";
+import { nextTurn } from "../support/promises.ts";
 
 /** Returns a function that schedules named timers, and a log of when they fired. */
 function trackTimers(
@@ -148,9 +149,8 @@ describe("VirtualClock", () => {
     expect(clock.nowMs()).toBe(100);
   });
   it("waits for real asynchronous work with the settle option", async () => {
-    const settle = () => new Promise<void>((resolve) => setTimeout(resolve, 20));
-    const clock = new VirtualClock({ settle });
     const hashed = crypto.subtle.digest("SHA-256", new Uint8Array(1000));
+    const clock = new VirtualClock({ settle: () => hashed.then(nextTurn) });
     const { byteLength } = await clock.run(wait(clock, 10).then(() => hashed));
     expect(byteLength).toBe(32);
   });

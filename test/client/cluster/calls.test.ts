@@ -150,7 +150,7 @@ describe("Cluster call timeouts", () => {
       h.call({ node: 2 }, { id });
       if (ending === "response") h.release(1);
       else h.kill(1);
-      expect(h.run(10).results.has(id)).toBe(false);
+      expect(h.run(10).results.get(id)).toBeUndefined();
       expect(h.release(2).servedBy(id)).toBe(2);
     });
   }

@@ -205,7 +205,7 @@ describe("A bootstrap connection to an address that a node advertises", () => {
     const stale = slowDown(start()).patchMetadata(() => ({ brokers: [] })).refresh();
     for (const h of [stale, slowDown(start()).run(20_000)]) {
       const id = h.call("any", IDEMPOTENT);
-      expect(h.run(1_000).results.has(id)).toBe(false);
+      expect(h.run(1_000).results.get(id)).toBeUndefined();
     }
   });
 });

@@ -60,7 +60,7 @@ describe("Cluster coordinator lookup", () => {
       (request, context) => isFirst ? { coordinators: [] } : context.next(request),
     );
     const id = h.call(COORDINATOR);
-    expect(h.release(1).run(50).results.has(id)).toBe(false);
+    expect(h.release(1).run(50).results.get(id)).toBeUndefined();
     isFirst = false;
     h.hold("FindCoordinator", 1).runUntil(() => countLookups(h) === 2).listener(1).held.clear();
     const { correlationId, socket } = h.requests("FindCoordinator")[1]!;
@@ -122,7 +122,7 @@ describe("A cluster call to a coordinator", () => {
     const blocked = h.call({ node: 2 });
     h.listener(2).held.clear();
     expect(h.servedBy(h.call(COORDINATOR), 10)).toBe(2);
-    expect(h.results.has(blocked)).toBe(false);
+    expect(h.results.get(blocked)).toBeUndefined();
     expect(h.dials.slice(1)).toEqual(["n:2/coordinator b2.test:9092", "n:2/main b2.test:9092"]);
   });
 

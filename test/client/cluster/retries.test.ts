@@ -77,7 +77,7 @@ describe("Cluster retries after a connection failure", () => {
     const h = startCluster({ redirector: parseRedirector("node:2 => :+60000") }, [1, 2, 3]);
     const other = h.setMode("blackHole", 3).call({ node: 3 });
     expect(h.summarize(h.call({ node: 2 }))).toBe("REDIRECT_INVALID, sent no");
-    expect(h.results.has(other)).toBe(false);
+    expect(h.results.get(other)).toBeUndefined();
   });
 
   it('a call for "any" fails once every node has had a failure that is not retriable', () => {

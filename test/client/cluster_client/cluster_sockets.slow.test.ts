@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { connectCluster } from "kafka-wire";
 import { ListOffsets } from "kafka-wire/messages/list-offsets";
 import { startCluster } from "kafka-wire/testing";
-import { until } from "./worlds.ts";
+import { eventually } from "../../interop/eventually.ts";
 
 it("connectCluster over real sockets follows leaders, survives a killed broker and closes cleanly", async () => {
   const cluster = await startCluster({ brokers: 3, topics: [{ name: "orders", partitions: 3 }] });
@@ -25,7 +25,9 @@ it("connectCluster over real sockets follows leaders, survives a killed broker a
     expect(await Promise.all(calls)).toEqual(calls.map(() => 0));
 
     await client.close();
-    await until(() => cluster.brokers.every(({ openConnections }) => openConnections === 0));
+    await eventually(() => {
+      for (const broker of cluster.brokers) expect(broker.openConnections).toBe(0);
+    });
   } finally {
     await cluster.close();
   }

@@ -14,7 +14,6 @@ import {
   end,
   expectNothingLeft,
   getDetails,
-  until,
 } from "./worlds.ts";
 
 const PASSWORD = "alice-secret";
@@ -63,7 +62,7 @@ describe("BrokerClient SASL", () => {
         },
         createNetwork(new FakeBroker({ sasl: { mechanisms: { [mechanism]: () => evaluate } } })),
       );
-      await until(() => attempt.connecting.state !== "pending");
+      await attempt.clock.advance(0);
       expect(tokens).toEqual([
         "n,,n=user,r=rOprNGfwEbeRWgbNEkqO",
         `c=biws,${nonce},p=dHzbZapWIk4jUhN+Ute9ytag9zjfMHgsqmmiz7AndVQ=`,

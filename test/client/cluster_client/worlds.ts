@@ -22,7 +22,7 @@ import type { MachineEvent } from "../../../codec/client/cluster_client/events.t
 import type { FakeNodeOptions } from "../../../codec/testing/node_options.ts";
 import { ClientLog } from "../../support/failure_report.ts";
 import { Network, type Socket } from "../../support/network.ts";
-import { catchRejection, nextTurn, track, type Tracked } from "../../support/promises.ts";
+import { catchRejection, track, type Tracked } from "../../support/promises.ts";
 
 // One broker
 
@@ -245,12 +245,6 @@ export class ClusterWorld {
 }
 
 // Promises
-
-/** Polls a condition that depends on real I/O or Web Crypto. */
-export async function until(holds: () => boolean): Promise<void> {
-  for (let i = 0; i < 10_000 && !holds(); i++) await nextTurn();
-  if (!holds()) throw new Error("The condition did not become true.");
-}
 
 /** An `AbortController` that tracks the listeners of its signal. */
 export class TrackedAbortController extends AbortController {

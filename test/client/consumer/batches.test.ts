@@ -329,7 +329,7 @@ describe("forEachBatch", () => {
       return t.sleep(100);
     });
     await t.sleep(3_000);
-    expect(batches.slice(10).flat().some((it) => it.startsWith("7:"))).toBe(true);
+    expect(batches.slice(10).flat()).toContainEqual(expect.stringMatching(/^7:/));
   }, EIGHT_PARTITIONS);
 
   scenario("continues if a record's signal has aborted, and repeats the others", async (t) => {

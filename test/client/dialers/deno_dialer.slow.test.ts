@@ -1,6 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { readPem, startServers } from "./loopback.ts";
-import { failed, MB, untrusted } from "./probe.ts";
+import { readPem } from "../../support/pem.ts";
+import { startServers } from "./loopback.ts";
+import { failed, untrusted } from "./outcomes.ts";
+import { MB } from "./probe.ts";
 import { runDeno } from "./run.ts";
 
 const { ports, stop } = await startServers();

@@ -1,7 +1,8 @@
 // Probes socketDialer and prints the results as JSON, for deno_dialer.slow.test.ts.
 
 import { socketDialer } from "kafka-wire/client-parts";
-import { getFailure, LOCALHOST, type Ports, Probe } from "./probe.ts";
+import { getFailure } from "./outcomes.ts";
+import { LOCALHOST, type Ports, Probe } from "./probe.ts";
 
 const [ports, ca] = JSON.parse(Deno.args[0]!) as [Ports, string];
 const probe = new Probe(socketDialer({ ca }), ports);

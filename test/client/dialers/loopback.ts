@@ -1,14 +1,10 @@
 // Loopback servers that misbehave in the ways a dialer has to handle.
 
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
 import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
 import { createServer as createTlsServer } from "node:tls";
+import { readPem } from "../../support/pem.ts";
 import { MB, type Ports, type Stats } from "./probe.ts";
-
-export function readPem(name: string): string {
-  return readFileSync(new URL(`../../fixtures/tls/${name}.pem`, import.meta.url), "utf8");
-}
 
 /** Listens on a free loopback port, without keeping the process alive, and returns the port. */
 export async function listen(server: Server): Promise<number> {

@@ -8,6 +8,7 @@ import {
   type Duplex,
   parseRedirector,
 } from "kafka-wire";
+import { close, type Failure, getFailure, getMessage, readText, roundTrip } from "./outcomes.ts";
 
 export const MB = 1 << 20;
 
@@ -39,12 +40,6 @@ export interface Stats {
   serverName: string | null;
   /** The number of open connections, other than the one to `stats`. */
   open: number;
-}
-
-export interface Failure {
-  readonly code: string;
-  /** Whether the dialer reported an untrusted certificate. */
-  readonly untrusted: boolean;
 }
 
 type TlsNames = Parameters<NonNullable<Dialer["secure"]>>[1];
@@ -242,49 +237,7 @@ async function whenStable(measure: () => number | Promise<number>): Promise<numb
   }
 }
 
-/** Writes `text`, returns the echo and closes the connection. */
-export async function roundTrip(duplex: Duplex, text: string): Promise<string> {
-  const writer = duplex.writable.getWriter();
-  await writer.write(new TextEncoder().encode(text));
-  const reader = duplex.readable.getReader();
-  let echo = "";
-  while (echo.length < text.length) {
-    const { value, done } = await reader.read();
-    if (done) break;
-    echo += new TextDecoder().decode(value);
-  }
-  await writer.close();
-  await reader.cancel();
-  close(duplex);
-  return echo;
-}
-
-export async function readText({ readable }: Duplex): Promise<string> {
-  let text = "";
-  const reader = readable.getReader();
-  for (let next; !(next = await reader.read()).done;) text += new TextDecoder().decode(next.value);
-  return text;
-}
-
-/** Closes a connection that may be closed already. */
-function close(duplex: Duplex): void {
-  Promise.resolve().then(() => duplex.close?.()).catch(() => {});
-}
-
-export async function getFailure(promise: Promise<unknown>): Promise<Failure> {
-  const error = await promise.then(() => ({ code: "NO_FAILURE" }), (error) => error);
-  return { code: error.code ?? error.name, untrusted: error.reason === "TLS_IDENTITY" };
-}
-
-export const failed = (code: string): Failure => ({ code, untrusted: false });
-export const untrusted = (code: string): Failure => ({ code, untrusted: true });
-
-/** Returns the message of the error that a promise rejects with. */
-export function getMessage(promise: Promise<unknown>): Promise<string> {
-  return promise.then(() => "no failure", (error) => String(error?.message ?? error));
-}
-
-export function sleep(ms: number): Promise<void> {
+function sleep(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));
 }
 

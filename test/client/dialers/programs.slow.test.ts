@@ -4,7 +4,8 @@ import { createServer, type Socket } from "node:net";
 import { createServer as createTlsServer } from "node:tls";
 import { expect, it } from "vitest";
 import { FakeBroker, serve } from "kafka-wire/testing";
-import { listen, readPem } from "./loopback.ts";
+import { readPem } from "../../support/pem.ts";
+import { listen } from "./loopback.ts";
 import { DENO, run, runDeno, runNode } from "./run.ts";
 
 const broker = new FakeBroker({ clusterId: "c1" });

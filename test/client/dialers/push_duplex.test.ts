@@ -9,7 +9,8 @@ import {
   type PushEvents,
   readDirectly,
 } from "../../../codec/client/dialers/push_duplex.ts";
-import { getMessage, readText, sleep } from "./probe.ts";
+import { nextTurn } from "../../support/promises.ts";
+import { getMessage, readText } from "./outcomes.ts";
 
 type Done = (error?: unknown) => void;
 
@@ -44,7 +45,7 @@ const bytes = (text: string) => new TextEncoder().encode(text);
 describe("bypassing the streams of pushDuplex", () => {
   it("delivers the queued chunks first, and still ends the stream", async () => {
     const { duplex: { readable }, events } = new TestSocket();
-    await sleep(0);
+    await nextTurn();
     const direct: Uint8Array[] = [];
     events.receive(bytes("a"));
     readDirectly(readable, (chunk) => direct.push(chunk));
@@ -64,7 +65,7 @@ describe("bypassing the streams of pushDuplex", () => {
     const readable = duplex.readable.pipeThrough(new TransformStream());
     readDirectly(readable, () => {});
     const reading = readable.getReader().read();
-    await sleep(0);
+    await nextTurn();
     events.receive(bytes("a"));
     expect((await reading).value).toEqual(bytes("a"));
     expect(findDirectWrite(new WritableStream())).toBeUndefined();
@@ -136,7 +137,7 @@ describe("pushDuplex writable", () => {
     const writer = socket.duplex.writable.getWriter();
     const writing = getMessage(writer.write(bytes("a")));
     const closed = getMessage(writer.closed);
-    await sleep(0);
+    await nextTurn();
     socket.done(new Error("broken pipe"));
     expect(await writing).toBe("broken pipe");
     expect(await closed).toBe("broken pipe");

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { startTunnel } from "../../../codec/tools/cli/tunnel/server.ts";
 import { startServers } from "./loopback.ts";
-import { failed, MB } from "./probe.ts";
+import { failed } from "./outcomes.ts";
+import { MB } from "./probe.ts";
 import { runDeno } from "./run.ts";
 
 const { ports, stop } = await startServers();

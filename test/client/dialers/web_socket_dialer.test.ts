@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { connectBroker, type DialTarget } from "kafka-wire";
 import { webSocketDialer } from "kafka-wire/client-parts";
-import { failed, getFailure, getMessage, readText, sleep } from "./probe.ts";
+import { nextTurn } from "../../support/promises.ts";
+import { failed, getFailure, getMessage, readText } from "./outcomes.ts";
 
 type Listener = ((event: never) => unknown) | null;
 
@@ -69,6 +70,20 @@ async function opened(to = target) {
   return { socket: socket!, duplex: await opening };
 }
 
+/** Waits until the dialer has read `bufferedAmount` this many more times. */
+function waitForPolls(socket: { bufferedAmount: number }, count: number): Promise<void> {
+  let amount = socket.bufferedAmount;
+  return new Promise((resolve) => {
+    Object.defineProperty(socket, "bufferedAmount", {
+      get() {
+        if (--count === 0) resolve(nextTurn());
+        return amount;
+      },
+      set: (value) => amount = value,
+    });
+  });
+}
+
 describe("webSocketDialer.open", () => {
   it("connects to the tunnel URL, with an IPv6 host in brackets, for binary messages", async () => {
     const { socket } = await opened({ ...target, host: "::1" });
@@ -119,7 +134,7 @@ describe("webSocketDialer.open", () => {
     expect(sockets[0]!.closes).toBe(1);
     sockets[0]!.open(); // too late
     sockets[0]!.end(1006);
-    await sleep(0);
+    await nextTurn();
   });
 });
 
@@ -167,7 +182,7 @@ describe("webSocketDialer streams", () => {
     expect((socket.sent[0] as Uint8Array).buffer).toBe(bytes.buffer);
     let isWritten = false;
     const writing = writer.write(new Uint8Array(1)).then(() => isWritten = true);
-    await sleep(30);
+    await waitForPolls(socket, 3);
     expect([socket.sent.length, isWritten]).toEqual([2, false]);
     socket.bufferedAmount = BUFFER_BYTES;
     await writing;
@@ -178,7 +193,7 @@ describe("webSocketDialer streams", () => {
     const writer = duplex.writable.getWriter();
     const closed = getFailure(writer.closed);
     const writing = Promise.allSettled([writer.write(new Uint8Array(2 * BUFFER_BYTES))]);
-    await sleep(20);
+    await waitForPolls(socket, 2);
     socket.end(1006);
     await writing;
     expect((await closed).code).toBe("CLOSE_1006");
@@ -190,7 +205,7 @@ describe("webSocketDialer shutdown", () => {
     const { socket, duplex } = await opened();
     let isClosed = false;
     const closing = duplex.writable.getWriter().close().then(() => isClosed = true);
-    await sleep(0);
+    await nextTurn();
     expect([socket.closes, isClosed]).toEqual([1, false]);
     socket.end(1005);
     await closing;

@@ -2,7 +2,8 @@
 // web_socket_dialer.slow.test.ts.
 
 import { webSocketDialer } from "kafka-wire/client-parts";
-import { getFailure, MB, type Ports, Probe, readText } from "./probe.ts";
+import { getFailure, readText } from "./outcomes.ts";
+import { MB, type Ports, Probe } from "./probe.ts";
 
 const ports = JSON.parse(Deno.args[0]!) as Ports;
 const tunnel = Deno.args[1]!;

@@ -2,7 +2,8 @@ import { describe, expect, it } from "vitest";
 import { connectBroker, type DialTarget } from "kafka-wire";
 import { workersDialer } from "kafka-wire/client-parts";
 import { memoryDuplex } from "../../../codec/testing/network/memory.ts";
-import { failed, getFailure, getMessage, roundTrip } from "./probe.ts";
+import { nextTurn } from "../../support/promises.ts";
+import { failed, getFailure, getMessage, roundTrip } from "./outcomes.ts";
 
 /** An in-memory `cloudflare:sockets` whose sockets echo once the test has opened them. */
 class Platform {
@@ -189,7 +190,7 @@ it("connectBroker reports a certificate failure on Workers as TLS_IDENTITY", asy
     tls: true,
   }).catch(({ reason, code }) => [reason, code]);
   platform.socket.open();
-  while (platform.sockets.length < 2) await new Promise((resolve) => setTimeout(resolve, 0));
+  while (platform.sockets.length < 2) await nextTurn();
   platform.socket.fail("certificate has expired");
   expect(await connecting).toEqual(["TLS_IDENTITY", "TLS_FAILED"]);
 });

@@ -714,7 +714,9 @@ describe("connectProducer", () => {
   ) {
     it(`rejects ${Object.entries(options).map((it) => it.join(": ")).join(" with ")}`, async () => {
       const common = { bootstrapServers: "a:1", dialer: memoryDial([]) };
-      const error = await catchRejection(connectProducer({ ...common, ...options } as never)) as OptionsError;
+      const error = await catchRejection(
+        connectProducer({ ...common, ...options } as never),
+      ) as OptionsError;
       expect(error).toBeInstanceOf(OptionsError);
       expect(error.message).toMatch(message);
     });

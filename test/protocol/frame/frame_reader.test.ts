@@ -7,6 +7,7 @@ import { sum } from "../../support/lists.ts";
 import { createFrame, createPrefix, METADATA, REQUEST, RESPONSE, UNSUPPORTED } from "./bytes.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
 import { catchDecodeError, catchError, errorReason } from "../../support/codec_errors.ts";
+import { drain } from "./drain.ts";
 
 const MIB = 1_048_576;
 const DEFAULT = 104_857_600;
@@ -610,39 +611,6 @@ describe("FrameReader", () => {
   });
 });
 
-describe("FrameReader takes linear time for", () => {
-  // Measured 40 to 180 ms each on two busy cores; quadratic work would take minutes.
-  it("10 MB in chunks of 100", () => {
-    const frame = createFrame(10_000_000);
-    const reader = new FrameReader();
-    const got = timed(() => {
-      for (let i = 0; i < frame.length; i += 100) {
-        reader.push(frame.subarray(i, i + 100));
-        const next = reader.next();
-        if (next) return next;
-      }
-      return undefined;
-    });
-    expect(got?.length).toBe(frame.length);
-    for (let i = 4; i < frame.length; i += 4_999) expect(got![i]).toBe(frame[i]);
-  });
-
-  it("100,000 small frames in one chunk", () => {
-    const reader = new FrameReader();
-    reader.push(new Uint8Array(4 * 100_000));
-    expect(timed(() => drain(reader)).length).toBe(100_000);
-  });
-
-  it("100,000 queued chunks", () => {
-    const reader = new FrameReader();
-    const count = timed(() => {
-      for (let i = 0; i < 100_000; i++) reader.push(METADATA);
-      return drain(reader).length;
-    });
-    expect(count).toBe(100_000);
-  });
-});
-
 /** Returns test streams, each with "" or the reason, offset and message of its expected error. */
 function streams(): [name: string, stream: Uint8Array, end: string][] {
   const short = (offset: number, details: string) =>
@@ -746,12 +714,6 @@ function describeEnd(error: unknown): string {
   return `${error.reason} ${error.offset} ${error.message}`;
 }
 
-function drain(reader: FrameReader): Uint8Array[] {
-  const frames: Uint8Array[] = [];
-  for (let frame; (frame = reader.next()) !== undefined;) frames.push(frame);
-  return frames;
-}
-
 function errorAfter(stream: Uint8Array): DecodeError {
   const reader = new FrameReader();
   reader.push(stream);
@@ -793,11 +755,4 @@ function allocations(run: () => void): number[] {
     globalThis.Uint8Array = Original;
   }
   return lengths;
-}
-
-function timed<T>(run: () => T): T {
-  const start = performance.now();
-  const result = run();
-  expect(performance.now() - start).toBeLessThan(2_000);
-  return result;
 }

@@ -1,13 +1,13 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import type { ServerApi } from "kafka-wire";
 import { ErrorCode } from "kafka-wire/messages";
 import { encodeBatch } from "kafka-wire/records";
 import { clientApis } from "../../../codec/protocol/catalog/client_apis.ts";
 import * as messages from "../../../codec/protocol/catalog/mod.ts";
+import { eventually } from "../../interop/eventually.ts";
 import { utf8 } from "../../support/bytes.ts";
 import { runCli, splitLines } from "./run_cli.ts";
 import { startCluster } from "./socket_cluster.ts";
@@ -62,7 +62,9 @@ describe("kafka-wire call", () => {
 
   it("prints nothing for Produce with acks=0", async () => {
     expect(await call("Produce", produce(0, 1))).toMatchObject({ status: 0, out: "", err: "" });
-    while (cluster.topic("orders")!.partitions[1]!.log.endOffset === 0n) await sleep(5);
+    await eventually(() =>
+      expect(cluster.topic("orders")!.partitions[1]!.log.endOffset).not.toBe(0n)
+    );
   });
 
   it("sends nothing if the partitions have different leaders", async () => {

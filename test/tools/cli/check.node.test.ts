@@ -1,31 +1,10 @@
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { connectConsumer } from "kafka-wire";
-import { startCluster } from "kafka-wire/testing";
-import { runCli } from "./run_cli.ts";
+import type { startCluster } from "kafka-wire/testing";
+import { readPem } from "../../support/pem.ts";
+import { check, LOGIN, start, TLS, TRUST } from "./run_check_command.ts";
 import { listen } from "./socket_cluster.ts";
-
-const readPem = (name: string) => readFileSync(`test/fixtures/tls/${name}.pem`, "utf8");
-const TLS = { cert: readPem("cert"), key: readPem("key") };
-const TRUST = "ssl.truststore.location=test/fixtures/tls/ca.pem";
-const LOGIN = "sasl.mechanism=PLAIN\nsasl.username=alice\nsasl.password=alice-secret";
-let files = 0;
-
-async function start(options: Parameters<typeof startCluster>[0] = {}) {
-  const kafka = await startCluster({ topics: [{ name: "orders" }], ...options });
-  onTestFinished(() => kafka.close());
-  return kafka;
-}
-
-async function check(address: string, properties: string, ...args: string[]) {
-  mkdirSync("build/properties", { recursive: true });
-  const path = `build/properties/check-${files++}.properties`;
-  writeFileSync(path, properties);
-  const result = await runCli(["check", "-b", address, "--command-config", path, ...args]);
-  expect(result.out + result.err).not.toContain("alice-secret");
-  return { ...result, text: result.out.replace(/\s+/g, " ") };
-}
 
 describe("kafka-wire check", () => {
   it("prints each step by itself, and exits with 0 if there are only warnings", async () => {
@@ -62,27 +41,6 @@ describe("kafka-wire check", () => {
       expect((await check(bootstrapServers, "", "--fail-on", failOn, ...args)).status).toBe(status);
     });
   }
-
-  it("exits with 4 for an undecided lag, but only with --fail-on warning", async () => {
-    const kafka = await start();
-    const { bootstrapServers } = kafka;
-    kafka.appendRecords("orders", ["a", "b", "c"]);
-    const consumer = await connectConsumer({
-      bootstrapServers,
-      topics: ["orders"],
-      groupId: "g",
-      autoOffsetReset: "earliest",
-      enableAutoCommit: false,
-    });
-    await new Promise((resolve) => consumer.forEach(resolve));
-    const args = ["--group", "g", "--timeout", "1000"];
-    const strict = await check(bootstrapServers, "", ...args, "--fail-on", "warning");
-    const lenient = await check(bootstrapServers, "", ...args, "--json");
-    await consumer.close();
-    expect(strict.text).toContain("It is not known whether the group makes progress.");
-    expect(JSON.parse(lenient.out).steps.at(-1)).toMatchObject({ reason: "undecided" });
-    expect([strict.status, lenient.status]).toEqual([4, 0]);
-  });
 
   const SSL = `security.protocol=SSL\n${TRUST}`;
   const CASES: [string, Parameters<typeof startCluster>[0], string][] = [

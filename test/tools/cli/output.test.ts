@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { Output } from "../../../codec/tools/cli/output.ts";
 import { pcapFile } from "../../support/capture_writer.ts";
+import { nextTurn } from "../../support/promises.ts";
 import { readExample, runCli, systemError } from "./run_cli.ts";
 
 const NDJSON = ["decode", "--ndjson", "a"];
@@ -18,7 +19,7 @@ describe("CLI standard output", () => {
     const steps: string[] = [];
     const writeOutput = async () => {
       steps.push("start");
-      await new Promise((resolve) => setTimeout(resolve, 1));
+      await nextTurn();
       steps.push("end");
     };
     await runCli(NDJSON, { a: await readExample() }, { writeOutput });
@@ -37,7 +38,7 @@ describe("CLI standard output", () => {
     const lines = ["", "größe", "→".repeat(200_000), "😀", "a".repeat(70_000), "last"];
     await output.print(lines);
     const text = writes.map((bytes) => new TextDecoder().decode(bytes)).join("");
-    expect(text === `${lines.join("\n")}\n`).toBe(true);
+    expect(text).toBe(`${lines.join("\n")}\n`);
   });
 
   it("is flushed before the next read from a pipe, but not from a file", async () => {

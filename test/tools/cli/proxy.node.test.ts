@@ -14,9 +14,9 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { connectBroker, connectProducer, encodeRequestFrame } from "kafka-wire";
 import { DescribeConfigs, IncrementalAlterConfigs, SaslHandshake } from "kafka-wire/messages";
 import { startCluster, type StartClusterOptions } from "kafka-wire/testing";
-import { readPem } from "../../client/dialers/loopback.ts";
 import { eventually } from "../../interop/eventually.ts";
 import { findFixedPort, toFrame } from "../../proxy/scripted_proxy.ts";
+import { readPem } from "../../support/pem.ts";
 import { findFreeEndpoint, Listener, Peer } from "../../support/sockets.ts";
 import { runCli } from "./run_cli.ts";
 

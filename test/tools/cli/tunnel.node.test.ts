@@ -1,80 +1,16 @@
 import { once } from "node:events";
-import { createServer, type Socket } from "node:net";
-import { setImmediate as nextTurn } from "node:timers/promises";
+import { createServer } from "node:net";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
 import { connectBroker, Metadata } from "kafka-wire";
 import { webSocketDialer } from "kafka-wire/client-parts";
-import { FakeBroker, memoryDial, startCluster } from "kafka-wire/testing";
+import { startCluster } from "kafka-wire/testing";
 import { MAX_MESSAGE_BYTES } from "../../../codec/client/dialers/web_socket_dialer.ts";
-import { startTunnel, type Tunnel } from "../../../codec/tools/cli/tunnel/server.ts";
-import { eventually } from "../../interop/eventually.ts";
-import { readPem } from "../../client/dialers/loopback.ts";
-import { request, shortenTimers } from "../../proxy/scripted_proxy.ts";
+import { startTunnel } from "../../../codec/tools/cli/tunnel/server.ts";
+import { readPem } from "../../support/pem.ts";
 import { runCli } from "./run_cli.ts";
 import { listen } from "./socket_cluster.ts";
-
-const ORIGIN = "https://app.example";
-const CHUNK = new Uint8Array(MAX_MESSAGE_BYTES);
-/** More than the buffers of two loopback connections can hold. */
-const MAX_CHUNKS = 200;
-
-/** A tunnel to a TCP server that the test controls, and to a port that is closed. */
-class Fixture {
-  readonly server = createServer();
-  readonly lines: string[] = [];
-  brokerConnections = 0;
-  port = 0;
-  tunnel!: Tunnel;
-
-  static async run(test: (fixture: Fixture) => Promise<void>): Promise<void> {
-    const fixture = new Fixture();
-    const { server, lines } = fixture;
-    server.on("connection", (socket) => {
-      fixture.brokerConnections++;
-      socket.on("error", () => {});
-    });
-    const port = fixture.port = await listen(server);
-    fixture.tunnel = await startTunnel({
-      listen: { host: "127.0.0.1", port: 0 },
-      origins: [ORIGIN],
-      brokers: [{ host: "127.0.0.1", port }, { host: "localhost", port: 1 }, {
-        host: "::1",
-        port: 1,
-      }],
-      log: (line) => lines.push(line),
-    });
-    await test(fixture).finally(() => fixture.tunnel.close()).finally(() => server.close());
-  }
-
-  async open(): Promise<[client: WebSocket, broker: Socket]> {
-    const client = new WebSocket(`${this.tunnel.url}/127.0.0.1:${this.port}`, { origin: ORIGIN });
-    const [[broker]] = await Promise.all([once(this.server, "connection"), once(client, "open")]);
-    return [client, broker];
-  }
-
-  /** Returns the HTTP status with which the tunnel rejects a handshake. */
-  async getRejection(target: string, headers: Record<string, string>): Promise<number> {
-    const client = new WebSocket(`${this.tunnel.url}/${target}`, { headers });
-    const { message } = await once(client, "open").then(() => new Error("opened"), (it) => it);
-    return Number(/\d+$/.exec(message));
-  }
-}
-
-/**
- * Writes until the receiver, which does not read, has blocked it, and returns the number of chunks.
- * All three parties share this event loop, so its turns measure a stall even on a loaded machine.
- */
-async function writeUntilBlocked(write: (done: () => void) => void): Promise<number> {
-  let count = 0;
-  while (++count < MAX_CHUNKS) {
-    let isWritten = false;
-    write(() => isWritten = true);
-    for (let turn = 0; turn < 5_000 && !isWritten; turn++) await nextTurn();
-    if (!isWritten) break;
-  }
-  return count;
-}
+import { Fixture, ORIGIN } from "./tunnel_fixture.ts";
 
 describe("the tunnel", () => {
   it("rejects other origins without connecting to the broker", () =>
@@ -112,30 +48,6 @@ describe("the tunnel", () => {
       expect(fixture.brokerConnections).toBe(0);
     }));
 
-  it("stops reading from a client while the broker does not read, and loses nothing", () =>
-    Fixture.run(async (fixture) => {
-      const [client, broker] = await fixture.open();
-      const count = await writeUntilBlocked((done) => client.send(CHUNK, done));
-      expect(count).toBeLessThan(MAX_CHUNKS);
-      client.close();
-      let received = 0;
-      await once(broker.on("data", ({ length }) => received += length), "end");
-      expect(received).toBe(count * CHUNK.length);
-    }));
-
-  it("stops reading from a broker while the client does not read, and loses nothing", () =>
-    Fixture.run(async (fixture) => {
-      const [client, broker] = await fixture.open();
-      client.pause();
-      const count = await writeUntilBlocked((done) => broker.write(CHUNK, done));
-      expect(count).toBeLessThan(MAX_CHUNKS);
-      broker.end();
-      let received = 0;
-      client.on("message", (data: Buffer) => received += data.length).resume();
-      const [code] = await once(client, "close");
-      expect([code, received]).toEqual([1000, count * CHUNK.length]);
-    }));
-
   for (
     const [what, message, expected] of [
       ["a text message", "text", 1003],
@@ -151,17 +63,6 @@ describe("the tunnel", () => {
       }));
   }
 
-  it("closes a connection whose broker does not read for five minutes", () =>
-    Fixture.run(async (fixture) => {
-      const [client, broker] = await fixture.open();
-      shortenTimers(300_000);
-      const closed = once(client, "close");
-      for (let i = 0; i < 40; i++) client.send(CHUNK);
-      expect((await closed)[0]).toBe(4000);
-      expect(fixture.lines).toEqual([expect.stringContaining("has not read a request")]);
-      broker.destroy();
-    }));
-
   it("closes its connections when it shuts down, even if a client does not respond", () =>
     Fixture.run(async (fixture) => {
       const [client, broker] = await fixture.open();
@@ -172,35 +73,6 @@ describe("the tunnel", () => {
       expect((await closed)[0][0]).toBe(1001);
       frozen.terminate();
     }));
-});
-
-it("a tunnel that logs in releases a silent broker 30 seconds after its client has left", async () => {
-  const broker = new FakeBroker({ sasl: { users: { alice: "secret" } } });
-  const sasl = { mechanism: "PLAIN", username: "alice", password: "secret" } as const;
-  let isReleased = false;
-  const close = () => void (isReleased = true);
-  const dial = memoryDial(broker);
-  const tunnel = await startTunnel({
-    listen: { host: "127.0.0.1", port: 0 },
-    origins: [undefined],
-    brokers: [{ host: "localhost", port: 9092 }],
-    settings: {
-      sasl,
-      tls: false,
-      dialer: async (...target) => ({ ...await dial(...target), close }),
-    },
-    log() {},
-  });
-  onTestFinished(() => tunnel.close());
-  const client = new WebSocket(`${tunnel.url}/localhost:9092`);
-  await once(client, "open");
-  broker.disconnect("silence");
-  shortenTimers(30_000);
-  // The tunnel stops reading after about 1,000 requests.
-  client.send(Buffer.concat(Array.from({ length: 1_100 }, (_, id) => request(id))));
-  expect(isReleased).toBe(false);
-  client.close();
-  await eventually(() => expect(isReleased).toBe(true));
 });
 
 describe("the tunnel, with TLS settings,", () => {

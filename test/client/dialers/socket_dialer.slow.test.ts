@@ -5,8 +5,10 @@ import { inspect } from "node:util";
 import { describe, expect, it } from "vitest";
 import { connectBroker, connectCluster } from "kafka-wire";
 import { socketDialer } from "kafka-wire/client-parts";
-import { readPem, startServers } from "./loopback.ts";
-import { failed, getFailure, LOCALHOST, MB, Probe, untrusted } from "./probe.ts";
+import { readPem } from "../../support/pem.ts";
+import { startServers } from "./loopback.ts";
+import { failed, getFailure, untrusted } from "./outcomes.ts";
+import { LOCALHOST, MB, Probe } from "./probe.ts";
 
 const { ports } = await startServers();
 const probe = new Probe(socketDialer({ ca: readPem("ca") }), ports);
