@@ -113,12 +113,16 @@ describe("BufferPool", () => {
 
   it("keeps at most 8 MiB, and no buffer of a very large batch", () => {
     const pool = new BufferPool();
-    const countReused = (size: number) => {
-      const take = () => Array.from({ length: 200 }, () => pool.take(size, Infinity));
+    const countReused = (size: number, length = 200) => {
+      const take = () => Array.from({ length }, () => pool.take(size, Infinity));
       const released = new Set(take());
       for (const buffer of released) pool.release(buffer);
       return take().filter((buffer) => released.has(buffer)).length;
     };
-    expect([1_000, 65_536, 2_000_000].map(countReused)).toEqual([200, 128, 0]);
+    expect([countReused(1_000), countReused(65_536), countReused(2_000_000, 5)]).toEqual([
+      200,
+      128,
+      0,
+    ]);
   });
 });
