@@ -14,7 +14,7 @@ const READS =
  */
 export async function check(
   site: Deployment,
-  options: CheckOptions = {},
+  options: Partial<CheckOptions> = {},
   prepare: (network: Network) => void = () => {},
 ) {
   const { brokers, bootstrapServers } = site.cluster;

@@ -57,7 +57,7 @@ describe("through the proxy", () => {
   const FAILURES: [
     what: string,
     cluster: StartClusterOptions,
-    options: StartProxyOptions,
+    options: Partial<StartProxyOptions>,
     why: RegExp,
   ][] = [
     ["its password is wrong", { sasl: { users: { alice: "other" } } }, {

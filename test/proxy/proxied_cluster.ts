@@ -9,7 +9,7 @@ export const SERVER_TLS = { cert: readPem("cert"), key: readPem("key") };
 export const tls = { ca: readPem("ca") };
 export const alice = { username: "alice", password: "secret" };
 
-export async function start(cluster: StartClusterOptions, options: StartProxyOptions) {
+export async function start(cluster: StartClusterOptions, options: Partial<StartProxyOptions>) {
   const kafka = await startCluster({ topics: [{ name: "orders", partitions: 3 }], ...cluster });
   const errors: string[] = [];
   const proxy = await startProxy({

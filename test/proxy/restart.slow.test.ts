@@ -25,7 +25,7 @@ async function startKafka(options: StartClusterOptions = {}) {
     kafka,
     port,
     errors,
-    async start(options: StartProxyOptions = {}) {
+    async start(options: Partial<StartProxyOptions> = {}) {
       const onError = (error: unknown) => void errors.push(error as ClientError);
       const proxy = await startProxy({ bootstrapServers, port, onError, ...options });
       onTestFinished(() => proxy.close());
@@ -99,7 +99,7 @@ describe("A proxy with a fixed port", () => {
     expect([await findNodeId(port + 4), [...apis], errors]).toEqual([3, ["ApiVersions"], []]);
   });
 
-  const REJECTIONS: [what: string, options: StartProxyOptions, why: RegExp][] = [
+  const REJECTIONS: [what: string, options: Partial<StartProxyOptions>, why: RegExp][] = [
     ["no credentials", {}, /no credentials.*may need a restart/],
     ["a wrong password", { tls: false, sasl: { ...alice, password: "x" } }, /AUTH_FAILED.*restart/],
   ];

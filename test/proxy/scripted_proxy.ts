@@ -18,7 +18,9 @@ export interface ScriptedProxy {
 }
 
 /** Starts a proxy and a listener, which are stopped when the test ends. */
-export async function startScriptedProxy(options: StartProxyOptions = {}): Promise<ScriptedProxy> {
+export async function startScriptedProxy(
+  options: Partial<StartProxyOptions> = {},
+): Promise<ScriptedProxy> {
   const listener = await Listener.start();
   const errors: string[] = [];
   const proxy = await startProxy({

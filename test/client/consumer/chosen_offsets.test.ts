@@ -5,7 +5,7 @@ import { type Deployment, ONE_PARTITION, P0, P1, scenario } from "../../support/
 import { range } from "../../support/lists.ts";
 import { describeGroups, EAGER, LOADING, MANUAL, replaceTopic } from "./fixtures.ts";
 
-async function join(t: Deployment, options: ConsumerOptions = MANUAL) {
+async function join(t: Deployment, options: Partial<ConsumerOptions> = MANUAL) {
   const reader = await t.start(options);
   await t.untilEqual(() => reader.consumer.status().state, "running");
   return reader;
@@ -132,7 +132,7 @@ describe("commitOffsets", () => {
 });
 
 /** Starts at offset 2 where the group has no offset, and notes the calls of the listeners. */
-function seekIfNew(calls: string[]): ConsumerOptions {
+function seekIfNew(calls: string[]): Partial<ConsumerOptions> {
   return {
     onPartitionsAssigned(partitions, consumer) {
       const added = consumer.assignment()

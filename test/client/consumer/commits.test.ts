@@ -8,7 +8,7 @@ import { EAGER, MANUAL } from "./fixtures.ts";
 const { COORDINATOR_LOAD_IN_PROGRESS, TOPIC_AUTHORIZATION_FAILED } = ErrorCode;
 
 /** Returns a member that has finished ten records of partition 0, and then paused. */
-async function readTen(t: Deployment, options?: ConsumerOptions): Promise<Reader> {
+async function readTen(t: Deployment, options?: Partial<ConsumerOptions>): Promise<Reader> {
   t.append(10);
   const reader = await t.start({ ...MANUAL, ...options });
   await t.untilEqual(() => reader.records.length, 10, 1_000);

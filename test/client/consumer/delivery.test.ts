@@ -7,7 +7,7 @@ import { hang } from "../../support/promises.ts";
 import { EAGER, encodeOffsets, encodeRecords } from "./fixtures.ts";
 
 /** Writes compressed batches, and returns a reader that takes 1 s to decompress one. */
-async function connectSlowly(t: Deployment, count: number, options?: ConsumerOptions) {
+async function connectSlowly(t: Deployment, count: number, options?: Partial<ConsumerOptions>) {
   for (const _ of range(0, count)) await appendCompressed(t);
   const lz4 = () => t.sleep(1_000).then(() => encodeRecords([{ timestamp: 0n }]));
   return t.connect({ ...options, maxPollRecords: 1, decompressors: { lz4 } });

@@ -15,7 +15,7 @@ const withPartitions = (partitions: number) => ({ topics: [{ name: "orders", par
 async function readBacklog(
   t: Deployment,
   counts: readonly number[],
-  options: ConsumerOptions = {},
+  options: Partial<ConsumerOptions> = {},
   onRecord?: (reader: Reader) => void,
 ): Promise<Reader> {
   t.limitMs = 2_000_000;

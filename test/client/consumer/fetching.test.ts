@@ -43,7 +43,7 @@ function appendTransactions(t: Deployment, script: string, producerId = 7n): voi
 }
 
 describe("a consumer without a group", () => {
-  const starts: [string, ConsumerOptions, number][] = [
+  const starts: [string, Partial<ConsumerOptions>, number][] = [
     ["the log start by default", {}, 2],
     ["the log start", { from: "start", autoOffsetReset: "latest" }, 2],
     ["an offset inside a batch", { from: 4n }, 4],
@@ -77,7 +77,7 @@ describe("a consumer without a group", () => {
     expect(reader.network.listOpenSockets()).toEqual([]);
   });
 
-  const failures: [ConsumerOptions, RegExp][] = [
+  const failures: [Partial<ConsumerOptions>, RegExp][] = [
     [{ partitions: [P0], from: 9n }, /partition 0 at offset 9.*beyond the end/],
     [
       { partitions: [P0], autoOffsetReset: "none" },

@@ -39,7 +39,7 @@ const roundTrip = (...args: Parameters<typeof encode>) =>
   decodeFinishedOffsets(SUBJECT, encode(...args));
 
 /** Starts a member that keeps retrying the records at these offsets, and finishes the others. */
-async function startMember(t: Deployment, failing: number[], options?: ConsumerOptions) {
+async function startMember(t: Deployment, failing: number[], options?: Partial<ConsumerOptions>) {
   const handle = (record: ConsumerRecord) => {
     if (failing.includes(Number(record.offset))) reader.consumer.retry(record, { delayMs: 1e6 });
   };
@@ -49,7 +49,11 @@ async function startMember(t: Deployment, failing: number[], options?: ConsumerO
 }
 
 /** Runs such a member until it closes, and returns the offsets that it has received. */
-async function runMember(t: Deployment, failing: number[] = [], options?: ConsumerOptions) {
+async function runMember(
+  t: Deployment,
+  failing: number[] = [],
+  options?: Partial<ConsumerOptions>,
+) {
   const reader = await startMember(t, failing, options);
   await reader.consumer.close();
   return reader.offsets();

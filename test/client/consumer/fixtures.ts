@@ -7,7 +7,7 @@ import { V2_HEADER_SIZE } from "../../../codec/protocol/records/layout.ts";
 import type { Deployment } from "../../support/kit.ts";
 
 export const EAGER = { groupId: "g" } as const;
-export const COOPERATIVE: ConsumerOptions = {
+export const COOPERATIVE: Partial<ConsumerOptions> = {
   groupId: "g",
   partitionAssignmentStrategy: ["cooperative-sticky"],
 };
@@ -17,7 +17,10 @@ export const RARE_COMMITS = { autoCommitIntervalMs: 100_000 };
 export const LOADING = ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
 
 /** Registers tests for each way of rebalancing. */
-export function describeGroups(subject: string, body: (group: ConsumerOptions) => void): void {
+export function describeGroups(
+  subject: string,
+  body: (group: Partial<ConsumerOptions>) => void,
+): void {
   const groups = { eager: EAGER, cooperative: COOPERATIVE, "KIP-848": KIP_848 };
   for (const [name, group] of Object.entries(groups)) {
     describe(`${subject} (${name})`, () => body(group));

@@ -16,7 +16,7 @@ const RACKS = {
 };
 
 /** Starts a consumer in the follower's rack, and waits until it has read one record from there. */
-async function startOnFollower(t: Deployment, options?: ConsumerOptions): Promise<Reader> {
+async function startOnFollower(t: Deployment, options?: Partial<ConsumerOptions>): Promise<Reader> {
   const reader = await t.start({ clientRack: "b", ...options });
   await t.sleep(1_000);
   expect(await findSource(t, reader)).toBe(FOLLOWER);

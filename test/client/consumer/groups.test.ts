@@ -271,7 +271,10 @@ describeGroups("a member", (group) => {
 });
 
 describeGroups("a static member", (group) => {
-  const named = (groupInstanceId: string): ConsumerOptions => ({ ...group, groupInstanceId });
+  const named = (groupInstanceId: string): Partial<ConsumerOptions> => ({
+    ...group,
+    groupInstanceId,
+  });
 
   scenario("restarts without a rebalance", async (t) => {
     const a = await t.start(named("a"));

@@ -14,7 +14,7 @@ import { type Deployment, type Reader, scenario, TWO_TOPICS } from "../../suppor
 import { range } from "../../support/lists.ts";
 import { COOPERATIVE, describeGroups, EAGER, KIP_848, LOADING } from "./fixtures.ts";
 
-async function join(t: Deployment, options: ConsumerOptions): Promise<Reader> {
+async function join(t: Deployment, options: Partial<ConsumerOptions>): Promise<Reader> {
   const reader = await t.start(options);
   await t.until(() => reader.owned.length > 0);
   return reader;

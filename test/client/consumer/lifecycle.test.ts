@@ -19,7 +19,7 @@ const MODES = { "no group": {}, eager: EAGER, cooperative: COOPERATIVE, "KIP-848
 const BROKER_IDS = [1, 2, 3];
 
 /** Checks that the group is empty, because a new member gets all partitions at once. */
-async function expectToHaveLeft(t: Deployment, group: ConsumerOptions): Promise<void> {
+async function expectToHaveLeft(t: Deployment, group: Partial<ConsumerOptions>): Promise<void> {
   const next = await t.start(group);
   await t.untilEqual(() => next.owned.length, 2, 1_000);
 }
@@ -195,7 +195,7 @@ for (const [mode, group] of Object.entries(MODES)) {
 describe("a request that keeps failing", () => {
   const { COORDINATOR_NOT_AVAILABLE, GROUP_AUTHORIZATION_FAILED, TOPIC_AUTHORIZATION_FAILED } =
     ErrorCode;
-  const apis: [string, ConsumerOptions, transient: number[], fatal: number][] = [
+  const apis: [string, Partial<ConsumerOptions>, transient: number[], fatal: number][] = [
     ["FindCoordinator", EAGER, [COORDINATOR_NOT_AVAILABLE], GROUP_AUTHORIZATION_FAILED],
     ["JoinGroup", EAGER, [ErrorCode.UNKNOWN_MEMBER_ID], GROUP_AUTHORIZATION_FAILED],
     ["SyncGroup", EAGER, [ErrorCode.REBALANCE_IN_PROGRESS], GROUP_AUTHORIZATION_FAILED],

@@ -19,7 +19,10 @@ import { EAGER } from "./fixtures.ts";
 
 const MAIL_AND_ORDERS = { topics: [{ name: "mail", partitions: 10 }, { name: "orders" }] };
 const FETCH_MAX_BYTES = 1_000_000;
-const BOTH: ConsumerOptions = { topics: ["mail", "orders"], fetchMaxBytes: FETCH_MAX_BYTES };
+const BOTH: Partial<ConsumerOptions> = {
+  topics: ["mail", "orders"],
+  fetchMaxBytes: FETCH_MAX_BYTES,
+};
 /** A partition's reserve holds about 20 kB. */
 const BATCH_SIZES = { small: 5, large: 100 };
 const RECORD_BYTES = 2_000;

@@ -12,7 +12,7 @@ import {
 import { range } from "../../support/lists.ts";
 import { EAGER, encodeOffsets, replaceTopic } from "./fixtures.ts";
 
-const LATEST: ConsumerOptions = {
+const LATEST: Partial<ConsumerOptions> = {
   ...EAGER,
   autoOffsetReset: "latest",
   enableAutoCommit: false,
@@ -103,7 +103,7 @@ describe("connecting while an end cannot be found", () => {
 });
 
 describe('a member with "latest" that has not committed', () => {
-  async function readThree(t: Deployment, options?: ConsumerOptions): Promise<Reader> {
+  async function readThree(t: Deployment, options?: Partial<ConsumerOptions>): Promise<Reader> {
     t.append(1);
     const reader = await t.start({ ...LATEST, ...options });
     t.append(3);

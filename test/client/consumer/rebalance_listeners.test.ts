@@ -5,7 +5,11 @@ import { hang } from "../../support/promises.ts";
 import { COOPERATIVE, describeGroups, KIP_848, RARE_COMMITS } from "./fixtures.ts";
 
 /** Makes the coordinator tell a member that it has been removed, and waits until that has noticed. */
-async function expel(t: Deployment, reader: Reader, group: ConsumerOptions): Promise<void> {
+async function expel(
+  t: Deployment,
+  reader: Reader,
+  group: Partial<ConsumerOptions>,
+): Promise<void> {
   const count = reader.events("lost").length;
   const heartbeat = group === KIP_848 ? "ConsumerGroupHeartbeat" : "Heartbeat";
   const repair = t.fail(heartbeat, ErrorCode.UNKNOWN_MEMBER_ID);
@@ -14,7 +18,7 @@ async function expel(t: Deployment, reader: Reader, group: ConsumerOptions): Pro
 }
 
 /** Returns listeners that log their calls. The first call of `slow` takes 10 seconds. */
-function logCalls(t: Deployment, calls: string[], slow?: string): ConsumerOptions {
+function logCalls(t: Deployment, calls: string[], slow?: string): Partial<ConsumerOptions> {
   const listen = (name: string) => async (partitions: readonly unknown[]) => {
     const isSlow = name === slow && !calls.includes("returned");
     calls.push(`${name} ${partitions.length}`);

@@ -14,7 +14,7 @@ function test(name: string, body: (t: Deployment) => Promise<void>): void {
 }
 
 /** Starts a member whose handlers of the first `count` deliveries wait for `end`. */
-async function startHeld(t: Deployment, count: number, options: ConsumerOptions = EAGER) {
+async function startHeld(t: Deployment, count: number, options: Partial<ConsumerOptions> = EAGER) {
   let end = () => {};
   const ending = new Promise<void>((resolve) => end = resolve);
   t.append(count);

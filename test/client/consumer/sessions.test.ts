@@ -8,7 +8,7 @@ import { range } from "../../support/lists.ts";
 import { COOPERATIVE, describeGroups, EAGER, KIP_848, LOADING, RARE_COMMITS } from "./fixtures.ts";
 
 /** Starts a member, and waits until it has finished one record. */
-async function startMember(t: Deployment, options: ConsumerOptions): Promise<Reader> {
+async function startMember(t: Deployment, options: Partial<ConsumerOptions>): Promise<Reader> {
   t.append(1);
   const reader = await t.start({ ...RARE_COMMITS, ...options });
   await t.untilEqual(() => reader.records.length, 1, 5_000);
@@ -232,7 +232,7 @@ describe("the session of a KIP-848 member", () => {
 });
 
 describe("a member that the coordinator removes at the rebalance timeout", () => {
-  const losses: [string, ConsumerOptions, (t: Deployment, reader: Reader) => void][] = [
+  const losses: [string, Partial<ConsumerOptions>, (t: Deployment, reader: Reader) => void][] = [
     ["its JoinGroup is lost while its heartbeats succeed", COOPERATIVE, (t, { network }) => {
       network.onRequest = ({ apiName, socket }) => {
         if (apiName !== "Heartbeat") return;

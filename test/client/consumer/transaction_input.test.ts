@@ -5,7 +5,7 @@ import { range } from "../../support/lists.ts";
 import { EAGER, MANUAL, obscureOutcome, replaceTopic } from "./fixtures.ts";
 
 const TOPICS = { topics: [{ name: "orders" }, { name: "invoices" }] };
-const REPLAYING: ConsumerOptions = {
+const REPLAYING: Partial<ConsumerOptions> = {
   ...MANUAL,
   onPartitionsAssigned: (_, consumer) => consumer.seek(P0, 0n),
 };
@@ -20,7 +20,11 @@ function copy(producer: Producer, batches: ConsumerRecord[][]): Promise<void> {
 }
 
 /** Copies two records at a time, and continues after failures, until the topic has been idle. */
-async function copyAll(t: Deployment, options: ConsumerOptions, batchCount = 1): Promise<number[]> {
+async function copyAll(
+  t: Deployment,
+  options: Partial<ConsumerOptions>,
+  batchCount = 1,
+): Promise<number[]> {
   const producer = await t.connectProducer({ transactionalId: "copy" });
   const consumer = await t.connectConsumer(options);
   t.sleep(20_000).then(() => consumer.close());

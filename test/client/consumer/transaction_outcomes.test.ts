@@ -5,7 +5,7 @@ import { range } from "../../support/lists.ts";
 import { EAGER, obscureOutcome } from "./fixtures.ts";
 
 /** Connects a producer and a member, which reads two records at a time. */
-async function connect(t: Deployment, options?: ConsumerOptions) {
+async function connect(t: Deployment, options?: Partial<ConsumerOptions>) {
   const producer = await t.connectProducer({ transactionalId: "copy" });
   const reader = await t.connect({ ...EAGER, enableAutoCommit: false, ...options });
   const { consumer } = reader;

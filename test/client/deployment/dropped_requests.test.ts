@@ -20,7 +20,7 @@ function setUp(options: FakeClusterOptions = {}) {
     warnings,
     onEvent,
     /** Runs a member of a group for some time. */
-    async consume(during: () => Promise<unknown>, options: ConsumerOptions = {}) {
+    async consume(during: () => Promise<unknown>, options: Partial<ConsumerOptions> = {}) {
       const consumer = await site.connectConsumer({ groupId: "g", onEvent, ...options });
       consumer.forEach(() => {}).catch(() => {});
       await during();

@@ -47,11 +47,11 @@ class Site {
     return roundTrips;
   }
 
-  produce(options: ProducerOptions = {}): Promise<number> {
+  produce(options: Partial<ProducerOptions> = {}): Promise<number> {
     return this.count(connectProducer({ ...this.options, ...options }), (it) => it.send(RECORD));
   }
 
-  consume(options: ConsumerOptions = {}): Promise<number> {
+  consume(options: Partial<ConsumerOptions> = {}): Promise<number> {
     return this.count(connectConsumer({ ...this.options, topics: ["orders"], ...options }), read);
   }
 }

@@ -110,7 +110,7 @@ describe("a cap that would remove a guarantee", () => {
   }
 
   /** Copies one record in a transaction. */
-  async function copy(site: Deployment, { maxApiVersions = {} }: ConsumerOptions) {
+  async function copy(site: Deployment, { maxApiVersions = {} }: Partial<ConsumerOptions>) {
     const { clock } = site;
     const producer = await site.connectProducer({ transactionalId: "x", maxApiVersions });
     const consumer = await site.connectConsumer({

@@ -53,7 +53,7 @@ async function writeAndThrow(transaction: Transaction): Promise<never> {
 async function openInput(
   t: ProducerDeployment,
   partitions = 1,
-  options: ConsumerOptions = {},
+  options: Partial<ConsumerOptions> = {},
 ): Promise<{ consumer: Consumer; read(): Promise<ConsumerRecord> }> {
   t.cluster.appendRecords("input", range(partitions).map((partition) => ({ partition })));
   const defaults = { groupId: "g", topics: ["input"], enableAutoCommit: false };

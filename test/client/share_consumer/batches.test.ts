@@ -17,7 +17,7 @@ for (const loop of ["forEachBatch", "batches"]) {
     site: Deployment,
     options: ForEachBatchOptions,
     handle?: (records: ConsumerRecord[]) => unknown,
-    consumerOptions?: ShareConsumerOptions,
+    consumerOptions?: Partial<ShareConsumerOptions>,
   ) => {
     const worker = await connect(site, consumerOptions);
     const sizes: number[] = [];

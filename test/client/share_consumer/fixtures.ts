@@ -14,7 +14,7 @@ export async function configure(site: Deployment, configs: Record<string, string
 /** Connects a share consumer, and returns its `Reader`. */
 export async function connect(
   site: Deployment,
-  options: ShareConsumerOptions = {},
+  options: Partial<ShareConsumerOptions> = {},
   limits: Partial<Limits> = {},
 ): Promise<Reader<ShareConsumer>> {
   return new Reader(site, await site.connectShareConsumer(options, limits));
