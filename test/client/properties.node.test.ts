@@ -25,7 +25,7 @@ function write(name: string, contents: string | Uint8Array): string {
 
 const load = (...lines: string[]) => readClientProperties(write("c.properties", lines.join("\n")));
 /** Returns only the options, without the symbol that marks them as coming from a file. */
-const read = (...lines: string[]): ReturnType<typeof load> =>
+const read = (...lines: string[]): Partial<ReturnType<typeof load>> =>
   Object.fromEntries(Object.entries(load(...lines)));
 
 const [ca, cert, key] = ["ca", "client", "key"].map(readPem) as [string, string, string];
@@ -193,7 +193,8 @@ describe("the properties of producers and consumers", () => {
   const servers = `bootstrap.servers=${bootstrapServers}`;
 
   /** Connects each kind of client, and returns the error messages of those that fail. */
-  async function connectAll(options: object): Promise<{ [kind: string]: string }> {
+  async function connectAll(given: object): Promise<{ [kind: string]: string }> {
+    const options = given as { bootstrapServers: string };
     const clients = {
       producer: () => connectProducer({ dialer, ...options }),
       consumer: () => connectConsumer({ dialer, topics: ["orders"], ...options }),

@@ -63,7 +63,7 @@ export class Session {
     return this.#add(connectAdmin(this.#options));
   }
 
-  connectProducer(options: ProducerOptions = {}): Promise<Producer> {
+  connectProducer(options: Partial<ProducerOptions> = {}): Promise<Producer> {
     return this.#add(
       connectProducer({ ...this.#options, allowAutoCreateTopics: false, ...options }),
     );
@@ -74,14 +74,14 @@ export class Session {
   }
 
   /** Unless its group has offsets, it reads only what is written from now on. */
-  connectConsumer(options: ConsumerOptions = {}): Promise<Consumer> {
+  connectConsumer(options: Partial<ConsumerOptions> = {}): Promise<Consumer> {
     const topics = [this.site.topic];
     return this.#add(
       connectConsumer({ ...this.#options, topics, autoOffsetReset: "latest", ...options }),
     );
   }
 
-  connectMember(options: ConsumerOptions = {}): Promise<Consumer> {
+  connectMember(options: Partial<ConsumerOptions> = {}): Promise<Consumer> {
     return this.connectConsumer({ ...options, groupId: this.claimGroup() });
   }
 

@@ -71,7 +71,7 @@ async function consume(session: Session): Promise<void> {
   expectValues("the records", received, records.map(({ value }) => `${value} plain`));
 }
 
-async function resumeInGroup(session: Session, options: ConsumerOptions): Promise<void> {
+async function resumeInGroup(session: Session, options: Partial<ConsumerOptions>): Promise<void> {
   const member = await session.connectMember(options);
   const producer = await session.connectProducer();
   const [first, second] = [session.createRecords("first"), session.createRecords("second")];
@@ -82,7 +82,7 @@ async function resumeInGroup(session: Session, options: ConsumerOptions): Promis
   await expectRecords(session, await session.connectMember(options), second);
 }
 
-async function rebalance(session: Session, options: ConsumerOptions): Promise<void> {
+async function rebalance(session: Session, options: Partial<ConsumerOptions>): Promise<void> {
   const members: Consumer[] = [];
   const loops: Promise<void>[] = [];
   const received = new Set<string>();

@@ -51,14 +51,16 @@ function toAddresses(ports: readonly number[]): string[] {
   return ports.map((port) => `127.0.0.1:${port}`);
 }
 
-function connect(options: Partial<ClusterClientOptions> = {}): Promise<ClusterClient> {
+function connect(
+  options: Partial<ClusterClientOptions> & { bootstrapControllers?: string[] } = {},
+): Promise<ClusterClient> {
   return connectCluster({
     requestTimeoutMs: REQUEST_TIMEOUT_MS,
     connectTimeoutMs: CONNECT_TIMEOUT_MS,
     retryBackoffMaxMs: MAX_BACKOFF_MS,
     ...(!options.bootstrapControllers && { bootstrapServers: toAddresses(cluster.ports) }),
     ...options,
-  });
+  } as ClusterClientOptions);
 }
 
 /** Connects to one node, to watch the cluster independently of the client under test. */

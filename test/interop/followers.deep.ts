@@ -51,7 +51,7 @@ async function createTopic(name: string, replicas: number[][]): Promise<void> {
 }
 
 /** Starts a consumer whose traffic is recorded. */
-async function read(options: ConsumerOptions) {
+async function read(options: Partial<ConsumerOptions>) {
   const recorder = new Recorder();
   const events: ClientEvent[] = [];
   const values: string[] = [];

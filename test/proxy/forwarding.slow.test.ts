@@ -561,7 +561,7 @@ describe("startProxy", () => {
     ] as const
   ) {
     it(`rejects ${JSON.stringify(options)}`, async () => {
-      await expect(startProxy({ bootstrapServers: "b:1", ...options } as object)).rejects
+      await expect(startProxy({ bootstrapServers: "b:1", ...options } as never)).rejects
         .toMatchObject({ name: "OptionsError", message: expect.stringContaining(problem) });
     });
   }

@@ -11,6 +11,7 @@ import {
   type Route,
 } from "../../codec/client/mod.ts";
 import type { CallCompletedEvent, CallFailedEvent } from "../../codec/client/cluster/effects.ts";
+import type { AnyClusterOptions } from "../../codec/client/cluster/options.ts";
 import type { CommandResult } from "../../codec/client/machine/machine.ts";
 
 import { DescribeClusterServer } from "../../codec/protocol/messages/describe-cluster.ts";
@@ -52,7 +53,7 @@ export interface ClusterSetup {
 }
 
 /** Constant backoffs and setup timeouts, which have no jitter. */
-const WITHOUT_JITTER: Partial<ClusterOptions> = {
+const WITHOUT_JITTER: Partial<AnyClusterOptions> = {
   reconnectBackoffMs: 50,
   retryBackoffMs: 100,
   retryBackoffMaxMs: 100,
@@ -79,7 +80,7 @@ export class ClusterHarness {
   #lastCallId = 0;
   #isClosed = false;
 
-  constructor(options: Partial<ClusterOptions> = {}, setup: ClusterSetup = {}) {
+  constructor(options: Partial<AnyClusterOptions> = {}, setup: ClusterSetup = {}) {
     const { nodes = [1, 2, 3], topics = [], startMs = 0 } = setup;
     this.network = new Network([], { latencyMs: 1, clock: new VirtualClock({ nowMs: startMs }) });
     this.network.onRequest = (request) => this.#requests.push(request);
@@ -94,7 +95,9 @@ export class ClusterHarness {
     const [first] = nodes.map((node) => this.addBroker(node));
     this.listener(BOOTSTRAP).broker = first;
     const list = options.bootstrapControllers ? {} : { bootstrapServers: BOOTSTRAP };
-    this.machine = new Cluster({ ...list, seed: 1, ...WITHOUT_JITTER, ...options });
+    this.machine = new Cluster(
+      { ...list, seed: 1, ...WITHOUT_JITTER, ...options } as ClusterOptions,
+    );
   }
 
   // Brokers
@@ -478,7 +481,7 @@ export class ClusterHarness {
 
 /** Returns a started cluster with a topic "t" that has one partition, led by the first node. */
 export function startCluster(
-  options: Partial<ClusterOptions> = {},
+  options: Partial<AnyClusterOptions> = {},
   nodes: readonly NodeSpec[] = [1, 2],
 ): ClusterHarness {
   const replicas = nodes.map((node) => typeof node === "number" ? node : node.nodeId);

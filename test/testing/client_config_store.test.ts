@@ -27,7 +27,7 @@ function alter(
     { validateOnly: false, ...args },
   );
   expect(resource).toEqual({ resourceType: 9, resourceName });
-  return [errorCode, errorMessage];
+  return [errorCode!, errorMessage as string | null];
 }
 
 const OK = [0, null];

@@ -84,7 +84,7 @@ describe("Cluster options", () => {
   });
 
   it("Cluster requires exactly one of bootstrapServers and bootstrapControllers", () => {
-    expect(() => new Cluster({ seed: 1 })).toThrow("set either bootstrapServers or");
+    expect(() => new Cluster({ seed: 1 } as never)).toThrow("set either bootstrapServers or");
     expect(() => new Cluster({ ...BASE, bootstrapControllers: "c1:9093" })).toThrow("set only one");
     expect(resolveClusterOptions({ seed: 1, bootstrapControllers: ["c1:9093"] })).toMatchObject({
       usesControllers: true,

@@ -13,7 +13,7 @@ function createCluster(nodes: number) {
   const kafka = new FakeCluster({ brokers: nodes, controllers: nodes, clock });
   const { dial } = new Network([...kafka.brokers, ...kafka.controllers], { clock });
   const connect = (options: object) =>
-    clock.run(connectCluster({ dialer: dial, ...options, clock }));
+    clock.run(connectCluster({ dialer: dial, ...options, clock } as never));
   return { clock, kafka, connect };
 }
 

@@ -17,7 +17,7 @@ type Records = readonly ConsumerRecord[];
 
 export function copy(
   world: World,
-  options: ConsumerOptions,
+  options: Partial<ConsumerOptions>,
   transactionalId: string,
 ): Promise<void> {
   return supervise(world, "copier", async (process) => {

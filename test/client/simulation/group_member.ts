@@ -24,7 +24,7 @@ type Batching = ReturnType<typeof chooseBatching>;
 const RETRY_DELAYS_MS = [0, 0, 5, 200, 200, 1_000, 3_000, 20_000];
 
 /** Processes records, and commits automatically or by hand. */
-export function consume(world: World, options: ConsumerOptions): Promise<void> {
+export function consume(world: World, options: Partial<ConsumerOptions>): Promise<void> {
   return supervise(world, "consumer", async (process) => {
     const enableAutoCommit = world.isUndisturbed ||
       world.choose("commits", ["auto", "auto", "manual"]) === "auto";
@@ -71,7 +71,7 @@ class Member {
     world: World,
     process: Process,
     consumer: Consumer,
-    options: ConsumerOptions,
+    options: Partial<ConsumerOptions>,
     expectation: Expectation | undefined,
   ) {
     this.#expectation = expectation;

@@ -3,6 +3,7 @@
 import {
   ClientError,
   type ClientStatus,
+  type CommonOptions,
   type ConsumerRecord,
   type ShareConsumer,
   type ShareConsumerOptions,
@@ -165,7 +166,9 @@ class Worker {
   readonly #world: World;
   readonly #process: Process;
   readonly #queue: WorkQueue;
-  readonly #options: ShareConsumerOptions & { readonly maxPollRecords: number };
+  readonly #options: Omit<ShareConsumerOptions, "bootstrapServers"> & {
+    readonly maxPollRecords: number;
+  };
   readonly #limits: Partial<Limits>;
   readonly #isExplicit: boolean;
   #consumer!: ShareConsumer;
@@ -209,7 +212,7 @@ class Worker {
   }
 
   async connect(
-    { enableDynamicConfig: _, ...common }: ShareConsumerOptions & { enableDynamicConfig?: unknown },
+    { enableDynamicConfig: _, ...common }: CommonOptions,
   ): Promise<this> {
     const { network } = this.#process;
     this.#consumer = await connectWithLimits({

@@ -146,7 +146,7 @@ export class UnevenWork {
   chooseLimits() {
     const world = this.#world;
     const fetchMaxBytes = world.choose("fetchMaxBytes", [6_000, 30_000, AMPLE_BYTES]);
-    const options: ConsumerOptions = { fetchMaxBytes, fetchMaxWaitMs: FETCH_MAX_WAIT_MS };
+    const options: Partial<ConsumerOptions> = { fetchMaxBytes, fetchMaxWaitMs: FETCH_MAX_WAIT_MS };
     const limits: Limits = {
       maxRecordsAhead: world.choose("maxRecordsAhead", [5, 30, AMPLE_RECORDS, AMPLE_RECORDS]),
       maxUnfinishedBytes: world.choose("maxUnfinishedBytes", [30_000, AMPLE_BYTES, AMPLE_BYTES]),

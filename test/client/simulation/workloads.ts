@@ -68,12 +68,12 @@ export class Writer {
   readonly producer: Producer;
   readonly #world: World;
   readonly #process: Process;
-  readonly #options: ProducerOptions;
+  readonly #options: Partial<ProducerOptions>;
   readonly #connectedMs: number;
 
   static async connect(world: World, process: Process, mode: typeof MODES[number], name: string) {
     const { random } = world;
-    const options: ProducerOptions = {
+    const options: Partial<ProducerOptions> = {
       ...random.chance(60) && { lingerMs: random.one([0, 5, 100]) },
       ...random.chance(75) && { batchSize: random.one([0, 150, 1_000]) },
       bufferMemory: random.one([3_000, 1 << 20, 1 << 20]),
@@ -97,13 +97,18 @@ export class Writer {
     return await Writer.create(world, process, options);
   }
 
-  static async create(world: World, process: Process, options: ProducerOptions) {
+  static async create(world: World, process: Process, options: Partial<ProducerOptions>) {
     world.trace(() => `${process.name} connects with ${toJson(options)}`);
     const producer = await process.connect((common) => connectProducer({ ...common, ...options }));
     return new Writer(world, process, producer, options);
   }
 
-  constructor(world: World, process: Process, producer: Producer, options: ProducerOptions) {
+  constructor(
+    world: World,
+    process: Process,
+    producer: Producer,
+    options: Partial<ProducerOptions>,
+  ) {
     this.producer = producer;
     this.#world = world;
     this.#process = process;
@@ -266,7 +271,7 @@ export function produce(world: World, mode: typeof MODES[number]): Promise<void>
 }
 
 /** Returns a consumer's rack, which is mostly that of the last broker, and its lease on a follower. */
-export function chooseFetching(world: World): ConsumerOptions {
+export function chooseFetching(world: World): Partial<ConsumerOptions> {
   const { random, cluster } = world;
   if (world.choose("rack", ["none", "own", "own", "own"]) === "none") return {};
   return {
@@ -280,7 +285,7 @@ export function chooseFetching(world: World): ConsumerOptions {
 export function connectMember(
   world: World,
   process: Process,
-  own: ConsumerOptions,
+  own: Partial<ConsumerOptions>,
   limits: Partial<Limits> = {},
 ): Promise<Consumer> {
   const { random } = world;
@@ -292,7 +297,7 @@ export function connectMember(
       if (type !== "assigned") return;
       for (const partition of partitions) maybeSeek(world, process, consumer, partition, 60);
     };
-  const options: ConsumerOptions = {
+  const options: Partial<ConsumerOptions> = {
     topics: [INPUT],
     groupId: GROUP,
     maxPollIntervalMs: world.isUndisturbed ? 60_000 : random.one([MIN_POLL_INTERVAL_MS, 60_000]),
@@ -402,7 +407,10 @@ function findDirection(
 }
 
 /** Returns the options of one member, which it keeps when it restarts. */
-export function chooseMember(world: World, protocol: typeof PROTOCOLS[number]): ConsumerOptions {
+export function chooseMember(
+  world: World,
+  protocol: typeof PROTOCOLS[number],
+): Partial<ConsumerOptions> {
   const isStatic = world.choose("member", ["dynamic", "dynamic", "static"]) === "static";
   return {
     ...isStatic && { groupInstanceId: world.createId("instance") },

@@ -1,14 +1,14 @@
 // Derives the brokers, client options and fault rates of a simulation run from its seed.
 
 import { parseRedirector, type Redirector } from "kafka-wire";
-import type { ClusterOptions } from "kafka-wire/client-parts";
+import type { AnyClusterOptions } from "../../../../codec/client/cluster/options.ts";
 import type { FakeNodeOptions } from "../../../../codec/testing/node_options.ts";
 import { RANDOM_FAULTS, type RandomFaults } from "../../../support/network.ts";
 import { Random } from "../../../support/random.ts";
 
 export interface Scenario {
   readonly seed: number;
-  readonly options: ClusterOptions;
+  readonly options: AnyClusterOptions;
   readonly brokers: readonly FakeNodeOptions[];
   readonly usesControllers: boolean;
   /** Whether calls use only the routes "any" and "bootstrap". */
@@ -145,8 +145,8 @@ export function createScenario(seed: number, isLongRun = false): Scenario {
   };
 }
 
-function createOptions(random: Random, isFast: boolean, isHealthy: boolean): ClusterOptions {
-  const maybe = (percent: number, options: Partial<ClusterOptions>) =>
+function createOptions(random: Random, isFast: boolean, isHealthy: boolean): AnyClusterOptions {
+  const maybe = (percent: number, options: Partial<AnyClusterOptions>) =>
     random.chance(percent) && options;
   const triggers = isHealthy ? [4_000, 300_000] : isFast ? [0, 500, 4_000] : [20_000, 300_000];
   return {
