@@ -24,6 +24,7 @@ export const ADVICE = {
   apiTimeout: "Check the brokers, or increase defaultApiTimeoutMs.",
   deliveryTimeout: "Check the broker, or increase deliveryTimeoutMs.",
   pollTimeout: "Increase maxPollIntervalMs, or do less work at a time.",
+  startLoop: "Start a loop sooner, or increase maxPollIntervalMs.",
   sessionTimeout:
     "Set sessionTimeoutMs between the broker's group.min.session.timeout.ms and group.max.session.timeout.ms.",
   markIdempotent: "If it is safe to repeat, pass idempotent: true to have it retried.",

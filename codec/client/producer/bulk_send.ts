@@ -210,6 +210,6 @@ export class BulkSend {
 }
 
 function createSourceError(cause: unknown): ClientError {
-  const problem = "the source of the records threw the cause of this error";
+  const problem = "the source of the records threw an exception (see error.cause)";
   return new ClientError(problem, { reason: "SOURCE_FAILED", cause });
 }

@@ -112,7 +112,7 @@ export function createRecordError(
 /** Converts what `send` rejects with. A getter of the record can throw anything. */
 export function toRecordError(error: unknown): ClientError {
   if (error instanceof ClientError) return error;
-  const problem = "reading a record threw the cause of this error";
+  const problem = "reading a record threw an exception (see error.cause)";
   return new ClientError(problem, { reason: "INVALID_RECORD", cause: error });
 }
 

@@ -61,7 +61,7 @@ export class TopicPartitioner {
     try {
       choice = partitioner({ topic, key: toView(key), value: toView(value) }, count) ?? NaN;
     } catch (cause) {
-      throw createPartitionerError(record, "threw the cause of this error", cause);
+      throw createPartitionerError(record, "threw an exception (see error.cause)", cause);
     }
     // Copying them would fail half-way, and damage the batch of other records.
     if ((key && !isBytes(key)) || (value && !isBytes(value))) {

@@ -5,6 +5,7 @@ import { randomUuid } from "../../protocol/uuids.ts";
 import { checkVersionCaps } from "../cluster_client/version_caps.ts";
 import type { Subscription } from "../consumer/shared/subscription.ts";
 import type { Work } from "../context/status.ts";
+import { ADVICE } from "../errors/advice.ts";
 import { addContext, toClientError } from "../errors/causes.ts";
 import { ClientError, hasErrorCode, isTransient } from "../errors/client_error.ts";
 import { createResponseError } from "../errors/response_errors.ts";
@@ -88,8 +89,12 @@ export class ShareMembership {
     while (!this.#isClosed) {
       if (!isActive()) {
         await this.#leave(clock.nowMs() + HEARTBEAT_TIMEOUT_MS);
-        const problem = `no record has been requested within ${maxPollIntervalMs} ms`;
-        const stall = new ClientError(problem, { reason: "STALLED", action: "stay in the group" });
+        const problem = `the application has requested no record within ${maxPollIntervalMs} ms`;
+        const stall = new ClientError(problem, {
+          reason: "STALLED",
+          action: "stay in the group",
+          advice: ADVICE.startLoop,
+        });
         const unwatch = context.client.stalls.watch(() => stall);
         await tasks.waitUntil(isActive).finally(unwatch);
       }

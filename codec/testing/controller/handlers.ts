@@ -124,7 +124,7 @@ export function createControllerHandlers(state: ControllerState): ApiHandler[] {
           { brokerId: nodeId, host, port, rack: null, isFenced: false }
         )),
         ...request.includeClusterAuthorizedOperations &&
-          { clusterAuthorizedOperations: access.getClusterOperations() },
+          { clusterAuthorizedOperations: access.getClusterAuthorizedOperations() },
       };
     }),
 

@@ -110,7 +110,7 @@ export const CLUSTER_HANDLERS: readonly ApiHandler[] = [
       controllerId: cluster.controllerId,
       topics,
       ...request.includeClusterAuthorizedOperations &&
-        { clusterAuthorizedOperations: access.getClusterOperations() },
+        { clusterAuthorizedOperations: access.getClusterAuthorizedOperations() },
     };
   }),
 
@@ -126,7 +126,7 @@ export const CLUSTER_HANDLERS: readonly ApiHandler[] = [
           .sort((a, b) => a.nodeId - b.nodeId)
           .map(({ nodeId, ...node }) => ({ brokerId: nodeId, ...node })),
         ...request.includeClusterAuthorizedOperations &&
-          { clusterAuthorizedOperations: access.getClusterOperations() },
+          { clusterAuthorizedOperations: access.getClusterAuthorizedOperations() },
       },
   ),
 

@@ -151,7 +151,7 @@ export class Access {
     return [" ", ...examples].some((name) => !this.checkTopic(WRITE, name));
   }
 
-  getClusterOperations(): number {
+  getClusterAuthorizedOperations(): number {
     if (this.checkCluster(DESCRIBE)) return 0;
     return CLUSTER_OPERATIONS & this.#getOperations(CLUSTER, CLUSTER_NAME);
   }

@@ -133,7 +133,7 @@ describeGroups("maxPollIntervalMs", (group) => {
       for await (const _ of reader.consumer) break;
       await t.sleep(3_000);
     }
-    const error = { message: expect.stringContaining("no record has been requested") };
+    const error = { message: expect.stringContaining("the application has requested no record") };
     expect(reader.events("lost")).toMatchObject(range(0, 4).map(() => ({ error })));
     await reader.consumer.close();
   });

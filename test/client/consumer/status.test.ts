@@ -91,7 +91,9 @@ describe("a consumer is stalled", () => {
 
   scenario("while it stays out of its group, because no loop is running", async (t) => {
     const reader = await t.connect({ ...EAGER, maxPollIntervalMs: 10_000 });
-    expect(await expectStall(t, reader)).toContain("no record has been requested within 10000 ms");
+    expect(await expectStall(t, reader)).toContain(
+      "the application has requested no record within 10000 ms",
+    );
     reader.read();
     await expectRecovery(t, reader);
   });

@@ -116,7 +116,7 @@ export function assignPartitions(
   try {
     target = assign(members, countPartitions);
   } catch (cause) {
-    throw createError("threw the cause of this error", cause);
+    throw createError("threw an exception (see error.cause)", cause);
   }
   if (isPromise(target)) {
     throw createError("returned a promise, but an assignor must be synchronous");

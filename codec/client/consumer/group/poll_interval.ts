@@ -9,7 +9,6 @@ import type { Rebalancer } from "./rebalancer.ts";
 
 /** How often the same work may exceed `maxPollIntervalMs` before the consumer fails. */
 const MAX_POLL_TIMEOUTS = 3;
-const START_LOOP = "Start a loop sooner, or increase maxPollIntervalMs.";
 
 interface Parts {
   readonly context: ConsumerContext;
@@ -43,9 +42,9 @@ export async function enforceMaxPollInterval(parts: Parts): Promise<void> {
       ? "a rebalance listener has not returned"
       : record
       ? `${record} has not been processed`
-      : "no record has been requested";
+      : "the application has requested no record";
     const why = `${what} within ${maxPollIntervalMs} ms`;
-    const advice = isInListener || busy ? ADVICE.pollTimeout : START_LOOP;
+    const advice = isInListener || busy ? ADVICE.pollTimeout : ADVICE.startLoop;
     // The listener may not have stored the results of the finished records yet.
     if (!isInListener) {
       await context.tasks.waitFor(committer.flush(), clock.nowMs() + LEAVE_TIMEOUT_MS);

@@ -31,6 +31,7 @@ const SHELL_ADVICE: Record<typeof ADVICE[keyof typeof ADVICE], string> = {
   [ADVICE.deliveryTimeout]: "Check the broker, or increase --timeout.",
   [ADVICE.pollTimeout]:
     "Standard output is blocked. Read it faster, or increase max.poll.interval.ms.",
+  [ADVICE.startLoop]: "Increase max.poll.interval.ms.",
   [ADVICE.sessionTimeout]:
     "Set session.timeout.ms between the broker's group.min.session.timeout.ms and group.max.session.timeout.ms.",
   [ADVICE.markIdempotent]: "",
