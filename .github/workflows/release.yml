@@ -58,14 +58,7 @@ jobs:
         with:
           name: package
       - name: Publish to npm
-        env:
-          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
         run: |
-          # Only the first release needs a token. After that, npm trusts this workflow.
-          if [ -n "$NPM_TOKEN" ]; then
-            registry=$(npm config get registry)
-            npm config set "${registry#*:}:_authToken" "$NPM_TOKEN"
-          fi
           case "$GITHUB_REF_NAME" in
             *-*) tag=next ;;
             *) tag=latest ;;
@@ -73,7 +66,7 @@ jobs:
           npm publish ./kafka-wire-*.tgz --provenance --access public --tag "$tag"
 
   jsr:
-    needs: [ci, build]
+    needs: npm
     runs-on: ubuntu-24.04
     container: *node
     timeout-minutes: 15
@@ -88,7 +81,7 @@ jobs:
       - run: npx deno publish
 
   site:
-    needs: [npm, jsr]
+    needs: jsr
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     environment:
