@@ -64,7 +64,7 @@ export function readDumpLines(
   }
   checkAsciiColumn(rows, list.bytes, notes);
 
-  const steps = followOffsets(rows, hasSides);
+  const [steps, alternative] = followOffsets(rows, hasSides);
   const unexpected = rows[steps.length];
   if (unexpected) {
     const isDefinite = isUniformTable(rows) || isClearlyDump(rows.slice(0, steps.length), hasSides);
@@ -73,6 +73,11 @@ export function readDumpLines(
   }
   if (list.length === 0 || !isClearlyDump(rows, hasSides)) {
     throw new FormatMismatch("expected a hex dump", rows[0]?.number ?? 1);
+  }
+  const unclear = steps.findIndex(({ repeated }, i) => repeated !== alternative?.[i]?.repeated);
+  if (alternative?.length === steps.length && unclear >= 0) {
+    const note = 'if the offsets are decimal, "*" was expanded to a wrong length. Dump without "*"';
+    notes.add(note, rows[unclear]!.number);
   }
   return { rows, chunks: assembleChunks(rows, steps, list.bytes) };
 }
@@ -87,17 +92,16 @@ interface Step {
 }
 
 /**
- * Returns one step per line up to the first unexpected offset, using the base that matches the most
- * lines.
+ * Returns, for each possible base of the offsets, one step per line up to the first unexpected offset.
+ * The base that matches the most lines comes first, or the tool's default base if they are equal.
  */
-function followOffsets(rows: readonly DumpLine[], hasSides: boolean): readonly Step[] {
+function followOffsets(rows: readonly DumpLine[], hasSides: boolean): [Step[], ...Step[][]] {
   // od writes seven octal or decimal digits, and xxd -d writes decimal. Other bases are not tried,
   // because they could hide a missing line: octal 20 is 16.
   let prefixes = rows[0]?.offsetStyle === ":" ? ["0x", ""] : ["0x"];
   if (rows[0]?.offset.length === 7) prefixes = ["0o", ""];
 
-  let best: Step[] = [];
-  for (const prefix of prefixes) {
+  const readings = prefixes.map((prefix) => {
     const steps: Step[] = [];
     const previousBySide: { readonly end: number; readonly count: number }[] = [];
     for (const { offset: digits, count, isIndented, followsStar } of rows) {
@@ -116,14 +120,15 @@ function followOffsets(rows: readonly DumpLine[], hasSides: boolean): readonly S
       steps.push({ side, isStart: !continues, repeated: continues ? repeated : 0 });
       previousBySide[side] = { end: offset + count, count };
     }
-    if (steps.length > best.length) best = steps;
-  }
-  return best;
+    return steps;
+  });
+  const [best = [], ...others] = readings.sort((a, b) => b.length - a.length);
+  return [best, ...others];
 }
 
 /** Returns whether the lines form a valid dump that could not also be plain hexadecimal. */
 function isClearlyDump(rows: readonly DumpLine[], hasSides: boolean): boolean {
-  const steps = followOffsets(rows, hasSides);
+  const [steps] = followOffsets(rows, hasSides);
   if (steps.length < rows.length) return false;
   return steps.some(({ isStart }) => !isStart) ||
     rows.some(({ count, offsetStyle, delimiter, spacing, offset }) =>

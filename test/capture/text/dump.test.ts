@@ -133,6 +133,11 @@ describe("readText with a hex dump", () => {
     expect(describeText(OD_OCTAL)).toEqual(["od output", `0: ${ZEROS}${toHex(RESPONSE)}`]);
     expect(describeText(OD_DECIMAL)).toEqual(["od output", "0: request"]);
   });
+  it("warns if the length of a * depends on a base that the offsets do not reveal", () => {
+    const text = `0000000${" 00".repeat(16)}\n*\n0000160`;
+    expect(readText(text).notes).toContainEqual(expect.stringContaining("offsets are decimal"));
+    expect(readText(OD_OCTAL).notes).toHaveLength(1);
+  });
   it("reads a hex dump copied from Wireshark", () => {
     const text = `0000   00 00 00 0a 00 00 00 0d 00 23 00 00 00 00         .........#....`;
     expect(describeText(text)).toEqual(["a Wireshark hex dump", "0: response"]);
