@@ -215,7 +215,7 @@ export class Connections {
     this.#connections.delete(connection.id);
   }
 
-  /** Stops waiting for the oldest `count` requests of a connection, and returns them. */
+  /** Stops waiting for the oldest `count` requests of a connection. */
   dropPending({ pending }: Connection, count: number = pending.length): void {
     for (let i = 0; i < count; i++) this.#pendingCount -= pending.shift()!.entries;
   }
@@ -324,11 +324,11 @@ export function isUnsupported(
   return versions !== undefined && (version < min || version > max);
 }
 
-/** Returns whether a port is typical of HTTPS or a system service, and so unlikely to be Kafka's. */
 function toClientKey(host: string, clientId: string): string {
   return `client ${host} ${clientId}`;
 }
 
+/** Returns whether a port is typical of HTTPS or a system service, and so unlikely to be Kafka's. */
 function isWebPort(port: number): boolean {
   return port < 1_024 || port % 1_000 === 443;
 }

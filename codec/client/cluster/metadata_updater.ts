@@ -37,6 +37,7 @@ export interface RefreshFailure {
   readonly message: string;
   readonly lastFailure?: FailureReason;
   readonly code?: string | undefined;
+  readonly tlsProblem?: Disconnected["detail"]["tlsProblem"];
   readonly errorCode?: number;
 }
 
@@ -152,9 +153,9 @@ export class MetadataUpdater extends ClusterParts {
   }
 
   /** Counts a connection failure as a failed refresh if a refresh is waiting for a connection. */
-  handleDisconnect({ reason, detail: { message, code } }: Disconnected): void {
+  handleDisconnect({ reason, detail: { message, code, tlsProblem } }: Disconnected): void {
     if (this.schedule.dueSinceMs === undefined) return;
-    this.#failure = { message: `failed: ${message}`, lastFailure: reason, code };
+    this.#failure = { message: `failed: ${message}`, lastFailure: reason, code, tlsProblem };
     if (!this.schedule.isDue) return;
     // Otherwise unreachable nodes could keep the only working one from being asked again.
     this.health.forgetBadMetadata();

@@ -365,8 +365,8 @@ export class BaseClient {
         detail,
       );
     }
-    const { code, advertised, dialled } = connectionFailure ?? {};
-    const details = { sent, lastFailure, nodeId, errorCode, code, advertised, dialled };
+    const { code, tlsProblem, advertised, dialled } = connectionFailure ?? {};
+    const details = { sent, lastFailure, nodeId, errorCode, code, tlsProblem, advertised, dialled };
     const failure = this.#addRefreshFailure({ reason, problem: detail, ...details });
     return this.#createError(command, failure);
   }

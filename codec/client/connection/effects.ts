@@ -226,7 +226,7 @@ export interface FailureDetail {
   readonly errorCode?: number;
   /** A description that includes `advertised`, and `dialled` if it differs. */
   readonly message: string;
-  /** The end of `message`: what has happened, without the addresses. */
+  /** @internal The end of `message`: what has happened, without the addresses. */
   readonly connectionProblem: string;
   /** What is wrong with the broker's certificate, or `"rejected"` if the broker sent a TLS alert. */
   readonly tlsProblem?: "wrongHost" | "expired" | "notYetValid" | "untrusted" | "rejected";

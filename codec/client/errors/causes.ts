@@ -50,8 +50,8 @@ export function addLastFailure(
   failure: FailureDetail & { readonly reason: FailureReason } | undefined,
 ): ClientError {
   if (!failure) return error;
-  const { reason: lastFailure, code, message } = failure;
-  const details = { ...error, cause: error.cause, lastFailure, code };
+  const { reason: lastFailure, code, tlsProblem, message } = failure;
+  const details = { ...error, cause: error.cause, lastFailure, code, tlsProblem };
   const problem = `${error.problem}. Last connection failure: ${message}`;
   return new ClientError(problem, { ...details, advice: findAdvice(details) });
 }

@@ -32,7 +32,7 @@ import type { Endpoint } from "../redirect/decision.ts";
  * | `STALLED` | Work has made no progress for ten seconds. It is reported by `status()` and `onEvent`, and never thrown. |
  * | `INVALID_RECORD` | A record is malformed, or names a partition that does not exist. |
  * | `PARTITIONER_FAILED` | The `partitioner` has thrown the error's `cause`, or returned an invalid partition. |
- * | `COMPRESSOR_FAILED` | A compressor has thrown the error's `cause`. |
+ * | `COMPRESSOR_FAILED` | A compressor has thrown the error's `cause`, or returned an invalid result. |
  * | `RECORD_TOO_LARGE` | A record exceeds `maxRequestSize` or `bufferMemory`. |
  * | `SOURCE_FAILED` | The iterable of `sendAll` has thrown the error's `cause`. |
  * | `DELIVERY_TIMEOUT` | A record was not acknowledged within `deliveryTimeoutMs`. |
@@ -40,10 +40,10 @@ import type { Endpoint } from "../redirect/decision.ts";
  * | `TRANSACTION_REQUIRED` | A producer with a `transactionalId` was used outside a transaction. |
  * | `UNFINISHED_INPUT` | Committing the `input` of a transaction would skip an earlier record that is not finished. |
  * | `PRODUCER_FENCED` | The transactional producer is no longer usable, usually because another has its ID. |
- * | `NOT_ASSIGNED` | The consumer does not own the partition, or no longer does. |
+ * | `NOT_ASSIGNED` | The consumer does not own the partition, or no longer does. For the commit of a record, `cause` says why. |
  * | `STALE_RECORD` | The consumer owns the record's partition, but has moved back to before the record, or has committed it as the input of a transaction. |
- * | `MEMBERSHIP_LOST` | The group has removed the consumer, usually because its session has expired. |
- * | `MAX_POLL_EXCEEDED` | The consumer has left its group, because the application took longer than `maxPollIntervalMs`. |
+ * | `MEMBERSHIP_LOST` | The group has removed the consumer, usually because its session has expired. The `lost` event and `record.signal` report it. A commit that the coordinator rejects fails with `ERROR_RESPONSE`. |
+ * | `MAX_POLL_EXCEEDED` | The consumer has left its group, because the application took longer than `maxPollIntervalMs`. The `lost` event and `record.signal` report it, and the loop throws it at the third time for the same record. |
  * | `ASSIGNOR_FAILED` | An assignor has thrown the error's `cause` or returned an invalid result, in this consumer or in its group's leader. |
  * | `LISTENER_FAILED` | A rebalance listener has thrown the error's `cause`. The `lost` event and `record.signal` report it, and the loop throws that cause. |
  * | `NOT_ACKNOWLEDGED` | In explicit mode, a record was not acknowledged within `maxPollIntervalMs`. |
@@ -135,10 +135,10 @@ export class ClientError extends Error {
   declare readonly phase?: ConnectionPhase | undefined;
   /** A more specific code from the runtime or this library, such as `ECONNREFUSED`. */
   declare readonly code?: string | undefined;
-  /** If connecting failed, what happened to the last connection, without its addresses. */
+  /** @internal If connecting failed, what happened to the last connection, without its addresses. */
   declare readonly connectionProblem?: string | undefined;
   /**
-   * If connecting failed because of TLS, what is wrong with the broker's certificate, or
+   * If a connection has failed because of TLS, what is wrong with the broker's certificate, or
    * `"rejected"` if the broker has rejected the client. Unlike `code`, it is the same on every runtime
    * that tells the causes apart.
    */

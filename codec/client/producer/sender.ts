@@ -355,7 +355,7 @@ export class Sender {
         await batch.compress(compression);
         results.set(batch, "compressed");
       } catch (cause) {
-        const problem = `${subject} threw an exception (see error.cause)`;
+        const problem = `${subject} has failed (see error.cause)`;
         results.set(batch, new ClientError(problem, { reason: "COMPRESSOR_FAILED", cause }));
       }
     }));

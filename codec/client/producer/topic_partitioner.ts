@@ -110,6 +110,7 @@ function getQueue(
   const queue = Number.isInteger(partition) && queues[partition as number];
   if (queue) return queue;
   if (isPromise(partition)) {
+    partition.catch(() => {}); // An unhandled rejection would end the process.
     throw createPartitionerError(record, "returned a promise, but it must be synchronous");
   }
   const found = typeof partition === "number" ? partition : `a value of type ${typeof partition}`;

@@ -144,7 +144,7 @@ export function describeValue(value: unknown, secret = false): string {
 }
 
 /** Returns whether a value is a promise, which usually means that the caller forgot to await it. */
-export function isPromise(value: unknown): boolean {
+export function isPromise(value: unknown): value is Promise<unknown> {
   return value instanceof Promise;
 }
 

@@ -118,6 +118,8 @@ export class EncodeError extends Error {
   /**
    * If an encoder was given a value for a field that this version lacks, the versions that have the
    * field, as in Kafka's schemas: `"3"`, `"0-4"` or `"5+"`.
+   *
+   * @internal
    */
   declare readonly fieldVersions?: string;
 

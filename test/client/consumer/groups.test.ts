@@ -148,6 +148,8 @@ describeGroups("a member", (group) => {
     a.network.heal();
     await t.untilEqual(() => a.owned.length, 2, 60_000);
     await expect(a.consumer.commit(inHand)).rejects.toThrow(/no longer owns the partition/);
+    await expect(a.consumer.commit(inHand)).rejects
+      .toMatchObject({ reason: "NOT_ASSIGNED", cause: { reason: "MEMBERSHIP_LOST" } });
     expect(t.committed()).toBe(100);
     t.append(1);
     await t.untilEqual(() => t.committed(), 101, 60_000);
@@ -539,19 +541,20 @@ describe("a classic group", () => {
     );
   });
 
-  const INVALID_RESULTS: [string, unknown, string][] = [
-    ["a promise", Promise.resolve([]), "an assignor must be synchronous"],
-    ["nothing", undefined, "must return"],
-    ["a map of members", new Map(), "must return"],
+  const INVALID_RESULTS: [string, () => unknown, string][] = [
+    ["a promise that rejects", () => Promise.reject(new Error("broken")), "must be synchronous"],
+    ["a promise", () => Promise.resolve([]), "an assignor must be synchronous"],
+    ["nothing", () => {}, "must return"],
+    ["a map of members", () => new Map(), "must return"],
     [
       "a flat list of partitions",
-      [{ memberId: "m", assignedPartitions: [{ topic: "orders", partition: 0 }] }],
+      () => [{ memberId: "m", assignedPartitions: [{ topic: "orders", partition: 0 }] }],
       "must return",
     ],
   ];
-  for (const [name, result, advice] of INVALID_RESULTS) {
+  for (const [name, assign, advice] of INVALID_RESULTS) {
     scenario(`fails the loop if the assignor returns ${name}`, async (t) => {
-      const mine = () => result as never;
+      const mine = () => assign() as never;
       const reader = await t.connect({ ...EAGER, partitionAssignmentStrategy: [mine] });
       await expect(reader.read()).rejects
         .toThrow(new RegExp(`ASSIGNOR_FAILED.*the assignor "mine" .*${advice}`));

@@ -189,9 +189,8 @@ it("a broker client resolves the host again after its address had a wrong certif
   const client = await site.connectBroker({ dialer, tls: true, connectionsMaxIdleMs: 100 });
   await site.clock.advance(200);
   address = "10.0.0.2";
-  expect((await catchClientError(site.clock.run(client.call(ListGroups, {})))).reason).toBe(
-    "TLS_IDENTITY",
-  );
+  expect(await catchClientError(site.clock.run(client.call(ListGroups, {}))))
+    .toMatchObject({ reason: "TLS_IDENTITY", tlsProblem: "wrongHost" });
   address = "10.0.0.3";
   expect((await site.clock.run(client.call(ListGroups, {}))).errorCode).toBe(0);
 });

@@ -371,6 +371,11 @@ describe("a producer's partitioning", () => {
       expect(new Set(await findPartitions(t, range(30).map(() => ({}))))).toEqual(new Set([0, 1]));
     }));
 
+  it("rejects a record, and nothing else, if an async partitioner throws", () =>
+    withProducer({ partitioner: () => Promise.reject(new Error("broken")) as never }, async (t) => {
+      expect((await catchClientError(t.producer.send(ORDER))).message).toContain("synchronous");
+    }));
+
   for (const result of [1, -1, 0.5, "0", undefined, null, [], [1], Promise.resolve(0), Error()]) {
     const partitioner = () => {
       if (result instanceof Error) throw result;

@@ -119,6 +119,7 @@ export function assignPartitions(
     throw createError("threw an exception (see error.cause)", cause);
   }
   if (isPromise(target)) {
+    target.catch(() => {}); // An unhandled rejection would end the process.
     throw createError("returned a promise, but an assignor must be synchronous");
   }
   if (!isAssignments(target)) {

@@ -11,7 +11,8 @@ import { FetchedRecord } from "../shared/record.ts";
 export function getOwner(assignment: Assignment, record: FetchedRecord): AssignedPartition {
   const partition = assignment.find(record);
   if (!partition || partition.signal !== record.signal) {
-    throw createCommitError(record, "NOT_ASSIGNED", "this consumer no longer owns the partition");
+    const problem = "this consumer no longer owns the partition";
+    throw createCommitError(record, "NOT_ASSIGNED", problem, record.signal.reason);
   }
   if (FetchedRecord.findOwner(record)) return partition;
   const problem = "the consumer has moved back, and will deliver it again";
@@ -22,7 +23,8 @@ export function createCommitError(
   { topic, partition, offset }: Omit<PartitionOffset, "leaderEpoch">,
   reason: "NOT_ASSIGNED" | "STALE_RECORD" | "UNFINISHED_INPUT",
   problem: string,
+  cause?: unknown,
 ): ClientError {
   const action = `commit offset ${offset} of ${formatPartition({ topic, partition })}`;
-  return new ClientError(problem, { reason, action, topic, partition, offset });
+  return new ClientError(problem, { reason, action, topic, partition, offset, cause });
 }
