@@ -14,7 +14,9 @@ export function isFinalState(state: TcpConnectionEvent["state"]): boolean {
   return state !== "open" && state !== "midstream" && state !== "tls";
 }
 
-/** Above the default of the capture decoder's `limits.connections`, which can be raised. */
+/**
+ * The table's size limit. It is above the default of the capture decoder's `limits.connections`.
+ */
 const MAX_CONNECTIONS = 100_000;
 
 /**

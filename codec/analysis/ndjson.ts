@@ -25,7 +25,7 @@ import { escapeControls } from "./text/strings.ts";
 /** How many bytes of an unknown tagged field are checked for text. */
 const TEXT_PREVIEW_BYTES = 256;
 
-/** Each of the flat `errors` repeats several names, and the line must fit in a string. */
+/** The limit on `errors`. Each entry repeats several names, and the line must fit in a string. */
 const MAX_FLAT_ERRORS = 50_000;
 
 /**

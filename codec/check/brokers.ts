@@ -50,7 +50,7 @@ export async function checkBrokers(session: Session): Promise<ClusterNode[] | un
   const nodes = listNodes(first.metadata);
   session.pass(`Cluster ${clusterId} has ${formatCount(nodes.length, "broker")}`);
 
-  // The visits start first, so that a silent bootstrap server does not delay them.
+  // Start connecting to the brokers now, so that a silent bootstrap server does not delay that.
   const visits = nodes.map((node) => visit(session, node, clusterId));
   const servers = compareServers(session, first, await Promise.all(attempts));
   const results = await Promise.all(nodes.map(async (node, i) => {
@@ -61,7 +61,7 @@ export async function checkBrokers(session: Session): Promise<ClusterNode[] | un
     const obstacle = describeMisroute(formatAddress(node), detail);
     return await explainListener(session, node, nodes, obstacle, servers);
   }));
-  // A client needs every broker, so a workaround has the rules of all.
+  // A client needs every broker, so each workaround lists the redirect rules for all of them.
   const rules = results.flatMap((it) => "rule" in it ? it.rule : []).join("; ");
   for (const [i, node] of nodes.entries()) {
     const result = results[i]!;
@@ -75,7 +75,9 @@ export async function checkBrokers(session: Session): Promise<ClusterNode[] | un
   return nodes;
 }
 
-/** Like a client, it does not wait for a silent server once another has responded. */
+/**
+ * Returns the first bootstrap server that responds. Like a client, it does not wait for the rest.
+ */
 function findFirstContact(attempts: Promise<Contact | Obstacle>[]): Promise<Contact | undefined> {
   const contacts = attempts.map(async (attempt) => {
     const result = await attempt;
@@ -111,7 +113,7 @@ function compareServers(
   return servers;
 }
 
-/** Records the steps before `failed`, or all. */
+/** Records as passed the connection steps before `failed`, or all of them. */
 function passSteps(session: Session, endpoint: Endpoint, failed?: Obstacle["step"]): void {
   const { tls, sasl, redirector } = session.settings;
   const address = formatAddress(endpoint);
@@ -147,7 +149,7 @@ async function visit(
   let isConfirmed = metadata.brokers.length === 1 ||
     client.versions[ApiKey.ApiVersions]!.max >= FIRST_IDENTITY_VERSION;
   try {
-    // A broker describes only its own configs.
+    // A broker describes only its own configs, so a success also confirms its node ID.
     session.addBrokerConfigs(await describeConfigs(session.at(client), { broker: node.nodeId }));
     isConfirmed = true;
   } catch (thrown) {
@@ -233,7 +235,10 @@ async function findWorkingAddress(
   return targets.find(Boolean);
 }
 
-/** Brokers that differ by port usually share a host, such as the one that publishes their ports. */
+/**
+ * Guesses an address at which a node can be reached. Brokers that differ by port usually share the
+ * bootstrap server's host, such as one that publishes their ports.
+ */
 function guessAddress(node: ClusterNode, nodes: readonly ClusterNode[], server: Endpoint): string {
   const ports = nodes.map(({ port }) => port);
   const hasOwnPort = ports.filter((port) => port === node.port).length === 1;

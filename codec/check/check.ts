@@ -56,7 +56,7 @@ export async function checkCluster(
   return { findings, steps: session.steps };
 }
 
-/** @param clientId The client's own, if it is set. Each kind of client has another default. */
+/** @param clientId The client's ID, if it is set. There is no single default to assume. */
 async function runSteps(session: Session, clientId: string | undefined): Promise<void> {
   const { groupId, transactionalId, topics } = session.settings;
   const nodes = await checkBrokers(session);
@@ -81,7 +81,8 @@ async function runSteps(session: Session, clientId: string | undefined): Promise
     : undefined;
 
   const names = [...new Set([...topics, ...group?.topics ?? []])];
-  // A consumer that may not read a topic leaves its group, so only members can rule a topic out.
+  // Without members, assume that the group consumes every named topic. It may be empty because its
+  // consumers were denied a topic and left.
   const consumed = groupId === undefined ? [] : group?.isSubscribed ? group.topics : names;
   const partitions =
     await session.attempt("Topics", () => checkTopics(session, names, consumed, nodes)) ?? [];

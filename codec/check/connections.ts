@@ -153,7 +153,10 @@ export function describeMisroute(address: string, detail: string): Obstacle {
   return { step: "tcp", kind: "mixed-clusters", address, state, detail, advice: "" };
 }
 
-/** A listener closes the connection of a client with the wrong protocol, so this tries each. */
+/**
+ * Probes a listener with and without TLS to find its security protocol. A listener closes the
+ * connection of a client with the wrong protocol without reporting why.
+ */
 async function findMismatch(
   session: Session,
   options: BrokerClientOptions,
@@ -165,7 +168,7 @@ async function findMismatch(
   const isOtherService = error.code === "PEER_SPEAKS_HTTP" || error.code === "PEER_SPEAKS_SSH";
   const transports = isOtherService ? [] : [!!tls, !tls];
   const isSilent = isTimeout(error) || error.reason === "ABORTED";
-  // A frozen broker would otherwise delay the check twice.
+  // Probe a silent broker only briefly, or a frozen one would delay the check twice.
   const limitMs = Math.ceil(session.remainingMs / (isSilent ? 3 : 1));
   const found = await Promise.all(transports.map((tls) => probe(session, options, tls, limitMs)));
   const listener = found.find(Boolean);
@@ -217,7 +220,7 @@ async function probe(
       mechanisms: hasSasl ? response.mechanisms : [],
     };
   } catch (error) {
-    // Without its certificate authority, nothing more can be learned about a listener.
+    // A rejected certificate shows that the listener uses TLS, but not whether it also needs SASL.
     const hasTls = error instanceof ClientError &&
       (error.reason === "TLS_IDENTITY" || error.reason === "AUTH_FAILED");
     return hasTls ? { protocol: "SSL or SASL_SSL" } : undefined;

@@ -9,7 +9,7 @@ import { ErrorCode } from "../protocol/catalog/constants.ts";
 import { CoordinatorType } from "../protocol/enums.ts";
 import { isDenied, type Session } from "./session.ts";
 
-/** A new cluster creates an internal topic when its first coordinator is requested. */
+/** How long to wait for a coordinator. A new cluster first has to create its internal topic. */
 const CREATION_MS = 5_000;
 
 const KINDS = {

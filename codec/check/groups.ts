@@ -13,7 +13,7 @@ import { ignoreFailure, type Session } from "./session.ts";
 
 /** The versions of DescribeGroups that return the permissions even on an unknown group. */
 const OPERATIONS_VERSIONS = { minVersion: 3, maxVersion: 5 };
-/** The APIs without which a group of these types seems not to exist. */
+/** The API that describes each type of group. Without it, such a group seems not to exist. */
 const DESCRIBE_APIS = new Map([["consumer", "ConsumerGroupDescribe"], [
   "share",
   "ShareGroupDescribe",
@@ -116,7 +116,10 @@ function checkSettings(session: Session): void {
   }
 }
 
-/** Offsets are the last resort, because a group keeps those of topics that it no longer reads. */
+/**
+ * Finds the topics that a group reads. Committed offsets are the last resort, because a group keeps
+ * those of topics that it no longer reads.
+ */
 async function findTopics(session: Session, group: Group): Promise<ReadingGroup> {
   const named = session.settings.topics;
   const subscribed = group.members.flatMap((member) =>

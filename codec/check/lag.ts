@@ -27,19 +27,21 @@ import { type Session, WATCH_MS } from "./session.ts";
 
 /** The longest time between commits that is expected, unless the client's settings have one. */
 const RARE_COMMIT_INTERVAL_MS = 60_000;
-/** A consumer commits between polls, so a commit can be late. */
+/** How late a commit can be, because a consumer commits only between polls. */
 const COMMIT_DELAY_MS = 6_000;
 /** Commits that are closer together than this show no trend. */
 const TREND_MS = 4_000;
-/** The default of `max.poll.interval.ms`. No way of committing excuses records that are older. */
+/**
+ * The default `max.poll.interval.ms`. Even a rare commit is overdue for records older than this.
+ */
 const MAX_RECORD_AGE_MS = 300_000;
 
-/** A partition in which a member has not reached the goal. */
+/** A partition in which a member has not committed up to the `goal` offset. */
 interface Backlog extends Progress {
   readonly owner: Member;
-  /** The time since its last commit, or since the first sample. */
+  /** The time since the partition's last commit, or since the first sample. */
   readonly stillMs: number;
-  /** Whether it has had commits that are far enough apart to compare the lag after them. */
+  /** Whether the partition had commits that are far enough apart to compare the lag after them. */
   readonly hasTrend: boolean;
 }
 
@@ -156,7 +158,7 @@ function reportStuck(session: Session, last: Sample, stuck: readonly Backlog[]):
   });
 }
 
-/** Lag rises between commits and drops at each, so only its lowest points can be compared. */
+/** Checks whether the lag grows. It compares the lag at commits, because lag rises between them. */
 function checkTrend(
   session: Session,
   samples: readonly Sample[],

@@ -31,7 +31,9 @@ const FAILOVER_MS = 3_000;
 /** A shorter wait for a commit is not worth a message. */
 const MIN_WAIT_MS = 2_000;
 
-/** It stops watching as soon as the group has reached the goal in each partition. */
+/**
+ * Watches a group and checks its progress. It stops early once every partition is at its `goal`.
+ */
 export async function checkProgress(
   session: Session,
   groupId: string,
@@ -43,7 +45,7 @@ export async function checkProgress(
   const starts = await offsets.read(OffsetSpec.EARLIEST);
   const goals = await offsets.read(OffsetSpec.LATEST, IsolationLevel.READ_COMMITTED);
   let samples: Sample[] = [];
-  /** Returns whether there is nothing left to watch. */
+  /** Takes a sample of the group, and returns whether there is nothing left to watch. */
   const addSample = async () => {
     const { group, stored } = await readGroup(session, groupId);
     const ends = await offsets.read(OffsetSpec.LATEST);
@@ -63,13 +65,13 @@ export async function checkProgress(
     samples.push(sample);
     return group.members.length === 0 || isStable(group) && listBacklogs([sample]).length === 0;
   };
-  // After an error, such as a broker that is down, the user needs the result at once.
+  // Wait for no commits after an error, such as a broker that is down: report it at once.
   const listNeeded = () =>
     session.hasError || samples.at(-1)!.members.length === 0 || isRebalancing(samples)
       ? []
       : listAwaited(settings, samples.filter(isStable));
 
-  // What is slow before this point must not shorten the watch.
+  // Extend the deadline, so that slow earlier steps do not shorten the watch.
   session.extendDeadline(WATCH_MS);
   await session.watch(WATCH_MS, addSample);
   checkOffsets(session, samples[0]!);

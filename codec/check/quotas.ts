@@ -14,12 +14,12 @@ type EntityName = string | null | undefined;
 interface Quota {
   readonly user: EntityName;
   readonly clientId: EntityName;
-  /** Such as `producer_byte_rate`. */
+  /** The name of the quota, such as `producer_byte_rate`. */
   readonly key: string;
   readonly value: number;
 }
 
-/** @param clientIds The client IDs to look up. With `undefined`, the client's own is not known. */
+/** @param clientIds The client IDs to look up. `undefined` stands for an ID that is not known. */
 export async function checkQuotas(
   session: Session,
   clientIds: readonly (string | undefined)[],
@@ -30,7 +30,7 @@ export async function checkQuotas(
   const quotas = await fetchQuotas(session);
   const user = findUser(session.settings);
   const known = [...new Set(clientIds.filter((it) => it !== undefined))];
-  // Without any client ID, it reports the quotas of every ID that has none of its own.
+  // If no client ID is known, report the quotas that apply to any ID without quotas of its own.
   const clients = (known.length > 0 ? known : [undefined]).map((clientId) => (
     { clientId, applied: selectQuotas(quotas, user, clientId) }
   ));

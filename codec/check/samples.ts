@@ -15,7 +15,7 @@ export interface Sample extends Group {
 }
 
 export interface Progress {
-  /** Such as `orders-0`. */
+  /** The topic and partition, such as `orders-0`. */
   readonly name: string;
   readonly start: bigint;
   /** The last stable offset at the start of the check. An open transaction can hide the rest. */
@@ -24,7 +24,7 @@ export interface Progress {
   readonly end: bigint;
 }
 
-/** Many clients never commit the offset of the marker that ends a transaction. */
+/** The lag to tolerate, because many clients never commit past a final transaction marker. */
 export const MARKER = 1n;
 
 export function isStable({ state }: Group): boolean {
@@ -35,7 +35,7 @@ export function findAssigned(members: readonly Member[]): Set<string> {
   return new Set(members.flatMap(({ partitions }) => partitions.map(formatPartition)));
 }
 
-/** Counts only the offsets that are still in the log. */
+/** Returns the lag of a partition. It counts only the offsets that are still in the log. */
 export function getLag({ start, committed = start, end }: Progress): bigint {
   const position = committed > start ? committed : start;
   return end > position ? end - position : 0n;

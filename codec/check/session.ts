@@ -77,7 +77,9 @@ export class Session implements Caller {
     this.#deadlineMs = settings.clock.nowMs() + this.#timeoutMs;
   }
 
-  /** The time for the next step. One silent broker leaves enough for the others. */
+  /**
+   * The time for the next step: at most a third of the timeout, so one silent broker leaves enough.
+   */
   get remainingMs(): number {
     const leftMs = this.#deadlineMs - this.settings.clock.nowMs();
     return Math.max(Math.ceil(Math.min(leftMs, this.#timeoutMs / 3)), 1);
@@ -115,7 +117,7 @@ export class Session implements Caller {
     throw new ClientError(`the broker does not report ${name}`, { reason: "UNSUPPORTED_VERSION" });
   }
 
-  /** Looks up a coordinator. That of a group receives the group's requests from then on. */
+  /** Looks up a coordinator. A group's coordinator receives the group's requests from then on. */
   async findCoordinator(keyType: number, key: string): Promise<FindCoordinatorResponse> {
     const response = await this.call(FindCoordinator, { keyType, key });
     if (keyType === CoordinatorType.GROUP && !response.errorCode) {
@@ -184,7 +186,7 @@ export class Session implements Caller {
       return await this.at(client).call(api, request);
     } catch (error) {
       if (!(error instanceof ClientError)) throw error;
-      // At the deadline, a request may have had too little time.
+      // Do not blame the broker at the deadline, when the request may have had too little time.
       if (this.remainingMs === 1) {
         throw new ClientError("the check has run out of time", { reason: "CALL_TIMEOUT" });
       }
@@ -218,7 +220,8 @@ export class Session implements Caller {
     while (true) {
       const calledMs = clock.nowMs();
       const isOver = await isDone() || clock.nowMs() >= startMs + timeoutMs;
-      // With a distant broker, the next call needs more time than the interval.
+      // Stop unless there is time for a call as slow as the last, which a distant broker makes
+      // long.
       if (isOver || !this.hasTimeFor(clock.nowMs() - calledMs)) return clock.nowMs() - startMs;
       await sleep(clock, POLL_INTERVAL_MS);
     }

@@ -24,7 +24,9 @@ import { ignoreFailure, type Session, WATCH_MS } from "./session.ts";
 
 /** The version of Metadata that has a topic's authorized operations (KIP-430). */
 const FIRST_OPERATIONS_VERSION = 8;
-/** The version of Fetch in Kafka 3.7, which limits `min.insync.replicas` to the replicas. */
+/**
+ * The Fetch version of Kafka 3.7, from which `min.insync.replicas` is capped at the replica count.
+ */
 const FIRST_CAPPED_VERSION = 16;
 
 type Configs = ReadonlyMap<string, string | null>;
@@ -166,7 +168,7 @@ function checkPermissions(
   }
   const denied = [!mayRead && "Read", !mayWrite && "Write"].filter(Boolean).join(" or ");
   const clients = [!mayRead && "consumer", !mayWrite && "producer"].filter(Boolean).join(" or ");
-  // Unless its settings show it, the client may be of the other kind.
+  // It is an error only if the client is known to need the permission, or has neither permission.
   const isStopped = isConsumer || !mayWrite && (isProducer || !mayRead);
   session.report({
     kind: "authorization-failure",

@@ -32,10 +32,12 @@ export type LinkTarget = Pick<
   "host" | "port" | "nodeId" | "rack" | "pod" | "purpose"
 >;
 
-/** While a write is blocked, the client is not read, so its disconnect would go unnoticed. */
+/**
+ * The limit on a blocked write. The client is not read meanwhile, so its disconnect goes unnoticed.
+ */
 const WRITE_TIMEOUT_MS = 300_000;
 
-/** Far from the IDs that a client uses. Wireshark decodes the wrong API if an ID is repeated. */
+/** Logins use correlation IDs far from a client's, since a repeated ID confuses Wireshark. */
 const FIRST_LOGIN_CORRELATION_ID = 1_000_000_000;
 
 /** @throws {OptionsError} If a setting is unknown or invalid. */
@@ -176,7 +178,7 @@ export class BrokerLink {
     const failure = { reason, phase, problem, ...details };
     this.#lastFailure = failure;
     const isRepeated = reason === "DNS_FAILED" && !this.#markTried(problem);
-    // A renewal belongs to its socket, so no other address can help it.
+    // A failed login renewal is final: it belongs to its socket, so no other address can help.
     const isFinal = phase === "ready" || !["address", "socket"].includes(FAILURE_KINDS[reason]);
     if (isRepeated || isFinal) this.#endSetup(failure);
   }

@@ -114,7 +114,10 @@ export class Relay {
     }
   }
 
-  /** A request starts with the upper byte of its API key, which is 0. Only a first token can too. */
+  /**
+   * Returns whether a frame is a raw SASL token, and updates `#rawTokens`. A request starts with 0,
+   * the upper byte of its API key. Of the tokens, only the first can also start with 0.
+   */
   #isRawToken(frame: Uint8Array): boolean {
     const isToken = this.#rawTokens === "first" && !hasRequestHeader(frame) ||
       this.#rawTokens === "more" && frame[PREFIX] !== 0;
@@ -191,7 +194,7 @@ export class Relay {
         this.#inFlightBytes -= measure(this.#inFlight.shift()!);
         this.#onResponse();
       } else if (peekResponseFrame(frame).correlationId > this.#lastOneWayId) {
-        // Some brokers respond to Produce with acks=0. Otherwise this is an error.
+        // Only a response to Produce with acks=0, which some brokers send, may match no request.
         throw this.#createError("the broker sent a response that matches no request");
       }
     }
@@ -234,7 +237,7 @@ export class Relay {
   #explain(error: unknown, sender: "client" | "broker"): never {
     if (!(error instanceof DecodeError)) throw error;
     let advice: string | undefined;
-    // Only the limit of a frame reports the size that it has found.
+    // Of the limit errors, only that for the frame size has a number in `found`.
     if (error.reason === "limit" && Number(error.found) > 0) advice = ADVICE.frameSize;
     if (error.reason === "not-kafka") {
       advice = sender === "broker"

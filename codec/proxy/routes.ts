@@ -30,7 +30,7 @@ export class Routes {
   readonly bootstrapServers: readonly Endpoint[];
   readonly #listeners: TcpListeners;
   readonly #options: ProxySettings;
-  /** In the order in which they were last advertised. */
+  /** The routes, in the order in which they were last advertised. */
   readonly #routes = new Map<string, Route>();
   readonly #byPort = new Map<number, Route>();
   readonly #ownAddresses = new Set<string>();
@@ -50,7 +50,7 @@ export class Routes {
       this.#ownAddresses.add(toKey(socket.localAddress ?? "", port));
       const route = this.#byPort.get(port);
       accept(socket, route ? [route.broker] : [...servers]);
-      // A client that reconnects must not end up at the same frozen server again.
+      // Rotate the bootstrap servers, so that a client that reconnects does not retry a frozen one.
       if (!route) servers.push(servers.shift()!);
     });
   }
@@ -110,7 +110,7 @@ export class Routes {
       existing.broker = { ...existing.broker, ...broker };
       return existing.port;
     }
-    // Brokers that restart at new addresses would use up the ports, so the oldest is passed on.
+    // At the limit, reuse the oldest route's port. Brokers that keep moving would use up the ports.
     const [oldest] = this.#routes.size >= MAX_BROKERS ? this.#routes : [];
     if (oldest) this.#routes.delete(oldest[0]);
     const port = this.#opening.then(() => oldest?.[1].port ?? this.#openBrokerPort(broker));
@@ -123,13 +123,15 @@ export class Routes {
     return route.port;
   }
 
-  /** The port follows from the node ID, so it does not depend on which other brokers are up. */
+  /**
+   * Opens a broker's port. A fixed one follows from the node ID, whichever other brokers are up.
+   */
   async #openBrokerPort({ nodeId }: AdvertisedBroker): Promise<number> {
     if (this.#isClosed) throw new Error("The proxy is closed.");
     if (this.#options.port === 0) return await this.listen(0);
     const first = this.#options.port + 1 + Math.max(nodeId ?? 0, 0) % PORT_RANGE;
     for (let next = first; next <= MAX_PORT; next += PORT_RANGE) {
-      // On the same machine, a broker that is down will need its port again.
+      // Skip the port of a broker. If it is on this machine and down, it will need the port again.
       if (this.#listBrokers().some(({ port }) => port === next)) continue;
       try {
         return await this.listen(next);
@@ -153,7 +155,9 @@ function toRouteKey({ nodeId, host, port }: AdvertisedBroker): string {
   return `${nodeId} ${host} ${port}`;
 }
 
-/** A server on all addresses also receives the connections to the loopback address. */
+/**
+ * Returns the key of an address. A wildcard host counts as loopback, since it also listens there.
+ */
 function toKey(host: string, port: number): string {
   const isLoopback = ["localhost", "0.0.0.0", "::"].includes(host);
   return `${isLoopback ? "127.0.0.1" : host.replace(/^::ffff:/, "")} ${port}`;

@@ -31,7 +31,7 @@ export interface RunningProxy extends AsyncDisposal {
   close(): Promise<void>;
 }
 
-/** With the limits of each connection, this bounds the memory use. */
+/** The limit on connections. With the limits of each connection, it bounds the memory use. */
 const MAX_CONNECTIONS = 1_000;
 
 /**

@@ -24,7 +24,7 @@ const COMMON_SETTINGS: Readonly<Record<string, string>> = {
   "transactional.id": "transactional ID",
 };
 
-/** The same for settings that librdkafka lacks, or gives another meaning. */
+/** Neutral words for the Java settings that librdkafka lacks, or defines differently. */
 const JAVA_SETTINGS: Readonly<Record<string, string>> = {
   "fetch.max.wait.ms": "maximum wait of a fetch",
   "max.poll.records": "number of records per poll",
@@ -32,7 +32,9 @@ const JAVA_SETTINGS: Readonly<Record<string, string>> = {
   "request.timeout.ms": "request timeout",
 };
 
-/** Replaces the Java names of client settings, unless every client in the evidence has them. */
+/**
+ * Replaces Java's setting names with neutral words, unless every client involved uses the names.
+ */
 export function nameSettings(text: string, { connections }: Evidence): string {
   const libraries = [...connections].map(({ software }) => software?.name ?? "");
   const areAll = (pattern: RegExp) =>

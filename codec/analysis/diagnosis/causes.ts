@@ -39,7 +39,8 @@ export function mergeCauses(reports: readonly Report[]): Omit<Finding, "when">[]
   const order = new Map(reports.map((report, index) => [report, index]));
   return [...groupBy(reports, findRoot)].flatMap(([root, all]) => {
     const finding = addSymptoms(root, all.filter((report) => report !== root));
-    // In a rolling restart, a symptom begins with one shutdown and ends with another.
+    // A warning is dropped if a harmless cause is near both its start and its end. These can be two
+    // causes: in a rolling restart, a symptom begins with one shutdown and ends with another.
     const harmless = listCauses(root).filter((cause) =>
       cause !== root && cause.severity === "info"
     );
@@ -52,7 +53,10 @@ export function mergeCauses(reports: readonly Report[]): Omit<Finding, "when">[]
     .map(({ finding }) => finding);
 }
 
-/** A client ID can be shared by unrelated applications, so only a connection links two reports. */
+/**
+ * Returns the links, with `connections` replaced by one link for each connection in the evidence. A
+ * client ID would not do, because unrelated applications can share one.
+ */
 function expand(links: readonly Link[] = [], { evidence }: Report): string[] {
   return links.flatMap((link) =>
     link === "connections" ? [...evidence.connections].map(({ id }) => `connection ${id}`) : link

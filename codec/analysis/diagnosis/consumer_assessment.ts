@@ -18,11 +18,11 @@ import { type Pace, PartitionHistory, type Problem } from "./partition_history.t
 import { findBrevity, MIN_TREND_SECONDS } from "./rule.ts";
 import { formatPartition, joinSentences } from "./wording.ts";
 
-/** A lag that grows by less on one partition is noise, however many partitions there are. */
+/** The least growth of lag that counts on one partition, however many partitions there are. */
 const MIN_PARTITION_GROWTH = 5;
 /** A consumer is catching up if its lag shrinks by this share within `MIN_TREND_SECONDS`. */
 const MIN_CATCH_UP_SHARE = 0.1;
-/** A lag can be seen to shrink only if the end of the log is no older than this. */
+/** A lag counts as shrinking only if a response showed the log end offset this recently. */
 const MAX_END_AGE_SECONDS = 5;
 
 export const UNMATCHED_TOPICS =
@@ -34,7 +34,7 @@ interface Worker {
   readonly members: readonly Activity[];
   readonly histories: readonly PartitionHistory[];
   readonly pace: Pace;
-  /** The time of its latest request of any kind. */
+  /** The time of the worker's latest request of any kind. */
   readonly lastSeen: number;
 }
 
@@ -43,7 +43,7 @@ export interface Silence {
   readonly client: ConsumerClient;
   readonly members: readonly Activity[];
   readonly seconds: number;
-  /** Whether that is far longer than the group takes between commits. */
+  /** Whether the silence is far longer than the group takes between commits. */
   readonly isLong: boolean;
 }
 
@@ -54,9 +54,9 @@ export class ConsumerAssessment {
   readonly #now: number;
   readonly #workers: readonly Worker[];
   readonly #pace: Pace;
-  /** The partitions that it still has, without those that a rebalance has taken away. */
+  /** The partitions that the consumer still has, without those that a rebalance has taken away. */
   readonly #current: readonly PartitionHistory[];
-  /** The partitions whose commits may be those that the capture has under a topic's name. */
+  /** The partitions fetched by topic ID whose commits may be in the capture under a topic name. */
   readonly #unmatched: ReadonlySet<PartitionHistory>;
   /** The ID of the event that began the latest generation, or 0 if the capture has no rebalance. */
   readonly #rebalanceId: number;
@@ -95,12 +95,12 @@ export class ConsumerAssessment {
     );
   }
 
-  /** The time of its latest request of any kind. */
+  /** The time of the consumer's latest request of any kind. */
   get lastSeen(): number {
     return Math.max(findMax(this.#workers.map((one) => one.lastSeen)), this.consumer.commits.end);
   }
 
-  /** Whether the capture goes on for long after its latest request. */
+  /** Whether the capture goes on for long after the consumer's latest request. */
   get isGone(): boolean {
     const allowance = findMax([
       0,
@@ -112,7 +112,7 @@ export class ConsumerAssessment {
 
   /** Returns the problem of each partition that has one. */
   listProblems(): Problem[] {
-    // The growth that counts may be spread over all its partitions.
+    // `MIN_GROWTH` applies to the total lag, so each partition needs only its share of that growth.
     const share = MIN_GROWTH / Math.max(1, this.#current.length);
     const minGrowth = Math.max(MIN_PARTITION_GROWTH, share);
     const growths = new Map(
@@ -122,7 +122,8 @@ export class ConsumerAssessment {
     const isGrowing = sum([...growths.values()].map((one) => one?.growth ?? 0)) >= MIN_GROWTH;
     const problems = this.#workers.flatMap(({ histories, pace: own, lastSeen }) =>
       histories.flatMap((history) => {
-        // Members of one group run the same code, and one that has just started has no pace yet.
+        // Use the whole group's commit interval and longest loop. Its members run the same code,
+        // and a member that has just started has no pace of its own yet.
         const pace = { ...own, interval: this.#pace.interval, longestLoop: this.#pace.longestLoop };
         const growth = isGrowing ? growths.get(history) : undefined;
         if (this.#unmatched.has(history)) return growth ?? [];
@@ -137,8 +138,9 @@ export class ConsumerAssessment {
   }
 
   /**
-   * Returns the offsets a second that arrive and are committed on the topics whose IDs and names
-   * could not be matched, if clearly fewer are committed. That holds whichever topic is which.
+   * Returns the rates of commits and of new records, in offsets per second, if the commits are
+   * clearly slower. It covers the topics whose IDs and names could not be matched, and compares
+   * totals, which do not depend on which topic is which.
    */
   findShortfall(): { consumed: number; produced: number } | undefined {
     const committed = this.#current.filter(({ progress }) => progress.firstOffset === undefined);
@@ -150,7 +152,7 @@ export class ConsumerAssessment {
     return isShort ? { consumed, produced } : undefined;
   }
 
-  /** Returns the members that are alive and do no work, unless they are known to have none. */
+  /** Returns the members that only send heartbeats, unless they are known to have no partitions. */
   listSilences(): Silence[] {
     const assignments = new Map(
       this.#summary?.generations.at(-1)?.members
@@ -171,7 +173,9 @@ export class ConsumerAssessment {
     });
   }
 
-  /** Returns the partitions of its topics that keep receiving records, and that no member reads. */
+  /**
+   * Returns the partitions of the group's topics that keep receiving records, and no member reads.
+   */
   listUnread(): PartitionLog[] {
     if (this.consumer.members.length === 0 || this.#unmatched.size > 0) return [];
     const read = new Set(this.#current.map(({ progress }) => progress.log));
@@ -188,7 +192,7 @@ export class ConsumerAssessment {
     );
   }
 
-  /** Returns why the capture does not show that it keeps up, if it has no problem either. */
+  /** Returns why the capture cannot show that a consumer without problems keeps up. */
   findObstacle(): string | undefined {
     const { clients, commits, rejectedCommits } = this.consumer;
     const fetches = clients.reduce((all, { fetches }) => all.merge(fetches), new Evidence());
@@ -203,7 +207,7 @@ export class ConsumerAssessment {
     const obstacle = findBrevity(this.lastSeen - Math.min(fetches.start, commits.start)) ||
       this.#findPartitionObstacle();
     if (obstacle) return obstacle;
-    // Only a fetch session can omit all its partitions because they are idle.
+    // Responses without any partition are fine only in a fetch session, which omits idle ones.
     const mayBeIdle = clients.some(({ hasSession }) => hasSession);
     return hasPartitions || mayBeIdle
       ? undefined
@@ -236,7 +240,7 @@ export class ConsumerAssessment {
     );
   }
 
-  /** Returns what the capture lacks for some of its partitions. */
+  /** Returns what the capture lacks to assess some of the consumer's partitions. */
   #findPartitionObstacle(): string | undefined {
     if (this.#unmatched.size > 0) return UNMATCHED_TOPICS;
     const unseen = this.#workers.flatMap((worker) => this.#listUnseenEnds(worker));
@@ -259,7 +263,7 @@ export class ConsumerAssessment {
       : undefined;
   }
 
-  /** Returns the partitions that were assigned to its members a while ago, and not fetched since. */
+  /** Returns the partitions that were assigned to a member a while ago, and not fetched since. */
   #listUnfetched(): string[] {
     const assignedAt = this.#traffic.toSeconds(this.#summary?.generations.at(-1)?.time);
     if (this.#now - assignedAt < MIN_TREND_SECONDS) return [];
@@ -268,7 +272,7 @@ export class ConsumerAssessment {
       .filter((name) => !fetched.has(name));
   }
 
-  /** @param members Those of the worker that send heartbeats, and may have partitions. */
+  /** @param members The worker's members that send heartbeats, and may have partitions. */
   #findSilence({ client, pace }: Worker, members: readonly Activity[]): Silence | undefined {
     if (members.length === 0) return undefined;
     // Members can share a client ID, but each fetches on connections of its own.
@@ -287,12 +291,12 @@ export class ConsumerAssessment {
     return { client, members, seconds, isLong };
   }
 
-  /** Returns whether a rebalance has followed its latest fetch or commit of a partition. */
+  /** Returns whether a rebalance has followed the latest fetch or commit of a partition. */
   #mayHaveMoved({ latest }: PartitionHistory): boolean {
     return this.#rebalanceId > latest.id;
   }
 
-  /** Returns for how long a client may send no fetch: its long polls, and its steps of work. */
+  /** Returns the seconds that a client may go without a fetch: its long poll or commit interval. */
   #getAllowance(client: ConsumerClient): number {
     const maxWait = client.fetches.count > 0 ? client.fetchingUntil - client.fetches.end : 0;
     return Math.max(maxWait, this.#pace.interval);

@@ -66,7 +66,7 @@ const RULES = [
   IncompleteCapture,
 ];
 
-/** Missing data casts doubt on what happened within this many seconds. */
+/** Data that is missing from the capture casts doubt on the reports within this many seconds. */
 const LOSS_SECONDS = 10;
 const LOSS_CAVEAT =
   "Data is missing from the capture around that time, which may be the only cause.";
@@ -100,7 +100,7 @@ export class Diagnosis {
   readonly #counts = { requests: 0, responses: 0, connections: 0 };
   /** The events in which data is missing from the capture. */
   readonly #losses = new Evidence();
-  /** The clients with which brokers reach each other. They can have findings, but no verdicts. */
+  /** The clients with which brokers connect to each other. They get findings, but no verdicts. */
   readonly #brokerClients: Table<string, true>;
 
   /**
@@ -234,7 +234,7 @@ export class Diagnosis {
   }
 }
 
-/** From version 4 on, only brokers send AddPartitionsToTxn (KIP-890). */
+/** Returns whether a broker sent a request. Only brokers send AddPartitionsToTxn v4+ (KIP-890). */
 function isFromBroker({ connection, apiKey, version }: Request): boolean {
   return connection.isFollower || apiKey === ApiKey.WriteTxnMarkers ||
     apiKey === ApiKey.AddPartitionsToTxn && version >= 4;

@@ -14,7 +14,7 @@ const MAX_REASONS = 20;
 /** The text that follows the findings. */
 export interface Conclusion {
   readonly headline: string;
-  /** The commands that measure what the headline says could not be checked. */
+  /** The commands that measure what, according to the headline, could not be checked. */
   readonly commands?: readonly string[];
   /** A sentence on the amount of traffic. */
   readonly scope?: string;

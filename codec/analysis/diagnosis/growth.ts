@@ -5,7 +5,10 @@ import type { Moment } from "../traffic/evidence.ts";
 import { MIN_TREND_SECONDS } from "./rule.ts";
 
 export const MIN_GROWTH = 20;
-/** This share of the new work must be left undone, and of the growth must be in each half. */
+/**
+ * A lag counts as growing if at least this share of the new work is left undone, and each half of
+ * the period has at least this share of the growth.
+ */
 export const MIN_SHARE = 0.2;
 const MAX_SAMPLES = 24;
 

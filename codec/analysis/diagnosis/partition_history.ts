@@ -14,13 +14,15 @@ import { formatDuration, formatPartition, formatTimes } from "./wording.ts";
 
 /** This many commits show a consumer's habits, and this many returns to an offset are a loop. */
 const MIN_REPEATS = 3;
-/** A group that is forming also returns to an offset, but not for this long. */
+/** The shortest loop that counts. A group that is forming also fetches an offset again, briefly. */
 const MIN_LOOP_SECONDS = 2;
-/** An unknown interval between commits may be this long, the default of `max.poll.interval.ms`. */
+/** The longest commit interval to assume if it is unknown: the default `max.poll.interval.ms`. */
 const MAX_COMMIT_SECONDS = 300;
-/** Records may wait this long whatever the pace: 1.5 times the default `auto.commit.interval.ms`. */
+/** Records may always wait this long for a commit: 1.5 times the default auto-commit interval. */
 const MAX_WAIT_SECONDS = 7.5;
-/** A consumer that is no further behind than this, plus its interval, keeps up. */
+/**
+ * A consumer keeps up if it is no more than this many seconds, plus its commit interval, behind.
+ */
 const MAX_DELAY_SECONDS = 10;
 /** A consumer that steadily leaves this share of the new records undone does not keep up. */
 const MAX_UNDONE_SHARE = 0.05;
@@ -29,7 +31,7 @@ const MAX_MARKERS = 10;
 const MAX_DELIVERIES = 20;
 const MAX_ARRIVALS = 32;
 
-/** A problem, or as `info` a fact that may be one. */
+/** A problem on one partition. With the severity `info`, it is a fact that may be a problem. */
 export interface Problem extends Pick<Report, "severity" | "detail" | "evidence"> {
   readonly symptom: "loops" | "stalled" | "growing" | "uncommitted" | "stopped" | "behind";
   readonly history: PartitionHistory;
@@ -42,43 +44,43 @@ export interface Pace {
   /** The most commits of new offsets on any one partition, and the time of the latest on any. */
   readonly advances: number;
   readonly advancedAt: number;
-  /** The longest that records have waited for such a commit. */
+  /** The longest that records have waited for a commit of a new offset. */
   readonly interval: number;
-  /** The longest that it has retried an offset that it then got past. */
+  /** The longest that the client has retried an offset that it then got past. */
   readonly longestLoop: number;
-  /** When it last committed a new offset and still had a backlog. */
+  /** When the client last committed a new offset and still had a backlog. */
   readonly busyUntil: number;
 }
 
 /** The moment at which the log was first seen to have records up to `end`. */
 interface Arrival extends Moment {
   end: number;
-  /** Whether they were there when the partition was first seen, so that their age is unknown. */
+  /** Whether the records predate the first sight of the partition, so that their age is unknown. */
   readonly isInitial: boolean;
 }
 
 export class PartitionHistory {
   readonly progress: Progress;
-  /** Its commits of new offsets. */
+  /** The consumer's commits of new offsets. */
   readonly advances: Evidence = new Evidence();
-  /** Its first and its latest fetch or commit. */
+  /** The consumer's first and latest fetch or commit. */
   #first: Required<Moment>;
   #latest: Required<Moment>;
-  /** The commits of the same offset since it last advanced, while records were waiting. */
+  /** How often the same offset was committed again since the last advance, while records waited. */
   #repeatedCommits = 0;
-  /** Its part of the fields of {@linkcode Pace} with these names. */
+  /** The `interval` and `longestLoop` of {@linkcode Pace}, for this partition alone. */
   #interval = 0;
   #longestLoop = 0;
-  /** How old the oldest record was that its latest advance left unfinished. */
+  /** The age in seconds of the oldest record that the latest new commit left unfinished. */
   #delay = 0;
   #firstCommitted: number | undefined;
   #hasSeenEnd = false;
   readonly #lags = { commit: new Series(), fetch: new Series() };
-  /** When the records that it has not finished arrived, oldest first. */
+  /** When the records that the consumer has not finished arrived, oldest first. */
   #arrivals: Arrival[] = [];
-  /** The first responses with records that it has not committed. */
+  /** The first Fetch responses with records that the consumer has not committed. */
   #deliveries: { readonly event: number; readonly from: number; readonly to: number }[] = [];
-  /** The offset at which it last started, and the responses with records from that offset. */
+  /** The offset at which the consumer last started, and the responses with records from there. */
   #loop = { offset: -1, evidence: new Evidence() };
 
   constructor(progress: Progress, first: Required<Moment>) {
@@ -107,14 +109,14 @@ export class PartitionHistory {
     return this.#latest;
   }
 
-  /** The number of offsets that it could read and is not known to have finished. */
+  /** The number of offsets that the consumer could read and is not known to have finished. */
   get lag(): number {
     return Math.max(0, (this.#end ?? 0) - (this.#offset ?? Infinity));
   }
 
   /**
-   * Whether its committed offset is far below its first fetch. No response shows whether the offsets
-   * between them have records that are waiting, or only aborted ones.
+   * Whether the committed offset is far below the first fetch offset. No response shows whether the
+   * offsets between them have records that are waiting, or only aborted ones.
    */
   get hasEarlierBacklog(): boolean {
     const { firstOffset = 0, committed = Infinity } = this.progress;
@@ -128,7 +130,7 @@ export class PartitionHistory {
     return Math.max(...times.map((time) => time ?? -Infinity));
   }
 
-  /** By how many offsets a second its commits and the end of the log have advanced. */
+  /** How fast the committed offset and the log end offset have advanced, in offsets per second. */
   get rates(): { readonly consumed: number; readonly produced: number } {
     const { samples } = this.#lags.fetch;
     const [first, last] = [samples[0], samples.at(-1)];
@@ -148,7 +150,7 @@ export class PartitionHistory {
     return getFinishedOffset(this.progress);
   }
 
-  /** Whether its latest commit left many or old records unfinished. */
+  /** Whether the latest commit left many or old records unfinished. */
   get #hasBacklog(): boolean {
     const { lag = 0 } = this.#lags.commit.samples.at(-1) ?? {};
     return lag >= MIN_GROWTH || this.#delay > MAX_DELAY_SECONDS;
@@ -183,11 +185,13 @@ export class PartitionHistory {
     }
   }
 
-  /** Takes over the fetches that were seen before they were known to belong here. */
+  /**
+   * Takes over the fetches of `other`, which has turned out to be the same consumer and partition.
+   */
   absorb(other: PartitionHistory): void {
     if (this.#lags.fetch.samples.length > 0) return;
     if (other.#first.id < this.#first.id) this.#first = other.#first;
-    // The records that it fetched first have waited for its first commit.
+    // The time from the arrival of the first records to the first commit is a commit interval too.
     const firstWait = this.advances.start - other.#arrivals[0]?.time!;
     if (Number.isFinite(firstWait)) this.#interval = Math.max(this.#interval, firstWait);
     this.#lags.fetch = other.#lags.fetch;
@@ -203,22 +207,23 @@ export class PartitionHistory {
     return this.#deliveries.find(({ from, to }) => from <= offset && offset < to)?.event;
   }
 
-  /** Returns the lag at its last commit before `time`, or else the earliest that is known. */
+  /** Returns the lag at the last commit before `time`, or else the earliest lag that is known. */
   findLag(time: number): number {
     const { commit: { samples }, fetch: { samples: [first] } } = this.#lags;
     return (samples.filter((sample) => sample.time <= time).at(-1) ?? first)?.lag ?? 0;
   }
 
-  /** Finds a consumer that starts over at one offset, and was running `until` then. */
+  /** Finds a consumer that keeps starting over at one offset. `until` is when it was last seen. */
   findLoop(until: number, pace: Pace): Problem | undefined {
     const { log, committed = 0, isCommitProvisional } = this.progress;
     const { offset, evidence } = this.#loop;
-    // An aborted transaction also sends its offsets, so they count only once the loop has stopped.
+    // A transaction sends its offsets even if it is then aborted, so a provisional commit counts
+    // only once the loop has stopped.
     const hasCommitted = committed > offset &&
       !(isCommitProvisional && this.advances.end - evidence.end < MIN_LOOP_SECONDS);
     const isLong = evidence.count >= MIN_REPEATS &&
       evidence.duration >= Math.max(MIN_LOOP_SECONDS, MIN_REPEATS * pace.longestLoop);
-    // One that commits rarely may have got past the offset long ago.
+    // An old loop is not reported: a consumer that rarely commits may have got past the offset.
     const isOver = until - evidence.end > Math.max(MIN_TREND_SECONDS, evidence.duration);
     if (hasCommitted || !isLong || isOver) return undefined;
     const detail = `It fetched ${formatPartition(log)} ${formatTimes(evidence.count)} from ` +
@@ -228,10 +233,11 @@ export class PartitionHistory {
     return { symptom: "loops", severity, detail, evidence, offset, history: this };
   }
 
-  /** Finds a committed offset that stands still, for a consumer that was running `until` then. */
+  /** Finds a committed offset that does not advance. `until` is when the consumer was last seen. */
   findStall(until: number, pace: Pace): Problem | undefined {
     const since = this.#waitingSince;
-    // A slow consumer works through what it has fetched one partition at a time.
+    // A consumer that is working through a backlog has not stalled. A slow one handles what it has
+    // fetched one partition at a time.
     const isBusy = until - pace.busyUntil < Math.max(MIN_TREND_SECONDS, 2 * pace.interval);
     if (!since || !expectsCommits(this.progress) || isBusy) return undefined;
     // An application that stores its offsets elsewhere never commits.
@@ -270,7 +276,7 @@ export class PartitionHistory {
     return { ...this.#describe("growing", "warning", remark, [first, last]), growth };
   }
 
-  /** States the records that are waiting, unless the consumer keeps up with them. */
+  /** Returns a note on the records that are waiting, unless the consumer keeps up with them. */
   findBacklog(until: number, now: number, pace: Pace): Problem | undefined {
     const since = this.#waitingSince;
     if (since === undefined) return undefined;
@@ -290,7 +296,7 @@ export class PartitionHistory {
       : note("behind", "Whether that lag grows could not be checked.", this.#first);
   }
 
-  /** Returns whether the waiting records are more than its way of working accounts for. */
+  /** Returns whether more records are waiting than the consumer's commit interval explains. */
   #isBehind({ interval }: Pace): boolean {
     if (this.advances.count === 0) {
       const hasFetchedAll = (this.#end ?? 0) - this.progress.position! < MIN_GROWTH;
@@ -300,7 +306,8 @@ export class PartitionHistory {
     if (findGrowth(samples, MIN_GROWTH, MAX_UNDONE_SHARE)) return true;
     if (this.#delay <= MAX_DELAY_SECONDS) return false;
     if (this.#delay > MAX_DELAY_SECONDS + interval) return true;
-    // One that works in long steps leaves what arrived during a step, but not more and more of it.
+    // A consumer that commits at long intervals always leaves the records that arrived during one.
+    // It is behind only if the latest commit left clearly more than each earlier one.
     const [last, ...earlier] = samples.reverse();
     return earlier.length > 0 && earlier.every(({ lag }) => last!.lag - lag >= MIN_GROWTH);
   }
@@ -332,14 +339,16 @@ export class PartitionHistory {
     }
     const isInitial = !this.#hasSeenEnd;
     this.#hasSeenEnd = true;
-    // The last few offsets may be markers, so they count only once it has received records there.
+    // The last few offsets of the log may be transaction markers, so they count as work only once
+    // the consumer has received records there.
     const workEnd = end - Math.max(position, offset) > MAX_MARKERS ? end : recordsEnd;
     const arrivals = workEnd > offset ? this.#arrivals : [];
     while (arrivals[0]?.end! <= offset) arrivals.shift();
     const last = arrivals.at(-1);
     if (arrivals.length === 0) this.#repeatedCommits = 0;
     if (workEnd > (last?.end ?? offset)) {
-      // The longer the queue, the longer the periods that share an entry.
+      // Arrivals that are close in time share an entry. The older the backlog, the wider the
+      // spacing.
       const spacing = Math.max(1, (time - arrivals[0]?.time! || 0) / (MAX_ARRIVALS / 4));
       const isNear = last && !last.isInitial && time - last.time < spacing;
       if (last && (isNear || arrivals.length >= MAX_ARRIVALS)) last.end = workEnd;

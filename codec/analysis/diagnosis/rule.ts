@@ -2,7 +2,7 @@ import { type Evidence, Table } from "../traffic/evidence.ts";
 import type { Traffic } from "../traffic/traffic.ts";
 import type { Finding } from "./types.ts";
 
-/** What builds up over time cannot be ruled out sooner. This is three automatic commits. */
+/** The shortest observation that can rule out a trend. It covers three automatic commits. */
 export const MIN_TREND_SECONDS = 15;
 
 /** The usual obstacle in a capture that starts after the clients have connected. */
@@ -45,7 +45,7 @@ export interface Report extends Pick<Finding, "kind" | "severity" | "title" | "d
   readonly evidence: Evidence;
   readonly explains?: readonly Link[];
   readonly symptomOf?: readonly Link[];
-  /** Whether it lasts to the end of the capture, so that no harmless cause accounts for it. */
+  /** Whether the problem lasts to the end of the capture, so that no harmless cause explains it. */
   readonly isOngoing?: boolean;
   /** Whether messages that were not captured could give the same impression. */
   readonly needsEveryMessage?: boolean;
@@ -53,7 +53,7 @@ export interface Report extends Pick<Finding, "kind" | "severity" | "title" | "d
 
 /** A subject has passed a check or, if there is a `reason`, the evidence was not sufficient. */
 export interface Verdict {
-  /** Such as `group billing`. */
+  /** What was checked, such as `group billing`. */
   readonly subject: string;
   readonly reason: string | undefined;
   /** Whether the `reason` makes the diagnosis inconclusive. */
@@ -72,7 +72,7 @@ export type Result = Report | Verdict;
  * evidence with the methods of `TrafficObserver`.
  */
 export abstract class Rule {
-  /** What it checks, such as `progress`. */
+  /** What the rule checks, such as `progress`. */
   abstract readonly check: string | undefined;
   protected readonly traffic: Traffic;
   protected readonly context: Context;
@@ -112,7 +112,7 @@ export function findBrevity(seconds: number): string | false {
 export function findSilence({ connections }: Evidence): string | false {
   const all = [...connections];
   return all.some(({ unacknowledged }) => unacknowledged) && "it produces with acks=0" ||
-    // A capture that starts late has the response to a request that it lacks.
+    // One unreadable response is normal: a capture that starts late can lack its request.
     all.some(({ unreadable }) => unreadable > 1) && "some responses could not be read" ||
     all.every(({ responses }) => responses === 0) && "no response to it was captured";
 }

@@ -38,9 +38,9 @@ export interface Finding {
   readonly severity: "error" | "warning" | "info";
   /** One line that states what happened and to whom. Like the other texts, it is already escaped. */
   readonly title: string;
-  /** What the capture shows. It notes if the evidence is indirect. */
+  /** What the capture shows, with a note if the evidence is indirect. */
   readonly detail: string;
-  /** The titles of the other findings that it has caused, the most severe first. */
+  /** The titles of the other findings that this problem has caused, the most severe first. */
   readonly related?: readonly string[];
   /** What to check or change. */
   readonly advice: string;
@@ -55,11 +55,11 @@ export interface Finding {
   };
   /** `start` and `end` as text, in the format that the `time` option of `Diagnosis` selects. */
   readonly when: string;
-  /** When it began, in seconds from the first packet. It is 0 if the input has no timestamps. */
+  /** When the problem began, in seconds from the first packet, or 0 without timestamps. */
   readonly start: number;
-  /** When it was last seen, in seconds from the first packet. */
+  /** When the problem was last seen, in seconds from the first packet. */
   readonly end: number;
-  /** The `id`s of up to 20 events that show it, in ascending order. */
+  /** The `id`s of up to 20 events that show the problem, in ascending order. */
   readonly events: readonly number[];
 }
 
@@ -99,7 +99,7 @@ export interface DiagnosisCheck {
   readonly name: string;
   /** Such as `group billing` or `broker 2`, escaped. Empty if the capture shows no subject. */
   readonly subjects: readonly string[];
-  /** Why it could not be checked. Absent for a pass. */
+  /** Why the subjects could not be checked. Absent for a pass. */
   readonly reason?: string;
   /** Set if the diagnosis is inconclusive without this check. */
   readonly isRequired?: true;

@@ -18,7 +18,7 @@ export interface FieldPath {
 
 const versions = [0, 32_767] as const;
 
-/** Every struct can have these. */
+/** The field for unknown tagged fields, which every struct can have. */
 const UNKNOWN_TAGGED_FIELDS: FieldShape = {
   name: "unknownTaggedFields",
   type: "struct",

@@ -36,7 +36,9 @@ export interface Member {
   instanceId?: string;
   /** `joining` means that the coordinator has issued the ID, but the member has not used it yet. */
   state: "unknown" | "joining" | "active" | "gone";
-  /** The reason in the first JoinGroup request. That of the second only mentions the new ID. */
+  /**
+   * The reason in the first JoinGroup request. The second one's reason only mentions the new ID.
+   */
   joinReason?: string | undefined;
   /** The topics that the member subscribed to, as a key for comparisons. */
   subscription?: string;

@@ -22,7 +22,7 @@ import {
 import type { TopicMatcher } from "./topic_matcher.ts";
 
 const MAX_TRANSACTIONAL_IDS = 10_000;
-/** The number of offsets in all open transactions together. Further ones are provisional. */
+/** The limit on the offsets kept for all open transactions. Further ones count as provisional. */
 const MAX_OPEN_OFFSETS = 100_000;
 
 /** What is kept of an OffsetCommit or TxnOffsetCommit request until its response arrives. */
@@ -75,7 +75,7 @@ export class CommitTracker {
       if (progress === undefined) continue;
       const readers = clients.filter(({ key }) => log.readers.get(key)?.cursor);
       const isExternal = !pending.memberId && !isTransactional && readers.length === 0;
-      // Of several possible committers, only one that fetches the partition can be meant.
+      // If several clients may have committed, link only those that fetch the partition.
       if (!isExternal) this.#link(progress, group, clients.length > 1 ? readers : clients);
       const to = toOffset(offset);
       if (open && to !== undefined && this.#defer(open, progress, to)) continue;
@@ -104,7 +104,8 @@ export class CommitTracker {
     for (const { groupId, topics } of results) {
       for (const [log, entry] of this.#logs.listEntries(event, topics)) {
         if (groupId === undefined || entry.errorCode !== ErrorCode.NONE) continue;
-        // A consumer requests its offsets before it fetches, so earlier fetches were another one's.
+        // Forget this client's earlier fetches. A consumer requests its offsets before it fetches,
+        // so they came from another consumer.
         log.consumers.delete(clientKey);
         const consumer = this.#logs.link(log, clientKey, groupId);
         if (consumer) resume(consumer, toOffset(entry["committedOffset"]));

@@ -41,7 +41,7 @@ const MAX_PRODUCERS_PER_PARTITION = 16;
 /** What a Produce request has for one partition. */
 interface SentBatch {
   readonly records: number;
-  /** The lowest offset that it can receive. */
+  /** The lowest base offset that the broker can assign, unless the log was truncated. */
   readonly minOffset: number;
 }
 
@@ -103,7 +103,7 @@ export class OffsetTracker {
     return this.#logs.takeChanges();
   }
 
-  /** After a frame that could not be read, a jump in a position may be no more than that frame. */
+  /** Notes that a frame could not be read, so that the next change of position is not a jump. */
   interrupt(connection: Connection): void {
     const stream = this.#streams.get(connection);
     if (stream) stream.isInterrupted = true;
@@ -231,7 +231,8 @@ export class OffsetTracker {
     const { cursor, position } = consumer;
     const from = cursor?.stream.isInterrupted ? undefined : position;
     const isSameStream = cursor?.stream === stream;
-    // One consumer returns to an earlier connection where it left off, as after reading a follower.
+    // A client that returns to its previous connection at another offset is several consumers. A
+    // single one continues where it left off, as it does after reading from a follower.
     if (!isSameStream && consumer.previousStream === stream && from !== to) markShared(consumer);
     if (!isSameStream) consumer.previousStream = cursor?.stream;
     consumer.cursor = { offset: to, stream };
@@ -275,7 +276,7 @@ export class OffsetTracker {
     for (const [log, entry] of this.#logs.listSuccesses(response)) {
       const [sent, offset] = [batches?.get(log), toOffset(entry["baseOffset"])];
       if (!sent || offset === undefined) continue;
-      // Batches that were in flight together all show the same truncation.
+      // Report a truncation only once, although all the batches that were in flight show it.
       if (offset < sent.minOffset && sent.minOffset <= log.endOffset!) {
         this.#truncate(log, offset);
       }
@@ -287,7 +288,10 @@ export class OffsetTracker {
     }
   }
 
-  /** After a change of leader, a consumer asks where the epoch of its last record ends (KIP-320). */
+  /**
+   * Detects a truncation in an OffsetForLeaderEpoch response. After a leader change, a consumer
+   * requests the end offset of its last record's leader epoch (KIP-320).
+   */
   #addEpochEnds(response: Response): void {
     for (const [log, entry] of this.#logs.listSuccesses(response)) {
       const end = toOffset(entry["endOffset"]) ?? Infinity;

@@ -24,13 +24,13 @@ export interface Log extends PartitionLog {
 export interface Consumer extends Progress {
   log: Log;
   mergedInto?: Consumer;
-  /** The offset of its latest Fetch request, and that request's connection. */
+  /** The offset of the consumer's latest Fetch request, and that request's connection. */
   cursor?: { readonly offset: number; readonly stream: Stream } | undefined;
-  /** The connection that it fetched on before that one. */
+  /** The connection that the consumer fetched on before that of `cursor`. */
   previousStream?: Stream | undefined;
   /** Why the next fetch may start somewhere else. */
   nextCause?: SeekCause | undefined;
-  /** The result of its latest ListOffsets request. */
+  /** The result of the consumer's latest ListOffsets request. */
   listed?: number | undefined;
 }
 
@@ -127,7 +127,7 @@ export class PartitionLogs {
     }
   }
 
-  /** A topic that is created again starts at offset 0, and its groups have no offsets. */
+  /** Forgets a deleted topic. If it is created again, it starts at offset 0 without commits. */
   removeTopic(topic: string): void {
     for (const log of this.list(topic)) log.isRemoved = true;
     this.#topics.delete(topic);
@@ -201,7 +201,7 @@ export class PartitionLogs {
   }
 }
 
-/** Drops the position of a consumer whose fetches turned out to come from several. */
+/** Drops the position of a consumer whose fetches turned out to come from several consumers. */
 export function markShared(consumer: Consumer): void {
   consumer.isShared = true;
   delete consumer.position;

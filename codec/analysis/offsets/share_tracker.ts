@@ -17,7 +17,10 @@ import type { Connection, Request } from "../traffic/evidence.ts";
 import type { Members } from "../traffic/members.ts";
 import { type Consumer, type Log, type PartitionLogs, toOffset } from "./partition_logs.ts";
 
-/** A gap has no record to process, and a renewal only extends a lock. */
+/**
+ * The action for each acknowledge type. A gap has no record to process, so it counts as accepted. A
+ * renewal is left out, because it only extends a lock.
+ */
 const ACTIONS: Readonly<Record<number, Acknowledgement["action"]>> = {
   [AcknowledgeType.GAP]: "accepted",
   [AcknowledgeType.ACCEPT]: "accepted",
@@ -83,7 +86,7 @@ export class ShareTracker {
     }
   }
 
-  /** A frame that could not be read may have removed partitions from the session. */
+  /** Forgets a connection's share session after an unreadable frame, which may have changed it. */
   interrupt(connection: Connection): void {
     this.#sessions.delete(connection);
   }

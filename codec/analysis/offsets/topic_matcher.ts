@@ -11,7 +11,7 @@ import type { PartitionLog } from "./types.ts";
 
 const MAX_IDS_PER_PARTITION = 50;
 const MAX_BATCHES = 1_000;
-/** By then, each connection of a client has probably shown the IDs that it fetches. */
+/** A client's commits count after it has fetched for this long, and so has shown its topic IDs. */
 const MIN_FETCH_SECONDS = 1;
 
 /** How strong a sign is. A consumer that is behind may commit any offset before the end. */

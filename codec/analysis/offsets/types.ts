@@ -26,29 +26,29 @@ export interface PartitionLog {
 /** How far one group, or one client without a group, has read one partition. */
 export interface Progress {
   readonly log: PartitionLog;
-  /** The group for which its client has requested or committed the partition's offset. */
+  /** The group for which the client has requested or committed the partition's offset. */
   readonly group: string | undefined;
   /** The client that last fetched or committed as a consumer. Absent if only tools were seen. */
   client?: ConsumerClient;
-  /** Whether it is fetched on one connection with a partition that has a `group`. */
+  /** Whether the partition is fetched on the same connection as one that has a `group`. */
   hasGroupConnection?: boolean;
   /** The progress that replaced this one, when its group or the name of its topic became known. */
   mergedInto?: Progress;
-  /** The lowest offset that it fetched. A group's lag counts from here until it has committed. */
+  /** The lowest offset that was fetched. A group's lag counts from here until it has committed. */
   firstOffset?: number;
-  /** The offset after the last batch that it received, or else the one that it requested. */
+  /** The offset after the last batch that the consumer received, or else its fetch offset. */
   position?: number;
-  /** The offset after the last received record that is neither a marker nor aborted. */
+  /** The offset after the last received record that is neither a control record nor aborted. */
   recordsEnd?: number;
-  /** For a share group, the offset after the highest that it has accepted or rejected. */
+  /** The committed offset. For a share group, the one after the highest accepted or rejected. */
   committed?: number | undefined;
   /** Whether the offset was committed in a transaction, which may still be aborted. */
   isCommitProvisional?: boolean;
-  /** Whether it fetches with `isolation.level=read_committed`. */
+  /** Whether the consumer fetches with `isolation.level=read_committed`. */
   readsCommitted?: boolean;
   /** For a share group, the latest ShareFetch response that reached the end of its partitions. */
   shareSession?: Moment;
-  /** Whether several consumers fetch with one client ID on one host, so that it has no position. */
+  /** Whether several consumers fetch with one client ID on one host, which leaves no `position`. */
   isShared?: boolean;
 }
 
@@ -77,7 +77,7 @@ export type OffsetChange =
     readonly from: number | undefined;
     readonly to: number;
     readonly cause: SeekCause;
-    /** Whether `to` is lower than all the offsets that it had fetched. */
+    /** Whether `to` is lower than all the offsets that the consumer had fetched. */
     readonly isBeforeFirst: boolean;
   }
   /** A commit succeeded. An external one comes from a client that does not consume, like a tool. */

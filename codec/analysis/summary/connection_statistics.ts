@@ -10,7 +10,7 @@ export class ConnectionStatistics {
   readonly #seen = new WeakSet<Connection>();
   readonly #withKafka = new WeakSet<Connection>();
 
-  /** Counts a change in the state of a connection, before the model has applied it. */
+  /** Counts a change in the state of a connection, before `Traffic` has applied it. */
   update(event: TcpConnectionEvent, connection: Connection | undefined): void {
     const { state, tls, protocol = "unknown" } = event;
     const protocols = this.#otherProtocols;

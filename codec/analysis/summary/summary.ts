@@ -32,7 +32,7 @@ import { TopicStatistics } from "./topic_statistics.ts";
 import { ApiStatistics, BrokerStatistics } from "./traffic_statistics.ts";
 import type { CaptureSummary } from "./types.ts";
 
-/** Kafka 4.4 has 368 combinations of API and version. */
+/** The limit on the entries in `apis`. Kafka 4.4 has 368 combinations of API and version. */
 const MAX_API_VERSIONS = 500;
 const MAX_BROKERS = 1_000;
 const MAX_CLIENTS = 10_000;
@@ -208,7 +208,7 @@ export class Summary {
   }
 
   #addResponse({ connection, event, request, body, errors }: Response): void {
-    // Unlike the model, the statistics also count the errors of a message that may be misread.
+    // Unlike `Traffic`, the statistics also count the errors of a message that may be misread.
     const all = body ? errors : findErrors(event);
     this.#addFrame(event, connection, all);
     if (request) this.#topics.completeProduce(request, all);
@@ -236,7 +236,7 @@ export class Summary {
     return false;
   }
 
-  /** A frame inside an Envelope has no `connection`, because it travels on the forwarding broker's. */
+  /** Counts a frame. One inside an Envelope has no `connection`, because a broker forwarded it. */
   #addFrame(
     frame: FrameEvent,
     connection: Connection | undefined,

@@ -45,7 +45,8 @@ export function formatFrame(
   const heading = text === "" ? columns : `${columns}  ${text}`;
   if (details === "none") return [heading];
   const lines = [heading, ...formatDetails(event, connection, settings)];
-  // Orphans and unknown APIs show their bytes only with all details.
+  // An orphan response or an unknown API shows its bytes, and this note, only with `details:
+  // "all"`.
   if (event.masked && (details === "all" || event.kind === "message" || event.failedAt)) {
     lines.push(`${DETAIL_INDENT}${describeMasking(event.masked)} Use --no-redact to show it.`);
   }

@@ -31,7 +31,7 @@ import {
 
 const MAX_ERROR_CODES = 3;
 const MAX_NAMES = 3;
-/** Longer than any message of a Kafka broker, apart from those that quote their input. */
+/** The limit on an error message. A broker exceeds it only if it quotes its input. */
 const MAX_ERROR_MESSAGE_LENGTH = 1_000;
 
 /** The fields that `describeSubject` and `describeProblems` print. */

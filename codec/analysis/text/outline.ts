@@ -56,7 +56,7 @@ interface Field {
 
 /** The minimum width of a list in characters, even if the line is full. */
 const MIN_LIST_WIDTH = 90;
-/** Operators compare advertised addresses, so this fits those of a small cluster. */
+/** The minimum width of a broker list. It fits the advertised addresses of a small cluster. */
 const MIN_BROKER_LIST_WIDTH = 200;
 /** By how many characters a line may exceed its width before even key fields are left out. */
 const MAX_OVERFLOW = 400;
@@ -209,7 +209,8 @@ class Outline {
       const item = items[i++]!;
       const label = findLabel(item);
       const details = this.#formatDetails(item, label?.fields, width - text.length);
-      // The list of errors already names it.
+      // Skip an item that has nothing to show. If it has failed, the list of errors already names
+      // it.
       if (details === "" && (item.struct.errorCode || label === undefined)) continue;
 
       let entry = label?.text ?? "";

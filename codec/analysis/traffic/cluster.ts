@@ -34,9 +34,9 @@ export interface Listener {
   readonly port: number;
   /** The IP addresses of the host. Empty for a name that needs a DNS lookup. */
   readonly addresses: readonly string[];
-  /** The first response that advertised it. */
+  /** The first response that advertised this address. */
   readonly advertised: Required<Moment>;
-  /** Whether a response directed a client to it, as a leader or coordinator. */
+  /** Whether a response directed a client to this broker, as a leader or coordinator. */
   isNeeded?: boolean;
 }
 
@@ -50,12 +50,12 @@ export interface Partition {
   replicas: readonly number[];
   /** The in-sync replicas. */
   isr: readonly number[];
-  /** The replicas that are offline, and those among them whose whole broker is. */
+  /** The offline replicas, and those among them whose whole broker is offline. */
   offlineReplicas: readonly number[];
   offlineBrokers: readonly number[];
-  /** The time of the latest Metadata response that listed it. */
+  /** The time of the latest Metadata response that listed the partition. */
   listedAt: number;
-  /** The Metadata responses since it last had a leader and all its replicas in sync. */
+  /** The Metadata responses since the partition last had a leader and all its replicas in sync. */
   degraded?: Evidence | undefined;
   /** The Metadata responses in which a replica had dropped out of its ISR, by node ID. */
   shrinks?: Map<number, Evidence>;
@@ -64,7 +64,7 @@ export interface Partition {
 /** A Metadata response that no longer listed a broker, which means that it was fenced. */
 interface Removal extends Moment {
   readonly nodeId: number;
-  /** The time of the last response that listed it. */
+  /** The time of the last response that listed the broker. */
   readonly lastListed: number;
 }
 
@@ -241,7 +241,7 @@ export class ObservedCluster {
       known.set(index, { topic, name: `${topic}-${index}`, ...state });
     }
     const partition = known.get(index);
-    // Another broker may still have older metadata.
+    // Ignore an older leader epoch, which comes from a broker with stale metadata.
     if (partition === undefined || (epoch >= 0 && epoch < partition.epoch)) return;
     if (partition.leader !== leader) {
       const change = { ...moment, partition: partition.name, from: partition.leader, to: leader };

@@ -328,7 +328,7 @@ function toClientKey(host: string, clientId: string): string {
   return `client ${host} ${clientId}`;
 }
 
-/** Returns whether a port is typical of HTTPS or a system service, and so unlikely to be Kafka's. */
+/** Returns whether a port is typical of HTTPS or a system service, and not of Kafka. */
 function isWebPort(port: number): boolean {
   return port < 1_024 || port % 1_000 === 443;
 }

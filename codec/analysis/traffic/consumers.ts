@@ -14,7 +14,7 @@ import type { Traffic } from "./traffic.ts";
 
 /** A group of any type, or the clients with one ID that fetch without a known group. */
 export interface ObservedConsumer {
-  /** Such as `group billing` or `client reader`, escaped. */
+  /** The escaped name, such as `group billing` or `client reader`. */
   readonly name: string;
   readonly groupId: string | undefined;
   readonly members: readonly Activity[];
@@ -25,7 +25,7 @@ export interface ObservedConsumer {
   readonly rejectedCommits: Evidence;
 }
 
-/** Returns the consumers in the traffic so far. A tool that only reads or sets offsets is none. */
+/** Returns the consumers in the traffic so far, without tools that only read or set offsets. */
 export function listConsumers({ offsets, members }: Traffic): ObservedConsumer[] {
   const partitions = groupBy(offsets.listProgress().filter(({ client }) => client), formatConsumer);
   const activities = groupBy(members.list(), ({ group }) => `group ${group}`);

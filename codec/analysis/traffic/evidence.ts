@@ -20,10 +20,10 @@ export interface Server {
   readonly endpoint: TcpEndpoint | undefined;
   /** For each client address, whether it sent more than the requests for bootstrapping. */
   readonly hosts: Map<string, boolean>;
-  /** Whether a Kafka message to or from it was readable, and whether it has used TLS. */
+  /** Whether the server had a readable Kafka message, and whether it has used TLS. */
   hasKafka?: boolean;
   hasTls?: boolean;
-  /** Whether it has served a client that did not log in. */
+  /** Whether the server has served a client that did not log in. */
   servesWithoutSasl?: boolean;
   /** The versions in its latest ApiVersions response, by API key. */
   versions?: ReadonlyMap<number, VersionRange>;
@@ -42,15 +42,17 @@ export interface Server {
 
 /** A period in which a server sent no response on any connection. */
 export interface Silence {
-  /** The last response before it. Absent for the time before the server's first response. */
+  /**
+   * The last response before the silence. Absent for the time before the server's first response.
+   */
   readonly after?: Moment;
-  /** The response that ended it, and when that response's connection was opened. */
+  /** The response that ended the silence, and when that response's connection was opened. */
   until?: Moment;
   reconnectedAt?: number;
   /** The attempts to connect that failed, and the connections that the server closed. */
   failures?: FailedAttempts;
   closures?: Evidence;
-  /** Whether a response was long overdue on one of those, as it is if a frozen broker is killed. */
+  /** Whether a closed connection had a long overdue response, as when a frozen broker is killed. */
   wasOverdue?: boolean;
 }
 
@@ -63,7 +65,9 @@ export interface Connection {
   /** Whether the connection was opened before the capture started. */
   readonly isMidstream: boolean;
   readonly openedAt: number;
-  /** The latest client ID, and for texts that ID escaped, or else the client's address. */
+  /**
+   * The latest client ID. `client` is that ID escaped for display, or else the client's address.
+   */
   clientId: string;
   client: string;
   /** Identifies the client by its host and ID. It is kept because most messages look it up. */
@@ -104,9 +108,11 @@ export interface Request extends Required<Moment> {
   /** Whether Kafka 4.0 removed this version. */
   readonly isRemoved: boolean;
   readonly bytes: number;
-  /** How much is kept while it is pending, here and by the trackers. */
+  /**
+   * How many entries the pending request counts as in the memory limit, with the trackers' data.
+   */
   readonly entries: number;
-  /** The seconds for which the connection had been idle before it. */
+  /** The seconds for which the connection had been idle before the request. */
   readonly idle: number;
   /** Whether the request must go to this particular broker. Metadata, for example, need not. */
   readonly isWork: boolean;
@@ -141,7 +147,7 @@ export class Evidence {
   count = 0;
   start: number = Infinity;
   end: number = -Infinity;
-  /** The first connections on which it occurred, and the clients of all of them. */
+  /** The first connections with an occurrence, and the clients of all occurrences. */
   readonly connections: Set<Connection> = new Set();
   readonly clients: Names = new Names();
   readonly #events: number[] = [];

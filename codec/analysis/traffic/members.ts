@@ -29,7 +29,7 @@ const HEARTBEAT_APIS: ReadonlySet<number | undefined> = new Set([
   ApiKey.StreamsGroupHeartbeat,
 ]);
 
-/** A share consumer's acknowledgements are not counted, because a fetch can carry them. */
+/** The APIs that commit offsets. A share consumer's acknowledgements do not count as commits. */
 export const COMMIT_APIS: ReadonlySet<number | undefined> = new Set([
   ApiKey.OffsetCommit,
   ApiKey.TxnOffsetCommit,
@@ -46,12 +46,12 @@ export interface GroupActivity {
 
 /** One client ID on one host. A Fetch request names no group, so only this links it to a group. */
 export interface ConsumerClient {
-  /** Identifies it among the clients. */
+  /** The key that identifies the client by its host and client ID. */
   readonly key: string;
   readonly clientId: string;
-  /** Its group, or `null` if it has several. */
+  /** The client's group, or `null` if it has several. */
   group?: GroupActivity | null;
-  /** Its Fetch and ShareFetch requests. */
+  /** The client's Fetch and ShareFetch requests. */
   readonly fetches: Evidence;
   /** The connections on which it fetches, without those that either side has closed. */
   readonly fetchConnections: Set<Connection>;
@@ -69,7 +69,7 @@ export interface Activity {
   readonly group: string;
   readonly hasId: boolean;
   readonly client: ConsumerClient;
-  /** The topics that it subscribes to, escaped and sorted, if they were seen and are few. */
+  /** The member's subscribed topics, escaped and sorted, if they were seen and are few. */
   topics?: readonly string[];
   /** The assignors that it offered in its latest JoinGroup request. */
   assignors?: Names;
@@ -79,7 +79,9 @@ export interface Activity {
   readonly heartbeats: Evidence;
   /** The time of its latest request to join. */
   joinedAt?: number;
-  /** When its session last started again: at a request, or at the response that it waited for. */
+  /**
+   * When the member's session was last renewed: by a request, or by a response that it waited for.
+   */
   renewedAt?: number;
   /** Whether the coordinator is holding its latest request until the other members have joined. */
   isWaiting?: boolean;
@@ -90,8 +92,9 @@ export interface Activity {
   /** Whether it has left the group. With KIP-848, it can come back with the same ID. */
   hasLeft?: boolean;
   /**
-   * Whether it left because it exceeded `max.poll.interval.ms`. The sign is that the same connection
-   * then has a commit, or a new join if the member had stayed for at least that interval.
+   * Whether the member left because it exceeded `max.poll.interval.ms`. The sign is that the same
+   * connection then has a commit, or a new join if the member had stayed for at least that
+   * interval.
    */
   hasOverrun?: boolean;
 }
@@ -167,7 +170,8 @@ export class Members {
     if (typeof groupId !== "string" || typeof memberId !== "string" || event.masked) return;
     const group = this.#getGroup(limitName(groupId));
     if (COMMIT_APIS.has(apiKey)) this.#commits.set(request, group);
-    // This request comes from a producer, and shows neither where the member is nor that it is alive.
+    // TxnOffsetCommit comes from a producer, so it shows neither the member's host nor that it is
+    // alive.
     if (apiKey === ApiKey.TxnOffsetCommit) return;
     const client = this.getClient(connection);
     client.group = client.group === undefined || client.group === group ? group : null;

@@ -12,9 +12,9 @@ import { Table } from "./evidence.ts";
 
 const MAX_IDS = 20_000;
 const MAX_PAIRS = 2_500;
-/** The score that a pair needs. */
+/** The score that a pair of a topic ID and a name needs to be accepted. */
 const MIN_SCORE = 2;
-/** By how much it must be ahead of every other pair with its ID or name. */
+/** By how much a pair's score must exceed that of every other pair with its ID or name. */
 const MIN_LEAD = 5;
 
 /** The ID and the name of one topic. */
@@ -91,7 +91,7 @@ export class TopicIds {
 
   /** Accepts the pairs for which the signs so far are sufficient, and returns them. */
   infer(): TopicIdentity[] {
-    // A pair that was not kept may be the right one.
+    // Infer nothing once the table is full, because a pair that was not kept may be the right one.
     if (this.#scores.size >= MAX_PAIRS) return [];
     const possible = [...this.#scores.values()].filter(({ score }) => score > 0);
     const claims = [...groupBy(possible, ({ name }) => name).values()].flatMap(findClearBest);

@@ -21,12 +21,16 @@ export type TrafficSource = Pick<CaptureReading, "observe" | "statistics">;
 export interface TrafficObserver {
   /** Receives every event, before the model and the other methods do. */
   onEvent?(event: CaptureEvent, time: number, connection: Connection | undefined): void;
-  /** Forwarded requests (KIP-590) are left out, because they duplicate those of the client. */
+  /**
+   * Receives each request, except forwarded ones (KIP-590), which duplicate those of the client.
+   */
   onRequest?(connection: Connection, request: Request, event: FrameEvent): void;
   onResponse?(connection: Connection, response: Response): void;
   /** Receives what a request or response shows about a partition's offsets. */
   onOffsets?(change: OffsetChange, moment: Required<Moment>): void;
-  /** The requests without a response are still in `connection.pending`. */
+  /**
+   * Receives the end of a connection. Its unanswered requests are still in `connection.pending`.
+   */
   onClose?(connection: Connection, closure: Closure): void;
 }
 

@@ -70,7 +70,9 @@ export class BrokerPorts {
     return isCommonBrokerPort(endpoint.port) ? BrokerHint.COMMON_PORT : BrokerHint.NONE;
   }
 
-  /** Without the SYN or any data, the server is the side with a broker's port or the lower port. */
+  /**
+   * Guesses the client without a SYN or data: the server has a broker's port, or the lower port.
+   */
   guessClientSide(first = 0, second = 0): Side {
     if (this.#has(first) !== this.#has(second)) return this.#has(first) ? 1 : 0;
     return first < second ? 1 : 0;

@@ -48,7 +48,7 @@ interface EarlyResponse {
 
 /** The largest difference between the correlation IDs of consecutive frames that is plausible. */
 const MAX_CORRELATION_ID_STEP = 9_999;
-/** Kafka 4.4 has 368 combinations of API and version. */
+/** The limit on `#missingResponses`. Kafka 4.4 has 368 combinations of API and version. */
 const MAX_MISSING_VERSIONS = 500;
 
 export class Conversation {
@@ -302,7 +302,8 @@ export class Conversation {
     const elapsedMs = elapsedMsIfKnown(request.t, frame.t);
     // An early response can still have the later timestamp, if reassembly delayed its request.
     const latencyMs = isEarly && (elapsedMs ?? 0) < 0 ? undefined : elapsedMs;
-    // A broker responds in order, so any other response shows that frames were lost.
+    // The pairing is certain only for the next request in order. A broker responds in order, so a
+    // response to any other request shows that frames were lost.
     const isCertain = request.ordinal === this.#lastCompleted + 1 && request.expectsResponse &&
       request.ordinal > this.#lastBeforeLoss && !request.hasRival;
     const pairing = isEarly ? "late-pair" : isCertain ? "certain" : "uncertain";

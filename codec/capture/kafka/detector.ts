@@ -187,7 +187,9 @@ export class ProtocolDetector {
     return undefined;
   }
 
-  /** With the SYN captured, the client is known and its first bytes must be a request. */
+  /**
+   * Detects the protocol if the SYN was captured. The client's first bytes must then be a request.
+   */
   #detectFromStart(
     client: Side,
     hints: DetectionHints,
@@ -264,7 +266,7 @@ export class ProtocolDetector {
     return walk.requests.some(hasClientId) || this.#prefixes[server].hasResponseTo(walk.requests);
   }
 
-  /** Without the SYN, both sides are scored and the better one is the client. */
+  /** Detects the protocol without the SYN. The side with the better score is the client. */
   #detectMidstream(hints: DetectionHints, mustDecide: boolean): Detection | undefined {
     const first = this.#scoreAsClient(0, hints, mustDecide);
     const second = this.#scoreAsClient(1, hints, mustDecide);
@@ -420,8 +422,9 @@ class StreamPrefix {
 }
 
 /**
- * Returns whether it settles the matter that one side starts like HTTP or SSH. It does not for a
- * server, whose client may still be a Kafka client, nor for what may be the value of a record.
+ * Returns whether a side that starts like HTTP or SSH proves that the connection is not Kafka. A
+ * server does not, because its client may still be a Kafka client. Nor do bytes that may be the
+ * value of a record.
  */
 function isConclusive(side: Side, { opener, broker }: DetectionHints): boolean {
   return opener === undefined ? Math.max(...broker) === BrokerHint.NONE : side === opener;

@@ -159,7 +159,7 @@ export class FrameDecoder {
     return this.#describeUnknown(frame, "response", hasHeader ? "orphan" : "short-header");
   }
 
-  /** A broker rejects a newer ApiVersions request with a version 0 response (KIP-511). */
+  /** Returns whether a broker rejected a newer ApiVersions request with a v0 response (KIP-511). */
   #isApiVersionsFallback(body: Uint8Array): boolean {
     if (body.length < 2 || (body[0]! << 8 | body[1]!) !== ErrorCode.UNSUPPORTED_VERSION) {
       return false;

@@ -299,7 +299,10 @@ export class KafkaTracker {
     return this.#add(number, { endpoints, opener, midstream, isKafka: false, t });
   }
 
-  /** An explicit direction implies that the connection carries Kafka, so detection is skipped. */
+  /**
+   * Returns a connection, adding it if it is new. A named direction implies Kafka, without
+   * detection.
+   */
   #findOrAdd(number: number, direction: Direction | Side): TrackedConnection {
     return this.#connections.get(number) ??
       (typeof direction === "string"

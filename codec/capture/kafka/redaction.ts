@@ -75,8 +75,8 @@ function isBinary(text: string): boolean {
 }
 
 /**
- * A string that contains NUL was probably read with a wrong length. Nearly every size prefix, header
- * and PLAIN token contains NUL, and real names do not.
+ * Returns whether a string contains NUL, and so was probably read with a wrong length. Nearly every
+ * size prefix, header and PLAIN token contains NUL, and real names do not.
  */
 function hasNul(text: string): boolean {
   return text.includes("\0");
@@ -130,7 +130,10 @@ export function chooseMasking(decoding: Decoding): Masking {
   return hasTextInNumbers(decoding) ? "body" : "text";
 }
 
-/** This runs for every message, so it allocates nothing and makes no call for a number. */
+/**
+ * Returns whether any string in a value matches. It runs for every message, so it allocates nothing
+ * and makes no call for a number.
+ */
 function hasString(value: unknown, matches: (text: string) => boolean): boolean {
   if (typeof value === "string") return matches(value);
   if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return false;

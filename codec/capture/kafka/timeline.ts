@@ -8,7 +8,7 @@ import type { Draft, EventQueue, Slot } from "./event_queue.ts";
 
 /** The maximum number of delayed events. Above it, the waiting ends and they are emitted. */
 const MAX_DELAYED_EVENTS = 10_000;
-/** The same for the size of their frames, which take several times as much memory when decoded. */
+/** The maximum size of the delayed frames, which take several times as much memory when decoded. */
 const MAX_DELAYED_BYTES = 16_777_216;
 
 /** A connection with responses whose requests may still arrive. */

@@ -75,7 +75,7 @@ export class SegmentReader {
     return undefined;
   }
 
-  /** TCP avoids fragmentation. If a path does fragment it, the stream gets a gap. */
+  /** Skips an IP fragment. TCP avoids fragmentation, but if it happens, the stream gets a gap. */
   #skipFragment(): Fault | undefined {
     const { protocol } = this.#cursor;
     const mayHaveTcp = protocol === UDP

@@ -7,7 +7,7 @@ import { elapsedMsIfKnown } from "../time.ts";
 const MIN_UNANSWERED_MS = 1_000;
 /** A segment that is repeated sooner may have been captured twice, and not retransmitted. */
 export const MIN_RETRANSMISSION_MS = 100;
-/** The longest initial timeout in use, 3 s, and a margin. */
+/** The margin for a retransmitted SYN: the longest initial timeout in use, 3 s, and 1 s more. */
 const RETRANSMISSION_MARGIN_MS = 4_000;
 
 /** A connection of which only the SYN has been seen. */

@@ -23,7 +23,7 @@ interface Entry {
 
 /** The out-of-order spans of a stream, sorted and without overlaps. */
 export class ReorderBuffer {
-  /** `limits.pendingSegments` keeps it short. */
+  /** The buffered spans. `limits.pendingSegments` keeps the list short. */
   readonly #list: Entry[] = [];
   /** A lower bound for the arrival times of the buffered spans. */
   #since: CaptureTime | undefined;

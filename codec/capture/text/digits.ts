@@ -72,7 +72,7 @@ export function readHex(lines: readonly Line[]): ParsedText {
   };
 }
 
-/** Anything shorter could be an ordinary word. */
+/** The shortest text that is read as base64. Anything shorter could be an ordinary word. */
 const MIN_BASE64_LENGTH = 12;
 /** With fewer letters from g to z than this, the text is probably hexadecimal with a typo. */
 const MIN_NON_HEX_SHARE = 1 / 16;

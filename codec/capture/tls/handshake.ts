@@ -127,7 +127,7 @@ function identifyTicket(ticket: Uint8Array): Uint8Array {
   return copy(ticket.subarray(-TICKET_ID_BYTES));
 }
 
-/** Unlike `slice`, this also copies a Node.js `Buffer`. */
+/** Copies bytes. Unlike `slice`, this also copies a Node.js `Buffer`. */
 function copy(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(bytes);
 }

@@ -235,7 +235,8 @@ export class ConfigStore {
     const getString = (name: string) => {
       const definition = getDefinitions(resourceType).get(name);
       if (!definition) throw new RangeError(`Unknown config "${name}".`);
-      // A request can store a config of the authorizer, but that reads only `server.properties`.
+      // Ignore dynamic values of an authorizer config: the authorizer reads only
+      // `server.properties`.
       const applies = (it: ConfigSynonym) =>
         it.name === name &&
         (definition.kind !== "plugin" || it.source >= ConfigSource.STATIC_BROKER_CONFIG);

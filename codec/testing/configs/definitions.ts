@@ -19,7 +19,9 @@ export interface ConfigDefinition {
   readonly defaultValue: string | null;
   /** The broker config that supplies the default of a topic or group config. */
   readonly brokerName: string | undefined;
-  /** Set if the fake lacks the config: to the option that takes its place, or the empty string. */
+  /**
+   * Set if the fake does not implement the config. It names the option to use instead, or is `""`.
+   */
   readonly replacement: string | undefined;
   /** A request cannot alter a `readOnly` or `plugin` config. */
   readonly kind: "dynamic" | "readOnly" | "throttle" | "plugin";

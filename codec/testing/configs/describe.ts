@@ -52,7 +52,9 @@ export function describeConfigs(
   });
 }
 
-/** The broker with the empty name has only the dynamic configs that apply to all brokers. */
+/**
+ * Returns a broker's configs. The name `""` has only the dynamic configs that all brokers share.
+ */
 function describeBroker(store: ConfigStore, brokerName: string, node: FakeNode) {
   const { nodeId, rack, pod } = node;
   const listener = `PLAINTEXT://${formatAddress(node)}`;
@@ -74,7 +76,7 @@ function describeBroker(store: ConfigStore, brokerName: string, node: FakeNode) 
     for (const source of [store.getDynamic(BROKER, brokerName), store.getStatic(nodeId)]) {
       for (const name of source.keys()) names.add(name);
     }
-    // The config is from KIP-1095. A broker without a pod responds as Kafka 4.4 does.
+    // `broker.pod` is from KIP-1095. A broker without a pod omits it, as Kafka 4.4 does.
     if (pod === null) names.delete("broker.pod");
   }
   return [...names].map((name) => {
@@ -106,7 +108,10 @@ function describeBroker(store: ConfigStore, brokerName: string, node: FakeNode) 
   });
 }
 
-/** Kafka starts at the first value of the config itself, and so can omit a fallback that applies. */
+/**
+ * Returns the synonyms of a broker config from the first value under its own name on. As in Kafka,
+ * that can omit a fallback that applies.
+ */
 function listSynonyms(store: ConfigStore, name: string, nodeId?: number): ConfigSynonym[] {
   const synonyms = store.getBrokerSynonyms(name, nodeId);
   const start = synonyms.findIndex((synonym) => synonym.name === name);

@@ -42,7 +42,7 @@ export function createLeaveRecords(
   return [...isrChanges, ...elrChanges];
 }
 
-/** Returns the records that make a broker lead eligible offline partitions and rejoin the ISRs. */
+/** Returns the records that elect a returning broker where it may lead, and add it to the ISRs. */
 export function createRejoinRecords(state: ControllerState, brokerId: number): Uint8Array[] {
   function elect(partition: FakePartition, topic: string) {
     if (partition.leaderId >= 0) return undefined;

@@ -119,7 +119,7 @@ export function encodePartitionRecords(
   });
 }
 
-/** The controller can choose the directory of a new replica only if the broker has exactly one. */
+/** Returns the log directory of a new replica. It is assigned only if the broker has just one. */
 export function getDefaultDirectory(registration: Registration | undefined): string {
   if (!registration || registration.logDirs.length > 1) return UNASSIGNED_DIRECTORY;
   return registration.logDirs[0] ?? MIGRATING_DIRECTORY;

@@ -84,6 +84,6 @@ export function refersTo(
     if (isForAllTopics) return (target.groupId ?? scope.groupId) === scope.groupId;
     return Object.values(item).some((it) => Array.isArray(it) && it.some((i) => visit(i, scope)));
   };
-  // Metadata requests all the partitions of a topic.
+  // A Metadata request for a topic refers to all its partitions.
   return visit(body, apiName === "Metadata" ? { partition: target.partition! } : {});
 }

@@ -13,7 +13,7 @@ import { enterScope, type FaultTarget, isInScope } from "./fault_target.ts";
 
 type PartialError = FaultTarget & { readonly errorCode: number };
 
-/** AddPartitionsToTxn has its own name for the field. */
+/** The names of the error code field. AddPartitionsToTxn has its own. */
 const ERROR_CODE_FIELDS = ["errorCode", "partitionErrorCode"];
 /** The errors that OffsetFetch reports for a partition. It reports the others for the group. */
 const OFFSET_FETCH_PARTITION_ERRORS: readonly number[] = [
@@ -28,7 +28,7 @@ const FETCH_SESSION_ERRORS: readonly number[] = [
   ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR,
   ErrorCode.INVALID_FETCH_SESSION_EPOCH,
 ];
-/** The values that the results next to an error code have. */
+/** The values that the other fields of a result have when it has an error code. */
 const EMPTY_RESULTS = Object.entries({
   partitions: [],
   leaderId: -1,
@@ -65,7 +65,7 @@ export function createErrorResponse<R extends { apiName: string; body: unknown }
     return { throttleTimeMs: 0, errorCode, responses: [], nodeEndpoints: [] } as T;
   }
   if (request.apiName === "DescribeTopicPartitions") {
-    // A request for all topics would otherwise succeed with an empty list.
+    // Use the real cluster. In an empty one, a request for all topics has no error code to replace.
     return replaceErrorCodes(handle(request, cluster), errorCode);
   }
   if (isOffsetFetchPartitionError(request.apiName, errorCode)) {

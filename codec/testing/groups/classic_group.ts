@@ -299,7 +299,7 @@ export class ClassicGroup {
     }
     this.#stored = this.#copy();
     const response = this.#createJoinResponse(memberId);
-    // An older client would compute a new assignment if it knew that it is the leader.
+    // An older client would compute a new assignment as the leader, so it gets the old leader ID.
     return caller.apiVersion >= FIRST_SKIP_ASSIGNMENT_VERSION
       ? { response: { ...response, skipAssignment: memberId === this.#leaderId } }
       : { response: { ...response, leader, members: [] } };

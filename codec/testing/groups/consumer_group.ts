@@ -157,7 +157,8 @@ export class ConsumerGroup extends ModernGroup {
     this.#updateTargets(caller);
     const hasChanged = this.#reconcile(member, owned, caller.nowMs);
 
-    // A client sends every field after an error, when it may have missed an assignment.
+    // Resend the assignment if the request has every field. A client sends such a request after an
+    // error, when it may have missed an assignment.
     const isFullRequest = request.rebalanceTimeoutMs !== -1 && owned !== undefined &&
       (subscribedTopicNames ?? subscribedTopicRegex) !== null;
     return this.createResponse(member, caller, hasChanged || isFullRequest);
@@ -279,7 +280,7 @@ export class ConsumerGroup extends ModernGroup {
     return findMostCommon(names) ?? configs.getList("group.consumer.assignors")[0]!;
   }
 
-  /** Checks the sender of a SyncGroup or Heartbeat request. Has `member` on success. */
+  /** Checks the sender of a SyncGroup or Heartbeat request. The result has `member` on success. */
   #findClassicMember(request: Identity & { generationId: number }) {
     const member = findMember(this.membersById, request);
     const errorCode = validateMember(member, request.memberId);
@@ -318,7 +319,7 @@ export class ConsumerGroup extends ModernGroup {
 
   #validateEpoch(epoch: number, member?: Member, owned?: PartitionKey[]) {
     if (!member || epoch <= MemberEpoch.JOIN_GROUP || epoch === member.epoch) return undefined;
-    // The response that raised the member's epoch may have been lost.
+    // Accept the previous epoch, because the response that raised the epoch may have been lost.
     const isRetry = epoch === member.previousEpoch && epoch < member.epoch;
     if (isRetry && owned?.every((key) => member.assigned.has(key))) return undefined;
     return this.createFencedError(epoch, member);

@@ -58,7 +58,7 @@ export interface Committer extends Identity {
 /** The protocol type of groups whose members are consumers, as opposed to Connect workers. */
 export const CONSUMER_PROTOCOL_TYPE = "consumer";
 
-/** Kafka's groups are unlimited by default, but here every request scans the members. */
+/** The limit on members. Kafka has none by default, but here every request scans the members. */
 const MAX_GROUP_SIZE = 1000;
 
 /** The approximate memory for an object or a map entry, apart from its strings and bytes. */

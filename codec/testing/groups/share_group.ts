@@ -82,12 +82,15 @@ export class ShareGroup extends ModernGroup {
       if (capacityError || epoch === MemberEpoch.JOIN_GROUP) return capacityError;
       return this.createUnknownMemberError(memberId, null);
     }
-    // The response that raised the member's epoch may have been lost.
+    // Accept the previous epoch, because the response that raised the epoch may have been lost.
     if (epoch <= 0 || epoch === member.epoch || epoch === member.previousEpoch) return undefined;
     return this.createFencedError(epoch, member);
   }
 
-  /** As in Kafka, one heartbeat creates the state of a new partition, and the next assigns it. */
+  /**
+   * Updates the target assignments. As in Kafka, one heartbeat creates the state of a new
+   * partition, and the next assigns it.
+   */
   #updateTargets(caller: Caller): void {
     const { cluster } = caller;
     for (const key of this.partitions.keys()) {
@@ -105,7 +108,7 @@ export class ShareGroup extends ModernGroup {
       }
       return { ...topic, partitions };
     });
-    // Kafka raises the epoch for both steps.
+    // Kafka raises the group epoch both when it creates a partition's state and when it assigns it.
     this.hasNewSubscription ||= this.#hasNewPartitions;
     this.assign(assignable, caller, new WorkBudget());
   }

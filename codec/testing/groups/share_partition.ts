@@ -44,7 +44,7 @@ type Limits = Pick<ShareFetchRequest, "maxRecords" | "batchSize" | "shareAcquire
 
 /** Whether `maxRecords` is rounded up to whole batches (KIP-1206). */
 const ShareAcquireMode = { BATCH_OPTIMIZED: 0, RECORD_LIMIT: 1 };
-/** The finished records that a partition remembers for `listDeliveries()`, at least. */
+/** The minimum number of finished records that a partition remembers for `listDeliveries()`. */
 const HISTORY_LENGTH = 50_000;
 const OUTCOMES = new Map<number, FakeDelivery["state"]>([
   [AcknowledgeType.GAP, "skipped"],
@@ -61,7 +61,7 @@ export class SharePartition {
   #startOffset = -1n;
   /** The leader that has the partition in memory. It loads the partition at the first fetch. */
   #leader: Pick<FakePartition, "leaderId" | "leaderEpoch"> | undefined;
-  /** What was last stored. Kafka stores the start offset just before it advances it. */
+  /** The state that was last stored. Kafka stores the start offset just before it advances it. */
   #stored: { startOffset: bigint; finishedCount: number } | undefined;
   #leaderEpoch = 0;
 
@@ -96,7 +96,8 @@ export class SharePartition {
     this.#checkLeader();
     this.#release(this.#acquired.filter(({ lock }) => lock!.deadlineMs <= nowMs));
     if (this.#freeLockCount > 0) return;
-    // No acknowledgement follows for records that a fetch has skipped, but they must stop counting.
+    // Move the start offset past finished records. Skipped records get no acknowledgement, and
+    // would otherwise keep counting as in flight.
     this.#moveStart(this.#records.find((it) => !isFinished(it))?.offset ?? this.#endOffset);
   }
 

@@ -5,7 +5,7 @@
 import { ENTRY_BYTES } from "./group.ts";
 import type { WorkBudget } from "./work_budget.ts";
 
-/** The limit of RE2. */
+/** RE2's limit on the count of a repetition such as `a{1000}`. */
 const MAX_REPEAT_COUNT = 1000;
 const MAX_PATTERN_LENGTH = 2000;
 const MAX_STATES = 10_000;

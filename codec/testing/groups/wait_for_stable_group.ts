@@ -22,7 +22,9 @@ export interface StableGroupOptions {
 const DEFAULT_TIMEOUT_MS = 4000;
 const MAX_LISTED = 10;
 
-/** Checks the group after every request. It applies no timeouts, which need the brokers' clock. */
+/**
+ * Checks the group after every request. It expires no members, because it lacks the brokers' clock.
+ */
 export async function waitForStableGroup(
   cluster: ClusterState,
   groupId: string,

@@ -1,4 +1,4 @@
-/** Takes well under a second. */
+/** The steps that one request may take. They last well under a second. */
 const MAX_STEPS = 10_000_000;
 const STEPS_PER_BYTE = 4;
 

@@ -16,7 +16,7 @@ import { type ApiHandler, defineHandler, type RequestContext } from "./handler.t
 
 /** Kafka's limit on the ACLs that one request deletes. */
 const MAX_DELETIONS = 10_000;
-/** The fake compares each filter with every ACL. */
+/** The limit on the filters in a DeleteAcls request, since each is compared with every ACL. */
 const MAX_FILTERS = 1000;
 const TOO_MANY_FILTERS = invalidRequest(`The fake cluster is limited to ${MAX_FILTERS} filters.`);
 const NO_AUTHORIZER = createError(ErrorCode.SECURITY_DISABLED, "No Authorizer is configured.");
@@ -181,7 +181,7 @@ function validateFilter(filter: Filter): ApiError | undefined {
   }
 }
 
-/** Kafka treats a request with the code 0 (UNKNOWN) as malformed. */
+/** Closes the connection, as Kafka does for an ACL with the code 0 (UNKNOWN) in any enum. */
 function closeConnection(context: RequestContext): null {
   context.close("An ACL has an unknown resource type, pattern type, operation or permission type");
   return null;

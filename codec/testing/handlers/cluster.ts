@@ -26,7 +26,10 @@ import { autoCreateTopic } from "./topics.ts";
 
 const SOFTWARE_NAME_PATTERN = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/;
 const FIRST_METADATA_TOPIC_ID_VERSION = 12;
-/** Clients retry after UNKNOWN_TOPIC_OR_PARTITION, and their next request creates more. */
+/**
+ * The number of topics that one Metadata request can create. The others get
+ * UNKNOWN_TOPIC_OR_PARTITION, and are created when the client retries.
+ */
 const MAX_CREATED_TOPICS = 100;
 /** The first version that looks up several keys at once (KIP-699). */
 const FIRST_BATCH_VERSION = 4;

@@ -196,12 +196,12 @@ function fetchOffsets(
     const partitions = partitionIndexes.map((index) => fetchOffset(topic, index));
     return { isKnown: topic !== undefined, result: { name, topicId, partitions } };
   });
-  // Kafka appends the topics whose IDs it does not know.
+  // As in Kafka, the topics with unknown IDs come last.
   results.sort((a, b) => Number(b.isKnown) - Number(a.isKnown));
   return { groupId, errorCode, topics: results.map(({ result }) => result) };
 }
 
-/** Omits the topics that the client cannot describe. */
+/** Returns the topics with committed offsets, without those that the client may not describe. */
 function listCommittedTopics({ access, cluster }: RequestContext, groupId: string) {
   const byTopic = groupBy(cluster.offsets.list(groupId), ({ topic }) => topic);
   const visible = [...byTopic].filter(([name]) => !access.checkTopic(AclOperation.DESCRIBE, name));

@@ -38,7 +38,10 @@ import { type ApiHandler, defineHandler, type RequestContext } from "./handler.t
 
 const { BROKER, BROKER_LOGGER, CLIENT_METRICS, GROUP, TOPIC } = ConfigResourceType;
 
-/** Kafka describes a resource each time it is listed, so a small request could exhaust memory. */
+/**
+ * The limit on the configs in a DescribeConfigs response. Kafka describes a resource each time it
+ * is listed, so a small request could exhaust memory.
+ */
 const MAX_DESCRIBED_CONFIGS = 50_000;
 const MAX_DESCRIBED_CHARACTERS = 16 << 20;
 
@@ -51,7 +54,7 @@ const { APPEND, DELETE, SET, SUBTRACT } = ConfigOperation;
 
 /** The number of metadata records that Kafka's controller writes for one request. */
 const MAX_CHANGES = 10_000;
-/** APPEND could otherwise build a value that DescribeConfigs cannot encode. */
+/** The limit on a value. APPEND could otherwise build one that DescribeConfigs cannot encode. */
 const MAX_VALUE_BYTES = 32_767;
 /** These bound the fake's time and memory. Kafka accepts any number of unknown broker configs. */
 const MAX_CONFIGS_PER_RESOURCE = 1000;
@@ -316,7 +319,7 @@ export function validateDynamicConfigs(
   return createError(ErrorCode.POLICY_VIOLATION, "The fake cluster cannot store any more configs.");
 }
 
-/** Kafka accepts an unknown broker config, because it could belong to a plugin. */
+/** Validates a broker config. Kafka accepts an unknown one, because it could belong to a plugin. */
 function validateBrokerConfig(broker: string, name: string, value: string): ApiError | undefined {
   const definition = findBrokerDefinition(name);
   if (!definition || definition.kind === "plugin") return undefined;
@@ -362,7 +365,7 @@ function validateConfig(
     return invalidRequest(`Invalid value ${value} for ${name}, ${reason}`);
   }
   if (resourceType !== GROUP) return undefined;
-  // The broker limits a config such as consumer.session.timeout.ms from both sides.
+  // A group config such as consumer.session.timeout.ms has a minimum and a maximum on the broker.
   const [min, max] = ["min", "max"]
     .map((side) => `group.${name.replace(".", `.${side}.`)}`)
     .filter((limit) => getDefinitions(BROKER).has(limit))

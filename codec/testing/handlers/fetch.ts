@@ -17,7 +17,7 @@ import {
 } from "./partition_lookup.ts";
 
 const FIRST_FOLLOWER_VERSION = 11;
-/** Version 12 already has the field, but brokers send leader hints only from this one (KIP-951). */
+/** The first version in which brokers set `currentLeader` (KIP-951), although v12 has the field. */
 const FIRST_CURRENT_LEADER_VERSION = 16;
 
 type ReplicaOffsets = Pick<PartitionLog, "endOffset" | "highWatermark" | "lastStableOffset">;
@@ -53,7 +53,8 @@ function fetch(
         ? access.checkCluster(AclOperation.CLUSTER_ACTION)
         : access.checkTopicByNameOrId(AclOperation.READ, { name: topic, topicId });
       if (isDenied) return createPartitionError(index, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
-      // Only a topic in a fetch session has both a name and an ID.
+      // The topic was deleted if its ID is unknown but it has a name, which only a fetch session
+      // adds.
       const usesTopicIds = apiVersion >= FIRST_TOPIC_ID_VERSION;
       const isDeleted = usesTopicIds && topic !== "" && !cluster.topicById(topicId);
       const { errorCode, partition, currentLeader } = findLeaderPartition(context, {
@@ -68,7 +69,8 @@ function fetch(
         return { ...createPartitionError(index, errorCode), ...hint };
       }
       if (isDeleted) return createPartitionError(index, ErrorCode.INCONSISTENT_TOPIC_ID);
-      // This is how a consumer fails if it sends a replica ID of 0 instead of -1.
+      // Reject a replica ID that is not a follower's, as from a consumer that sends 0 instead of
+      // -1.
       const isFollower = replicaId !== context.node.nodeId &&
         partition.replicas.includes(replicaId);
       if (replicaId >= 0 && !isFollower) {
@@ -89,7 +91,8 @@ function fetch(
         logStartOffset: log.startOffset,
       };
       const empty = { ...found, abortedTransactions: null, records: new Uint8Array(0) };
-      // An in-sync follower has the same log as the leader, and is chosen only if it has the offset.
+      // Redirect the consumer to a follower in its rack only if the fetch offset is in the log. An
+      // in-sync follower has the same log as the leader, so the leader's offsets decide.
       const isInLog = fetchOffset >= log.startOffset && fetchOffset <= replica.endOffset;
       const follower = isRackAware && isInLog
         ? findFollowerInRack(context, partition, request)
@@ -105,7 +108,8 @@ function fetch(
       // The first batch is always complete, so that the consumer can make progress (KIP-74).
       const maxBytes = Math.min(maxTotalBytes - totalBytes, partitionMaxBytes);
       const endOffset = isReadCommitted ? lastStableOffset : highWatermark;
-      // Kafka takes an offset beyond that for a truncation, and responds without waiting.
+      // Kafka treats a fetch offset beyond `endOffset` as a truncation, and responds without
+      // waiting.
       isAhead ||= fetchOffset > endOffset;
       const records = log.read(fetchOffset, { maxBytes, minOneBatch: totalBytes === 0, endOffset });
       totalBytes += records.length;
@@ -117,7 +121,7 @@ function fetch(
     }),
   }));
 
-  // A denied partition does not keep the others from waiting.
+  // A partition with an authorization error does not make the response return early.
   const partitions = responses.flatMap((response) => response.partitions)
     .filter(({ errorCode }) => errorCode !== ErrorCode.TOPIC_AUTHORIZATION_FAILED);
   const isUrgent = isAhead ||
@@ -126,14 +130,14 @@ function fetch(
     );
   const wantsMore = partitions.length > 0 && totalBytes < Math.min(request.minBytes, maxTotalBytes);
   if (wantsMore && !isUrgent && context.nowMs < deadlineMs) {
-    // When a transaction times out, its marker is appended and the last stable offset advances.
+    // Also retry when a transaction times out, because its abort advances the last stable offset.
     const retryMs = Math.min(deadlineMs, cluster.transactions.deadlineMs);
     return context.wait(() => fetch(request, context, deadlineMs), retryMs, logs);
   }
   return { responses, nodeEndpoints: getLeaderEndpoints(context, partitions) };
 }
 
-/** Returns the offsets of a broker's copy of the log, which are lower if it is a held follower. */
+/** Returns the offsets of a broker's copy of the log. `holdFollower()` makes them lag. */
 function getReplicaOffsets(partition: FakePartition, nodeId: number): ReplicaOffsets {
   const { log, isr, heldFollowers, replicaEndOffsets } = partition;
   const held = heldFollowers.get(nodeId);

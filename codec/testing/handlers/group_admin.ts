@@ -97,7 +97,7 @@ export const GROUP_ADMIN_HANDLERS: readonly ApiHandler[] = [
     const groups = request.groups.map(({ groupId, topics }) => {
       const denial = access.checkGroup(AclOperation.DESCRIBE, groupId);
       if (denial) return { groupId, errorCode: denial, topics: [] };
-      // Any broker can look up the partitions that a request names.
+      // Only a request for all partitions needs the coordinator. Any broker can look up named ones.
       const { errorCode } = findGroup(context, groupId, { allowsEmptyId: true });
       if (errorCode && !topics) {
         const errorMessage = "This is not the correct coordinator.";
@@ -152,7 +152,7 @@ export const GROUP_ADMIN_HANDLERS: readonly ApiHandler[] = [
   }),
 ];
 
-/** A filter ignores case, and accepts everything if it is empty. */
+/** Returns a predicate for a list of values. It ignores case, and an empty list accepts all. */
 function createFilter(values: readonly string[]): (value: string) => boolean {
   const accepted = new Set(values.map((value) => value.toLowerCase()));
   return (value) => accepted.size === 0 || accepted.has(value.toLowerCase());

@@ -24,7 +24,7 @@ export function findGroup(
     : { errorCode: ErrorCode.NOT_COORDINATOR };
 }
 
-/** The members of a share group choose their own IDs, which can be as long as a UUID. */
+/** Returns whether a share group member's self-chosen ID is valid: not longer than a UUID. */
 export function isValidShareMemberId(memberId: string | null): boolean {
   return !!memberId && memberId.length <= 36;
 }

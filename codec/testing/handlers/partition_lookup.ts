@@ -17,7 +17,10 @@ export interface RequestedTopic {
   readonly partitionIndexes: readonly number[];
 }
 
-/** Has `partition` and `topic` on success. Has `currentLeader` if the client's metadata is stale (KIP-951). */
+/**
+ * The result of a lookup. It has `partition` and `topic` on success, and `currentLeader` if the
+ * client's metadata is stale (KIP-951).
+ */
 export interface PartitionLookup {
   readonly errorCode: number;
   readonly partition?: FakePartition;

@@ -122,7 +122,10 @@ function isBeforeKafka25({ supportedApis }: RequestContext): boolean {
   );
 }
 
-/** Only brokers write markers, assign offsets and leave gaps between them. */
+/**
+ * Returns whether a client may send a batch. Only brokers write control batches, assign offsets and
+ * leave gaps between them.
+ */
 function isValidClientBatch(batch: Batch): boolean {
   const { isControl, baseOffset, lastOffset, count, producerId, baseSequence } = batch;
   const hasSequence = producerId < 0n || baseSequence >= 0;

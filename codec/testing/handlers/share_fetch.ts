@@ -96,7 +96,10 @@ function validateSender(request: ShareAcknowledgeRequest, { access }: RequestCon
     (isValidShareMemberId(request.memberId) ? ErrorCode.NONE : ErrorCode.INVALID_REQUEST);
 }
 
-/** Kafka 4.4 passes the missing name of an unknown topic to its authorizer, which throws. */
+/**
+ * Returns whether a request hits a bug of Kafka 4.4, which passes the missing name of an unknown
+ * topic to its authorizer. The authorizer then throws.
+ */
 function crashesAuthorizer(
   { topics }: ShareAcknowledgeRequest,
   { access, cluster }: RequestContext,
@@ -150,7 +153,7 @@ function omitUnchanged(
 ): Map<PartitionKey, FetchResult> {
   return new Map([...results].filter(([key, { errorCode, records }]) => {
     const isDue = partitions.get(key);
-    // A partition that has had its turn moves to the end.
+    // A partition that has returned records moves to the end, so that the others get their turn.
     if (records?.length) partitions.delete(key);
     partitions.set(key, errorCode !== ErrorCode.NONE);
     return isDue || errorCode || records?.length;
@@ -226,7 +229,7 @@ function fetch(
   const listed = listPartitions(request);
   for (const key of keys) {
     let errorCode = checkPartition(context, key);
-    // A session remembers the name of a topic that has been deleted since.
+    // Kafka's session remembers the name of a deleted topic, so the error is that for a name.
     if (errorCode === ErrorCode.UNKNOWN_TOPIC_ID && !listed.has(key)) {
       errorCode = ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
     }

@@ -62,7 +62,7 @@ export const TOPIC_HANDLERS: readonly ApiHandler[] = [
         : sizeError ?? validateNewConfigs(context, entries[0]!) ?? validateReplicas(entries[0]!),
     }));
     const total = requested.reduce((sum, { topic }) => sum + Math.max(topic.partitions, 1), 0);
-    // No topic has the empty name, so these are the defaults.
+    // Describe the topic `""` to get the default configs, since no real topic has that name.
     const defaultConfigs = apiVersion < FIRST_CONFIGS_VERSION
       ? []
       : describeConfigs(cluster.configs, ConfigResourceType.TOPIC, "", node);

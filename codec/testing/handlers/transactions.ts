@@ -31,10 +31,12 @@ import { createError, SUCCESS, UNKNOWN_PARTITION_ERROR, validateTopicName } from
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import { mergeTopics } from "./partition_lookup.ts";
 
-/** The first version of InitProducerId that has PRODUCER_FENCED, and that of the other APIs. */
+/** The first versions that have PRODUCER_FENCED: of InitProducerId, and of the other APIs. */
 const FIRST_INIT_FENCED_VERSION = 4;
 const FIRST_FENCED_VERSION = 2;
-/** The first version with several transactions. Only brokers send it (KIP-890). */
+/**
+ * The first AddPartitionsToTxn version with several transactions. Only brokers send it (KIP-890).
+ */
 const FIRST_BATCH_VERSION = 4;
 /** The first version for transaction version 2 (KIP-890). */
 const FIRST_V2_VERSION = 5;
@@ -65,7 +67,7 @@ export const TRANSACTION_HANDLERS: readonly ApiHandler[] = [
   }),
 
   defineHandler(AddPartitionsToTxnServer, (request, context) => {
-    // Every partition in a transaction gets a marker, which needs memory.
+    // Adding partitions needs free log space, because each later gets a transaction marker.
     const isFull = !context.cluster.hasFreeSpace();
     if (context.apiVersion >= FIRST_BATCH_VERSION) {
       const errorCode = context.access.checkCluster(AclOperation.CLUSTER_ACTION);

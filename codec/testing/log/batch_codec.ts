@@ -52,7 +52,7 @@ export class BatchDecoder {
   read(batch: Batch): { records: readonly LogRecord[]; payload: Uint8Array } {
     const { block, bytes, codec } = batch;
     const costBefore = this.#cost;
-    // If reading fails, this is the most work that it can have done.
+    // Charge the worst case first, in case reading fails. On success, the real cost replaces it.
     this.#cost += BATCH_COST + block.length * (codec === "none" ? ELEMENT_COST : 32_768);
     const payload = codec === "none" || block.length === 0 ? block : decompress(block, codec);
     const options = { limits: LIMITS, replaceInvalidUtf8: true };

@@ -20,7 +20,7 @@ interface RetainedBatch {
 interface Producer extends Pick<DescribedProducer, "producerEpoch" | "lastTimestamp"> {
   readonly batches: readonly RetainedBatch[];
   readonly lastUsedMs: number;
-  /** The epoch of the coordinator that wrote the last marker, which is always 0, or -1. */
+  /** The coordinator epoch of the last transaction marker, which is always 0, or -1 without one. */
   readonly coordinatorEpoch: number;
 }
 

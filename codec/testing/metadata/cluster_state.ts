@@ -21,7 +21,7 @@ import {
 } from "./topic.ts";
 
 const DEFAULT_MAX_LOG_BYTES = 256 << 20;
-/** Keeps clients from filling the memory with topics, which Metadata alone can create. */
+/** The limit on all partitions. Without it, Metadata requests alone could fill the memory. */
 export const MAX_PARTITIONS = 50_000;
 
 /** A broker as the cluster's metadata describes it. Tests can modify it at any time. */
@@ -276,7 +276,8 @@ export class ClusterState {
     // Fenced brokers are counted, so that a failure moves only the keys of the failed broker.
     const nodes = [...this.nodes.values()].sort((a, b) => a.nodeId - b.nodeId);
     const chosen = this.nodes.get(this.coordinatorIds.get(key) ?? -1);
-    // Kafka's defaults need three brokers, so the configs of its internal topics apply only if set.
+    // The replication configs of the internal topics apply only if set, because Kafka's defaults
+    // need three brokers.
     const getConfig = (name: string, unset: number) => {
       const { source, value } = this.configs.getBrokerSynonyms(name, nodes[0]?.nodeId)[0]!;
       return source === ConfigSource.DEFAULT_CONFIG ? unset : Number(value);

@@ -23,7 +23,8 @@ export function shrinkIsr(
   isClean = true,
 ): { isr: number[]; eligibleLeaderReplicas: number[] | null } {
   const isr = partition.isr.filter((id) => id !== leaving);
-  // Below the minimum, the high watermark stops, so the replica keeps every committed record.
+  // A replica that leaves an ISR below `min.insync.replicas` becomes an eligible leader replica
+  // (KIP-966). The high watermark stops then, so the replica has every committed record.
   const isEligible = isClean && isUnderMinIsr(cluster, topic, { ...partition, isr });
   const elr = isEligible ? [...partition.eligibleLeaderReplicas, leaving] : null;
   return { isr, eligibleLeaderReplicas: elr?.sort((a, b) => a - b) ?? null };

@@ -101,8 +101,10 @@ export function applyPartitionChange(partition: FakePartition, change: Partition
   partition.leaderId = leader;
   partition.leaderEpoch++;
   if (isr.length > 0 || leader < 0 || lastKnownElr.includes(leader)) return;
-  // A leader from outside the ISR loses the records that it has not copied. If it is eligible, no
-  // marker among them was acknowledged. Kafka would write those again, so the fake keeps the log.
+  // A leader from outside the ISR loses the records that it has not copied, so the log is
+  // truncated. The exception is an eligible leader replica (KIP-966) that lacks a transaction
+  // marker. That marker was never acknowledged and Kafka would write it again, so the fake keeps
+  // the log.
   const endOffset = replicaEndOffsets.get(leader) ?? 0n;
   const lacksMarker = eligibleLeaderReplicas.includes(leader) &&
     [...readBatches(log.read(endOffset))].some(({ isControl }) => isControl);

@@ -62,7 +62,7 @@ export function serve(
   validateOptions(options, SERVE_CHECKS);
   const { clock = systemClock, onError = (error) => console.error(error) } = options;
   const timer = new DeadlineTimer(clock, resume);
-  /** The actions to perform in order. Unless there is none, the first is waiting for its delay. */
+  /** The actions to perform, in order. The first one, if any, is waiting for its delay. */
   const queue: FakeAction[] = [];
   let cancelDelay: (() => void) | undefined;
 

@@ -72,7 +72,7 @@ export class Access {
     const { acls } = cluster;
     const configs = cluster.configs.broker(nodeId);
     this.#cluster = cluster;
-    // Once ACLs exist, a broker that lacks the config enforces them too, so that none is ignored.
+    // Any ACL enables the authorizer even without `authorizer.class.name`, so that none is ignored.
     this.hasAuthorizer = acls.size > 0 || Boolean(configs.getString("authorizer.class.name"));
     if (!this.hasAuthorizer) return;
     const principal = `User:${user ?? "ANONYMOUS"}`;
@@ -106,7 +106,9 @@ export class Access {
     return this.#check(operation, TOPIC, name, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
   }
 
-  /** An unknown ID passes, so that the handler reports it as unknown. */
+  /**
+   * Checks a topic by name or ID. An unknown ID passes, so that the handler reports it as unknown.
+   */
   checkTopicByNameOrId(
     operation: number,
     { name, topicId }: { readonly name: string | null; readonly topicId: string },
@@ -144,7 +146,8 @@ export class Access {
 
   /** Returns whether the principal can write to any topic, even one that does not exist. */
   canWriteAnyTopic(): boolean {
-    // No topic name has a space, so no literal ACL applies to these examples of a prefix.
+    // Try one example name for each ACL. That of a prefix ends in a space, which no topic name has,
+    // so that no literal ACL applies to it.
     const examples = [...this.#rules.values()].map(({ acl }) =>
       acl.patternType === PREFIXED ? `${acl.resourceName} ` : acl.resourceName
     );

@@ -2,7 +2,7 @@ import { computeScramProofs, encodeUtf8 } from "../../client/sasl/scram_proofs.t
 import { formatBase64 } from "../../protocol/wire/base64.ts";
 import type { SaslServer } from "../handlers/handler.ts";
 
-/** Kafka's minimum and default for both mechanisms. */
+/** The iteration count: Kafka's minimum and default for both mechanisms. */
 const ITERATIONS = 4096;
 /** Captures the authorization ID, the message without its GS2 header, the user name and the nonce. */
 const CLIENT_FIRST = /^n,(?:a=([^,]+))?,(n=([^,]+),r=([^,]+)(?:,.*)?)$/s;

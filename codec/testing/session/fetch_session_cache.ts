@@ -95,7 +95,7 @@ export class FetchSessionCache {
     return { sessionId: this.#lastId, ...response };
   }
 
-  /** A full cache evicts a session that is idle, or else the smallest that is no longer new. */
+  /** Frees a slot in a full cache: evicts an idle session, or else the smallest that is not new. */
   #makeRoom({ size, createdMs }: FetchSession, { cluster, node }: FetchContext): boolean {
     const configs = cluster.configs.broker(node.nodeId);
     const slots = configs.getNumber("max.incremental.fetch.session.cache.slots");
@@ -148,7 +148,8 @@ class FetchSession {
     }
     this.sizeBytes = 0;
     for (const cached of this.#partitions.values()) {
-      // The name outlives the topic, which is how Kafka notices that it has been recreated.
+      // Remember the topic's name even after its deletion. That is how Kafka notices a recreated
+      // topic.
       cached.topic ||= cluster.topicById(cached.topicId)?.name ?? "";
       this.sizeBytes += PARTITION_BYTES + cached.topic.length;
     }
@@ -156,7 +157,9 @@ class FetchSession {
     this.epoch++;
   }
 
-  /** Lists a topic again wherever another one comes between its partitions. */
+  /**
+   * Returns the partitions in order, by topic. A topic recurs if its partitions are not adjacent.
+   */
   listTopics(): RequestedTopic[] {
     return groupByTopic([...this.#partitions.values()].map((it) => [it, it.requested]));
   }
@@ -174,7 +177,8 @@ class FetchSession {
     if (!cached) return true;
     const { sent } = cached;
     cached.sent = errorCode ? undefined : { highWatermark, logStartOffset };
-    // Partitions take turns at `maxBytes`. A full response leaves the order as it is.
+    // A partition with records moves to the end, so that partitions take turns at `maxBytes`. The
+    // session's first, full response leaves the order as it is.
     if (records?.length && this.epoch > 1) {
       this.#partitions.delete(key);
       this.#partitions.set(key, cached);

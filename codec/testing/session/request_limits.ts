@@ -8,7 +8,7 @@ import { FakeBrokerError } from "../fake_broker_error.ts";
 
 const MAX_ELEMENTS = 50_000;
 const MAX_CHARACTERS = 8_000_000;
-/** V8 hashes a string of more than 16,383 characters by its length, so a map of them is slow. */
+/** The limit on a string. V8 hashes one above 16,383 characters by its length, which slows maps. */
 const MAX_STRING_LENGTH = 16_000;
 /** An estimate of the heap that one decoded element uses. */
 const ELEMENT_BYTES = 150;
@@ -36,8 +36,9 @@ export function readRequest(
 }
 
 /**
- * A string counts against the limit again for each element of the arrays next to it, because a
- * handler can repeat a topic name or a group ID for each partition, in a lookup or in a message.
+ * Checks the limits on strings, and returns the estimated memory of a request in bytes. A string
+ * counts against the limit again for each element of the arrays next to it, because a handler can
+ * repeat a topic name or a group ID for each partition, in a lookup or in a message.
  */
 function measureBody(apiName: string, body: unknown): number {
   let bytes = 0;
@@ -47,7 +48,7 @@ function measureBody(apiName: string, body: unknown): number {
     let length = outerLength;
     for (const [name, field] of fields) {
       if (typeof field !== "string") continue;
-      // The value of a config is never a key, and can be a certificate or a list of replicas.
+      // A config's `value` is exempt. It is never a map key, and can be as long as a certificate.
       if (field.length > MAX_STRING_LENGTH && name !== "value") {
         throw createLimitError(apiName, `a string has more than ${MAX_STRING_LENGTH} characters`);
       }

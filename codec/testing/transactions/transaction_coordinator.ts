@@ -5,11 +5,13 @@ import type { OffsetStore } from "../groups/offset_store.ts";
 import type { FakePartition } from "../metadata/topic.ts";
 
 const COMMIT_TYPE = 1;
-/** This epoch is used only in markers. The producer then gets a new ID. */
+/** The last producer epoch, which only transaction markers use. The producer then gets a new ID. */
 const EXHAUSTED_EPOCH = 32_767;
 /** Beyond this number, the least recently used ID expires early. */
 const MAX_TRANSACTIONAL_IDS = 10_000;
-/** All open transactions can time out at once, and each participant then gets a marker. */
+/**
+ * These limits bound the transaction markers to write if all open transactions time out at once.
+ */
 const MAX_OPEN_TRANSACTIONS = 1000;
 const MAX_PARTICIPANTS = 20_000;
 
@@ -213,7 +215,9 @@ export class FakeTransactionCoordinator {
     return transaction;
   }
 
-  /** Aborts a transaction with a new epoch. Before version 2, its producer cannot recover. */
+  /**
+   * Aborts a transaction with a new epoch. Its producer can recover only in transaction version 2.
+   */
   #fence(transaction: Transaction): void {
     this.#complete(transaction, "CompleteAbort", true);
     if (transaction.settings.version < 2) transaction.previous = undefined;

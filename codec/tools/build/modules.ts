@@ -74,7 +74,9 @@ export async function buildCommand(outfile: string): Promise<void> {
   writePackageType(`${dirname(outfile)}/esm`, "module");
 }
 
-/** Node's `require` loads the ES modules since 20.19, so this copy is mostly for Jest. */
+/**
+ * Writes the CommonJS copy. It is mostly for Jest: Node's `require` loads ES modules since 20.19.
+ */
 export async function buildCommonJs(outdir: string): Promise<void> {
   const files = await bundle(
     { input: Object.fromEntries(INPUTS), transform: { target: "es2022" } },

@@ -131,7 +131,7 @@ interface Page {
 /** Adds a page, and makes it the target of all links to `file`. */
 function addPage(parent: ProjectReflection | DocumentReflection, file: string, page: Page): void {
   const document = addDocument(parent, file, page);
-  // Otherwise symbols fill the first search results.
+  // Boost the guides, or symbols would fill the first search results.
   if (file.endsWith(".md")) document.relevanceBoost = 20;
   parent.project.files.registerReflection(normalizePath(resolve(file)), document);
 }

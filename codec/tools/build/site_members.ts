@@ -35,7 +35,7 @@ export function sortMembers(project: ProjectReflection): void {
   }
 }
 
-/** TypeDoc would expand this option's type to a line for each of Kafka's APIs, in every client. */
+/** Shortens the type of `maxApiVersions`, which TypeDoc would expand to a line for each API. */
 export function shortenMaxApiVersions(project: ProjectReflection): void {
   const properties = project.getReflectionsByKind(ReflectionKind.Property);
   for (const property of properties as DeclarationReflection[]) {

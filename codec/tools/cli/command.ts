@@ -75,7 +75,7 @@ export const CONNECTION_OPTIONS: readonly Option[] = inSection("Connection optio
   },
 ]);
 
-/** The same for the commands that forward the requests of other clients. */
+/** The connection options of the commands that forward the requests of other clients. */
 export const LINK_CONNECTION_OPTIONS: readonly Option[] = CONNECTION_OPTIONS.map((option) =>
   option.name === "command-config"
     ? { ...option, description: `${CONFIG_DESCRIPTION} This command ignores $${CONFIG_VARIABLE}.` }
@@ -94,7 +94,7 @@ export const QUERY_OPTIONS: readonly Option[] = [
   ...CONNECTION_OPTIONS,
 ];
 
-/** The exit statuses of those commands. */
+/** The help text on the exit statuses of the commands that print a table about a cluster. */
 export const QUERY_STATUSES = `Exit status:
   0  The result is complete.
   1  It failed, or the result is partial because a broker or a partition is unavailable. A table

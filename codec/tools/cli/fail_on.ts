@@ -31,6 +31,6 @@ export function getExitStatus(
   if (failOn && findings.some(({ severity }) => severity === "error" || severity === failOn)) {
     return ExitStatus.FAILURE;
   }
-  // A group that hangs is a warning, so a doubt about that matters only to those who fail on one.
+  // An inconclusive result fails only with `--fail-on warning`, since a stuck group is a warning.
   return failOn === "warning" && isInconclusive ? ExitStatus.UNDECIDED : ExitStatus.SUCCESS;
 }

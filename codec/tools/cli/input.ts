@@ -14,7 +14,7 @@ import type { Output } from "./output.ts";
 
 const MAX_WARNINGS_PER_CODE = 10;
 const EVENTS_PER_PROGRESS_CHECK = 1_024;
-/** Ctrl-C also reaches the program that writes to the pipe, which then writes its last packets. */
+/** How long to keep reading a pipe after Ctrl-C, which makes its writer flush its last packets. */
 const PIPE_DRAIN_MS = 250;
 
 const UNRECOGNIZED_FORMAT = "unrecognized format. Expected a pcap or pcapng file, a raw Kafka " +
@@ -91,7 +91,7 @@ export class Input {
     reading: CaptureReading,
     format: (event: CaptureEvent) => readonly string[],
   ): Promise<void> {
-    // It explains an empty result, and is dropped at the first Kafka message to save its cost.
+    // The summary explains an empty result. It is dropped at the first Kafka message to save time.
     let summary: Summary | undefined = new Summary({
       statistics: reading.statistics,
       observe() {},

@@ -120,7 +120,7 @@ export async function* readMetadataLog(
   }
 }
 
-/** A file with any other name is a group of its own. */
+/** Groups log files by directory, in order. A file with any other name is a group of its own. */
 function groupByDirectory(paths: readonly string[]): string[][] {
   const files = paths.map((path, index) => ({ path, index, name: parseLogFileName(path) }));
   return [...groupBy(files, ({ name, index }) => name?.directory ?? index).values()].map((group) =>

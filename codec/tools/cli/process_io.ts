@@ -5,7 +5,7 @@ import { ExitStatus } from "./errors.ts";
 import type { CliIo } from "./io.ts";
 
 const CHUNK_BYTES = 262_144;
-/** Merging reads the start of every file at once, so that read is small and keeps no file open. */
+/** The size of a file's first read. It is small, because merging reads the start of every file. */
 const FIRST_CHUNK_BYTES = 4_096;
 
 /** Returns the files and standard streams of the current process. It works on Node and Deno. */
@@ -62,7 +62,7 @@ function isColorDisabled(): boolean {
   return Deno ? Deno.noColor : Boolean(process.env["NO_COLOR"]);
 }
 
-/** Deno would ask for permission, or throw, although most users have not set the variable. */
+/** Returns whether a variable can be read without Deno asking for permission or throwing. */
 function mayReadVariable(variable: string): boolean {
   type Query = (permission: { name: "env"; variable: string }) => { state: string };
   const { Deno } = globalThis as { Deno?: { permissions: { querySync: Query } } };

@@ -44,7 +44,9 @@ export class AuthenticationFailure extends Rule {
   readonly #failures = this.createTable<string, Failures>();
   /** The raw tokens, as sent after SaslHandshake v0, to which the broker has not responded. */
   readonly #tokens = new WeakMap<Connection, Moment>();
-  /** The clients that opened a connection, and got a response that needs a login if any does. */
+  /**
+   * The clients that connected during the capture, and got a response beyond the handshake APIs.
+   */
   readonly #admitted = this.createTable<string, true>(10_000);
 
   onEvent(event: CaptureEvent, time: number, connection: Connection | undefined): void {
@@ -101,8 +103,9 @@ export class AuthenticationFailure extends Rule {
     const verdicts = [...clients.keys()].filter((client) => !failed.has(client)).map((client) =>
       conclude(`client ${client}`, !this.#admitted.has(client) && NOT_SHOWN)
     );
-    // The clients of one application share its credentials. A capture that starts during a login
-    // lacks the mechanism, so that failure joins one that is otherwise the same.
+    // Similar failures from the same hosts are one finding, because the clients of an application
+    // share its credentials. A capture that starts during a login lacks the SASL mechanism, so such
+    // a failure joins one that is otherwise the same.
     const getOrigin = ({ evidence, explanation }: Failures) => `${evidence.hosts} ${explanation}`;
     const named = groupBy(failures.filter(({ mechanism }) => mechanism !== ANY_SASL), getOrigin);
     const similar = groupBy(failures, (one) => {

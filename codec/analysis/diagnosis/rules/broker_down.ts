@@ -17,7 +17,7 @@ import {
 import { conclude, concludeOrDoubt, NOT_SHOWN, type Report, type Result, Rule } from "../rule.ts";
 import { formatTimes, joinSentences } from "../wording.ts";
 
-/** Fewer failures than this are not reported unless they fall into an outage. */
+/** Fewer failed connection attempts than this are reported only if they fall into an outage. */
 const MIN_REPEATED_FAILURES = 3;
 /** A broker counts as down if it sends no response for this long after an unanswered SYN. */
 const MIN_UNANSWERED_SECONDS = 3;
@@ -94,7 +94,8 @@ export class BrokerDown extends Rule {
     const isInPeriod = ({ time }: Moment) =>
       time >= (after?.time ?? 0) - SHUTDOWN_SECONDS && time <= end;
     const removal = cluster.removals.find((entry) => entry.nodeId === nodeId && isInPeriod(entry));
-    // A broker that restarts loses its connections. If one survived, it may just have been idle.
+    // Refused attempts do not count if an older connection ended the silence. A broker that
+    // restarts loses its connections, so this one may just have been idle.
     const isDown = failures &&
       (failures.refused > 0 && (silence.reconnectedAt ?? now) >= evidence.start ||
         end - failures.evidence.start >= MIN_UNANSWERED_SECONDS);
@@ -104,7 +105,8 @@ export class BrokerDown extends Rule {
     const moved = changes.flatMap(({ partition, to }) =>
       to < 0 ? [] : `${partition} to broker ${to}`
     );
-    // A partition without another replica is unavailable, however the broker was stopped.
+    // A shutdown that leaves a partition without a leader is not harmless, even if it is
+    // controlled.
     const offline = changes.flatMap(({ partition, to }) => to < 0 ? partition : []);
     const deadline = evidence.start + MAX_PROPAGATION_SECONDS;
     const isPlanned = after && removal && removal.lastListed <= deadline && offline.length === 0 &&
@@ -151,7 +153,7 @@ export class BrokerDown extends Rule {
     const nodeId = cluster.findNodeId(server);
     const isRemoved = nodeId !== undefined && !cluster.listOnline().includes(nodeId);
     const isAdvertised = cluster.findByPort(endpoint!.port).length > 0;
-    // One bootstrap server is enough.
+    // A bootstrap server that is down is no error if its clients have reached another one.
     const working = [...connections.servers.values()].filter(({ lastResponse }) => lastResponse);
     const isServed = working.some(({ hosts }) =>
       [...failures.hosts].some((host) => hosts.has(host))

@@ -23,7 +23,7 @@ interface Wording {
 }
 
 const SYMPTOMS: Readonly<Record<Problem["symptom"], Wording>> = {
-  // No capture rules out a service that is down, so this never advises skipping the record.
+  // The advice is never to skip the record, because the cause may be a service that is down.
   loops: {
     title: "is stuck at",
     advice: "The application starts over at that offset. Look for the error in its log. It may " +
@@ -144,7 +144,7 @@ export class ConsumerProgress extends Rule {
   }
 
   #describe(consumer: ObservedConsumer, problems: Problem[], silences: readonly Silence[]): Report {
-    // The partition that stopped first may have stopped the others.
+    // Describe the partition that stopped first, because it may have stopped the others.
     const [first] = problems.sort((a, b) => a.evidence.start - b.evidence.start) as [Problem];
     const { symptom, history } = first;
     const { severity } = problems.find(({ severity }) => severity === "error") ?? first;
@@ -155,7 +155,7 @@ export class ConsumerProgress extends Rule {
       ),
     );
     const evidence = mergeEvidence(problems);
-    // The cause may be on a connection that fetches, while the symptom is on one that commits.
+    // Add the connections that fetch: the cause may be there, while the symptom is in the commits.
     for (const one of history.progress.client?.fetchConnections ?? []) {
       evidence.connections.add(one);
     }
@@ -210,7 +210,9 @@ export class ConsumerProgress extends Rule {
     return { command: formatClientCommand("consume", history.latest.connection, options) };
   }
 
-  /** Returns the command that measures a group's progress. Brokers know nothing of other consumers'. */
+  /**
+   * Returns the `check` command for a group. Brokers do not know the progress of other consumers.
+   */
   #formatCheck(
     { groupId: group, members, clients, commits }: ObservedConsumer,
   ): string | undefined {
@@ -227,7 +229,10 @@ function isLag(symptom: Problem["symptom"]): boolean {
   return symptom === "growing" || symptom === "behind";
 }
 
-/** A loop makes a consumer restart and lose its connections. For other symptoms, it is the reverse. */
+/**
+ * Returns the possible effects and causes of a symptom. Restarts and lost connections are effects
+ * of a loop, but causes of the other symptoms.
+ */
 function listLinks(
   symptom: Problem["symptom"],
   group: string,
@@ -270,7 +275,10 @@ function describeWrites(logs: readonly PartitionLog[]): string {
     `${new Names(logs.map(formatPartition))}, which no member in the capture reads.`;
 }
 
-/** Either sign has a harmless explanation, but both together hardly do. */
+/**
+ * Describes the members that only send heartbeats. It is a warning only if a silence is long and
+ * partitions are unread, because either sign alone has a harmless explanation.
+ */
 function describeSilences(
   { name, groupId = "" }: ObservedConsumer,
   silences: readonly Silence[],

@@ -18,7 +18,7 @@ import { conclude, concludeOrDoubt, findBrevity, type Report, type Result, Rule 
 import { formatDuration, joinSentences } from "../wording.ts";
 
 const TOO_FEW = "some were lost, but too few to show why";
-/** Connections that end within the same second end for one reason, and count once. */
+/** The number of drops that make a finding. Those within the same second count as one. */
 const MIN_DROPS = 3;
 const MIN_IDLE_SECONDS = 1.5;
 /** After this much idle time, one lost connection is enough. */
@@ -132,10 +132,11 @@ export class DroppedConnections extends Rule {
   read(): Result[] {
     const { cluster, connections } = this.traffic;
     const byServer = groupBy(this.#drops.values(), ({ server }) => server);
-    // A server that never responds has the wrong protocol, or is down behind a proxy.
+    // Skip a server that never responds: it has the wrong protocol, or is down behind a proxy.
     return connections.listBrokers().filter((s) => s.lastResponse).flatMap<Result>((server) => {
       const all = byServer.get(server) ?? [];
-      // A client that shuts down also abandons its long polls, but not always after the same time.
+      // Abandoned long polls count only if they all ended after about the same time, which suggests
+      // a timeout. A client that shuts down abandons them too, but at any time.
       const real = all.filter(({ symptom, requests }) => {
         const waits = requests.map(({ waited }) => waited);
         return symptom !== "timeout" || !requests.every((r) =>
@@ -145,7 +146,7 @@ export class DroppedConnections extends Rule {
       });
       const repeated = real.filter(({ occasions }) => occasions >= MIN_DROPS);
       if (repeated.length > 0) return repeated.map((drops) => this.#describe(drops));
-      // A client that closes also abandons its requests.
+      // A few abandoned requests do not make the diagnosis inconclusive: a client may have closed.
       return real.some(({ symptom }) => symptom !== "timeout")
         ? concludeOrDoubt(cluster.name(server), TOO_FEW)
         : conclude(
@@ -196,7 +197,7 @@ export class DroppedConnections extends Rule {
         "connections",
         ...[...evidence.connections].map(({ host }) => `host ${host}` as const),
         ...symptom === "idle" ? [`silence ${server.name}` as const] : [],
-        // The capture lacks the logins of the connections that were open when it started.
+        // Expired sessions also explain the drops of connections whose logins were not captured.
         ...symptom === "expired" ? [`expiry ${server.name}` as const] : [],
       ],
       symptomOf: [
@@ -217,7 +218,8 @@ function classify(
   const overdue = waited - (request && isLongPoll(request) ? request.timeout ?? Infinity : 0);
   const wasIdle = request !== undefined && request.idle >= MIN_IDLE_SECONDS && responses > 0;
   if (closedBy !== "server") {
-    // The client's FIN cannot be delivered either if it is queued behind data that is dropped.
+    // A connection can be lost without a captured close, because the client's FIN is not delivered
+    // if it is queued behind data that is dropped.
     const isLost = closedBy
       ? waited >= MIN_TIMEOUT_SECONDS
       : responses > 0 && overdue >= MIN_UNANSWERED_SECONDS;
@@ -230,7 +232,7 @@ function classify(
     const isAtOnce = !isMidstream && time - openedAt < MAX_REJECTION_SECONDS;
     return isOpening && isAtOnce && !connection.tls && !server.hasTls ? "limit" : undefined;
   }
-  // A request that needs a login or has a wrong version is a protocol mismatch.
+  // `ProtocolMismatch` reports a request that needs a login or has an unsupported version.
   const mayNeedLogin = !isMidstream && !server.servesWithoutSasl && !connection.mechanism;
   if (request === undefined || mayNeedLogin || isUnsupported(server, request)) return undefined;
   if (request.time >= connection.sessionExpiresAt!) return "expired";

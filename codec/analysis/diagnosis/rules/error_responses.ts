@@ -31,11 +31,11 @@ const MIN_REPEATS = 3;
 const MIN_RESOLVED_SECONDS = 10;
 /** A retriable error that does not stop is an error if it has lasted this long. */
 const MIN_UNRESOLVED_SECONDS = 3;
-/** One that returns later than this, after a success, is a new streak. */
+/** An error that recurs after a success and a pause of more than this can start a new streak. */
 const MAX_PAUSE_SECONDS = 10;
 const MAX_STREAKS_PER_CLIENT = 100;
 
-/** The APIs of producers and consumers. A tool can try something else after an error; they cannot. */
+/** The APIs of producers and consumers, which unlike a tool have no alternative after an error. */
 const CLIENT_API =
   /^(?:Produce|InitProducerId|.*Txn.*|.*Heartbeat|JoinGroup|SyncGroup|OffsetCommit)$/;
 const IGNORED_APIS: ReadonlySet<number | undefined> = new Set([
@@ -44,7 +44,7 @@ const IGNORED_APIS: ReadonlySet<number | undefined> = new Set([
   ApiKey.GetTelemetrySubscriptions,
   ApiKey.PushTelemetry,
   ApiKey.LeaveGroup,
-  // With this, a client finds out whether it may get its configs from the broker (KIP-649).
+  // A client uses this API to find out whether it may get its configs from the broker (KIP-649).
   ApiKey.ListConfigResources,
 ]);
 
@@ -76,7 +76,7 @@ interface Streak extends Pick<ResponseError, "code" | "name"> {
 
 export class ErrorResponses extends Rule {
   readonly check = "error codes";
-  /** By API and client, and then by code and resource. */
+  /** The streaks by API and client, and then by error code and resource. */
   readonly #streaks = this.createTable<string, Table<string, Streak>>();
 
   onResponse(connection: Connection, response: Response): void {
@@ -87,7 +87,8 @@ export class ErrorResponses extends Rule {
     for (const error of errors) {
       const { code } = error;
       if (getErrorFamily(code).impact === "routine" || isFencingError(response, code)) continue;
-      // This is how versions are negotiated (KIP-511), and how a tool finds that there are no ACLs.
+      // These two errors are normal: one negotiates versions (KIP-511), and the other means that
+      // the cluster has no authorizer.
       if (apiKey === ApiKey.ApiVersions && code === ErrorCode.UNSUPPORTED_VERSION) continue;
       if (apiKey === ApiKey.DescribeAcls && code === ErrorCode.SECURITY_DISABLED) continue;
       const create = () => new Table<string, Streak>(this.traffic.budget, MAX_STREAKS_PER_CLIENT);
@@ -101,7 +102,8 @@ export class ErrorResponses extends Rule {
   read(now: number): Result[] {
     const all = [...this.#streaks.values()].flatMap((streaks) => [...streaks.values()])
       .map((streak) => ({ ...streak, severity: this.#assess(streak, now) }));
-    // Each client has its own ACLs, and each topic its own size limit.
+    // The errors of one family are one finding. Authorization errors are split by client and size
+    // errors by topic, because each client has its own ACLs, and each topic its own size limit.
     const similar = groupBy(
       all.filter(({ severity }) => severity),
       ({ family, connection, code, topic }) =>
@@ -123,7 +125,8 @@ export class ErrorResponses extends Rule {
       const streaks = byClient.get(client) ?? [];
       const open = new Names(streaks.flatMap((s) => this.#isResolved(s) ? [] : s.name));
       const obstacle = !open.isEmpty && `no success was seen after ${open}`;
-      // After these, a client goes on with another broker or a new member ID.
+      // An unresolved error makes the diagnosis inconclusive, unless it is one after which a client
+      // goes on with another broker or a new member ID.
       const isRequired = streaks.some((streak) =>
         !this.#isResolved(streak) && !MOVING_ERRORS.includes(streak.family)
       );
@@ -158,7 +161,10 @@ export class ErrorResponses extends Rule {
     ];
   }
 
-  /** A client may continue with another request, or on a broker that is not captured. */
+  /**
+   * Returns whether a success followed a streak. For a Metadata error, any response that listed the
+   * topic's partitions counts, because a client may continue with another request or broker.
+   */
   #isResolved({ isResolved, api, topic }: Streak): boolean {
     return isResolved ||
       api === "Metadata" && !!this.traffic.cluster.getPartitions(topic!);
@@ -167,18 +173,20 @@ export class ErrorResponses extends Rule {
   #assess(streak: Streak, now: number): Report["severity"] | undefined {
     const { code, family, api, isFatal, isResolved } = streak;
     const { count, duration, start } = streak.evidence;
-    // Another rule reports it if the consumer jumps. Otherwise it has fetched from a follower too early.
+    // A resolved OFFSET_OUT_OF_RANGE is not reported here. `OffsetJumps` reports it if the consumer
+    // jumps. Otherwise the consumer has only fetched from a follower too early.
     if (code === ErrorCode.OFFSET_OUT_OF_RANGE && isResolved) return undefined;
     if (isFatal) {
       return isResolved && !CLIENT_API.test(api) && family !== ACL_ERRORS ? "warning" : "error";
     }
     const isRepeated = count >= MIN_REPEATS;
-    // A client whose session was evicted starts another one.
+    // A `recovered` error counts as resolved, because the client starts a new session at once.
     if (this.#isResolved(streak) || family.impact === "recovered") {
       return isRepeated && duration >= MIN_RESOLVED_SECONDS ? "warning" : undefined;
     }
     if (isRepeated && duration >= MIN_UNRESOLVED_SECONDS) return "error";
-    // Clients also give up. After a leader error, they may have gone to a broker that is not captured.
+    // A few errors without a later success can mean that the client gave up. After a leader error,
+    // though, it may have gone to a broker that is not captured.
     if (family === LEADER_ERRORS || now - start < MIN_UNRESOLVED_SECONDS) return undefined;
     const isMissing = code === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION && count > 1;
     return api === "Produce" || code === ErrorCode.REQUEST_TIMED_OUT || isMissing
@@ -200,7 +208,7 @@ function describe(streaks: readonly Streak[], severity: Report["severity"]): Rep
   const [batch] = streaks.flatMap(({ batch }) => batch ?? []).sort((a, b) => b.bytes - a.bytes);
   const size = batch ? ` of ${formatNumber(batch.bytes)} bytes` : "";
   const { message } = streaks.find(({ message }) => message) ?? {};
-  // `check` finds a topic with a similar name, and why there is no coordinator.
+  // Suggest `check` if it can help: it finds a similar topic name, and why there is no coordinator.
   const options = code === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION && api === "Metadata"
     ? { topic }
     : code === ErrorCode.COORDINATOR_NOT_AVAILABLE && { group };
@@ -271,7 +279,7 @@ function addError(
       resource,
       api: response.event.apiName ?? "unknown",
       message: message === null ? undefined : formatName(message),
-      // A follower repairs its own log, for example after OFFSET_OUT_OF_RANGE.
+      // No error is fatal for a follower, which repairs its own log, as after OFFSET_OUT_OF_RANGE.
       isFatal: family.impact === "fatal" && !connection.isFollower,
       evidence: new Evidence(),
       lastId: 0,
@@ -282,7 +290,8 @@ function addError(
   if (batch && batch.bytes > (streak.batch?.bytes ?? 0)) streak.batch = batch;
   if (streak.lastId === response.id) return;
   const { isResolved, isFatal, evidence: { end, duration } } = streak;
-  // A client that is sent to another leader may succeed there, on a broker that is not captured.
+  // A streak of leader errors ends after a pause even without a success, because the client may
+  // have succeeded on a new leader that is not captured.
   const hasEnded = (isResolved || family === LEADER_ERRORS) &&
     response.time - end > MAX_PAUSE_SECONDS;
   if (hasEnded && !isFatal && duration < MIN_RESOLVED_SECONDS) streak.evidence = new Evidence();
@@ -295,7 +304,8 @@ function addError(
 /** Returns the broker's message, or why it rejected one record of a batch (KIP-467). */
 function findMessage({ body, event }: Response, { path, message }: ResponseError): string | null {
   const result = path.slice(0, -1).reduce((value, key) => value[key] as Struct, body!);
-  // The message may repeat the rejected value, and a broker's settings include passwords.
+  // Omit the message for configs other than a topic's. It may repeat the rejected value, which can
+  // be a password.
   const isSetting = /AlterConfigs$/.test(event.apiName ?? "");
   if (isSetting && result["resourceType"] !== ConfigResourceType.TOPIC) return null;
   const [first] = (result["recordErrors"] ?? []) as { batchIndexErrorMessage: string | null }[];

@@ -45,7 +45,7 @@ export class GroupAssignment extends Rule {
   }
 
   #describeWait(group: string, evidence: Evidence): Report {
-    // These were members already, and rejoined only when the wait was nearly over.
+    // The rebalance waited for the existing members that rejoined only in its last second.
     const busy = this.traffic.members.list().filter((member) =>
       member.group === group && member.first.time < evidence.start &&
       member.joinedAt! > evidence.end - 1 && member.joinedAt! <= evidence.end
@@ -86,7 +86,8 @@ export class GroupAssignment extends Rule {
     const getTopics = ({ memberId }: { memberId: string }) => activities.find(memberId)?.topics;
     const subscriptions = groupBy(members.filter(getTopics), (m) => `${new Names(getTopics(m))}`);
     const isMixed = subscriptions.size > 1;
-    // Only a classic group's leader sees the whole assignment, and a topic may have grown since.
+    // Unread partitions are reported only if the capture has a classic group's leader, which alone
+    // sees the whole assignment. An older generation may also predate a topic's new partitions.
     const isComplete = activities.find(leader) && (isMixed || index === generations.length - 1);
     const read = new Set(
       members.flatMap((member) =>

@@ -13,23 +13,28 @@ import { conclude, findBrevity, MIN_TREND_SECONDS, type Result, Rule } from "../
 import { formatDuration, joinSentences } from "../wording.ts";
 
 const MIN_SECONDS = 5;
-/** A lower latency is common on a busy machine, so it has to last as long as a trend. */
+/** A peak below this is common on a busy machine, and counts only after `MIN_TREND_SECONDS`. */
 const MIN_BRIEF_PEAK_SECONDS = 0.25;
 /** The current latency is the median of this many periods of a second. */
 const PERIODS = 3;
-/** A latency is high if it is both this many times the usual one and this many seconds more. */
+/**
+ * A latency is high if it is `MIN_RATIO` times the usual one, and at least `MIN_HIGH_SECONDS`. The
+ * usual latency is capped at `MIN_HIGH_SECONDS`, so half a second is always high.
+ */
 const MIN_RATIO = 5;
-const MIN_RISE_SECONDS = 0.1;
+const MIN_HIGH_SECONDS = 0.1;
 
 /** Follows one broker's latency for one kind of request. */
 class Latency {
   /** The latest latency, and the lowest so far. */
   current = 0;
   usual = Infinity;
-  /** The longest time for which it was high, and the highest that it was then. */
+  /** The longest period in which the latency was high, and its peak in that period. */
   longest: { readonly evidence: Evidence; peak: number } | undefined;
   #run: Latency["longest"];
-  /** Latencies are added up as logarithms, so that one outlier has little weight. */
+  /**
+   * The latest periods. They add up logarithms of latencies, so that an outlier has little weight.
+   */
   readonly #periods: { readonly start: number; count: number; logSum: number }[] = [];
 
   add(response: Response, seconds: number): void {
@@ -47,7 +52,7 @@ class Latency {
     this.current = findMedian(this.#periods.map(({ logSum, count }) => Math.exp(logSum / count)));
     const usual = Math.min(this.usual, this.current);
     this.usual = usual;
-    const limit = Math.max(MIN_RATIO * Math.min(usual, MIN_RISE_SECONDS), MIN_RISE_SECONDS);
+    const limit = Math.max(MIN_RATIO * Math.min(usual, MIN_HIGH_SECONDS), MIN_HIGH_SECONDS);
     if (this.current < limit) {
       this.#run = undefined;
       return undefined;
@@ -64,7 +69,7 @@ class Latency {
 
 export class HighLatency extends Rule {
   readonly check = "latency";
-  /** By server, and whether the requests wait for followers. */
+  /** The latencies by server, and by whether the requests wait for followers. */
   readonly #latencies = this.createTable<string, Latency>();
   /** When each connection was last held up for a reason that is not latency. */
   readonly #readyAt = new WeakMap<Connection, number>();
@@ -100,7 +105,7 @@ export class HighLatency extends Rule {
         const latency = Math.max(direct?.current ?? 0, replicated?.current ?? 0);
         const doubt = latency === 0
           ? "it has too few requests that are not long polls"
-          : latency >= MIN_RISE_SECONDS && `${formatDuration(latency)} may be usual for it`;
+          : latency >= MIN_HIGH_SECONDS && `${formatDuration(latency)} may be usual for it`;
         return conclude(cluster.name(server), findBrevity(server.respondedFor), doubt);
       }
       const { evidence, peak } = longest;

@@ -13,10 +13,13 @@ import { conclude, type Result, Rule } from "../rule.ts";
 import { joinSentences } from "../wording.ts";
 
 const MIN_RECORDS = 100;
-/** A hot partition has this many times the average of the others, and half that of the next. */
+/**
+ * A hot partition has this many times the records of the average other partition, and half this
+ * many times those of the second busiest.
+ */
 const MIN_RATIO = 4;
 const MIN_CHOICES = 15;
-/** No sticky partitioner stays on a partition for more than this by default. */
+/** By default, no sticky partitioner sends more bytes than this before it chooses again. */
 const MAX_STICKY_BYTES = 65_536;
 const MAX_PARTITIONS = 50_000;
 
@@ -39,7 +42,8 @@ export class HotPartition extends Rule {
   onResponse({ host, client }: Connection, { request, errors }: Response): void {
     if (request === undefined || errors.length > 0) return;
     for (const { topic, partition, producerId, records, bytes } of request.batches) {
-      // Each instance of a Kafka Streams application writes only its own changelog partitions.
+      // Skip internal topics and changelogs. Each instance of a Kafka Streams application writes
+      // only its own changelog partitions.
       if (topic.startsWith("__") || topic.endsWith("-changelog")) continue;
       const create = () => ({ topic, partition, evidence: new Evidence(), records: 0, choices: 0 });
       const load = this.#loads.getOrAdd(`${topic} ${partition}`, create);

@@ -50,7 +50,7 @@ export class IncompleteCapture extends Rule {
 
   onEvent(event: CaptureEvent, time: number, connection: Connection | undefined): void {
     if (event.kind === "connection" && event.state === "tls") {
-      // The event is repeated if the keys arrive late.
+      // The event is repeated if the TLS keys arrive late, so undo the count of the earlier one.
       if (isEncrypted(connection?.tls)) increment(this.#counts, "tls", -1);
       this.#tlsAdvice ??= event.advice;
     }

@@ -15,7 +15,7 @@ const INSTANCE_NUMBER = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|\d+/g;
 const MIN_SECONDS = 5;
 const MIN_CONNECTIONS = 20;
 
-/** By API, the requests per second and connection from which they are wasteful. */
+/** By API, the wasteful rate in requests per second on one connection, and the finding's texts. */
 const EXCESSES: Readonly<Record<string, readonly [rate: number, problem: string, advice: string]>> =
   {
     Produce: [
@@ -40,7 +40,7 @@ class Usage {
   readonly activity = new Evidence();
   /** The successful requests by API name. For Fetch, only those that returned nothing. */
   readonly requests = new Map<string, Evidence>();
-  /** The first requests of the connections that it opened during the capture. */
+  /** The first requests of the connections that the client opened during the capture. */
   readonly openings = new Evidence();
   /** The number of connections that are open, its maximum, and how many were used for long. */
   open = 0;
@@ -57,7 +57,7 @@ export class InefficientClient extends Rule {
 
   onRequest(connection: Connection, request: Request): void {
     const { host, client, isMidstream, openedAt } = connection;
-    // A proxy that logs in for a client does so with its own client ID.
+    // Skip the handshake, because a proxy that logs in for a client does so with its own client ID.
     if (HANDSHAKE_APIS.has(request.apiKey)) return;
     let entry = this.#byConnection.get(connection);
     if (entry === undefined) {
@@ -79,7 +79,8 @@ export class InefficientClient extends Rule {
     const { usage } = this.#byConnection.get(connection) ?? {};
     if (!usage || !request || errors.length > 0 || connection.isFollower) return;
     const { apiName, batches, timeout = 0 } = request;
-    // A broker can also respond at once although it may wait, as it does below the minimum ISR.
+    // A Fetch that allows a long wait is not the client's fault if the broker responds at once, as
+    // it does below `min.insync.replicas`.
     const mayWait = apiName === "Fetch" && timeout > 1 / EXCESSES["Fetch"]![0];
     if (event.kind === "message" && event.records?.length) usage.fetchesWithRecords++;
     else if (apiName in EXCESSES && !mayWait) {
@@ -141,11 +142,13 @@ function findExcess({ requests, peak, records, fetchesWithRecords }: Usage): Was
   for (const [api, evidence] of requests) {
     const { count, duration } = evidence;
     const [maxRate, problem, advice] = EXCESSES[api]!;
-    // Some clients commit after every fetch by default.
+    // Produce requests are useful if they batch records. Commits and empty fetches are useful if
+    // they keep pace with the fetches that have records: some clients commit after each by default.
     const isUseful = api === "Produce"
       ? records >= 2 * count
       : api !== "Metadata" && count < 3 * fetchesWithRecords;
-    // Instances often share a client ID. The evidence lists only the first connections.
+    // The rate is per connection, because instances often share a client ID. The evidence lists
+    // only the first connections, so beyond those the peak count is used.
     const { size } = evidence.connections;
     const rate = count / duration / (size < MIN_CONNECTIONS ? size : Math.max(size, peak));
     if (isUseful || duration < MIN_SECONDS || rate < maxRate) continue;

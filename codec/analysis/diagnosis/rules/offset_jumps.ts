@@ -95,7 +95,7 @@ export class OffsetJumps extends Rule {
 
   read(): Result[] {
     const { cluster, offsets } = this.traffic;
-    // Topics of different clusters can have the same name, but not the same offsets.
+    // Report no jumps if the capture has several clusters, whose topics can have the same names.
     const all = cluster.isAmbiguous ? [] : [...this.#jumps.values()];
     const jumps = all.flatMap((jumps) => [...jumps.values()]).flatMap(confirm);
     const similar = groupBy(
@@ -132,7 +132,8 @@ export class OffsetJumps extends Rule {
     const { log, evidence: { connections, end } } = jumps[0]!;
     const [connection] = connections;
     const topic = formatName(log.topic);
-    // Unless it is the one broker that is known to lead the partition, it may be in another cluster.
+    // Records count as lost only after a leader change, or if the response came from the one broker
+    // that is known to lead the partition. Any other broker may be in another cluster.
     const leader = cluster.getPartitions(topic)?.get(log.partition)?.leader;
     const change = cluster.leaderChanges.filter(({ partition, to, time }) =>
       partition === formatPartition(log) && to >= 0 && time <= end
@@ -212,11 +213,11 @@ function classify(
   }
 }
 
-/** Returns a jump unless the rest of the capture shows that it was none. */
+/** Returns a jump, unless the rest of the capture shows that it was not a real one. */
 function confirm(jump: Jump): Jump | [] {
   const { cause, progress, log, evidence, to } = jump;
   if (log.isRemoved || (progress?.isShared && cause !== "commit")) return [];
-  // A client that keeps committing is a consumer whose fetches were not captured.
+  // A reset happens once. Repeated commits come from a consumer whose fetches were not captured.
   if (cause === "reset") return evidence.count === 1 ? jump : [];
   if (cause !== "first-start") return jump;
   const from = log.logStartOffset ?? to;

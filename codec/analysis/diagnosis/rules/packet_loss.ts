@@ -26,7 +26,7 @@ export class PacketLoss extends Rule {
 
   onClose(connection: Connection, closure: Closure): void {
     const { host: address, requests, openedAt, pending: [request] } = connection;
-    // A connection whose peer has vanished retransmits too, and other rules report that.
+    // Skip a connection whose peer has vanished. It retransmits too, but other rules report it.
     const isOverdue = request !== undefined &&
       (!isLongPoll(request) || closure.time - request.time > request.timeout!);
     const isDead = isOverdue && closure.retransmissions <= MIN_RETRANSMISSIONS;

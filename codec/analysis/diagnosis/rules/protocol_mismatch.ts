@@ -161,7 +161,8 @@ export class ProtocolMismatch extends Rule {
         explains: ["connections"],
       };
     });
-    // It may expect TLS or SASL, or be a proxy without a broker. `check` can find out which.
+    // A server that closes connections without a response may expect TLS or SASL, or be a proxy
+    // without a broker. `check` can find out which.
     const verdicts = [...this.#rejections]
       .filter(([server]) =>
         !server.servesWithoutSasl && !mismatches.some((mismatch) => mismatch.server === server)

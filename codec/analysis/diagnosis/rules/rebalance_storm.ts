@@ -14,7 +14,10 @@ import type { Activity } from "../../traffic/members.ts";
 import { conclude, concludeOrDoubt, findBrevity, type Report, type Result, Rule } from "../rule.ts";
 import { formatDuration, formatMember, formatTimes, joinSentences } from "../wording.ts";
 
-/** Returns that are further apart on average are no storm. This is twice the default poll interval. */
+/**
+ * A member that rejoins less often than this, on average, causes no storm. This is twice the
+ * default `max.poll.interval.ms`.
+ */
 const MAX_SECONDS_PER_RETURN = 600;
 const MAX_MEMBERS = 1_000;
 /** Twice the longest default interval between heartbeats, which is that of KIP-848. */
@@ -103,7 +106,10 @@ export class RebalanceStorm extends Rule {
     return [conclude(`group ${name}`, doubt, unfinished, findBrevity(stableFor))];
   }
 
-  /** A short capture of a crash loop has only one or two crashes. A static member may restart. */
+  /**
+   * Returns whether a member may be in a crash loop, of which a short capture has only one or two
+   * crashes. Static members do not count, because they can restart without a rebalance.
+   */
   #mayBeCrashing(changes: readonly Change[], members: readonly Activity[]): boolean {
     const dynamic = members.filter(({ isStatic }) => !isStatic);
     const hasVanished = dynamic.some(({ heartbeats, hasLeft, isWaiting, last }) =>
@@ -149,7 +155,10 @@ function listReturners(changes: readonly Change[], members: readonly Activity[])
   });
 }
 
-/** Two deployments, or a job that runs repeatedly in an otherwise empty group, look like a storm. */
+/**
+ * Returns whether the restarts may be two deployments, or a job that runs repeatedly in an
+ * otherwise empty group. Both look like a storm.
+ */
 function mayBeIntended({ generations }: GroupSummary, returners: readonly Returner[]): boolean {
   const changes = returners.flatMap(({ changes }) => changes);
   const isVoluntary = isRestarting(changes) &&
@@ -168,12 +177,18 @@ function isEviction(change: Change): boolean {
     change.errorCode === ErrorCode.UNKNOWN_MEMBER_ID;
 }
 
-/** Java's consumer states that as its reason for leaving (KIP-800), and others state none. */
+/**
+ * Returns whether a member left because it exceeded `max.poll.interval.ms`. Java's consumer sends
+ * that as its reason (KIP-800). For other clients, it is inferred from their requests.
+ */
 function hasExceededPollInterval({ type, reason = "", activity }: Change): boolean {
   return type === "left" && (/poll/i.test(reason) || !!activity?.hasOverrun);
 }
 
-/** A process that keeps running joins again on the connection that it has. */
+/**
+ * Returns whether most joins came on new connections, which means that the process restarts. A
+ * process that keeps running joins again on the connection that it has.
+ */
 function isRestarting(changes: readonly Change[]): boolean {
   const joins = changes.filter(({ type }) => type === "joined");
   const connections = new Set(joins.map(({ activity }) => activity?.first.connection));
@@ -249,7 +264,7 @@ function describe(
     advice,
     evidence,
     needsEveryMessage: hasRestarts && severity !== "info",
-    // A consumer that crashes on a record restarts, but one that is evicted loses its work.
+    // Restarts explain a stall of the group, and evictions explain errors about lost membership.
     explains: severity === "info" ? [] : hasRestarts ? [`stall ${group}`] : [`group ${group}`],
     symptomOf: hasRestarts ? [`restarts ${group}`] : rebalances === 0 ? ["brokers"] : [],
   };

@@ -21,7 +21,10 @@ import { formatPartition, formatTimes, joinSentences } from "../wording.ts";
 
 /** The default of `group.share.delivery.count.limit`. */
 const DEFAULT_DELIVERY_LIMIT = 5;
-/** A member that stops or a call that fails affects a few records once. A pattern exceeds all these. */
+/**
+ * Redeliveries or rejections are frequent if they reach all three of these minimums. A member that
+ * stops or a call that fails affects only a few records, once.
+ */
 const MIN_SHARE = 0.5;
 const MIN_RECORDS = 10;
 const MIN_OCCASIONS = 3;
@@ -91,9 +94,9 @@ function isFrequent({ records, evidence }: Tally, total: number): boolean {
 function findRepeats(group: string, deliveries: Deliveries): Report[] {
   const { acquired, released, expired, repeated, worst } = deliveries;
   const isNearLimit = worst !== undefined && worst.count >= DEFAULT_DELIVERY_LIMIT - 1;
-  // A released record is delivered again too, so only further deliveries point to expired locks.
+  // Locks are expiring if there are far more redeliveries than the released records explain.
   const isExpiring = repeated.records + expired.records > 2 * released.records;
-  // The locks of a member that crashes expire once, and not again and again.
+  // Redeliveries must recur for a while, because a member that crashes lets its locks expire once.
   const isLasting = isExpiring && repeated.evidence.count >= MIN_OCCASIONS &&
     repeated.evidence.duration >= MIN_TREND_SECONDS;
   const isLate = expired.records >= MIN_RECORDS;

@@ -35,7 +35,10 @@ import {
   listExamples,
 } from "../wording.ts";
 
-/** A transaction that is open for this long is a note, until it has lasted for a trend. */
+/**
+ * A transaction that is open for this long is a note. After `MIN_TREND_SECONDS` it can be a
+ * warning.
+ */
 const MIN_OPEN_SECONDS = 5;
 const FENCING_ERRORS: ReadonlySet<number> = new Set([
   ErrorCode.PRODUCER_FENCED,
@@ -101,7 +104,8 @@ export class Transactions extends Rule {
       if (time - openedAt >= timeoutMs / 1_000) producer.cause ??= "timeout";
       else if (hasRival) producer.cause ??= "replaced";
     } else if (event.apiKey === ApiKey.EndTxn && errors.length === 0) {
-      // After a timeout a producer can abort and go on. One that was replaced cannot.
+      // A fenced producer that can still end its transaction had timed out. A replaced one could
+      // not.
       if (producer.fencing.count > 0 && !hasRival) producer.cause ??= "timeout";
       producer.openedAt = undefined;
     }
@@ -119,7 +123,7 @@ export class Transactions extends Rule {
 
   read(now: number): Result[] {
     const { offsets, cluster, topicIds } = this.traffic;
-    // What only followers fetch by ID may be a topic that the clients know by name.
+    // Skip an unnamed topic ID that only followers fetch: clients may know the same topic by name.
     const fetched = offsets.listLogs().filter(({ session, topic, consumers }) =>
       session && !cluster.isAmbiguous && (consumers.size > 0 || !topicIds.isUnnamed(topic))
     );

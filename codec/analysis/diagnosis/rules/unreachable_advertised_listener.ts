@@ -22,24 +22,29 @@ export class UnreachableAdvertisedListener extends Rule {
     const all = [...connections.servers.values()];
     const servers = groupBy(all, ({ endpoint }) => endpoint?.port);
     const working = new Set(all.flatMap(listWorkingHosts));
-    // A broker may also have taken over the address of another, so both must be in one response.
+    // Brokers share an address only if one response lists it for both. Across responses, one broker
+    // may just have taken over the address of another.
     const addresses = groupBy(cluster.listeners.values(), (l) => `${l.advertised.id} ${l.name}`);
     return [...addresses.values()].flatMap(([listener, ...others]) => {
       const { port, nodeId } = listener!;
       if (others.length > 0) return describeSharedAddress([listener!, ...others]);
-      // A broker that only advertises a wrong address stays in the metadata, but a dead one does not.
+      // Skip a broker that has left the metadata: it is dead. One with a wrong address stays
+      // listed.
       if (cluster.removals.length > 0 && !cluster.listOnline().includes(nodeId)) return [];
       return this.#check(listener!, servers.get(port) ?? [], working);
     });
   }
 
-  /** `servers` are those on the listener's port, and `working` the hosts that got past bootstrapping. */
+  /**
+   * Checks one advertised address. `servers` are the servers on its port, and `working` the client
+   * hosts that got past bootstrapping.
+   */
   #check(listener: Listener, servers: readonly Server[], working: ReadonlySet<string>): Result[] {
     const { cluster } = this.traffic;
     const { nodeId, name, addresses, advertised, port, isNeeded } = listener;
     const { endpoint, hosts } = advertised.connection.server;
     const isName = addresses.length === 0;
-    // A name can have several addresses, of which one is enough.
+    // A host name can resolve to several IP addresses, and reaching one of them is enough.
     const isReached = servers.some((server) =>
       isName
         ? listWorkingHosts(server).length > 0 && cluster.findNodeId(server) === nodeId
@@ -122,7 +127,7 @@ function listWorkingHosts({ hosts }: Server): string[] {
   return [...hosts].flatMap(([host, didWork]) => didWork ? host : []);
 }
 
-/** One address can lead to only one broker. */
+/** Reports brokers that advertise the same address, which can lead to only one of them. */
 function describeSharedAddress(listeners: readonly Listener[]): Report {
   const { name, advertised } = listeners[0]!;
   const nodeIds = new Names(listeners.map(({ nodeId }) => `${nodeId}`));

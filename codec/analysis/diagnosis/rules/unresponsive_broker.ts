@@ -22,7 +22,7 @@ import {
 import { conclude, concludeOrDoubt, findBrevity, type Report, type Result, Rule } from "../rule.ts";
 import { formatDuration, joinSentences } from "../wording.ts";
 
-/** Shorter silences are common on a loaded machine. */
+/** The shortest silence that is reported. Shorter ones are common on a loaded machine. */
 const MIN_SILENT_SECONDS = 3;
 /** Shorter waits do not count, for example those of a client that is shutting down. */
 const MIN_WAIT_SECONDS = 0.9;
@@ -45,7 +45,7 @@ export class UnresponsiveBroker extends Rule {
 
   onResponse(_connection: Connection, response: Response): void {
     const { request, event, readyAt } = response;
-    // Before KIP-219, a broker delayed the throttled response itself.
+    // Skip throttled responses, because before KIP-219 a broker delayed the response itself.
     if (!request || getThrottleTimeMs(event) > 0 || !hasReliableTime(response)) return;
     this.#keep(listWaits(request, readyAt, response));
   }
@@ -84,7 +84,7 @@ export class UnresponsiveBroker extends Rule {
   #describe(server: Server, waits: readonly Wait[]): Report {
     const evidence = mergeEvidence(waits);
     const apis = new Names(waits.map(({ request }) => request.apiName));
-    // Other requests may have been waiting for replicas on other brokers.
+    // These requests depend on this broker alone. Others may have waited for replicas elsewhere.
     const isLocal = waits.some(({ request }) =>
       IMMEDIATE_APIS.has(request.apiKey) || isLongPoll(request) || request.acks === 1
     );
@@ -113,7 +113,8 @@ export class UnresponsiveBroker extends Rule {
 
 function listPendingWaits(connection: Connection, end: Moment & Partial<Closure>): Wait[] {
   const { pending: [oldest], responses, requests, isMidstream, server, readyAt } = connection;
-  // Several requests without any response suggest that the capture has only one direction.
+  // Without any response, only an opening ApiVersions request counts. Several unanswered requests
+  // suggest that the capture has only one direction.
   const isOpening = !isMidstream && requests === 1 && oldest?.apiKey === ApiKey.ApiVersions;
   const waits = oldest && (responses > 0 || isOpening) ? listWaits(oldest, readyAt, end) : [];
   // If neither side was seen to close the connection, the capture may lack its last packets. Only

@@ -26,7 +26,7 @@ export function formatApiHelp(apiName: string): string {
   ].join("\n\n");
 }
 
-/** The shape has what the JSON must look like, and the schema has the descriptions. */
+/** Formats a struct's fields. The shape has their JSON form, and the schema their descriptions. */
 function formatFields(
   message: MessageSpec,
   struct: StructSpec,

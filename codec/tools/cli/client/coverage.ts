@@ -156,7 +156,10 @@ export class Coverage {
     if (isolationLevel !== "read_uncommitted") await this.#awaitTransactions(survey);
   }
 
-  /** A busy topic always has an open transaction, so only one that stays open is a gap. */
+  /**
+   * Waits for open transactions to end. A busy topic always has one, so only a lasting one is a
+   * gap.
+   */
   async #awaitTransactions(survey: Survey): Promise<void> {
     const { clock } = this.#session;
     const deadlineMs = clock.nowMs() + survey.waitMs;

@@ -21,10 +21,13 @@ import { convertStore } from "./stores/convert.ts";
 
 const DEFAULT_TIMEOUT_MS = 30_000;
 
-/** The library reports those that it does not support. */
+/** Matches the security properties. The library itself reports those that it does not support. */
 const SECURITY_PROPERTY = /^(?:security|sasl|ssl)\./;
 
-/** With these, a command would take the partitions of an application, commit for it or fence it. */
+/**
+ * The properties with which a command would take an application's partitions, commit for it or
+ * fence it.
+ */
 const IDENTITY_PROPERTIES = ["group.id", "group.instance.id", "transactional.id"];
 
 /**
@@ -136,12 +139,12 @@ function readServersVariable({ environment }: Arguments): string | undefined {
   return list;
 }
 
-/** As in kcat, `-b localhost` means port 9092. */
+/** Adds port 9092 to a server without a port, as kcat does. */
 function addDefaultPort(server: string): string {
   return /^\s*([\w.-]+|\[.*\])$/.test(server) ? `${server}:9092` : server;
 }
 
-/** Unlike a file, an argument is meant for this command, so an unknown property is an error. */
+/** Parses `--command-property`. An unknown property is an error here, unlike in a shared file. */
 function parseCommandProperties(args: Arguments, known: readonly string[]): Properties {
   const properties = args.getPairs("command-property", /^([\w.-]+)=(.*)$/s, "NAME=VALUE");
   for (const name of Object.keys(properties)) {

@@ -119,7 +119,9 @@ async function showTopic(admin: Admin, survey: Survey, nameOrId: string): Promis
   };
 }
 
-/** An ID is a valid name too, so the name comes first. */
+/**
+ * Finds a topic by name or else by ID. The name is tried first, because an ID is a valid name too.
+ */
 async function findTopic(
   admin: Admin,
   survey: Survey,

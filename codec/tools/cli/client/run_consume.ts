@@ -123,7 +123,7 @@ async function readBatches(
   const check = () => {
     const waitedMs = clock.nowMs() - idleSinceMs;
     const { error } = consumer.status();
-    // Without a coordinator, it gives up as it would without a cluster.
+    // Without a coordinator, give up after the API timeout, as if there were no cluster.
     const isOverdue = waitedMs >= idleMs ||
       error && !hasJoined() && waitedMs >= options.defaultApiTimeoutMs!;
     if (hasRecords && !isOverdue) return undefined;

@@ -112,7 +112,7 @@ class LineSender {
     }
   }
 
-  /** Returns what it is waiting for, until the first record has been written. */
+  /** Returns what the command is waiting for, until the first record has been written. */
   describeWait(): string | undefined {
     if (this.#writtenCount > 0) return undefined;
     return this.#lineCount === 0

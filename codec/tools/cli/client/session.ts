@@ -15,8 +15,8 @@ const CHECK_INTERVAL_MS = 100;
 /** A client warns only after ten seconds without progress, which is too long for a terminal. */
 const CHECKS_UNTIL_EXPLAINED = 25;
 /**
- * A failure that lasts is repeated sooner than this, because backoffs end after about a second.
- * Unlike time, checks do not pass while the process is suspended, when nothing can fail again.
+ * A failure is forgotten after this many checks. A lasting one recurs sooner, because backoffs end
+ * after about a second. Unlike time, checks do not pass while the process is suspended.
  */
 const CHECKS_UNTIL_FORGOTTEN = 20;
 

@@ -156,7 +156,10 @@ function isUnreadable(event: CaptureEvent): boolean {
   return event.kind === "gap" || event.kind === "undecodable";
 }
 
-/** Batches stay compressed unless their records are printed, or a filter may search them. */
+/**
+ * Returns how much of each batch to decode. Batches stay compressed unless their records are
+ * printed, or a filter may search them.
+ */
 export function chooseRecordDepth(args: Arguments): "records" | "internal" | "batches" {
   if (args.get("details") === "all" || args.has("ndjson") && !args.has("summary")) return "records";
   return args.has("filter") ? "internal" : "batches";

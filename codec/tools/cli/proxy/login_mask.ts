@@ -6,7 +6,7 @@ import { PREFIX } from "../../../protocol/frame/frame_size.ts";
 import { decodeRequestFrame } from "../../../protocol/frame/mod.ts";
 import { SaslAuthenticateServer } from "../../../protocol/messages/sasl-authenticate.ts";
 
-/** A shorter secret could match the numbers in a response. */
+/** The shortest secret that is masked. A shorter one could match the numbers in a response. */
 const MIN_SECRET_LENGTH = 3;
 const MAX_RESPONSE_BYTES = 1 << 20;
 

@@ -61,13 +61,14 @@ export async function runProxy(args: Arguments, output: Output): Promise<number>
       : ["No client reached a broker."];
     await output.print(["", ...report]);
     if (errors.size === 0) return;
-    // These leave little or no Kafka traffic, so the diagnosis can miss them.
+    // The proxy's own errors leave little or no Kafka traffic, so the diagnosis can miss them.
     const lines = [...errors].map((line) => `  ${escapeControls(line)}`);
     await output.print(["", "The proxy itself reported these errors:", ...lines]);
   }
 
   try {
-    // A second proxy that is started by mistake has failed by now, and cannot erase the recording.
+    // Create the file only now. A second proxy that was started by mistake has failed by this
+    // point, and so cannot erase the recording.
     if (path !== undefined) recorder.writeTo(new CaptureFile(path, !args.has("no-redact")));
     const { finished } = await runInterruptibly(async ({ signal }) => {
       if (!isLoopback(hosts.host)) output.printError(EXPOSURE_WARNING);

@@ -4,7 +4,7 @@ import type { FakeNodeOptions } from "../../../testing/node_options.ts";
 import type { Arguments } from "../arguments.ts";
 import { parseHosts } from "../command.ts";
 
-/** The controller has the next ID. */
+/** The limit on brokers, whose IDs start at 1. The controller has ID 100. */
 const MAX_BROKERS = 99;
 const MAX_PARTITIONS = 10_000;
 

@@ -330,7 +330,7 @@ export class Actions {
 
 const KEY_LOG_PROBE_BYTES = 65_536;
 
-/** A pcapng file can contain a key log too, but it also contains zero bytes. */
+/** Returns whether a file is a key log. A pcapng file can contain one too, but has zero bytes. */
 async function isKeyLogFile(file: File): Promise<boolean> {
   // A file that cannot be read is opened as a source, which reports the error.
   const start = await file.slice(0, KEY_LOG_PROBE_BYTES).text().catch(() => "");

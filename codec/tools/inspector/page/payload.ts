@@ -5,7 +5,7 @@ import { dumpBytes, toHexPairs } from "../../../analysis/text/bytes.ts";
 import { escapeControls } from "../../../analysis/text/strings.ts";
 import { formatCount } from "../../../capture/format.ts";
 
-/** Browsers take seconds to lay out a longer text. */
+/** The limit on the text that is shown. Browsers take seconds to lay out a longer one. */
 const MAX_SHOWN_LENGTH = 2_000_000;
 const MAX_DUMPED_BYTES = 256 * 1_024;
 /** Without a limit, the indentation of nested arrays would grow quadratically. */

@@ -93,7 +93,7 @@ class Columns {
   readonly parentRow = new Int32Column(ABSENT);
   /** For a request that expects a response, the row that ended the wait, or else its own row. */
   readonly waitEndRow = new Int32Column(ABSENT);
-  /** Of a JoinGroup request. */
+  /** The session timeout of a JoinGroup request. */
   readonly sessionTimeoutMs = new Int32Column();
   /** The most severe error code of a response. */
   readonly errorCode = new Int32Column();
@@ -300,7 +300,7 @@ export class EventIndex {
     this.columns.hasIssues.set(row, event.issues.length > 0);
   }
 
-  /** A member may learn its ID only from the response to its first request. */
+  /** Adds a request to its member's list. A new member may learn its ID only from the response. */
   #addMemberRequest(requestRow: number, { message = {} }: MessageEvent): void {
     const { memberId, sessionTimeoutMs } = message as Partial<JoinGroupRequest>;
     if (sessionTimeoutMs) this.columns.sessionTimeoutMs.set(requestRow, sessionTimeoutMs);

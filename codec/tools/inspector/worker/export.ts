@@ -12,7 +12,7 @@ import type { EventReader } from "./event_reader.ts";
 import { formatFrameTitle } from "./rows.ts";
 
 const FILE_EXTENSIONS = { hex: "hex.txt", c: "c", typescript: "ts" } as const;
-/** The pcapng file is built in memory. */
+/** The limit on an exported connection, because the pcapng file is built in memory. */
 const MAX_CONNECTION_MIB = 64;
 
 /** Exports the frame of a row as text. */

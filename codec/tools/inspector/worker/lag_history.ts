@@ -2,7 +2,7 @@ import type { Progress } from "../../../analysis/offsets/types.ts";
 import { getGroup, getLag } from "../../../analysis/traffic/consumers.ts";
 import type { Traffic } from "../../../analysis/traffic/traffic.ts";
 
-/** When there are more, the interval grows so that half as many remain. */
+/** The limit on samples. Beyond it, the interval grows so that half as many remain. */
 const MAX_SAMPLES = 1_000;
 const FIRST_INTERVAL_SECONDS = 0.01;
 /** A sample keeps only the largest lags. */

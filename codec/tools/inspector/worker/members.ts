@@ -20,9 +20,9 @@ interface Membership extends Period {
   readonly name: string;
   /** The requests, each from when it was sent until the session timeout started again. */
   readonly contacts: readonly (Period & { readonly apiKey: number })[];
-  /** In seconds. It is unknown without a JoinGroup request. */
+  /** The session timeout in seconds. It is unknown without a JoinGroup request. */
   readonly timeout: number | undefined;
-  /** With KIP-848, a member can come back with the same ID. */
+  /** The member's departures. With KIP-848 there can be several: it can return with the same ID. */
   readonly exits: readonly MemberMark[];
 }
 

@@ -75,7 +75,9 @@ export async function readBytes(file: Blob, offset: number, length: number): Pro
   return new Uint8Array(await file.slice(offset, offset + length).arrayBuffer());
 }
 
-/** Captures, log segments and frames all contain control characters, such as zero bytes. */
+/**
+ * Returns whether bytes are text. Captures, log segments and frames all have control characters.
+ */
 function isText(bytes: Uint8Array): boolean {
   if (bytes.length === 0 || bytes.some((byte) => byte < 9 || byte > 13 && byte < 32)) return false;
   try {

@@ -10,7 +10,7 @@ const SHA1_LENGTH = 20;
 /** What Java hashes between the password and the contents. */
 const INTEGRITY_SALT = "Mighty Aphrodite";
 
-/** A damaged file can cause errors other than `StoreError`. */
+/** Reads the entries of a JKS file. A damaged file can cause errors other than `StoreError`. */
 export function readJks(contents: string, password: Password): Store {
   const file = Buffer.from(contents, "latin1");
   let position = 8; // After the magic number and the version
@@ -41,7 +41,10 @@ export function readJks(contents: string, password: Password): Store {
   throw passwordError(password);
 }
 
-/** The last element of the DER has a salt, the key XORed with a chain of hashes, and a checksum. */
+/**
+ * Decrypts a private key. The last element of the DER has a salt, the key XORed with a chain of
+ * hashes, and a checksum.
+ */
 function decryptKey(der: Buffer, password: string): KeyObject | undefined {
   const skipHeader = (at: number) => at + 2 + (der[at + 1]! > 0x7f ? der[at + 1]! & 0x7f : 0);
   const algorithm = skipHeader(0);
