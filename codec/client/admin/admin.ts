@@ -61,7 +61,7 @@ export interface SurveyingAdmin extends Admin {
   startSurvey(timeoutMs: number | undefined): Survey;
 }
 
-/** Like `connectAdmin`, for those commands. */
+/** Like `connectAdmin`, for the commands that print partial results. */
 export function connectSurveyingAdmin(options: AdminOptions): Promise<SurveyingAdmin> {
   return open(options, (context) => ({
     ...createAdmin(context),
@@ -74,7 +74,8 @@ async function open<Client extends Pick<Admin, "close">>(
   create: (context: Context<ContextSettings>) => Client,
 ): Promise<Client & AsyncDisposal> {
   const settings = resolveClientOptions(options, CONTEXT_OPTIONS);
-  // Version 0 of these means the offsets in ZooKeeper, and of ListOffsets, those of log segments.
+  // Version 0 of OffsetCommit and OffsetFetch uses the offsets in ZooKeeper, and version 0 of
+  // ListOffsets returns those of log segments.
   checkVersionCaps(settings, "manage offsets", { ListOffsets: 1, OffsetCommit: 1, OffsetFetch: 1 });
   return await Context.open("admin", settings, (context) => Promise.resolve(create(context)));
 }

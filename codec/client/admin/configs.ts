@@ -21,7 +21,9 @@ interface Target {
   readonly name: string;
   /** The `ConfigSource` of a value that was set on the resource itself. */
   readonly ownSource: number;
-  /** Only a broker itself knows its configs. */
+  /**
+   * Where to send the requests. It is set for a broker, because only that broker knows its configs.
+   */
   readonly route?: Route;
 }
 
@@ -85,7 +87,10 @@ function toTarget(resource: ConfigResource): Target {
   return { type: BROKER, name: `${node}`, ownSource: DYNAMIC_BROKER_CONFIG, route: { node } };
 }
 
-/** The caller has chosen this broker, so no other can take its place in a retry. */
+/**
+ * Makes an unknown broker a final error. The caller has chosen this broker, so no other can take
+ * its place in a retry.
+ */
 function rejectUnknownBroker(error: unknown): never {
   if (!(error instanceof ClientError) || error.reason !== "NODE_GONE") throw error;
   const { problem, nodeId } = error;

@@ -43,7 +43,10 @@ export type Member = Group["members"][number];
 
 export interface Progress extends TopicPartition {
   readonly committed?: bigint;
-  /** A share group finishes records out of order, so only its coordinator can count the rest. */
+  /**
+   * The lag of a share group. It finishes records out of order, so only its coordinator can count
+   * it.
+   */
   readonly shareLag?: bigint;
   /** Why the coordinator has not returned the offset. */
   readonly error?: ClientError;
@@ -52,8 +55,9 @@ export interface Progress extends TopicPartition {
 export const OFFSETS_TOPIC = "__consumer_offsets";
 
 /**
- * A broker lists only the groups in the partitions of the offsets topic that it leads. So the
- * lists are complete if every partition has a leader, and keeps it until all have responded.
+ * Returns the groups of all brokers. A broker lists only the groups in the partitions of the
+ * offsets topic that it leads. So the lists are complete if every partition has a leader, and keeps
+ * it until all have responded.
  */
 export async function listGroups(caller: Caller): Promise<GroupListing[]> {
   const findLeaders = async () => {
@@ -96,7 +100,10 @@ export function mergeGroups<Listing extends GroupListing>(groups: readonly Listi
     .sort((a, b) => compareText(a.groupId, b.groupId));
 }
 
-/** Each group protocol has its own API, to which a group of another does not exist. */
+/**
+ * Describes a group of any protocol. Each protocol has its own API, which reports a group of
+ * another protocol as not found, so the APIs are tried in turn.
+ */
 export async function describeMembers(caller: Caller, groupId: string): Promise<Group> {
   const group = await describeAssignedGroup(caller, groupId, "consumer") ??
     await describeAssignedGroup(caller, groupId, "share") ??
@@ -158,7 +165,7 @@ async function describeClassicGroup(caller: Caller, groupId: string): Promise<Gr
   return { groupId, type: "classic", state: group.groupState, members };
 }
 
-/** A coordinator returns no subscriptions during a rebalance. */
+/** Returns a member's topics, or none during a rebalance, when the coordinator leaves them out. */
 function listSubscribed(metadata: Uint8Array): readonly string[] {
   try {
     return decodeSubscription(metadata).topics;
@@ -225,8 +232,8 @@ export function listCommitted(
 }
 
 /**
- * Returns the start offsets of share groups that have the same coordinator. It asks other brokers
- * for them and for the lag, so each partition can fail on its own.
+ * Returns the start offsets of share groups that have the same coordinator. The coordinator fetches
+ * them and the lag from other brokers, so each partition can fail on its own.
  */
 export async function fetchShareOffsets(
   caller: Caller,

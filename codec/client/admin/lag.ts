@@ -30,11 +30,17 @@ import { PartialGroupError } from "./partial_group_error.ts";
 import type { Survey } from "./survey.ts";
 import type { GroupDescription, GroupListing } from "./types.ts";
 
-/** A response about this many groups is small enough to arrive within the timeout of a survey. */
+/**
+ * How many groups one request names. The response is then small enough to arrive within the timeout
+ * of a survey.
+ */
 const GROUPS_PER_REQUEST = 200;
-/** As many requests as a connection has in flight, for brokers that take one group in each. */
+/**
+ * How many OffsetFetch requests are sent at once to a broker that takes only one group in each. It
+ * matches the default number of requests in flight on a connection.
+ */
 const PARALLEL_REQUESTS = 5;
-/** Later versions return the IDs of the topics in place of their names. */
+/** The last version of OffsetFetch that returns topic names. Later ones return topic IDs. */
 const LAST_VERSION_WITH_NAMES = 9;
 
 interface Lag {
@@ -72,8 +78,9 @@ export async function describeGroup(survey: Survey, groupId: string): Promise<Gr
 }
 
 /**
- * One frozen leader keeps the coordinator from returning any offset of a share group. The request
- * therefore has the coordinator's own connection, where it does not hold up the others.
+ * Fetches the offsets of a share group. One frozen leader keeps the coordinator from returning any
+ * offset of a share group. The request therefore has the coordinator's own connection, where it
+ * does not hold up the others.
  */
 async function fetchShareProgress(survey: Survey, group: Group): Promise<Progress[]> {
   try {
@@ -172,7 +179,7 @@ async function fetchBatch(
   return found;
 }
 
-/** It leaves out the partitions that have been deleted. */
+/** Computes the lag of each partition, and leaves out the partitions that have been deleted. */
 function toLag(progress: readonly Progress[], ends: FoundOffsets): Lag {
   const offsets: Lag["offsets"][number][] = [];
   const unavailable: Lag["unavailable"][number][] = [];

@@ -49,7 +49,10 @@ export async function describeTopics(
   return names.map((name) => toDescription(requireEntry(byName.get(name), `topic "${name}"`)));
 }
 
-/** Ignores the errors of partitions. One without a leader has an error, but can be described. */
+/**
+ * Throws the errors of topics, but not of partitions. A partition without a leader has an error,
+ * but can be described.
+ */
 export function throwOnTopicError(topics: readonly MetadataResponseTopic[]): void {
   throwOnError({ topics: topics.map(({ name, errorCode }) => ({ name, errorCode })) });
 }
@@ -90,7 +93,8 @@ export function requireLeader(
  * have learned of it, so the caller's next request could otherwise find the old state.
  *
  * @param isVisible Receives a caller whose requests go to one broker.
- * @param timeoutMs It is short by default, because someone else may have undone the change.
+ * @param timeoutMs How long to wait. It is short by default, because someone else may have undone
+ *   the change.
  * @returns The brokers that still respond with the old state.
  */
 export async function awaitBrokers(

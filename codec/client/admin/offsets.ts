@@ -134,7 +134,10 @@ async function sendListOffsets(
   return response;
 }
 
-/** The error does not name the partition, so that a report can list those that have the same one. */
+/**
+ * Returns the error for a partition without a leader. It does not name the partition, so that a
+ * report can list together the partitions that have the same error.
+ */
 export function describeOffline({ replicas }: ClusterPartition): ClientError {
   const stored = replicas.length === 1
     ? `the only replica is on node ${replicas[0]}`

@@ -36,7 +36,7 @@ export class Operation implements Caller {
   /** The routes of the pending calls, oldest first. */
   readonly #routes: Route[] = [];
 
-  /** @param action What it does, in the words of `ClientError.action`. */
+  /** @param action What the operation does, in the words of `ClientError.action`. */
   constructor(context: Context<ContextSettings>, action: string) {
     this.context = context;
     this.deadlineMs = context.clock.nowMs() + context.settings.defaultApiTimeoutMs;
@@ -132,7 +132,10 @@ export class Operation implements Caller {
   }
 }
 
-/** A producer waits for a topic to appear. Here it is probably misspelt. */
+/**
+ * Returns whether an operation retries after an error. Unlike a producer, it does not wait for an
+ * unknown topic to appear, because the name is probably misspelt.
+ */
 export function shouldRetry(error: unknown): error is ClientError {
   const { UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_SERVER_ERROR } = ErrorCode;
   return isTransient(error) &&

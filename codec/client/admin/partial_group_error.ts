@@ -38,7 +38,7 @@ export class PartialGroupError extends ClientError {
   readonly unavailable: readonly (TopicPartition & {
     /** The committed offset, or `undefined` if there is none or that is unknown too. */
     readonly committed: bigint | undefined;
-    /** Why. Its `nodeId` is the broker, if one has not responded. */
+    /** Why the lag is unknown. The error's `nodeId` is the broker, if one has not responded. */
     readonly error: ClientError;
   })[];
 

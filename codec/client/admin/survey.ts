@@ -23,7 +23,10 @@ import {
 import { type Caller, readFromAnyBroker, shouldRetry } from "./operation.ts";
 
 const MIN_WAIT_MS = 5_000;
-/** On a distant cluster, a request may first need a connection, and to try another broker. */
+/**
+ * The default wait as a multiple of the time to open a connection. On a distant cluster, a request
+ * may first need a connection, and to try another broker.
+ */
 const WAIT_IN_CONNECTIONS = 3;
 
 /**
@@ -36,7 +39,7 @@ const WAIT_IN_CONNECTIONS = 3;
 export class Survey implements Caller {
   readonly waitMs: number;
   readonly #context: Context<ContextSettings>;
-  /** The error of each route that has used up its time, by its JSON. */
+  /** The error of each route that has used up its time, by the route's JSON. */
   readonly #timeouts = new Map<string, ClientError>();
   #lostMs = 0;
 
@@ -103,7 +106,7 @@ export class Survey implements Caller {
       const errors = result instanceof ClientError ? [result] : [...listErrors(result)];
       const error = errors.find(shouldRetry);
       if (error) this.#lostMs += clock.nowMs() - startMs;
-      // While it waited for a broker in vain, another one may have taken over.
+      // While the attempt waited for a broker in vain, another broker may have taken over.
       const hasChance = this.#lostMs < this.waitMs || this.#timeouts.size > timeoutCount;
       if (!error || !hasChance) {
         if (result instanceof ClientError) throw result;
@@ -184,7 +187,10 @@ export class Survey implements Caller {
     return `node ${nodeId}${node ? ` at ${formatAddress(node)}` : ""}`;
   }
 
-  /** A healthy coordinator waits for the leaders of a share group, so the cause can be any broker. */
+  /**
+   * Returns text that names the brokers that do not respond. A healthy coordinator waits for the
+   * leaders of a share group, so the cause can be any broker.
+   */
   async #describeSilentBrokers(): Promise<string> {
     const { client, cluster } = this.#context;
     const timeoutMs = Math.ceil(this.waitMs / 2);

@@ -69,7 +69,10 @@ export async function createTopics(
   throw new ClientError(problem, { reason: "CALL_TIMEOUT", sent: "maybe", nodeId: behind[0] });
 }
 
-/** An older broker does not apply its own defaults, so they are read from its configs. */
+/**
+ * Returns the partition count and replication factor for topics that have none. An older broker
+ * does not apply its own defaults, so they are read from its configs.
+ */
 async function findDefaults(
   operation: Operation,
   topics: readonly NewTopic[],

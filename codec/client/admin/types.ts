@@ -31,7 +31,10 @@ export interface Admin extends AsyncDisposal, Pick<Client, "call"> {
   listTopics(): Promise<string[]>;
   /** Returns the partitions of these topics, in the same order. The default is `listTopics()`. */
   describeTopics(names?: readonly string[]): Promise<TopicDescription[]>;
-  /** Increases the number of partitions of each topic to `partitions`. Keys then map to others. */
+  /**
+   * Increases the number of partitions of each topic to `partitions`. Keys then map to other
+   * partitions.
+   */
   createPartitions(
     topics: readonly { readonly name: string; readonly partitions: number }[],
   ): Promise<void>;
@@ -58,9 +61,9 @@ export interface Admin extends AsyncDisposal, Pick<Client, "call"> {
     options?: { readonly timeoutMs?: number | undefined },
   ): Promise<GroupDescription>;
   /**
-   * Sets the committed offsets of a consumer group or the start offsets of a share group, and returns
-   * them. The group must have no members. One that does not exist is created as a consumer group.
-   * Nothing is changed if an offset is outside its log.
+   * Sets the committed offsets of a consumer group or the start offsets of a share group, and
+   * returns them. The group must have no members. A group that does not exist is created as a
+   * consumer group. Nothing is changed if an offset is outside its log.
    *
    * @param target A position in one topic, which stands for the offsets that `listOffsets` returns,
    *   or an offset for each of any partitions.
@@ -140,15 +143,17 @@ export interface GroupDescription extends GroupListing {
   readonly members: readonly {
     /** The ID that the member has in the group. */
     readonly memberId: string;
-    /** Its `group.instance.id`, or `null` if it is not a static member. */
+    /** The member's `group.instance.id`, or `null` if it is not a static member. */
     readonly groupInstanceId: string | null;
-    /** Its `client.id`. */
+    /** The member's `client.id`. */
     readonly clientId: string;
-    /** Its IP address, as the coordinator sees it. */
+    /** The member's IP address, as the coordinator sees it. */
     readonly host: string;
-    /** The topics that it has subscribed to by name. */
+    /** The topics that the member has subscribed to by name. */
     readonly topics: readonly string[];
-    /** Its partitions. A classic group reports no topics or partitions during a rebalance. */
+    /**
+     * The member's partitions. A classic group reports no topics or partitions during a rebalance.
+     */
     readonly partitions: readonly TopicPartition[];
   }[];
   /** The partitions that have a committed offset or a member, sorted by topic and index. */
@@ -184,8 +189,8 @@ export interface ConfigEntry {
   readonly value: string | null;
   /** Whether the value is inherited. Otherwise it was set on this resource. */
   readonly isDefault: boolean;
-  /** Whether it is a secret, which brokers do not return. */
+  /** Whether the value is a secret, which brokers do not return. */
   readonly isSensitive: boolean;
-  /** Whether it cannot be changed while the broker runs. */
+  /** Whether the config cannot be changed while the broker runs. */
   readonly isReadOnly: boolean;
 }

@@ -34,7 +34,7 @@ export class Call<Kind extends Command = Command> {
   backoffUntilMs: number = -Infinity;
   /** The call is not routed until this many metadata refreshes have ended. */
   minRefreshCount = 0;
-  /** The metadata generation when the call began to wait for topic IDs, if it has. */
+  /** The metadata generation when the call began to wait for topic IDs, or `undefined`. */
   topicLookupGeneration: number | undefined;
 
   // The latest attempt

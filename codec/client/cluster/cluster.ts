@@ -322,7 +322,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         this.#fireNextTimer();
         continue;
       }
-      // The steps below set these again if they are still needed, so an idle cluster stays asleep.
+      // The steps below set these timers again if they are still needed, so an idle cluster stays
+      // asleep.
       timers.clear("slowConnect");
       timers.clear("rebootstrap");
       if (this.#queue.isEmpty) {
@@ -408,7 +409,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     }
   }
 
-  /** The throttle time and error codes of a response count even if its call has timed out. */
+  /** Applies a response. Its throttle time and error codes count even if its call has timed out. */
   #handleResponse(connection: NodeConnection, call: RequestCall, event: ResponseEvent): void {
     if (connection.invalidatedBy) {
       const failure = { sent: "maybe", reason: connection.invalidatedBy } as const;

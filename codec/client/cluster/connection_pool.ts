@@ -189,10 +189,11 @@ export class ConnectionPool {
   /**
    * Retires the bootstrap connections, now that `source` has returned the nodes.
    *
-   * If a node advertises its address, `source` is kept for metadata and for idempotent calls to any
-   * node, until a node's main connection is ready or any connection is lost. It never stands for
-   * that node, because a load balancer may have chosen another. With another address, or with a
-   * redirector, its responses would hide that the client cannot reach the nodes.
+   * If a node advertises the address of `source`, that connection is kept for metadata and for
+   * idempotent calls to any node, until a node's main connection is ready or any connection is
+   * lost. It never stands for that node, because a load balancer may have chosen another. With
+   * another address, or with a redirector, its responses would hide that the client cannot reach
+   * the nodes.
    */
   endBootstrap(source: NodeConnection): void {
     const { host, port } = source.advertised;

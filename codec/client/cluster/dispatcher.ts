@@ -206,7 +206,8 @@ export class Dispatcher extends ClusterParts {
       return this.fail(call, "ABORTED"); // The calls that needed it have ended.
     }
     call.nodeId = connection.nodeId;
-    // Its timeout was postponed after a pause. Sending it now would only make the outcome unknown.
+    // The call's timeout was postponed after a pause. Sending the call now would only make the
+    // outcome unknown.
     if (call.deadlineMs < this.engine.nowMs) return this.fail(call, "CALL_TIMEOUT");
     if (!call.hasRequest()) {
       this.queue.remove(call);

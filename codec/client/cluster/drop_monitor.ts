@@ -17,13 +17,22 @@ import type { RequestFailureReason } from "../connection/effects.ts";
 import type { ClusterEngine } from "./engine.ts";
 import type { NodeConnection } from "./node_connection.ts";
 
-/** Longer than a round trip, and shorter than an idle timeout. */
+/**
+ * How recently a connection must have worked: longer than a round trip, and shorter than an idle
+ * timeout.
+ */
 const MAX_SILENCE_MS = 1_000;
-/** Half of the limit that some hosted services have. */
+/** The largest request that counts. It is half of the size limit that some hosted services have. */
 const MAX_REQUEST_BYTES = 512 << 10;
-/** Few, because each attempt at SyncGroup takes a whole rebalance. */
+/**
+ * The drops before a warning. They are few, because each attempt at SyncGroup takes a whole
+ * rebalance.
+ */
 const MIN_DROPS = 3;
-/** As for a stall, a fault that passes sooner is not worth a warning. */
+/**
+ * How long the drops must go on. As with a stall, a fault that passes sooner is not worth a
+ * warning.
+ */
 const MIN_DURATION_MS = 10_000;
 const REMINDER_MS = 60_000;
 
@@ -47,7 +56,7 @@ interface Series {
 /** Emits `requestsDropped`. */
 export class DropMonitor {
   readonly #engine: ClusterEngine;
-  /** By API key. */
+  /** The drops of each API, by API key. */
   readonly #series = new Map<number, Series>();
   /** When each connection became ready or last received a response. */
   readonly #workedMs = new WeakMap<NodeConnection, number>();
@@ -74,7 +83,7 @@ export class DropMonitor {
     for (const series of this.#series.values()) series.haveOthersWorked = true;
   }
 
-  /** `DECODE` also stands for a response whose body cannot be decoded. */
+  /** Counts a failed request. `DECODE` also stands for a response whose body cannot be decoded. */
   recordFailure(
     connection: NodeConnection,
     { api, version, size }: SentRequest,

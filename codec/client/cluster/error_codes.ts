@@ -33,7 +33,8 @@ export function isStaleMetadataError(code: number): boolean {
 
 /** Returns whether looking up a topic or a coordinator again cannot change this error. */
 export function isFatalLookupError(code: number): boolean {
-  // A broker returns the last two while it starts, or when it fails to create an internal topic.
+  // A broker returns the last two codes below while it starts, or when it fails to create an
+  // internal topic.
   return findErrorCode(code)?.retriable === false && code !== ErrorCode.NONE &&
     code !== ErrorCode.UNKNOWN_SERVER_ERROR && code !== ErrorCode.BROKER_NOT_AVAILABLE;
 }
@@ -83,7 +84,7 @@ function addErrorCodes(value: object | null, codes: number[]): boolean {
     const member = (value as Record<string, unknown>)[name];
     if (typeof member === "object" && addErrorCodes(member, codes)) hasCode = true;
   }
-  // Only AddPartitionsToTxn has the second name.
+  // Only AddPartitionsToTxn names the field `partitionErrorCode`.
   const struct = value as { readonly errorCode?: unknown; readonly partitionErrorCode?: unknown };
   const errorCode = struct.errorCode ?? struct.partitionErrorCode;
   if (typeof errorCode !== "number" || errorCode === 0 && hasCode) return hasCode;

@@ -309,7 +309,9 @@ export class MetadataCache {
     return changes;
   }
 
-  /** Shows the new state of these topics to later views. On average, each copies √n of n topics. */
+  /**
+   * Shows the new state of these topics to later views. On average, a view copies √n of n topics.
+   */
   #publishTopics(names: Iterable<string>): void {
     for (const name of names) this.#unsharedTopics.set(name, this.#topics.get(name));
     if (this.#unsharedTopics.size ** 2 <= this.#topics.size) return;
@@ -425,7 +427,7 @@ function hasSameLeaders(
     });
 }
 
-/** Uses binary search, because a response need not list every partition index. */
+/** Finds a partition by binary search, because a response need not list every partition index. */
 function findPartition(
   topic: TopicMetadata | undefined,
   index: number,
@@ -440,7 +442,7 @@ function findPartition(
   return partitions[low]?.partition === index ? partitions[low] : undefined;
 }
 
-/** Ignores differences in spelling, such as case or a trailing dot. */
+/** Compares two hosts, and ignores differences in spelling, such as case or a trailing dot. */
 function isSameHost(first: string, second: string): boolean {
   return first === second ||
     describeHost(first).canonicalHost === describeHost(second).canonicalHost;

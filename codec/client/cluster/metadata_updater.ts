@@ -157,7 +157,8 @@ export class MetadataUpdater extends ClusterParts {
     if (this.schedule.dueSinceMs === undefined) return;
     this.#failure = { message: `failed: ${message}`, lastFailure: reason, code, tlsProblem };
     if (!this.schedule.isDue) return;
-    // Otherwise unreachable nodes could keep the only working one from being asked again.
+    // Forget which nodes had bad metadata, or unreachable nodes could keep the only working one
+    // from being asked again.
     this.health.forgetBadMetadata();
     this.#failRefresh();
   }

@@ -52,7 +52,10 @@ export class NodeConnection {
     this.#unread = unread;
   }
 
-  /** Whether it has been taken out of use. It finishes its requests in flight and closes. */
+  /**
+   * Whether the connection has been taken out of use. It finishes its requests in flight and
+   * closes.
+   */
   get isRetired(): boolean {
     return this.#isRetired;
   }
@@ -67,7 +70,7 @@ export class NodeConnection {
     return this.#dialled;
   }
 
-  /** When its next timer fires, as of the last `updateDeadline`. */
+  /** When the connection's next timer fires, as of the last `updateDeadline`. */
   get deadlineMs(): number {
     return this.#deadlineMs;
   }
@@ -88,7 +91,7 @@ export class NodeConnection {
     return this.#machine.load(this.#engine.nowMs);
   }
 
-  /** Whether it has a socket or is opening one. */
+  /** Whether the connection has a socket or is opening one. */
   get isActive(): boolean {
     const { state } = this;
     return state !== "idle" && state !== "backoff" && state !== "closed";
@@ -104,7 +107,10 @@ export class NodeConnection {
     return this.#machine.step(input, this.#engine.nowMs);
   }
 
-  /** Returns whether it accepts a request now. After a long idle time, it starts a probe instead. */
+  /**
+   * Returns whether the connection accepts a request now. After a long idle time, it starts a probe
+   * instead.
+   */
   prepareToSend(): boolean {
     const { isOpen, probe } = this.load;
     if (probe === "due") this.handle({ type: "probe" });
@@ -121,7 +127,9 @@ export class NodeConnection {
     this.handle({ type: "retarget", host, port, rack, pod });
   }
 
-  /** Returns whether it is active, and a new attempt would go to a different address. */
+  /**
+   * Returns whether the connection is active, and a new attempt would go to a different address.
+   */
   isMisdirected(node: Node): boolean {
     return !this.#isRetired && this.isActive &&
       this.#machine.wouldDialElsewhere(node.toClusterNode());
@@ -131,7 +139,7 @@ export class NodeConnection {
     this.#isRetired = true;
   }
 
-  /** Makes its responses fail with `reason`, until `revalidate`. */
+  /** Makes the connection's responses fail with `reason`, until `revalidate`. */
   invalidate(reason: RequestFailureReason): void {
     this.#invalidatedBy = reason;
   }

@@ -113,7 +113,7 @@ export class NodeHealth {
     this.#failedFinally.delete(nodeId);
     for (const id of this.#down) {
       // A bootstrap address of the wrong kind becomes ready before it fails. If that cleared the
-      // others, two such addresses would never be reported as down.
+      // other addresses, two such addresses would never be reported as down.
       if (id >= 0 || this.findFailure(id)?.reason !== "CLUSTER_MISMATCH") this.#down.delete(id);
     }
   }

@@ -3,7 +3,7 @@ import type { ClusterEngine } from "./engine.ts";
 /** A metadata request that is in flight. */
 export interface Refresh {
   readonly requestId: number;
-  /** Whether it lists every topic in use, rather than only the new ones. */
+  /** Whether the request lists every topic in use, rather than only the new ones. */
   readonly isFull: boolean;
 }
 
@@ -95,7 +95,7 @@ export class RefreshSchedule {
     return this.#engine.nowMs >= this.#lastFullSuccessMs + this.#engine.settings.metadataMaxAgeMs;
   }
 
-  /** Requests a full refresh. One that is in flight is enough if it returns something new. */
+  /** Requests a full refresh. A refresh in flight is enough if it returns something new. */
   requestRefresh(): void {
     if (!this.#inFlight) this.#needsFull = true;
     else if (this.#followUp === "no") this.#followUp = "ifUnchanged";
@@ -180,7 +180,7 @@ export class RefreshSchedule {
     this.#newTopics.clear();
   }
 
-  /** @param topics Those that the response has described. */
+  /** @param topics The topics that the response has described. */
   recordSuccess(hasChanged: boolean, topics: readonly { readonly name: string }[]): void {
     const { isFull } = this.#inFlight!;
     const needsFollowUp = this.#followUp === "always" ||
@@ -233,7 +233,7 @@ export class RefreshSchedule {
     this.#unchangedDelayMs = 0;
   }
 
-  /** The result is at least 1 ms, so that time advances between two refreshes. */
+  /** Returns a backoff of at least 1 ms, so that time advances between two refreshes. */
   #computeBackoff(attempts: number): number {
     return Math.max(this.#engine.getRetryBackoffMs(attempts), 1);
   }

@@ -17,7 +17,7 @@ import type { ClusterInput } from "./inputs.ts";
 type Fields = { readonly [field: string]: Check };
 type Values = { readonly [field: string]: unknown };
 
-/** Short enough to fit the 32,767 bytes of a Kafka string in any encoding. */
+/** A topic name of this length fits the 32,767 bytes of a Kafka string in any encoding. */
 const MAX_TOPIC_LENGTH = 10_000;
 
 const MAX_SHOWN_LENGTH = 99;

@@ -19,8 +19,9 @@ export class BootstrapFailures {
   }
 
   /**
-   * Whether to start again after a timeout. A server that rejects the client counts only then, because
-   * the others may be about to return, but one that stays down must not hide a wrong password for ever.
+   * Whether to start again after a timeout. A server that rejects the client ends the retries only
+   * at a timeout, because the other servers may be about to return. But a server that stays down
+   * must not hide a wrong password for ever.
    */
   get shouldRetry(): boolean {
     return this.#retryConnect &&

@@ -85,7 +85,9 @@ class BrokerClientImpl extends BaseClient {
     return this.#versions;
   }
 
-  /** With one connection and no routes, what has ended the connection is the reason itself. */
+  /**
+   * Reports what has ended the connection as the call's reason, since there is only one connection.
+   */
   protected override describe(failure: Failure): Failure {
     const { lastFailure, ...rest } = failure;
     const isLost = failure.reason === "OUTCOME_UNKNOWN" || lastFailure === "LOCAL_CLOSE";

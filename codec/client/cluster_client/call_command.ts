@@ -33,7 +33,10 @@ export function createCallCommand(
   return { type: "call", id, api, message, route, idempotent, retries, timeoutMs } as CallCommand;
 }
 
-/** A missing response, or an unexpected one, would end the connection for all other calls. */
+/**
+ * Checks that the request suits `call` or `send`. A missing response, or an unexpected one, would
+ * end the connection for all other calls.
+ */
 function checkRequest(api: Api<unknown, unknown>, message: unknown, expectResponse: boolean): void {
   if (!anApi.test(api)) {
     throw new TypeError(
@@ -48,14 +51,20 @@ function checkRequest(api: Api<unknown, unknown>, message: unknown, expectRespon
   );
 }
 
-/** The coordinator delays its JoinGroup response until the rebalance ends. */
+/**
+ * Returns the timeout of a JoinGroup, whose response the coordinator delays until the rebalance
+ * ends.
+ */
 function getJoinTimeoutMs(message: unknown, defaultMs: number): number {
   const { rebalanceTimeoutMs, sessionTimeoutMs } = Object(message);
   const delayMs = [rebalanceTimeoutMs, sessionTimeoutMs].find(aNumber(0).test) ?? 0;
   return Math.min(Math.max(delayMs + JOIN_GROUP_MARGIN_MS, defaultMs), MAX_TIMEOUT_MS);
 }
 
-/** Copies the members one by one, because a custom API can be an instance of a class. */
+/**
+ * Returns an API with only one version. It copies the members one by one, because a custom API can
+ * be an instance of a class.
+ */
 function limitToVersion(api: Api<unknown, unknown>, version: number): Api<unknown, unknown> {
   const { name, key, flexibleFrom, throttlesFrom, topicIds } = api;
   return {
@@ -67,7 +76,9 @@ function limitToVersion(api: Api<unknown, unknown>, version: number): Api<unknow
   };
 }
 
-/** Deeper than any Kafka message. It ends the walk through a message that contains itself. */
+/**
+ * No Kafka message is this deep. The limit ends the walk through a message that contains itself.
+ */
 const MAX_DEPTH = 16;
 
 /** Estimates the size of a message in bytes without encoding it. It stops counting at `maxBytes`. */

@@ -77,7 +77,7 @@ export interface CloseOptions {
 export interface RequestMetrics {
   /** The requests that have received a response, even one with an error code. */
   readonly requests: number;
-  /** The total time of those requests. That of a Fetch includes its wait for new records. */
+  /** The total time of those requests. The time of a Fetch includes its wait for new records. */
   readonly requestTimeMs: number;
   /** The requests that have received no response, for example after a timeout or a disconnect. */
   readonly requestErrors: number;
@@ -98,7 +98,7 @@ interface Operation {
   readonly size: number;
   readonly resolve: (value: unknown) => void;
   readonly reject: (error: unknown) => void;
-  /** Why the client has aborted it, if it has. */
+  /** Why the client has aborted the command, if it has. */
   abortedBy: Failure | undefined;
 }
 
@@ -124,7 +124,7 @@ export class BaseClient {
   /** Passes an event to the application. */
   readonly emit: (event: NewEvent) => void;
   readonly stalls: StallMonitor;
-  /** The machine, for questions. Its inputs go through the driver. */
+  /** The state machine, for reading its state. Its inputs go through the driver. */
   readonly machine: Omit<Cluster, "handle" | "step" | "poll">;
   protected readonly driver: Driver<ClusterInput, MachineEvent>;
   readonly #settings: ClientSettings;
@@ -235,8 +235,8 @@ export class BaseClient {
 
   /**
    * Passes the machine's events to another part of the library, until the returned function is
-   * called. Each arrives in a microtask, when the driver has finished with the machine. An
-   * observer that comes too late still receives `closed`.
+   * called. Each arrives in a microtask, when the driver has finished with the machine. An observer
+   * that is added after `close` still receives `closed`.
    */
   observe(observer: (event: MachineEvent) => void): () => void {
     if (this.#closing) void Promise.resolve({ type: "closed", seq: 0 } as const).then(observer);
@@ -272,7 +272,7 @@ export class BaseClient {
   /**
    * Passes a command to the machine. Resolves with the response of a call, or else with the event.
    *
-   * @param size How many bytes it counts towards the limit on what is pending.
+   * @param size How many bytes the command counts towards the limit on what is pending.
    */
   protected start(command: Command, signal: AbortSignal | undefined, size = 0): Promise<unknown> {
     const failure = signal?.aborted ? toAbort(signal) : this.#findObstacle(size);
@@ -313,7 +313,10 @@ export class BaseClient {
     return operation;
   }
 
-  /** The machine ends the operations, because only it knows whether their requests were sent. */
+  /**
+   * Aborts operations. The machine ends them, because only it knows whether their requests were
+   * sent.
+   */
   #abort(ids: readonly number[], failure: Failure): void {
     for (const id of ids) {
       const operation = this.#operations.get(id);

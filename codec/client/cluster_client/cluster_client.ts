@@ -124,7 +124,7 @@ export async function connectCluster(
  * Like `connectCluster`, for the producer and the consumer, which use more of the client.
  *
  * @param prepare Runs before the bootstrap connection is ready. The first Metadata request names
- *   the topics that it sets, and its calls to any node follow that request without waiting.
+ *   the topics that `prepare` sets, and its calls to any node follow that request without waiting.
  */
 export async function connectClusterClient(
   settings: Omit<ClusterClientSettings, "topics">,

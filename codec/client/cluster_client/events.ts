@@ -48,8 +48,8 @@ export type ClientEvent =
     /** A consumer has received partitions, or has finished with them and released them. */
     | { readonly type: "assigned" | "revoked"; readonly partitions: readonly TopicPartition[] }
     /**
-     * It has released these partitions while a handler was running or an acknowledgement missing. A
-     * share consumer has released redeliveries that no handler has started.
+     * A consumer has released these partitions while a handler was running or an acknowledgement
+     * missing. A share consumer has released redeliveries that no handler has started.
      */
     | { readonly type: "abandoned"; readonly partitions: readonly TopicPartition[] }
     /** Partitions were taken away before their offsets could be committed. */
@@ -90,7 +90,9 @@ export type ClientEvent =
     }
   );
 
-/** An event as a part of a client reports it. One with an `error` takes its message from that. */
+/**
+ * An event as a part of a client reports it. An event with an `error` uses that error's message.
+ */
 export type NewEvent<Event = ClientEvent> = Event extends { readonly error: ClientError }
   ? Omit<Event, "message">
   : Event;
@@ -156,7 +158,8 @@ export function toClientEvent(event: MachineEvent, nowMs: number): NewEvent | un
         : `It may not implement that version. Try maxApiVersions: { ${api}: ${lowerVersion} }, or max.api.versions=${api}:${lowerVersion} in a properties file.`;
       return { type, level: "warn", message: `${problem} ${advice}`, api, version };
     }
-    // Neither is a warning: a gateway can serve many brokers, and a broker's metadata can lag.
+    // These two events are not warnings: a gateway can serve many brokers, and a broker's metadata
+    // can lag.
     case "redirectCollapse": {
       const { nodeIds, target } = event;
       const message = `Nodes ${nodeIds.join(", ")} are all redirected to ${formatAddress(target)}.`;

@@ -191,7 +191,10 @@ function findDialerConflicts(
   return [invalidOption("tls", "true because the dialer has TLS settings", options.tls)];
 }
 
-/** Returns the settings that a machine's table has. It only needs to know whether to start TLS. */
+/**
+ * Returns the settings that a machine's table has. A machine only needs to know whether to start
+ * TLS.
+ */
 export function toMachineOptions<Options>(
   settings: ClientSettings,
   table: OptionTable<Options>,
@@ -206,7 +209,10 @@ export function toMachineOptions<Options>(
   return pickOptions({ ...settings, tls: settings.tls !== false, transport }, table);
 }
 
-/** Without this, a missing global would show as a failure of the dialer, and be retried. */
+/**
+ * Throws if a global is missing, which would otherwise show as a failure of the dialer, and be
+ * retried.
+ */
 function checkGlobals(): void {
   const missing = ["AbortController", "performance", "ReadableStream", "WritableStream"]
     .filter((name) => !Reflect.get(globalThis, name));

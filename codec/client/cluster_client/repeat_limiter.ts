@@ -3,7 +3,7 @@ import type { Clock } from "../driver/clock.ts";
 /** The repetitions of one event in the current interval. */
 interface Repeats<Event> {
   readonly endMs: number;
-  /** The latest that has not been reported, and how many have not. */
+  /** The latest repetition that has not been reported, and the number of such repetitions. */
   held?: { readonly event: Event; readonly count: number } | undefined;
   cancelTimer?: () => void;
 }

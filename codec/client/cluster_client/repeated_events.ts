@@ -48,7 +48,10 @@ export function createLimitedEmitter(settings: ClientSettings): LimitedEmitter {
   };
 }
 
-/** Returns no key for a change of state, or an event about records, of which a program needs each. */
+/**
+ * Returns the key that an event shares with its repetitions. A change of state or an event about
+ * records has no key, because a program needs each of those.
+ */
 function findRepeatKey(event: NewEvent): string | undefined {
   switch (event.type) {
     case "retrying":

@@ -23,7 +23,10 @@ export function describeStall(durationMs: number): string {
 export class StallMonitor {
   readonly #clock: Clock;
   readonly #emit: (event: NewEvent) => void;
-  /** Newest first, because a step knows more about its problem than the work that it is part of. */
+  /**
+   * The checks, newest first, because a step knows more about its problem than the work that it is
+   * part of.
+   */
   #checks: readonly StallCheck[] = [];
   /** The times of the latest checks, oldest first. */
   #checkedMs: number[] = [];

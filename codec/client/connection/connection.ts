@@ -150,7 +150,7 @@ export interface ConnectionLoad {
   readonly inFlight: number;
   /** The connection would accept a request of a supported version. */
   readonly isOpen: boolean;
-  /** Whether it is open but should be probed first, or is being probed. */
+  /** Whether the connection is open but should be probed first, or is being probed. */
   readonly probe: "none" | "due" | "running";
 }
 
@@ -272,7 +272,8 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     const isOpen = state === "ready" && !isThrottled && !this.session.needsRenewal &&
       !this.isUnconfirmed(nowMs) && inFlight < options.maxInFlightRequestsPerConnection &&
       requests.isWritable;
-    // Responses do not count: one that is read after a pause may have arrived long ago.
+    // The idle time counts from the last write, because a response that is read after a pause may
+    // have arrived long ago.
     const isDue = requests.isEmpty && nowMs - requests.lastWriteMs >= PROBE_AFTER_MS;
     const probe = this.isProbing ? "running" : isOpen && isDue ? "due" : "none";
     return { inFlight, isOpen, probe };

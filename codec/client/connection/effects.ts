@@ -71,7 +71,9 @@ export type ConnectionAction =
       readonly type: "write";
       /** The position of this write among all writes of the connection, counted from 0. */
       readonly writeSeq: number;
-      /** Do not modify or transfer them. A large request takes two writes: header, then body. */
+      /**
+       * Do not modify or transfer these bytes. A large request takes two writes: header, then body.
+       */
       readonly bytes: Uint8Array;
       /** The bytes contain credentials and must not be logged. */
       readonly secret?: true;

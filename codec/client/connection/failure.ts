@@ -119,7 +119,10 @@ export function tlsFailure(
   return { reason: "TLS_HANDSHAKE", code, message: `the TLS handshake failed: ${code}` };
 }
 
-/** Each runtime has its own codes, such as ERR_TLS_CERT_ALTNAME_INVALID and certificateNotValidForName. */
+/**
+ * Returns what is wrong with a certificate. Each runtime has its own codes, such as
+ * ERR_TLS_CERT_ALTNAME_INVALID and certificateNotValidForName.
+ */
 function classifyCertificateError(code: string): FailureDetail["tlsProblem"] {
   if (/NAME/i.test(code)) return "wrongHost";
   if (/EXPIRED/i.test(code)) return "expired";

@@ -33,7 +33,9 @@ interface OutgoingRequest extends Omit<SendCommand, "type" | "id"> {
 /** A request that is waiting for its response, or for its write to be flushed if it has none. */
 export interface InFlightRequest extends Required<Omit<OutgoingRequest, "body">> {
   readonly correlationId: number;
-  /** The write that completes its frame. Without that one, a broker cannot process the request. */
+  /**
+   * The write that completes its frame. Without that write, a broker cannot process the request.
+   */
   readonly writeSeq: number;
   readonly sentMs: number;
   deadlineMs: number;
@@ -63,7 +65,10 @@ export class InFlightRequests {
   private flushedWriteSeq = -1;
   /** The correlation ID of this socket's latest request that expects no response. */
   private lastOneWayId: number | undefined = undefined;
-  /** A request header of version 2 with the client ID. Those of other versions are its prefixes. */
+  /**
+   * A request header of version 2 with the client ID. The headers of other versions are its
+   * prefixes.
+   */
   private readonly header: Uint8Array;
   private readonly options: ConnectionSettings;
   private readonly engine: ConnectionEngine;
@@ -82,7 +87,10 @@ export class InFlightRequests {
     return this.queue.length === 0;
   }
 
-  /** The number of the application's requests. The connection's own are never in flight with them. */
+  /**
+   * The number of the application's requests. The connection's own requests are never in flight
+   * with them.
+   */
   get count(): number {
     return this.queue[0]?.id === null ? 0 : this.queue.length;
   }
@@ -352,7 +360,10 @@ export class InFlightRequests {
   }
 }
 
-/** Unlike a `DataView`, this leaves a small array on V8's heap, where it is cheap to allocate. */
+/**
+ * Writes a big-endian int32. Unlike a `DataView`, this leaves a small array on V8's heap, where it
+ * is cheap to allocate.
+ */
 function setInt32(bytes: Uint8Array, offset: number, value: number): void {
   bytes[offset] = value >> 24;
   bytes[offset + 1] = value >> 16;

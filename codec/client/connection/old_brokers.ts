@@ -23,7 +23,10 @@ const OFFSET_SPEC_VERSIONS = /* @__PURE__ */ (() =>
     [OffsetSpec.EARLIEST_PENDING_UPLOAD, 11],
   ]))();
 
-/** An earlier version encodes these values or drops them, and the broker misunderstands it. */
+/**
+ * The values that need a minimum version, by API key. An earlier version encodes them or drops
+ * them, and the broker then misunderstands the request.
+ */
 const RULES = /* @__PURE__ */ ((): Readonly<Record<number, readonly Rule[]>> => ({
   [ApiKey.Fetch]: [{
     lists: [],
@@ -56,7 +59,7 @@ const RULES = /* @__PURE__ */ ((): Readonly<Record<number, readonly Rule[]>> => 
   })),
 }))();
 
-/** By API, or by API and field. */
+/** What to use instead with an old broker, by API or by API and field. */
 const ALTERNATIVES: Readonly<Record<string, string>> = {
   "ConsumerGroupDescribe": "DescribeGroups",
   "ConsumerGroupHeartbeat": "JoinGroup, SyncGroup and Heartbeat",

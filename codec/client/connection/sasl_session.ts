@@ -17,7 +17,10 @@ const MAX_BROKER_MESSAGE_LENGTH = 1_000;
 const MAX_LIFETIME_MS = 2_147_483_647;
 /** Ends an exchange in which neither side ever finishes. Real mechanisms need fewer than 10. */
 const MAX_ROUNDS = 100;
-/** A shorter token, such as an acknowledgement, could match ordinary words. */
+/**
+ * The shortest token that is redacted from errors as a whole. A shorter one, such as an
+ * acknowledgement, could match ordinary words.
+ */
 const MIN_SECRET_TOKEN_BYTES = 8;
 
 /** An authentication in progress. */
@@ -44,7 +47,8 @@ export class SaslSession {
   private exchange: Exchange | undefined = undefined;
   /**
    * Renewal starts at least this long before the session expires, so that requests arrive in time,
-   * and at least this long after it began, as Kafka requires. The explorer sets it to 0.
+   * and at least this long after it began, as Kafka requires. The test that explores a connection's
+   * states sets it to 0.
    */
   private marginMs = 1_000;
   /** Whether the last login was due for renewal by the time it had finished. */

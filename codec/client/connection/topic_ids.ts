@@ -1,8 +1,9 @@
 // Lets callers name topics although newer versions of some APIs identify them by ID (KIP-516).
 //
 // Kafka's schemas mark both the name and the ID as ignorable, so an encoder drops the one that the
-// version lacks and writes the default of the other. These functions make sure that it has the one
-// that it needs. They run before the encoder, and leave malformed messages for it to reject.
+// version lacks and writes the default of the other. These functions make sure that a request has
+// the one that its version needs. They run before the encoder, and leave malformed messages for it
+// to reject.
 
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import type { Path } from "../../protocol/wire/errors.ts";
@@ -19,7 +20,7 @@ const LAST_VERSION_WITH_TOPIC_NAMES = 5;
 interface Topic {
   readonly struct: Struct;
   readonly nameField: string;
-  /** Its location in the message. */
+  /** The entry's location in the message. */
   readonly path: Path;
   readonly name: string | undefined;
   readonly id: string | undefined;

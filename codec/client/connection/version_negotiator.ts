@@ -64,7 +64,10 @@ export class VersionNegotiator {
     this.requests.sendInternal(ApiVersions, { ...SOFTWARE, ...this.ids }, version, timeoutMs);
   }
 
-  /** Like the Java client, falls back to version 0, in which some brokers always respond. */
+  /**
+   * Decodes a response. Like the Java client, it falls back to version 0, in which some brokers
+   * always respond.
+   */
   private decode(body: Uint8Array, version: number): ApiVersionsResponse & { version: number } {
     try {
       return { version, ...ApiVersions.decodeResponse(body, version, LENIENT_DECODING) };

@@ -61,8 +61,9 @@ export class Assignment implements Iterable<AssignedPartition> {
   }
 
   /**
-   * Returns a condition for `waitUntil` that holds if `predicate` does for some partition. Conditions
-   * are checked after every turn, so after the first time it looks only at those that have changed.
+   * Returns a condition for `waitUntil` that holds if `predicate` does for some partition.
+   * Conditions are checked after every turn, so after the first time the condition checks only the
+   * partitions that have changed.
    */
   watch(predicate: (partition: AssignedPartition) => boolean): () => boolean {
     let isFirst = true;

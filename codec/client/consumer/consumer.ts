@@ -308,7 +308,8 @@ class ConsumerImpl {
     const committer = this.#getCommitter();
     if (finished === undefined) return await committer.commitFinished();
     let records = toRecords("commit", finished);
-    // In explicit mode, the earlier records of its batch may still be in progress.
+    // A single record also covers the earlier records of its partition in its batch, except in
+    // explicit mode, where they may still be in progress.
     if (finished instanceof FetchedRecord && !this.#delivery.isExplicit) {
       const batch = FetchedRecord.getEntry(finished)?.batch;
       if (batch?.includes(finished)) records = batch.slice(0, batch.indexOf(finished) + 1);
@@ -445,7 +446,7 @@ class ConsumerImpl {
   }
 
   #checkAcknowledgements(): number {
-    // The next loop receives the unacknowledged records again.
+    // Without a loop, no acknowledgement is overdue: the next loop receives the records again.
     if (!this.#delivery.hasLoop) return this.#context.settings.maxPollIntervalMs;
     const stopped = [...this.#assignment].find(describeLimit);
     const advice = "Call acknowledge() or retry() for every record." +
@@ -482,7 +483,8 @@ function toPauseTargets(
 ): PauseTarget[] | undefined {
   return targets === undefined ? undefined : [targets].flat().map((target) => {
     if (typeof target !== "object" || "partition" in Object(target)) return toPartition(target);
-    // Any other field, such as the `partitions` of kafkajs, shows that not the whole topic is meant.
+    // Any other field, such as the `partitions` of kafkajs, is rejected, because the caller then
+    // does not mean the whole topic.
     validateOptions(target, { topic: required(aTopicName) });
     return target;
   });

@@ -92,8 +92,9 @@ export interface ConsumerOptions extends CommonOptions {
   /** `"read_committed"` (the default, unlike Java's) hides open and aborted transactions. */
   readonly isolationLevel?: "read_committed" | "read_uncommitted";
   /**
-   * The consumer's rack or zone, as the brokers name theirs. If they have a replica selector, it reads
-   * from a replica in that rack (KIP-392). Its group is told too. Default `""`, which is no rack.
+   * The consumer's rack or zone, as the brokers name theirs. If they have a replica selector, the
+   * consumer reads from a replica in that rack (KIP-392). Its group is told too. Default `""`,
+   * which is no rack.
    */
   readonly clientRack?: string;
   /** The bytes that a broker collects before it responds to a Fetch. Default 1. */
@@ -107,8 +108,9 @@ export interface ConsumerOptions extends CommonOptions {
    */
   readonly fetchMaxBytes?: number;
   /**
-   * The most that it fetches of one partition at a time. A larger batch is still returned. By default
-   * it is 1 MiB, and the partitions that are behind divide half of `fetchMaxBytes` if that is more.
+   * The most that the consumer fetches of one partition at a time. A larger batch is still
+   * returned. By default it is 1 MiB, and the partitions that are behind divide half of
+   * `fetchMaxBytes` if that is more.
    */
   readonly maxPartitionFetchBytes?: number;
   /**
@@ -222,7 +224,10 @@ export const CONSUMER_OPTIONS: OptionTable<ConsumerSettings> = /* @__PURE__ */ (
   };
 })();
 
-/** An option that would have no effect is an error, because its user expects that effect. */
+/**
+ * Returns the conflicts between options. An option that would have no effect is an error, because
+ * its user expects that effect.
+ */
 export function findConsumerConflicts(
   settings: ConsumerSettings,
   options: ConsumerOptions,

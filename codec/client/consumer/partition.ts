@@ -47,7 +47,10 @@ interface BeforeSeek {
   /** Only a target beyond this offset is a seek forward. */
   readonly deliveredEnd: bigint;
   readonly origin: RecordOrigin;
-  /** They still apply after a seek back, and show whether the delivered records get truncated. */
+  /**
+   * The leader epochs of the delivered records. They still apply after a seek back, and show
+   * whether the delivered records get truncated.
+   */
   readonly epochs: LeaderEpochs | undefined;
   /** The lowest record that a handler has gone back to while the seek is being looked up. */
   repeatFrom?: bigint;
@@ -111,7 +114,7 @@ export class AssignedPartition implements TopicPartition {
     return this.#controller.signal;
   }
 
-  /** Why it cannot continue. It makes no requests until a loop has thrown this. */
+  /** Why the partition cannot continue. It makes no requests until a loop has thrown this error. */
   get error(): ClientError | undefined {
     return this.#error;
   }
@@ -148,7 +151,10 @@ export class AssignedPartition implements TopicPartition {
     return this.#confirmedMs;
   }
 
-  /** Whether it has fetched or committed. Until then, `topicId` may be older than its offset. */
+  /**
+   * Whether the partition has been fetched or committed. Until then, `topicId` may be older than
+   * its offset.
+   */
   get hasUsedOffset(): boolean {
     return this.#hasUsedOffset;
   }
@@ -170,12 +176,12 @@ export class AssignedPartition implements TopicPartition {
 
   // The position
 
-  /** Until it is removed, it has either a `lookup` or a `buffer`. */
+  /** Until it is removed, a partition has either a `lookup` or a `buffer`. */
   get lookup(): Lookup | undefined {
     return this.#lookup;
   }
 
-  /** Whether it is not known yet if the group has an offset for it. */
+  /** Whether it is not known yet if the group has an offset for the partition. */
   get awaitsOffset(): boolean {
     return this.#lookup?.type === "committed" && this.#error?.reason !== "NO_OFFSET";
   }
@@ -197,12 +203,15 @@ export class AssignedPartition implements TopicPartition {
     return this.#isSought;
   }
 
-  /** Whether the application has ever moved it, perhaps before its committed offset was fetched. */
+  /**
+   * Whether the application has ever moved the partition, perhaps before its committed offset was
+   * fetched.
+   */
   get hasEverSought(): boolean {
     return this.#hasEverSought;
   }
 
-  /** For `until: "end"`, the offset at which it is complete. */
+  /** For `until: "end"`, the offset at which the partition is complete. */
   get stopOffset(): bigint | undefined {
     return this.#stopOffset;
   }
@@ -225,12 +234,12 @@ export class AssignedPartition implements TopicPartition {
     return this.#stopOffset !== undefined && (this.finishedOffset ?? -1n) >= this.#stopOffset;
   }
 
-  /** For `until: "end"`, whether it needs nothing more from its leader. */
+  /** For `until: "end"`, whether the partition needs nothing more from its leader. */
   get isFetched(): boolean {
     return this.#stopOffset !== undefined && (this.#buffer?.fetchOffset ?? -1n) >= this.#stopOffset;
   }
 
-  /** Whether the last response has shown records that it has not fetched. */
+  /** Whether the last response has shown records that have not been fetched. */
   get isBehind(): boolean {
     return this.#buffer !== undefined && this.#buffer.fetchOffset < (this.end.offset ?? 0n);
   }
@@ -241,7 +250,10 @@ export class AssignedPartition implements TopicPartition {
       this.#epochs.findBefore(this.#buffer.fetchOffset) >= 0;
   }
 
-  /** Returns the offsets from the oldest unfinished record to `end`, if it has a position. */
+  /**
+   * Returns the offsets from the oldest unfinished record to `end`, if the partition has a
+   * position.
+   */
   getLag(end: bigint): bigint | undefined {
     return this.#buffer && max(end - this.finishedOffset!, 0n);
   }
@@ -251,7 +263,7 @@ export class AssignedPartition implements TopicPartition {
     return { partition: this, lookup, buffer, leaderEpoch };
   }
 
-  /** Returns whether it has neither moved nor changed leaders since a snapshot. */
+  /** Returns whether the partition has neither moved nor changed leaders since a snapshot. */
   isUnchangedSince({ lookup, buffer, leaderEpoch }: Snapshot): boolean {
     return lookup === this.#lookup && buffer === this.#buffer &&
       leaderEpoch === this.replicas.leaderEpoch;
@@ -271,7 +283,9 @@ export class AssignedPartition implements TopicPartition {
 
   // Committing
 
-  /** Returns the commit of all records that are finished now. It must have a position. */
+  /**
+   * Returns the commit of all records that are finished now. The partition must have a position.
+   */
   selectFinished(): PartitionCommit {
     const offset = this.finishedOffset!;
     this.unfinished.markCommittable();
@@ -318,7 +332,7 @@ export class AssignedPartition implements TopicPartition {
 
   // Moving
 
-  /** Makes it complete at this offset, unless it is at an earlier one. */
+  /** Makes the partition complete at this offset, unless it stops at an earlier one already. */
   stopAt(offset: bigint): void {
     if (this.#stopOffset === undefined || offset < this.#stopOffset) this.#stopOffset = offset;
   }
@@ -386,7 +400,7 @@ export class AssignedPartition implements TopicPartition {
     if (epochs && !isForward) this.#epochs = epochs;
   }
 
-  /** Returns whether it is about to deliver, or may be, records from before an offset. */
+  /** Returns whether the partition may be about to deliver records from before an offset. */
   #mayContinueBefore(offset: bigint): boolean {
     const lookup = this.#lookup;
     if (!lookup) return this.position! < offset;
@@ -423,7 +437,7 @@ export class AssignedPartition implements TopicPartition {
     if (!isLookup) this.unfinished.handleMove(target.offset);
   }
 
-  /** Makes it repeat the request that has failed. */
+  /** Makes the partition repeat the request that has failed. */
   clearError(): void {
     this.#error = undefined;
     if (this.#buffer) this.refetch(this.#buffer.position);

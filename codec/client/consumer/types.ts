@@ -118,7 +118,10 @@ export interface ForEachBatchOptions extends BatchOptions, Pick<ForEachOptions, 
 export interface OffsetToCommit extends TopicPartition {
   /** The offset of the next record to read, which is 1 more than that of the last finished one. */
   readonly offset: bigint;
-  /** A note that is stored with it. By default, brokers accept 4,096 characters. Default `""`. */
+  /**
+   * A note that is stored with the offset. By default, brokers accept 4,096 characters. Default
+   * `""`.
+   */
   readonly metadata?: string | undefined;
 }
 
@@ -151,7 +154,7 @@ export interface PartitionProgress extends TopicPartition {
    * has reported that end in the last 10 s.
    */
   readonly lag: bigint | undefined;
-  /** Whether `pause` applies to it. */
+  /** Whether `pause` applies to the partition. */
   readonly isPaused: boolean;
 }
 
@@ -170,9 +173,9 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    */
   batches(options?: BatchOptions): AsyncIterable<ConsumerRecord[]>;
   /**
-   * Like `forEach`, but calls `handler` with batches, as `batches` returns them. A partition is in one
-   * batch at a time, and the partitions are spread over the free handlers. With `maxWaitMs`, only
-   * those that have a backlog are.
+   * Like `forEach`, but calls `handler` with batches, as `batches` returns them. A partition is in
+   * one batch at a time, and the partitions are spread over the free handlers. With `maxWaitMs`,
+   * only the partitions that have a backlog are spread.
    *
    * If a handler throws, its unfinished records are delivered again. `forEachBatch` then continues if the
    * `signal` of any of them has aborted, and rejects otherwise.

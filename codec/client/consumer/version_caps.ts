@@ -12,7 +12,7 @@ export function checkConsumerCaps(settings: ConsumerSettings): void {
   checkVersionCaps(settings, "look up offsets", { ListOffsets: 1 });
   if (settings.groupId === undefined) return;
   if (settings.groupProtocol === "consumer") {
-    // Its assignments have topic IDs, and its commits a member epoch (KIP-848).
+    // This protocol's assignments have topic IDs, and its commits a member epoch (KIP-848).
     checkVersionCaps(settings, 'use the group protocol "consumer"', {
       Metadata: 10,
       OffsetCommit: 9,
@@ -31,9 +31,10 @@ export function checkConsumerCaps(settings: ConsumerSettings): void {
 }
 
 /**
- * A consumer that does not wait for the offsets in open transactions would process their input again.
+ * Checks that OffsetFetch can wait for transactions. A consumer that does not wait for the offsets
+ * in open transactions would process their input again.
  *
- * @throws {ClientError} If `maxApiVersions` rules that out (KIP-447).
+ * @throws {ClientError} If `maxApiVersions` rules out that wait (KIP-447).
  */
 export function checkTransactionInputCaps(settings: ConsumerSettings): void {
   checkVersionCaps(settings, "use the consumer's records as the input of a transaction", {

@@ -19,7 +19,7 @@ const MAX_REMEMBERED_FAILURES = 100;
  * the most common cluster, and a connection that stays unused closes after `connectionsMaxIdleMs`.
  */
 const MAX_SPECULATIVE_CONNECTIONS = 3;
-/** The usual reason why a group has no coordinator is that its topic cannot be created. */
+/** The advice for a group without a coordinator. Usually the offsets topic cannot be created. */
 const CHECK_OFFSETS_TOPIC =
   "Check the brokers, and that there are at least offsets.topic.replication.factor of them.";
 

@@ -105,7 +105,10 @@ export class Context<Settings extends ContextSettings> {
     });
   }
 
-  /** In a Cloudflare Worker, only the request that has connected can use the timers and sockets. */
+  /**
+   * Throws if the caller is in another request of a Cloudflare Worker than the one that has
+   * connected, because only that request can use the timers and sockets.
+   */
   checkRequest(action: string): void {
     if (this.#isOtherRequest()) throw createFailureError(action, OTHER_REQUEST);
   }
@@ -143,7 +146,10 @@ export class Context<Settings extends ContextSettings> {
     return Math.max(exponentialBackoff(failures, baseMs, retryBackoffMaxMs, this.random), 1);
   }
 
-  /** Calls `listener` when a call has ended. It can throw another error in place of the call's. */
+  /**
+   * Calls `listener` when a call has ended. The listener can throw another error in place of the
+   * call's.
+   */
   observeResults(listener: ResultListener): void {
     this.#resultListeners.push(listener);
   }

@@ -1,4 +1,4 @@
-// The consumers and the producer both need this, and neither imports the other.
+// The consumers and the producer both need this module, and neither imports the other.
 
 const batches = /* @__PURE__ */ new WeakSet<object>();
 
@@ -10,8 +10,8 @@ export function createBatch<Item>(records: readonly Item[]): Item[] {
 }
 
 /**
- * An application that has moved the records out of a batch may still mean all of them, and doing
- * nothing could lose them.
+ * Rejects a delivered batch that has been emptied. An application that has moved the records out of
+ * a batch may still mean all of them, and doing nothing could lose them.
  *
  * @throws {TypeError} If `given` is a batch that is empty now.
  */

@@ -10,7 +10,10 @@
 
 import type { ClientError } from "../errors/client_error.ts";
 
-/** It is below the 10 seconds after which a client counts as stalled. */
+/**
+ * How long a transfer should take at most. It is below the 10 seconds after which a client counts
+ * as stalled.
+ */
 const MAX_TRANSFER_MS = 5_000;
 /** The Java producer's default `batch.size`. */
 const MIN_BYTES = 16_384;
@@ -19,7 +22,10 @@ const EFFICIENT_ROUND_TRIPS = 12;
 /** About what one thread can handle. More in each round trip would only take memory. */
 const MAX_HANDLED_BYTES_PER_MS = 250_000;
 const MAX_TIMEOUT_FACTOR = 4;
-/** A slow request counts for several later ones, because large and small batches can alternate. */
+/**
+ * How much of `#longestMs` remains after each response. A slow request counts for several later
+ * ones, because large and small batches can alternate.
+ */
 const DURATION_DECAY = 0.9;
 
 /** Decides how many bytes of records may be in transit between a client and one broker. */
@@ -88,7 +94,7 @@ export class LinkCapacity {
     }
   }
 
-  /** Starts again with the least if a request has failed after a long time in flight. */
+  /** Starts again with the smallest limit if a request has failed after a long time in flight. */
   handleFailure({ sent }: ClientError, durationMs: number, waitMs: number = 0): void {
     if (sent !== "maybe" || durationMs - waitMs < this.#targetMs) return;
     this.#longestMs = Math.max(durationMs - waitMs, this.#longestMs);

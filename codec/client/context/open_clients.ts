@@ -19,7 +19,10 @@ export interface MetricsSource {
 }
 
 interface SharedState {
-  /** Weak, because a client can end without being closed, as with the request of a Worker. */
+  /**
+   * The open clients. The references are weak, because a client can end without being closed, as
+   * with the request of a Worker.
+   */
   readonly references: Set<WeakRef<OpenClient>>;
   readonly closeListeners: ((client: OpenClient) => void)[];
 }
@@ -34,7 +37,7 @@ function getState(): SharedState {
 
 /** Lists a client while the returned function exists. Call that when the client has closed. */
 export function addOpenClient(client: OpenClient): () => void {
-  // Workers with an older compatibility date lack it.
+  // Workers with an older compatibility date lack `WeakRef`.
   if (typeof WeakRef === "undefined") return () => {};
   const { references, closeListeners } = getState();
   for (const old of references) if (!old.deref()) references.delete(old);

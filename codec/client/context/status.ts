@@ -11,7 +11,7 @@ export interface ClientStatus {
    * - `"closed"`: it is closing, is closed or has failed.
    */
   readonly state: "running" | "joining" | "stalled" | "closed";
-  /** Why it is stalled, or the `ClientError` with which it has failed. */
+  /** Why the client is stalled, or the `ClientError` with which it has failed. */
   readonly error?: ClientError;
   /**
    * The milliseconds since a consumer delivered its oldest record in progress, or since a producer
@@ -22,7 +22,7 @@ export interface ClientStatus {
 
 /** Work that needs a broker. */
 export interface Work {
-  /** What it does, in the words of `ClientError.action`. */
+  /** What the work does, in the words of `ClientError.action`. */
   readonly action: string;
   /** Where its requests go. Node -1 is a leader that is unknown. */
   readonly route: Route;

@@ -51,8 +51,8 @@ export interface TransactionInput {
    */
   checkCurrent(): void;
   /**
-   * After a commit, the partition moves on. After an abort, it goes back to the first record.
-   * If the outcome is unknown, it fetches the committed offset.
+   * Reports the transaction's outcome. After a commit, the partition moves on. After an abort, it
+   * goes back to the first record. If the outcome is unknown, it fetches the committed offset.
    */
   end(outcome: TransactionOutcome): void;
 }
@@ -60,5 +60,8 @@ export interface TransactionInput {
 /** Turns records of one partition into the inputs of one transaction, in the order of their offsets. */
 export type InputFactory = (records: readonly object[]) => TransactionInput[];
 
-/** By the `signal` that the records of a partition share. Only a consumer with a group adds to it. */
+/**
+ * The input factory of each partition, by the `signal` that its records share. Only a consumer with
+ * a group adds one.
+ */
 export const inputFactories: WeakMap<AbortSignal, InputFactory> = /* @__PURE__ */ new WeakMap();

@@ -56,8 +56,8 @@ export interface Dialer {
   open(target: DialTarget, signal: AbortSignal): Promise<Duplex>;
   /**
    * Starts TLS on a connection that `open` returned and that has not been used yet. To report an
-   * untrusted certificate, which is not retried, reject with a `ClientError` whose reason is
-   * `TLS_IDENTITY`.
+   * untrusted certificate, reject with a `ClientError` whose reason is `TLS_IDENTITY`. That is
+   * retried only if a certificate has been accepted before.
    */
   secure?(duplex: Duplex, names: TlsNames, signal: AbortSignal): Promise<Duplex>;
 }

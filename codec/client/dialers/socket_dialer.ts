@@ -17,8 +17,9 @@ import { pushDuplex } from "./push_duplex.ts";
 import { TLS_CHECKS, type TlsOptions, toText, untrustedCertificate } from "./tls.ts";
 
 /**
- * Shorter than the idle limits of cloud load balancers, which start at four minutes. Without it they
- * would drop a connection that waits for a slow response, such as that of JoinGroup.
+ * The TCP keepalive delay. It is shorter than the idle limits of cloud load balancers, which start
+ * at four minutes. Without it they would drop a connection that waits for a slow response, such as
+ * that of JoinGroup.
  */
 const KEEPALIVE_MS = 60_000;
 

@@ -18,7 +18,7 @@ export const systemClock: Clock = {
   nowMs: () => performance.now(),
   schedule(delayMs, callback) {
     const timer = setTimeout(callback, delayMs);
-    const clear = clearTimeout; // Fake timers may replace it in the meantime.
+    const clear = clearTimeout; // Fake timers may replace the global in the meantime.
     return () => clear(timer);
   },
 };
@@ -77,7 +77,10 @@ export function sleep(clock: Clock, delayMs: number, signal?: AbortSignal): Prom
 /** The grace period for a deadline is as long as the deadline was missed by, within these limits. */
 const MIN_GRACE_MS = 5;
 const MAX_GRACE_MS = 1000;
-/** Without a limit, nothing would ever time out in a process that is always busy. */
+/**
+ * How often a grace period starts again. Without a limit, nothing would ever time out in a process
+ * that is always busy.
+ */
 const MAX_GRACE_RENEWALS = 3;
 
 /** A timer for a deadline that changes often. It may fire early, but never late. */

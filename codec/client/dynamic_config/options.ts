@@ -74,7 +74,10 @@ export interface StaticConfig {
   readonly groupProtocol?: "classic" | "consumer";
 }
 
-/** A released broker would report success for these types and describe some other resource. */
+/**
+ * The resource types that Kafka uses. A released broker would report success for these types and
+ * describe some other resource.
+ */
 const RESERVED_RESOURCE_TYPES: unknown[] = Object.values(ConfigResourceType);
 
 const aResourceType: Check = {

@@ -78,7 +78,7 @@ const BY_REASON: { readonly [Reason in ClientErrorReason]?: string } = /* @__PUR
 
 const CHECK_ACLS = "Check the ACLs of this client's principal.";
 
-/** A longer timeout helps against none of these. */
+/** The advice for Kafka error codes. A longer timeout helps against none of them. */
 const BY_ERROR_CODE: { readonly [code: number]: string } = /* @__PURE__ */ (() => ({
   [ErrorCode.UNKNOWN_TOPIC_OR_PARTITION]: "Check that the topic and the partition exist.",
   [ErrorCode.INVALID_TOPIC_EXCEPTION]: "Check the name of the topic.",

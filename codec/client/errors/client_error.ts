@@ -192,7 +192,8 @@ export function formatMessage(
   error: Pick<ClientError, "reason" | "action" | "problem" | "outcome" | "advice">,
 ): string {
   const { reason, action, problem, outcome, advice } = error;
-  // The problem names the error code. And a producer or a consumer retries after a call has not.
+  // Two reasons are left out: for ERROR_RESPONSE the problem names the error code, and after
+  // RETRIES_EXHAUSTED a producer or a consumer still retries by itself.
   const label = reason === "ERROR_RESPONSE" || reason === "RETRIES_EXHAUSTED" ? "" : ` (${reason})`;
   const start = action
     ? `Cannot ${action}${label}: ${problem}`
@@ -214,7 +215,8 @@ const TRANSIENT_REASONS: readonly ClientErrorReason[] = [
 export function isTransient(error: unknown): error is ClientError {
   if (!(error instanceof ClientError)) return false;
   if (error.reason !== "ERROR_RESPONSE") return TRANSIENT_REASONS.includes(error.reason);
-  // Kafka does not mark the first as retriable, but a broker returns it when it is in trouble.
+  // Kafka does not mark UNKNOWN_SERVER_ERROR as retriable, but a broker returns it when it is in
+  // trouble.
   return error.errorCode === ErrorCode.UNKNOWN_SERVER_ERROR ||
     findErrorCode(error.errorCode!)?.retriable === true;
 }

@@ -54,7 +54,10 @@ export type FailureReason =
   | "LOCAL_CLOSE"
   | "INVALIDATED";
 
-/** The failures that only a change of configuration can resolve. They are never retried. */
+/**
+ * The failures that only a change of configuration can resolve. A client retries them only a few
+ * times, and only where a login or a certificate has worked before.
+ */
 export type FatalReason = Extract<
   FailureReason,
   "REDIRECT_INVALID" | "DIALER_UNSUPPORTED" | "TLS_IDENTITY" | "SASL_UNSUPPORTED" | "AUTH_FAILED"

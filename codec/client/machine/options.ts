@@ -25,7 +25,10 @@ export type Resolved<Options, Unset extends keyof Options = never> =
   & Required<Omit<Options, Unset>>
   & Pick<Options, Unset>;
 
-/** The compiler reports a missing row, and a default that is missing or has the wrong type. */
+/**
+ * A table with a row for each setting. The compiler reports a missing row, and a default that is
+ * missing or has the wrong type.
+ */
 export type OptionTable<Settings> = {
   readonly [Name in keyof Required<Settings>]:
     & Option
@@ -67,7 +70,10 @@ export type FindConflicts<Settings, Options> = (
  */
 export type FileFilter = (options: Values, table: AnyTable) => OptionIssue[];
 
-/** The description of that symbol. Each file has its own, so that files can be combined. */
+/**
+ * The description of a `FileFilter`'s symbol. Each file has its own symbol, so that files can be
+ * combined.
+ */
 export const FILE_FILTER = "kafka-wire properties file";
 
 /**

@@ -27,12 +27,12 @@ import {
 import { StringEncoder } from "./string_encoder.ts";
 import type { ProducerRecord, RecordMetadata, SendTrace } from "./types.ts";
 
-/** Only the strings of unusually large records need more. */
+/** The size of the shared buffer for strings. Only unusually large records need more. */
 const STRING_BUFFER_BYTES = 64 << 10;
 
 /**
  * A topic or partition that was known, or that the producer may not create, counts as deleted after
- * this long. Less could be a broker's lag.
+ * this long. A shorter absence could be a broker's lag.
  */
 const MAX_MISSING_MS = 10_000;
 
@@ -50,19 +50,25 @@ interface WaitingRecord {
 interface Topic {
   readonly name: string;
   readonly partitioner: TopicPartitioner;
-  /** Every queue that it has had. They keep their sequence numbers while the topic is not in use. */
+  /**
+   * Every queue that the topic has had. They keep their sequence numbers while the topic is not in
+   * use.
+   */
   readonly allQueues: PartitionQueue[];
   /** One queue for each partition. It is empty while the producer has no metadata for the topic. */
   queues: readonly PartitionQueue[];
   topicId: string | undefined;
-  /** While records wait here, later ones do too, so that they keep their order. */
+  /**
+   * The records that wait for metadata. While there are any, later records wait too, so that they
+   * keep their order.
+   */
   waiting: WaitingRecord[];
   lastUsedMs: number;
-  /** When its current lookup began. */
+  /** When the topic's current lookup began. */
   lookupMs: number;
-  /** Since when that lookup has reported it as deleted, or `Infinity`. */
+  /** Since when that lookup has reported the topic as deleted, or `Infinity`. */
   missingSinceMs: number;
-  /** Why its current lookup has not succeeded. */
+  /** Why the topic's current lookup has not succeeded. */
   lastError?: ClientError;
 }
 
@@ -79,7 +85,7 @@ export class Accumulator implements QueueOwner {
   /** The topics whose metadata the cluster client keeps up to date. */
   readonly #topicsInUse = new Set<Topic>();
   readonly #topicsBeingLookedUp = new Set<Topic>();
-  /** Those among them whose lookup has yet to start. */
+  /** The topics whose lookup has yet to start. */
   readonly #topicsToLookUp: Topic[] = [];
   #addedMemory = 0;
   #lastId = 0;
@@ -108,7 +114,7 @@ export class Accumulator implements QueueOwner {
     return this.#usedMemory >= this.context.settings.bufferMemory;
   }
 
-  /** Roughly the memory of all the records that it has ever accepted. */
+  /** Roughly the memory of all the records that the accumulator has ever accepted. */
   get addedMemory(): number {
     return this.#addedMemory;
   }
@@ -219,7 +225,7 @@ export class Accumulator implements QueueOwner {
     }
   }
 
-  /** Every record passes here, so that it is traced and counted. */
+  /** Adds a record, and traces it if the channel has subscribers. Every record passes here. */
   #trace(
     input: ProducerRecord,
     checkOpen: () => void,
@@ -382,7 +388,7 @@ export class Accumulator implements QueueOwner {
     this.#startLookUps();
   }
 
-  /** Runs once the current code has finished, so that its topics share requests. */
+  /** Starts the lookups once the current code has finished, so that its topics share requests. */
   readonly #startLookUps = coalesce(() => {
     const { client, tasks } = this.context;
     const topics = this.#topicsToLookUp;
@@ -398,7 +404,7 @@ export class Accumulator implements QueueOwner {
   async #lookUp(topics: readonly Topic[]): Promise<void> {
     const { context } = this;
     const { clock, settings } = context;
-    // A record that arrives during a wait has no earlier deadline than that.
+    // A record that arrives during a wait has at least this long until its deadline.
     const maxWaitMs = Math.min(settings.maxBlockMs, settings.deliveryTimeoutMs);
     const getDeadlineMs = () =>
       Math.min(...topics.map(({ waiting }) => waiting[0]?.deadlineMs ?? clock.nowMs() + maxWaitMs));
@@ -407,7 +413,8 @@ export class Accumulator implements QueueOwner {
     });
     for (const topic of topics) topic.lastError = timeout;
     let failedAtMs = clock.nowMs();
-    // A request outlasts the records that expire, or a steady stream of them would end each one.
+    // A request outlasts the records that expire, or a steady stream of them would end each
+    // request.
     const expireDuring = async (promise: Promise<unknown>) => {
       while (!await context.tasks.waitFor(promise, getDeadlineMs())) {
         // The previous error may be out of date, such as that of a topic that was being created.
@@ -426,7 +433,7 @@ export class Accumulator implements QueueOwner {
       const deadlineMs = clock.nowMs() + settings.retryBackoffMaxMs;
       const isDecided = ({ name }: Topic) =>
         findProblem(name) !== "behind" || clock.nowMs() >= deadlineMs;
-      // Each topic goes on as soon as it can, so that one that is behind holds up no other.
+      // Each topic goes on as soon as it can, so that a topic that is behind holds up no other.
       for (let open = topics; open.length > 0;) {
         await expireDuring(context.tasks.waitUntil(() => open.some(isDecided), deadlineMs));
         failedAtMs = clock.nowMs();
@@ -456,7 +463,8 @@ export class Accumulator implements QueueOwner {
 
   /**
    * The cluster client never creates a topic, so the producer sends its own Metadata request. The
-   * result finds the error of a topic, or `"behind"` until the cluster client has the same partitions.
+   * result is a function that finds the error of a topic, or `"behind"` until the cluster client
+   * has the same partitions.
    */
   async #loadMetadata(
     topics: readonly Topic[],
@@ -485,7 +493,7 @@ export class Accumulator implements QueueOwner {
     this.#updateTopic(topic);
     if (topic.queues.length === 0) return createResponseError(ErrorCode.LEADER_NOT_AVAILABLE);
     const nowMs = this.context.clock.nowMs();
-    // If the partitioner sends a record, that joins the end of the list.
+    // If the partitioner sends a record, that record joins the end of the list.
     for (const { record, receipt, memory } of topic.waiting) {
       this.#usedMemory -= memory;
       try {

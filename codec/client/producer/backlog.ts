@@ -10,9 +10,9 @@
 // 3. Nothing is added while a record is older than the period. Partitions take turns, so a busy one
 //    can wait much longer than the average, and it then has the link to itself.
 // 4. A partition that is stuck does not count, because waiting would not help its records and would
-//    hold up all others. But it does if the others are slow too: the buffer would fill up during each
-//    fault, with more than the link could carry afterwards. A single record is then admitted now and
-//    again, whose acknowledgement can show that the others have recovered.
+//    hold up all others. But it does count if the others are slow too: the buffer would fill up
+//    during each fault, with more than the link could carry afterwards. A single record is then
+//    admitted now and again, whose acknowledgement can show that the others have recovered.
 
 import type { Accumulator } from "./accumulator.ts";
 import { type ProducerBatch, sumMemory } from "./batch.ts";
@@ -44,7 +44,7 @@ export class Backlog {
   #isKeepingUp = false;
   /** When rule 4 last admitted a single record. */
   #probedMs = -Infinity;
-  /** The `addedMemory` at which to check again. It would take too long for each record. */
+  /** The `addedMemory` at which to check again. A check for each record would be too slow. */
   #nextCheck = 0;
 
   constructor(accumulator: Accumulator) {
@@ -54,7 +54,9 @@ export class Backlog {
     this.#maxExcess = this.#periodMs * ASSUMED_UPLOAD_KBPS / 8;
   }
 
-  /** Its result can also change because time has passed. */
+  /**
+   * Returns whether further records should wait. The result can change just because time passes.
+   */
   isTooLong(): boolean {
     const { addedMemory, context: { clock } } = this.#accumulator;
     if (addedMemory < this.#nextCheck) return false;
@@ -89,7 +91,10 @@ export class Backlog {
     });
   }
 
-  /** It decays only up to the last acknowledgement, so that a short outage holds up no caller. */
+  /**
+   * Returns a partition's allowance. It decays only up to the last acknowledgement, so that a short
+   * outage holds up no caller.
+   */
   #getAllowance(queue: PartitionQueue): Allowance {
     const allowance = this.#allowances.get(queue);
     if (!allowance) return NO_ALLOWANCE;
@@ -101,7 +106,10 @@ export class Backlog {
     };
   }
 
-  /** Leaves out the partitions and topics that have made no progress since `stuckSinceMs`. */
+  /**
+   * Returns whether the buffered records may expire. It leaves out the partitions and topics that
+   * have made no progress since `stuckSinceMs`.
+   */
   #isAtRisk(stuckSinceMs: number): boolean {
     const { activeQueues, lookups } = this.#accumulator;
     // A request that has not failed may only be slow.

@@ -1,19 +1,23 @@
 import type { Accumulator } from "./accumulator.ts";
 import type { Backlog } from "./backlog.ts";
 
-/** Nothing reports that a partition has been stuck for long enough not to count. */
+/**
+ * How often a waiting caller checks again, because no event reports that a partition has been stuck
+ * for long enough not to count.
+ */
 const RECHECK_MS = 1_000;
 
 /**
  * Decides when the callers of `ready` and `sendAll` may add a record to the buffer. They wait while
- * it is full, and while `Backlog` finds that it would take too long to empty.
+ * the buffer is full, and while `Backlog` finds that it would take too long to empty.
  *
  * 1. They continue one at a time, in the order of their arrival. Each has therefore added its record
  *    before the next is checked.
  * 2. The records of all calls of `sendAll` take at most half of the buffer. Otherwise a long call
  *    would keep it full, and every `send` in the process would fail. They wait for that half in a
  *    queue of their own, where they do not hold up `ready`.
- * 3. They may always have one record in it, so that a stream of sends cannot starve them.
+ * 3. The calls of `sendAll` may always have one record in the buffer, so that a stream of sends
+ *    cannot starve them.
  */
 export class Backpressure {
   readonly #accumulator: Accumulator;
@@ -36,7 +40,9 @@ export class Backpressure {
       this.#hasBulkSpace;
   }
 
-  /** Counts the memory of a record of `sendAll`. It is negative when the record has settled. */
+  /**
+   * Counts the memory of a record of `sendAll`. `bytes` is negative when the record has settled.
+   */
   addBulkMemory(bytes: number): void {
     this.#bulkMemory += bytes;
   }
@@ -98,7 +104,7 @@ class CallerQueue {
       }
       return onTurn();
     });
-    // This takes one step more than a caller that awaits `turn`, which therefore sends first.
+    // `#drained` resolves later than `turn`, so a caller that awaits `turn` sends first.
     this.#drained = turn.catch(() => {}).then(() => {
       this.#length--;
     });

@@ -31,15 +31,18 @@ const SEQUENCE_MODULUS = 2 ** 31;
 /** The records that are sent to one partition together. Its `PartitionQueue` changes its state. */
 export class ProducerBatch {
   readonly receipts: Receipt[] = [];
-  /** `done` means that it has left its queue, though a request may still be in flight. */
+  /** `done` means that the batch has left its queue, though a request may still be in flight. */
   state: "queued" | "inFlight" | "acknowledged" | "done" = "queued";
-  /** Set when it is first sent. */
+  /** The producer ID, epoch and sequence number, which are set when the batch is first sent. */
   producer: ProducerFields | undefined;
-  /** Whether an attempt that has ended may have written it. */
+  /** Whether an attempt that has ended may have written the batch. */
   mayBeWritten = false;
   /** Whether that attempt had a larger batch, so that a broker would not recognize this one. */
   isFragment = false;
-  /** Whether it comes from a batch with invalid records, so that the next one may be rejected. */
+  /**
+   * Whether the batch was split from one with invalid records, so that the next part may be
+   * rejected.
+   */
   isNearInvalid = false;
   attempts = 0;
   /** How many of its first records have failed at their deadline. */
@@ -64,7 +67,7 @@ export class ProducerBatch {
     return this.#builder.size;
   }
 
-  /** What it counts against `bufferMemory`. */
+  /** The bytes that the batch counts against `bufferMemory`. */
   get memory(): number {
     return this.size + this.receipts.length * RECEIPT_BYTES;
   }
@@ -104,7 +107,7 @@ export class ProducerBatch {
     return count;
   }
 
-  /** Lets another batch use its buffer. No request may be pending that has yet to copy it. */
+  /** Frees the buffer for another batch. No pending request may still have to copy from it. */
   release(): void {
     this.#builder.release();
   }
@@ -127,8 +130,8 @@ export class ProducerBatch {
   }
 
   /**
-   * Returns parts that take over its records, and its range of sequence numbers. If an earlier
-   * attempt has written the whole batch, the broker therefore rejects them.
+   * Returns parts that take over the batch's records, and its range of sequence numbers. If an
+   * earlier attempt has written the whole batch, the broker therefore rejects them.
    *
    * @param startsPart Returns whether the record at an index above 0 is the first of another part.
    */

@@ -15,7 +15,7 @@ const LARGE_BATCH_SIZE = 1_000_000;
 export class BatchSizeLimit {
   readonly #settings: ProducerSettings;
   #topicLimit = Infinity;
-  /** Whether its last batch was large, on a link that carries the largest. */
+  /** Whether the partition's last batch was large, on a link that carries `LARGE_BATCH_SIZE`. */
   #appendsLarge = false;
 
   constructor(settings: ProducerSettings) {
@@ -45,7 +45,7 @@ export class BatchSizeLimit {
     this.#appendsLarge = size > 4 * SMALL_BATCH_SIZE && maxMergedSize >= LARGE_BATCH_SIZE;
   }
 
-  /** The link may have changed since the last batch. */
+  /** Returns to small batches, because the link may have changed since the last batch. */
   handleIdle(): void {
     this.#appendsLarge = false;
   }

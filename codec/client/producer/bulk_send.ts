@@ -15,7 +15,7 @@ import type {
 export interface BulkOwner {
   readonly accumulator: Accumulator;
   readonly backpressure: Backpressure;
-  /** Throws if it accepts no records. */
+  /** Throws if the producer or the transaction accepts no records. */
   checkOpen(): void;
   /** Called when a record has entered the buffer. */
   onRecord?(): void;
@@ -26,7 +26,10 @@ export interface BulkOwner {
 type TakenRecord = Omit<FailedRecord, "error">;
 type WrittenRange = { -readonly [Key in keyof WrittenPartition]: WrittenPartition[Key] };
 
-/** A source that needs no I/O would keep the event loop from running until the buffer is full. */
+/**
+ * How long `sendAll` reads before it pauses. A source that needs no I/O would otherwise keep the
+ * event loop from running until the buffer is full.
+ */
 const MAX_BUSY_MS = 20;
 
 /**
@@ -38,18 +41,21 @@ const MAX_BUSY_MS = 20;
  */
 export class BulkSend {
   readonly #owner: BulkOwner;
-  /** By topic, and then by partition. */
+  /** The written ranges by topic, and then by partition. */
   readonly #written = new Map<string, Map<number, WrittenRange>>();
   readonly #failures: FailedRecord[] = [];
   #takenCount = 0;
   #pendingCount = 0;
-  /** It is unset once the source has ended or thrown, and so needs no closing. */
+  /**
+   * The source's iterator. It is unset once the source has ended or thrown, and so needs no
+   * closing.
+   */
   #iterator: Iterator<ProducerRecord> | AsyncIterator<ProducerRecord> | undefined;
   /** The result that an async source has yet to deliver. */
   #reading: Promise<IteratorResult<ProducerRecord>> | undefined;
   /** The record that waits for space. */
   #held: TakenRecord | undefined;
-  /** Why it takes no more records. */
+  /** Why `sendAll` takes no more records. */
   #failure: ClientError | undefined;
   /** Makes `run` check its condition again. */
   #wake = () => {};
@@ -140,7 +146,10 @@ export class BulkSend {
     await this.#owner.accumulator.context.tasks.waitFor(closing).catch(() => {});
   }
 
-  /** After a failure the record is rejected, and is still traced and counted like any other. */
+  /**
+   * Adds the held record to the buffer. After a failure the record is rejected, and is still traced
+   * and counted like any other.
+   */
   #sendHeld(): void {
     const taken = this.#held;
     if (!taken) return;
@@ -197,13 +206,19 @@ export class BulkSend {
     }
   }
 
-  /** It is called while a queue changes, so it leaves the application's code to `run`. */
+  /**
+   * Notes the first failure. This is called while a queue changes, so only `run` may go on to call
+   * the application's code.
+   */
   #fail(error: ClientError): void {
     this.#failure ??= error;
     this.#wake();
   }
 
-  /** `Tasks.waitUntil` would check every call of `sendAll` whenever one of them changes. */
+  /**
+   * Waits for a condition of this call alone. `Tasks.waitUntil` would check every call of `sendAll`
+   * whenever one of them changes.
+   */
   async #waitUntil(condition: () => boolean): Promise<void> {
     while (!condition()) await new Promise<void>((resolve) => this.#wake = resolve);
   }

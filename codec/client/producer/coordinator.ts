@@ -41,7 +41,7 @@ const LAST_CLIENT_VERSION = 3;
 
 /** Sends the requests of one transactional ID, and keeps its producer ID and epoch. */
 export class TransactionCoordinator {
-  /** Describes its requests if they stall. */
+  /** Describes the coordinator's requests if they stall. */
   readonly work: Work;
   readonly #context: ProducerContext;
   readonly #transactionalId: string;

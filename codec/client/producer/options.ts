@@ -113,12 +113,16 @@ export const PRODUCER_OPTIONS: OptionTable<ProducerSettings> = /* @__PURE__ */ (
   transactionTimeoutMs: property("transaction.timeout.ms", anInteger(1), 60_000),
 }))();
 
-/** Less could keep the producer from connecting to a distant cluster. */
+/**
+ * The lowest request timeout that `fitRequestTimeout` sets. Less could keep the producer from
+ * connecting to a distant cluster.
+ */
 const MIN_REQUEST_TIMEOUT_MS = 1_000;
 
 /**
- * Only a request's timeout reveals a frozen leader, so it must leave time for a retry. Without
- * idempotence, that retry would duplicate the records if the leader is only slow.
+ * Shortens the request timeout of an idempotent producer to leave time for a retry, because only
+ * that timeout reveals a frozen leader. Without idempotence, that retry would duplicate the records
+ * if the leader is only slow.
  */
 export function fitRequestTimeout(
   settings: ProducerSettings,

@@ -56,7 +56,10 @@ export class PartitionQueue {
   #leaderId = -1;
   #producerId: ProducerId | undefined;
   #nextSequence = 0;
-  /** It includes batches that have left the queue while they were in flight. */
+  /**
+   * The number of batches in flight. It includes batches that have left the queue while they were
+   * in flight.
+   */
   #inFlightCount = 0;
   /** Until when more than one batch may be in flight. Each success extends it. */
   #pipelineUntilMs = -Infinity;
@@ -84,7 +87,7 @@ export class PartitionQueue {
     return this.#batches;
   }
 
-  /** When it was last seen not to be stuck, or last stopped being empty. */
+  /** When the queue was last seen not to be stuck, or last stopped being empty. */
   get progressMs(): number {
     return this.#progressMs;
   }
@@ -109,7 +112,9 @@ export class PartitionQueue {
     this.#pipelineUntilMs = this.#retryAtMs = -Infinity;
   }
 
-  /** While its leader responds and it has no error, it is only waiting for its turn. */
+  /**
+   * Counts a response of the leader as progress: a queue without an error only waits for its turn.
+   */
   handleLeaderProgress(atMs: number): void {
     if (!this.#lastError) this.#progressMs = Math.max(this.#progressMs, atMs);
   }
@@ -223,7 +228,8 @@ export class PartitionQueue {
         batch.receipts.reduce((max, { timestamp }) => Math.max(max, timestamp), -1);
     batch.acknowledgement = { baseOffset, logAppendTimeMs: isOwnTime ? -1n : logAppendTimeMs };
     if (batch.isFragment && this.#owner.epochs.mode !== "plain") {
-      // Its sequence numbers were free, so the batch that it was part of is not in the log.
+      // The fragment's sequence numbers were free, so the batch that it was split from is not in
+      // the log.
       for (const it of this.#batches) if (it.isFragment) it.isFragment = it.mayBeWritten = false;
     }
     batch.state = "acknowledged";
@@ -271,13 +277,15 @@ export class PartitionQueue {
   }
 
   /**
-   * The broker has lost the end of the log, has forgotten the producer, or has seen a gap. Returns
-   * whether the batches can be resent in a new epoch.
+   * Returns whether the batches can be resent in a new epoch after a sequence error. Such an error
+   * means that the broker has lost the end of the log, has forgotten the producer, or has seen a
+   * gap.
    */
   #tryNewEpoch(error: ClientError): boolean {
     if (this.#owner.epochs.mode !== "idempotent") return false;
     this.#owner.epochs.abandon(this.#producerId);
-    // The broker knows the producer and not the oldest batch, so the gap has kept all of them out.
+    // The broker knows the producer and not the oldest batch, so the gap has kept all batches out
+    // of the log.
     const isBehindGap = this.#isGapFinal &&
       error.errorCode === ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER &&
       !this.#batches.some(({ isFragment, state }) => isFragment || state === "acknowledged");

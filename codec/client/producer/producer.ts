@@ -106,7 +106,7 @@ export async function connectProducer(options: ProducerOptions): Promise<Produce
       const timeoutMs = Math.min(requestTimeoutMs, maxBlockMs);
       earlyInitCall = client.callOnce(InitProducerId, PRODUCER_ID_REQUEST, "any", timeoutMs)
         .catch((error) => Promise.reject(toClientError(error)));
-      // Nothing awaits it if the client cannot connect.
+      // Nothing awaits this call if the client cannot connect.
       earlyInitCall.catch(() => {});
     }
   };

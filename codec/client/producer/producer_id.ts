@@ -10,7 +10,10 @@ export const NO_PRODUCER_ID: ProducerId = { producerId: -1n, producerEpoch: -1 }
 
 const MAX_EPOCH = 32_767;
 
-/** Returns the ID in a response. A broker would not detect the duplicates of a negative one. */
+/**
+ * Returns the ID in a response. A broker would not detect duplicates with a negative ID, so that is
+ * an error.
+ */
 export function readProducerId({ producerId, producerEpoch }: ProducerId): ProducerId {
   if (producerId >= 0n && producerEpoch >= 0) return { producerId, producerEpoch };
   const problem = `the broker returned the producer ID ${producerId} with epoch ${producerEpoch}`;
@@ -27,7 +30,9 @@ export class ProducerEpochs {
     this.#current = mode === "plain" ? NO_PRODUCER_ID : undefined;
   }
 
-  /** It is `undefined` while a new one has to be requested. Nothing is sent meanwhile. */
+  /**
+   * The current ID, or `undefined` while a new one has to be requested. Nothing is sent meanwhile.
+   */
   get current(): ProducerId | undefined {
     return this.#current;
   }

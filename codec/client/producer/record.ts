@@ -63,7 +63,8 @@ export function serializeRecord(
   if (!Number.isSafeInteger(time) || time < -1) {
     throw createRecordError(record, "timestamp must be an integer in epoch milliseconds");
   }
-  // No getter runs after this. It could transfer bytes that have been validated, or call `send`.
+  // No getter runs after the headers are listed. A getter could transfer bytes that have been
+  // validated, or call `send`.
   let list = headers === undefined ? undefined : listHeaders(record, headers);
   if (traceHeaders) list = replaceHeaders(list ?? [], traceHeaders);
   strings.reset();

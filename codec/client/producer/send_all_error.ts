@@ -4,11 +4,14 @@ import type { ProducerRecord } from "./types.ts";
 
 /** A record that `sendAll` has taken from its source, and that has not been acknowledged. */
 export interface FailedRecord {
-  /** Its position in the source, counted from 0. */
+  /** The record's position in the source, counted from 0. */
   readonly index: number;
   /** The source's own object, and not a copy. */
   readonly record: ProducerRecord;
-  /** Why it has failed. `sent` is `"no"` if it is certainly not in the log, and else `"maybe"`. */
+  /**
+   * Why the record has failed. `sent` is `"no"` if it is certainly not in the log, and else
+   * `"maybe"`.
+   */
   readonly error: ClientError;
 }
 
@@ -39,7 +42,7 @@ export interface FailedRecord {
 export class SendAllError extends ClientError {
   /** Always `"SendAllError"`. */
   override readonly name: string = "SendAllError";
-  /** How many records it has taken from the source, which is the index of the first that it has not. */
+  /** How many records `sendAll` has taken from the source. The next record has this index. */
   readonly takenCount: number;
   // Loggers print an error's own properties, and these two have the contents of records.
   readonly #failures: readonly FailedRecord[];

@@ -27,7 +27,9 @@ export interface SendPolicy {
 
 /** A batch in a request. */
 interface Entry {
-  /** As it was when the queue allowed the batch. A new topic would accept it out of order. */
+  /**
+   * The topic ID when the queue allowed the batch. A recreated topic would accept it out of order.
+   */
   readonly topicId: string;
   readonly queue: PartitionQueue;
   readonly batch: ProducerBatch;
@@ -39,10 +41,10 @@ interface Broker {
   /** Whether a task is waiting for its connection, or is building a request. */
   isBusy: boolean;
   requestsInFlight: number;
-  /** The size of their batches before compression. */
+  /** The size of the batches in flight before compression. */
   bytesInFlight: number;
   readonly link: LinkCapacity;
-  /** When it has last responded to a Produce request, even with an error. */
+  /** When the broker has last responded to a Produce request, even with an error. */
   respondedMs: number;
 }
 
@@ -186,7 +188,10 @@ export class Sender {
     return link.getMaxBytes(this.#brokers.size) - bytesInFlight;
   }
 
-  /** With `acks: 0`, a batch that is too large for its topic would be lost without an error. */
+  /**
+   * Returns the size limit for merging. With `acks: 0` nothing is merged, because a batch that is
+   * too large for its topic would be lost without an error.
+   */
   #getMaxMergedSize(broker: Broker): number {
     return this.#getAcks() === 0 ? 0 : this.#getFreeBytes(broker);
   }
@@ -205,7 +210,10 @@ export class Sender {
     return Math.max(lingers ? lingerEndMs : nowMs, queue.retryAtMs);
   }
 
-  /** An overdue batch stays in its queue for a moment after a pause, but is not sent any more. */
+  /**
+   * Returns the batch that a queue may send now. An overdue batch stays in its queue for a moment
+   * after a pause, but is not sent any more.
+   */
   #findSendable(queue: PartitionQueue, nowMs: number): ProducerBatch | undefined {
     const batch = queue.peek(nowMs);
     if (!batch || batch.first.deadlineMs <= nowMs || queue.leaderId < 0) return undefined;
@@ -359,7 +367,7 @@ export class Sender {
         results.set(batch, new ClientError(problem, { reason: "COMPRESSOR_FAILED", cause }));
       }
     }));
-    // One call that never finishes must not block the broker's partitions for ever.
+    // A compressor call that never finishes must not block the broker's partitions for ever.
     await context.tasks.waitFor(
       compressing,
       context.clock.nowMs() + context.settings.requestTimeoutMs,
@@ -377,7 +385,10 @@ export class Sender {
     });
   }
 
-  /** A request with `acks: 0` can end with neither a response nor an error. */
+  /**
+   * Passes each batch's result to its queue. A request with `acks: 0` can end with neither a
+   * response nor an error.
+   */
   #applyResults(
     entries: readonly Entry[],
     durationMs: number,

@@ -63,7 +63,8 @@ export class TopicPartitioner {
     } catch (cause) {
       throw createPartitionerError(record, "threw an exception (see error.cause)", cause);
     }
-    // Copying them would fail half-way, and damage the batch of other records.
+    // Copying a transferred key or value would fail half-way, and damage the batch of other
+    // records.
     if ((key && !isBytes(key)) || (value && !isBytes(value))) {
       throw createPartitionerError(record, "has transferred the key or the value");
     }
@@ -97,7 +98,10 @@ export class TopicPartitioner {
   }
 }
 
-/** A partitioner that hashes `key.toString()` must see the text, whatever was passed to `send`. */
+/**
+ * Wraps bytes in `RecordBytes`: a partitioner that hashes `key.toString()` must see the text,
+ * whatever was passed to `send`.
+ */
 function toView(bytes: Uint8Array | null): RecordBytes | null {
   return bytes && new RecordBytes(bytes.buffer as ArrayBuffer, bytes.byteOffset, bytes.length);
 }

@@ -23,7 +23,10 @@ export interface TransactionParts {
   readonly coordinator: TransactionCoordinator;
 }
 
-/** The last means that the transactional ID has expired, perhaps after a successor had it. */
+/**
+ * The errors that fence a producer. The last means that the transactional ID has expired, perhaps
+ * after a successor had it.
+ */
 const FENCING_ERRORS: readonly number[] = /* @__PURE__ */ (() => [
   ErrorCode.PRODUCER_FENCED,
   ErrorCode.INVALID_PRODUCER_EPOCH,
@@ -235,7 +238,10 @@ function isFatal(error: unknown): boolean {
 class OpenTransaction implements SendPolicy {
   readonly produceApi: SendPolicy["produceApi"];
   readonly #parts: TransactionParts;
-  /** It leaves time to abort before the coordinator's timeout fences the producer. */
+  /**
+   * When the transaction times out. This leaves time to abort before the coordinator's timeout
+   * fences the producer.
+   */
   readonly #deadlineMs: number;
   /** For version 1: the partitions that have records, and whether the coordinator knows them. */
   readonly #partitions = new Map<PartitionQueue, "new" | "added">();
@@ -247,7 +253,7 @@ class OpenTransaction implements SendPolicy {
   #isCancelled = false;
   #isAddingPartitions = false;
   #pendingCount = 0;
-  /** Why it aborts, usually the first failure of a send. */
+  /** Why the transaction aborts, usually the first failure of a send. */
   #failure: ClientError | undefined;
 
   constructor(parts: TransactionParts) {
@@ -259,7 +265,7 @@ class OpenTransaction implements SendPolicy {
     parts.sender.setPolicy(this);
   }
 
-  /** Whether a broker may know of it. */
+  /** Whether a broker may know of the transaction. */
   get hasStarted(): boolean {
     return this.#hasStarted;
   }
@@ -355,7 +361,10 @@ class OpenTransaction implements SendPolicy {
     });
   };
 
-  /** A call that the callback has started goes on after that has returned, and the commit waits. */
+  /**
+   * Implements `sendAll`. A call goes on after the callback has returned, and the commit waits for
+   * it.
+   */
   async #sendAll(records: ProducerRecords): Promise<SendAllResult> {
     this.#checkOpen();
     const { accumulator, backpressure } = this.#parts;
@@ -397,7 +406,10 @@ class OpenTransaction implements SendPolicy {
     return sending;
   }
 
-  /** Ends the other sends too, because the callback may be waiting for them. */
+  /**
+   * Makes the transaction abort. It ends the other sends too, because the callback may be waiting
+   * for them.
+   */
   #fail(error: unknown): void {
     if (this.#failure) return;
     this.#failure = toRecordError(error);

@@ -15,7 +15,7 @@ export interface ProducerRecord {
   readonly key?: RecordData | undefined;
   /** The value, or `null` for a tombstone. */
   readonly value: RecordData;
-  /** The headers, as an object or as a list. One whose value is `undefined` is left out. */
+  /** The headers, as an object or as a list. A header whose value is `undefined` is left out. */
   readonly headers?:
     | { readonly [key: string]: RecordData | undefined }
     | readonly { readonly key: string; readonly value: RecordData | undefined }[]
@@ -57,9 +57,9 @@ export interface WrittenPartition {
   readonly partition: number;
   /** The number of records. */
   readonly count: number;
-  /** The offset of the first, or -1 if the broker does not report it, as with `acks: 0`. */
+  /** The offset of the first record, or -1 if the broker does not report it, as with `acks: 0`. */
   readonly firstOffset: bigint;
-  /** The offset of the last, or -1. */
+  /** The offset of the last record, or -1. */
   readonly lastOffset: bigint;
 }
 
@@ -179,7 +179,7 @@ export interface Producer extends AsyncDisposal {
    * Rejects new records, including the rest of a `sendAll`, waits for the buffered ones and for
    * running transactions, and closes the connections. What is unfinished after `timeoutMs` fails
    * with `CLOSED`. That limit defaults to `deliveryTimeoutMs`. Up to a second of it is reserved to
-   * abort a running transaction. It can be called again with a shorter one.
+   * abort a running transaction. It can be called again with a shorter limit.
    */
   close(options?: CloseOptions): Promise<void>;
 }

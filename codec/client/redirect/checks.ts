@@ -65,7 +65,10 @@ function checkCandidates({ targets, issues }: CompiledRule): void {
   }
 }
 
-/** Several brokers can share one address only behind a proxy that routes by SNI. */
+/**
+ * Warns if a rule sends all brokers to one target. Several brokers can share one address only
+ * behind a proxy that routes by SNI.
+ */
 function checkSharedTarget({ source: { match }, targets, issues }: CompiledRule): void {
   const isForOneBroker = match.host !== undefined || match.exact !== undefined ||
     /^\d+$/.test(match.node ?? "");

@@ -121,7 +121,10 @@ function decide(rule: CompiledRule, input: RedirectInput, host: Host | null): Re
   return { type: "candidates", candidates };
 }
 
-/** The decision is `reject`, so that a caller that ignores `invalid` does not connect by mistake. */
+/**
+ * Returns an invalid result. Its decision is `reject`, so that a caller that ignores `invalid` does
+ * not connect by mistake.
+ */
 function createInvalidResult(
   rule: RedirectResult["rule"],
   { code, detail }: NonNullable<RedirectResult["invalid"]>,

@@ -10,7 +10,7 @@ import { compileTarget, type TargetTemplate } from "./target.ts";
 export interface CompiledRule {
   readonly source: RedirectRule;
   readonly issues: RuleIssues;
-  /** All of them must match. There is always one for the stage. */
+  /** The selectors, all of which must match. There is always one for the stage. */
   readonly selectors: readonly Selector[];
   /** The kinds of host that the selectors match. Empty if the rule does not select by host. */
   readonly hostKinds: readonly Host["kind"][];

@@ -41,7 +41,10 @@ export class ShareBuffer {
   readonly #context: ShareContext;
   readonly #account: MemoryAccount;
   readonly #options: OpenBatchOptions;
-  /** From `#nextIndex` on. An entry whose lock has ended stays until it is first, or until `release`. */
+  /**
+   * The waiting entries, from `#nextIndex` on. An entry whose lock has ended stays until it is
+   * first, or until `release`.
+   */
   #entries: Entry[] = [];
   #nextIndex = 0;
   #fetchedBytes = 0;
@@ -104,7 +107,8 @@ export class ShareBuffer {
   take(onlyRedeliveries: boolean, nowMs: number): Job | undefined {
     for (let entry; (entry = this.#findNext(onlyRedeliveries));) {
       const { lock, content, size } = entry;
-      // A renewal may be on its way, and would keep the record locked without a handler.
+      // An expired record is released, because a renewal may be on its way, and would keep the
+      // record locked without a handler.
       if (lock.expiresMs <= nowMs) this.#release(entry);
       else if (!(content instanceof FetchedRecord)) this.#decode(content!);
       else if (!isIntact(content)) this.#fail([entry], new TypeError(TRANSFERRED));
@@ -148,9 +152,9 @@ export class ShareBuffer {
     const decode = async () => {
       this.#isDecoding = true;
       try {
-        // Its records would be missing, and be acknowledged as gaps.
+        // The records of a transferred batch would be missing, and be acknowledged as gaps.
         if (!isBytes(batch.bytes)) throw new TypeError(TRANSFERRED);
-        // A response has whole batches, which can be many times what it has acquired.
+        // A response has whole batches, which can be many times larger than the acquired range.
         const range = { first: entries[0]!.lock.offset, last: entries.at(-1)!.lock.offset };
         const records = decompressAndRead(batch, this.#options, RecordBytes, range);
         this.#fill(entries, records instanceof Promise ? await records : records);

@@ -20,7 +20,7 @@ export class ShareFetcher implements SessionParts {
   readonly onFailure: (error: ClientError) => void;
   readonly #budget: MemoryBudget;
   readonly #membership: ShareMembership;
-  /** By node ID. The one that has fetched last is at the end. */
+  /** The sessions by node ID. The session that has fetched last is at the end. */
   readonly #sessions = new Map<number, ShareSession>();
   /** An assigned partition whose topic or leader is not in the metadata. */
   #unplaced: TopicPartition | undefined;
@@ -40,7 +40,8 @@ export class ShareFetcher implements SessionParts {
     this.#membership = membership;
     context.watch(() => [...this.#sessions.values()].flatMap(({ waiting }) => waiting));
     context.client.observe((event) => {
-      // A request in flight fails by itself. Otherwise only the next would show the loss.
+      // A request in flight fails by itself. Otherwise only the next request would show that the
+      // locks are lost.
       if (event.type !== "disconnected" || event.phase !== "ready") return;
       if (event.nodeId === null || event.kind !== "main") return;
       const session = this.#sessions.get(event.nodeId);
@@ -51,8 +52,9 @@ export class ShareFetcher implements SessionParts {
   }
 
   /**
-   * A broker with a backlog responds at once, so those share what the queue wants. Any other gets a
-   * long poll for one record, which shows that it has some again. In serial fetching they take turns.
+   * Returns how many records a session should request. Brokers with a backlog respond at once, so
+   * they share what the queue wants. Any other broker gets a long poll for one record, which shows
+   * when it has records again. In serial fetching the sessions take turns.
    */
   countRecords(session: ShareSession): number {
     const sessions = [...this.#sessions.values()];
@@ -76,7 +78,10 @@ export class ShareFetcher implements SessionParts {
     this.#sessions.set(session.nodeId, session);
   }
 
-  /** In serial fetching, a request that waits for some partitions holds up all others, and a batch. */
+  /**
+   * Returns how long a request may wait for records. In serial fetching, a request that waits for
+   * some partitions holds up all other partitions, and any batch that is filling.
+   */
   getMaxWaitMs(): number {
     if (!this.queue.isSerial) return Infinity;
     const sessions = [...this.#sessions.values()].filter((it) => it.isAssigned);
@@ -85,7 +90,10 @@ export class ShareFetcher implements SessionParts {
     return Math.min(shareMs, this.queue.remainingWaitMs);
   }
 
-  /** A broker returns a whole batch however few bytes are requested, except for 0. */
+  /**
+   * Returns a session's share of the free memory, and at least 1. A broker returns a whole batch
+   * however few bytes are requested, except for 0.
+   */
   countBytes(): number {
     return Math.max(Math.floor(this.#budget.fetchableBytes / this.#sessions.size), 1);
   }

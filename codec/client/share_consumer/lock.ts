@@ -22,15 +22,21 @@ export class Lock implements RecordOrigin, TopicPartition {
   readonly offset: bigint;
   readonly holder: LockOwner;
   readonly deliveryCount: number;
-  /** The earliest time at which the broker can take it back, counted from when a request was sent. */
+  /**
+   * The earliest time at which the broker can take the lock back, counted from when a request was
+   * sent.
+   */
   expiresMs: number;
-  /** It is `"ended"` once the broker has rejected a renewal. */
+  /** The state of the lock's renewal. It is `"ended"` once the broker has rejected a renewal. */
   renewal: "none" | "requested" | "ended" = "none";
   #sinceMs: number;
   #isDelivered = false;
   #outcome: Outcome | undefined;
   #loss: ClientError | undefined;
-  /** Most handlers never read the signal, and it is expensive to create. */
+  /**
+   * Is created on first use, because most handlers never read the signal, and it is expensive to
+   * create.
+   */
   #controller: AbortController | undefined;
 
   constructor(
@@ -74,7 +80,7 @@ export class Lock implements RecordOrigin, TopicPartition {
     return this.#loss !== undefined;
   }
 
-  /** Whether it is held, and has no outcome yet. */
+  /** Whether the lock is held, and has no outcome yet. */
   get isOpen(): boolean {
     return this.#outcome === undefined && !this.isLost;
   }
@@ -91,7 +97,7 @@ export class Lock implements RecordOrigin, TopicPartition {
     this.#sinceMs = nowMs;
   }
 
-  /** Gives it an outcome, unless it has one or is lost. */
+  /** Gives the lock an outcome, unless it has one or is lost. */
   settle(outcome: Outcome): void {
     if (!this.isOpen) return;
     this.#outcome = outcome;

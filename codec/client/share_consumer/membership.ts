@@ -16,7 +16,7 @@ import type { Queue } from "./queue.ts";
 const MIN_FETCH_VERSION = 2;
 /** The first version of Metadata with topic IDs, which are all that an assignment has. */
 const FIRST_TOPIC_ID_VERSION = 10;
-/** A frozen coordinator must leave time to find its successor within the default session of 45 s. */
+/** Leaves time to find the successor of a frozen coordinator within the default session of 45 s. */
 const HEARTBEAT_TIMEOUT_MS = 10_000;
 
 const NEEDS_KAFKA = "Share groups need Kafka 4.2 or later, with the feature share.version=1.";
@@ -54,7 +54,7 @@ export class ShareMembership {
     return this.#assignment;
   }
 
-  /** Whether it has partitions, or there are none to get. */
+  /** Whether the member has partitions, or there are none to get. */
   get isAssigned(): boolean {
     return this.#assignment.length > 0 || this.#subscription.listPartitions().length === 0;
   }
@@ -73,7 +73,10 @@ export class ShareMembership {
     throw new ClientError("the broker is too old", { reason: "UNSUPPORTED_VERSION", ...details });
   }
 
-  /** Sends heartbeats. It leaves while the application is stuck, so that others get its partitions. */
+  /**
+   * Sends heartbeats. The member leaves while the application is stuck, so that others get its
+   * partitions.
+   */
   async run(queue: Queue): Promise<void> {
     const context = this.#context;
     const { clock, tasks, settings: { maxPollIntervalMs } } = context;
@@ -115,7 +118,8 @@ export class ShareMembership {
     const context = this.#context;
     const { topics } = this.#subscription;
     if (this.#isClosed) return Infinity;
-    // A member cannot join until its patterns match a topic. Meanwhile, this shows any failure.
+    // A member cannot join until its patterns match a topic. Meanwhile, a refresh shows any
+    // failure.
     if (topics.length === 0 && this.#epoch === MemberEpoch.JOIN_GROUP) {
       this.#setAssignment([]);
       await context.cluster.refreshMetadata();
@@ -150,7 +154,8 @@ export class ShareMembership {
   /** Returns whether the group has continued without the member, which then joins again. */
   #isFenced(error: unknown): boolean {
     const { FENCED_MEMBER_EPOCH, UNKNOWN_MEMBER_ID, GROUP_ID_NOT_FOUND } = ErrorCode;
-    // For a new member, this one means that the ID belongs to another kind of group.
+    // For a new member, GROUP_ID_NOT_FOUND means that the group ID belongs to another kind of
+    // group.
     const isGone = hasErrorCode(error, GROUP_ID_NOT_FOUND) &&
       this.#epoch !== MemberEpoch.JOIN_GROUP;
     if (!isGone && !hasErrorCode(error, FENCED_MEMBER_EPOCH, UNKNOWN_MEMBER_ID)) return false;
@@ -158,7 +163,7 @@ export class ShareMembership {
     return true;
   }
 
-  /** If the coordinator does not learn of it, the session expires instead. */
+  /** Leaves the group. If the coordinator does not learn of that, the session expires instead. */
   async #leave(deadlineMs: number): Promise<void> {
     const context = this.#context;
     this.#epoch = MemberEpoch.JOIN_GROUP;

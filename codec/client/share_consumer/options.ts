@@ -25,8 +25,8 @@ export interface ShareConsumerOptions extends
   /** How long a record may take before its lock is no longer renewed. Default 300000 ms. */
   readonly maxPollIntervalMs?: number;
   /**
-   * The most records that it fetches ahead of fast handlers, and the default for the `maxRecords` of a
-   * batch. Default 1000.
+   * The most records that the consumer fetches ahead of fast handlers, and the default for the
+   * `maxRecords` of a batch. Default 1000.
    */
   readonly maxPollRecords?: number;
   /** The consumer's rack or zone, which the group's assignor receives. Default `""`. */
@@ -41,7 +41,8 @@ export type ShareContext = Context<ShareSettings>;
 
 export const SHARE_CONSUMER_OPTIONS: OptionTable<ShareSettings> = /* @__PURE__ */ (() => ({
   ...CONTEXT_OPTIONS,
-  // Without a row, these would be dropped from a properties file, and seem to apply.
+  // These options are listed to reject them. Otherwise they would be dropped from a properties
+  // file, and seem to apply.
   ...{
     autoOffsetReset: aGroupConfig("share.auto.offset.reset"),
     isolationLevel: aGroupConfig("share.isolation.level"),
@@ -54,7 +55,8 @@ export const SHARE_CONSUMER_OPTIONS: OptionTable<ShareSettings> = /* @__PURE__ *
   }),
   acknowledgementMode: CONSUMER_OPTIONS.acknowledgementMode,
   maxPollIntervalMs: CONSUMER_OPTIONS.maxPollIntervalMs,
-  // It refills at half of this, so that a request is for as many records as the Java consumer's.
+  // The queue refills at half of this, so that a request is for as many records as the Java
+  // consumer's.
   maxPollRecords: { ...CONSUMER_OPTIONS.maxPollRecords, defaultValue: 1_000 },
   clientRack: CONSUMER_OPTIONS.clientRack,
   fetchMaxWaitMs: CONSUMER_OPTIONS.fetchMaxWaitMs,

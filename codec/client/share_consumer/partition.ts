@@ -39,7 +39,10 @@ interface PartitionListener {
 }
 
 const COUNTERS = [undefined, "recordsAccepted", "recordsReleased", "recordsRejected"] as const;
-/** Far more than Kafka locks in a partition. It keeps a faulty response from exhausting the heap. */
+/**
+ * The most offsets to take from a response for one partition. It is far more than Kafka locks, and
+ * keeps a faulty response from exhausting the heap.
+ */
 const MAX_ACQUIRED_OFFSETS = 100_000;
 
 /** The locks that a share session holds in one partition, and its unsent acknowledgements. */
@@ -49,7 +52,7 @@ export class SharePartition implements LockOwner {
   readonly partition: number;
   /** The locks that are not lost, and whose outcome the broker has not confirmed. */
   readonly locks: Set<Lock> = new Set();
-  /** Whether the session should fetch it. Its locks outlast that. */
+  /** Whether the session should fetch the partition. Its locks outlast the assignment. */
   isAssigned = true;
   readonly #context: ShareContext;
   readonly #listener: PartitionListener;
@@ -132,7 +135,7 @@ export class SharePartition implements LockOwner {
     // One offset that is no longer locked would make the broker reject all of them.
     this.expire(this.#settled, nowMs);
     const locks = this.#settled.splice(0).filter(({ isLost }) => !isLost);
-    // From now on, only the response can tell whether they were in time.
+    // From now on, only the response can tell whether the acknowledgements were in time.
     for (const lock of locks) lock.expiresMs = Infinity;
     this.#reportUnseen(locks);
     return {
@@ -161,7 +164,7 @@ export class SharePartition implements LockOwner {
     };
   }
 
-  /** Loses those of these locks whose time is up. */
+  /** Loses the given locks that have expired. */
   expire(locks: Iterable<Lock>, nowMs: number): void {
     const expired = [...locks].filter(({ expiresMs }) => expiresMs <= nowMs);
     if (expired.length === 0) return;

@@ -10,9 +10,9 @@
 // A redelivery is a batch of its own, so that a poison record does not use up the deliveries of others.
 //
 // An iterator can be left at any record, and then starts no other. So a record's last delivery must
-// be the next record that it starts, and for that it fetches serially: only while it waits and holds
-// no redelivery, from one broker at a time, and either one record or from one partition. Kafka sends a
-// last delivery without others of its partition.
+// be the next record that it starts, and for that the consumer fetches serially: only while it
+// waits and holds no redelivery, from one broker at a time, and either one record or from one
+// partition. Kafka sends a last delivery without others of its partition.
 
 import { AcknowledgeType } from "../../protocol/enums.ts";
 import type { MemoryAccount, MemoryBudget } from "../consumer/shared/memory_budget.ts";
@@ -23,7 +23,7 @@ import type { Lock } from "./lock.ts";
 import type { ShareContext } from "./options.ts";
 import type { AcquiredBatch } from "./partition.ts";
 
-/** It fetches ahead what the handlers are likely to start within this time. */
+/** The consumer fetches ahead what the handlers are likely to start within this time. */
 const PREFETCH_MS = 100;
 /** The weight of the latest call in the average time of a handler. */
 const SMOOTHING = 1 / 8;
@@ -57,8 +57,8 @@ export class Queue extends RecordSource<Turn> {
   /** The loops whose batch is waiting to fill. At `close`, they start it. */
   readonly #filling = new Set<Request>();
   /**
-   * In explicit mode, the delivered records that may be unacknowledged, oldest first. Each has its
-   * size once its turn no longer counts that.
+   * In explicit mode, the delivered records that may be unacknowledged, oldest first. The value is
+   * 0 during a record's turn, which counts its memory, and then its size.
    */
   readonly #unacknowledged = new Map<Lock, number>();
   /** How many records the turns have. */
@@ -85,7 +85,7 @@ export class Queue extends RecordSource<Turn> {
     return this.#turns.size === 0;
   }
 
-  /** Whether only iterators read, so that it has to fetch serially. */
+  /** Whether only iterators read, so that the consumer has to fetch serially. */
   get isSerial(): boolean {
     return !this.#listLoops().some((it) => it.hasHandler);
   }
@@ -101,7 +101,10 @@ export class Queue extends RecordSource<Turn> {
     return this.#buffer.hasRedeliveries || this.#fetches.size > 0;
   }
 
-  /** An account stops at half of the limit. Redeliveries can have the rest, as they must start. */
+  /**
+   * Whether another record may start. An account stops at half of the limit. Redeliveries can have
+   * the rest, as they must start.
+   */
   get #hasMemory(): boolean {
     return this.#account.mayTake || this.#buffer.hasRedeliveries && !this.#isFull;
   }
@@ -328,7 +331,10 @@ export class Queue extends RecordSource<Turn> {
     return turn;
   }
 
-  /** An iterator that has ended has no code left to run, unlike `forEach` after an exception. */
+  /**
+   * Returns the loops that can still start records. An iterator that has ended has no code left to
+   * run, unlike `forEach` after an exception.
+   */
   #listLoops(): Request[] {
     for (const it of this.#loops) if (!it.hasHandler && it.isCancelled()) this.#loops.delete(it);
     return [...this.#loops];

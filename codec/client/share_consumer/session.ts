@@ -67,7 +67,9 @@ const BUSY_WAIT_MS = 20;
 const LOCKED_WAIT_MS = 500;
 /** For how long the records requested from a busy broker are not requested from the others. */
 const RESERVATION_MS = 500;
-/** The same where a redelivery could be wasted. It includes the time to connect. */
+/**
+ * The longer reservation for when a redelivery could be wasted. It includes the time to connect.
+ */
 const REDELIVERY_RESERVATION_MS = 2_000;
 /** In serial fetching, how often the partitions without a backlog are asked for records. */
 export const ROUND_MS = 150;
@@ -83,14 +85,14 @@ export class ShareSession {
   readonly nodeId: number;
   readonly #running: Promise<void>;
   readonly #parts: SessionParts;
-  /** By `getKey`. */
+  /** The session's partitions, by `getKey`. */
   readonly #partitions = new Map<string, SharePartition>();
   #assignedCount = 0;
   /** The partitions that had records when they were last fetched, in the order of those fetches. */
   readonly #backlog = new Set<SharePartition>();
   /** When a fetch of the partitions without a backlog last returned no records. */
   #emptyMs = -Infinity;
-  /** The locks that its last fetch has acquired. It is `undefined` during a fetch. */
+  /** The locks that the session's last fetch has acquired. It is `undefined` during a fetch. */
   #acquired: readonly Lock[] | undefined = [];
   /** How many offsets the latest fetches have acquired, as long as all of them were gaps. */
   #gapCount = 0;
@@ -100,12 +102,12 @@ export class ShareSession {
    */
   #freshStreak = { count: 0 };
   #epoch = OPEN_EPOCH;
-  /** The first response has the real value. */
+  /** How long a lock lasts. This is a guess until the first response reports the real value. */
   #lockTimeoutMs = 4 * LOCKED_WAIT_MS;
   /** Since when there have been unsent acknowledgements. */
   #settledMs = Infinity;
   #hasRenewals = false;
-  /** Whether it neither waits for a response, nor backs off. */
+  /** Whether the session neither waits for a response, nor backs off. */
   #isIdle = false;
   #isClosing = false;
   #wait: Wait | undefined;
@@ -131,12 +133,12 @@ export class ShareSession {
     return this.#backlog.size > 0;
   }
 
-  /** Whether its partitions without a backlog are worth a request that delays those with one. */
+  /** Whether the partitions without a backlog are worth a request that delays those with one. */
   get mayHaveNewRecords(): boolean {
     return this.#parts.context.clock.nowMs() >= this.#emptyMs + ROUND_MS;
   }
 
-  /** Whether it is worth waiting for its next fetch. */
+  /** Whether it is worth waiting for the session's next fetch. */
   get canFetchSoon(): boolean {
     return this.isAssigned && (this.#isIdle || this.#isResponsive);
   }
@@ -145,15 +147,16 @@ export class ShareSession {
     return this.#acquired === undefined;
   }
 
-  /** Whether its next fetch is likely to return at once. */
+  /** Whether the session's next fetch is likely to return at once. */
   get isBusy(): boolean {
     return this.hasBacklog || this.expectsRedeliveries;
   }
 
   /**
-   * Whether its broker may have records that were delivered before. A broker returns those of a
-   * partition first, and begins each response with another partition. So they are over after an empty
-   * response, or once every partition has had its turn. A broker that fails holds up no other.
+   * Whether the session's broker may have records that were delivered before. A broker returns
+   * those of a partition first, and begins each response with another partition. So they are over
+   * after an empty response, or once every partition has had its turn. A broker that fails holds up
+   * no other.
    */
   get expectsRedeliveries(): boolean {
     return this.#freshStreak.count < 2 * this.#assignedCount && this.#isResponsive;
@@ -227,7 +230,8 @@ export class ShareSession {
     const { context, queue } = this.#parts;
     const { clock, tasks } = context;
     const countRecords = () => this.isAssigned ? this.#parts.countRecords(this) : 0;
-    // While other sessions fetch, it keeps its last error, so that repeated failures count as a stall.
+    // While other sessions fetch, this session keeps its last error, so that repeated failures
+    // count as a stall.
     const waitsForOthers = () => this.isAssigned && queue.isSerial && queue.countWanted(false) > 0;
     // A failed session is opened again even if no record is wanted. Otherwise an outage of its broker
     // would go unreported while other brokers keep the handlers busy.
@@ -273,7 +277,10 @@ export class ShareSession {
     await this.#acknowledge(this.#takeAcknowledgements()).catch(toClientError);
   }
 
-  /** The time of a lock is counted from the request, so a long poll must not take much of it. */
+  /**
+   * Returns the `maxWaitMs` of the next fetch. The time of a lock is counted from the request, so a
+   * long poll must not take much of it.
+   */
   #chooseMaxWaitMs(): number {
     const hasLocks = [...this.#partitions.values()].some(({ locks }) => locks.size > 0);
     const limitMs = this.isBusy ? BUSY_WAIT_MS : hasLocks ? LOCKED_WAIT_MS : Infinity;
@@ -281,7 +288,10 @@ export class ShareSession {
     return Math.min(limitMs, this.#parts.getMaxWaitMs(), fetchMaxWaitMs, this.#lockTimeoutMs >> 2);
   }
 
-  /** Every offset counts towards `maxRecords`, so it doubles while compaction has left only gaps. */
+  /**
+   * Counts the gaps of the latest fetches. Every offset counts towards `maxRecords`, so that limit
+   * doubles while compaction has left only gaps.
+   */
   #countGaps(): void {
     const acquired = this.#acquired!;
     const hasOnlyGaps = acquired.every(({ outcome }) => outcome === AcknowledgeType.GAP);
@@ -299,7 +309,7 @@ export class ShareSession {
     if (shouldOpen) return { maxRecords: 0, targets: assigned };
     if (!queue.isSerial || maxRecords <= 1) return { maxRecords, targets: assigned };
     // Each partition with a backlog has a request of its own. The others share a request for one
-    // record. If that is empty, a backlog comes next, however long a round trip takes.
+    // record. If its response is empty, a backlog comes next, however long a round trip takes.
     const [next] = this.#backlog;
     const others = assigned.filter((it) => !this.#backlog.has(it));
     const shouldPoll = others.length > 0 && this.mayHaveNewRecords && this.#acquired!.length > 0;
@@ -378,7 +388,10 @@ export class ShareSession {
     }
   }
 
-  /** It has its own request, because a group can forbid renewals, and then the outcomes would fail too. */
+  /**
+   * Renews the locks that are due. Renewals have their own request, because a group can forbid
+   * renewals, and then the outcomes would fail too.
+   */
   #renew(): Promise<void> {
     const nowMs = this.#parts.context.clock.nowMs();
     this.checkLocks(nowMs);

@@ -198,7 +198,10 @@ class ShareConsumerImpl {
     await Promise.all([this.#fetcher.close(), this.#membership.close(deadlineMs)]);
   }
 
-  /** Without this, the broker would drop every record after its last delivery. */
+  /**
+   * Fails the consumer if an acknowledgement is overdue. Otherwise the broker would drop every
+   * record after its last delivery.
+   */
   async #enforceAcknowledgements(): Promise<never> {
     const advice = "Call acknowledge() for every record, even if its loop has ended.";
     for (;;) {

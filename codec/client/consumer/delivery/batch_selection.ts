@@ -14,9 +14,10 @@ type Request = Pick<RecordRequest<never, unknown>, "maxRecords" | "maxWaitMs" | 
  * Yields partitions until they have enough records, each with the number that is still missing. The
  * caller can decode more of a partition's records before it continues.
  *
- * A partition is in one batch at a time, so a batch leaves the other free handlers their share of the
- * partitions. With `maxWaitMs`, the application prefers full batches, and only backlogs are shared. A
- * retry that is due joins the batch, so that it does not wait for that to fill.
+ * A partition is in one batch at a time, so a batch leaves the other free handlers their share of
+ * the partitions. With `maxWaitMs`, the application prefers full batches, and only backlogs are
+ * shared. A retry that is due joins the batch, so that the retry does not wait for the batch to
+ * fill.
  */
 export function* selectPartitions(
   listReadable: () => Iterable<AssignedPartition>,

@@ -7,7 +7,10 @@ import { getBatchOptions } from "../shared/batch_limits.ts";
 export class Decoder {
   readonly #settings: ConsumerSettings;
   readonly #options: OpenBatchOptions;
-  /** Loops decode one at a time, because the size of a batch is known only afterwards. */
+  /**
+   * The decoding in progress. Loops decode one at a time, because a batch's size is known only
+   * afterwards.
+   */
   #decoding: Promise<void> | undefined;
 
   constructor(settings: ConsumerSettings) {
@@ -15,12 +18,17 @@ export class Decoder {
     this.#options = getBatchOptions(settings);
   }
 
-  /** Returns whether fewer than `count` records are decoded, and it has a batch and memory for more. */
+  /**
+   * Returns whether fewer than `count` records are decoded, and the partition has a batch and the
+   * memory to decode more.
+   */
   canDecode({ buffer, memory }: AssignedPartition, count: number): boolean {
     return !!buffer?.hasBatches && buffer.decodedCount < count && memory.decodableBytes > 0;
   }
 
-  /** Decodes some more batches, unless `canDecode` no longer holds by the time that it may. */
+  /**
+   * Decodes some more batches, unless `canDecode` no longer holds after the wait for other loops.
+   */
   async decode(partition: AssignedPartition, count: number): Promise<void> {
     while (this.#decoding) await this.#decoding;
     if (!this.canDecode(partition, count)) return;

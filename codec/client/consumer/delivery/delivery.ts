@@ -26,7 +26,10 @@ export type Turn = readonly Part[];
 interface Part {
   readonly partition: AssignedPartition;
   readonly entries: Entry[];
-  /** Whether a rebalance waits for it without a limit. A stream that reads ahead may be stuck. */
+  /**
+   * Whether a rebalance waits for this part without a time limit. It does not for an iterator in
+   * explicit mode, because a stream that reads ahead may be stuck.
+   */
   readonly isAwaited: boolean;
   /** Whether its records are copied, because each running turn would otherwise keep a whole batch in memory. */
   readonly isCopied: boolean;
@@ -47,9 +50,15 @@ export class Delivery extends RecordSource<Turn> {
   readonly #context: ConsumerContext;
   readonly #assignment: Assignment;
   readonly #decoder: Decoder;
-  /** By key, so that a partition that is lost and assigned again waits for its old handlers. */
+  /**
+   * The parts of the running turns. They are stored by partition key, so that a partition that is
+   * lost and assigned again waits for its old handlers.
+   */
   readonly #turns = new Map<string, Set<Part>>();
-  /** The partitions of each batch that is waiting to fill. A rebalance or `close` starts it first. */
+  /**
+   * The partitions of each batch that is waiting to fill. A rebalance or `close` starts such a
+   * batch first.
+   */
   readonly #filling = new Map<Request, readonly AssignedPartition[]>();
   /** Since when each loop has had a free handler without a break. */
   readonly #freeSinceMs = new WeakMap<Request, number>();
@@ -96,7 +105,10 @@ export class Delivery extends RecordSource<Turn> {
     return findOldest([...this.#assignment].map((it) => [it, it.unfinished.listStarted()]));
   }
 
-  /** Loops that share the work start together. One that starts later may be inside another. */
+  /**
+   * Sets the ordering of a new loop. Loops that share the work start together, so a loop that
+   * starts later is rejected: it may be nested in another.
+   */
   protected prepareLoop(ordering?: ForEachOptions["ordering"]): void {
     if (this.isStopped) return;
     const { schedule } = this.#assignment;
@@ -135,8 +147,9 @@ export class Delivery extends RecordSource<Turn> {
   /** Moves a partition. `record` is the one that the application has passed in its place, if any. */
   seek(partition: AssignedPartition, position: Position, record?: FetchedRecord): void {
     const { clock, settings } = this.#context;
-    // A handler that has outlasted an earlier assignment must not move this one forward either. But
-    // while the partition is starting, the seek is likely to come from `onPartitionsAssigned`.
+    // A handler that has outlasted an earlier assignment must not move the current assignment
+    // forward either. But while the partition is starting, the seek is likely to come from
+    // `onPartitionsAssigned`.
     const parts = partition.status === "starting" ? [] : [...this.#turns.get(partition.key) ?? []];
     const highestInProgress = parts.flatMap(({ entries }) => entries)
       .concat(partition.unfinished.listSuperseded(clock.nowMs() - settings.maxPollIntervalMs))
@@ -336,7 +349,8 @@ export class Delivery extends RecordSource<Turn> {
   /** Returns whether the group and the application allow a partition's next record or error. */
   #mayDeliver(partition: AssignedPartition, nowMs: number): boolean {
     const isOpen = partition.status === "active" ||
-      // It stays in this status until its committed offset can be read.
+      // A partition stays `starting` until its committed offset can be read, and must still be able
+      // to report why that fails.
       partition.status === "starting" && partition.error !== undefined && partition.awaitsOffset;
     return isOpen && !this.isStopped && this.#mayTakeFrom(partition, nowMs);
   }
@@ -381,7 +395,8 @@ export class Delivery extends RecordSource<Turn> {
           !(needsDecoding && memory.decodableBytes === 0);
       }
       // A partition that cannot deliver would slow this search down, and is added again when it has
-      // records or is resumed. One that waits for memory stays, as any other partition can free that.
+      // records or is resumed. A partition that waits for memory stays, because any other partition
+      // can free memory.
       if (memory.mayTake) turnOrder.delete(partition);
       if (buffer?.isTrimmed && buffer.isEmpty && memory.mayTake) this.#hooks.onBufferChange();
       return false;
@@ -419,7 +434,8 @@ export class Delivery extends RecordSource<Turn> {
     const { key, unfinished, memory } = partition;
     const isCopied = this.#turns.size * memory.batchBytes > memory.budget.sharedBufferBytes;
     const entries: Entry[] = [];
-    // A batch that is retried could otherwise keep growing, into the memory of the other partitions.
+    // At the memory limit, only ready entries are added. A batch that is retried could otherwise
+    // keep growing, into the memory of the other partitions.
     while (entries.length < maxRecords && (memory.mayTake || unfinished.nextReady)) {
       const entry = unfinished.start(nowMs, isCopied);
       if (!entry) break;

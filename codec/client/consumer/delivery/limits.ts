@@ -31,7 +31,7 @@ export function findRetryStall(assignment: Assignment, overdueMs: number): Clien
   return undefined;
 }
 
-/** Like `describeLimit`, but it counts the buffer too if the ordering keeps all records in there. */
+/** Like `describeLimit`, but also counts the buffer if the ordering keeps all records in it. */
 function describeStop(partition: AssignedPartition): string | undefined {
   const { unfinished, buffer, memory: { budget: { maxRecordsAhead } } } = partition;
   if (unfinished.limit || !unfinished.isBlocked || !buffer) return describeLimit(partition);

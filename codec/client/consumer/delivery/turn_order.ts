@@ -6,7 +6,7 @@
  */
 export class TurnOrder<Partition extends object> {
   readonly #partitions = new Set<Partition>();
-  /** Those of them that have had no turn since their new records arrived. */
+  /** The partitions that have had no turn since their new records arrived. */
   readonly #live = new Set<Partition>();
   readonly #lastTurns = new WeakMap<Partition, number>();
   #turnCount = 0;

@@ -5,9 +5,9 @@
 //                            │  ├── due <── delayed    after `retry`
 //                            └──┴── returned           after its loop has ended
 //
-// They stay in the order of their offsets, whatever order they finish in, and the oldest is the offset
-// to commit. One that a former owner has finished goes straight to `finished`. A seek or the loss of
-// the partition makes any of them `dropped`.
+// They stay in the order of their offsets, whatever order they finish in, and the oldest is the
+// offset to commit. A record that a former owner has finished goes straight to `finished`. A seek
+// or the loss of the partition makes any of them `dropped`.
 //
 // Whether a handler is running is separate from all this. A record can be acknowledged, retried or
 // dropped while its handler runs, and it holds up its key until that handler has returned too.
@@ -28,7 +28,10 @@ const retries = /* @__PURE__ */ new WeakMap<FetchedRecord, SetTimer>();
 
 /** What the partitions of one consumer share. */
 export interface Schedule {
-  /** Without one, records are delivered in order, but none waits for an acknowledgement. */
+  /**
+   * The ordering of the current loop. Without one, records are delivered in order, but none waits
+   * for an acknowledgement.
+   */
   ordering: ForEachOptions["ordering"];
 }
 
@@ -46,7 +49,10 @@ export class UnfinishedRecords {
   readonly #schedule: Schedule;
   /** Called when a record may be able to start, other than because a handler has returned. */
   readonly #onChange: () => void;
-  /** A linked list from the oldest unfinished record on. It includes finished ones, as they count. */
+  /**
+   * A linked list from the oldest unfinished record on. It includes later finished records, which
+   * count towards `maxRecordsAhead`.
+   */
   #oldest: Entry | undefined;
   #newest: Entry | undefined;
   #count = 0;
@@ -92,7 +98,10 @@ export class UnfinishedRecords {
     return this.#firstOffset;
   }
 
-  /** The highest offset that it has left behind, although the application has not committed it. */
+  /**
+   * The highest offset that the partition has left behind, although the application has not
+   * committed it.
+   */
   get passedOffset(): bigint {
     return this.#passedOffset;
   }
@@ -171,8 +180,8 @@ export class UnfinishedRecords {
   }
 
   /**
-   * Finishes the record before the target of a seek, if that seek means "not this one". That is certain
-   * if the application has passed the record, or if the target has not been delivered.
+   * Finishes the record before the target of a seek, if the seek is meant to skip that record. That
+   * is certain if the application has passed the record, or if the target has not been delivered.
    */
   skipBefore(target: bigint, highestDelivered: bigint, passed?: FetchedRecord): void {
     const entry = [...this].find((it) => it.offset === target - 1n);
@@ -254,7 +263,7 @@ export class UnfinishedRecords {
     return entry;
   }
 
-  /** Records that the handler has returned, and what that means if it has not settled its record. */
+  /** Notes that a handler has returned. `outcome` applies if it has not settled its record. */
   stop(entry: Entry, outcome: "finished" | "started" | "returned"): void {
     entry.isRunning = false;
     if (entry.state === "dropped" && outcome !== "started") this.#superseded.delete(entry);
@@ -287,8 +296,8 @@ export class UnfinishedRecords {
   }
 
   /**
-   * Adds records that were dropped, as if their loop had ended. They must be the newest. The delay of
-   * one that was retried starts again.
+   * Adds records that were dropped, as if their loop had ended. They must be the newest. The delay
+   * of a record that was retried starts again.
    */
   restore(records: readonly FetchedRecord[]): void {
     for (const record of records) {
@@ -347,7 +356,7 @@ export class UnfinishedRecords {
         this.#update(entry, "finished");
       } else {
         const canStart = this.#claimKey(entry);
-        // A view would keep its whole response in memory for as long as it waits.
+        // A record that has to wait is copied, or it would keep its whole response in memory.
         if (isCopied || !canStart) entry.record = FetchedRecord.copy(entry.record!, origin, 1);
         if (canStart) return entry;
       }
@@ -401,7 +410,7 @@ export class UnfinishedRecords {
   #update(entry: Entry, state: Entry["state"]): void {
     entry.state = state;
     if (entry.record && (state === "finished" || state === "dropped")) {
-      // A commit can name it before the oldest record, and needs its key for that.
+      // A commit can name this record while an older one is unfinished, and needs its key's hash.
       if (entry !== this.#oldest && this.#schedule.ordering !== "unordered") {
         entry.keyHash ??= hashKey(entry.record);
       }
@@ -418,7 +427,9 @@ export class UnfinishedRecords {
     this.#markReady(entry);
   }
 
-  /** Makes an entry ready if it can start, or else the next with its key if it is done with that. */
+  /**
+   * Makes an entry ready if it can start. If it is done, the next entry with its key is made ready.
+   */
   #markReady(entry: Entry): void {
     const queue = entry.keyHash === undefined ? undefined : this.#keys.get(entry.keyHash);
     if (queue && queue[0] !== entry) return;
@@ -433,7 +444,7 @@ export class UnfinishedRecords {
   }
 }
 
-/** Two keys with the same hash only wait for each other. */
+/** Returns the hash of a record's key. A collision only makes two keys wait for each other. */
 function hashKey({ key }: FetchedRecord): number | undefined {
   return key ? crc32c(key) : undefined;
 }

@@ -5,9 +5,9 @@
 // partition without records is fetched, and only if it has been keeping up or its batches fit into its
 // reserve. The others take turns as memory becomes free.
 //
-// Records that wait for a retry or `resume` may not free it for a long time. So if another partition
-// needs the memory, their buffers are trimmed, and fetched again later. So are the buffers behind
-// running handlers, but only for a handler that would otherwise be idle.
+// Records that wait for a retry or `resume` may not free their memory for a long time. So if
+// another partition needs the memory, their buffers are trimmed, and fetched again later. So are
+// the buffers behind running handlers, but only for a handler that would otherwise be idle.
 
 import { DeadlineTimer } from "../../driver/clock.ts";
 import type { Assignment } from "../assignment.ts";
@@ -49,7 +49,8 @@ export class BufferSpace {
     const { bytes, isEmpty, isTrimmed } = partition.buffer!;
     if (isTrimmed && !(isEmpty && this.#delivery.mayStart(partition))) return 0;
     const shareBytes = this.#getShare(partition);
-    // The next Fetch is sent as soon as a response has arrived, so a full one must not rule it out.
+    // The next Fetch is sent as soon as a response has arrived, so one full response in the buffer
+    // must not prevent it.
     if (budget.fetchableBytes > 0 && bytes <= shareBytes + RESPONSE_OVERHEAD) return shareBytes;
     if (isEmpty && !partition.isBehind) return maxPartitionFetchBytes;
     // A response that exceeds the reserve could be trimmed at once, and be fetched again.
@@ -73,7 +74,8 @@ export class BufferSpace {
     // The partition that has waited longest keeps its batch, so that each gets its turn in the end.
     const large = this.#listLarge()
       .sort((a, b) => turnOrder.getLastTurn(a) - turnOrder.getLastTurn(b));
-    // If what remains left space to fetch, the same batch would come again at once.
+    // Prefer to keep a buffer that fills the shared space. Otherwise there would be space to fetch,
+    // and the same batch would come again at once.
     const kept = large.find(({ buffer }) => buffer!.size >= budget.sharedBufferBytes) ?? large[0];
     const others = large.filter((it) => it !== kept).reverse();
     if (kept) this.#trim(others, budget.maxBufferedBytes + kept.memory.batchBytes);
@@ -125,7 +127,8 @@ export class BufferSpace {
   /** Trims one buffer after another, until all together are below `maxBytes`. */
   #trim(partitions: readonly AssignedPartition[], maxBytes: number): void {
     const { budget } = this.#assignment;
-    // The more each keeps, the less often its batch is fetched again.
+    // The first pass trims less: the more a partition keeps, the less often its batch is fetched
+    // again.
     for (const keptBytes of [2 * budget.reservedBytes, budget.reservedBytes]) {
       for (const partition of partitions.filter(({ buffer }) => buffer!.size > keptBytes)) {
         if (budget.bufferedBytes < maxBytes) return;

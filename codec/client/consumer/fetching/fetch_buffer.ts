@@ -15,8 +15,9 @@ import {
 /** Roughly what a response takes besides its records, so that many small ones are bounded too. */
 export const RESPONSE_OVERHEAD = 4096;
 /**
- * A view of a response keeps the bytes of all its partitions alive, so a partition that falls behind
- * copies its batches from further responses. A backlog fills the buffer with two, and needs no copy.
+ * How many responses a buffer holds without copying its batches. A view of a response keeps the
+ * bytes of all its partitions alive, so a partition that falls behind copies from further
+ * responses. A backlog fills the buffer with two, and needs no copy.
  */
 const MAX_SHARED_RESPONSES = 2;
 
@@ -24,12 +25,12 @@ type ScannedBatch = { readonly batch: Batch; readonly isVisible: boolean };
 
 /** The batches of one partition in one Fetch response. */
 class ResponseBatches {
-  /** The offset after the last one that is complete and valid. */
+  /** The offset after the last batch that is complete and valid. */
   readonly endOffset: bigint;
   #fetched: FetchedPartition;
   /**
-   * Parses them a second time when they are needed. A parsed batch can be much larger than its bytes:
-   * with one small record in each, keeping them takes 2.5 times the process's memory.
+   * Parses the batches a second time when they are needed. A parsed batch can be much larger than
+   * its bytes: with one small record in each, keeping them takes 2.5 times the process's memory.
    */
   #batches: Iterator<ScannedBatch, undefined> | undefined;
   #next: ScannedBatch | undefined;
@@ -62,7 +63,7 @@ class ResponseBatches {
  * until they are needed. A seek or `trim` replaces the whole buffer, so late responses go to the old one.
  */
 export class FetchBuffer {
-  /** It is `undefined` once the buffer has been replaced. */
+  /** The account that counts this buffer, or `undefined` once the buffer has been replaced. */
   #memory: MemoryAccount | undefined;
   #fetchOffset: bigint;
   #bytes = 0;
@@ -96,7 +97,7 @@ export class FetchBuffer {
     return this.#records[this.#recordIndex]?.offset ?? this.#decodedOffset;
   }
 
-  /** When the next record has arrived. It is `-Infinity` for one that `trim` has kept. */
+  /** When the next record has arrived. It is `-Infinity` for a record that `trim` has kept. */
   get arrivedMs(): number {
     const { position } = this;
     return this.#arrivals.find(({ endOffset }) => endOffset > position)?.atMs ?? -Infinity;
@@ -112,7 +113,7 @@ export class FetchBuffer {
     return this.#bytes;
   }
 
-  /** The memory that it takes, in bytes. */
+  /** The memory that the buffer takes, in bytes. */
   get size(): number {
     return this.#bytes + this.#decodedBytes;
   }
@@ -178,7 +179,7 @@ export class FetchBuffer {
     options: OpenBatchOptions,
   ): Promise<void> {
     const { count, maxBytes, endOffset } = limits;
-    // The records that are left over keep their share.
+    // The records that are left over keep their share of `#decodedBytes`.
     this.#decodedBytes = Math.ceil(
       this.#decodedBytes * this.decodedCount / (this.#records.length || 1),
     );
@@ -228,8 +229,9 @@ export class FetchBuffer {
   }
 
   /**
-   * Returns whether there is a decoded record to take. If the application has transferred the memory
-   * that it shares with an earlier one, it would appear empty, so the buffer ends with an error.
+   * Returns whether there is a decoded record to take. If the application has transferred the
+   * memory that the record shares with an earlier one, the record would appear empty, so the buffer
+   * ends with an error.
    */
   canTake(): boolean {
     const record = this.#records[this.#recordIndex];
@@ -257,7 +259,10 @@ export class FetchBuffer {
     return true;
   }
 
-  /** Copies what has been here since the last call, so that it keeps no large response alive. */
+  /**
+   * Copies the data that was already buffered at the last call, so that it keeps no large response
+   * alive.
+   */
   detachOld(origin: RecordOrigin): void {
     const oldOffset = this.#oldOffset;
     this.#oldOffset = this.#fetchOffset;
@@ -272,7 +277,7 @@ export class FetchBuffer {
     }
   }
 
-  /** Returns its replacement, which has only the decoded records that fit into `maxBytes`. */
+  /** Returns a new buffer that has only the decoded records that fit into `maxBytes`. */
   trim(maxBytes: number, origin: RecordOrigin): FetchBuffer {
     const trimmed = new FetchBuffer(this.position, this.#memory!);
     this.discard();
@@ -288,7 +293,7 @@ export class FetchBuffer {
     return trimmed;
   }
 
-  /** Stops counting its memory, because the partition has replaced it. */
+  /** Stops counting the buffer's memory, because the partition has replaced it. */
   discard(): void {
     this.#memory?.setBuffered(0, 0);
     this.#memory = undefined;

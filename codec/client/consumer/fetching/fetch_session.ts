@@ -19,9 +19,9 @@ import {
   toResult,
 } from "./leader_requests.ts";
 
-/** Makes a request a full one, which closes the session with its ID and requests a new one. */
+/** The epoch of a full request that closes the session with its ID, and requests a new one. */
 const INITIAL_EPOCH = 0;
-/** Makes a request a full one that closes the session with its ID, and creates none. */
+/** The epoch of a full request that closes the session with its ID, and creates none. */
 const FINAL_EPOCH = -1;
 const MAX_EPOCH = 2 ** 31 - 1;
 
@@ -56,7 +56,7 @@ export class FetchSession {
   #id = 0;
   #epoch: number;
   #respondedMs = -Infinity;
-  /** By key, in the order in which the broker fills its response. */
+  /** The partitions' entries by key, in the order in which the broker fills its response. */
   readonly #entries = new Map<string, Entry>();
   /** The partitions to fetch. The entries of all others are forgotten with the next request. */
   readonly #members = new Map<string, Snapshot>();
@@ -73,14 +73,20 @@ export class FetchSession {
     return this.#members.size === 0;
   }
 
-  /** Returns when a response has last had no error for a partition, even by leaving it out. */
+  /**
+   * Returns when a response last showed no error for a partition, even by leaving the partition
+   * out.
+   */
   getConfirmedMs(partition: AssignedPartition): number {
     return this.#has(partition) && this.#entries.get(partition.key)?.ends
       ? this.#respondedMs
       : -Infinity;
   }
 
-  /** Fetches a partition from where its buffer ends. It has left any other session, and no request is in flight. */
+  /**
+   * Fetches a partition from where its buffer ends. The partition must have left any other session,
+   * and no request may be in flight.
+   */
   set(assigned: AssignedPartition, partitionMaxBytes: number): void {
     const { key, topic, topicId = ZERO_UUID, partition, replicas: { leaderEpoch } } = assigned;
     const { fetchOffset } = assigned.buffer!;
@@ -111,7 +117,7 @@ export class FetchSession {
     this.#changed.add(partition.key);
   }
 
-  /** Returns the session's part of the next request. Its result must go to `handleResponse`. */
+  /** Returns the session's part of the next request. The response must go to `handleResponse`. */
   createRequest(): SessionRequest {
     const isFull = this.#epoch === this.#firstEpoch;
     const topics: { topic: string; topicId: string; partitions: Entry[] }[] = [];
@@ -184,7 +190,10 @@ export class FetchSession {
     return outcomes;
   }
 
-  /** The key is not enough, because the partition may have been lost and assigned again. */
+  /**
+   * Compares the object and not only the key, because the partition may have been lost and assigned
+   * again.
+   */
   #has(partition: AssignedPartition): boolean {
     return this.#members.get(partition.key)?.partition === partition;
   }
@@ -196,14 +205,16 @@ export class FetchSession {
         const { partitionIndex: partition, errorCode, highWatermark, lastStableOffset } = result;
         const key = formatPartition({ topic, partition });
         const entry = this.#entries.get(key);
-        // The ID of a deleted topic has no name, so this is not always the broker's fault.
+        // An unknown partition restarts the session. It is not always the broker's fault, because
+        // the ID of a deleted topic has no name.
         if (!entry) this.#epoch = this.#firstEpoch;
         else {
           entry.ends = errorCode === ErrorCode.NONE
             ? { highWatermark, lastStableOffset }
             : undefined;
           results.set(key, result);
-          // The broker does the same, so that the other partitions come first next time.
+          // A partition that has returned records moves to the end, as it does in the broker's
+          // session, so that the other partitions come first next time.
           if (result.records?.length && this.#entries.delete(key)) this.#entries.set(key, entry);
         }
       }

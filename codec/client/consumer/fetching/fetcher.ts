@@ -17,7 +17,7 @@ import type { Positions } from "./positions.ts";
 import { type FetchParts, Responses } from "./responses.ts";
 import { Waits } from "./waits.ts";
 
-/** How often to look at all partitions. Nothing else visits one that is idle. */
+/** How often to look at all partitions. Nothing else visits an idle partition. */
 const SWEEP_INTERVAL_MS = 1_000;
 /**
  * The speed in kbit/s that the first Fetch expects of the link. It is higher than the producer's,
@@ -124,7 +124,7 @@ export class Fetcher {
     this.#space.watch();
     assignment.takeChanges((changed) => {
       for (const partition of changed) this.#distribute(partition);
-      // The conditions of `Assignment.watch` look at the same partitions.
+      // The conditions of `Assignment.watch` must see these partitions before they are forgotten.
       tasks.notify();
     });
     let wakeMs = this.#sweepMs;
@@ -148,7 +148,7 @@ export class Fetcher {
       if (follower) {
         followers.checkLease(partition, this.#getBroker(follower.nodeId).silentMs, nowMs);
       }
-      // This is early enough for a Fetch to confirm the end, which saves asking for it.
+      // Two sweeps ahead is early enough for a Fetch to confirm the end, which saves a ListOffsets.
       const isDue = end.needsRefreshBefore(nowMs + 2 * SWEEP_INTERVAL_MS);
       if (isDue || replicas.follower !== follower) assignment.markChangedSilently(partition);
     }
@@ -157,7 +157,8 @@ export class Fetcher {
   /** Passes a partition that has changed to its leader and its follower. */
   #distribute(partition: AssignedPartition): void {
     const { context: { settings: { groupId } }, assignment, positions } = this.#parts;
-    // This lookup remains after `NO_OFFSET`, and without a group there is no committer to do it.
+    // The lookup of the committed offset remains after `NO_OFFSET`, and without a group there is no
+    // committer to do it.
     if (groupId === undefined && partition.lookup?.type === "committed" && !partition.error) {
       positions.startWithoutOffset(partition);
     }
@@ -176,7 +177,7 @@ export class Fetcher {
       const { until, requestTimeoutMs } = this.#parts.context.settings;
       broker = {
         nodeId,
-        // A reader that stops at the end would only take the place of another client's session.
+        // With `until`, no session is requested, as it would only displace another client's.
         session: new FetchSession(nodeId, !until),
         link: new LinkCapacity(requestTimeoutMs, ASSUMED_DOWNLOAD_KBPS),
         pending: new Set(),
@@ -253,8 +254,8 @@ export class Fetcher {
       }
     }
     if (session.isEmpty) return Infinity;
-    // A long poll for the idle partitions would delay the next Fetch for the busy one. They are
-    // polled just as often, but the waiting happens here.
+    // A long poll for the idle partitions would delay the next Fetch for a partition whose buffer
+    // is full. The idle ones are polled just as often, but the waiting happens here.
     const pollMs = broker.lastFetchMs + fetchMaxWaitMs;
     const hasBacklog = open.some(({ isBehind }) => isBehind);
     if (hasFull && pollMs > nowMs && !hasBacklog) return pollMs;
@@ -271,7 +272,7 @@ export class Fetcher {
   #getResponseBytes(link: LinkCapacity, brokerCount: number, partitionCount: number): number {
     const { fetchMinBytes, maxPartitionFetchBytes = DEFAULT_PARTITION_BYTES } =
       this.#parts.context.settings;
-    // A seek and the new records of other partitions wait for the response, so it is kept short.
+    // A seek and the new records of other partitions wait for the response, so its size is limited.
     const usefulBytes = Math.max(
       link.efficientBytes,
       (partitionCount || 1) * maxPartitionFetchBytes,
@@ -310,7 +311,9 @@ export class Fetcher {
     return "throttleTimeMs" in response ? response.throttleTimeMs : 0;
   }
 
-  /** Keeps a broker busy until a request has been applied. It can resolve to a throttle time. */
+  /**
+   * Keeps a broker busy until a request has been applied. `request` can resolve to a throttle time.
+   */
   #occupy(broker: Broker, dueMs: number, request: Promise<number | void>): void {
     broker.dueMs = dueMs;
     this.#parts.context.tasks.spawn(async () => {

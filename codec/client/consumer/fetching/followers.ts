@@ -18,7 +18,10 @@ const MAX_DELAY_MS = 3_000;
  * leader would keep choosing a follower that only the brokers can reach, and no record would arrive.
  */
 const SUSPENSION_MS = 30_000;
-/** The same for a follower that has not responded, because each attempt holds up the records. */
+/**
+ * The longer suspension for a follower that has not responded, because each attempt holds up the
+ * records.
+ */
 const LONG_SUSPENSION_MS = 300_000;
 
 /** Decides when a partition moves between its leader and a follower. */
@@ -89,7 +92,8 @@ export class Followers {
     if (isLag && nowMs - caughtUpMs <= MAX_DELAY_MS) return;
     partition.replicas.setFollower(undefined);
     if (nowMs < (this.#suspensions.get(leaderId) ?? 0)) return;
-    // One that has responded during this lease may only be restarting, or reading from a slow disk.
+    // Only a follower that has never responded during this lease gets the long suspension. Any
+    // other may only be restarting, or reading from a slow disk.
     const isSilent = cause.reason === "STALLED" && end < 0n;
     const durationMs = isSilent ? LONG_SUSPENSION_MS : SUSPENSION_MS;
     this.#suspensions.set(leaderId, nowMs + durationMs);

@@ -26,7 +26,7 @@ import type { AssignedPartition, Snapshot } from "../partition.ts";
 import type { EpochOffset } from "./leader_epochs.ts";
 
 export type Results<Result> = ReadonlyMap<string, Result & { readonly errorCode: number }>;
-/** What a response means for a partition, with the state in which that was requested. */
+/** What a response means for a partition, with the state that the partition had at the request. */
 export type Outcome<Result> = readonly [Snapshot, Result | ClientError];
 export type FetchResult = Pick<
   FetchResponse["responses"][number]["partitions"][number],
@@ -55,7 +55,8 @@ export function fetchRecords(
   const request = {
     maxWaitMs,
     minBytes: fetchMinBytes,
-    // The limit counts only records, and a response has other fields too.
+    // Half of the frame limit, because `maxBytes` counts only records, and a response has other
+    // fields too.
     maxBytes: Math.min(maxBytes, receiveMaxFrameBytes >> 1),
     isolationLevel: getIsolationLevel(context),
     sessionId,
@@ -92,7 +93,7 @@ export async function listOffsets(
   return results;
 }
 
-/** Requests where the leader's log leaves the epoch of each partition's last record. */
+/** Requests the offset at which the epoch of each partition's last fetched record ends. */
 export async function findEpochEnds(
   context: ConsumerContext,
   route: Route,

@@ -4,9 +4,9 @@ const MAX_AGE_MS = 5_000;
 /** The end of what can be read from a partition, as of the last response. */
 export class LogEnd {
   #offset: bigint | undefined;
-  /** When the leader last reported it. */
+  /** When the leader last reported the end. */
   #reportedMs = -Infinity;
-  /** When to request it if no Fetch has returned it. It is set at the next `scheduleRefresh`. */
+  /** When to request the end if no Fetch has returned it. If unset, `scheduleRefresh` sets it. */
   #refreshAtMs: number | undefined;
 
   get offset(): bigint | undefined {

@@ -23,7 +23,10 @@ const MAX_MISSING_RETRIES = 5;
 
 type Partitions = readonly AssignedPartition[];
 
-/** Makes the requests that prepare a Fetch, or stand in for one. Each resolves once it is applied. */
+/**
+ * Makes the requests that prepare a Fetch, or stand in for one. Each method resolves once its
+ * response is applied.
+ */
 export class Lookups {
   readonly #parts: FetchParts;
   readonly #responses: Responses;
@@ -87,13 +90,15 @@ export class Lookups {
     // The end is no progress for a partition whose Fetch has failed and will be repeated.
     const isProgress = (it: AssignedPartition) => !waits.hasFailed(it) || isFull(it);
     return this.#apply(partitions, sending, (partition, { offset }) => {
-      // Unlike that of a Fetch, this end goes back only if records are gone (KIP-207).
+      // Unlike the end in a Fetch response, this end goes back only if records are gone (KIP-207).
       if (partition.stopOffset !== undefined) partition.stopAt(offset);
       partition.end.update(offset, context.clock.nowMs());
     }, isProgress);
   }
 
-  /** A reader cannot do without a partition that it has listed, or whose end it waits for. */
+  /**
+   * Fails a partition that stays missing, if `partitions` lists it or `until` waits for its end.
+   */
   #checkExists(partition: AssignedPartition): void {
     const { cluster: { view }, settings } = this.#parts.context;
     const count = view.partitionsOf(partition.topic).length;

@@ -22,8 +22,8 @@ interface Start {
 }
 
 /**
- * One partition without a leader must not keep a consumer from the others. After this long, its end
- * becomes the first record from the time of connecting on.
+ * How long connecting waits for the ends, so that one partition without a leader does not hold up
+ * the others. That partition's end then becomes the first record from the time of connecting on.
  */
 const END_WAIT_MS = 10_000;
 
@@ -31,7 +31,7 @@ export class Positions {
   readonly #context: ConsumerContext;
   /** The keys of the partitions that existed when the consumer connected. */
   readonly #firstKeys: ReadonlySet<string>;
-  /** Their ends at that time, if an option refers to them. */
+  /** The ends of those partitions at that time, if an option refers to them. */
   readonly #ends = new Map<string, Start>();
   /** Where the consumer has stopped in its former partitions, until the application commits. */
   #stops: Map<string, Start> | undefined = new Map();
@@ -89,8 +89,10 @@ export class Positions {
   }
 
   /**
-   * Looking the end up now would skip what was written while the consumer joined its group, and the
-   * first records of a partition or topic that was created since (KAFKA-12478).
+   * Starts a partition at the end that it had when the consumer connected, or where the consumer
+   * last stopped in it. Looking the end up now would skip what was written while the consumer
+   * joined its group, and the first records of a partition or topic that was created since
+   * (KAFKA-12478).
    */
   #startAtFirstEnd(partition: AssignedPartition): void {
     const { topicId, end } = this.#stops?.get(partition.key) ?? this.#ends.get(partition.key) ?? {};
@@ -99,7 +101,10 @@ export class Positions {
     partition.continueWith(isSameTopic && end || { type: "start" });
   }
 
-  /** If the partition returns without a committed offset, `"latest"` continues where it has stopped. */
+  /**
+   * Remembers where a partition has stopped, so that `"latest"` continues there if it is assigned
+   * again without a committed offset.
+   */
   handleRemoval(partition: AssignedPartition): void {
     const { key, topic, finishedOffset, topicId = this.#context.cluster.view.topicIdOf(topic) } =
       partition;
@@ -107,7 +112,11 @@ export class Positions {
     this.#stops?.set(key, { topicId, end: partition.describeOffset(finishedOffset) });
   }
 
-  /** An application that commits may have dropped what it had not committed, and needs it again. */
+  /**
+   * Forgets where former partitions have stopped, and restarts those that have continued from
+   * there. An application that commits may have dropped the records that it had not committed, and
+   * needs them again.
+   */
   expectCommits(assignment: Assignment): void {
     const stops = this.#stops;
     this.#stops = undefined;
@@ -156,7 +165,8 @@ export class Positions {
     }
     const target = found.offset < 0n && end ? end : found;
     if (lookup.beforeSeek) partition.completeSeek(lookup.beforeSeek, target);
-    // Without topic IDs, only this shows that the delivered records belong to another log.
+    // Without topic IDs, only an offset that has gone back shows that the delivered records belong
+    // to another log.
     else if (found.offset < (invalidOffset ?? -1n)) partition.restart(found);
     else partition.continueWith(target);
     // This leader has just reported the offset.

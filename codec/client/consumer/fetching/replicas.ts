@@ -3,7 +3,7 @@ export interface Follower {
   readonly nodeId: number;
   /** When to let the leader choose again. */
   readonly leaseEndMs: number;
-  /** The end that it has last reported, or -1. */
+  /** The end that the follower has last reported, or -1. */
   end: bigint;
   /** The leader's end when the follower last caught up, and when that was. */
   expectedEnd: bigint;

@@ -130,8 +130,9 @@ export class Responses {
     }
     partition.handleFetch();
     if (partition.isBehind) assignment.markChangedSilently(partition);
-    // The same request would follow at once, and return at once. After compaction, a broker can have
-    // nothing new before the end, and it does not wait at an offset beyond its high watermark.
+    // A Fetch without progress needs a backoff, or it would be repeated in a tight loop. After
+    // compaction, a broker can have nothing new before the end, and it does not wait at an offset
+    // beyond its high watermark.
     const isStuck = records?.length
       ? buffer.fetchOffset === fetchOffset && !buffer.error
       : fetchOffset > end || isEmptyPoll && partition.isBehind;
@@ -151,7 +152,7 @@ export class Responses {
     }
     // Kafka marks CORRUPT_MESSAGE as retriable, but in a Fetch it means that the log is damaged.
     const isCorrupt = error.errorCode === ErrorCode.CORRUPT_MESSAGE;
-    // The application may seek past the damage, which would drop the unfinished records.
+    // The error waits for the unfinished records, which a seek past the damage would drop.
     const hasWork = buffer?.isEmpty === false || isCorrupt && !unfinished.isEmpty;
     if (isOutOfRange || isTransient(error) && !isCorrupt || hasWork) {
       this.backOff(partition);

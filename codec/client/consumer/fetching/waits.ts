@@ -53,7 +53,10 @@ export class Waits {
     }
   }
 
-  /** Without a group, a deleted topic that a pattern has matched stays assigned for ever. */
+  /**
+   * Returns whether a partition should have a leader. Without a group, a deleted topic that a
+   * pattern has matched stays assigned for ever.
+   */
   isLeaderExpected({ topic }: AssignedPartition): boolean {
     const { cluster: { view }, settings } = this.#context;
     return settings.groupId !== undefined || !!settings.until ||

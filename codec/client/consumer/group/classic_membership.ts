@@ -78,7 +78,10 @@ export class ClassicMembership extends Membership {
     return (this.#joined ?? this.#config.values).sessionTimeoutMs;
   }
 
-  /** A new interval may suit only the new session timeout, which takes a rebalance. */
+  /**
+   * The configured interval. Until a rebalance has applied a new session timeout, it is at most a
+   * third of the old one, because a new interval may suit only the new timeout.
+   */
   protected override get heartbeatIntervalMs(): number {
     const { heartbeatIntervalMs, sessionTimeoutMs } = this.#config.values;
     if (sessionTimeoutMs === this.sessionTimeoutMs) return heartbeatIntervalMs;
@@ -89,7 +92,10 @@ export class ClassicMembership extends Membership {
     return this.#needsJoin;
   }
 
-  /** The coordinator keeps a member that is joining, so only one with partitions needs its lease. */
+  /**
+   * The coordinator keeps a member that is joining, so such a member sends heartbeats only to renew
+   * the lease of its partitions.
+   */
   protected override get canSendHeartbeat(): boolean {
     return this.identity !== undefined && (!this.isJoining || this.parts.assignment.size > 0);
   }
@@ -99,7 +105,9 @@ export class ClassicMembership extends Membership {
     this.parts.context.tasks.spawn(() => this.#joinWhenNeeded());
   }
 
-  /** A late request to leave must not remove the member after it has joined again. */
+  /**
+   * Drops a dynamic member's ID, so that a late LeaveGroup cannot remove it after it has rejoined.
+   */
   override resume(): void {
     if (this.groupInstanceId === null) this.#memberId = "";
     super.resume();
@@ -115,7 +123,7 @@ export class ClassicMembership extends Membership {
     context.tasks.notify();
   }
 
-  /** A join that is due waits for this. */
+  /** Wakes a join that is due, which waits until the rebalancer has settled. */
   override handleSettled(): void {
     this.parts.context.tasks.notify();
   }
@@ -163,7 +171,8 @@ export class ClassicMembership extends Membership {
     this.#needsJoin = true;
     if (this.groupInstanceId !== null) return;
     const { context } = this.parts;
-    // An ID that is on its way would hold up the group's next rebalance until it expires.
+    // Wait for a member ID that is on its way. Unless the member leaves with it, that ID holds up
+    // the group's next rebalance until it expires.
     const deadlineMs = context.clock.nowMs() + Math.min(timeoutMs, MEMBER_ID_WAIT_MS);
     if (this.#memberId === "") {
       await context.tasks.waitFor(this.#lastJoin, deadlineMs).catch(() => {});
@@ -197,7 +206,7 @@ export class ClassicMembership extends Membership {
         failures = 0;
       } catch (error) {
         if (term !== this.term) continue;
-        // A new ID could expire during a backoff.
+        // Join again at once, because the new member ID could expire during a backoff.
         if (hasErrorCode(error, ErrorCode.MEMBER_ID_REQUIRED) && !hadId && this.#memberId) continue;
         if (this.#handleJoinError(error)) {
           this.endWait();
@@ -208,14 +217,15 @@ export class ClassicMembership extends Membership {
   }
 
   /**
-   * A coordinator holds a JoinGroup until all members have sent theirs, which can take minutes. Only
-   * another request shows whether it is waiting or frozen.
+   * Sends ApiVersions to the coordinator while a join is pending. A coordinator holds a JoinGroup
+   * until all members have sent theirs, which can take minutes, so only another request shows
+   * whether it is waiting or frozen.
    */
   async #probeDuring(joining: Promise<void>): Promise<void> {
     const { context } = this.parts;
     const { tasks, clock, settings } = context;
     const probe = async () => {
-      // It may have to wait behind a Fetch.
+      // The probe may have to wait behind a Fetch on the broker's main connection.
       this.startWait(clock.nowMs() + settings.fetchMaxWaitMs);
       await context.call(ApiVersions, SOFTWARE, await this.findRoute(settings.requestTimeoutMs));
       this.endWait();
@@ -255,8 +265,9 @@ export class ClassicMembership extends Membership {
     const { sessionTimeoutMs } = this.#config.values;
     const claimed = [...assignment];
     const oldGeneration = this.identity?.generationIdOrMemberEpoch ?? -1;
-    // A rebalance can take longer than this. But a member that has an ID can repeat its request
-    // without harm, and would otherwise wait for minutes if the response is never going to come.
+    // A rebalance can take longer than this timeout. But a member that has an ID can repeat its
+    // request without harm, and would otherwise wait for minutes if the response is never going to
+    // come.
     const timeoutMs = JOIN_MARGIN_MS +
       Math.max(sessionTimeoutMs, requestTimeoutMs, this.#memberId === "" ? maxPollIntervalMs : 0);
     const group = { groupId, groupInstanceId, protocolType: "consumer" };
@@ -289,7 +300,8 @@ export class ClassicMembership extends Membership {
       throw new ClientError(problem, { reason: "ASSIGNOR_FAILED" });
     }
     const isOutdated = this.#hasOldAssignment;
-    // kafkajs assigns the leader's topics to every member.
+    // Topics outside the subscription are dropped: a kafkajs leader assigns its topics to every
+    // member.
     const subscribed = new Set(isOutdated ? [] : topics);
     const target = assigned.filter(({ topic }) => subscribed.has(topic));
     this.#hasOldAssignment = false;

@@ -33,7 +33,10 @@ export class CommitMetadata {
     return decodeFinishedOffsets({ ...committed, groupId: this.#groupId }, metadata);
   }
 
-  /** Makes one attempt to commit. If a broker may have rejected the metadata, it goes on without. */
+  /**
+   * Makes one attempt to commit. If a broker may have rejected the metadata, the commit is repeated
+   * without it.
+   */
   async commit(commits: readonly PartitionCommit[], send: Send): Promise<Errors> {
     const maxLength = this.#failures < MAX_FAILURES ? this.#maxLength : 0;
     const offsets = commits.map((it) => ({

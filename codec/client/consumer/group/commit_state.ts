@@ -4,7 +4,7 @@ import { clipRanges, countOffsets, type FinishedRange } from "./finished_offsets
 /** What to commit for a partition: an offset, and the later records that are finished. */
 export interface PartitionCommit extends PartitionOffset {
   readonly finished: readonly FinishedRange[];
-  /** It is set exactly if the application has chosen the offset, and replaces `finished`. */
+  /** Set only if the application has chosen the offset. This metadata then replaces `finished`. */
   readonly metadata?: string;
 }
 
@@ -40,7 +40,10 @@ export class CommitState {
     return this.#target;
   }
 
-  /** What former owners have finished. It keeps their epochs, as the log may have changed since. */
+  /**
+   * The ranges that former owners have finished. They keep their leader epochs, as the log may have
+   * changed since.
+   */
   get inherited(): readonly FinishedRange[] {
     return this.#inherited;
   }

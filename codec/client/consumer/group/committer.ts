@@ -33,7 +33,9 @@ const MAX_UNCONFIRMED_MS = 1_000;
 
 /** A commit that has not settled. */
 interface Commit {
-  /** It is called for each attempt, because the consumer may have moved meanwhile. */
+  /**
+   * Returns the offsets to commit. Each attempt calls it, as the consumer may have moved meanwhile.
+   */
   select(): readonly PartitionCommit[];
   /** Whether the application has named its offsets. Any other commit leaves out deleted topics. */
   readonly isNamed: boolean;
@@ -46,7 +48,8 @@ interface Commit {
  * Reads and writes the committed offsets of a group.
  *
  * One OffsetCommit request is in flight at a time, so that the retry of one commit cannot undo the
- * next. It has the offsets of all pending commits, and each gets the result of its own partitions.
+ * next. The request has the offsets of all pending commits, and each commit gets the result of its
+ * own partitions.
  */
 export class Committer {
   readonly #context: ConsumerContext;
@@ -56,7 +59,7 @@ export class Committer {
   readonly #fetcher: Fetcher;
   readonly #groupId: string;
   readonly #metadata: CommitMetadata;
-  /** Oldest first. */
+  /** The commits that have not settled, oldest first. */
   readonly #pending = new Set<Commit>();
   #lastError: ClientError | undefined;
 
@@ -87,7 +90,8 @@ export class Committer {
   /** Commits the records that are finished now, and fails if a partition is lost meanwhile. */
   async commitFinished(): Promise<void> {
     this.#positions.expectCommits(this.#assignment);
-    // Otherwise `onPartitionsAssigned` could find an offset that only `autoOffsetReset` has chosen.
+    // A starting partition is left out unless the application has moved it. Otherwise
+    // `onPartitionsAssigned` could find an offset that only `autoOffsetReset` has chosen.
     const started = [...this.#assignment]
       .filter(({ status, hasEverSought }) => status !== "starting" || hasEverSought);
     const entries = this.#listFinished(started).map((it) => {
@@ -109,9 +113,10 @@ export class Committer {
   }
 
   /**
-   * As in Java's consumer, unchanged offsets are included: a request that has timed out can still
-   * arrive, and undo a later commit. The exception is a partition that has not been fetched yet, whose
-   * topic ID may be older than its offset. A deleted topic's offsets are gone with it.
+   * Returns the commits of the finished records. As in Java's consumer, unchanged offsets are
+   * included: a request that has timed out can still arrive, and undo a later commit. The exception
+   * is a partition that has not been fetched yet, whose topic ID may be older than its offset. A
+   * deleted topic's offsets are gone with it.
    */
   #listFinished(partitions: readonly AssignedPartition[]): PartitionCommit[] {
     return partitions.filter((it) => it.position !== undefined && this.exists(it)).flatMap((it) => {
@@ -142,7 +147,10 @@ export class Committer {
     }, true);
   }
 
-  /** Commits an offset of the application's choice, unless it lacks the partition or loses it first. */
+  /**
+   * Commits an offset of the application's choice, unless the consumer lacks the partition or loses
+   * it first.
+   */
   async commitOffset(
     { metadata = "", ...chosen }: OffsetToCommit,
     owned: AssignedPartition | undefined,
@@ -150,7 +158,7 @@ export class Committer {
     this.#positions.expectCommits(this.#assignment);
     const signal = owned?.signal;
     await this.#commit(() => {
-      // The broker would accept it, and overwrite the offset of the partition's owner.
+      // The broker would accept this commit, and overwrite the offset of the partition's owner.
       if (!signal || signal.aborted) {
         throw createCommitError(chosen, "NOT_ASSIGNED", "this consumer does not own the partition");
       }
@@ -218,7 +226,7 @@ export class Committer {
           }
         }, oldest.deadlineMs);
       } catch (error) {
-        // Only the time of the oldest commits has run out.
+        // After a transient error only the oldest commits fail, because the others still have time.
         const expiryMs = oldest.deadlineMs + context.settings.retryBackoffMaxMs;
         for (const commit of attempted.keys()) {
           if (!isTransient(error) || commit.deadlineMs <= expiryMs) {
@@ -230,8 +238,9 @@ export class Committer {
   }
 
   /**
-   * Before OffsetCommit version 10 and TxnOffsetCommit version 6, a commit has no topic IDs. The offset
-   * of a partition that is not being fetched could be stored for a new topic of that name, whose first
+   * Refreshes the metadata if the topic ID of a partition has not been confirmed recently. Before
+   * OffsetCommit version 10 and TxnOffsetCommit version 6, a commit has no topic IDs. The offset of
+   * a partition that is not being fetched could be stored for a new topic of that name, whose first
    * records would be skipped.
    */
   async confirmTopics(offsets: readonly PartitionOffset[]): Promise<void> {
@@ -323,7 +332,8 @@ export class Committer {
   async #commitPeriodically(): Promise<never> {
     const context = this.#context;
     const { autoCommitIntervalMs, autoOffsetReset } = context.settings;
-    // If this member fails before its first commit, the next would start at a later end.
+    // With `"latest"`, a first position is committed at once. If this member failed before its
+    // first commit, the next owner would start at a later end.
     const hasFirstPosition = ({ status, commits: { committed }, position }: AssignedPartition) =>
       autoOffsetReset === "latest" && status === "active" && committed === undefined &&
       position !== undefined;

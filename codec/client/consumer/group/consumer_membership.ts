@@ -57,7 +57,9 @@ export class ConsumerMembership extends Membership {
     return true;
   }
 
-  /** A late request to leave must not remove the member after it has joined again. */
+  /**
+   * Takes a new member ID, so that a late request to leave cannot remove the member that rejoins.
+   */
   override resume(): void {
     this.#memberId = randomUuid();
     super.resume();
@@ -68,7 +70,10 @@ export class ConsumerMembership extends Membership {
     if (this.#sentTopics !== this.parts.subscription.topics) this.requestHeartbeat();
   }
 
-  /** The coordinator waits for the confirmation before it passes a partition on. */
+  /**
+   * Confirms the assignment at once, because the coordinator waits for that before it passes a
+   * partition on.
+   */
   override handleSettled(): void {
     this.requestHeartbeat();
   }
@@ -78,8 +83,9 @@ export class ConsumerMembership extends Membership {
   }
 
   /**
-   * The instance ID of a member that has crashed stays taken until its session expires. A new
-   * coordinator starts that session again. A member that is fenced while it joins just tries again.
+   * Also retries while the instance ID is taken: a member that has crashed keeps it until its
+   * session expires, and a new coordinator starts that session again. A member that is fenced while
+   * it joins just tries again.
    */
   protected override isRetriable(error: ClientError): boolean {
     if (isIdentityError(error)) return true;
@@ -143,8 +149,8 @@ export class ConsumerMembership extends Membership {
   }
 
   /**
-   * Returns the partitions that the member owns or is about to. The coordinator takes any other as
-   * released, and could pass it on while this member starts it.
+   * Returns the partitions that the member owns or is about to. The coordinator takes any other
+   * partition as released, and could pass it on while this member starts it.
    */
   #listClaims(): { topicId: string; partitions: number[] }[] {
     const claims = new Map(this.#target.map((it) => [it.topicId, new Set(it.partitions)]));

@@ -34,9 +34,9 @@ const DIGIT_BITS = 6;
 const CHECKSUM_LENGTH = 9;
 
 /**
- * Returns the metadata for ascending ranges, or `""` if there is nothing to skip. It ends before the
- * first range that does not fit or has no usable epoch: without that one, a key's older record would
- * be repeated while a later range skips its newer one.
+ * Returns the metadata for ascending ranges, or `""` if there is nothing to skip. The metadata ends
+ * before the first range that does not fit or has no usable epoch: without that one, a key's older
+ * record would be repeated while a later range skips its newer one.
  */
 export function encodeFinishedOffsets(
   subject: Subject,

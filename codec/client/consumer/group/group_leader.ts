@@ -74,7 +74,10 @@ export function encodeMetadata(
   return encodeSubscription({ topics, userData, ownedPartitions, generationId, rackId });
 }
 
-/** Decodes the members. One with a malformed subscription gets nothing, so that the others can work. */
+/**
+ * Decodes the members. A member with a malformed subscription gets no partitions, so that the
+ * others can work.
+ */
 export function decodeMembers(
   members: JoinGroupResponse["members"],
   onMalformed?: (memberId: string, error: DecodeError) => void,

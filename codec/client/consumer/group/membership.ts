@@ -31,12 +31,13 @@ const MIN_HEARTBEAT_TIMEOUT_MS = 1_000;
  * What both group protocols share: heartbeats, the session, and the identity for commits.
  *
  * The coordinator keeps a member for one session timeout after each heartbeat that it receives. So
- * until then, counted from when that was sent, no other member can own the member's partitions. After
- * this lease, records are held back, and the partitions are lost as soon as a heartbeat fails.
+ * until then, counted from when that heartbeat was sent, no other member can own the member's
+ * partitions. After this lease, records are held back, and the partitions are lost as soon as a
+ * heartbeat fails.
  *
  * The coordinator also removes a member that takes longer than `maxPollIntervalMs` to follow a
- * rebalance, whatever its heartbeats. So the lease ends that long after the last sign that none had
- * begun.
+ * rebalance, whatever its heartbeats. So the lease ends that long after the last sign that no
+ * rebalance had begun.
  */
 export abstract class Membership implements CommitAuthority {
   readonly coordinator: Route;
@@ -82,12 +83,12 @@ export abstract class Membership implements CommitAuthority {
   /** Called when the assignment has reached its target. */
   abstract handleSettled(): void;
 
-  /** Whether it is a member, and has no part in a rebalance. */
+  /** Whether the consumer is a member, and has no part in a rebalance. */
   get isSettled(): boolean {
     return this.#identity !== undefined && !this.isRebalancing && this.parts.rebalancer.isSettled;
   }
 
-  /** Whether it is, or is trying to become, a member. */
+  /** Whether the consumer is, or is trying to become, a member. */
   protected get isActive(): boolean {
     return this.#isActive;
   }
@@ -227,7 +228,7 @@ export abstract class Membership implements CommitAuthority {
       const number = ++this.#sentCount;
       const { term } = this;
       this.#heartbeatDueMs = Infinity;
-      // A frozen coordinator must leave time to find its successor within the session.
+      // The timeout leaves time to find the successor of a frozen coordinator within the session.
       const remainingMs = assignment.size > 0 ? delivery.leaseEndMs - sentMs : Infinity;
       const limitMs = Math.min(this.sessionTimeoutMs / 3, remainingMs, settings.requestTimeoutMs);
       this.startWait(sentMs);

@@ -45,7 +45,8 @@ export async function enforceMaxPollInterval(parts: Parts): Promise<void> {
       : "the application has requested no record";
     const why = `${what} within ${maxPollIntervalMs} ms`;
     const advice = isInListener || busy ? ADVICE.pollTimeout : ADVICE.startLoop;
-    // The listener may not have stored the results of the finished records yet.
+    // Nothing is committed during a listener, which may not have stored the results of the finished
+    // records yet.
     if (!isInListener) {
       await context.tasks.waitFor(committer.flush(), clock.nowMs() + LEAVE_TIMEOUT_MS);
     }
@@ -58,7 +59,8 @@ export async function enforceMaxPollInterval(parts: Parts): Promise<void> {
       throw new ClientError(problem, { reason: "MAX_POLL_EXCEEDED", action: "continue", advice });
     }
     await membership.leave(clock.nowMs() + LEAVE_TIMEOUT_MS);
-    // Nothing else shows a health check that the application's loop has ended for good.
+    // Report a stall, or a health check could not see that the application's loop has ended for
+    // good.
     const stall = new ClientError(why, {
       reason: "STALLED",
       action: "stay in the group",

@@ -66,7 +66,7 @@ export class Rebalancer {
     return !this.#unannounced.has(partition);
   }
 
-  /** Whether it is releasing partitions, or will as soon as a listener has returned. */
+  /** Whether the consumer is releasing partitions, or will as soon as a listener has returned. */
   get hasPartitionsToRelease(): boolean {
     return this.#listUnwanted().length > 0;
   }
@@ -150,7 +150,10 @@ export class Rebalancer {
     return this.#announce();
   }
 
-  /** The listener receives the partitions together, except for those whose offset cannot be read. */
+  /**
+   * Returns the partitions to announce now. The listener receives them together once their offsets
+   * are known, except for those whose offset cannot be read.
+   */
   #listAnnounceable(): AssignedPartition[] {
     const all = [...this.#unannounced];
     if (!this.#context.settings.onPartitionsAssigned) return all;
@@ -167,7 +170,10 @@ export class Rebalancer {
     }
   }
 
-  /** They have delivered nothing, so they need neither a listener nor a commit. */
+  /**
+   * Removes the unannounced partitions that are no longer in the target. They have delivered
+   * nothing, so they need neither a listener nor a commit.
+   */
   #removeUnwantedUnannounced(): void {
     for (const partition of this.#unannounced) {
       if (this.#target.has(partition.key)) continue;
@@ -215,7 +221,7 @@ export class Rebalancer {
     this.#context.emit({ type: "abandoned", level: "warn", message, partitions });
   }
 
-  /** If a listener throws, the consumer fails and commits nothing more. */
+  /** Calls a listener. If it throws, the consumer fails and commits nothing more. */
   async #call(listener: Listener, partitions: readonly TopicPartition[]): Promise<void> {
     this.#listenerSinceMs = this.#context.clock.nowMs();
     try {

@@ -99,8 +99,9 @@ export function assignAmong(
 }
 
 /**
- * Subscriptions before version 2 have no generation. Java's user data is the generation as an
- * int32, and librdkafka's is the previous assignment followed by that int32.
+ * Returns a member's generation. Subscriptions before version 2 have it only in the user data.
+ * Java's user data is the generation as an int32, and librdkafka's is the previous assignment
+ * followed by that int32.
  */
 function readGeneration({ generationId = -1, userData }: GroupMember): number {
   if (generationId >= 0 || !userData || userData.length < 4) return generationId;
@@ -162,7 +163,7 @@ function balance(pools: readonly Vertex[], members: readonly Vertex[]): void {
       vertex.isVisited = false;
     }
     findDistances(pools.filter(({ size }) => size > 0));
-    // What no unassigned partition can reach is final.
+    // The pools and members that no unassigned partition can reach are final.
     pools = pools.filter(({ distance }) => distance < Infinity);
     members = members.filter(({ distance }) => distance < Infinity);
     const { size, distance } = members.reduce((best, next) =>

@@ -76,7 +76,8 @@ export class TransactionInputs {
         this.#transactions.set(first, inputs);
         this.#positions.expectCommits(this.#assignment);
         if (!this.#context.settings.enableAutoCommit) return;
-        // A loop that continues after failed transactions would commit all input, and write nothing.
+        // With automatic commits the consumer fails, because a loop that continues after failed
+        // transactions would commit all input, and write nothing.
         if (FetchedRecord.findOwner(first)) partition.rewind(start.offset);
         this.#context.tasks.fail(createAutoCommitError());
       },
@@ -129,7 +130,8 @@ export class TransactionInputs {
           // After a truncation, the offsets of the markers can have records.
           const resumeOffset = partition.origin === origin ? nextOffset : last.offset + 1n;
           partition.rewind(isWhole ? start.offset : partition.commits.floor);
-          // Unlike fetching them again, this counts their deliveries and lets `retry` delay them.
+          // Restoring the records, unlike fetching them again, counts their deliveries and lets
+          // `retry` delay them.
           if (canKeep) {
             partition.refetch(resumeOffset);
             partition.unfinished.restore(records);

@@ -29,7 +29,7 @@ export function toBatchError(cause: Error, settings: DecodeSettings): ClientErro
     const advice = ADVICE.skipRecords;
     return new ClientError(cause.message, { reason: "CORRUPT_BATCH", advice, cause });
   }
-  // Only a limit that can be configured is `expected`.
+  // `expected` is empty for a limit that cannot be configured, so there is no advice to give.
   if (cause.expected === "") return new ClientError(cause.message, details);
   const maxBytes = getMaxBatchBytes(settings.fetchMaxBytes);
   const problem = `decoding its next batch takes more than ${maxBytes} bytes`;

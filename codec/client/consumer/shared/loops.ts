@@ -27,9 +27,9 @@ export const aConcurrency: Check = /* @__PURE__ */ anInteger(1, 10_000);
 export interface Unit<Item> {
   readonly maxRecords: number;
   readonly maxWaitMs: number;
-  /** Takes at least one record. */
+  /** Returns the item for these records, of which there is at least one. */
   toItem(records: readonly FetchedRecord[]): Item;
-  /** Is done with the item of a turn, and returns the next if that needs no new turn. */
+  /** Ends the work on a turn's item, and returns the next item if that needs no new turn. */
   continueTurn<Turn>(source: RecordSource<Turn>, turn: Turn): Item | undefined;
 }
 
@@ -109,7 +109,7 @@ export class Loop<Turn, Item> implements AsyncIterableIterator<Item, undefined> 
 
   next(): Promise<IteratorResult<Item, undefined>> {
     if (!this.#source.isExplicit) return this.#next();
-    // A library such as p-map requests several at once.
+    // A library such as p-map requests several items at once, so the calls are queued.
     const next = () => this.#next();
     this.#lastNext = this.#lastNext.then(next, next);
     return this.#lastNext;

@@ -9,7 +9,7 @@
 // `resume` cannot take what the others need.
 //
 // The size of a batch or a record is known only once it is in memory. So it is estimated from the
-// partition's previous one, and a limit can be exceeded by one.
+// partition's previous one, and a limit can be exceeded by one batch or record.
 
 /** The limits that have no option. Tests lower them, so that short runs reach them. */
 export interface Limits {
@@ -28,7 +28,10 @@ interface Totals {
   fetchedBytes: number;
   decodedBytes: number;
   unfinishedBytes: number;
-  /** By how much decoding has last multiplied a batch. It applies to the accounts that have had none. */
+  /**
+   * By how much decoding has last multiplied a batch. It applies to the accounts that have decoded
+   * no batch.
+   */
   expansion: number;
 }
 
@@ -104,7 +107,7 @@ export class MemoryAccount {
   #decodedBytes = 0;
   #unfinishedBytes = 0;
   #lastRecordBytes = 0;
-  /** The size of its next or last batch before decompression. */
+  /** The size of the partition's next or last batch before decompression. */
   #batchBytes = 0;
   /** By how much decoding has multiplied the size of its last batch. */
   #expansion: number | undefined;
@@ -115,12 +118,12 @@ export class MemoryAccount {
     totals.accounts++;
   }
 
-  /** The memory that its next batch is likely to take, or 0 before the first. */
+  /** The memory that the partition's next batch is likely to take, or 0 before the first. */
   get batchBytes(): number {
     return this.#batchBytes * (this.#expansion ?? this.#totals.expansion);
   }
 
-  /** After how many bytes it has to stop decoding further batches. It is 0 if it cannot start. */
+  /** How many bytes the partition may decode before it has to stop, or 0 if it cannot start. */
   get decodableBytes(): number {
     const { mayDecode, maxBufferedBytes, bufferedBytes, reservedBytes } = this.budget;
     if (mayDecode) return Math.max(maxBufferedBytes * 3 / 4 - bufferedBytes, reservedBytes);
@@ -167,7 +170,7 @@ export class MemoryAccount {
     this.#unfinishedBytes -= bytes;
   }
 
-  /** Leaves its share of the reserve to the others. It must be empty. */
+  /** Leaves the account's share of the reserve to the others. The account must be empty. */
   close(): void {
     this.#totals.accounts--;
   }

@@ -9,8 +9,9 @@ const MAX_HEADERS = 10;
 const MAX_HEADER_KEY_LENGTH = 50;
 
 /**
- * The result has no `key`, `value` or `headers`. Code that takes it for a copy thus fails for every
- * record, and not only for a long one. It has no header values, which often are credentials.
+ * Returns a record's short form for logs. It has no `key`, `value` or `headers`. Code that takes it
+ * for a copy thus fails for every record, and not only for a long one. It has no header values,
+ * which often are credentials.
  */
 export function previewRecord(record: ConsumerRecord): object {
   const { topic, partition, offset, timestamp, deliveryCount, headers } = record;

@@ -26,13 +26,13 @@ export interface Entry {
   readonly leaderEpoch: number;
   readonly size: number;
   state: "waiting" | "started" | "delayed" | "due" | "returned" | "finished" | "dropped";
-  /** Whether a handler or the body of a loop has it. */
+  /** Whether a handler or the body of a loop has the record. */
   isRunning: boolean;
-  /** Whether it is finished, and a commit may say so. */
+  /** Whether the record is finished, and a commit may say so. */
   isCommittable: boolean;
-  /** Its current delivery, or the next if it is waiting, delayed or due. */
+  /** The record's current delivery, or its next if the record is waiting, delayed or due. */
   record: FetchedRecord | undefined;
-  /** Its partition's records in the batch of that delivery. */
+  /** The records of the same partition in the batch of that delivery. */
   batch: readonly FetchedRecord[] | undefined;
   deliveredMs: number;
   keyHash: number | undefined;
@@ -61,7 +61,10 @@ export class FetchedRecord implements ConsumerRecord {
   readonly headers: ConsumerRecord["headers"];
   readonly deliveryCount: number;
   readonly #origin: RecordOrigin;
-  /** That of its batch, or -1. With the offset, it identifies the record across truncations. */
+  /**
+   * The leader epoch of the record's batch, or -1. With the offset, it identifies the record across
+   * truncations.
+   */
   readonly #leaderEpoch: number;
   #entry: Entry | undefined;
 
@@ -180,7 +183,10 @@ export function isIntact({ key, value, headers }: FetchedRecord): boolean {
     (headers.length === 0 || headers.every(({ value }) => isAttached(value)));
 }
 
-/** Reading a byte is much faster than `isBytes`, and settles it for all but empty arrays. */
+/**
+ * Returns whether bytes have not been transferred. Reading a byte is much faster than `isBytes`,
+ * and is enough for all but empty arrays.
+ */
 function isAttached(bytes: Uint8Array | null): boolean {
   return bytes === null || bytes[0] !== undefined || isBytes(bytes);
 }

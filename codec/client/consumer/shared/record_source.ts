@@ -26,11 +26,11 @@ export interface Progress extends TopicPartition {
 export interface RecordRequest<Turn, Result> {
   /** The most records of a turn. */
   readonly maxRecords: number;
-  /** How long the first of them may wait for the others. */
+  /** How long the first record of a turn may wait for the others. */
   readonly maxWaitMs: number;
-  /** Whether it calls a handler, and so knows when the work on a record has ended. */
+  /** Whether the loop calls a handler, and so knows when the work on a record has ended. */
   readonly hasHandler: boolean;
-  /** How many turns it could start now. */
+  /** How many turns the loop could start now. */
   countFreeSlots(): number;
   isCancelled(): boolean;
   /** Receives the turn as soon as it starts, so that its records cannot be lost in between. */
@@ -51,7 +51,10 @@ export abstract class RecordSource<Turn> {
   #busyMs = 0;
   #countedMs = 0;
   #handlerLoopCount = 0;
-  /** All loops share one pause. With a timer each, they would take turns at blocking the sockets. */
+  /**
+   * The pause that lets the event loop run, which all loops share. With a timer each, they would
+   * take turns at blocking the sockets.
+   */
   #yielding: Promise<void> | undefined;
   /** Set when the consumer stops. The loops end with it. */
   #end: Promise<void> | undefined;
@@ -96,8 +99,8 @@ export abstract class RecordSource<Turn> {
   /** Returns whether another consumer may have a record by now. */
   abstract isLost(record: FetchedRecord): boolean;
   /**
-   * Is done with the only record of a turn, and returns the next if that needs no waiting. Most records
-   * take this path. A turn for each would take four times the CPU time.
+   * Ends the work on the only record of a turn, and returns the next record if that needs no
+   * waiting. Most records take this path. A turn for each would take four times the CPU time.
    */
   abstract continueTurn(turn: Turn): FetchedRecord | undefined;
   /** Ends a turn. If it has failed, its unsettled records are delivered again. */
@@ -147,7 +150,10 @@ export abstract class RecordSource<Turn> {
     this.#exit = undefined;
   }
 
-  /** Counts as a loop while `run` does. Between two turns, that neither waits nor has a record. */
+  /**
+   * Makes `hasLoop` true while `run` is running. Between two turns, a handler loop neither waits
+   * nor has a record.
+   */
   async runHandlerLoop(run: () => Promise<void>): Promise<void> {
     this.#handlerLoopCount++;
     await run().finally(() => this.#handlerLoopCount--);
@@ -218,7 +224,9 @@ export abstract class RecordSource<Turn> {
     await this.#end;
   }
 
-  /** Adds the time since the last call, so it has to precede each change of `isIdle`. */
+  /**
+   * Adds the time since the last call to `#busyMs`. A call has to precede each change of `isIdle`.
+   */
   protected countBusyTime(nowMs: number): void {
     if (!this.isIdle) this.#busyMs += nowMs - this.#countedMs;
     this.#countedMs = nowMs;

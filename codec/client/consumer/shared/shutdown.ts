@@ -58,7 +58,7 @@ export class Shutdown {
     return loopFailure ? { ...status, state: "stalled", error: loopFailure } : status;
   }
 
-  /** Only the first failure is kept. */
+  /** Sets the error that the loops throw. Only the first failure is kept. */
   addFailure(error: unknown): void {
     this.#failure ??= { error };
   }
@@ -82,7 +82,10 @@ export class Shutdown {
     return closing;
   }
 
-  /** Without `timeoutMs`, it keeps the limit of an earlier call, which the application has chosen. */
+  /**
+   * Starts to close. Without `timeoutMs`, it keeps the limit of an earlier call, which the
+   * application has chosen.
+   */
   begin(timeoutMs?: number): Promise<void> {
     if (timeoutMs !== undefined || !this.hasBegun) this.#limit(timeoutMs ?? DEFAULT_TIMEOUT_MS);
     if (this.#closed) return this.#closed;

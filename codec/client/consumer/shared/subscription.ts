@@ -47,7 +47,7 @@ export class Subscription {
     this.#patterns = context.settings.topics.filter((topic) => typeof topic !== "string");
   }
 
-  /** The sorted names. It is the same array as long as they do not change. */
+  /** The sorted names of the topics. It is the same array as long as they do not change. */
   get topics(): readonly string[] {
     return this.#topics;
   }
@@ -131,7 +131,10 @@ export class Subscription {
     });
   }
 
-  /** While one topic is left the consumer has work, and a deleted one may soon be created again. */
+  /**
+   * Fails the consumer when all its topics have been missing for `defaultApiTimeoutMs`. While one
+   * topic is left the consumer has work, and a deleted topic may soon be created again.
+   */
   async #failIfAllDeleted(): Promise<never> {
     const context = this.#context;
     const hasTopic = () => this.#missing.size < this.#names.length;
@@ -146,7 +149,7 @@ export class Subscription {
   }
 
   /**
-   * Applies new metadata, and returns the error of a named topic that is denied. A deleted one is
+   * Applies new metadata, and returns the error of a named topic that is denied. A deleted topic is
    * only reported, because it may be created again.
    */
   update(): ClientError | undefined {
