@@ -173,8 +173,12 @@ export class Deployment {
     expect(condition(), `${condition} after ${withinMs} ms`).toBeTruthy();
   }
 
-  /** Like `until`, but a failure shows the actual value. */
-  async untilEqual<T>(read: () => T, expected: NoInfer<T>, withinMs = 20_000): Promise<void> {
+  /** Like `until`, but a failure shows the actual value. It compares with `===`. */
+  async untilEqual<T extends string | number | bigint | boolean | null | undefined>(
+    read: () => T,
+    expected: NoInfer<T>,
+    withinMs = 20_000,
+  ): Promise<void> {
     const deadlineMs = this.clock.nowMs() + withinMs;
     while (read() !== expected && this.clock.nowMs() < deadlineMs) await this.sleep(withinMs / 100);
     expect(read(), `${read} after ${withinMs} ms`).toBe(expected);
