@@ -19,6 +19,11 @@ const CLIENT_OPTIONS = new Set([
   "AdminOptions",
   "ClusterClientOptions",
 ]);
+/** The properties that do not follow from the name of a member of those types. */
+const OTHER_PROPERTIES = new Map([
+  ["redirector", "broker.redirector"],
+  ["bootstrapControllers", "bootstrap.controllers"],
+]);
 /** Names such as `linger.ms`, `QUEUE_FULL`, `KIP-848` and `from-beginning`. */
 const KAFKA_NAME = /(?<=`)(?:[a-z]+(?:\.[a-z]+)+|[A-Z][A-Z\d_]+)(?=[`=])|\w+(?:-\w+)+/g;
 
@@ -55,6 +60,8 @@ function findGuideName(page: DocumentReflection): string {
 
 /** Returns the Kafka property of an option, or the constants of a type such as `FailureReason`. */
 function listDefinedNames(symbol: DeclarationReflection): string[] {
+  const property = OTHER_PROPERTIES.get(symbol.name);
+  if (property) return [property];
   if (CLIENT_OPTIONS.has(symbol.parent!.name)) {
     return [symbol.name.replace(/[A-Z]/g, (letter) => `.${letter.toLowerCase()}`)];
   }
