@@ -40,7 +40,7 @@ import type { Endpoint } from "../redirect/decision.ts";
  * | `TRANSACTION_REQUIRED` | A producer with a `transactionalId` was used outside a transaction. |
  * | `UNFINISHED_INPUT` | Committing the `input` of a transaction would skip an earlier record that is not finished. |
  * | `PRODUCER_FENCED` | The transactional producer is no longer usable, usually because another has its ID. |
- * | `NOT_ASSIGNED` | The consumer does not own the partition, or no longer does. For the commit of a record, `cause` says why. |
+ * | `NOT_ASSIGNED` | The consumer does not own the partition, or no longer does. For the commit of a record, `cause` is the error with which it lost the partition. |
  * | `STALE_RECORD` | The consumer owns the record's partition, but has moved back to before the record, or has committed it as the input of a transaction. |
  * | `MEMBERSHIP_LOST` | The group has removed the consumer, usually because its session has expired. The `lost` event and `record.signal` report it. A commit that the coordinator rejects fails with `ERROR_RESPONSE`. |
  * | `MAX_POLL_EXCEEDED` | The consumer has left its group, because the application took longer than `maxPollIntervalMs`. The `lost` event and `record.signal` report it, and the loop throws it at the third time for the same record. |
@@ -140,7 +140,7 @@ export class ClientError extends Error {
   /**
    * If a connection has failed because of TLS, what is wrong with the broker's certificate, or
    * `"rejected"` if the broker has rejected the client. Unlike `code`, it is the same on every runtime
-   * that tells the causes apart.
+   * that distinguishes the causes.
    */
   declare readonly tlsProblem?: FailureDetail["tlsProblem"];
   /** The broker's address as it was configured or advertised. */

@@ -135,7 +135,7 @@ export class SharePartition implements LockOwner {
     // One offset that is no longer locked would make the broker reject all of them.
     this.expire(this.#settled, nowMs);
     const locks = this.#settled.splice(0).filter(({ isLost }) => !isLost);
-    // From now on, only the response can tell whether the acknowledgements were in time.
+    // From now on, only the response shows whether the acknowledgements were in time.
     for (const lock of locks) lock.expiresMs = Infinity;
     this.#reportUnseen(locks);
     return {

@@ -17,7 +17,7 @@ import type { Positions } from "./positions.ts";
 import { type FetchParts, Responses } from "./responses.ts";
 import { Waits } from "./waits.ts";
 
-/** How often to look at all partitions. Nothing else visits an idle partition. */
+/** How often to check all partitions. Nothing else visits an idle partition. */
 const SWEEP_INTERVAL_MS = 1_000;
 /**
  * The speed in kbit/s that the first Fetch expects of the link. It is higher than the producer's,
