@@ -5,8 +5,8 @@ import { type NewEvent, REMINDER_MS } from "./events.ts";
 /** Returns the error for some work that has made no progress since `overdueMs`, if there is any. */
 export type StallCheck = (overdueMs: number) => ClientError | undefined;
 
-const CHECK_INTERVAL_MS = 1_000;
-const CHECKS_UNTIL_STALLED = 10;
+const TICK_MS = 1_000;
+const TICKS_UNTIL_STALLED = 10;
 
 /** Returns the `problem` of an error with the reason `STALLED`. */
 export function describeStall(durationMs: number): string {
@@ -14,11 +14,12 @@ export function describeStall(durationMs: number): string {
 }
 
 /**
- * Decides whether a client is stalled, for both its status and its warnings. It asks the client's
- * parts, and does not wait for errors, because a frozen broker causes none until a timeout.
+ * Decides whether a client is stalled, for both its status and its warnings. Once a second, it
+ * calls the checks that were given to `watch`. It does not wait for errors, because a frozen broker
+ * causes none until a timeout.
  *
- * Work is overdue when it is older than the last ten checks. Counting checks instead of seconds
- * leaves out the time in which the process was paused or blocked, and could not read its sockets.
+ * Work is overdue after ten ticks of that timer. Counting ticks instead of seconds leaves out the
+ * time in which the process was paused or blocked, and could not read its sockets.
  */
 export class StallMonitor {
   readonly #clock: Clock;
@@ -28,8 +29,8 @@ export class StallMonitor {
    * part of.
    */
   #checks: readonly StallCheck[] = [];
-  /** The times of the latest checks, oldest first. */
-  #checkedMs: number[] = [];
+  /** The times of the latest ticks, oldest first. */
+  #tickedMs: number[] = [];
   #stall: { readonly error: ClientError; readonly reportedMs: number } | undefined;
   #cancelTimer = () => {};
   #isClosed = false;
@@ -47,7 +48,7 @@ export class StallMonitor {
   /** Runs a check every second, until the returned function is called. */
   watch(check: StallCheck): () => void {
     if (this.#checks.length === 0 && !this.#isClosed) {
-      this.#checkedMs = [];
+      this.#tickedMs = [];
       this.#tick();
     }
     this.#checks = [check, ...this.#checks];
@@ -65,9 +66,9 @@ export class StallMonitor {
   }
 
   #tick(): void {
-    this.#cancelTimer = this.#clock.schedule(CHECK_INTERVAL_MS, () => this.#tick());
-    if (this.#checkedMs.push(this.#clock.nowMs()) <= CHECKS_UNTIL_STALLED) return;
-    const overdueMs = this.#checkedMs.shift()!;
+    this.#cancelTimer = this.#clock.schedule(TICK_MS, () => this.#tick());
+    if (this.#tickedMs.push(this.#clock.nowMs()) <= TICKS_UNTIL_STALLED) return;
+    const overdueMs = this.#tickedMs.shift()!;
     let error: ClientError | undefined;
     for (const check of this.#checks) error ??= check(overdueMs);
     this.#update(error);

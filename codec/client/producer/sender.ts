@@ -17,7 +17,7 @@ import { SMALL_BATCH_SIZE } from "./batch_size.ts";
 import { ASSUMED_UPLOAD_KBPS, type ProducerContext } from "./options.ts";
 import type { PartitionQueue } from "./partition_queue.ts";
 
-/** What a transaction adds to sending. */
+/** The limits that a transaction puts on the sender. Without a transaction, there are none. */
 export interface SendPolicy {
   /** The API, limited to the versions that the transaction protocol allows. */
   readonly produceApi: typeof Produce;
