@@ -354,10 +354,11 @@ class OpenTransaction implements SendPolicy {
   readonly #checkOpen = (): void => {
     if (this.#failure) throw this.#createAbortError();
     if (this.#state === "open") return;
-    throw new ClientError("the transaction has ended", {
-      reason: "TRANSACTION_ABORTED",
+    // Not `TRANSACTION_ABORTED`, which would invite a repeat of a transaction that has committed.
+    throw new ClientError("the transaction's callback has already finished", {
+      reason: "TRANSACTION_REQUIRED",
       action: "send",
-      advice: "Make its callback wait for all work.",
+      advice: "In the callback, await everything that sends records.",
     });
   };
 

@@ -459,7 +459,7 @@ describe("sendAll in a transaction", () => {
   it("is rejected outside the callback", () =>
     withProducer(options, async (t) => {
       const { sendAll } = await t.producer.transaction((it) => it);
-      expect(summarize(await catchClientError(sendAll([ORDER])))).toBe("TRANSACTION_ABORTED no");
+      expect(summarize(await catchClientError(sendAll([ORDER])))).toBe("TRANSACTION_REQUIRED no");
       expect((await catchClientError(t.producer.sendAll([ORDER]))).advice).toContain(
         "transaction(",
       );

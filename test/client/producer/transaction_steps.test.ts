@@ -267,7 +267,7 @@ for (const transactionVersion of [1, 2] as const) {
           return write(it, "a");
         });
         expect([outcome, await late, await transact(t, "b"), await t.readLog()])
-          .toEqual(["committed", "TRANSACTION_ABORTED no", "committed", "ab"]);
+          .toEqual(["committed", "TRANSACTION_REQUIRED no", "committed", "ab"]);
       }));
 
     it("comes promptly after a failed send, although the callback waits for another", () =>

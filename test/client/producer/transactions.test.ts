@@ -207,7 +207,7 @@ for (const transactionVersion of [1, 2] as const) {
             };
           }, { input });
           expect([outcome, await t.readLog(), listCommitted(t)])
-            .toEqual(["TRANSACTION_ABORTED no", "", []]);
+            .toEqual(["TRANSACTION_REQUIRED no", "", []]);
         }));
     }
 
@@ -349,7 +349,7 @@ for (const transactionVersion of [1, 2] as const) {
         await t.sleep(2_000);
         const ended = await t.producer.transaction((it) => it);
         expect((await catchClientError(ended.send({ topic: "orders", value: "x" }))).message)
-          .toMatch(/^Cannot send.*has ended.*wait for all work/);
+          .toMatch(/^Cannot send \(TRANSACTION_REQUIRED.*already finished.*In the callback, await/);
         t.fail("EndTxn", "REQUEST_TIMED_OUT", { times: Infinity });
         expect(await explain((it) => write(it, "a")))
           .toMatch(/^Cannot commit.*may or may not be committed/);
