@@ -519,7 +519,8 @@ describe("a classic group", () => {
       const assignment = Uint8Array.of(0, 0, 9);
       return next({ ...request, assignments: [{ memberId: request.memberId, assignment }] });
     });
-    await expect((await t.connect(EAGER)).read()).rejects.toThrow(/group "g".*is malformed/);
+    await expect((await t.connect(EAGER)).read()).rejects
+      .toThrow(/group "g".*ASSIGNOR_FAILED.*is malformed/);
   });
 
   scenario("accepts a static member although the brokers lack DescribeGroups", async (t) => {
