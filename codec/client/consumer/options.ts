@@ -93,8 +93,8 @@ export interface ConsumerOptions extends CommonOptions {
   readonly isolationLevel?: "read_committed" | "read_uncommitted";
   /**
    * The consumer's rack or zone, as the brokers name theirs. If they have a replica selector, the
-   * consumer reads from a replica in that rack (KIP-392). Its group is told too. Default `""`,
-   * which is no rack.
+   * consumer reads from a replica in that rack (KIP-392). The consumer also reports the rack to
+   * its group, for rack-aware assignment. Default `""`, which is no rack.
    */
   readonly clientRack?: string;
   /** The bytes that a broker collects before it responds to a Fetch. Default 1. */

@@ -37,7 +37,7 @@ import type { Endpoint } from "../redirect/decision.ts";
  * | `SOURCE_FAILED` | The iterable of `sendAll` has thrown the error's `cause`. |
  * | `DELIVERY_TIMEOUT` | A record was not acknowledged within `deliveryTimeoutMs`. |
  * | `TRANSACTION_ABORTED` | The transaction has failed or timed out. |
- * | `TRANSACTION_REQUIRED` | A producer with a `transactionalId` was used outside a transaction, or a transaction after its callback had finished. |
+ * | `TRANSACTION_REQUIRED` | A producer with a `transactionalId` was used outside a transaction, or a record was sent after the transaction's callback had finished. |
  * | `UNFINISHED_INPUT` | Committing the `input` of a transaction would skip an earlier record that is not finished. |
  * | `PRODUCER_FENCED` | The transactional producer is no longer usable, usually because another has its ID. |
  * | `NOT_ASSIGNED` | The consumer does not own the partition, or no longer does. For the commit of a record, `cause` is the error with which it lost the partition. |

@@ -358,7 +358,7 @@ class OpenTransaction implements SendPolicy {
     throw new ClientError("the transaction's callback has already finished", {
       reason: "TRANSACTION_REQUIRED",
       action: "send",
-      advice: "In the callback, await everything that sends records.",
+      advice: "Call send() and sendAll() before the callback finishes.",
     });
   };
 

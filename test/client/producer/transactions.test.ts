@@ -349,7 +349,9 @@ for (const transactionVersion of [1, 2] as const) {
         await t.sleep(2_000);
         const ended = await t.producer.transaction((it) => it);
         expect((await catchClientError(ended.send({ topic: "orders", value: "x" }))).message)
-          .toMatch(/^Cannot send \(TRANSACTION_REQUIRED.*already finished.*In the callback, await/);
+          .toMatch(
+            /^Cannot send \(TRANSACTION_REQUIRED.*already finished.*before the callback finishes/,
+          );
         t.fail("EndTxn", "REQUEST_TIMED_OUT", { times: Infinity });
         expect(await explain((it) => write(it, "a")))
           .toMatch(/^Cannot commit.*may or may not be committed/);
