@@ -64,6 +64,11 @@ export type ClientEvent =
       readonly offset: bigint;
       readonly cause: unknown;
     }
+    /**
+     * A consumer skips the records at `count` offsets, because the group's commit lists them as
+     * finished. If the log has gaps there, the records are fewer.
+     */
+    | TopicPartition & { readonly type: "skippingFinished"; readonly count: bigint }
     /** An automatic commit has failed. Unless a later one succeeds, records are delivered again. */
     | { readonly type: "commitFailed"; readonly error: ClientError }
     /**

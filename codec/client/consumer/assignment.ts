@@ -2,6 +2,7 @@ import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import type { ClientError } from "../errors/client_error.ts";
 import { TurnOrder } from "./delivery/turn_order.ts";
 import type { Schedule } from "./delivery/unfinished_records.ts";
+import { CommitState } from "./group/commit_state.ts";
 import { AssignedPartition } from "./partition.ts";
 import type { MemoryBudget } from "./shared/memory_budget.ts";
 import type { PauseTarget } from "./types.ts";
@@ -18,6 +19,7 @@ export class Assignment implements Iterable<AssignedPartition> {
   readonly turnOrder: TurnOrder<AssignedPartition> = new TurnOrder();
   readonly schedule: Schedule = { ordering: undefined };
   readonly budget: MemoryBudget;
+  readonly #listsFinished: boolean;
   readonly #hooks: AssignmentHooks;
   readonly #partitions = new Map<string, AssignedPartition>();
   /** The partitions that may need a request, until the fetcher has seen them. */
@@ -26,7 +28,8 @@ export class Assignment implements Iterable<AssignedPartition> {
   /** Overrides `#isAllPaused` for a topic (`"all"`), which its partitions can override in turn. */
   readonly #pauses = new Map<string, Map<number | "all", boolean>>();
 
-  constructor(budget: MemoryBudget, hooks: AssignmentHooks) {
+  constructor(budget: MemoryBudget, listsFinished: boolean, hooks: AssignmentHooks) {
+    this.#listsFinished = listsFinished;
     this.budget = budget;
     this.#hooks = hooks;
   }
@@ -78,6 +81,7 @@ export class Assignment implements Iterable<AssignedPartition> {
     const added: AssignedPartition = new AssignedPartition(
       partition,
       this.budget.open(),
+      new CommitState(this.#listsFinished),
       this.schedule,
       () => this.turnOrder.add(added),
     );

@@ -30,7 +30,7 @@ import {
 } from "../../protocol/options/validate.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
-import { resolveClientOptions } from "../cluster_client/options.ts";
+import { aSignal, resolveClientOptions } from "../cluster_client/options.ts";
 import type { CloseOptions } from "../cluster_client/client.ts";
 import { Context } from "../context/context.ts";
 import { rejectEmptiedBatch } from "../context/delivered_batches.ts";
@@ -46,7 +46,7 @@ import { findOpenEntry } from "./delivery/unfinished_records.ts";
 import { Fetcher } from "./fetching/fetcher.ts";
 import { Positions } from "./fetching/positions.ts";
 import { ClassicMembership } from "./group/classic_membership.ts";
-import { Committer } from "./group/committer.ts";
+import { Committer, waitForCommits } from "./group/committer.ts";
 import { ConsumerMembership } from "./group/consumer_membership.ts";
 import type { Membership } from "./group/membership.ts";
 import { enforceMaxPollInterval } from "./group/poll_interval.ts";
@@ -91,6 +91,10 @@ import { checkConsumerCaps } from "./version_caps.ts";
 
 const MEMBERSHIPS = { classic: ClassicMembership, consumer: ConsumerMembership };
 const DEFAULT_RETRY_DELAY_MS = 1_000;
+const OPEN_TRANSACTION = {
+  problem: "its records are the input of a transaction, which goes back to them if it aborts",
+  advice: "Seek after the transaction has ended.",
+};
 
 /**
  * Connects a consumer to a cluster. With a `groupId` it joins that group in the background, and
@@ -167,14 +171,14 @@ class ConsumerImpl {
     positions: Positions,
     firstPartitions: readonly TopicPartition[],
   ) {
-    const { groupId, groupProtocol, until } = context.settings;
+    const { groupId, groupProtocol, until, commitFinishedOffsets } = context.settings;
     const applyMetadata = (partitions: Iterable<AssignedPartition>) => {
       positions.applyMetadata(partitions);
       // A partition has a new signal if its topic has been replaced.
       for (const partition of partitions) this.#group?.inputs.register(partition);
       assignment.markChanged(partitions);
     };
-    const assignment: Assignment = new Assignment(budget, {
+    const assignment: Assignment = new Assignment(budget, commitFinishedOffsets, {
       onChange: () => fetcher.wake(),
       onRemove: (partition, reason) => {
         positions.handleRemoval(partition);
@@ -250,7 +254,8 @@ class ConsumerImpl {
     handler: (records: ConsumerRecord[]) => unknown,
     options?: ForEachBatchOptions,
   ): Promise<void> {
-    return runBatchHandlers(this.#delivery, this.#context.settings, handler, options);
+    const checks = { signal: aSignal };
+    return runBatchHandlers(this.#delivery, this.#context.settings, handler, options, checks);
   }
 
   async forEach(
@@ -259,7 +264,7 @@ class ConsumerImpl {
   ): Promise<void> {
     validateOptions({ handler }, { handler: required(aFunction) });
     const ordering = oneOf("partition", "key", "unordered");
-    validateOptions(options, { concurrency: aConcurrency, ordering });
+    validateOptions(options, { concurrency: aConcurrency, ordering, signal: aSignal });
     const traced = traceHandler(handler, this.#context.settings);
     await runHandlers(this.#delivery, RECORD, traced, options);
   }
@@ -276,7 +281,7 @@ class ConsumerImpl {
       throw new OptionsError([settingError("UNSUPPORTED", "acknowledgementMode", message)]);
     }
     for (const record of toRecords("acknowledge", finished)) {
-      this.#findPartition("acknowledge", record)?.unfinished.settle(record, "finished");
+      this.#findPartition("acknowledge", record)?.unfinished.finish(record);
     }
     this.#delivery.notify();
   }
@@ -345,18 +350,34 @@ class ConsumerImpl {
 
   seek(target: TopicPartition, position: Position): void {
     const { topic, partition } = toPartition(target);
-    validateOptions({ position }, { position: required(aPosition) });
-    const assigned = this.#findAnnounced(target);
-    if (!assigned) {
-      throw new ClientError("it is not assigned to this consumer", {
-        reason: "NOT_ASSIGNED",
-        action: `seek in ${formatPartition(target)}`,
-        advice: "In a group, seek in onPartitionsAssigned.",
-        topic,
-        partition,
-      });
+    if ("deliveryCount" in target) {
+      throw new TypeError(
+        "Cannot seek with a record, because a seek moves its whole partition. To repeat the record, " +
+          "call retry(record), and to skip it, return from the handler. In a transaction, skip it by " +
+          "keeping it in the input and sending nothing for it. To move the partition, pass " +
+          "{ topic, partition }.",
+      );
     }
-    this.#delivery.seek(assigned, position, target instanceof FetchedRecord ? target : undefined);
+    validateOptions({ position }, { position: required(aPosition) });
+    const details = { action: `seek in ${formatPartition(target)}`, topic, partition };
+    const assigned = this.#findAnnounced(target);
+    if (!assigned && this.#shutdown.hasBegun) {
+      throw new ClientError("the consumer is closed", { reason: "CLOSED", ...details });
+    }
+    if (!assigned) {
+      const advice = "In a group, seek in onPartitionsAssigned.";
+      const problem = "it is not assigned to this consumer";
+      throw new ClientError(problem, { reason: "NOT_ASSIGNED", advice, ...details });
+    }
+    const hazard = assigned.commits.openInputs.size > 0
+      ? OPEN_TRANSACTION
+      : this.#delivery.findSeekHazard(assigned);
+    if (hazard) {
+      const { problem, advice } = hazard;
+      throw new ClientError(problem, { reason: "UNSAFE_SEEK", advice, ...details });
+    }
+    assigned.seek(position);
+    this.#assignment.markChanged([assigned]);
   }
 
   metrics(): ConsumerMetrics {
@@ -371,9 +392,12 @@ class ConsumerImpl {
   assignment(): PartitionProgress[] {
     const { clock, settings } = this.#context;
     const announced = [...this.#assignment].filter((it) => this.#rebalancer.isAnnounced(it));
+    // Without a loop, or once their partition is released, unfinished records are delivered again.
+    const willRepeat = !this.#delivery.hasLoop || this.#rebalancer.isReleasing;
     return listPartitions(announced).map((it) => {
       const assigned = this.#assignment.find(it)!;
-      const { loopPosition: position, commits: { committed } } = assigned;
+      const { committed } = assigned.commits;
+      const position = willRepeat ? assigned.finishedOffset : assigned.loopPosition;
       const end = assigned.end.findRecent(clock.nowMs(), settings.fetchMaxWaitMs);
       const lag = end === undefined ? undefined : assigned.getLag(end);
       return { ...it, position, committed, lag, isPaused: this.#assignment.isPaused(assigned) };
@@ -382,7 +406,8 @@ class ConsumerImpl {
 
   status(): ClientStatus {
     const isSettled = this.#group?.membership.isSettled !== false;
-    return this.#shutdown.getStatus(!isSettled || this.#rebalancer.hasUnannouncedPartitions);
+    const { hasUnannouncedPartitions, listenerSinceMs } = this.#rebalancer;
+    return this.#shutdown.getStatus(!isSettled || hasUnannouncedPartitions, listenerSinceMs);
   }
 
   close(options?: CloseOptions): Promise<void> {
@@ -391,13 +416,14 @@ class ConsumerImpl {
 
   #checkCommitted(partition: AssignedPartition, reason: ClientError): void {
     const committer = this.#context.settings.enableAutoCommit && this.#group?.committer;
-    if (!committer || !partition.buffer || !committer.exists(partition)) return;
-    if (!partition.needsCommit(partition.selectFinished())) return;
+    if (!committer || !committer.exists(partition)) return;
+    const { buffer, isSeeking } = partition;
+    if (buffer ? !partition.needsCommit(partition.selectFinished()) : !isSeeking) return;
     const { topic, partition: index, key } = partition;
     const error = addContext(
-      `commit the finished records of ${key} before closing`,
+      `commit ${isSeeking ? "the seek" : "the finished records"} of ${key} before closing`,
       committer.lastError ?? reason,
-      { topic, partition: index, outcome: "They will be delivered again." },
+      { topic, partition: index, outcome: isSeeking ? undefined : "They will be delivered again." },
     );
     this.#shutdown.addFailure(error);
   }
@@ -462,13 +488,6 @@ function toRecords(action: string, given: Records): readonly FetchedRecord[] {
   rejectEmptiedBatch(action, given);
   if (Array.isArray(given) && given.every((it) => it instanceof FetchedRecord)) return given;
   throw new TypeError(`Cannot ${action}: pass records as the consumer has delivered them.`);
-}
-
-/** Waits for the commits of all partitions, so that none is still on its way when one has failed. */
-async function waitForCommits(commits: readonly Promise<void>[]): Promise<void> {
-  for (const result of await Promise.allSettled(commits)) {
-    if (result.status === "rejected") throw result.reason;
-  }
 }
 
 function toPartition(target: unknown): TopicPartition {

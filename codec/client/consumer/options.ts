@@ -29,10 +29,16 @@ import {
 import type { Assignor } from "./group/assignors.ts";
 import type { Consumer, Position } from "./types.ts";
 
-/** Is called when the assignment changes, and is awaited. If it throws, so does the loop. */
+/**
+ * Is called when the assignment changes, and is awaited. If it throws, so does the loop.
+ *
+ * `signal` aborts when the partitions are lost, after which other consumers may own them. An error
+ * from then on is ignored, unless it comes from `onPartitionsLost`.
+ */
 export type RebalanceListener = (
   partitions: readonly TopicPartition[],
   consumer: Consumer,
+  options: { readonly signal: AbortSignal },
 ) => unknown;
 
 /** The options of `connectConsumer`: the Java consumer's properties in camel case, and a few more. */
@@ -84,6 +90,12 @@ export interface ConsumerOptions extends CommonOptions {
   /** The time between automatic commits. Default 5000 ms. */
   readonly autoCommitIntervalMs?: number;
   /**
+   * Whether a commit lists the records after its offset that are finished, and the consumer skips
+   * those that the group's commit lists. Default `true`. Set it to `false` for as long as the group
+   * has members of other clients, which process records without updating that list.
+   */
+  readonly commitFinishedOffsets?: boolean;
+  /**
    * Where to read a partition that has no valid offset: from its start (`"earliest"`, the default,
    * unlike Java's), from the end that it had when the consumer connected (`"latest"`), or not at all
    * (`"none"`), which makes the loop throw.
@@ -127,7 +139,10 @@ export interface ConsumerOptions extends CommonOptions {
   readonly onPartitionsAssigned?: RebalanceListener;
   /** Is called before partitions are released, after their last record and before the commit. */
   readonly onPartitionsRevoked?: RebalanceListener;
-  /** Is called after partitions were lost. Other consumers may own them already. */
+  /**
+   * Is called after partitions were lost. Other consumers may own them already. As in Java, it
+   * defaults to `onPartitionsRevoked`, which can tell a loss by its aborted `signal`.
+   */
   readonly onPartitionsLost?: RebalanceListener;
 }
 
@@ -205,6 +220,7 @@ export const CONSUMER_OPTIONS: OptionTable<ConsumerSettings> = /* @__PURE__ */ (
     acknowledgementMode: withDefault(oneOf("implicit", "explicit"), "implicit"),
     enableAutoCommit: property("enable.auto.commit", aBoolean, true),
     autoCommitIntervalMs: property("auto.commit.interval.ms", anInteger(0), 5_000),
+    commitFinishedOffsets: withDefault(aBoolean, true),
     autoOffsetReset: property("auto.offset.reset", oneOf("earliest", "latest", "none"), "earliest"),
     isolationLevel: property(
       "isolation.level",

@@ -14,10 +14,14 @@ import { FetchBuffer } from "./fetching/fetch_buffer.ts";
 import { type EpochOffset, LeaderEpochs } from "./fetching/leader_epochs.ts";
 import { LogEnd } from "./fetching/log_end.ts";
 import { Replicas } from "./fetching/replicas.ts";
-import { CommitState, type PartitionCommit } from "./group/commit_state.ts";
+import {
+  advancePastFinished,
+  type CommitState,
+  type PartitionCommit,
+} from "./group/commit_state.ts";
 import { clipRanges } from "./group/finished_offsets.ts";
 import type { MemoryAccount } from "./shared/memory_budget.ts";
-import { FetchedRecord, type RecordOrigin } from "./shared/record.ts";
+import type { RecordOrigin } from "./shared/record.ts";
 import type { Position } from "./types.ts";
 
 /** What has to be requested before a partition has a position. */
@@ -37,24 +41,9 @@ export type Lookup =
     readonly invalidOffset?: bigint | undefined;
     /** Whether the application chose `invalidOffset`. */
     readonly isSought?: boolean;
-    /** For a seek to a time. */
-    readonly beforeSeek?: BeforeSeek;
+    /** Whether `seek` has started the lookup. */
+    readonly isSeek?: boolean;
   };
-
-/** Where a partition was before a seek. */
-interface BeforeSeek {
-  readonly position: bigint | undefined;
-  /** Only a target beyond this offset is a seek forward. */
-  readonly deliveredEnd: bigint;
-  readonly origin: RecordOrigin;
-  /**
-   * The leader epochs of the delivered records. They still apply after a seek back, and show
-   * whether the delivered records get truncated.
-   */
-  readonly epochs: LeaderEpochs | undefined;
-  /** The lowest record that a handler has gone back to while the seek is being looked up. */
-  repeatFrom?: bigint;
-}
 
 /** The state of a partition that a request is based on. */
 export interface Snapshot {
@@ -74,7 +63,7 @@ export class AssignedPartition implements TopicPartition {
   readonly key: string;
   readonly replicas: Replicas = new Replicas();
   readonly end: LogEnd = new LogEnd();
-  readonly commits: CommitState = new CommitState();
+  readonly commits: CommitState;
   readonly memory: MemoryAccount;
   readonly unfinished: UnfinishedRecords;
   #status: Status = "starting";
@@ -94,6 +83,7 @@ export class AssignedPartition implements TopicPartition {
   constructor(
     { topic, partition }: TopicPartition,
     memory: MemoryAccount,
+    commits: CommitState,
     schedule: Schedule,
     onChange: () => void,
   ) {
@@ -101,6 +91,7 @@ export class AssignedPartition implements TopicPartition {
     this.partition = partition;
     this.key = formatPartition(this);
     this.memory = memory;
+    this.commits = commits;
     this.unfinished = new UnfinishedRecords(this, schedule, onChange);
   }
 
@@ -186,6 +177,17 @@ export class AssignedPartition implements TopicPartition {
     return this.#lookup?.type === "committed" && this.#error?.reason !== "NO_OFFSET";
   }
 
+  /** Whether the offset of a seek to the start, the end or a time is not known yet. */
+  get isSeeking(): boolean {
+    return this.#lookup?.type !== "committed" && !!this.#lookup?.isSeek;
+  }
+
+  /** Whether a transaction is sending an offset of the partition, or may have committed one. */
+  get awaitsTransaction(): boolean {
+    return [...this.commits.openInputs].some(({ isCommitting }) => isCommitting) ||
+      this.#lookup?.type === "committed" && !!this.#lookup.input && !this.#error;
+  }
+
   get buffer(): FetchBuffer | undefined {
     return this.#buffer;
   }
@@ -203,10 +205,7 @@ export class AssignedPartition implements TopicPartition {
     return this.#isSought;
   }
 
-  /**
-   * Whether the application has ever moved the partition, perhaps before its committed offset was
-   * fetched.
-   */
+  /** Whether the application has ever moved the partition. */
   get hasEverSought(): boolean {
     return this.#hasEverSought;
   }
@@ -221,7 +220,7 @@ export class AssignedPartition implements TopicPartition {
     return this.#buffer?.position;
   }
 
-  /** The offset of the next record that the application will receive, apart from retries. */
+  /** The lowest offset that is still to be delivered. */
   get loopPosition(): bigint | undefined {
     return this.#buffer && (this.unfinished.position ?? this.#buffer.position);
   }
@@ -300,11 +299,12 @@ export class AssignedPartition implements TopicPartition {
   selectRequested(): PartitionCommit {
     const { commits: { target, inherited }, unfinished, finishedOffset } = this;
     if (finishedOffset !== undefined && unfinished.passedOffset < target) {
-      return this.#describeCommit(finishedOffset);
+      return advancePastFinished(this.#describeCommit(finishedOffset));
     }
     // The records from `target` on have to come again, so only those of former owners can be listed.
     const offset = min(target, unfinished.oldestOffset);
-    return { ...this.describeOffset(offset), finished: clipRanges(inherited, offset) };
+    const finished = clipRanges(inherited, offset);
+    return advancePastFinished({ ...this.describeOffset(offset), finished });
   }
 
   /** Returns whether the next owner would repeat finished records, unless this commit succeeds. */
@@ -319,14 +319,16 @@ export class AssignedPartition implements TopicPartition {
   beginCommit(commit: PartitionCommit): () => void {
     const origin = this.#origin;
     this.#hasUsedOffset = true;
-    if (commit.metadata !== undefined) return () => this.commits.handleExactCommit(commit);
+    this.commits.handleSend(commit);
     return () => this.commits.handleCommit(commit, origin === this.#origin);
   }
 
   #describeCommit(finishedOffset: bigint): PartitionCommit {
     const { unfinished, commits } = this;
     const unread = clipRanges(commits.inherited, unfinished.endOffset ?? finishedOffset);
-    const finished = [...unfinished.listCommittable(unread.length > 0), ...unread];
+    const finished = commits.listsFinished
+      ? [...unfinished.listCommittable(unread.length > 0), ...unread]
+      : [];
     return { ...this.describeOffset(finishedOffset), finished };
   }
 
@@ -337,76 +339,19 @@ export class AssignedPartition implements TopicPartition {
     if (this.#stopOffset === undefined || offset < this.#stopOffset) this.#stopOffset = offset;
   }
 
-  /**
-   * Continues at the application's choice. Concurrent handlers cannot know the position, so a target
-   * up to the end of the delivered records skips nothing: the records from there on come again, and
-   * the earlier ones still have to finish. Only a later target drops them.
-   *
-   * @param highestInProgress The highest offset that the application is working on, or -1.
-   * @param record The record that the application has passed in place of the partition, if any.
-   */
-  seek(position: Position, highestInProgress: bigint = -1n, record?: FetchedRecord): void {
-    const { unfinished, loopPosition = -1n } = this;
-    let highest = max(highestInProgress, unfinished.highestDelivered);
-    const isForRecord = record && (position === record.offset || position === record.offset + 1n);
-    // A record that has never finished counts however long ago it was delivered.
-    if (isForRecord && FetchedRecord.getEntry(record)?.state !== "finished") {
-      highest = max(highest, record.offset);
-    }
-    if (typeof position === "bigint") unfinished.skipBefore(position, highest, record);
-    if (record) unfinished.release(record);
-
-    const hasDelivered = highest >= 0n;
-    const pending = this.#lookup?.type === "time" ? this.#lookup.beforeSeek : undefined;
-    const beforeSeek: BeforeSeek = pending ?? {
-      position: this.position,
-      deliveredEnd: max(loopPosition, hasDelivered ? highest + 1n : -1n),
-      origin: this.#origin,
-      epochs: hasDelivered ? this.#epochs : undefined,
-    };
+  /** Continues at the application's choice, and drops all unfinished records. */
+  seek(target: Position): void {
     this.#hasEverSought = true;
-    if (typeof position === "string") return this.restart({ type: position });
-    if (typeof position !== "bigint") {
-      // Until the lookup shows which records remain, none can be committed.
-      this.#endOrigin(-1n);
-      return this.continueWith({ type: "time", timestamp: BigInt(position.getTime()), beforeSeek });
+    if (typeof target === "string") return this.restart({ type: target, isSeek: true });
+    if (typeof target !== "bigint") {
+      return this.restart({ type: "time", timestamp: BigInt(target.getTime()), isSeek: true });
     }
-    if (position > beforeSeek.deliveredEnd) return this.#seekTo(beforeSeek, position);
-    if (pending && hasDelivered) pending.repeatFrom = min(position, pending.repeatFrom);
-    // After an earlier seek that has gone further back, the target will come again anyway.
-    else if (!this.#mayContinueBefore(position)) this.#seekTo(beforeSeek, position);
-  }
-
-  /** Continues at the offset that a seek to a time has found. */
-  completeSeek(beforeSeek: BeforeSeek, found: EpochOffset): void {
-    const { position, deliveredEnd, repeatFrom } = beforeSeek;
-    const target = min(found.offset, repeatFrom);
-    const offset = target > deliveredEnd ? target : min(target, position);
-    this.#moveForSeek(beforeSeek, offset === found.offset ? found : { offset, leaderEpoch: -1 });
-  }
-
-  #seekTo(beforeSeek: BeforeSeek, offset: bigint): void {
-    this.#endOrigin(offset);
-    this.#moveForSeek(beforeSeek, { offset, leaderEpoch: -1 });
+    const { epochs, position = -1n } = this;
+    this.unfinished.dropFrom(-1n);
+    this.restart({ offset: target, leaderEpoch: -1 }, target);
     this.#isSought = true;
-  }
-
-  #moveForSeek({ deliveredEnd, origin, epochs }: BeforeSeek, target: EpochOffset): void {
-    const isForward = target.offset > deliveredEnd;
-    for (let { end } = origin; end; end = end.next.end) end.offset = target.offset;
-    this.unfinished.dropFrom(isForward ? -1n : target.offset);
-    this.commits.handleMove();
-    this.continueWith(target);
-    if (epochs && !isForward) this.#epochs = epochs;
-  }
-
-  /** Returns whether the partition may be about to deliver records from before an offset. */
-  #mayContinueBefore(offset: bigint): boolean {
-    const lookup = this.#lookup;
-    if (!lookup) return this.position! < offset;
-    if (this.#error) return false;
-    if (lookup.type === "committed") return (lookup.input?.start.offset ?? -1n) < offset;
-    return lookup.type === "start";
+    // The epochs of the records that have been read still show whether a new leader has lost them.
+    if (target <= position) this.#epochs = epochs;
   }
 
   /** Continues elsewhere. Delivered records from `validBefore` on can no longer be committed. */

@@ -112,7 +112,8 @@ export interface BatchOptions {
 }
 
 /** The options of `forEachBatch`. */
-export interface ForEachBatchOptions extends BatchOptions, Pick<ForEachOptions, "concurrency"> {}
+export interface ForEachBatchOptions
+  extends BatchOptions, Pick<ForEachOptions, "concurrency" | "signal"> {}
 
 /** An offset for `Consumer.commitOffsets`. */
 export interface OffsetToCommit extends TopicPartition {
@@ -138,6 +139,11 @@ export interface ForEachOptions {
    * and not for its acknowledgement, so that a handler can collect records.
    */
   readonly ordering?: "partition" | "key" | "unordered" | undefined;
+  /**
+   * Ends the loop, and leaves the consumer open. When it aborts, no more records start, and the call
+   * resolves once the running handlers have returned.
+   */
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** A place in a partition: either end, an offset, or the first record at or after a time. */
@@ -145,9 +151,13 @@ export type Position = "start" | "end" | bigint | Date;
 
 /** The progress in an assigned partition. A value that is not known yet is `undefined`. */
 export interface PartitionProgress extends TopicPartition {
-  /** The offset of the next record to deliver. */
+  /**
+   * The lowest offset that is still to be delivered. It passes the records in progress, but not one
+   * that awaits a retry. During `onPartitionsRevoked`, and while no loop is running, it is the offset
+   * of the oldest unfinished record, and so is safe to store.
+   */
   readonly position: bigint | undefined;
-  /** The group's committed offset. With an `onPartitionsAssigned`, `undefined` always means that it has none. */
+  /** The group's committed offset. Here, `undefined` means that the group has none. */
   readonly committed: bigint | undefined;
   /**
    * The offsets from the oldest unfinished record to the readable end. It is known only if a leader
@@ -185,8 +195,8 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
     options?: ForEachBatchOptions,
   ): Promise<void>;
   /**
-   * Calls `handler` for each record, until the consumer is closed. A record is finished when its
-   * handler resolves. If one throws, no more start, and `forEach` waits for the others and rejects with
+   * Calls `handler` for each record, until the consumer is closed or `signal` aborts. A record is
+   * finished when its handler resolves. If one throws, no more start, and `forEach` waits for the others and rejects with
    * that error, unless the partition was lost meanwhile. Each such record is a `handlerFailed` event.
    * It does not wait for handlers that outlast `close`.
    *
@@ -222,8 +232,9 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    * ones of its partition in its batch.
    *
    * Without an argument, it commits the finished records of all partitions. Inside the loop,
-   * that leaves out the current record or batch, so pass it. It also leaves out a partition
-   * that is still looking up the position of a `seek`. Concurrent calls share a request.
+   * that leaves out the current record or batch, so pass it. It also leaves out a partition whose
+   * records are in an open transaction. After a `seek`, it commits the new position, and waits if that
+   * has to be looked up. Concurrent calls share a request.
    *
    * @throws {ClientError} If the broker rejects the commit or does not respond within
    *   `defaultApiTimeoutMs`, or if a partition is no longer assigned. The others are committed first.
@@ -247,19 +258,22 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   /** Undoes `pause` for these partitions or topics, or for all. */
   resume(targets?: PauseTarget | readonly PauseTarget[]): void;
   /**
-   * Continues a partition at another position. In a group, call it from `onPartitionsAssigned` or
-   * from the loop. A seek back delivers everything from its target again.
+   * Moves a partition, as in Java: its next record is the first at or after `position`, and the last
+   * seek wins. Its unfinished records before that are dropped, and those from there on come again. The
+   * next commit has the new position. In a group, seek in `onPartitionsAssigned` or in the loop.
    *
-   * A seek to a delivered record, or to the offset after it, skips no other record, even if other
-   * handlers seek too. `seek(record, record.offset)` repeats that record, and
-   * `seek(record, record.offset + 1n)` skips it. Both repeat the later records, even finished ones.
-   * Pass the record itself to skip it: with only its partition, the seek may mean the next record again.
-   * Only a seek to `"end"`, or beyond the offset after the highest delivered record, skips the
-   * unfinished records.
+   * To repeat a single record, call `retry` instead.
    *
-   * @throws {ClientError} If the partition is not assigned.
+   * @throws {TypeError} If `partition` is a record. Pass `{ topic, partition }`.
+   * @throws {ClientError} With the reason `NOT_ASSIGNED` if `assignment()` lacks the partition, and
+   *   `UNSAFE_SEEK` where a seek could skip records by accident:
+   *
+   *   - While a loop is running with the ordering `"key"` or `"unordered"`, or in explicit mode. A
+   *     partition's `onPartitionsAssigned` may still seek in it.
+   *   - After a handler with such an ordering has thrown for the partition, until the next loop starts.
+   *   - While records of the partition are the input of a transaction.
    */
-  seek(partition: TopicPartition, position: Position): void;
+  seek(partition: TopicPartition & { readonly deliveryCount?: never }, position: Position): void;
   /** Returns the assigned partitions, with the position and the lag of each. */
   assignment(): PartitionProgress[];
   /** Returns the current counters and gauges. The lag is in `assignment`. */

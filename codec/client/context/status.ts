@@ -15,7 +15,8 @@ export interface ClientStatus {
   readonly error?: ClientError;
   /**
    * The milliseconds since a consumer delivered its oldest record in progress, or since a producer
-   * was given its oldest unacknowledged record. It is 0 if there is no such record.
+   * was given its oldest unacknowledged record. It is 0 if there is no such record. A rebalance
+   * listener that has not returned counts as a record in progress.
    */
   readonly oldestRecordAgeMs: number;
 }

@@ -41,6 +41,13 @@ export interface TransactionInput {
   /** Until `end`, only the transaction that has these inputs can commit later records. */
   begin(inputs: readonly TransactionInput[]): void;
   /**
+   * Waits for the consumer's own commits of the partition, and holds back further ones until `end`.
+   * Kafka keeps the offset that was written last, even if the transaction commits after that.
+   *
+   * @throws {ClientError} At the deadline.
+   */
+  beginCommit(deadlineMs: number): Promise<void>;
+  /**
    * Refreshes stale metadata, so that `checkCurrent` notices a topic that was deleted and created
    * again. One call covers the `offsets` of all inputs from the same consumer.
    */

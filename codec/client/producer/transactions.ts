@@ -441,6 +441,7 @@ class OpenTransaction implements SendPolicy {
   }
 
   async #commitOffsets(inputs: readonly TransactionInput[]): Promise<void> {
+    await Promise.all(inputs.map((input) => input.beginCommit(this.#deadlineMs)));
     for (const [group, ofGroup] of groupBy(inputs, ({ group }) => group)) {
       const offsets = Array.from(
         groupBy(ofGroup.map(({ offset }) => offset), formatPartition).values(),

@@ -60,7 +60,7 @@ export interface ShareConsumer extends AsyncIterable<ConsumerRecord>, AsyncDispo
    */
   forEachBatch(
     handler: (records: ConsumerRecord[]) => unknown,
-    options?: ForEachBatchOptions,
+    options?: Omit<ForEachBatchOptions, "signal">,
   ): Promise<void>;
   /**
    * Settles records, in either `acknowledgementMode`. The broker learns of that within about

@@ -6,7 +6,7 @@ import type { AssignedPartition } from "../partition.ts";
 import { toBatchError } from "../shared/batch_limits.ts";
 import type { Entry, FetchedRecord } from "../shared/record.ts";
 import { type Progress, type RecordRequest, RecordSource } from "../shared/record_source.ts";
-import type { ForEachOptions, Position } from "../types.ts";
+import type { ForEachOptions } from "../types.ts";
 import { countRecords, findDueMs, selectPartitions } from "./batch_selection.ts";
 import { Decoder } from "./decoder.ts";
 import { findRetryStall } from "./limits.ts";
@@ -64,6 +64,8 @@ export class Delivery extends RecordSource<Turn> {
   readonly #freeSinceMs = new WeakMap<Request, number>();
   /** When the last turn of each partition has ended. */
   readonly #endedMs = new WeakMap<AssignedPartition, number>();
+  /** The partitions for which a handler of the last loop has thrown. */
+  #failed = new WeakSet<AssignedPartition>();
   #leaseEndMs = Infinity;
 
   constructor(context: ConsumerContext, assignment: Assignment, hooks: DeliveryHooks) {
@@ -120,6 +122,7 @@ export class Delivery extends RecordSource<Turn> {
       );
     }
     schedule.ordering = ordering;
+    this.#failed = new WeakSet();
     for (const partition of this.#assignment) {
       const offset = partition.unfinished.findTransferred();
       if (offset !== undefined) partition.rewind(offset);
@@ -144,19 +147,24 @@ export class Delivery extends RecordSource<Turn> {
       !this.#turns.has(partition.key) && partition.unfinished.isBlocked;
   }
 
-  /** Moves a partition. `record` is the one that the application has passed in its place, if any. */
-  seek(partition: AssignedPartition, position: Position, record?: FetchedRecord): void {
-    const { clock, settings } = this.#context;
-    // A handler that has outlasted an earlier assignment must not move the current assignment
-    // forward either. But while the partition is starting, the seek is likely to come from
-    // `onPartitionsAssigned`.
-    const parts = partition.status === "starting" ? [] : [...this.#turns.get(partition.key) ?? []];
-    const highestInProgress = parts.flatMap(({ entries }) => entries)
-      .concat(partition.unfinished.listSuperseded(clock.nowMs() - settings.maxPollIntervalMs))
-      .reduce((highest, { offset }) => offset > highest ? offset : highest, -1n);
-    partition.seek(position, highestInProgress, record);
-    this.#assignment.markChanged([partition]);
-    this.#wake(partition);
+  /**
+   * Returns why a seek would skip records of a partition by accident, if it would. That depends on
+   * the kind of loop and not on which records are in progress, so a mistake shows at the first try.
+   */
+  findSeekHazard(partition: AssignedPartition): { problem: string; advice: string } | undefined {
+    if (
+      this.hasLoop && (this.#isConcurrent || this.isExplicit) && partition.status !== "starting"
+    ) {
+      const problem = "the running loop finishes records in any order, so a seek could skip others";
+      const advice =
+        "Call retry() to repeat a record. To move the partition, end the loop first, " +
+        "or seek in onPartitionsAssigned.";
+      return { problem, advice };
+    }
+    if (!this.#isConcurrent || !this.#failed.has(partition)) return undefined;
+    const problem = "a concurrent handler has thrown, so a seek could skip other records that " +
+      "were waiting for their key or a retry";
+    return { problem, advice: "To skip a record, catch its error inside the handler." };
   }
 
   /** Whether any record is in progress. The handlers of lost partitions count too. */
@@ -261,7 +269,10 @@ export class Delivery extends RecordSource<Turn> {
     entries[0] = entry;
     this.#context.counters.recordsConsumed++;
     // If the oldest record has just finished, many more may be able to start.
-    if (this.#isConcurrent && this.isWaiting) this.#wake(partition);
+    if (this.#isConcurrent && this.isWaiting) {
+      this.#assignment.turnOrder.add(partition);
+      this.notify();
+    }
     return entry.record;
   }
 
@@ -272,6 +283,7 @@ export class Delivery extends RecordSource<Turn> {
     for (const part of turn) {
       const { partition } = part;
       for (const entry of part.entries) partition.unfinished.stop(entry, outcome);
+      if (hasFailed) this.#failed.add(partition);
       this.#releaseDecoded(partition);
       this.#endedMs.set(partition, this.lastActiveMs);
       const parts = this.#turns.get(partition.key)!;
@@ -341,11 +353,6 @@ export class Delivery extends RecordSource<Turn> {
     if (buffer?.releaseDecoded()) this.#hooks.onBufferChange();
   }
 
-  #wake(partition: AssignedPartition | undefined): void {
-    if (partition) this.#assignment.turnOrder.add(partition);
-    this.#context.tasks.notify();
-  }
-
   /** Returns whether the group and the application allow a partition's next record or error. */
   #mayDeliver(partition: AssignedPartition, nowMs: number): boolean {
     const isOpen = partition.status === "active" ||
@@ -357,8 +364,9 @@ export class Delivery extends RecordSource<Turn> {
 
   /** The conditions of `#mayDeliver` that also apply to a batch which a rebalance or `close` starts. */
   #mayTakeFrom(partition: AssignedPartition, nowMs: number): boolean {
+    const { buffer, commits, error } = partition;
     return nowMs < this.#leaseEndMs &&
-      (partition.buffer !== undefined || partition.error !== undefined) &&
+      (buffer !== undefined && !commits.hasStaleList || error !== undefined) &&
       !this.#assignment.isPaused(partition);
   }
 

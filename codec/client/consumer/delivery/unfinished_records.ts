@@ -64,8 +64,6 @@ export class UnfinishedRecords {
   readonly #timers = new Map<Entry, () => void>();
   /** When each retried record was first delivered. */
   readonly #failedMs = new WeakMap<Entry, number>();
-  /** The deliveries that were dropped while the application had them, until it settles them. */
-  readonly #superseded = new Set<Entry>();
   #firstOffset: bigint | undefined;
   #passedOffset = -1n;
   #takenOffset = -1n;
@@ -111,16 +109,9 @@ export class UnfinishedRecords {
     return this.#takenOffset;
   }
 
-  /** The offset of the first record that the loops have yet to reach, if it has left the buffer. */
+  /** The lowest offset that is still to be delivered, if that record has left the buffer. */
   get position(): bigint | undefined {
-    const { ordering = "partition" } = this.#schedule;
-    let position: bigint | undefined;
-    for (const { offset, state } of this) {
-      // With concurrent handlers, the loop has got beyond a record that has failed.
-      const isAhead = state === "waiting" || state === "returned" && ordering === "partition";
-      position = isAhead ? position ?? offset : undefined;
-    }
-    return position;
+    return [...this].find(({ state }) => state !== "started" && state !== "finished")?.offset;
   }
 
   /** The entry that starts next, unless the next record comes from the buffer. */
@@ -168,39 +159,6 @@ export class UnfinishedRecords {
     return [...this].filter(({ state }) => state === "started");
   }
 
-  /** The offset of the highest record that has been delivered and not dropped, or -1. */
-  get highestDelivered(): bigint {
-    return [...this].filter(({ state }) => state !== "waiting").at(-1)?.offset ?? -1n;
-  }
-
-  /** Returns the dropped deliveries that are still in progress, unless they are from before `sinceMs`. */
-  listSuperseded(sinceMs: number): Entry[] {
-    for (const it of this.#superseded) if (it.deliveredMs < sinceMs) this.#superseded.delete(it);
-    return [...this.#superseded];
-  }
-
-  /**
-   * Finishes the record before the target of a seek, if the seek is meant to skip that record. That
-   * is certain if the application has passed the record, or if the target has not been delivered.
-   */
-  skipBefore(target: bigint, highestDelivered: bigint, passed?: FetchedRecord): void {
-    const entry = [...this].find((it) => it.offset === target - 1n);
-    if (!entry?.record || entry.state === "waiting") return;
-    const isMeant = passed
-      ? passed.offset === entry.offset &&
-        FetchedRecord.findOwner(passed) === this.#partition.origin.owner
-      : entry.offset === highestDelivered;
-    if (entry.record !== passed && (!isMeant || entry.state === "started")) return;
-    this.#cancelRetry(entry);
-    this.#update(entry, "finished");
-    this.#onChange();
-  }
-
-  /** Notes that the application is done with a delivery, in case a seek has dropped it. */
-  release(record: FetchedRecord): void {
-    if (this.#superseded.size > 0) this.#superseded.delete(FetchedRecord.getEntry(record)!);
-  }
-
   /**
    * Returns the offsets that a commit may name as finished. The next owner must not repeat a key's
    * older record, and then skip its newer one. So they include the gaps, in which another replica can
@@ -237,7 +195,7 @@ export class UnfinishedRecords {
   commit(record: FetchedRecord): void {
     const entry = FetchedRecord.getEntry(record);
     if (entry?.state === "finished" || findOpenEntry(record)) entry!.isCommittable = true;
-    this.settle(record, "finished");
+    this.finish(record);
   }
 
   /** Notes that the partition continues at an offset, without the records before it. */
@@ -266,22 +224,21 @@ export class UnfinishedRecords {
   /** Notes that a handler has returned. `outcome` applies if it has not settled its record. */
   stop(entry: Entry, outcome: "finished" | "started" | "returned"): void {
     entry.isRunning = false;
-    if (entry.state === "dropped" && outcome !== "started") this.#superseded.delete(entry);
     this.#update(entry, entry.state === "started" ? outcome : entry.state);
   }
 
-  /** Finishes a record or makes it the next to be delivered, unless that delivery of it has ended. */
-  settle(record: FetchedRecord, outcome: "finished" | "returned"): void {
+  /** Finishes a record, unless that delivery of it has ended. */
+  finish(record: FetchedRecord): void {
     const entry = findOpenEntry(record);
-    if (!entry) return this.release(record);
-    this.#update(entry, outcome);
+    if (!entry) return;
+    this.#update(entry, "finished");
     this.#onChange();
   }
 
   /** Delivers a record again when `setTimer` calls back, unless that delivery of it has ended. */
   retry(record: FetchedRecord, setTimer: SetTimer): void {
     const entry = findOpenEntry(record);
-    if (!entry) return this.release(record);
+    if (!entry) return;
     entry.record = this.#copyForRedelivery(entry.record!);
     entry.batch = undefined;
     entry.state = "delayed";
@@ -314,7 +271,6 @@ export class UnfinishedRecords {
    */
   reset(): void {
     this.#keys.clear();
-    this.#superseded.clear();
     this.#ready = [];
     for (const entry of this) {
       if (entry.state === "started") entry.state = "returned";
@@ -338,8 +294,8 @@ export class UnfinishedRecords {
     if (this.#newest) this.#newest.next = undefined;
     else this.#oldest = undefined;
     for (const entry of dropped) {
-      if (entry.state === "started") this.#superseded.add(entry);
-      this.#cancelRetry(entry);
+      this.#timers.get(entry)?.();
+      this.#timers.delete(entry);
       this.#unlink(entry);
       this.#update(entry, "dropped");
     }
@@ -363,11 +319,6 @@ export class UnfinishedRecords {
       if (this.limit) break;
     }
     return undefined;
-  }
-
-  #cancelRetry(entry: Entry): void {
-    this.#timers.get(entry)?.();
-    this.#timers.delete(entry);
   }
 
   #copyForRedelivery(record: FetchedRecord): FetchedRecord {

@@ -79,6 +79,7 @@ export class Fetcher {
     this.#responses = new Responses(this.#parts);
     this.#lookups = new Lookups(this.#parts, this.#responses);
     this.#timer = new DeadlineTimer(context.clock, () => this.#run());
+    context.tasks.onClose(() => this.#timer.set(Infinity));
     context.watch(() => this.#isStopped ? [] : waits.list((it) => this.#getBroker(it).dueMs));
   }
 
@@ -89,7 +90,6 @@ export class Fetcher {
   async stop(): Promise<void> {
     const { context } = this.#parts;
     this.#isStopped = true;
-    this.#timer.set(Infinity);
     this.#space.stop();
     const options = { maxWaitMs: 0, maxBytes: 0, rackId: "" };
     const closing = [...this.#brokers.values()].flatMap(({ nodeId, session }) => {
@@ -117,7 +117,7 @@ export class Fetcher {
 
   #run(): void {
     const { context: { clock, tasks }, assignment } = this.#parts;
-    if (this.#isStopped || tasks.isClosed) return;
+    if (tasks.isClosed) return;
     const nowMs = clock.nowMs();
     if (nowMs >= this.#sweepMs) this.#sweep(nowMs);
     this.#isHeldBack = false;
@@ -202,8 +202,10 @@ export class Fetcher {
     for (const partition of pending) {
       const { status, error, buffer, lookup, end } = partition;
       const { leaderId, sourceId, retryAtMs } = partition.replicas;
+      // The last commit of a partition needs the offset of its seek.
+      const isLeaving = this.#isStopped || status === "revoking" || status === "removed";
       const isActive = (nodeId === leaderId || nodeId === sourceId) && !error && !buffer?.error &&
-        status !== "revoking" && status !== "removed";
+        (!isLeaving || partition.isSeeking);
       if (!isActive || retryAtMs > nowMs) {
         session.delete(partition);
         if (isActive) wakeMs = Math.min(wakeMs, retryAtMs);
@@ -214,6 +216,7 @@ export class Fetcher {
       if (nodeId !== leaderId) continue;
       if (lookup && lookup.type !== "committed") unknown.push(partition);
       else if (partition.needsValidation) unconfirmed.push(partition);
+      else if (partition.commits.needsLogEnd) outdated.push(partition);
       else if (buffer && end.scheduleRefresh(nowMs) <= nowMs) outdated.push(partition);
     }
     if (nodeId < 0) {
@@ -253,7 +256,7 @@ export class Fetcher {
         this.#isHeldBack = hasFull = true;
       }
     }
-    if (session.isEmpty) return Infinity;
+    if (session.isEmpty || this.#isStopped) return Infinity;
     // A long poll for the idle partitions would delay the next Fetch for a partition whose buffer
     // is full. The idle ones are polled just as often, but the waiting happens here.
     const pollMs = broker.lastFetchMs + fetchMaxWaitMs;

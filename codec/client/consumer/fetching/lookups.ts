@@ -4,6 +4,7 @@ import { toClientError } from "../../errors/causes.ts";
 import { ClientError } from "../../errors/client_error.ts";
 import { createResponseError } from "../../errors/response_errors.ts";
 import type { AssignedPartition } from "../partition.ts";
+import type { EpochOffset } from "./leader_epochs.ts";
 import {
   describeReadError,
   findEpochEnds,
@@ -74,13 +75,13 @@ export class Lookups {
     });
   }
 
-  /** Requests the ends of partitions that are paused, full or read from a follower. */
+  /** Requests the ends of partitions that are paused, full, read from a follower or new. */
   refreshEnds(
     nodeId: number,
     partitions: Partitions,
     isFull: (partition: AssignedPartition) => boolean,
   ): Promise<void> {
-    const { context, waits } = this.#parts;
+    const { context, positions, waits } = this.#parts;
     // If this request fails, the next must be a Fetch.
     for (const { end } of partitions) end.cancelRefresh();
     const queries = partitions.map(({ topic, partition, replicas: { leaderEpoch } }) => (
@@ -89,11 +90,9 @@ export class Lookups {
     const sending = listOffsets(context, { node: nodeId }, queries);
     // The end is no progress for a partition whose Fetch has failed and will be repeated.
     const isProgress = (it: AssignedPartition) => !waits.hasFailed(it) || isFull(it);
-    return this.#apply(partitions, sending, (partition, { offset }) => {
-      // Unlike the end in a Fetch response, this end goes back only if records are gone (KIP-207).
-      if (partition.stopOffset !== undefined) partition.stopAt(offset);
-      partition.end.update(offset, context.clock.nowMs());
-    }, isProgress);
+    const onResult = (it: AssignedPartition, end: EpochOffset) =>
+      positions.handleLogEnd(it, end.offset);
+    return this.#apply(partitions, sending, onResult, isProgress);
   }
 
   /**

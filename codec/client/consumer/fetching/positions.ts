@@ -7,7 +7,7 @@ import { formatPartition, type TopicPartition } from "../../cluster/partitions.t
 import { ADVICE } from "../../errors/advice.ts";
 import { ClientError, isTransient } from "../../errors/client_error.ts";
 import type { Assignment } from "../assignment.ts";
-import type { FinishedRange } from "../group/finished_offsets.ts";
+import { countOffsets, type FinishedRange } from "../group/finished_offsets.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition, Lookup } from "../partition.ts";
 import type { EpochOffset } from "./leader_epochs.ts";
@@ -144,7 +144,23 @@ export class Positions {
       return this.#fail(partition, problem, ADVICE.seek, input.start.offset);
     }
     partition.continueWith(found);
-    partition.commits.inherit({ offset: found.offset, finished });
+    partition.commits.inherit({ ...partition.describeOffset(found.offset), finished });
+  }
+
+  /** Handles the end of the log, as its leader has reported it in ListOffsets. */
+  handleLogEnd(assigned: AssignedPartition, end: bigint): void {
+    const { topic, partition, key, commits, stopOffset } = assigned;
+    // Unlike the end in a Fetch response, this end goes back only if records are gone (KIP-207).
+    if (stopOffset !== undefined) assigned.stopAt(end);
+    assigned.end.update(end, this.#context.clock.nowMs());
+    if (!commits.needsLogEnd || !assigned.buffer) return;
+    // Any member can write a list of finished offsets, and it must not hide records that are written
+    // later. Rewinding drops the list, and withdraws it from the group's commit.
+    if (!commits.checkLogEnd(end)) return assigned.rewind(assigned.position!);
+    const count = countOffsets(commits.inherited);
+    const message = `Skipping ${count} offsets of ${key}, which a former owner has finished.`;
+    const type = "skippingFinished";
+    this.#context.emit({ type, level: "info", message, topic, partition, count });
   }
 
   /** Returns the `timestamp` of the next ListOffsets request for a lookup. */
@@ -164,10 +180,9 @@ export class Positions {
       return this.#fail(partition, problem, ADVICE.seek, invalidOffset);
     }
     const target = found.offset < 0n && end ? end : found;
-    if (lookup.beforeSeek) partition.completeSeek(lookup.beforeSeek, target);
     // Without topic IDs, only an offset that has gone back shows that the delivered records belong
     // to another log.
-    else if (found.offset < (invalidOffset ?? -1n)) partition.restart(found);
+    if (found.offset < (invalidOffset ?? -1n)) partition.restart(found);
     else partition.continueWith(target);
     // This leader has just reported the offset.
     partition.replicas.confirmPosition();

@@ -1,4 +1,5 @@
-import type { PartitionOffset } from "../../context/transaction_input.ts";
+import type { PartitionOffset, TransactionInput } from "../../context/transaction_input.ts";
+import type { FetchedRecord } from "../shared/record.ts";
 import { clipRanges, countOffsets, type FinishedRange } from "./finished_offsets.ts";
 
 /** What to commit for a partition: an offset, and the later records that are finished. */
@@ -6,6 +7,17 @@ export interface PartitionCommit extends PartitionOffset {
   readonly finished: readonly FinishedRange[];
   /** Set only if the application has chosen the offset. This metadata then replaces `finished`. */
   readonly metadata?: string;
+  /** Set if the commit only removes the list of finished offsets, and leaves the offset as it is. */
+  readonly isWithdrawal?: boolean;
+}
+
+/** Consecutive records of a partition, in a transaction that has not ended. */
+export interface OpenInput {
+  readonly first: FetchedRecord;
+  /** All inputs of that transaction. */
+  readonly inputs: readonly TransactionInput[];
+  /** Whether the transaction has begun to send its offsets. */
+  isCommitting: boolean;
 }
 
 /** The part of a commit that decides what the next owner receives. */
@@ -16,14 +28,29 @@ type Extent = Pick<PartitionCommit, "offset" | "finished">;
  *
  * Suppose that it passes record 5 while 3 is unfinished. The `target` becomes 6, and the commit has
  * offset 3 and lists 5 as finished. For the next owner, that list is `inherited`.
+ *
+ * If it then seeks back, record 5 comes again, and so does an older record with the same key. After
+ * a crash between the two, the next owner would skip 5 and leave the key at its old value. So the
+ * list is stale from the seek on, and the partition delivers nothing until a commit has replaced it.
  */
 export class CommitState {
+  /** The option `commitFinishedOffsets`. */
+  readonly listsFinished: boolean;
+  readonly openInputs: Set<OpenInput> = new Set();
   #committed: Extent | undefined;
   #floor = -1n;
   #target = -1n;
   #inherited: readonly FinishedRange[] = [];
   /** The first inherited range that the records have not passed. */
   #nextIndex = 0;
+  #needsLogEnd = false;
+  /** The last commit with a list that the group may have, and the highest offset that it may name. */
+  #listed: { readonly commit: PartitionCommit; readonly last: bigint } | undefined;
+  #hasStaleList = false;
+
+  constructor(listsFinished: boolean) {
+    this.listsFinished = listsFinished;
+  }
 
   /** The group's offset, as far as the consumer knows. */
   get committed(): bigint | undefined {
@@ -48,16 +75,38 @@ export class CommitState {
     return this.#inherited;
   }
 
+  /** Whether the inherited ranges have yet to be compared with the end of the log. */
+  get needsLogEnd(): boolean {
+    return this.#needsLogEnd && this.#inherited.length > 0;
+  }
+
+  /** Whether the group's commit may list records that the partition is going to deliver. */
+  get hasStaleList(): boolean {
+    return this.#hasStaleList;
+  }
+
+  /** Returns the commit that removes a stale list. */
+  selectWithdrawal(): PartitionCommit {
+    return { ...this.#listed!.commit, finished: [], isWithdrawal: true };
+  }
+
   /** Returns a number above 0 if `commit` is ahead of the last commit, and 0 if it is the same. */
   compare(commit: Extent): bigint {
     return this.#committed ? compareCommits(commit, this.#committed) : 1n;
   }
 
   /** Takes the commit from which the consumer starts. */
-  inherit(commit: Extent): void {
+  inherit(commit: PartitionCommit): void {
     this.#inherited = commit.finished;
     this.#nextIndex = 0;
+    this.#needsLogEnd = true;
     this.handleCommit(commit, true);
+  }
+
+  /** Returns whether the inherited ranges lie before the end of the log. */
+  checkLogEnd(end: bigint): boolean {
+    this.#needsLogEnd = false;
+    return this.#inherited.at(-1)!.last < end;
   }
 
   /** Returns whether a former owner has finished a record. Offsets must ascend, until a rewind. */
@@ -68,7 +117,8 @@ export class CommitState {
     }
     if (this.#nextIndex === ranges.length || offset < ranges[this.#nextIndex]!.first) return false;
     if (leaderEpoch === ranges[this.#nextIndex]!.leaderEpoch) return true;
-    // The log was truncated, and this is another record.
+    // The log was truncated, and this is another record. The next owner would notice that too.
+    if (offset < this.#floor) this.#floor = -1n;
     this.#forgetFrom(offset);
     return false;
   }
@@ -77,20 +127,35 @@ export class CommitState {
     if (offset > this.#target) this.#target = offset;
   }
 
-  /** @param isCurrent Whether the partition has not moved back since the offset was chosen. */
-  handleCommit(commit: Extent, isCurrent: boolean): void {
-    this.#committed = commit;
-    if (isCurrent && commit.offset > this.#floor) this.#floor = commit.offset;
+  /** Handles a commit that is on its way. It may be applied even if it seems to fail. */
+  handleSend(commit: PartitionCommit): void {
+    const last = commit.finished.at(-1)?.last;
+    if (last === undefined) return;
+    const earlier = this.#listed?.last ?? last;
+    this.#listed = { commit, last: last > earlier ? last : earlier };
   }
 
-  /** Handles an offset of the application's choice, which any later commit may go back from. */
-  handleExactCommit(commit: Extent): void {
+  /** @param isCurrent Whether the partition has not moved back since the offset was chosen. */
+  handleCommit(commit: PartitionCommit, isCurrent: boolean): void {
     this.#committed = commit;
-    this.#floor = -1n;
+    if (isCurrent || commit.finished.length === 0) this.forgetList();
+    this.handleSend(commit);
+    // Any later commit may go back from an offset of the application's choice.
+    if (commit.metadata !== undefined) this.#floor = -1n;
+    else if (isCurrent && !commit.isWithdrawal && commit.offset > this.#floor) {
+      this.#floor = commit.offset;
+    }
+  }
+
+  /** Handles that something has replaced the group's commit, and so its list. */
+  forgetList(): void {
+    this.#listed = undefined;
+    this.#hasStaleList = false;
   }
 
   /** Handles that the records from `offset` on will be delivered again. */
   handleRewind(offset: bigint): void {
+    if (this.#listed && offset <= this.#listed.last) this.#hasStaleList = true;
     if (offset < this.#target) this.#target = offset;
     if (offset < this.#floor) this.#floor = -1n;
     this.#forgetFrom(offset);
@@ -104,6 +169,7 @@ export class CommitState {
 
   handleNewTopic(): void {
     this.#committed = undefined;
+    this.forgetList();
   }
 
   #forgetFrom(offset: bigint): void {
@@ -115,4 +181,16 @@ export class CommitState {
 /** Returns a number above 0 if `a` spares the next owner more than `b`, and 0 if neither does. */
 export function compareCommits(a: Extent, b: Extent): bigint {
   return a.offset - b.offset || countOffsets(a.finished) - countOffsets(b.finished);
+}
+
+/**
+ * Moves a commit's offset past the finished records that follow it directly. The consumer may not
+ * have read them yet, but their leader epoch lets the next owner detect a truncation.
+ */
+export function advancePastFinished(commit: PartitionCommit): PartitionCommit {
+  let { offset, leaderEpoch } = commit;
+  for (const range of commit.finished) {
+    if (range.first === offset) [offset, leaderEpoch] = [range.last + 1n, range.leaderEpoch];
+  }
+  return { ...commit, offset, leaderEpoch, finished: clipRanges(commit.finished, offset) };
 }

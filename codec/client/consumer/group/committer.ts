@@ -31,6 +31,12 @@ const FIRST_STABLE_VERSION = 7;
 /** How old the knowledge that a topic has not been replaced may be at a commit. */
 const MAX_UNCONFIRMED_MS = 1_000;
 
+/**
+ * How long a rebalance or `close` waits for the offset of a seek, after any Fetch that is ahead of
+ * the lookup. A partition without a leader must not hold up the whole group.
+ */
+const SEEK_WAIT_MS = 5_000;
+
 /** A commit that has not settled. */
 interface Commit {
   /**
@@ -61,6 +67,8 @@ export class Committer {
   readonly #metadata: CommitMetadata;
   /** The commits that have not settled, oldest first. */
   readonly #pending = new Set<Commit>();
+  /** The commits that wait for a seek or a transaction before they become pending. */
+  readonly #deferred = new Set<Promise<void>>();
   #lastError: ClientError | undefined;
 
   constructor(
@@ -79,6 +87,7 @@ export class Committer {
     this.#metadata = new CommitMetadata(this.#groupId);
     context.tasks.spawn(() => this.#fetchWhenNeeded());
     context.tasks.spawn(() => this.#commitWhenNeeded());
+    context.tasks.spawn(() => this.#withdrawStaleLists());
     if (context.settings.enableAutoCommit) context.tasks.spawn(() => this.#commitPeriodically());
   }
 
@@ -94,14 +103,34 @@ export class Committer {
     // `onPartitionsAssigned` could find an offset that only `autoOffsetReset` has chosen.
     const started = [...this.#assignment]
       .filter(({ status, hasEverSought }) => status !== "starting" || hasEverSought);
-    const entries = this.#listFinished(started).map((it) => {
+    await waitForCommits([
+      this.#commitPartitions(started),
+      ...this.#commitSeeks(started, this.#context.settings.defaultApiTimeoutMs),
+    ]);
+  }
+
+  /** Commits each partition that is seeking as soon as its offset is known. */
+  #commitSeeks(partitions: readonly AssignedPartition[], timeoutMs: number): Promise<void>[] {
+    return partitions.filter(({ isSeeking }) => isSeeking).map((partition) => {
+      const isSeeking = () => partition.isSeeking && !partition.error;
+      return this.#defer(partition, isSeeking, "the offset of its seek", timeoutMs, () => {
+        const error = partition.signal.reason ?? (partition.isSeeking && partition.error);
+        if (error) throw addContext(`commit the offset of ${partition.key}`, error);
+        return this.#commitPartitions([partition]);
+      });
+    });
+  }
+
+  async #commitPartitions(partitions: readonly AssignedPartition[]): Promise<void> {
+    const entries = this.#listFinished(partitions).map((it) => {
       const partition = this.#assignment.find(it)!;
       return { ...it, owner: partition, origin: partition.origin };
     });
+    // An open transaction commits its partitions itself, and an older offset would undo that.
     await this.#commit(() =>
       entries.filter(({ owner, origin, offset }) =>
         owner.status !== "removed" && owner.origin === origin && offset >= owner.commits.floor &&
-        this.exists(owner)
+        owner.commits.openInputs.size === 0 && this.exists(owner)
       )
     );
     const lost = entries.find((it) =>
@@ -138,13 +167,13 @@ export class Committer {
     // A later record may have been committed first, and have had to stop at this one.
     partition.commits.raiseTarget(last.offset + 1n);
     this.#assignment.markChanged([partition]);
-    await this.#commit(() => {
+    await this.#commitNamed(partition, () => {
       const selected = getOwner(this.#assignment, last).selectRequested();
       const { commits } = partition;
       const isAhead = selected.offset > commits.floor ||
         selected.offset === commits.floor && commits.compare(selected) > 0n;
       return isAhead ? [selected] : [];
-    }, true);
+    });
   }
 
   /**
@@ -157,7 +186,7 @@ export class Committer {
   ): Promise<void> {
     this.#positions.expectCommits(this.#assignment);
     const signal = owned?.signal;
-    await this.#commit(() => {
+    await this.#commitNamed(owned, () => {
       // The broker would accept this commit, and overwrite the offset of the partition's owner.
       if (!signal || signal.aborted) {
         throw createCommitError(chosen, "NOT_ASSIGNED", "this consumer does not own the partition");
@@ -165,32 +194,96 @@ export class Committer {
       const { topicId } = owned!;
       // The consumer may not have read that far, and a wrong epoch would look like a truncation.
       return [{ ...chosen, topicId, leaderEpoch: -1, finished: [], metadata }];
-    }, true);
+    });
+  }
+
+  /** Commits offsets that the application has named, after a transaction that is sending its own. */
+  #commitNamed(partition: AssignedPartition | undefined, select: Commit["select"]): Promise<void> {
+    const commit = () => this.#commit(select, true);
+    if (!partition) return commit();
+    const { defaultApiTimeoutMs } = this.#context.settings;
+    const isHeld = () => partition.awaitsTransaction;
+    return this.#defer(partition, isHeld, "its transaction", defaultApiTimeoutMs, commit);
+  }
+
+  /** Waits for the commits that are pending now, which a transaction of `partition` has to follow. */
+  async waitForPending(partition: AssignedPartition, deadlineMs: number): Promise<void> {
+    const pending = [...this.#pending];
+    const isDone = () => !pending.some((commit) => this.#pending.has(commit));
+    if (await this.#context.tasks.waitUntil(isDone, deadlineMs)) return;
+    throw createTimeoutError(partition, "an earlier commit");
   }
 
   /** Commits the finished records if that is enabled, and waits for the application's commits. */
   async flush(): Promise<void> {
+    const { enableAutoCommit, fetchMaxWaitMs } = this.#context.settings;
     const pending = [...this.#pending];
-    if (this.#context.settings.enableAutoCommit) await this.#commitAutomatically();
+    const deferred = Promise.allSettled(this.#deferred);
+    if (enableAutoCommit) {
+      const revoked = [...this.#assignment].filter(({ status }) => status === "revoking");
+      const seeks = this.#commitSeeks(revoked, SEEK_WAIT_MS + fetchMaxWaitMs);
+      await Promise.all([this.#commitAutomatically(), this.#report(waitForCommits(seeks))]);
+    }
+    await deferred;
     await this.#context.tasks.waitUntil(() => !pending.some((commit) => this.#pending.has(commit)));
   }
 
-  async #commitAutomatically(): Promise<void> {
+  #commitAutomatically(): Promise<boolean> {
+    const listStarted = () => [...this.#assignment].filter(({ status }) => status !== "starting");
+    return this.#report(this.#commit(() => this.#listFinished(listStarted())));
+  }
+
+  /** Replaces the stale lists of finished offsets, whose partitions deliver nothing until then. */
+  async #withdrawStaleLists(): Promise<never> {
+    const { tasks, settings } = this.#context;
+    const isDue = (it: AssignedPartition) =>
+      it.commits.hasStaleList && it.status === "active" && !it.awaitsTransaction && this.exists(it);
+    const select = () =>
+      [...this.#assignment].filter(isDue).map(({ commits }) => commits.selectWithdrawal());
+    for (;;) {
+      await tasks.waitUntil(this.#assignment.watch(isDue));
+      if (!await this.#report(this.#commit(select))) await tasks.sleep(settings.retryBackoffMaxMs);
+    }
+  }
+
+  /** Returns whether a commit that the application has not requested succeeds, and reports if not. */
+  async #report(commit: Promise<void>): Promise<boolean> {
     const context = this.#context;
     try {
-      await this.#commit(() =>
-        this.#listFinished([...this.#assignment].filter(({ status }) => status !== "starting"))
-      );
+      await commit;
+      return true;
     } catch (error) {
       if (!(error instanceof ClientError) || context.tasks.isClosed) throw error;
       context.emit({ type: "commitFailed", level: "warn", error });
       if (error.errorCode === ErrorCode.GROUP_AUTHORIZATION_FAILED) context.tasks.fail(error);
-      if (error.errorCode !== ErrorCode.TOPIC_AUTHORIZATION_FAILED) return;
+      if (error.errorCode !== ErrorCode.TOPIC_AUTHORIZATION_FAILED) return false;
       // The application can pause this partition, and continue with the others.
       const denied = this.#assignment.find(error as TopicPartition);
       denied?.setError(denied.error ?? error);
       this.#assignment.markChanged();
+      return false;
     }
+  }
+
+  /** Starts a commit as soon as `isHeld` is false. `what` names what it waits for. */
+  #defer(
+    partition: AssignedPartition,
+    isHeld: () => boolean,
+    what: string,
+    timeoutMs: number,
+    commit: () => Promise<void>,
+  ): Promise<void> {
+    const { clock, tasks } = this.#context;
+    const deadlineMs = clock.nowMs() + timeoutMs;
+    const deferred: Promise<void> = (async () => {
+      while (isHeld()) {
+        if (await tasks.waitUntil(() => !isHeld(), deadlineMs)) continue;
+        throw createTimeoutError(partition, what);
+      }
+      await commit();
+    })().finally(() => this.#deferred.delete(deferred));
+    this.#deferred.add(deferred);
+    return deferred;
   }
 
   #commit(select: Commit["select"], isNamed = false): Promise<void> {
@@ -279,10 +372,7 @@ export class Committer {
     const merged = new Map<string, PartitionCommit>();
     for (const it of [...commits.values()].flat()) {
       const earlier = merged.get(formatPartition(it));
-      // An offset of the application's choice can go back, so there the last call decides.
-      const replaces = !earlier || (it.metadata ?? earlier.metadata) !== undefined ||
-        compareCommits(it, earlier) > 0n;
-      if (replaces) merged.set(formatPartition(it), it);
+      if (!earlier || replaces(it, earlier)) merged.set(formatPartition(it), it);
     }
     if (merged.size === 0) return;
     const sent = Array.from(merged.values(), (it) => {
@@ -395,11 +485,36 @@ export class Committer {
         else partition.setError(describeReadError(partition, result));
       } else {
         const { committedOffset: offset, committedLeaderEpoch: leaderEpoch } = result;
-        const finished = this.#metadata.read(partition.describeOffset(offset), result.metadata);
+        const metadata = partition.commits.listsFinished ? result.metadata : null;
+        const finished = this.#metadata.read(partition.describeOffset(offset), metadata);
         this.#positions.handleCommitted(partition, { offset, leaderEpoch }, finished);
       }
     }
     this.#assignment.markChanged();
     if (retriedError) throw retriedError;
   }
+}
+
+/** Returns whether a request has `commit` instead of an earlier one of the same partition. */
+function replaces(commit: PartitionCommit, earlier: PartitionCommit): boolean {
+  // Any other commit replaces the stale list too.
+  if (commit.isWithdrawal || earlier.isWithdrawal) return !commit.isWithdrawal;
+  // An offset of the application's choice can go back, so there the last call decides.
+  return (commit.metadata ?? earlier.metadata) !== undefined ||
+    compareCommits(commit, earlier) > 0n;
+}
+
+/** Waits for the commits of all partitions, so that none is still on its way when one has failed. */
+export async function waitForCommits(commits: readonly Promise<void>[]): Promise<void> {
+  for (const result of await Promise.allSettled(commits)) {
+    if (result.status === "rejected") throw result.reason;
+  }
+}
+
+function createTimeoutError({ topic, partition, key }: AssignedPartition, what: string) {
+  const details = { action: `commit the offset of ${key}`, topic, partition };
+  return new ClientError(`it has waited too long for ${what}`, {
+    reason: "CALL_TIMEOUT",
+    ...details,
+  });
 }

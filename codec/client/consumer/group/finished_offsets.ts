@@ -32,6 +32,8 @@ const DIGITS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_
 const DIGIT_BITS = 6;
 /** A space and eight hexadecimal digits. */
 const CHECKSUM_LENGTH = 9;
+/** No offset needs more. After one wider number, each later range would take that much memory. */
+const MAX_NUMBER_BITS = 64;
 
 /**
  * Returns the metadata for ascending ranges, or `""` if there is nothing to skip. The metadata ends
@@ -67,7 +69,9 @@ export function encodeFinishedOffsets(
 
 /** Returns the ranges in the metadata of a commit, or none unless it was written for this subject. */
 export function decodeFinishedOffsets(subject: Subject, metadata: string | null): FinishedRange[] {
-  if (!metadata || subject.topicId === undefined) return [];
+  if (!metadata || metadata.length > MAX_METADATA_LENGTH || subject.topicId === undefined) {
+    return [];
+  }
   const header = formatHeader(subject);
   const text = metadata.slice(0, -CHECKSUM_LENGTH);
   if (!text.startsWith(header) || metadata !== `${text} ${hash(text)}`) return [];
@@ -119,12 +123,12 @@ function toCode(value: bigint): string {
   return "0".repeat(binary.length - 1) + binary;
 }
 
-/** Returns the numbers before the padding, or `undefined` if the last is incomplete. */
+/** Returns the numbers before the padding, or `undefined` if one is incomplete or too wide. */
 function readCodes(bits: string): bigint[] | undefined {
   const numbers: bigint[] = [];
   for (let start = 0, one; (one = bits.indexOf("1", start)) >= 0;) {
     const end = one + (one - start) + 1;
-    if (end > bits.length) return undefined;
+    if (end > bits.length || end - one > MAX_NUMBER_BITS) return undefined;
     numbers.push(BigInt(`0b${bits.slice(one, end)}`) - 1n);
     start = end;
   }

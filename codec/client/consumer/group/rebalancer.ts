@@ -1,3 +1,4 @@
+import { createSharedController } from "../../../platform/signals.ts";
 import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
 import { ClientError } from "../../errors/client_error.ts";
 import { type Assignment, listPartitions } from "../assignment.ts";
@@ -22,9 +23,9 @@ type Listener = "onPartitionsAssigned" | "onPartitionsRevoked" | "onPartitionsLo
  * Moves the assignment to a target that the group protocol sets, one step at a time: it releases
  * partitions before it adds any, and never runs two of the application's listeners at once.
  *
- * An added partition is announced to the application once its committed offset is known, because the
- * listener may seek where there is none. An open transaction can delay that for a minute, so the wait
- * is not a step, and holds up no rebalance.
+ * An added partition is announced to the application once its committed offset is known: the listener
+ * may seek where there is none, and a seek has to know which records that commit lists as finished. An
+ * open transaction can delay that for a minute, so the wait is not a step, and holds up no rebalance.
  */
 export class Rebalancer {
   readonly #context: ConsumerContext;
@@ -36,6 +37,10 @@ export class Rebalancer {
   readonly #lost: TopicPartition[] = [];
   /** The added partitions that `onPartitionsAssigned` has not been called with yet. */
   readonly #unannounced = new Set<AssignedPartition>();
+  /** The partitions that `onPartitionsRevoked` has been called with, until they are gone. */
+  #releasing: readonly AssignedPartition[] = [];
+  /** Aborts at the next loss, which always takes all partitions. */
+  #controller = createSharedController();
   #isRunning = false;
   #isClosing = false;
   #listenerSinceMs = Infinity;
@@ -50,7 +55,7 @@ export class Rebalancer {
     this.#assignment = assignment;
     this.#delivery = delivery;
     this.#hooks = hooks;
-    if (context.settings.onPartitionsAssigned) context.tasks.spawn(() => this.#announceWhenKnown());
+    context.tasks.spawn(() => this.#announceWhenKnown());
   }
 
   get isSettled(): boolean {
@@ -69,6 +74,11 @@ export class Rebalancer {
   /** Whether the consumer is releasing partitions, or will as soon as a listener has returned. */
   get hasPartitionsToRelease(): boolean {
     return this.#listUnwanted().length > 0;
+  }
+
+  /** Whether `onPartitionsRevoked` is running, or the commit that follows it. */
+  get isReleasing(): boolean {
+    return this.#releasing.length > 0;
   }
 
   /** When the listener that is running was called, or `Infinity`. */
@@ -97,9 +107,12 @@ export class Rebalancer {
     const owned = [...this.#assignment];
     if (owned.length === 0) return;
     const partitions = listPartitions(owned);
-    this.#lost.push(...partitions);
+    // If `onPartitionsRevoked` stands in for the other listener, it gets no partition twice.
+    const told = new Set(this.#context.settings.onPartitionsLost ? [] : this.#releasing);
+    this.#lost.push(...listPartitions(owned.filter((it) => !told.has(it))));
     this.#context.emit({ type: "lost", level: "warn", partitions, error });
     for (const partition of owned) this.#assignment.remove(partition, error);
+    this.#controller.abort(error);
     this.#context.tasks.notify();
     this.#start();
   }
@@ -135,7 +148,11 @@ export class Rebalancer {
   }
 
   #findStep(): (() => Promise<void>) | undefined {
-    if (this.#lost.length > 0) return () => this.#call("onPartitionsLost", this.#lost.splice(0));
+    if (this.#lost.length > 0) {
+      const { onPartitionsLost } = this.#context.settings;
+      const listener = onPartitionsLost ? "onPartitionsLost" : "onPartitionsRevoked";
+      return () => this.#call(listener, this.#lost.splice(0));
+    }
     const revoked = this.#listUnwanted();
     if (revoked.length > 0) return () => this.#revoke(revoked);
     const added = [...this.#target.values()].filter((it) => !this.#assignment.find(it));
@@ -144,6 +161,7 @@ export class Rebalancer {
   }
 
   #add(partitions: readonly TopicPartition[]): Promise<void> {
+    if (this.#controller.signal.aborted) this.#controller = createSharedController();
     const added = partitions.map((partition) => this.#assignment.add(partition));
     for (const partition of added) this.#unannounced.add(partition);
     this.#hooks.onAdded(added);
@@ -156,8 +174,8 @@ export class Rebalancer {
    */
   #listAnnounceable(): AssignedPartition[] {
     const all = [...this.#unannounced];
-    if (!this.#context.settings.onPartitionsAssigned) return all;
-    if (all.some(({ awaitsOffset, error }) => awaitsOffset && !error)) return [];
+    const hasListener = this.#context.settings.onPartitionsAssigned !== undefined;
+    if (hasListener && all.some(({ awaitsOffset, error }) => awaitsOffset && !error)) return [];
     return all.filter(({ awaitsOffset }) => !awaitsOffset);
   }
 
@@ -199,9 +217,11 @@ export class Rebalancer {
     const isLost = () => revoked[0]!.status === "removed";
     for (const partition of revoked) partition.revoke();
     await this.#delivery.waitForRecords(revoked, () => this.#isClosing || isLost());
+    this.#releasing = revoked;
     // The listener comes first, because it may still have to store the results of finished records.
     if (!isLost()) await this.#call("onPartitionsRevoked", partitions);
     if (!isLost()) await this.#hooks.commit();
+    this.#releasing = [];
     if (isLost()) return;
     this.#reportAbandoned(revoked);
     const reason = createRevokedError();
@@ -221,20 +241,22 @@ export class Rebalancer {
     this.#context.emit({ type: "abandoned", level: "warn", message, partitions });
   }
 
-  /** Calls a listener. If it throws, the consumer fails and commits nothing more. */
+  /**
+   * Calls a listener. If it throws, the consumer fails and commits nothing more. That does not apply
+   * after a loss, which is the likely cause of the error, and which the consumer recovers from.
+   */
   async #call(listener: Listener, partitions: readonly TopicPartition[]): Promise<void> {
+    const { signal } = this.#controller;
     this.#listenerSinceMs = this.#context.clock.nowMs();
     try {
-      await this.#context.settings[listener]?.(partitions, this.#hooks.consumer);
+      await this.#context.settings[listener]?.(partitions, this.#hooks.consumer, { signal });
     } catch (cause) {
-      this.#context.tasks.fail(cause);
-      this.#isClosing = true;
-      this.lose(
-        new ClientError(`the ${listener} listener has failed`, {
-          reason: "LISTENER_FAILED",
-          cause,
-        }),
-      );
+      if (!signal.aborted || listener === "onPartitionsLost") {
+        this.#context.tasks.fail(cause);
+        this.#isClosing = true;
+        const problem = `the ${listener} listener has failed`;
+        this.lose(new ClientError(problem, { reason: "LISTENER_FAILED", cause }));
+      }
     }
     this.#listenerSinceMs = Infinity;
     this.#context.tasks.notify();

@@ -8,6 +8,7 @@ import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";
 import { FetchedRecord, isIntact } from "../shared/record.ts";
 import { checkTransactionInputCaps } from "../version_caps.ts";
+import type { OpenInput } from "./commit_state.ts";
 import type { Committer } from "./committer.ts";
 import type { Membership } from "./membership.ts";
 import { createCommitError, getOwner } from "./stale_records.ts";
@@ -19,8 +20,6 @@ export class TransactionInputs {
   readonly #membership: Membership;
   readonly #positions: Positions;
   readonly #committer: Committer;
-  /** The inputs of the transactions that have not ended, by the first record of each input. */
-  readonly #transactions = new Map<FetchedRecord, readonly TransactionInput[]>();
 
   constructor(
     context: ConsumerContext,
@@ -69,17 +68,24 @@ export class TransactionInputs {
     const { origin } = partition;
     const start = partition.describeOffset(first.offset);
     const offset = partition.describeOffset(nextOffset);
+    const { openInputs } = partition.commits;
+    let open: OpenInput | undefined;
     const input: TransactionInput = {
       group: this.#membership,
       offset,
       begin: (inputs) => {
-        this.#transactions.set(first, inputs);
+        open = { first, inputs, isCommitting: false };
+        openInputs.add(open);
         this.#positions.expectCommits(this.#assignment);
         if (!this.#context.settings.enableAutoCommit) return;
         // With automatic commits the consumer fails, because a loop that continues after failed
         // transactions would commit all input, and write nothing.
         if (FetchedRecord.findOwner(first)) partition.rewind(start.offset);
         this.#context.tasks.fail(createAutoCommitError());
+      },
+      beginCommit: (deadlineMs) => {
+        open!.isCommitting = true;
+        return this.#committer.waitForPending(partition, deadlineMs);
       },
       confirmTopics: (offsets) => this.#committer.confirmTopics(offsets),
       checkCurrent: () => {
@@ -88,12 +94,11 @@ export class TransactionInputs {
         if (first.offset < getOwner(this.#assignment, last).commits.floor) {
           throw createCommitError(first, "STALE_RECORD", "it has been committed already");
         }
-        const inputs = this.#transactions.get(first);
         // If the other transaction aborted, this commit would skip its records.
-        for (const [record, transaction] of this.#transactions) {
+        for (const { first: record, inputs } of openInputs) {
           const isEarlier = record.offset < first.offset &&
             FetchedRecord.findOwner(record) === partition;
-          if (!isEarlier || transaction === inputs) continue;
+          if (!isEarlier || inputs === open!.inputs) continue;
           const problem = "an earlier record is in a transaction that has not ended";
           throw createCommitError(first, "UNFINISHED_INPUT", problem);
         }
@@ -105,13 +110,10 @@ export class TransactionInputs {
         }
       },
       end: (outcome) => {
-        const inputs = this.#transactions.get(first) ?? [];
-        this.#transactions.delete(first);
-        for (const record of records) {
-          if (outcome === "committed") partition.unfinished.settle(record, "finished");
-          // The rewind below does not happen while a seek to a time is being looked up.
-          else if (outcome === "aborted") partition.unfinished.settle(record, "returned");
-        }
+        openInputs.delete(open!);
+        if (outcome === "committed") { for (const it of records) partition.unfinished.finish(it); }
+        // A commit that removes the list would undo the transaction, if that has replaced it.
+        if (outcome !== "aborted") partition.commits.forgetList();
         this.#assignment.markChanged([partition]);
         if (partition.status === "removed" || !FetchedRecord.findOwner(first)) return;
         if (outcome === "committed") {
@@ -120,7 +122,9 @@ export class TransactionInputs {
             !!FetchedRecord.findOwner(last),
           );
         } else if (outcome === "unknown") {
-          const end = inputs.filter(({ group }) => group === input.group).map((it) => it.offset)
+          const end = open!.inputs.filter(({ group }) => group === input.group).map((it) =>
+            it.offset
+          )
             .filter((it) => formatPartition(it) === partition.key)
             .reduce((max, { offset }) => offset > max ? offset : max, -1n);
           partition.restart({ type: "committed", input: { start, end } }, start.offset);

@@ -56,15 +56,16 @@ export function iterateBatches<Turn>(
   return { [Symbol.asyncIterator]: () => new Loop(source, unit) };
 }
 
-/** Implements `forEachBatch`. */
+/** Implements `forEachBatch`. `checks` are those of the options that only this consumer has. */
 export async function runBatchHandlers<Turn>(
   source: RecordSource<Turn>,
   settings: BatchSettings,
   handler: (records: ConsumerRecord[]) => unknown,
   options: ForEachBatchOptions = {},
+  checks: { readonly signal?: Check } = {},
 ): Promise<void> {
   validateOptions({ handler }, { handler: required(aFunction) });
-  validateOptions(options, { ...BATCH_OPTIONS, concurrency: aConcurrency });
+  validateOptions(options as object, { ...BATCH_OPTIONS, concurrency: aConcurrency, ...checks });
   const unit = createBatchUnit(settings, options);
   await runHandlers(source, unit, traceHandler(handler, settings), options);
 }
@@ -165,17 +166,17 @@ export class Loop<Turn, Item> implements AsyncIterableIterator<Item, undefined> 
 
 /**
  * Starts a turn whenever fewer than `concurrency` are running, and calls the handler for its records.
- * After the first failure, no record starts. Once the consumer has closed, it no longer waits for
- * handlers.
+ * After the first failure, or when the signal has aborted, no record starts. Once the consumer has
+ * closed, it no longer waits for handlers.
  */
 export async function runHandlers<Turn, Item>(
   source: RecordSource<Turn>,
   unit: Unit<Item>,
   handler: (item: Item) => unknown,
-  { concurrency = 1, ordering }: ForEachOptions,
+  { concurrency = 1, ordering, signal }: ForEachOptions,
 ): Promise<void> {
   const errors: unknown[] = [];
-  const isCancelled = () => errors.length > 0;
+  const isCancelled = () => errors.length > 0 || !!signal?.aborted;
   let runningCount = 0;
   const run = async (turn: Turn) => {
     const records = source.getRecords(turn);
@@ -209,8 +210,10 @@ export async function runHandlers<Turn, Item>(
       return true;
     },
   };
+  const wake = () => source.notify();
 
   source.openLoop(ordering);
+  signal?.addEventListener("abort", wake);
   await source.runHandlerLoop(async () => {
     try {
       while (await source.startTurn(request)) {
@@ -222,7 +225,8 @@ export async function runHandlers<Turn, Item>(
     source.notify();
     await source.waitUntil(() => runningCount === 0).catch((error) => errors.push(error));
   });
-  if (errors.length === 0) return;
+  signal?.removeEventListener("abort", wake);
+  if (errors.length === 0) return source.handleLoopEnd();
   source.handleLoopEnd({ cause: errors[0] });
   throw errors[0];
 }

@@ -15,7 +15,7 @@ export interface RecordOrigin {
   readonly owner: TopicPartition;
   readonly signal: AbortSignal;
   /** Set by the seek that ended it. The records before `offset` remain valid. */
-  end?: { offset: bigint; readonly next: RecordOrigin };
+  end?: { readonly offset: bigint; readonly next: RecordOrigin };
 }
 
 /** What `UnfinishedRecords` knows about a record. Each delivery passes it on to the next. */

@@ -111,7 +111,8 @@ export abstract class RecordSource<Turn> {
   }
 
   get hasLoop(): boolean {
-    return this.isWaiting || !this.isIdle || this.#handlerLoopCount > 0;
+    return !this.isIdle || this.#handlerLoopCount > 0 ||
+      [...this.waiting].some((it) => !it.isCancelled());
   }
 
   get isStopped(): boolean {
@@ -175,8 +176,8 @@ export abstract class RecordSource<Turn> {
   }
 
   /**
-   * Makes the consumer count as stalled until the next loop. Without a `failure`, an iterator has
-   * been ended by `break` or by an exception, which only a member of a group has reason to report.
+   * Makes the consumer count as stalled until the next loop. Without a `failure`, the loop has been
+   * ended by its signal, `break` or an exception, which only a member of a group has reason to report.
    */
   handleLoopEnd(failure?: { readonly cause: unknown }): void {
     const { clock, settings } = this.#context;

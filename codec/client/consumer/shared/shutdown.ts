@@ -51,10 +51,12 @@ export class Shutdown {
     return this.#closed !== undefined;
   }
 
-  getStatus(isJoining: boolean): ClientStatus {
+  /** @param listenerSinceMs When a running listener was called. It counts as a record in progress. */
+  getStatus(isJoining: boolean, listenerSinceMs: number = Infinity): ClientStatus {
     const state = this.hasBegun ? "closed" : isJoining ? "joining" : "running";
     const { oldestDeliveryMs, loopFailure } = this.#source;
-    const status = this.#context.getStatus(state, oldestDeliveryMs, this.#failure?.error);
+    const oldestMs = Math.min(oldestDeliveryMs, listenerSinceMs);
+    const status = this.#context.getStatus(state, oldestMs, this.#failure?.error);
     return loopFailure ? { ...status, state: "stalled", error: loopFailure } : status;
   }
 

@@ -82,10 +82,11 @@ export class Coverage {
     const partitions = (options.partitions ?? this.#partitions)
       .filter((it) => !this.#gaps.has(formatPartition(it)));
     if (this.#gaps.size > 0 && partitions.length === 0) return undefined;
-    const onPartitionsAssigned: ConsumerOptions["onPartitionsAssigned"] = (assigned, consumer) => {
+    const onPartitionsAssigned: ConsumerOptions["onPartitionsAssigned"] = (...args) => {
+      const [, consumer] = args;
       // `--tail` counts back from the consumer's own ends, which can be later.
       for (const it of consumer.assignment()) this.#ends.set(formatPartition(it), it.position!);
-      return options.onPartitionsAssigned?.(assigned, consumer);
+      return options.onPartitionsAssigned?.(...args);
     };
     return {
       ...options,
