@@ -29,6 +29,18 @@ describe("commitOffsets", () => {
       .toMatchObject([{ committed: 3n, position: 5n }, { committed: 9n, position: 0n }]);
   });
 
+  for (const offset of [1n, 50n]) {
+    scenario(`to ${offset} is replaced by a commit that had been made before`, async (t) => {
+      t.append(5);
+      const { consumer, records } = await join(t);
+      await t.untilEqual(() => records.length, 5);
+      await consumer.commit(records[4]);
+      await consumer.commitOffsets([{ ...P0, offset }]);
+      await consumer.commit(records[4]);
+      expect(t.committed()).toBe(5);
+    });
+  }
+
   scenario("lets the last call decide, even if an earlier one is being retried", async (t) => {
     const { consumer } = await join(t);
     t.fail("OffsetCommit", LOADING, { times: 2 });
@@ -170,7 +182,7 @@ describeGroups("onPartitionsAssigned", (group) => {
     const a = await t.start({ ...group, ...seekIfNew(calls) });
     await t.until(() => a.requests("OffsetFetch").length > 0);
     const b = await t.start(group);
-    await t.untilEqual(() => b.owned.length, 1, 10_000);
+    await t.until(() => b.requests("OffsetFetch").length > 0, 10_000);
     expect(await t.measure(a.consumer.close())).toBeLessThan(500);
     expect([calls, t.committed(0), t.committed(1)]).toEqual([[], 5, undefined]);
   });

@@ -133,9 +133,9 @@ describe("a commit that is being retried", () => {
     t.append(4);
     const producer = await t.connectProducer({ transactionalId: "copy" });
     const consumer = await t.connectConsumer({ ...MANUAL, retryBackoffMs: 1_000 });
-    for await (const input of consumer.batches()) {
+    for await (const [first, ...input] of consumer.batches()) {
       t.fail("OffsetCommit", COORDINATOR_LOAD_IN_PROGRESS);
-      const commits = [consumer.commit(), consumer.commit(input[0])];
+      const commits = [consumer.commit(), consumer.commit(first)];
       await producer.transaction(() => {}, { input });
       await Promise.all(commits);
       break;

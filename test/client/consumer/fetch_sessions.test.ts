@@ -161,7 +161,8 @@ describe("a fetch session", () => {
     await t.sleep(1_000);
     reader.consumer.seek(P0, 1n);
     await t.untilEqual(() => reader.records.length, 5, 600);
-    reader.consumer.seek(P0, 3n);
+    // The detour drops the leader epochs, with which the consumer would report a truncation.
+    for (const target of ["start", 3n] as const) reader.consumer.seek(P0, target);
     await t.sleep(1_500);
     // Once a Fetch has confirmed the offset, it is no longer the application's mistake if it is gone.
     t.cluster.truncate("orders", 0, 0n);

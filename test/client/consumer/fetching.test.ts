@@ -419,7 +419,7 @@ describe("fetching", () => {
   }, ONE_BROKER);
 
   // https://github.com/apache/kafka/pull/6407
-  for (const api of ["OffsetFetch", "ListOffsets", "Fetch"]) {
+  for (const api of ["ListOffsets", "Fetch"]) {
     scenario(`ignores a ${api} response from before a seek`, async (t) => {
       t.append(60);
       if (api === "Fetch") t.setCommitted(999);

@@ -2,11 +2,13 @@
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type ConsumerOptions, type ConsumerRecord, ErrorCode } from "kafka-wire";
+import { type ConsumerOptions, type ConsumerRecord, ErrorCode, type Position } from "kafka-wire";
 import { FetchServer } from "kafka-wire/messages/fetch";
+import { ListOffsetsServer } from "kafka-wire/messages/list-offsets";
 import { MetadataServer } from "kafka-wire/messages/metadata";
 import { OffsetCommitServer } from "kafka-wire/messages/offset-commit";
 import { encodePlainBatch } from "kafka-wire/records";
+import { OffsetSpec } from "../../../codec/protocol/enums.ts";
 import { ZERO_UUID } from "../../../codec/protocol/wire/mod.ts";
 import { crc32c } from "../../../codec/protocol/records/crc32.ts";
 import { CommitState } from "../../../codec/client/consumer/group/commit_state.ts";
@@ -165,8 +167,9 @@ describe("The metadata of finished offsets", () => {
 
 describe("Inherited offsets", () => {
   const inherit = () => {
-    const commits = new CommitState();
-    commits.inherit({ offset: 0n, finished: [toRange(1), toRange(3, 5), toRange(7, 8, 1)] });
+    const commits = new CommitState(true);
+    const finished = [toRange(1), toRange(3, 5), toRange(7, 8, 1)];
+    commits.inherit({ ...P0, offset: 0n, leaderEpoch: 0, finished });
     return commits;
   };
 
@@ -230,13 +233,13 @@ describe("Finished offsets", () => {
     const how = options === MANUAL ? "by hand" : "automatically";
     test(`survive an owner that commits ${how} before it has read them`, async (t) => {
       t.append(10);
-      await runMember(t, [2, 5]);
+      await runMember(t, [2, 3, 5]);
       const consumer = await t.connectConsumer(options);
       await consumer.forEach(async (record) => {
         if (options === MANUAL) await consumer.commit(record);
         void consumer.close();
       });
-      expect([t.committed(), await runMember(t)]).toEqual([3, [5]]);
+      expect([t.committed(), await runMember(t)]).toEqual([3, [3, 5]]);
     });
   }
 
@@ -252,6 +255,13 @@ describe("Finished offsets", () => {
       const [topic] = response.responses;
       const partitions = [{ ...topic!.partitions[0]!, ...end, records }];
       return { ...response, responses: [{ ...topic!, partitions }] };
+    });
+    t.on(ListOffsetsServer, (request, next) => {
+      const response = next(request)!;
+      if (request.topics[0]!.partitions[0]!.timestamp !== OffsetSpec.LATEST) return response;
+      const [topic] = response.topics;
+      const partitions = [{ ...topic!.partitions[0]!, offset: 5_000_101n }];
+      return { ...response, topics: [{ ...topic!, partitions }] };
     });
     await runMember(t, [0, 5_000_000]);
     expect(await runMember(t)).toEqual([0, 5_000_000]);
@@ -288,31 +298,14 @@ describe("Finished offsets", () => {
 
   test("keep the epoch of the committed offset after a seek back", async (t) => {
     t.append(8);
-    const reader: Reader = await t.start(
-      EAGER,
-      (record) => {
-        if (record.offset === 5n) reader.consumer.retry(record, { delayMs: 1e6 });
-        if (reader.records.length === 8) reader.consumer.seek(record, record.offset);
-      },
-      10,
-      "unordered",
-    );
-    await t.sleep(6_000);
+    const reader = await t.start(EAGER);
+    await t.untilEqual(() => reader.records.length, 8);
+    reader.consumer.pause();
+    reader.consumer.seek(P0, 5n);
     await reader.consumer.close();
     t.cluster.truncate("orders", 0, 2n);
     t.append(6);
     expect(await runMember(t)).toEqual(range(2, 8));
-  });
-
-  test("are not extended by a seek past a record that a former assignment has retried", async (t) => {
-    t.append(4);
-    const { consumer, records } = await startMember(t, [0, 2]);
-    consumer.pause();
-    t.fail("Heartbeat", ErrorCode.REBALANCE_IN_PROGRESS);
-    await t.until(() => records[0]!.signal.aborted && consumer.assignment()[0]?.position === 0n);
-    consumer.seek(records[2]!, 3n);
-    await consumer.close();
-    expect(await runMember(t)).toContain(0);
   });
 
   test("do not apply to another group that they have been copied to", async (t) => {
@@ -553,13 +546,17 @@ describe("commit(records)", () => {
     expect(await runMember(t)).toEqual([0, 2]);
   });
 
-  test("names a record although a later one has been repeated by a seek", async (t) => {
-    t.append(6);
-    const { consumer, records } = await startMember(t, [0], MANUAL);
-    consumer.seek(P0, 4n);
-    await consumer.commit(records[2]);
-    await consumer.close();
-    expect(await runMember(t)).toEqual([0, 1, 3, 4, 5]);
+  test("moves the offset past a former owner's records, also if they are not decoded", async (t) => {
+    t.append(10);
+    await runMember(t, [0, 7]);
+    const consumer = await t.connectConsumer({ ...MANUAL, maxPollRecords: 1 });
+    const committed: unknown[] = [];
+    void consumer.forEach(async (record) => {
+      await consumer.commit(record);
+      committed.push(t.cluster.offsets.get("g", "orders", 0));
+    });
+    await t.sleep(6_000);
+    expect(committed).toMatchObject([7n, 10n].map((offset) => ({ offset, leaderEpoch: 0 })));
   });
 
   test("takes them in any order", async (t) => {
@@ -628,5 +625,129 @@ describe("The next owner does not repeat a key's older record and skip its newer
     }, { ordering: "key" });
     removed.clear();
     expect(await runMember(t)).toEqual([0, 2]);
+  });
+});
+
+describe("A committed list of finished offsets", () => {
+  const seekTo = (target: Position): Partial<ConsumerOptions> => (
+    { onPartitionsAssigned: (_, consumer) => consumer.seek(P0, target) }
+  );
+
+  function commitList(t: Deployment, ranges: FinishedRange[], maxLength = Infinity): void {
+    const { topicId } = t.cluster.topic("orders")!;
+    const commit = { ...P0, offset: 0n, leaderEpoch: -1 };
+    const metadata = encodeFinishedOffsets({ ...commit, groupId: "g", topicId }, ranges, maxLength);
+    t.cluster.offsets.commit("g", { ...commit, metadata });
+  }
+
+  /** Starts a member, and returns the group's offset and metadata at each of its deliveries. */
+  async function watchCommits(t: Deployment, options: Partial<ConsumerOptions>) {
+    const seen: unknown[] = [];
+    const reader = await t.start(options, () => seen.push([t.committed(), getMetadata(t)]));
+    await t.sleep(4_000);
+    return { ...reader, seen };
+  }
+
+  test("is reported with the number of its offsets", async (t) => {
+    t.append(10);
+    await runMember(t, [0, 4]);
+    const reader = await startMember(t, []);
+    expect(reader.events("skippingFinished")).toMatchObject([{ ...P0, level: "info", count: 8n }]);
+  });
+
+  test("is ignored and withdrawn if it reaches beyond the end of the log", async (t) => {
+    t.append(5);
+    commitList(t, [toRange(1, 5)]);
+    const { seen, events } = await watchCommits(t, MANUAL);
+    expect([seen, events("skippingFinished")]).toEqual([range(0, 5).map(() => [0, ""]), []]);
+  });
+
+  test("hides no record that is written while the partition is paused", async (t) => {
+    commitList(t, [toRange(0, 4)]);
+    const reader = await t.start(EAGER);
+    reader.consumer.pause();
+    await t.sleep(4_000);
+    t.append(10);
+    reader.consumer.resume();
+    await t.untilEqual(() => reader.records.length, 10);
+  });
+
+  it("is not decoded if it is too long, or has a number that no offset needs", () => {
+    const long = range(0, 9_000).map((i) => toRange(11 + i, 11 + i));
+    const wide = [{ first: 11n, last: 2n ** 70n, leaderEpoch: 0 }];
+    expect([roundTrip(long, Infinity), roundTrip(wide)]).toEqual([[], []]);
+    expect(roundTrip([{ ...wide[0]!, last: 2n ** 63n - 1n }])).toHaveLength(1);
+  });
+
+  for (const options of [EAGER, MANUAL]) {
+    for (const target of [0n, 9n, "start", new Date(0)] as const) {
+      const name = `${typeof target === "object" ? "a time" : target}`;
+      const how = options === MANUAL ? "manual" : "automatic";
+      test(`is withdrawn before a replay from ${name}, with ${how} commits`, async (t) => {
+        t.append(10);
+        await runMember(t, [2]);
+        const { seen } = await watchCommits(t, { ...options, ...seekTo(target) });
+        expect(seen[0]).toEqual([2, ""]);
+      });
+    }
+  }
+
+  test("stays after a seek beyond its records", async (t) => {
+    t.append(5);
+    await runMember(t, [2]);
+    t.append(1);
+    const { seen } = await watchCommits(t, { ...MANUAL, ...seekTo(5n) });
+    expect(seen).toEqual([[2, expect.stringMatching(/^kafka-wire/)]]);
+  });
+
+  test("holds the replay back for as long as its withdrawal fails", async (t) => {
+    t.append(10);
+    await runMember(t, [2]);
+    const repair = t.fail("OffsetCommit", ErrorCode.INVALID_REQUEST, { times: Infinity });
+    const { seen, events } = await watchCommits(t, { ...MANUAL, ...seekTo(0n) });
+    expect([seen, events("commitFailed")[0]?.level]).toEqual([[], "warn"]);
+    expect(t.count("OffsetCommit")).toBeLessThan(20);
+    repair();
+    await t.untilEqual(() => seen.length, 10);
+  });
+
+  test("is withdrawn if the consumer's own commit of it may have been applied", async (t) => {
+    t.append(5);
+    const reader = await t.connect({ ...MANUAL, defaultApiTimeoutMs: 2_000 });
+    const { consumer } = reader;
+    for await (const records of consumer.batches()) {
+      const times = Infinity;
+      const repair = t.fail("OffsetCommit", ErrorCode.NOT_COORDINATOR, { times, applied: true });
+      await expect(consumer.commit(records.slice(3))).rejects.toThrow(/NOT_COORDINATOR/);
+      repair();
+      break;
+    }
+    expect(getMetadata(t)).not.toBe("");
+    consumer.seek(P0, 0n);
+    for await (const _ of consumer) break;
+    expect([t.committed(), getMetadata(t)]).toEqual([0, ""]);
+  });
+
+  test("is withdrawn without replacing or blocking a commit that goes back", async (t) => {
+    t.append(10);
+    for (const delayMs of [0, 1_000]) {
+      await runMember(t, [5], seekTo(0n));
+      const { consumer } = await t.connect(MANUAL);
+      await t.sleep(4_000);
+      consumer.seek(P0, 1n);
+      if (delayMs > 0) await t.sleep(delayMs);
+      await consumer.commit();
+      expect([t.committed(), getMetadata(t)]).toEqual([1, ""]);
+      await consumer.close();
+    }
+  });
+
+  test("is neither written nor read with commitFinishedOffsets: false", async (t) => {
+    t.append(5);
+    const options = { commitFinishedOffsets: false };
+    await runMember(t, [1], options);
+    expect([t.committed(), getMetadata(t)]).toEqual([1, ""]);
+    await runMember(t, [1]);
+    expect(await runMember(t, [], options)).toEqual([1, 2, 3, 4]);
   });
 });

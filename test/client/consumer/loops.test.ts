@@ -207,8 +207,8 @@ describe("forEach", () => {
 describe("pause, resume and seek", () => {
   scenario("apply to the next record, and show in assignment()", async (t) => {
     t.append(10);
-    const reader = await t.start(EAGER, (record) => {
-      if (reader.records.length === 3) reader.consumer.seek(record, 7n);
+    const reader = await t.start(EAGER, () => {
+      if (reader.records.length === 3) reader.consumer.seek(P0, 7n);
       if (reader.records.length === 4) reader.consumer.pause();
     });
     await t.sleep(6_000);
@@ -298,7 +298,7 @@ describe("commit", () => {
       await expect(consumer.commit(record)).rejects.toThrow(/group "g".*ILLEGAL_GENERATION/);
       t.cluster.injectFault({ kind: "silence", api: "OffsetCommit" });
       await expect(consumer.commit(record)).rejects.toMatchObject({ sent: "maybe" });
-      consumer.seek(record, 0n);
+      consumer.seek(P0, 0n);
       await expect(consumer.commit(record)).rejects.toThrow(/will deliver it again/);
       break;
     }

@@ -323,10 +323,13 @@ describe("A partition that has stopped at a limit", () => {
       test(`of ${Object.keys(limits)} has all of it again after ${move}`, async (t) => {
         fill(t, "orders", 10, 10);
         const reader = await t.connect({ ...EAGER, acknowledgementMode: "explicit" }, limits);
-        reader.read(undefined, 10, "unordered");
-        await t.until(() => reader.records.length > 0);
+        for await (const record of reader.consumer) if (reader.records.push(record) === 3) break;
         if (move === "a seek") reader.consumer.seek(P0, 0n);
-        else t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
+        else {
+          t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
+          await t.until(() => reader.records[0]!.signal.aborted);
+        }
+        reader.read(undefined, 10, "unordered");
         await t.sleep(15_000);
         expect(reader.offsets()).toEqual([0, 1, 2, 0, 1, 2]);
       });
@@ -394,7 +397,7 @@ describe("MemoryBudget", () => {
 
   it("divides the reserve among the partitions that remain", () => {
     const budget = new MemoryBudget(4_000);
-    const assignment = new Assignment(budget, { onChange() {}, onRemove() {} });
+    const assignment = new Assignment(budget, true, { onChange() {}, onRemove() {} });
     const [first] = [assignment.add(P0), assignment.add(P1)];
     expect(budget.reservedBytes).toBe(500);
     assignment.remove(first, new ClientError("it was revoked", { reason: "NOT_ASSIGNED" }));

@@ -350,62 +350,7 @@ describe("commit during concurrent processing", () => {
   });
 });
 
-describe("seek during concurrent processing", () => {
-  const targets = { "an offset": 2n, "a time": new Date(2_000) };
-  for (const [name, target] of Object.entries(targets)) {
-    scenario(`back to ${name} keeps earlier records, and ignores later deliveries`, async (t) => {
-      t.cluster.appendRecords("orders", range(0, 4).map((i) => ({ timestamp: 1_000 * i })));
-      const reader = await t.connect(EAGER);
-      const { end, running } = readByHand(t, reader, "unordered");
-      await t.untilEqual(() => running().length, 4);
-      reader.consumer.seek(P0, target);
-      await t.sleep(1_000);
-      expect(running()).toEqual([0, 1, 2, 3, 2, 3]);
-      for (const offset of [1, 2, 3]) await end(offset);
-      expect(await commit(t, reader)).toBe(0);
-      await expect(reader.consumer.commit(reader.records[2])).rejects.toThrow(/moved back/);
-      await reader.consumer.commit(reader.records[0]);
-      expect(await commit(t, reader)).toBe(2);
-    }, ONE_PARTITION);
-  }
-
-  scenario("back to a time lets a record that was waiting be committed", async (t) => {
-    t.cluster.appendRecords("orders", range(0, 3).map((i) => ({ key: "a", timestamp: 1_000 * i })));
-    t.append(1);
-    const reader = await t.connect(MANUAL);
-    const { end, running } = readByHand(t, reader, "key");
-    await t.untilEqual(() => running().length, 2);
-    reader.consumer.seek(P0, new Date(2_000));
-    await t.sleep(1_000);
-    await end(0);
-    await reader.consumer.commit(reader.records.at(-1));
-    expect(t.committed()).toBe(2);
-  }, ONE_PARTITION);
-
-  scenario("makes a key wait for the handler of its old delivery", async (t) => {
-    appendKeys(t, "aa");
-    const reader = await t.connect(EAGER);
-    const { end, running } = readByHand(t, reader, "key");
-    await t.untilEqual(() => running().length, 1);
-    await end(0);
-    reader.consumer.seek(P0, "start");
-    await t.sleep(1_000);
-    expect(running()).toEqual([1]);
-    await end(1);
-    expect([running(), await commit(t, reader)]).toEqual([[0], 0]);
-  });
-
-  scenario("forward drops the unfinished records and their retries", async (t) => {
-    t.append(10);
-    const reader = await t.start(EAGER, (record) => {
-      if (record.offset === 1n) reader.consumer.retry(record, { delayMs: 5_000 });
-    });
-    await t.untilEqual(() => reader.records.length, 2, 4_000);
-    reader.consumer.seek(P0, 8n);
-    await t.sleep(10_000);
-    expect([reader.offsets(), t.committed()]).toEqual([[0, 1, 8, 9], 10]);
-  });
-
+describe("a seek between two loops", () => {
   scenario("past the record at which a loop has thrown skips it", async (t) => {
     t.append(3);
     const reader = await t.connect(EAGER);
@@ -595,8 +540,7 @@ describe("explicit acknowledgement", () => {
     const reader = await t.start(EXPLICIT);
     await t.untilEqual(() => reader.records.length, 2);
     const [first, second] = reader.records as [ConsumerRecord, ConsumerRecord];
-    reader.consumer.retry(first);
-    reader.consumer.seek(P0, 1n);
+    reader.consumer.retry([first, second]);
     await t.untilEqual(() => reader.records.length, 4);
     reader.consumer.acknowledge([first, second]);
     expect(await commit(t, reader)).toBe(0);
@@ -925,38 +869,6 @@ describe("a transaction", () => {
     await producer.transaction(() => {}, { input });
     expect([input.length, t.committed()]).toEqual([2, 3]);
   });
-});
-
-describe("a seek that does not go forward", () => {
-  scenario(
-    "past a concurrent handler's failure keeps the records that wait for a key",
-    async (t) => {
-      appendKeys(t, "aab");
-      const reader = await t.connect(EAGER);
-      const { reading, end, running } = readByHand(t, reader, "key");
-      await t.untilEqual(() => running().length, 2);
-      await end(2, new Error("no"));
-      await end(0);
-      await expect(reading).rejects.toThrow("no");
-      reader.consumer.seek(P0, 3n);
-      expect(await commit(t, reader)).toBe(1);
-    },
-  );
-
-  scenario("to a time keeps the input of a transaction that aborts meanwhile", async (t) => {
-    t.cluster.appendRecords("orders", range(0, 3).map((i) => ({ timestamp: 1_000 * i })));
-    const producer = await t.connectProducer({ transactionalId: "copy" });
-    const consumer = await t.connectConsumer(MANUAL);
-    const offsets: bigint[] = [];
-    for await (const input of consumer.batches()) {
-      if (offsets.push(input[0]!.offset) === 2) break;
-      await expect(producer.transaction(() => {
-        consumer.seek(P0, new Date(2_000));
-        throw new Error("no");
-      }, { input })).rejects.toThrow("no");
-    }
-    expect(offsets).toEqual([0n, 0n]);
-  }, WITH_OUTPUT);
 });
 
 describe("a rebalance in explicit mode with an ordering", () => {

@@ -184,8 +184,8 @@ describe("a seek", () => {
   scenario("forward is committed, and not undone by leaving the loop", async (t) => {
     t.append(6);
     const reader = await t.connect(EAGER);
-    for await (const record of reader.consumer) {
-      reader.consumer.seek(record, 4n);
+    for await (const _ of reader.consumer) {
+      reader.consumer.seek(P0, 4n);
       await reader.consumer.commit();
       break;
     }

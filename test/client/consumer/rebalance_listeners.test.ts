@@ -1,5 +1,5 @@
 import { describe, expect } from "vitest";
-import { type ConsumerOptions, ErrorCode } from "kafka-wire";
+import { type ConsumerOptions, ErrorCode, type RebalanceListener } from "kafka-wire";
 import { type Deployment, P0, P1, type Reader, scenario } from "../../support/kit.ts";
 import { hang } from "../../support/promises.ts";
 import { COOPERATIVE, describeGroups, KIP_848, RARE_COMMITS } from "./fixtures.ts";
@@ -79,6 +79,70 @@ describeGroups("partitions that are lost", (group) => {
       expect([reader.events("revoked"), t.cluster.offsets.list("g")]).toEqual([[], []]);
     });
   }
+});
+
+describeGroups("the loss of partitions", (group) => {
+  /** Logs the signal and the assignment of a listener that then fails if it has lost its partitions. */
+  const failIfLost =
+    (t: Deployment, calls: unknown[], delayMs = 1): RebalanceListener =>
+    async (_, consumer, { signal }) => {
+      await t.sleep(delayMs);
+      calls.push([signal.reason?.reason, consumer.assignment().length]);
+      signal.throwIfAborted();
+    };
+
+  scenario("aborts the signal of a running listener, and forgives its error", async (t) => {
+    t.append(1);
+    const calls: unknown[] = [];
+    const reader = await t.start({ ...group, onPartitionsAssigned: failIfLost(t, calls, 8_000) });
+    await t.untilEqual(() => reader.owned.length, 2);
+    await expel(t, reader, group);
+    await t.untilEqual(() => reader.records.length, 1, 30_000);
+    expect(calls).toEqual([["MEMBERSHIP_LOST", 0], [undefined, 2]]);
+  });
+
+  scenario("goes to onPartitionsRevoked if there is no onPartitionsLost", async (t) => {
+    const calls: unknown[] = [];
+    const reader = await t.start({ ...group, onPartitionsRevoked: failIfLost(t, calls) });
+    await t.untilEqual(() => reader.owned.length, 2);
+    await expel(t, reader, group);
+    await t.untilEqual(() => reader.owned.length, 2);
+    await reader.consumer.close();
+    expect(calls).toEqual([["MEMBERSHIP_LOST", 0], [undefined, 2]]);
+  });
+
+  scenario("during onPartitionsRevoked does not pass it a partition twice", async (t) => {
+    const revoked: number[] = [];
+    const reader = await t.start({
+      ...group,
+      maxPollIntervalMs: 5_000,
+      onPartitionsRevoked: (partitions) =>
+        revoked.push(...partitions.map(({ partition }) => partition)) && t.sleep(8_000),
+    });
+    await t.untilEqual(() => reader.owned.length, 2);
+    await t.start(group);
+    await t.until(() => reader.events("lost").length > 0);
+    await t.sleep(4_000);
+    expect(revoked.sort()).toEqual([0, 1]);
+  });
+
+  scenario("does not forgive an error of onPartitionsLost", async (t) => {
+    const reader = await t.connect({ ...group, onPartitionsLost: failIfLost(t, []) });
+    const reading = reader.read();
+    await t.untilEqual(() => reader.owned.length, 2);
+    await expel(t, reader, group);
+    await expect(reading).rejects.toMatchObject({ reason: "MEMBERSHIP_LOST" });
+  });
+});
+
+describe("a listener that hangs", () => {
+  scenario("shows in oldestRecordAgeMs, also after the consumer has left its group", async (t) => {
+    const options = { ...KIP_848, maxPollIntervalMs: 20_000, onPartitionsAssigned: hang };
+    const reader = await t.start(options);
+    await t.sleep(60_000);
+    expect(reader.events("lost")).toHaveLength(1);
+    expect(reader.consumer.status().oldestRecordAgeMs).toBeGreaterThan(55_000);
+  });
 });
 
 describeGroups("a revocation", (group) => {

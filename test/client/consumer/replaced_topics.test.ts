@@ -50,7 +50,7 @@ describe("a topic that is deleted and created again", () => {
       if (reader.records.length !== 3) return;
       replaceTopic(t, 5);
       await t.sleep(3_000);
-      if (!record.signal.aborted) reader.consumer.seek(record, record.offset);
+      if (!record.signal.aborted) reader.consumer.seek(P0, record.offset);
     });
     await t.sleep(5_000);
     expect(reader.offsets()).toEqual([...range(0, 3), ...range(0, 5)]);

@@ -1,5 +1,5 @@
 import { describe, expect } from "vitest";
-import { type ConsumerOptions, type ConsumerRecord, ErrorCode } from "kafka-wire";
+import { type Consumer, type ConsumerOptions, type ConsumerRecord, ErrorCode } from "kafka-wire";
 import { type Deployment, ONE_PARTITION, P0, scenario, TWO_TOPICS } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { EAGER, obscureOutcome } from "./fixtures.ts";
@@ -74,18 +74,6 @@ describe("the input of a transaction that commits", () => {
     expect(t.cluster.offsets.get("g", "orders", 0)).toMatchObject({ offset: 2n, leaderEpoch: 1 });
   }, ONE_PARTITION);
 
-  for (const offset of [0, 1]) {
-    scenario(`does not undo a seek to ${offset} that was made during EndTxn`, async (t) => {
-      t.append(4);
-      const { consumer, producer, next, commit, readRest } = await connect(t);
-      t.networks.get(producer)!.onRequest = ({ apiName }) => {
-        if (apiName === "EndTxn") consumer.seek(P0, BigInt(offset));
-      };
-      await commit(await next());
-      expect(await readRest()).toEqual([range(offset, 4)]);
-    }, ONE_PARTITION);
-  }
-
   scenario("does not count the records that a new leader has in its place", async (t) => {
     t.append(2);
     const { next, commit, truncateDuringCommit } = await connect(t);
@@ -140,11 +128,13 @@ describe("the input of a transaction that aborts", () => {
     expect(t.committed()).toBe(0);
   }, ONE_PARTITION);
 
-  scenario("does not finish an earlier part of the batch in progress", async (t) => {
+  scenario("does not undo a seek that has gone further back", async (t) => {
     t.append(6);
-    const { consumer, next, commit, abort, readRest } = await connect(t);
+    const { consumer, next, commit, readRest } = await connect(t);
     await commit(await next());
-    await abort([await next()], () => consumer.seek(P0, 1n));
+    const input = await next();
+    consumer.seek(P0, 1n);
+    await expect(commit(input)).rejects.toMatchObject({ reason: "STALE_RECORD" });
     expect(await readRest()).toEqual([range(1, 6)]);
   }, ONE_PARTITION);
 
@@ -299,5 +289,81 @@ describe("the input of a transaction with an unknown outcome", () => {
       truncateDuringCommit(1n, 2),
     ]);
     expect(await readRest()).toEqual([[1, 2]]);
+  }, ONE_PARTITION);
+});
+
+describe("a commit beside a transaction", () => {
+  const commits = {
+    "commit()": (consumer: Consumer) => consumer.commit(),
+    "commit(record)": (consumer: Consumer, earlier: ConsumerRecord[]) => consumer.commit(earlier),
+  };
+  for (const [name, commitEarlier] of Object.entries(commits)) {
+    for (const api of ["TxnOffsetCommit", "EndTxn"]) {
+      scenario(`does not undo it if ${name} is called during ${api}`, async (t) => {
+        t.append(4);
+        const { consumer, next, commit, producer } = await connect(t);
+        const earlier = await next();
+        const network = t.networks.get(producer)!;
+        network.held.add(api);
+        const transaction = commit(await next());
+        await t.until(() => network.listRequests(api).length > 0);
+        const committing = commitEarlier(consumer, earlier);
+        await t.sleep(1_000);
+        network.release();
+        await Promise.all([transaction, committing]);
+        expect(t.committed()).toBe(4);
+      }, ONE_PARTITION);
+    }
+
+    scenario(`is awaited by it if ${name} is in flight`, async (t) => {
+      t.append(4);
+      const { reader, consumer, next, commit } = await connect(t);
+      const [earlier, input] = [await next(), await next()];
+      reader.network.held.add("OffsetCommit");
+      const committing = commitEarlier(consumer, earlier);
+      await t.until(() => t.count("OffsetCommit") > 0);
+      const transaction = commit(input);
+      await t.sleep(1_000);
+      expect(t.count("TxnOffsetCommit")).toBe(0);
+      reader.network.release();
+      await Promise.all([transaction, committing]);
+      expect(t.committed()).toBe(4);
+    }, ONE_PARTITION);
+  }
+
+  scenario("has the other partitions, and can be awaited in the callback", async (t) => {
+    t.append(4);
+    const { consumer, next, producer } = await connect(t);
+    const [earlier, input] = [await next(), await next()];
+    await producer.transaction(async () => {
+      await consumer.commit();
+      expect([t.committed(0), t.committed(1)]).toEqual([undefined, 0]);
+      await consumer.commit(earlier);
+      expect(t.committed()).toBe(2);
+    }, { input });
+    expect(t.committed()).toBe(4);
+  });
+
+  scenario("of a record is sent once the transaction has aborted", async (t) => {
+    t.append(4);
+    const { consumer, next, commit } = await connect(t);
+    const [earlier, input] = [await next(), await next()];
+    t.cluster.injectFault({ kind: "slow", api: "TxnOffsetCommit", delayMs: 2_000 });
+    t.fail("EndTxn", ErrorCode.TRANSACTION_ABORTABLE);
+    const transaction = expect(commit(input)).rejects.toMatchObject({ sent: "no" });
+    await t.sleep(1_000);
+    await Promise.all([consumer.commit(earlier), transaction]);
+    expect(t.committed()).toBe(2);
+  }, ONE_PARTITION);
+
+  scenario("of a record waits while the transaction's outcome is unknown", async (t) => {
+    t.append(4);
+    const { consumer, next, commit } = await connect(t, { defaultApiTimeoutMs: 5_000 });
+    const [earlier, input] = [await next(), await next()];
+    obscureOutcome(t, true);
+    t.fail("OffsetFetch", ErrorCode.UNSTABLE_OFFSET_COMMIT, { times: Infinity });
+    await expect(commit(input)).rejects.toMatchObject({ sent: "maybe" });
+    await expect(consumer.commit(earlier)).rejects.toMatchObject({ reason: "CALL_TIMEOUT" });
+    expect(t.committed()).toBe(4);
   }, ONE_PARTITION);
 });

@@ -128,17 +128,20 @@ for (const transactionVersion of [1, 2] as const) {
         withTransactions({}, async (t) => {
           const { consumer, read } = await openInput(t, 2);
           const input = [await read(), await read()];
-          const seek = () => consumer.seek({ topic: "input", partition: input[1]!.partition }, 0n);
-          if (moment === "start") seek();
-          t.network.onRequest = ({ apiName }) => apiName === moment && seek();
+          // A consumer that closes at once loses its partitions. A seek would throw in a transaction.
+          const lose = () => void consumer.close({ timeoutMs: 0 }).catch(() => {});
+          if (moment === "start") {
+            consumer.seek({ topic: "input", partition: input[1]!.partition }, 0n);
+          }
+          t.network.onRequest = ({ apiName }) => apiName === moment && lose();
           let hasRun = false;
           const outcome = await transact(t, (it) => {
             hasRun = true;
-            if (moment === "callback") seek();
+            if (moment === "callback") lose();
             return write(it, "x");
           }, { input });
           expect([outcome, await t.readLog(), listCommitted(t)])
-            .toEqual(["STALE_RECORD no", "", []]);
+            .toEqual([moment === "start" ? "STALE_RECORD no" : "NOT_ASSIGNED no", "", []]);
           expect([hasRun, t.listRequests("TxnOffsetCommit").length])
             .toEqual([moment !== "start", moment === "TxnOffsetCommit" ? 1 : 0]);
         }));

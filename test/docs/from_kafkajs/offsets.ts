@@ -279,7 +279,9 @@ export const OFFSETS: Comparison[] = [
       side.start(consumer.forEachBatch((records) => {
         for (const record of records) {
           side.note(record);
-          if (side.delivered[0]!.length === 2) consumer.seek(record, 0n);
+          if (side.delivered[0]!.length === 2) {
+            consumer.seek({ topic: side.topic, partition: 0 }, 0n);
+          }
         }
       }, { maxRecords: 4, maxWaitMs: 60_000 }));
       await eventually(() => expect(side.delivered[0]).toHaveLength(8));

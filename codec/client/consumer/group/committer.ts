@@ -210,7 +210,8 @@ export class Committer {
   async waitForPending(partition: AssignedPartition, deadlineMs: number): Promise<void> {
     const pending = [...this.#pending];
     const isDone = () => !pending.some((commit) => this.#pending.has(commit));
-    if (await this.#context.tasks.waitUntil(isDone, deadlineMs)) return;
+    // If the consumer closes, the transaction learns that it has lost the partition.
+    if (await this.#context.tasks.waitUntil(isDone, deadlineMs).catch(() => true)) return;
     throw createTimeoutError(partition, "an earlier commit");
   }
 
