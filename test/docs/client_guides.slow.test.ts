@@ -240,6 +240,21 @@ describeGuide("docs/guide/consuming.md", {
     expect([section.lines, section.getCommitted()]).toEqual([["Error: Try later"], 4n]);
   },
 
+  async "Seek to another offset"(section) {
+    const values = Array.from({ length: 44 }, (_, i) => i);
+    section.kafka.appendRecords("orders", values.map((i) => ({ partition: 0, value: `${i}` })));
+    const consumer = await section.connectConsumer();
+    await eventually(() => expect(consumer.assignment()).toHaveLength(2));
+    await section.run({ consumer });
+    const bill = createSpy();
+    const running = section.run({ consumer, bill });
+    await eventually(() => expect(bill.calls).toEqual([42, 43]));
+    section.process.emit("SIGUSR2");
+    await eventually(() => expect(bill.calls).toEqual([42, 43, ...values]));
+    await Promise.all([consumer.close(), running]);
+    expect(section.getCommitted()).toBe(44n);
+  },
+
   async "Handle rebalances"(section) {
     section.kafka.appendRecords("orders", ["paid"]);
     // The first request gets no response, so the consumer exceeds maxPollIntervalMs.
