@@ -1,6 +1,14 @@
+import { ApiKey } from "../../protocol/catalog/constants.ts";
 import type { RequestFailureReason } from "../connection/effects.ts";
 import type { CallCommand, ClusterInput, CoordinatorRoute, Route } from "./inputs.ts";
 import type { NodeConnection } from "./node_connection.ts";
+
+const BLOCKING_APIS: readonly number[] = [
+  ApiKey.Fetch,
+  ApiKey.ShareFetch,
+  ApiKey.JoinGroup,
+  ApiKey.SyncGroup,
+];
 
 /** A FindCoordinator request that the cluster makes for the calls that are routed to a coordinator. */
 export interface LookupCommand extends Omit<CallCommand, "type" | "message"> {
@@ -70,6 +78,11 @@ export class Call<Kind extends Command = Command> {
   /** For the cluster's own call, the coordinator to find. */
   get lookup(): CoordinatorRoute | undefined {
     return this.command.type === "lookup" ? this.command.coordinator : undefined;
+  }
+
+  /** Whether a broker may hold the request until records arrive, or until other members are ready. */
+  get isBlocking(): boolean {
+    return this.command.type === "call" && BLOCKING_APIS.includes(this.command.api.key);
   }
 
   hasRequest(): this is RequestCall {

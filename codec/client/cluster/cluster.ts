@@ -500,11 +500,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   }
 
   #checkForOutage(): void {
-    const isUp = (connection: NodeConnection | undefined) =>
-      connection?.state === "ready" || connection?.isConnecting;
+    const isUp = ({ state, isConnecting }: NodeConnection) => state === "ready" || isConnecting;
     const isOutage = this.#cache.knownNodes.every(({ id }) =>
-      this.#health.isDown(id) && !isUp(this.#pool.find(id)) &&
-      !isUp(this.#pool.find(id, "coordinator"))
+      this.#health.isDown(id) && !this.#pool.list(id).some(isUp)
     );
     if (!isOutage || this.#hasReportedOutage) return;
     this.#hasReportedOutage = true;

@@ -17,6 +17,12 @@ type Slot = { readonly id: string; readonly count: number };
 
 /** An odd number near 2³² divided by the golden ratio, to spread the seeds of connections. */
 const SEED_STEP = 0x9e3779b1;
+/**
+ * A spare connection closes after this long without traffic. That outlasts the pauses between the
+ * heartbeats of a rebalance. With minutes, the next rebalance could find that a firewall has dropped
+ * the connection.
+ */
+const SPARE_MAX_IDLE_MS = 30_000;
 
 /** Creates the connections of a cluster on demand, and retires them when their node moves. */
 export class ConnectionPool {
@@ -25,7 +31,11 @@ export class ConnectionPool {
   readonly #health: NodeHealth;
   /** All connections by ID, including retired ones whose `closed` event has not been polled. */
   readonly #connections = new Map<string, NodeConnection>();
-  readonly #slots = { main: new Map<number, Slot>(), coordinator: new Map<number, Slot>() };
+  readonly #slots: Record<ConnectionKind, Map<number, Slot>> = {
+    main: new Map(),
+    coordinator: new Map(),
+    spare: new Map(),
+  };
   /** The connection of each input whose effects the cluster has yet to read. */
   readonly #unread: NodeConnection[] = [];
   #deadlineMs = Infinity;
@@ -104,6 +114,11 @@ export class ConnectionPool {
     return connection?.isRetired ? undefined : connection;
   }
 
+  /** Returns the connections of all kinds that are in use for a node. */
+  list(nodeId: number): NodeConnection[] {
+    return Object.keys(this.#slots).flatMap((it) => this.find(nodeId, it as ConnectionKind) ?? []);
+  }
+
   /** Returns the connection that is in use for a node, or a new idle one. */
   findOrCreate(node: Node, kind: ConnectionKind = "main"): NodeConnection {
     const existing = this.find(node.id, kind);
@@ -134,6 +149,7 @@ export class ConnectionPool {
     return new Connection({
       ...settings,
       ...node.toClusterNode(),
+      ...kind === "spare" && { connectionsMaxIdleMs: SPARE_MAX_IDLE_MS },
       nodeId: isBootstrap ? null : node.id,
       purpose,
       seed: settings.seed + Math.imul(++this.#createdCount, SEED_STEP) | 0,
@@ -175,9 +191,7 @@ export class ConnectionPool {
 
   /** Updates the connections after a metadata update. The caller must reroute the waiting calls. */
   applyNodeChanges({ moved, removed }: NodeChanges): void {
-    const obsolete = removed.flatMap((id) => [this.find(id), this.find(id, "coordinator")])
-      .filter((connection) => connection !== undefined);
-    for (const connection of obsolete) this.retire(connection);
+    for (const connection of removed.flatMap((id) => this.list(id))) this.retire(connection);
     for (const connection of this.#connections.values()) {
       const node = this.#cache.findNode(connection.nodeId);
       if (!node) continue;

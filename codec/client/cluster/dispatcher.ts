@@ -145,8 +145,14 @@ export class Dispatcher extends ClusterParts {
   /** Sends the calls that can be sent, and opens the connections that the others need. */
   sendCalls(): void {
     const holdUntilMs = this.#holdUntilMs;
-    if (this.engine.nowMs < holdUntilMs) this.engine.wakeBy("retry", holdUntilMs);
-    else this.#sendWaitingCalls();
+    if (holdUntilMs <= this.engine.nowMs) this.#sendWaitingCalls();
+    else if (holdUntilMs < Infinity) {
+      this.engine.wakeBy("retry", holdUntilMs);
+      // The refresh may be waiting for a Fetch to end, and only competes for main connections.
+      this.queue.forEachBacklog((connection, backlog) => {
+        if (connection.kind !== "main") this.#sendBacklog(connection, backlog);
+      });
+    }
     let nextCheckMs = Infinity;
     this.queue.backlogs.forEach(({ wait }) => {
       if (wait) nextCheckMs = Math.min(nextCheckMs, wait.nextCheckMs);
@@ -160,7 +166,8 @@ export class Dispatcher extends ClusterParts {
       for (const call of calls) {
         const selected = this.selector.select(listGroupNodes(route, this.cache));
         if (typeof selected === "string") return;
-        this.#send(call, selected);
+        if (call.lookup && this.queue.isBlocked(selected)) this.#sendOnSpare(call, selected);
+        else this.#send(call, selected);
       }
     });
     if (this.pool.keptBootstrap) this.#sendToBootstrap();
@@ -184,8 +191,12 @@ export class Dispatcher extends ClusterParts {
     for (let size = Infinity; backlog.calls.size < size;) {
       size = backlog.calls.size;
       for (const call of backlog.calls) {
-        if (!connection.prepareToSend()) break;
-        if (!this.queue.wouldOvertake(call)) this.#send(call, connection);
+        if (
+          connection.kind === "coordinator" && !call.isBlocking && this.queue.isBlocked(connection)
+        ) {
+          this.#sendOnSpare(call, connection);
+        } else if (!connection.prepareToSend()) break;
+        else if (!this.queue.wouldOvertake(call)) this.#send(call, connection);
       }
     }
     if (connection.state === "ready" || backlog.calls.size === 0) {
@@ -198,6 +209,13 @@ export class Dispatcher extends ClusterParts {
       else this.pool.connect(connection);
     }
     this.#startWait(connection, backlog);
+  }
+
+  /** Moves a call from a blocked connection to the spare connection of the same node. */
+  #sendOnSpare(call: Call, blocked: NodeConnection): void {
+    const spare = this.pool.findOrCreate(this.cache.findNode(blocked.nodeId)!, "spare");
+    call.nodeId = spare.nodeId;
+    this.#sendBacklog(spare, this.queue.awaitConnection(call, spare));
   }
 
   #send(call: Call, connection: NodeConnection): void {
@@ -315,12 +333,17 @@ export class Dispatcher extends ClusterParts {
     }
   }
 
-  /** After a retriable connection failure, waits for new metadata in case the role has moved. */
+  /**
+   * After a retriable connection failure, finds out whether the roles of the waiting calls have
+   * moved. A coordinator is found without new metadata, which could wait behind a Fetch.
+   */
   handleRetriableFailure(connection: NodeConnection): void {
     this.cache.invalidateCoordinatorsAt(connection.nodeId);
     for (const call of this.queue.backlogs.get(connection)?.calls ?? []) {
-      if (!isRoleRoute(call.route)) continue;
-      call.minRefreshCount = this.schedule.nextEndedCount;
+      if (connection.kind === "main") {
+        if (!isRoleRoute(call.route)) continue;
+        call.minRefreshCount = this.schedule.nextEndedCount;
+      }
       this.queue.reroute(call);
     }
   }

@@ -28,8 +28,11 @@ export type ClusterConnectionEvent =
     | Extract<ConnectionEvent, { readonly type: "disconnected" }> & {
       /** The node that the connection was for, or `null` for a bootstrap server. */
       readonly nodeId: number | null;
-      /** Requests to a coordinator have their own connection, so that a Fetch cannot delay them. */
-      readonly kind: "main" | "coordinator";
+      /**
+       * Requests to a coordinator have their own connection, so that a Fetch cannot delay them. A
+       * spare connection takes them during a rebalance, and finds a coordinator during a Fetch.
+       */
+      readonly kind: "main" | "coordinator" | "spare";
     }
   );
 

@@ -14,10 +14,12 @@ import type { Node } from "./node.ts";
 import type { ClusterNode } from "./view.ts";
 
 /**
- * A broker has up to two connections. As in the Java client, coordinator requests have their own,
- * so that a heartbeat never waits behind a long-polling Fetch.
+ * A broker handles the requests of a connection one at a time, and a heartbeat must not wait behind
+ * one that it holds. So, as in the Java client, coordinator requests have a connection without
+ * Fetch requests. While a JoinGroup or SyncGroup blocks that connection, they use the spare one. So
+ * does a FindCoordinator that would wait behind a Fetch.
  */
-export type ConnectionKind = "main" | "coordinator";
+export type ConnectionKind = "main" | "coordinator" | "spare";
 
 /** One connection of a cluster. */
 export class NodeConnection {

@@ -90,6 +90,14 @@ export class RequestQueue {
     return false;
   }
 
+  /** Returns whether a request on this connection could wait behind one that the broker holds. */
+  isBlocked(connection: NodeConnection): boolean {
+    for (const call of this.#requests.values()) {
+      if (call.connection === connection && call.isBlocking) return true;
+    }
+    return false;
+  }
+
   /** Returns whether an ordered call to this node has yet to be sent. */
   hasUnsentCalls(nodeId: number): boolean {
     for (const call of this.#ordered.get(nodeId) ?? []) if (!this.isInFlight(call)) return true;

@@ -34,7 +34,7 @@ export class RejectedLogins {
       ? this.#nodes.size > 0 && phase !== "ready"
       : this.#nodes.has(nodeId) && (reason === "TLS_IDENTITY" || reason === "SASL_UNSUPPORTED");
     if (!hasWorked) return true;
-    // A node can have two connections, whose attempts count as one.
+    // A node can have several connections, whose attempts count as one.
     if (nowMs < this.getRetryAtMs(nodeId)) return false;
     const count = this.#nodes.get(nodeId)?.count ?? 0;
     if (count === DELAYS_MS.length) return true;

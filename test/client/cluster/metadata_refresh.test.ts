@@ -131,12 +131,23 @@ describe("Cluster refreshes its metadata", () => {
   });
 
   it("before it sends calls, but delays them by at most requestTimeoutMs", () => {
-    const h = startCluster({ metadataRecoveryStrategy: "none", requestTimeoutMs: 3_000 }, [1]);
+    const options = { requestTimeoutMs: 3_000, connectTimeoutMs: null };
+    const h = startCluster({ ...options, maxInFlightRequestsPerConnection: 1 }, [1, 2]);
+    h.connect(1, 2).patchCoordinator(() => ({ nodeId: 2 })).setMode("blackHole", 2);
+    h.call(COORDINATOR, { timeoutMs: 100 });
+    // Node 1 is busy, and node 2 seems frozen, so neither gets the Metadata request.
+    h.run(200).hold("ListGroups", 1).call({ node: 1 }, { timeoutMs: 60_000 });
+    h.requestRefresh();
+    expectAbout(h.measure(() => h.servedBy(h.call({ node: 2 }))), 3_000);
+  });
+
+  it("without delaying the calls to a coordinator", () => {
+    const h = startCluster({ metadataRecoveryStrategy: "none" }, [1]);
     h.servedBy(h.call(COORDINATOR));
     // The coordinator connection stays ready, but metadata needs the main one.
     h.setMode("blackHole", 1).run(1_000).handle({ type: "peerClosed", ...h.socketId("n:1/main") });
     h.run(60).requestRefresh();
-    expectAbout(h.measure(() => h.servedBy(h.call(COORDINATOR))), 3_000);
+    expectAbout(h.measure(() => h.servedBy(h.call(COORDINATOR))), 0);
   });
 });
 

@@ -152,6 +152,6 @@ describe("a consumer on a narrow link", () => {
     t.link = NARROW;
     for (const bytes of [1_000_000, 100_000, 1_000_000, 1_000_000]) t.append(1, 0, { bytes });
     const reader = await readBacklog(t, [4]);
-    expect(reader.events("disconnected")).toHaveLength(1);
+    expect(reader.events("disconnected").filter(({ level }) => level !== "debug")).toHaveLength(1);
   }, ONE_BROKER);
 });

@@ -416,8 +416,7 @@ export function chooseMember(
     ...isStatic && { groupInstanceId: world.createId("instance") },
     ...protocol === "consumer" ? { groupProtocol: protocol } : {
       partitionAssignmentStrategy: [protocol],
-      // During a JoinGroup, a heartbeat can wait behind a long poll, and a short session would expire.
-      sessionTimeoutMs: world.random.one([world.isUndisturbed ? 12_000 : 6_000, 12_000]),
+      sessionTimeoutMs: world.random.one([6_000, 12_000]),
     },
   };
 }

@@ -6,7 +6,6 @@ import { JoinGroup, type JoinGroupResponse } from "../../../protocol/messages/jo
 import { LeaveGroup } from "../../../protocol/messages/leave-group.ts";
 import { SyncGroup } from "../../../protocol/messages/sync-group.ts";
 import { quote } from "../../../protocol/wire/escape.ts";
-import type { Route } from "../../cluster/inputs.ts";
 import { formatPartition } from "../../cluster/partitions.ts";
 import { aTopicName } from "../../cluster/validate_input.ts";
 import { SOFTWARE } from "../../connection/version_negotiator.ts";
@@ -128,25 +127,17 @@ export class ClassicMembership extends Membership {
     this.parts.context.tasks.notify();
   }
 
-  /** A pending JoinGroup blocks the coordinator's connection, so other requests use the main one. */
-  override async findRoute(timeoutMs: number): Promise<Route> {
-    if (!this.isJoining) return this.coordinator;
-    const { nodeId } = await this.parts.context.client.ready(this.coordinator, { timeoutMs });
-    return { node: nodeId };
-  }
-
   protected override handleLoss(): void {
     this.setIdentity(undefined);
     this.#needsJoin = true;
   }
 
   protected override async sendHeartbeat(timeoutMs: number): Promise<boolean> {
-    const { identity } = this;
+    const { identity, coordinator } = this;
     if (!identity) return false;
     const { generationIdOrMemberEpoch: generationId, ...member } = identity;
-    const route = await this.findRoute(timeoutMs);
     const request = { ...member, generationId };
-    const { errorCode } = await this.parts.context.call(Heartbeat, request, route, timeoutMs);
+    const { errorCode } = await this.parts.context.call(Heartbeat, request, coordinator, timeoutMs);
     if (identity !== this.identity) return false;
     switch (errorCode) {
       case ErrorCode.NONE:
@@ -179,8 +170,7 @@ export class ClassicMembership extends Membership {
     }
     if (this.#memberId === "") return;
     const request = { groupId: this.groupId, memberId: this.#memberId };
-    const route = await this.findRoute(timeoutMs);
-    throwOnError(await context.call(LeaveGroup, request, route, timeoutMs));
+    throwOnError(await context.call(LeaveGroup, request, this.coordinator, timeoutMs));
   }
 
   async #joinWhenNeeded(): Promise<never> {
@@ -223,17 +213,15 @@ export class ClassicMembership extends Membership {
    */
   async #probeDuring(joining: Promise<void>): Promise<void> {
     const { context } = this.parts;
-    const { tasks, clock, settings } = context;
-    const probe = async () => {
-      // The probe may have to wait behind a Fetch on the broker's main connection.
-      this.startWait(clock.nowMs() + settings.fetchMaxWaitMs);
-      await context.call(ApiVersions, SOFTWARE, await this.findRoute(settings.requestTimeoutMs));
-      this.endWait();
-    };
+    const { tasks, clock } = context;
     // The coordinator may never be found, so the wait starts with the join.
-    this.startWait(clock.nowMs() + settings.fetchMaxWaitMs);
+    this.startWait(clock.nowMs());
     while (!await tasks.waitFor(joining, clock.nowMs() + PROBE_INTERVAL_MS)) {
-      await probe().catch(() => {});
+      this.startWait(clock.nowMs());
+      await context.call(ApiVersions, SOFTWARE, this.coordinator).then(
+        () => this.endWait(),
+        () => {},
+      );
     }
   }
 

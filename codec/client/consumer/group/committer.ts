@@ -1,7 +1,6 @@
 import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { OffsetCommit } from "../../../protocol/messages/offset-commit.ts";
 import { OffsetFetch } from "../../../protocol/messages/offset-fetch.ts";
-import type { Route } from "../../cluster/inputs.ts";
 import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
 import { indexPartitions, nestByTopic, toCommitTopics } from "../../context/topics.ts";
 import type { MemberIdentity, PartitionOffset } from "../../context/transaction_input.ts";
@@ -311,9 +310,8 @@ export class Committer {
         await this.#membership.commitAsMember(async (member, timeoutMs) => {
           try {
             await this.confirmTopics([...this.#selectOffsets().values()].flat());
-            const route = await this.#membership.findRoute(timeoutMs);
             attempted = this.#selectOffsets();
-            await this.#send(attempted, member, route, timeoutMs);
+            await this.#send(attempted, member, timeoutMs);
           } catch (error) {
             this.#lastError = toClientError(error);
             throw this.#lastError;
@@ -367,7 +365,6 @@ export class Committer {
   async #send(
     commits: ReadonlyMap<Commit, readonly PartitionCommit[]>,
     member: MemberIdentity,
-    route: Route,
     timeoutMs: number,
   ): Promise<void> {
     const merged = new Map<string, PartitionCommit>();
@@ -382,6 +379,7 @@ export class Committer {
     });
     const errors = await this.#metadata.commit([...merged.values()], async (offsets) => {
       const request = { ...member, topics: toCommitTopics(offsets) };
+      const route = this.#membership.coordinator;
       const response = await this.#context.call(OffsetCommit, request, route, timeoutMs);
       return new Map(
         findFailures(response)
@@ -462,7 +460,7 @@ export class Committer {
     const context = this.#context;
     if (partitions.length === 0) return;
     const lookups = partitions.map(({ lookup }) => lookup);
-    const route = await this.#membership.findRoute(timeoutMs);
+    const route = this.#membership.coordinator;
     const { versions } = await context.client.ready(route, { timeoutMs });
     const request = {
       groupId: this.#groupId,

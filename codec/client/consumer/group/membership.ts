@@ -140,11 +140,6 @@ export abstract class Membership implements CommitAuthority {
     this.parts.rebalancer.lose(new ClientError(problem, details));
   }
 
-  /** Returns the route for a request to the coordinator. */
-  findRoute(_timeoutMs: number): Route | Promise<Route> {
-    return this.coordinator;
-  }
-
   async commitAsMember(
     commit: (member: MemberIdentity, timeoutMs: number) => Promise<unknown>,
     deadlineMs: number,
