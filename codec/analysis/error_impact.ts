@@ -126,7 +126,11 @@ const RETRIABLE: readonly Entry[] = [
     ["INVALID_RECORD_STATE"],
     "Acknowledge records before group.share.record.lock.duration.ms has passed.",
   ],
-  [["UNRELEASED_INSTANCE_ID"], "Give each consumer its own group.instance.id."],
+  [
+    ["UNRELEASED_INSTANCE_ID"],
+    "After a crash, this lasts until the old member's session has expired. Otherwise, give each " +
+    "consumer its own group.instance.id.",
+  ],
   [["DUPLICATE_BROKER_REGISTRATION"], "Check whether two brokers have the same node.id."],
   [
     ["REBOOTSTRAP_REQUIRED"],

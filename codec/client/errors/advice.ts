@@ -92,7 +92,8 @@ const BY_ERROR_CODE: { readonly [code: number]: string } = /* @__PURE__ */ (() =
   [ErrorCode.INCONSISTENT_GROUP_PROTOCOL]: ADVICE.shareAssignor,
   [ErrorCode.INVALID_SESSION_TIMEOUT]: ADVICE.sessionTimeout,
   [ErrorCode.FENCED_INSTANCE_ID]: ADVICE.changeInstanceId,
-  [ErrorCode.UNRELEASED_INSTANCE_ID]: ADVICE.changeInstanceId,
+  [ErrorCode.UNRELEASED_INSTANCE_ID]:
+    "A member with the same instance ID has not left the group. If it has crashed, the ID is free when its session expires, by default after 45 s. If it is still running, give each consumer its own ID.",
 }))();
 
 /** These reasons are only the consequence of another failure, whose advice is more useful. */

@@ -508,7 +508,17 @@ describe("a KIP-848 member", () => {
     t.fail(HEARTBEAT, ErrorCode.UNKNOWN_MEMBER_ID);
     t.fail(HEARTBEAT, errorCode, { times: Infinity });
     expect(Math.round(await t.measure(failing) / 45_000)).toBe(3);
-    expect((await failing).message).toMatch(/UNRELEASED_INSTANCE_ID.*same groupInstanceId/);
+    expect((await failing).message).toMatch(/UNRELEASED_INSTANCE_ID.*its own ID/);
+  });
+
+  scenario("that is static says that it waits for its old session after a crash", async (t) => {
+    const options = { ...KIP_848, groupInstanceId: "a" };
+    const crashed = await t.start(options);
+    await t.untilEqual(() => crashed.owned.length, 2);
+    crashed.isolate();
+    const restarted = await t.start(options);
+    await t.untilEqual(() => restarted.owned.length, 2, 60_000);
+    expect(restarted.events("stalled")[0]!.message).toMatch(/has crashed.*its session expires/);
   });
 });
 
