@@ -2,7 +2,7 @@
 
 import { formatBase64 } from "../../protocol/wire/base64.ts";
 
-/** Keeps a byte order mark, as a Node.js `Buffer` does. */
+/** Keeps a byte order mark, as a Node.js `Buffer` and Java's `StringDeserializer` do. */
 const decoder = /* @__PURE__ */ new TextDecoder("utf-8", { ignoreBOM: true });
 
 /**

@@ -129,5 +129,5 @@ function toBytes(data: string | Uint8Array | null = null): Uint8Array | null {
 }
 
 function toText(bytes: Uint8Array | null): string | null {
-  return bytes && new TextDecoder().decode(bytes);
+  return bytes && new TextDecoder("utf-8", { ignoreBOM: true }).decode(bytes);
 }

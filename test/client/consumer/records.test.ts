@@ -51,6 +51,21 @@ describe("the bytes of a consumed record", () => {
     expect(`${key} ${value} ${headers[0]!.value}`).toBe("42 paid 1");
   });
 
+  scenario("keep a byte order mark in every form of text, which json() skips", async (t) => {
+    const text = "\ufeff[1]";
+    t.cluster.appendRecords("orders", [{ value: text, headers: { h: text } }]);
+    const record = await readFirst(t);
+    expect([
+      record.text(),
+      `${record.value}`,
+      record.header("h"),
+      `${record.headers[0]!.value}`,
+      JSON.parse(JSON.stringify(record)).valuePreview,
+      (await t.cluster.readRecords("orders"))[0]!.value,
+    ]).toEqual(Array(6).fill(text));
+    expect(record.json()).toEqual([1]);
+  });
+
   scenario("take the arguments of Buffer's toString, or throw", async (t) => {
     t.cluster.appendRecords("orders", [{ key: "\ufeffa", value: "\nhi!" }]);
     const { key, value } = await readFirst(t);

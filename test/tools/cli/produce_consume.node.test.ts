@@ -155,6 +155,13 @@ describe("kafka-wire consume", () => {
       .toBe("\\u0007\t\\u001b\ufffd\nnull\tnull\n");
   });
 
+  it("shows a byte order mark on a terminal", async () => {
+    const { cluster, consume } = await setUp();
+    cluster.appendRecords("orders", ["\ufeffa"]);
+    const io = { isTerminal: { output: true, error: true } };
+    expect((await consume("--topic orders --until-end", io)).out).toBe("\\ufeffa\n");
+  });
+
   for (const protocol of ["classic", "consumer"]) {
     it(`commits exactly the --max-messages that it printed, in a ${protocol} group`, async () => {
       const { cluster, consume, getCommitted } = await setUp();

@@ -1,6 +1,7 @@
 // The short form in which a record appears in a log.
 
 import { isBytes } from "../../../protocol/wire/mod.ts";
+import { createUtf8Decoder } from "../../../protocol/wire/text.ts";
 import type { ConsumerRecord } from "../types.ts";
 
 const MAX_TEXT_BYTES = 200;
@@ -45,6 +46,6 @@ function previewBytes(bytes: Uint8Array | null): unknown {
 
 /** Returns `undefined` unless the bytes are printable UTF-8. A cut can be inside a character. */
 function decodeText(bytes: Uint8Array, isCut: boolean): string | undefined {
-  const text = new TextDecoder().decode(bytes, { stream: isCut });
+  const text = createUtf8Decoder(false).decode(bytes, { stream: isCut });
   return /(?![\t\n\r])[\p{Cc}\ufffd]/u.test(text) ? undefined : text;
 }

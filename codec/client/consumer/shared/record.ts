@@ -42,8 +42,6 @@ export interface Entry {
 /** Roughly what a decoded record or header takes. Compression can fit millions into one response. */
 const OBJECT_OVERHEAD = 200;
 
-const decoder = /* @__PURE__ */ new TextDecoder();
-
 export const TRANSFERRED: string = "The buffer of a record has been transferred, and records " +
   "share their buffers. Transfer a copy, such as record.value.slice().";
 
@@ -140,12 +138,13 @@ export class FetchedRecord implements ConsumerRecord {
   }
 
   text(): string {
-    return this.value ? decoder.decode(this.value) : "";
+    return this.value?.toString() ?? "";
   }
 
   json(): unknown {
     try {
-      return this.value && JSON.parse(this.text());
+      // A parser may ignore a byte order mark (RFC 8259), but `JSON.parse` rejects it.
+      return this.value && JSON.parse(this.text().replace(/^\ufeff/, ""));
     } catch {
       // The runtime's message quotes the value, which may be sensitive.
       const location = `${formatPartition(this)} at offset ${this.offset}`;
@@ -154,8 +153,7 @@ export class FetchedRecord implements ConsumerRecord {
   }
 
   header(key: string): string | undefined {
-    const value = this.headers.filter((header) => header.key === key).at(-1)?.value;
-    return value ? decoder.decode(value) : undefined;
+    return this.headers.filter((header) => header.key === key).at(-1)?.value?.toString();
   }
 
   toProducerRecord(

@@ -30,7 +30,7 @@ const MAX_WHOLE_BYTES = 1 << 20;
 const TEXT_PART = /[^]{1,16384}/gu;
 
 const strictUtf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
-const lenientUtf8 = new TextDecoder();
+const lenientUtf8 = new TextDecoder("utf-8", { ignoreBOM: true });
 /** Kafka's console consumer prints a missing key or value like this. */
 const NULL = new TextEncoder().encode("null");
 
