@@ -153,6 +153,22 @@ describe("forEach with several loops", () => {
   });
 });
 
+describe("members that each run briefly", () => {
+  scenario("begin at different partitions, which their seed decides", async (t) => {
+    for (const partition of range(0, 6)) t.append(50, partition);
+    const readFirst = async (seed: number) => {
+      const consumer = await t.connectConsumer({ ...EAGER, seed });
+      const { value } = await consumer[Symbol.asyncIterator]().next();
+      await consumer.close({ timeoutMs: 1_000 });
+      return value.partition;
+    };
+    const firsts = [];
+    for (const seed of [...range(1, 9), ...range(1, 9)]) firsts.push(await readFirst(seed));
+    expect(new Set(firsts).size).toBeGreaterThan(3);
+    expect(firsts.slice(8)).toEqual(firsts.slice(0, 8));
+  }, { brokers: 1, topics: [{ name: "orders", partitions: 6 }] });
+});
+
 describe("maxPollIntervalMs", () => {
   const options = { ...EAGER, maxPollIntervalMs: 2_000 };
 

@@ -14,6 +14,7 @@ import type { ConfigFollower } from "../../dynamic_config/follow_config.ts";
 import { ADVICE } from "../../errors/advice.ts";
 import { ClientError, hasErrorCode, isTransient } from "../../errors/client_error.ts";
 import { createResponseError, throwOnError } from "../../errors/response_errors.ts";
+import { listPartitions } from "../assignment.ts";
 import {
   assignPartitions,
   decodeMembers,
@@ -251,7 +252,7 @@ export class ClassicMembership extends Membership {
     if (term !== this.term) return;
     const { topics } = subscription;
     const { sessionTimeoutMs } = this.#config.values;
-    const claimed = [...assignment];
+    const claimed = listPartitions(assignment);
     const oldGeneration = this.identity?.generationIdOrMemberEpoch ?? -1;
     // A rebalance can take longer than this timeout. But a member that has an ID can repeat its
     // request without harm, and would otherwise wait for minutes if the response is never going to
@@ -297,7 +298,7 @@ export class ClassicMembership extends Membership {
     // The leader withholds a claimed partition from its next owner until the next rebalance, even if
     // this member has lost it in the meantime.
     const kept = new Set(target.map(formatPartition));
-    this.#needsJoin = isOutdated || claimed.some(({ key }) => !kept.has(key));
+    this.#needsJoin = isOutdated || claimed.some((it) => !kept.has(formatPartition(it)));
     this.isJoining = false;
     this.#joined = { topics, sessionTimeoutMs };
     this.setIdentity({ memberId, generation: generationId });

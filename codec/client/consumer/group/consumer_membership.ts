@@ -5,6 +5,7 @@ import { randomUuid } from "../../../protocol/uuids.ts";
 import { ADVICE } from "../../errors/advice.ts";
 import { ClientError } from "../../errors/client_error.ts";
 import { createResponseError, throwOnError } from "../../errors/response_errors.ts";
+import { listPartitions } from "../assignment.ts";
 import { flattenPartitions } from "./group_leader.ts";
 import { isIdentityError, Membership, type MembershipParts } from "./membership.ts";
 
@@ -155,7 +156,7 @@ export class ConsumerMembership extends Membership {
   #listClaims(): { topicId: string; partitions: number[] }[] {
     const claims = new Map(this.#target.map((it) => [it.topicId, new Set(it.partitions)]));
     const topicIds = new Map([...this.#topicNames].map(([topicId, name]) => [name, topicId]));
-    for (const { topic, partition } of this.parts.assignment) {
+    for (const { topic, partition } of listPartitions(this.parts.assignment)) {
       const topicId = topicIds.get(topic)!;
       claims.set(topicId, (claims.get(topicId) ?? new Set<number>()).add(partition));
     }

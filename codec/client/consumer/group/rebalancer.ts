@@ -162,7 +162,14 @@ export class Rebalancer {
 
   #add(partitions: readonly TopicPartition[]): Promise<void> {
     if (this.#controller.signal.aborted) this.#controller = createSharedController();
-    const added = partitions.map((partition) => this.#assignment.add(partition));
+    // Partitions are fetched and delivered in this order. If it always began with the same one,
+    // members that run only briefly would never reach the others.
+    const { settings, random } = this.#context;
+    const first = settings.groupId === undefined
+      ? 0
+      : Math.floor(random.draw() * partitions.length);
+    const added = [...partitions.slice(first), ...partitions.slice(0, first)]
+      .map((partition) => this.#assignment.add(partition));
     for (const partition of added) this.#unannounced.add(partition);
     this.#hooks.onAdded(added);
     return this.#announce();
