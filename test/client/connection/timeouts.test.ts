@@ -111,6 +111,13 @@ describe("Connection after repeated failures", () => {
       }
     });
   }
+  it("does not lengthen the connect timeout because a request has timed out", () => {
+    const conn = inFlight(1, { connectTimeoutMs: 1_000, connectTimeoutMaxMs: 4_000 });
+    expect(waitForFailure(conn)[0]).toBe("REQUEST_TIMEOUT");
+    const [reason, ms] = waitForFailure(dial(conn));
+    expect(reason).toBe("CONNECT_TIMEOUT");
+    expect(ms).toBeLessThanOrEqual(1_200);
+  });
   it("backs off for different times with different seeds", () => {
     const waits = Array.from(
       { length: 20 },
