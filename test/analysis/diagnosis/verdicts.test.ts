@@ -391,8 +391,8 @@ describeCases("a planned shutdown", {
   ],
 });
 
-/** A producer commits the member's offsets in a transaction every 5 s. */
-function transform(isCommitted: boolean): Stage {
+/** A producer commits the member's offsets in a transaction every 5 s. After 15 s, it ends as given. */
+function transform(isCommitted: boolean, errorCode = 0): Stage {
   return all(work({ commit: () => false }), (s) => {
     const link = s.resume(BROKER, "out");
     for (const time of every(5, 12, 5)) {
@@ -401,7 +401,7 @@ function transform(isCommitted: boolean): Stage {
       const committed = isCommitted || time <= 15;
       link.call(time + 0.3, "EndTxn", 3, { ...request, committed }, {
         throttleTimeMs: 0,
-        errorCode: 0,
+        errorCode: time <= 15 ? 0 : errorCode,
       });
     }
   });
@@ -415,6 +415,10 @@ describeCases("offsets in a transaction", {
     consumer.link.call(2, "EndTxn", 3, request, { throttleTimeMs: 0, errorCode: 0 });
     consumer.commit(3, 150, { txn: "t" }).link.endTransaction(4, "t");
   }],
+  "do not count if the coordinator rejects its commit": [
+    transform(true, ErrorCode.CONCURRENT_TRANSACTIONS),
+    "error stuck-consumer: Group g is stuck on orders-0 | On orders-0 it has committed offset 1,150,",
+  ],
   "do not count if it is aborted": [
     transform(false),
     "error stuck-consumer: Group g is stuck on orders-0 | On orders-0 it has committed offset 1,150,",
