@@ -42,6 +42,7 @@ import { aProtocolString, settingError } from "../machine/options.ts";
 import { Assignment, listPartitions } from "./assignment.ts";
 import { Delivery, type Turn } from "./delivery/delivery.ts";
 import { describeLimit } from "./delivery/limits.ts";
+import { SEEK_HAZARDS } from "./delivery/seek_hazards.ts";
 import { findOpenEntry } from "./delivery/unfinished_records.ts";
 import { Fetcher } from "./fetching/fetcher.ts";
 import { Positions } from "./fetching/positions.ts";
@@ -91,10 +92,6 @@ import { checkConsumerCaps } from "./version_caps.ts";
 
 const MEMBERSHIPS = { classic: ClassicMembership, consumer: ConsumerMembership };
 const DEFAULT_RETRY_DELAY_MS = 1_000;
-const OPEN_TRANSACTION = {
-  problem: "its records are the input of a transaction, which goes back to them if it aborts",
-  advice: "Seek after the transaction has ended.",
-};
 
 /**
  * Connects a consumer to a cluster. With a `groupId` it joins that group in the background, and
@@ -369,11 +366,9 @@ class ConsumerImpl {
       const problem = "it is not assigned to this consumer";
       throw new ClientError(problem, { reason: "NOT_ASSIGNED", advice, ...details });
     }
-    const hazard = assigned.commits.openInputs.size > 0
-      ? OPEN_TRANSACTION
-      : this.#delivery.findSeekHazard(assigned);
+    const hazard = this.#delivery.findSeekHazard(assigned);
     if (hazard) {
-      const { problem, advice } = hazard;
+      const [problem, advice] = SEEK_HAZARDS[hazard];
       throw new ClientError(problem, { reason: "UNSAFE_SEEK", advice, ...details });
     }
     assigned.seek(position);
@@ -392,8 +387,9 @@ class ConsumerImpl {
   assignment(): PartitionProgress[] {
     const { clock, settings } = this.#context;
     const announced = [...this.#assignment].filter((it) => this.#rebalancer.isAnnounced(it));
-    // Without a loop, or once their partition is released, unfinished records are delivered again.
-    const willRepeat = !this.#delivery.hasLoop || this.#rebalancer.isReleasing;
+    // Without a loop, the records in progress will come again. And `onPartitionsRevoked` may store
+    // the positions for a next owner.
+    const willRepeat = !this.#delivery.hasLoop || this.#rebalancer.isInRevokedListener;
     return listPartitions(announced).map((it) => {
       const assigned = this.#assignment.find(it)!;
       const { committed } = assigned.commits;
@@ -420,10 +416,13 @@ class ConsumerImpl {
     const { buffer, isSeeking } = partition;
     if (buffer ? !partition.needsCommit(partition.selectFinished()) : !isSeeking) return;
     const { topic, partition: index, key } = partition;
+    const [what, outcome] = partition.hasEverSought
+      ? ["position", "The next owner starts at the last committed offset."]
+      : ["finished records", "They will be delivered again."];
     const error = addContext(
-      `commit ${isSeeking ? "the seek" : "the finished records"} of ${key} before closing`,
+      `commit the ${what} of ${key} before closing`,
       committer.lastError ?? reason,
-      { topic, partition: index, outcome: isSeeking ? undefined : "They will be delivered again." },
+      { topic, partition: index, outcome },
     );
     this.#shutdown.addFailure(error);
   }

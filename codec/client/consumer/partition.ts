@@ -14,11 +14,7 @@ import { FetchBuffer } from "./fetching/fetch_buffer.ts";
 import { type EpochOffset, LeaderEpochs } from "./fetching/leader_epochs.ts";
 import { LogEnd } from "./fetching/log_end.ts";
 import { Replicas } from "./fetching/replicas.ts";
-import {
-  advancePastFinished,
-  type CommitState,
-  type PartitionCommit,
-} from "./group/commit_state.ts";
+import type { CommitState, PartitionCommit } from "./group/commit_state.ts";
 import { clipRanges } from "./group/finished_offsets.ts";
 import type { MemoryAccount } from "./shared/memory_budget.ts";
 import type { RecordOrigin } from "./shared/record.ts";
@@ -299,16 +295,16 @@ export class AssignedPartition implements TopicPartition {
   selectRequested(): PartitionCommit {
     const { commits: { target, inherited }, unfinished, finishedOffset } = this;
     if (finishedOffset !== undefined && unfinished.passedOffset < target) {
-      return advancePastFinished(this.#describeCommit(finishedOffset));
+      return this.#describeCommit(finishedOffset);
     }
     // The records from `target` on have to come again, so only those of former owners can be listed.
     const offset = min(target, unfinished.oldestOffset);
-    const finished = clipRanges(inherited, offset);
-    return advancePastFinished({ ...this.describeOffset(offset), finished });
+    return { ...this.describeOffset(offset), finished: clipRanges(inherited, offset) };
   }
 
-  /** Returns whether the next owner would repeat finished records, unless this commit succeeds. */
+  /** Returns whether the next owner would repeat finished records or miss a seek without this commit. */
   needsCommit(commit: PartitionCommit): boolean {
+    if (this.#hasEverSought && commit.offset !== this.commits.committed) return true;
     const { firstOffset } = this.unfinished;
     if (firstOffset === undefined) return false;
     const hasFinished = commit.offset > firstOffset || commit.finished.length > 0;
@@ -319,8 +315,11 @@ export class AssignedPartition implements TopicPartition {
   beginCommit(commit: PartitionCommit): () => void {
     const origin = this.#origin;
     this.#hasUsedOffset = true;
-    this.commits.handleSend(commit);
-    return () => this.commits.handleCommit(commit, origin === this.#origin);
+    this.commits.noteList(commit);
+    return () => {
+      // If the topic has been replaced meanwhile, the commit says nothing about the new one.
+      if (origin.signal === this.signal) this.commits.handleCommit(commit, origin === this.#origin);
+    };
   }
 
   #describeCommit(finishedOffset: bigint): PartitionCommit {
@@ -351,7 +350,7 @@ export class AssignedPartition implements TopicPartition {
     this.restart({ offset: target, leaderEpoch: -1 }, target);
     this.#isSought = true;
     // The epochs of the records that have been read still show whether a new leader has lost them.
-    if (target <= position) this.#epochs = epochs;
+    if (epochs.handleSeek(position, target)) this.#epochs = epochs;
   }
 
   /** Continues elsewhere. Delivered records from `validBefore` on can no longer be committed. */

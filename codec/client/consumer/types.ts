@@ -157,7 +157,7 @@ export interface PartitionProgress extends TopicPartition {
    * of the oldest unfinished record, and so is safe to store.
    */
   readonly position: bigint | undefined;
-  /** The group's committed offset. Here, `undefined` means that the group has none. */
+  /** The group's committed offset as this consumer has last read or written it, if the group has one. */
   readonly committed: bigint | undefined;
   /**
    * The offsets from the oldest unfinished record to the readable end. It is known only if a leader
@@ -271,7 +271,8 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    *   - While a loop is running with the ordering `"key"` or `"unordered"`, or in explicit mode. A
    *     partition's `onPartitionsAssigned` may still seek in it.
    *   - After a handler with such an ordering has thrown for the partition, until the next loop starts.
-   *   - While records of the partition are the input of a transaction.
+   *   - While records of the partition are the input of a transaction, or its outcome is unknown.
+   *   - While the partition's record in progress has an aborted `signal`.
    */
   seek(partition: TopicPartition & { readonly deliveryCount?: never }, position: Position): void;
   /** Returns the assigned partitions, with the position and the lag of each. */

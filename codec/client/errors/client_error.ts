@@ -41,7 +41,7 @@ import type { Endpoint } from "../redirect/decision.ts";
  * | `UNFINISHED_INPUT` | Committing the `input` of a transaction would skip an earlier record that is not finished. |
  * | `PRODUCER_FENCED` | The transactional producer is no longer usable, usually because another has its ID. |
  * | `NOT_ASSIGNED` | The consumer does not own the partition, or no longer does. For the commit of a record, `cause` is the error with which it lost the partition. |
- * | `STALE_RECORD` | The consumer owns the record's partition, but has moved back to before the record, or has committed it as the input of a transaction. |
+ * | `STALE_RECORD` | The consumer owns the record's partition, but has moved back to before the record, has sought a time or an end, or has committed it as the input of a transaction. |
  * | `UNSAFE_SEEK` | A seek could skip records by accident, because of the kind of loop or an open transaction. The partition has not moved. |
  * | `MEMBERSHIP_LOST` | The group has removed the consumer, usually because its session has expired. The `lost` event and `record.signal` report it. A commit that the coordinator rejects fails with `ERROR_RESPONSE`. |
  * | `MAX_POLL_EXCEEDED` | The consumer has left its group, because the application took longer than `maxPollIntervalMs`. The `lost` event and `record.signal` report it, and the loop throws it at the third time for the same record. |

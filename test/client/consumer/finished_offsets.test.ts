@@ -728,6 +728,52 @@ describe("A committed list of finished offsets", () => {
     expect([t.committed(), getMetadata(t)]).toEqual([0, ""]);
   });
 
+  for (const committed of [1, undefined]) {
+    test(`is withdrawn without the offset of a failed commit, if the group has ${committed}`, async (t) => {
+      t.append(8);
+      if (committed) t.setCommitted(committed);
+      const consumer = await t.connectConsumer({ ...MANUAL, defaultApiTimeoutMs: 2_000 });
+      for await (const records of consumer.batches()) {
+        const repair = t.fail("OffsetCommit", LOADING, { times: Infinity });
+        await expect(consumer.commit(records.filter(({ offset }) => offset !== 5n))).rejects
+          .toThrow();
+        repair();
+        break;
+      }
+      consumer.seek(P0, 2n);
+      for await (const _ of consumer) break;
+      expect(t.committed()).toBe(committed ?? 2);
+    });
+  }
+
+  test("is not withdrawn from a topic that has been replaced during its commit", async (t) => {
+    t.append(8);
+    const consumer = await t.connectConsumer({ ...MANUAL, metadataMaxAgeMs: 1_000 });
+    for await (const records of consumer.batches()) {
+      t.cluster.injectFault({ kind: "slow", api: "OffsetCommit", delayMs: 4_000 });
+      const commit = consumer.commit(records.filter(({ offset }) => offset !== 5n));
+      await t.sleep(100);
+      replaceTopic(t, 8);
+      await commit;
+      break;
+    }
+    consumer.seek(P0, 0n);
+    for await (const _ of consumer) break;
+    expect([consumer.assignment()[0]!.committed, t.count("OffsetCommit")]).toEqual([undefined, 1]);
+  });
+
+  test("is not withdrawn where it could not be written, for lack of topic IDs", async (t) => {
+    t.append(8);
+    const consumer = await t.connectConsumer({ ...MANUAL, maxApiVersions: { Metadata: 9 } });
+    for await (const records of consumer.batches()) {
+      await consumer.commit(records.slice(5));
+      break;
+    }
+    consumer.seek(P0, 0n);
+    for await (const _ of consumer) break;
+    expect([getMetadata(t), t.count("OffsetCommit")]).toEqual(["", 1]);
+  });
+
   test("is withdrawn without replacing or blocking a commit that goes back", async (t) => {
     t.append(10);
     for (const delayMs of [0, 1_000]) {

@@ -12,7 +12,16 @@ import {
 } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { hang, track } from "../../support/promises.ts";
-import { describeGroups, EAGER, MANUAL, RARE_COMMITS } from "./fixtures.ts";
+import {
+  describeGroups,
+  EAGER,
+  KIP_848,
+  LOADING,
+  MANUAL,
+  obscureOutcome,
+  RARE_COMMITS,
+  replaceTopic,
+} from "./fixtures.ts";
 
 const EXPLICIT = { ...EAGER, acknowledgementMode: "explicit" } as const;
 const LONG_DELAY = { delayMs: 1e6 };
@@ -106,13 +115,13 @@ describe("A seek", () => {
     });
   }
 
-  for (const target of [3n, 5n]) {
-    test(`to offset ${target}, which has been read, still detects a truncation`, async (t) => {
+  for (const targets of [[3n], [5n], [1n, 4n]]) {
+    test(`to the offsets ${targets}, which have been read, still detects a truncation`, async (t) => {
       t.append(5);
       const reader = await t.start(EAGER);
       await t.untilEqual(() => reader.records.length, 5);
       reader.consumer.pause();
-      reader.consumer.seek(P0, target);
+      for (const target of targets) reader.consumer.seek(P0, target);
       await reader.consumer.commit();
       expect(t.cluster.offsets.get("g", "orders", 0)).toMatchObject({ leaderEpoch: 0 });
       t.cluster.truncate("orders", 0, 2n);
@@ -122,6 +131,55 @@ describe("A seek", () => {
       expect(reader.offsets().slice(5)).toEqual(range(2, 7));
     });
   }
+
+  test("continues at its target after a truncation has made the loop throw", async (t) => {
+    t.append(5);
+    t.setCommitted(0);
+    const reader = await t.connect({ ...EAGER, autoOffsetReset: "none" });
+    const reading = reader.read();
+    await t.untilEqual(() => reader.records.length, 5);
+    t.cluster.truncate("orders", 0, 2n);
+    t.append(5);
+    await expect(reading).rejects.toMatchObject({ reason: "NO_OFFSET", offset: 5n });
+    reader.consumer.seek(P0, 5n);
+    reader.read();
+    await t.untilEqual(() => t.committed(), 7);
+    expect(reader.offsets().slice(5)).toEqual([5, 6]);
+  });
+
+  test("that does not go back lets no older record undo a commit", async (t) => {
+    t.append(6);
+    const { consumer, records } = await t.start(MANUAL);
+    await t.untilEqual(() => records.length, 6);
+    await consumer.commit(records[5]);
+    consumer.seek(P0, 6n);
+    await consumer.commit(records[2]);
+    expect(t.committed()).toBe(6);
+  });
+
+  test("back that cannot be committed makes close() reject", async (t) => {
+    t.append(3);
+    const { consumer } = await t.start(EAGER);
+    await t.untilEqual(() => t.committed(), 3);
+    t.fail("OffsetCommit", LOADING, { times: Infinity });
+    consumer.pause();
+    consumer.seek(P0, 0n);
+    await expect(consumer.close()).rejects.toThrow(/Cannot commit the position of orders-0/);
+  });
+
+  test("works after a concurrent handler of a replaced topic has thrown", async (t) => {
+    t.append(1);
+    const consumer = await t.connectConsumer({ ...EAGER, metadataMaxAgeMs: 1_000 });
+    const controller = new AbortController();
+    await consumer.forEach(async ({ signal }) => {
+      replaceTopic(t, 0);
+      await t.until(() => signal.aborted);
+      controller.abort();
+      signal.throwIfAborted();
+    }, { ordering: "key", signal: controller.signal });
+    consumer.seek(P0, 0n);
+    expect(getPosition(consumer)).toBe(0n);
+  });
 
   test("makes the acknowledgement of an earlier delivery do nothing", async (t) => {
     appendTen(t);
@@ -231,6 +289,36 @@ describe("A seek throws", () => {
     expect(getPosition(consumer)).toBe(1n);
   });
 
+  test("while the outcome of a transaction is unknown", async (t) => {
+    t.append(3);
+    const producer = await t.connectProducer({ transactionalId: "copy" });
+    const consumer = await t.connectConsumer(MANUAL);
+    const input = await readFive(consumer);
+    obscureOutcome(t, true);
+    await expect(producer.transaction(() => {}, { input })).rejects.toMatchObject({
+      sent: "maybe",
+    });
+    expectUnsafe(consumer, /goes back to it if/);
+    await t.untilEqual(() => getPosition(consumer), 3n);
+  });
+
+  for (const change of ["the partition was lost", "the topic was replaced"]) {
+    test(`in a handler from before ${change}, and not in the next`, async (t) => {
+      t.append(8);
+      const reader: Reader = await t.start({ ...MANUAL, metadataMaxAgeMs: 1_000 }, async (it) => {
+        if (reader.records.length === 7) reader.consumer.seek(P0, 3n);
+        if (reader.records.length !== 6) return;
+        if (change === "the topic was replaced") replaceTopic(t, 8);
+        else t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
+        await t.until(() => it.signal.aborted && reader.consumer.assignment()[0]?.position === 0n);
+        expectUnsafe(reader.consumer, /record\.signal/);
+      });
+      await t.sleep(15_000);
+      expect(reader.events("handlerFailed")).toEqual([]);
+      expect(reader.offsets().slice(6)).toEqual([0, ...range(3, 8)]);
+    });
+  }
+
   test("after close, and says so", async (t) => {
     const { consumer } = await t.start(EAGER);
     await t.until(() => consumer.assignment().length > 0);
@@ -265,6 +353,21 @@ describe("The position", () => {
     positions.push(getPosition(consumer));
     await t.sleep(10_000);
     expect([...positions, getPosition(consumer)]).toEqual([10n, 3n, 10n]);
+  });
+
+  scenario("does not go back during a rebalance without a listener", async (t) => {
+    for (const partition of [0, 1]) t.append(1, partition);
+    const options = { ...KIP_848, acknowledgementMode: "explicit" } as const;
+    const { consumer, records, events } = await t.start(options);
+    await t.untilEqual(() => records.length, 2);
+    t.cluster.injectFault({ kind: "slow", api: "OffsetCommit", delayMs: 500, times: Infinity });
+    await t.start(KIP_848);
+    const positions = new Set<unknown>();
+    while (events("revoked").length === 0) {
+      for (const { position } of consumer.assignment()) positions.add(position);
+      await t.sleep(100);
+    }
+    expect([...positions]).toEqual([1n]);
   });
 
   test("does not pass an unacknowledged record whose loop has ended", async (t) => {
@@ -313,7 +416,15 @@ describeGroups("The offset of a seek to a time", (group) => {
     t.fail("ListOffsets", ErrorCode.LEADER_NOT_AVAILABLE, { times: Infinity });
     await expect(consumer.commit()).rejects.toMatchObject({ ...P0, reason: "CALL_TIMEOUT" });
     expect([t.committed(0), t.committed(1)]).toEqual([undefined, 2]);
-    await expect(consumer.close()).rejects.toThrow(/Cannot commit the seek of orders-0/);
+    await expect(consumer.close()).rejects.toThrow(/Cannot commit the position of orders-0/);
+  });
+
+  test("that cannot be found holds up close() only briefly", async (t) => {
+    const consumer = await seekToTime(t, { enableAutoCommit: false });
+    t.fail("ListOffsets", ErrorCode.LEADER_NOT_AVAILABLE, { times: Infinity });
+    const commit = expect(consumer.commit()).rejects.toMatchObject({ reason: "NOT_ASSIGNED" });
+    expect(await t.measure(consumer.close({ timeoutMs: 60_000 }))).toBeLessThan(7_000);
+    await commit;
   });
 
   test("that is denied fails the commit with that error", async (t) => {

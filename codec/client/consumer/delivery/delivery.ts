@@ -10,6 +10,7 @@ import type { ForEachOptions } from "../types.ts";
 import { countRecords, findDueMs, selectPartitions } from "./batch_selection.ts";
 import { Decoder } from "./decoder.ts";
 import { findRetryStall } from "./limits.ts";
+import type { SeekHazard } from "./seek_hazards.ts";
 
 /**
  * How long a rebalance waits for acknowledgements that no record waits for. An application that
@@ -25,6 +26,8 @@ export type Turn = readonly Part[];
 /** The records that a turn has of one partition. */
 interface Part {
   readonly partition: AssignedPartition;
+  /** The signal of these records. The partition gets another if its topic is replaced. */
+  readonly signal: AbortSignal;
   readonly entries: Entry[];
   /**
    * Whether a rebalance waits for this part without a time limit. It does not for an iterator in
@@ -147,24 +150,17 @@ export class Delivery extends RecordSource<Turn> {
       !this.#turns.has(partition.key) && partition.unfinished.isBlocked;
   }
 
-  /**
-   * Returns why a seek would skip records of a partition by accident, if it would. That depends on
-   * the kind of loop and not on which records are in progress, so a mistake shows at the first try.
-   */
-  findSeekHazard(partition: AssignedPartition): { problem: string; advice: string } | undefined {
-    if (
-      this.hasLoop && (this.#isConcurrent || this.isExplicit) && partition.status !== "starting"
-    ) {
-      const problem = "the running loop finishes records in any order, so a seek could skip others";
-      const advice =
-        "Call retry() to repeat a record. To move the partition, end the loop first, " +
-        "or seek in onPartitionsAssigned.";
-      return { problem, advice };
-    }
-    if (!this.#isConcurrent || !this.#failed.has(partition)) return undefined;
-    const problem = "a concurrent handler has thrown, so a seek could skip other records that " +
-      "were waiting for their key or a retry";
-    return { problem, advice: "To skip a record, catch its error inside the handler." };
+  /** Returns why a seek could skip or repeat records of a partition by accident, if it could. */
+  findSeekHazard(partition: AssignedPartition): SeekHazard | undefined {
+    if (partition.commits.openInputs.size > 0) return "transaction";
+    if (partition.awaitsTransaction) return "unknownOutcome";
+    // The partition has delivered nothing yet, and the seek comes from `onPartitionsAssigned`.
+    if (partition.status === "starting") return undefined;
+    if (this.hasLoop && this.#isConcurrent) return "ordering";
+    if (this.hasLoop && this.isExplicit) return "explicitMode";
+    if (this.#isConcurrent && this.#failed.has(partition)) return "failedHandler";
+    const [part] = this.#turns.get(partition.key) ?? [];
+    return part?.signal.aborted ? "lostRecord" : undefined;
   }
 
   /** Whether any record is in progress. The handlers of lost partitions count too. */
@@ -255,11 +251,11 @@ export class Delivery extends RecordSource<Turn> {
   }
 
   continueTurn(turn: Turn): FetchedRecord | undefined {
-    const { partition, entries, isCopied } = turn[0]!;
+    const { partition, signal, entries, isCopied } = turn[0]!;
     const { unfinished } = partition;
     const nowMs = this.#context.clock.nowMs();
     unfinished.stop(entries[0]!, this.isExplicit ? "started" : "finished");
-    const mayStart = !this.mustYield(nowMs) && !partition.error &&
+    const mayStart = !this.mustYield(nowMs) && !partition.error && signal === partition.signal &&
       this.#mayDeliver(partition, nowMs) && !unfinished.isBlocked;
     const entry = mayStart ? unfinished.start(nowMs, isCopied) : undefined;
     if (!entry) {
@@ -283,7 +279,7 @@ export class Delivery extends RecordSource<Turn> {
     for (const part of turn) {
       const { partition } = part;
       for (const entry of part.entries) partition.unfinished.stop(entry, outcome);
-      if (hasFailed) this.#failed.add(partition);
+      if (hasFailed && !part.signal.aborted) this.#failed.add(partition);
       this.#releaseDecoded(partition);
       this.#endedMs.set(partition, this.lastActiveMs);
       const parts = this.#turns.get(partition.key)!;
@@ -458,7 +454,7 @@ export class Delivery extends RecordSource<Turn> {
       for (const entry of entries) entry.batch = batch;
     }
     const isAwaited = request.hasHandler || !this.isExplicit;
-    const part: Part = { partition, entries, isAwaited, isCopied };
+    const part: Part = { partition, signal: partition.signal, entries, isAwaited, isCopied };
     this.#turns.set(key, (this.#turns.get(key) ?? new Set<Part>()).add(part));
     return part;
   }

@@ -11,6 +11,9 @@ export class LeaderEpochs {
   /** Where reading began. Its epoch may be only that of the leader at the time, as in ListOffsets. */
   readonly #start: EpochOffset | undefined;
   #epochs: { readonly leaderEpoch: number; readonly startOffset: bigint }[] = [];
+  /** The highest position from which the application has sought. */
+  #readOffset = -1n;
+  #isReportedTruncated = false;
 
   constructor(start?: EpochOffset) {
     this.#start = start;
@@ -29,6 +32,20 @@ export class LeaderEpochs {
     if (leaderEpoch < 0 || leaderEpoch === known?.leaderEpoch) return;
     this.#epochs = this.#epochs.filter((it) => it.startOffset < startOffset);
     if (this.#epochs.push({ leaderEpoch, startOffset }) > MAX_EPOCHS) this.#epochs.shift();
+  }
+
+  /**
+   * Returns whether the epochs still apply after a seek from `position`. They do at an offset that
+   * has been read, unless the seek is the application's response to a truncation.
+   */
+  handleSeek(position: bigint, target: bigint): boolean {
+    if (position > this.#readOffset) this.#readOffset = position;
+    return target <= this.#readOffset && !this.#isReportedTruncated;
+  }
+
+  /** Notes that an error tells the application about a truncation. */
+  handleTruncationError(): void {
+    this.#isReportedTruncated = true;
   }
 
   /** Returns where the fetched records stop matching a log in which an epoch ends at `end`. */

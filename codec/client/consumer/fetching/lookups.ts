@@ -75,7 +75,10 @@ export class Lookups {
     });
   }
 
-  /** Requests the ends of partitions that are paused, full, read from a follower or new. */
+  /**
+   * Requests the ends of partitions that are paused, full or read from a follower, and of those
+   * whose list of finished offsets has to be checked.
+   */
   refreshEnds(
     nodeId: number,
     partitions: Partitions,

@@ -246,6 +246,7 @@ export class Positions {
       if (this.#context.settings.autoOffsetReset === "none") {
         const problem = `a new leader has lost the records from offset ${offset} on`;
         partition.refetch(position);
+        partition.epochs.handleTruncationError();
         return this.#fail(partition, problem, ADVICE.seekOrReset, position);
       }
       this.#emit("truncated", partition, position, offset);

@@ -37,15 +37,15 @@ export class CommitState {
   /** The option `commitFinishedOffsets`. */
   readonly listsFinished: boolean;
   readonly openInputs: Set<OpenInput> = new Set();
-  #committed: Extent | undefined;
+  #committed: PartitionCommit | undefined;
   #floor = -1n;
   #target = -1n;
   #inherited: readonly FinishedRange[] = [];
   /** The first inherited range that the records have not passed. */
   #nextIndex = 0;
   #needsLogEnd = false;
-  /** The last commit with a list that the group may have, and the highest offset that it may name. */
-  #listed: { readonly commit: PartitionCommit; readonly last: bigint } | undefined;
+  /** The highest offset that the group's commit may list as finished, if it may have a list. */
+  #lastListed: bigint | undefined;
   #hasStaleList = false;
 
   constructor(listsFinished: boolean) {
@@ -57,7 +57,7 @@ export class CommitState {
     return this.#committed?.offset;
   }
 
-  /** The offsets before this one need no commit, because that would go back. A seek resets it. */
+  /** The offsets before this one need no commit, because that would go back. A seek back resets it. */
   get floor(): bigint {
     return this.#floor;
   }
@@ -85,9 +85,9 @@ export class CommitState {
     return this.#hasStaleList;
   }
 
-  /** Returns the commit that removes a stale list. */
-  selectWithdrawal(): PartitionCommit {
-    return { ...this.#listed!.commit, finished: [], isWithdrawal: true };
+  /** Returns the commit that removes a stale list. It has `position` only if the group has no offset. */
+  selectWithdrawal(position: PartitionOffset): PartitionCommit {
+    return { ...this.#committed ?? position, finished: [], isWithdrawal: true };
   }
 
   /** Returns a number above 0 if `commit` is ahead of the last commit, and 0 if it is the same. */
@@ -117,7 +117,8 @@ export class CommitState {
     }
     if (this.#nextIndex === ranges.length || offset < ranges[this.#nextIndex]!.first) return false;
     if (leaderEpoch === ranges[this.#nextIndex]!.leaderEpoch) return true;
-    // The log was truncated, and this is another record. The next owner would notice that too.
+    // The log was truncated, and this is another record. If a commit has passed it already, the
+    // next has to go back.
     if (offset < this.#floor) this.#floor = -1n;
     this.#forgetFrom(offset);
     return false;
@@ -127,19 +128,18 @@ export class CommitState {
     if (offset > this.#target) this.#target = offset;
   }
 
-  /** Handles a commit that is on its way. It may be applied even if it seems to fail. */
-  handleSend(commit: PartitionCommit): void {
-    const last = commit.finished.at(-1)?.last;
-    if (last === undefined) return;
-    const earlier = this.#listed?.last ?? last;
-    this.#listed = { commit, last: last > earlier ? last : earlier };
+  /** Notes the list of a commit that the group may have. Even one that seems to fail may be applied. */
+  noteList({ finished, topicId }: PartitionCommit): void {
+    const last = finished.at(-1)?.last ?? -1n;
+    // Without a topic ID, the list is not written.
+    if (topicId !== undefined && last > (this.#lastListed ?? -1n)) this.#lastListed = last;
   }
 
   /** @param isCurrent Whether the partition has not moved back since the offset was chosen. */
   handleCommit(commit: PartitionCommit, isCurrent: boolean): void {
     this.#committed = commit;
     if (isCurrent || commit.finished.length === 0) this.forgetList();
-    this.handleSend(commit);
+    this.noteList(commit);
     // Any later commit may go back from an offset of the application's choice.
     if (commit.metadata !== undefined) this.#floor = -1n;
     else if (isCurrent && !commit.isWithdrawal && commit.offset > this.#floor) {
@@ -149,21 +149,20 @@ export class CommitState {
 
   /** Handles that something has replaced the group's commit, and so its list. */
   forgetList(): void {
-    this.#listed = undefined;
+    this.#lastListed = undefined;
     this.#hasStaleList = false;
   }
 
   /** Handles that the records from `offset` on will be delivered again. */
   handleRewind(offset: bigint): void {
-    if (this.#listed && offset <= this.#listed.last) this.#hasStaleList = true;
+    if (this.#lastListed !== undefined && offset <= this.#lastListed) this.#hasStaleList = true;
     if (offset < this.#target) this.#target = offset;
     if (offset < this.#floor) this.#floor = -1n;
     this.#forgetFrom(offset);
   }
 
-  /** Handles a move to anywhere, which the next commit has to show even if it goes back. */
+  /** Handles a move to anywhere, after which no record is skipped. */
   handleMove(): void {
-    this.#floor = -1n;
     this.#forgetFrom(-1n);
   }
 

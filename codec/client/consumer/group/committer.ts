@@ -20,7 +20,7 @@ import type { AssignedPartition } from "../partition.ts";
 import type { FetchedRecord } from "../shared/record.ts";
 import type { OffsetToCommit } from "../types.ts";
 import { CommitMetadata } from "./commit_metadata.ts";
-import { compareCommits, type PartitionCommit } from "./commit_state.ts";
+import { advancePastFinished, compareCommits, type PartitionCommit } from "./commit_state.ts";
 import { isIdentityError, type Membership } from "./membership.ts";
 import { createCommitError, getOwner } from "./stale_records.ts";
 
@@ -66,8 +66,8 @@ export class Committer {
   readonly #metadata: CommitMetadata;
   /** The commits that have not settled, oldest first. */
   readonly #pending = new Set<Commit>();
-  /** The commits that wait for a seek or a transaction before they become pending. */
-  readonly #deferred = new Set<Promise<void>>();
+  /** How many commits wait for a seek or a transaction before they become pending. */
+  #deferredCount = 0;
   #lastError: ClientError | undefined;
 
   constructor(
@@ -112,11 +112,17 @@ export class Committer {
   #commitSeeks(partitions: readonly AssignedPartition[], timeoutMs: number): Promise<void>[] {
     return partitions.filter(({ isSeeking }) => isSeeking).map((partition) => {
       const isSeeking = () => partition.isSeeking && !partition.error;
-      return this.#defer(partition, isSeeking, "the offset of its seek", timeoutMs, () => {
-        const error = partition.signal.reason ?? (partition.isSeeking && partition.error);
-        if (error) throw addContext(`commit the offset of ${partition.key}`, error);
-        return this.#commitPartitions([partition]);
-      });
+      return this.#defer(
+        partition,
+        isSeeking,
+        "the offset of a seek has not been found",
+        timeoutMs,
+        () => {
+          const error = partition.signal.reason ?? (partition.isSeeking && partition.error);
+          if (error) throw addContext(`commit the offset of ${partition.key}`, error);
+          return this.#commitPartitions([partition]);
+        },
+      );
     });
   }
 
@@ -167,7 +173,7 @@ export class Committer {
     partition.commits.raiseTarget(last.offset + 1n);
     this.#assignment.markChanged([partition]);
     await this.#commitNamed(partition, () => {
-      const selected = getOwner(this.#assignment, last).selectRequested();
+      const selected = advancePastFinished(getOwner(this.#assignment, last).selectRequested());
       const { commits } = partition;
       const isAhead = selected.offset > commits.floor ||
         selected.offset === commits.floor && commits.compare(selected) > 0n;
@@ -202,30 +208,40 @@ export class Committer {
     if (!partition) return commit();
     const { defaultApiTimeoutMs } = this.#context.settings;
     const isHeld = () => partition.awaitsTransaction;
-    return this.#defer(partition, isHeld, "its transaction", defaultApiTimeoutMs, commit);
+    return this.#defer(
+      partition,
+      isHeld,
+      "a transaction of its records has not ended",
+      defaultApiTimeoutMs,
+      commit,
+    );
   }
 
   /** Waits for the commits that are pending now, which a transaction of `partition` has to follow. */
-  async waitForPending(partition: AssignedPartition, deadlineMs: number): Promise<void> {
+  async prepareTransaction(partition: AssignedPartition, deadlineMs: number): Promise<void> {
+    // If the consumer closes, the transaction learns that it has lost the partition.
+    if (await this.#waitForPending(deadlineMs).catch(() => true)) return;
+    throw createTimeoutError(partition, "an earlier commit has not ended");
+  }
+
+  #waitForPending(deadlineMs?: number): Promise<boolean> {
     const pending = [...this.#pending];
     const isDone = () => !pending.some((commit) => this.#pending.has(commit));
-    // If the consumer closes, the transaction learns that it has lost the partition.
-    if (await this.#context.tasks.waitUntil(isDone, deadlineMs).catch(() => true)) return;
-    throw createTimeoutError(partition, "an earlier commit");
+    return this.#context.tasks.waitUntil(isDone, deadlineMs);
   }
 
   /** Commits the finished records if that is enabled, and waits for the application's commits. */
   async flush(): Promise<void> {
-    const { enableAutoCommit, fetchMaxWaitMs } = this.#context.settings;
-    const pending = [...this.#pending];
-    const deferred = Promise.allSettled(this.#deferred);
-    if (enableAutoCommit) {
+    const { clock, tasks, settings } = this.#context;
+    const waitMs = SEEK_WAIT_MS + settings.fetchMaxWaitMs;
+    const deadlineMs = clock.nowMs() + waitMs;
+    if (settings.enableAutoCommit) {
       const revoked = [...this.#assignment].filter(({ status }) => status === "revoking");
-      const seeks = this.#commitSeeks(revoked, SEEK_WAIT_MS + fetchMaxWaitMs);
-      await Promise.all([this.#commitAutomatically(), this.#report(waitForCommits(seeks))]);
+      const seeks = waitForCommits(this.#commitSeeks(revoked, waitMs));
+      await Promise.all([this.#commitAutomatically(), this.#report(seeks)]);
     }
-    await deferred;
-    await this.#context.tasks.waitUntil(() => !pending.some((commit) => this.#pending.has(commit)));
+    await tasks.waitUntil(() => this.#deferredCount === 0, deadlineMs);
+    await this.#waitForPending();
   }
 
   #commitAutomatically(): Promise<boolean> {
@@ -237,9 +253,11 @@ export class Committer {
   async #withdrawStaleLists(): Promise<never> {
     const { tasks, settings } = this.#context;
     const isDue = (it: AssignedPartition) =>
-      it.commits.hasStaleList && it.status === "active" && !it.awaitsTransaction && this.exists(it);
+      it.commits.hasStaleList && it.status === "active" && it.buffer !== undefined &&
+      !it.awaitsTransaction && this.exists(it);
     const select = () =>
-      [...this.#assignment].filter(isDue).map(({ commits }) => commits.selectWithdrawal());
+      [...this.#assignment].filter(isDue)
+        .map((it) => it.commits.selectWithdrawal(it.describeOffset(it.finishedOffset!)));
     for (;;) {
       await tasks.waitUntil(this.#assignment.watch(isDue));
       if (!await this.#report(this.#commit(select))) await tasks.sleep(settings.retryBackoffMaxMs);
@@ -265,25 +283,26 @@ export class Committer {
     }
   }
 
-  /** Starts a commit as soon as `isHeld` is false. `what` names what it waits for. */
-  #defer(
+  /** Starts a commit as soon as `isHeld` is false. `problem` explains a timeout. */
+  async #defer(
     partition: AssignedPartition,
     isHeld: () => boolean,
-    what: string,
+    problem: string,
     timeoutMs: number,
     commit: () => Promise<void>,
   ): Promise<void> {
     const { clock, tasks } = this.#context;
     const deadlineMs = clock.nowMs() + timeoutMs;
-    const deferred: Promise<void> = (async () => {
+    this.#deferredCount++;
+    try {
       while (isHeld()) {
         if (await tasks.waitUntil(() => !isHeld(), deadlineMs)) continue;
-        throw createTimeoutError(partition, what);
+        throw createTimeoutError(partition, problem);
       }
-      await commit();
-    })().finally(() => this.#deferred.delete(deferred));
-    this.#deferred.add(deferred);
-    return deferred;
+    } finally {
+      this.#deferredCount--;
+    }
+    await commit();
   }
 
   #commit(select: Commit["select"], isNamed = false): Promise<void> {
@@ -510,10 +529,7 @@ export async function waitForCommits(commits: readonly Promise<void>[]): Promise
   }
 }
 
-function createTimeoutError({ topic, partition, key }: AssignedPartition, what: string) {
+function createTimeoutError({ topic, partition, key }: AssignedPartition, problem: string) {
   const details = { action: `commit the offset of ${key}`, topic, partition };
-  return new ClientError(`it has waited too long for ${what}`, {
-    reason: "CALL_TIMEOUT",
-    ...details,
-  });
+  return new ClientError(`${problem} in time`, { reason: "CALL_TIMEOUT", ...details });
 }

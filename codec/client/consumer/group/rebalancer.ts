@@ -43,7 +43,7 @@ export class Rebalancer {
   #controller = createSharedController();
   #isRunning = false;
   #isClosing = false;
-  #listenerSinceMs = Infinity;
+  #running: { readonly listener: Listener; readonly sinceMs: number } | undefined;
 
   constructor(
     context: ConsumerContext,
@@ -76,14 +76,13 @@ export class Rebalancer {
     return this.#listUnwanted().length > 0;
   }
 
-  /** Whether `onPartitionsRevoked` is running, or the commit that follows it. */
-  get isReleasing(): boolean {
-    return this.#releasing.length > 0;
+  get isInRevokedListener(): boolean {
+    return this.#running?.listener === "onPartitionsRevoked";
   }
 
   /** When the listener that is running was called, or `Infinity`. */
   get listenerSinceMs(): number {
-    return this.#listenerSinceMs;
+    return this.#running?.sinceMs ?? Infinity;
   }
 
   setTarget(partitions: readonly TopicPartition[]): void {
@@ -254,9 +253,10 @@ export class Rebalancer {
    */
   async #call(listener: Listener, partitions: readonly TopicPartition[]): Promise<void> {
     const { signal } = this.#controller;
-    this.#listenerSinceMs = this.#context.clock.nowMs();
+    const { settings, clock } = this.#context;
+    if (settings[listener]) this.#running = { listener, sinceMs: clock.nowMs() };
     try {
-      await this.#context.settings[listener]?.(partitions, this.#hooks.consumer, { signal });
+      await settings[listener]?.(partitions, this.#hooks.consumer, { signal });
     } catch (cause) {
       if (!signal.aborted || listener === "onPartitionsLost") {
         this.#context.tasks.fail(cause);
@@ -265,7 +265,7 @@ export class Rebalancer {
         this.lose(new ClientError(problem, { reason: "LISTENER_FAILED", cause }));
       }
     }
-    this.#listenerSinceMs = Infinity;
+    this.#running = undefined;
     this.#context.tasks.notify();
   }
 }

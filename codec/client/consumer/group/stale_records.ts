@@ -15,7 +15,8 @@ export function getOwner(assignment: Assignment, record: FetchedRecord): Assigne
     throw createCommitError(record, "NOT_ASSIGNED", problem, record.signal.reason);
   }
   if (FetchedRecord.findOwner(record)) return partition;
-  const problem = "the consumer has moved back, and will deliver it again";
+  const problem =
+    "the consumer has moved back and will deliver it again, or has sought a time or the end";
   throw createCommitError(record, "STALE_RECORD", problem);
 }
 

@@ -85,7 +85,7 @@ export class TransactionInputs {
       },
       beginCommit: (deadlineMs) => {
         open!.isCommitting = true;
-        return this.#committer.waitForPending(partition, deadlineMs);
+        return this.#committer.prepareTransaction(partition, deadlineMs);
       },
       confirmTopics: (offsets) => this.#committer.confirmTopics(offsets),
       checkCurrent: () => {
@@ -112,7 +112,8 @@ export class TransactionInputs {
       end: (outcome) => {
         openInputs.delete(open!);
         if (outcome === "committed") { for (const it of records) partition.unfinished.finish(it); }
-        // A commit that removes the list would undo the transaction, if that has replaced it.
+        // The transaction may have replaced the group's commit, and with it any list of finished
+        // offsets. Withdrawing that list would bring the older offset back.
         if (outcome !== "aborted") partition.commits.forgetList();
         this.#assignment.markChanged([partition]);
         if (partition.status === "removed" || !FetchedRecord.findOwner(first)) return;

@@ -56,7 +56,7 @@ export function iterateBatches<Turn>(
   return { [Symbol.asyncIterator]: () => new Loop(source, unit) };
 }
 
-/** Implements `forEachBatch`. `checks` are those of the options that only this consumer has. */
+/** Implements `forEachBatch`. `checks` adds the options that a share consumer does not have. */
 export async function runBatchHandlers<Turn>(
   source: RecordSource<Turn>,
   settings: BatchSettings,
