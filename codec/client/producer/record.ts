@@ -60,8 +60,11 @@ export function serializeRecord(
     throw createRecordError({ topic }, "partition must be a non-negative integer");
   }
   const time = typeof timestamp === "bigint" ? Number(timestamp) : timestamp;
-  if (!Number.isSafeInteger(time) || time < -1) {
-    throw createRecordError(record, "timestamp must be an integer in epoch milliseconds");
+  if (!Number.isSafeInteger(time) || time < 0) {
+    throw createRecordError(
+      record,
+      "timestamp must be an integer in epoch milliseconds, from 0 on",
+    );
   }
   // No getter runs after the headers are listed. A getter could transfer bytes that have been
   // validated, or call `send`.

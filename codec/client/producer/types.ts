@@ -22,7 +22,7 @@ export interface ProducerRecord {
     | undefined;
   /** The partition. If it is `null` or missing, the partitioner chooses one. */
   readonly partition?: number | null | undefined;
-  /** The time in epoch milliseconds. Defaults to now. */
+  /** The time in epoch milliseconds, which cannot be negative. Defaults to now. */
   readonly timestamp?: number | bigint | undefined;
 }
 

@@ -15,7 +15,7 @@ describe("a record's fields", () => {
       const records: Omit<ProducerRecord, "topic">[] = [
         { key: null, value: "", headers: { a: "" }, timestamp: 9 },
         { key: "", value: null, headers: { b: null, c: "1" }, timestamp: 0 },
-        { key: "k", value: "v", headers: {}, timestamp: -1 },
+        { key: "k", value: "v", headers: {}, timestamp: 1 },
         { key: "l", value: "w", headers: { d: "2" }, timestamp: 2 ** 40 },
       ];
       t.fail("Produce", "MESSAGE_TOO_LARGE", { times: 2 });
@@ -61,7 +61,7 @@ describe("a record's fields", () => {
         const [fields, details] of [
           [{ topic: "t".repeat(250) }, {}],
           [{ partition: 0.5 }, { topic: "orders" }],
-          [{ partition: 0, timestamp: -2 }, { topic: "orders", partition: 0 }],
+          [{ partition: 0, timestamp: -1 }, { topic: "orders", partition: 0 }],
           [{ timestamp: 1.5 }, { topic: "orders" }],
           [{ headers: "a" as never }, { topic: "orders" }],
         ] as const

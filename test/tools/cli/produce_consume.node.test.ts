@@ -92,6 +92,13 @@ describe("kafka-wire produce", () => {
     expect(await readValues()).toEqual([]);
   });
 
+  it("gives the current time to a line of NDJSON whose timestamp is -1", async () => {
+    const { cluster, produce } = await setUp();
+    await produce("--topic orders --ndjson", '{"value": "a", "timestamp": -1}');
+    const [record] = await cluster.readRecords("orders");
+    expect(record!.raw.timestamp).toBeGreaterThan(0n);
+  });
+
   it("reads no further while the buffer is full", async () => {
     const { cluster, produce, readValues } = await setUp();
     cluster.injectFault({ kind: "slow", api: "Produce", delayMs: 200 });

@@ -139,7 +139,9 @@ export function parseJsonRecord(line: Uint8Array): InputRecord | undefined {
     throw new CliError("It is not valid JSON in UTF-8.");
   }
   const record = toObject(json, "record", RECORD_FIELDS);
-  const { topic, partition, timestamp, headers = [] } = record;
+  const { topic, partition, headers = [] } = record;
+  // `consume` prints -1 for a record without a timestamp, which the producer would reject.
+  const timestamp = record["timestamp"] === -1 ? undefined : record["timestamp"];
   if (!Array.isArray(headers)) throw new CliError("The headers must be an array.");
   return {
     ...{ topic, partition, timestamp } as Partial<ProducerRecord>,
