@@ -12,6 +12,8 @@ import {
 import { readClientProperties } from "kafka-wire/client-parts";
 import { FakeCluster, memoryDial } from "kafka-wire/testing";
 import { parsePropertiesFile } from "../../codec/client/properties/file.ts";
+import { resolveClientOptions } from "../../codec/client/cluster_client/options.ts";
+import { SHARE_CONSUMER_OPTIONS } from "../../codec/client/share_consumer/options.ts";
 import { parseJaasConfig } from "../../codec/client/properties/jaas.ts";
 import { readPem } from "../support/pem.ts";
 
@@ -261,6 +263,45 @@ describe("the properties of producers and consumers", () => {
         .toEqual(Object.fromEntries(kinds.map((kind) => [kind, message])));
     });
   }
+
+  it("set the acknowledgement mode of only a share consumer, unless the code sets it", async () => {
+    const file = load(servers, "share.acknowledgement.mode=explicit");
+    const resolveMode = (given: object) => {
+      const options = { dialer, groupId: "g", topics: ["orders"], ...given };
+      return resolveClientOptions(options, SHARE_CONSUMER_OPTIONS).acknowledgementMode;
+    };
+    expect(resolveMode(file)).toBe("explicit");
+    expect(resolveMode({ ...file, acknowledgementMode: "implicit" })).toBe("implicit");
+    expect(resolveMode(load(servers))).toBe("implicit");
+    const invalid = load(servers, "share.acknowledgement.mode=manual");
+    expect(() => resolveMode(invalid)).toThrow("Invalid share.acknowledgement.mode: ");
+    expect(await connectAll(invalid)).toEqual({});
+
+    const consumer = await connectConsumer({ ...file, dialer, topics: ["orders"] });
+    expect(() => consumer.acknowledge([])).toThrow('set it to "explicit"');
+    await consumer.close();
+  });
+
+  it("are rejected if they need a config provider", async () => {
+    const file = load(servers, "config.providers=env", "group.id=${env:GROUP}");
+    expect(await connectAll(file))
+      .toEqual({ consumer: expect.stringContaining("Invalid group.id: config providers") });
+    expect(read("group.id=${env:GROUP}")).toEqual({ groupId: "${env:GROUP}" });
+  });
+
+  it("cannot make a pattern match internal topics", async () => {
+    const file = load(servers, "exclude.internal.topics=false");
+    expect(await connectAll(file)).toEqual({});
+    await expect(connectConsumer({ ...file, dialer, topics: [/.*/] }))
+      .rejects.toThrow("Invalid exclude.internal.topics: ");
+  });
+
+  it("cannot turn on two-phase commit for a transactional producer", async () => {
+    const line = "transaction.two.phase.commit.enable=true";
+    expect(await connectAll(load(servers, line))).toEqual({});
+    expect(await connectAll(load(servers, line, "transactional.id=t")))
+      .toEqual({ producer: expect.stringContaining("two-phase commit") });
+  });
 
   it("can be replaced with an option if they cannot be applied", async () => {
     const file = load(servers, "partitioner.class=com.example.ByRegion");

@@ -66,7 +66,8 @@ export type FindConflicts<Settings, Options> = (
 /**
  * One properties file can configure every kind of client, but a client rejects the options that it
  * does not know. So a file's options carry this function, under a symbol that a spread copies too.
- * It deletes those that `table` lacks, and returns the file's issues that concern this client.
+ * It deletes those that `table` lacks, adds those that only this client takes from a file, and
+ * returns the file's issues that concern this client.
  */
 export type FileFilter = (options: Values, table: AnyTable) => OptionIssue[];
 

@@ -2,8 +2,8 @@
 
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
 import { invalidOption } from "../../protocol/options/validate.ts";
-import { type AnyTable, catchIssues, type Values } from "../machine/options.ts";
-import { getProperty, type Properties } from "./properties.ts";
+import { type AnyTable, catchIssues, settingError, type Values } from "../machine/options.ts";
+import { getProperty, hasPlaceholder, NO_CONFIG_PROVIDERS, type Properties } from "./properties.ts";
 
 /** Why a property cannot be applied, and the option that can replace it, if there is one. */
 export interface Problem {
@@ -21,6 +21,10 @@ export function parseProperties(
   for (const [option, { property, test, expected, convert }] of Object.entries(table)) {
     const text = property && getProperty(properties, property);
     if (property === undefined || text === undefined) continue;
+    if (hasPlaceholder(properties, text)) {
+      problems.push({ option, issue: settingError("UNSUPPORTED", property, NO_CONFIG_PROVIDERS) });
+      continue;
+    }
     const value = listInterpretations(text).find(test);
     const issues = value === undefined
       ? [invalidOption(property, expected, text)]

@@ -30,6 +30,14 @@ export function validateProperties(properties: Properties): void {
   }
 }
 
+export const NO_CONFIG_PROVIDERS =
+  "config providers are not supported. Replace ${...} with its value";
+
+/** Returns whether Java would replace a part of this text, such as `${env:GROUP}` (KIP-421). */
+export function hasPlaceholder(properties: Properties, text: string): boolean {
+  return Boolean(getProperty(properties, "config.providers")) && /\$\{[^:}]*:/.test(text);
+}
+
 function rejectJoinedLines(name: string): void {
   const message =
     "its value contains another setting. Check that its line ends, and not with a backslash";

@@ -5,11 +5,13 @@ import type { SaslOptions } from "../connection/sasl_options.ts";
 import { CONSUMER_OPTIONS, type ConsumerOptions } from "../consumer/options.ts";
 import { FILE_FILTER, type FileFilter, settingError } from "../machine/options.ts";
 import { PRODUCER_OPTIONS, type ProducerOptions } from "../producer/options.ts";
+import { SHARE_CONSUMER_OPTIONS } from "../share_consumer/options.ts";
 import { parsePropertiesFile, readFile } from "./file.ts";
 import { ASSIGNORS_PROPERTY, findUnsupportedClasses } from "./java_classes.ts";
 import { parseProperties } from "./parse.ts";
 import { type Properties, validateProperties } from "./properties.ts";
 import { parseSecurityProperties, type SecurityContext } from "./security.ts";
+import { findUnsupportedFeatures } from "./unsupported_features.ts";
 import { VERSION_CAPS_PROPERTY } from "./version_caps.ts";
 
 /** The options that a properties file can set, for any kind of client. */
@@ -88,14 +90,21 @@ export function toClientOptions(
 
   // As in Kafka, a client is not affected by the properties of another kind of client.
   problems.push(...findUnsupportedClasses(properties));
+  // Both consumers have this option, but its property is only for the share consumer. So it cannot
+  // be one of the returned options, and the filter adds it.
+  const { acknowledgementMode } = SHARE_CONSUMER_OPTIONS;
+  const share = parseProperties({ acknowledgementMode }, properties);
   const filter: FileFilter = (given, table) => {
     for (const name in options) if (!(name in table)) delete given[name];
+    const isShareConsumer = table["acknowledgementMode"] === acknowledgementMode;
+    if (isShareConsumer) given["acknowledgementMode"] ??= share.options["acknowledgementMode"];
     const handlesRecords = "compressors" in table || "decompressors" in table;
-    return problems
+    return [...problems, ...isShareConsumer ? share.problems : []]
       .filter(({ option }) =>
         option ? option in table && given[option] === undefined : handlesRecords
       )
-      .map(({ issue }) => issue);
+      .map(({ issue }) => issue)
+      .concat(findUnsupportedFeatures(properties, given));
   };
   // If `bootstrapServers` were optional, the result could not be passed to a client as it is.
   return { ...options, ...security, [Symbol(FILE_FILTER)]: filter } as ClientProperties;

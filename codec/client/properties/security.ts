@@ -9,7 +9,7 @@ import { escapeControls } from "../../protocol/wire/escape.ts";
 import type { TlsOptions } from "../dialers/tls.ts";
 import { settingError } from "../machine/options.ts";
 import { readFile } from "./file.ts";
-import { getProperty, type Properties } from "./properties.ts";
+import { getProperty, hasPlaceholder, NO_CONFIG_PROVIDERS, type Properties } from "./properties.ts";
 import type { SaslOptions } from "../connection/sasl_options.ts";
 import { parseJaasConfig } from "./jaas.ts";
 
@@ -199,9 +199,7 @@ class SecurityProperties {
   takeRaw(name: string): string | undefined {
     this.#used.add(name);
     const text = getProperty(this.#properties, name);
-    if (getProperty(this.#properties, "config.providers") && /\$\{[^:}]*:/.test(text ?? "")) {
-      this.reject(name, "config providers are not supported. Replace ${...} with its value");
-    }
+    if (text && hasPlaceholder(this.#properties, text)) this.reject(name, NO_CONFIG_PROVIDERS);
     return text;
   }
 

@@ -53,7 +53,10 @@ export const SHARE_CONSUMER_OPTIONS: OptionTable<ShareSettings> = /* @__PURE__ *
     expected: "an array of at least one topic name or RegExp",
     test: (value) => CONSUMER_OPTIONS.topics.test(value) && (value as unknown[]).length > 0,
   }),
-  acknowledgementMode: CONSUMER_OPTIONS.acknowledgementMode,
+  acknowledgementMode: {
+    ...CONSUMER_OPTIONS.acknowledgementMode,
+    property: "share.acknowledgement.mode",
+  },
   maxPollIntervalMs: CONSUMER_OPTIONS.maxPollIntervalMs,
   // The queue refills at half of this, so that a request is for as many records as the Java
   // consumer's.
