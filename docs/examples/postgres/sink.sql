@@ -1,0 +1,9 @@
+CREATE TABLE payments (account text NOT NULL, cents bigint NOT NULL);
+
+CREATE TABLE kafka_offsets (
+  group_id text,
+  topic text,
+  partition integer,
+  next_offset bigint NOT NULL,
+  PRIMARY KEY (group_id, topic, partition)
+);
