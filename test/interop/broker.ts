@@ -171,7 +171,7 @@ function createDirectory(): Promise<string> {
  * Returns a base port at which all the given offsets are free. It is below the ephemeral range, so
  * that no outgoing connection takes a node's port while the node is down.
  */
-async function findBasePort(offsets: readonly number[]): Promise<number> {
+export async function findBasePort(offsets: readonly number[]): Promise<number> {
   for (;;) {
     const basePort = 10_000 + Math.floor(Math.random() * 20_000);
     const free = await Promise.all(offsets.map((offset) => isPortFree(basePort + offset)));
