@@ -52,6 +52,21 @@ describe("the input of a transaction that commits", () => {
     expect(await readRest()).toEqual([[2, 3]]);
   }, ONE_PARTITION);
 
+  for (const [direction, target] of [["forward", 6n], ["back", 3n]] as const) {
+    scenario(`is not undone by committing an older record after a seek ${direction}`, async (t) => {
+      t.append(8);
+      const { consumer, next, commit } = await connect(t);
+      const first = await next();
+      await commit(first);
+      await commit(await next());
+      consumer.seek(P0, target);
+      await consumer.commit(first[0]);
+      expect(t.committed()).toBe(4);
+      await consumer.commit();
+      expect(t.committed()).toBe(Number(target));
+    }, ONE_PARTITION);
+  }
+
   scenario("is not repeated by a new owner that reads uncommitted records", async (t) => {
     t.append(4);
     const { consumer, next, commit } = await connect(t);
@@ -277,6 +292,18 @@ describe("the input of a transaction with an unknown outcome", () => {
     await expect(commit(second)).rejects.toMatchObject({ sent: "maybe" });
     await expect(consumer.commit(second[0])).rejects.toThrow(/moved back/);
     await consumer.commit(first);
+    expect(t.committed()).toBe(2);
+  }, ONE_PARTITION);
+
+  scenario("does not let the commit of an older record undo an earlier transaction", async (t) => {
+    t.append(4);
+    const { consumer, next, commit } = await connect(t);
+    const first = await next();
+    await commit(first);
+    const second = await next();
+    obscureOutcome(t, false);
+    await expect(commit(second)).rejects.toMatchObject({ sent: "maybe" });
+    await consumer.commit(first[0]);
     expect(t.committed()).toBe(2);
   }, ONE_PARTITION);
 

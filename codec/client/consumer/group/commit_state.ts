@@ -57,7 +57,7 @@ export class CommitState {
     return this.#committed?.offset;
   }
 
-  /** The offsets before this one need no commit, because that would go back. A seek back resets it. */
+  /** The offsets before this one need no commit, because that would go back. A seek back lowers it. */
   get floor(): bigint {
     return this.#floor;
   }
@@ -157,7 +157,8 @@ export class CommitState {
   handleRewind(offset: bigint): void {
     if (this.#lastListed !== undefined && offset <= this.#lastListed) this.#hasStaleList = true;
     if (offset < this.#target) this.#target = offset;
-    if (offset < this.#floor) this.#floor = -1n;
+    // The earlier records stay committed, perhaps by a transaction that no commit may undo.
+    if (offset < this.#floor) this.#floor = offset;
     this.#forgetFrom(offset);
   }
 
