@@ -226,6 +226,13 @@ describe("checkHistory, for consumers", () => {
     expect(checkGroup("ab", [...a, ...b, seek(0), ...b])).toEqual(["skipped"]);
   });
 
+  it("lets a seek to the end skip the records up to the end that the leader has reported", () => {
+    const place = { client: "c", group: "g", ...HERE };
+    const seek = { type: "sought", ...place, offset: 0, isToEnd: true } as const;
+    expect(checkGroup("ab", [seek, { type: "endListed", ...place, offset: 1 }, ...b])).toEqual([]);
+    expect(checkGroup("ab", [seek, ...b])).toEqual(["skipped"]);
+  });
+
   it("requires only the committed records of a group that has stopped", () => {
     const copy = (output: string) =>
       checkGroup("ab", [...a, commit(1)], { copiesTo: "out", hasStopped: true }, output);
@@ -269,5 +276,17 @@ describe("checkHistory, for consumers", () => {
   it("requires each input of a copy exactly once in its output", () => {
     const copy = (output: string) => checkGroup("ab", [...a, ...b], { copiesTo: "out" }, output);
     expect([copy("ab"), copy("a"), copy("abb")]).toEqual([[], ["lost"], ["duplicated"]]);
+  });
+
+  it("finds a commit that undoes a transaction, unless it was late or follows a seek", () => {
+    const copy = (output: string, ...rest: Observation[]) =>
+      checkGroup("ab", [...a, ...b, commit(2), ...rest], { copiesTo: "out" }, output);
+    const late = { type: "committedLate", group: "g", ...HERE, offset: 1 } as const;
+    const seek = { type: "sought", client: "c", group: "g", ...HERE, offset: 1 } as const;
+    expect(copy("ab", commit(1))).toEqual(["transactionUndone"]);
+    expect(copy("abb", commit(1), late)).toEqual([]);
+    expect(copy("aab", commit(1), late)).toEqual(["duplicated"]);
+    expect(copy("abb", seek, commit(1))).toEqual([]);
+    expect(copy("ab", seek, commit(0))).toEqual(["transactionUndone"]);
   });
 });

@@ -5,6 +5,7 @@ import { checkCauses } from "./causes.ts";
 import { checkDeliveries, mustFollow } from "./deliveries.ts";
 import {
   type Entry,
+  type EventOf,
   formatPlace,
   type Group,
   type History,
@@ -142,6 +143,16 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
       if (isRelevant(offset)) return offset;
     }
   };
+  /** Returns the first record that a member's seek has made due again, and that is missing. */
+  const findUnrepeated = (
+    { soughtOffset = Infinity }: Ownership,
+    end: number,
+    isMissing: (offset: number) => boolean,
+  ) =>
+    soughtOffset < end
+      ? visible.find(({ offset }) => offset >= soughtOffset && offset < end && isMissing(offset))
+        ?.offset
+      : undefined;
   const demands = new Map(visible.map(({ offset, id }) => [offset, { id, min: 1, max: 1 }]));
   const listDemands = (from: number, to: number) =>
     [...demands].flatMap(([offset, demand]) => offset >= from && offset < to ? demand : []);
@@ -158,6 +169,7 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
   /** The deliveries from loops that keep no order. They can finish after another loop has begun. */
   const unordered = new Set<string>();
   let committed = 0;
+  let lastCommit: EventOf<"committed"> | undefined;
   let startOffset = 0;
   let deliveredEnd = 0;
   // A commit that names its topic can be meant for a predecessor, and mislead the next reader.
@@ -166,6 +178,13 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
     ...namesakes.flatMap((it) => (it.generation ?? 0) < generation ? it.endOffset ?? 0 : []),
   );
   let misleadingOffset = 0;
+  // Otherwise an offset in a commit or a position can be about the record that had it before.
+  const areOffsetsUnique = truncations.length + namesakes.length === 0;
+  /** The ranges that the group's commit lists as finished, if its members can know them. */
+  let listed: NonNullable<EventOf<"committed">["finished"]> = [];
+  const ignoringLists = new Set<string>();
+  /** The commits that have gone back behind a record that a transaction has copied for good. */
+  const undoing: { readonly event: EventOf<"committed">; readonly id: string }[] = [];
 
   for (const event of events) {
     if ("group" in event && event.group !== group.name) continue;
@@ -199,21 +218,35 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
       case "loopStarted":
         orderings.set(client, event.ordering);
         break;
+      case "listsIgnored":
+        ignoringLists.add(client);
+        break;
       case "sought":
-        if (!event.isBack) skip(committed, event.offset);
+        skip(committed, event.offset);
         for (const demand of listDemands(event.offset, deliveredEnd)) demand.max++;
         if (!owner) break;
-        for (const it of owner.delivered) if (it >= event.offset) owner.delivered.delete(it);
         Object.assign(owner, {
-          floor: event.isBack ? Math.min(owner.floor, event.offset) : event.offset,
+          floor: event.offset,
           hasPosition: true,
-          soughtOffset: Math.min(
-            event.offset,
-            event.isBack ? owner.soughtOffset ?? Infinity : Infinity,
-          ),
+          soughtOffset: event.offset,
         });
+        owner.delivered.clear();
         owner.owed.clear();
         break;
+      case "endListed":
+        skip(committed, event.offset);
+        if (owner) owner.soughtOffset = Math.max(owner.soughtOffset!, event.offset);
+        break;
+      case "position": {
+        if (!owner || !event.isFinal || !areOffsetsUnique) break;
+        const isNew = (offset: number) => !owner.delivered.has(offset);
+        const passed = findUnfinished(event.offset) ??
+          findUnrepeated(owner, event.offset, isNew);
+        if (passed !== undefined) {
+          fail("wrongPosition", `but ${passed} is unfinished`);
+        }
+        break;
+      }
       case "reset": {
         if (!lifetime.has(event)) break;
         const from = Math.max(event.offset, startOffset);
@@ -258,11 +291,14 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
         if (skipped !== undefined && !isTruncated(event)) {
           fail("skipped", `but not offset ${skipped}`);
         }
-        const unrepeated = owner.soughtOffset !== undefined &&
-          visible.find(({ offset }) =>
-            offset >= owner.soughtOffset! && offset < event.offset && isMissing(offset)
-          );
-        if (unrepeated) fail("skipped", `but not offset ${unrepeated.offset} after its seek`);
+        const unrepeated = findUnrepeated(owner, event.offset, isMissing);
+        if (unrepeated !== undefined) {
+          fail("skipped", `but not offset ${unrepeated} after its seek`);
+        }
+        const isListed = listed.some((it) => it.first <= event.offset && event.offset <= it.last);
+        if (isListed && !ignoringLists.has(client)) {
+          fail("listedButDelivered", "which the group's commit lists as finished");
+        }
         if (event.offset < cutBack(owner.floor)) {
           const isNew = owner.hasPosition && !owner.delivered.has(event.offset);
           fail(isNew ? "reordered" : "duplicated", `but had reached offset ${owner.floor}`);
@@ -297,8 +333,19 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
       case "commitRequested":
         if (records.get(event.offset)?.id === event.id) isInKeyOrder.set(event.offset, false);
         break;
+      case "committedLate":
+        if (!lifetime.has(event)) break;
+        listed = [];
+        if (undoing.at(-1)?.event === lastCommit) undoing.pop();
+        for (const demand of listDemands(event.offset, deliveredEnd)) demand.max++;
+        break;
       case "committed": {
         if (!lifetime.has(event)) break;
+        lastCommit = event;
+        if (group.copiesTo !== undefined && areOffsetsUnique && event.offset < committed) {
+          const undone = listDemands(event.offset, committed).find((it) => it.min === it.max);
+          if (undone) undoing.push({ event, id: undone.id });
+        }
         const offset = findUnfinished(cutBack(event.offset));
         const isMisleading = event.offset <= predecessorEnd &&
           (event.offset > deliveredEnd || offset !== undefined);
@@ -311,9 +358,8 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
         if (offset !== undefined && !isMisleading) {
           fail("commitBeyondProcessed", `but ${offset} is unfinished`);
         }
-        // Otherwise the ranges can be about the records that had these offsets before.
-        const ranges = truncations.length + namesakes.length === 0 ? event.finished ?? [] : [];
-        for (const { first, last } of ranges) {
+        listed = areOffsetsUnique ? event.finished ?? [] : [];
+        for (const { first, last } of event.isForged ? [] : listed) {
           const named = findUnfinished(last + 1, (it) => it >= first);
           if (named !== undefined) fail("commitBeyondProcessed", `and names ${named} as finished`);
         }
@@ -326,6 +372,10 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
         }
       }
     }
+  }
+  for (const { event: { offset, atMs }, id } of undoing) {
+    const what = `${group.name}: committed ${formatPlace(log, offset)} at ${atMs} ms`;
+    report("transactionUndone", `${what}, although ${id} has been copied`);
   }
   if (end !== undefined || group.hasStopped) skip(committed, Infinity);
   for (const offset of unfinished) {

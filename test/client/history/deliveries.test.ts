@@ -39,8 +39,12 @@ function loop(ordering: Ordering, concurrency?: number, client = "c"): Observati
   return { type: "loopStarted", ...MEMBER, client, ordering, concurrency };
 }
 
-function seek(offset: number, isBack: boolean, client = "c"): Observation {
-  return { type: "sought", ...MEMBER, client, ...HERE, offset, isBack };
+function seek(offset: number, client = "c"): Observation {
+  return { type: "sought", ...MEMBER, client, ...HERE, offset };
+}
+
+function position(offset: number, isFinal: boolean): Observation {
+  return { type: "position", ...MEMBER, ...HERE, offset, isFinal };
 }
 
 function commit(offset: number): Observation {
@@ -117,12 +121,29 @@ describe("checkHistory, for a member that records its loops", () => {
     expect(check([byKey, retried, b2.all, commit(1)])).toContain("commitBeyondProcessed");
   });
 
-  it("keeps the unfinished records through a seek back, and the handlers through any", () => {
+  it("drops the unfinished records at a seek, but still waits for their handlers", () => {
     const started = [byKey, a0.start, b2.all];
-    expect(check([started, seek(2, true), deliver(2).all, a0.finish, a0.end, a1.all])).toEqual([]);
-    expect(check([started, seek(2, true), commit(2)])).toContain("commitBeyondProcessed");
-    expect(check([started, seek(4, false), commit(4)])).toEqual([]);
-    expect(check([started, seek(0, true), deliver(0).start])).toEqual(["startedEarly"]);
+    expect(check([started, seek(2), deliver(2).all, commit(3)])).toEqual([]);
+    expect(check([started, seek(2), a0.finish, a0.end, a1.all])).toEqual(["reordered"]);
+    expect(check([started, seek(0), deliver(0).start])).toEqual(["startedEarly"]);
+  });
+
+  it("finds a record that starts after the signal of its loop has aborted", () => {
+    const aborted = [byKey, a0.all, { type: "loopAborted", ...MEMBER } as const, 1];
+    expect(check([aborted, a1.start])).toEqual(["startedEarly"]);
+    expect(check([aborted, byKey, a1.start])).toEqual([]);
+  });
+
+  it("lets a position pass a record in progress, but not one that awaits its retry", () => {
+    expect(check([byKey, a0.start, position(1, false)])).toEqual([]);
+    expect(check([byKey, a0.start, a0.retry, position(0, false)])).toEqual([]);
+    expect(check([byKey, a0.start, a0.retry, position(1, false)])).toEqual(["wrongPosition"]);
+  });
+
+  it("requires the oldest unfinished offset as the position in onPartitionsRevoked", () => {
+    const revokeAt = (offset: number) => check([byKey, a0.all, a1.start, position(offset, true)]);
+    expect([0, 1, 2].map(revokeAt)).toEqual([["wrongPosition"], [], ["wrongPosition"]]);
+    expect(check([byKey, a0.all, seek(0), position(1, true)])).toEqual(["wrongPosition"]);
   });
 
   it("finds an undisturbed member that leaves a record waiting", () => {
@@ -158,7 +179,7 @@ describe("checkHistory, for a handover", () => {
     const first = [byKey, retried, b2.all, handOver];
     const back = [own("revoked", "d"), own("assigned"), deliver(2).all];
     expect(checkUndisturbed(first, back)).toEqual(["duplicated"]);
-    expect(checkUndisturbed(first, seek(0, true, "d"), back)).toEqual([]);
+    expect(checkUndisturbed(first, seek(0, "d"), back)).toEqual([]);
   });
 
   it("finds a former owner that is still at work, unless its time was cut short", () => {
@@ -198,10 +219,25 @@ describe("checkHistory, for a handover", () => {
     expect(check([byKey, retried, { type: "expired", ...HERE, offset: 2 }, commit(2)])).toEqual([]);
   });
 
-  it("requires the records after the lower of two seeks back", () => {
-    const seeks = [byKey, a0.all, a1.all, b2.all, seek(0, true), seek(1, true)];
-    expect(check([seeks, deliver(0).all, deliver(1).all])).toEqual([]);
-    expect(check([seeks, deliver(1).all])).toEqual(["skipped"]);
+  it("requires the records from the last of two seeks on", () => {
+    const read = [byKey, a0.all, a1.all, b2.all];
+    expect(check([read, seek(0), seek(1), deliver(1).all])).toEqual([]);
+    expect(check([read, seek(0), seek(1), deliver(0).all])).toEqual(["reordered"]);
+    expect(check([read, seek(1), seek(0), deliver(1).all])).toEqual(["skipped"]);
+  });
+
+  it("finds a record that is delivered while the group's commit lists it", () => {
+    const listed = [byKey, retried, b2.all, { ...commit(0), finished: [{ first: 2, last: 2 }] }];
+    const replay = deliver(2).all;
+    expect(check([listed, seek(2), replay])).toEqual(["listedButDelivered"]);
+    expect(check([listed, seek(2), commit(0), replay])).toEqual([]);
+    expect(check([listed, { type: "listsIgnored", ...MEMBER }, seek(2), replay])).toEqual([]);
+  });
+
+  it("requires the records that a forged list names", () => {
+    const forged = { ...commit(0), finished: [{ first: 0, last: 99 }], isForged: true };
+    expect(check([byKey, forged, commit(0), a0.all, commit(1)])).toEqual([]);
+    expect(check([byKey, forged, commit(1)])).toContain("commitBeyondProcessed");
   });
 });
 

@@ -32,7 +32,7 @@ interface Delivery {
 
 interface Member {
   loop: EventOf<"loopStarted">;
-  /** When a handler of that loop has thrown. */
+  /** When a handler of that loop has thrown, or its signal has aborted. */
   failedMs: number;
   /** When it last did something that can let another record start. */
   activeMs: number;
@@ -76,6 +76,7 @@ export function checkDeliveries(
     return handedOver.get(name) ?? handedOver.set(name, new Set()).get(name)!;
   };
   const hurried = new Set<string>();
+  const closed = new Set<string>();
   const unconfirmed = new Set<string>();
 
   for (const event of events) {
@@ -83,6 +84,7 @@ export function checkDeliveries(
       for (const it of assignments.values()) it.isAmbiguous ||= it.topic === event.topic;
     }
     if (event.type === "hurried") hurried.add(event.client);
+    if (event.type === "closed") closed.add(event.client);
     if (event.type === "unconfirmed") unconfirmed.add(event.client);
     // A member cannot commit while it waits for the assignment of a leader that has closed.
     if (event.type === "lost" && unconfirmed.has(event.client)) {
@@ -134,9 +136,15 @@ export function checkDeliveries(
       case "sought":
         // A member that seeks forgets what its predecessors have finished.
         getHandedOver(event).clear();
-        for (const offset of assignment?.deliveries.keys() ?? []) {
-          if (offset >= event.offset || !event.isBack) assignment!.deliveries.delete(offset);
+        assignment?.deliveries.clear();
+        break;
+      case "position":
+        if (member && assignment && !assignment.isAmbiguous) {
+          checkPosition(member, assignment, event, closed.has(client), report);
         }
+        break;
+      case "loopAborted":
+        if (member) member.failedMs = Math.min(member.failedMs, atMs);
         break;
       case "delivered": {
         if (!member || !assignment) break;
@@ -198,6 +206,27 @@ function isOrdered(ordering: Ordering): boolean {
   return ordering === "key" || ordering === "partition";
 }
 
+/** A position passes the records in progress, except at the end, and none that will come again. */
+function checkPosition(
+  { running, loop }: Member,
+  { deliveries }: Assignment,
+  position: EventOf<"position">,
+  isClosed: boolean,
+  report: Report,
+): void {
+  const { client, offset, isFinal, atMs } = position;
+  const what = `${client}: has the position ${formatPlace(position, offset)} at ${atMs} ms`;
+  for (const [other, delivery] of deliveries) {
+    const { state } = delivery;
+    const isPassed = other < offset && (isFinal ? state !== "finished" : state === "retried");
+    // In implicit mode, a record is finished a little later than the application says.
+    const mayBeRunning = running.has(delivery) || isClosed && loop.concurrency === undefined;
+    if (isPassed || other === offset && state === "finished" && !mayBeRunning) {
+      report("wrongPosition", `${what}, but offset ${other} is ${state}`);
+    }
+  }
+}
+
 /** A handover waits for the handlers, and for the acknowledgements that hold up other records. */
 function checkFormerOwner(
   { running }: Member,
@@ -217,7 +246,7 @@ function checkFormerOwner(
 /** A handler holds up its key even if a seek, a retry or an acknowledgement has ended its delivery. */
 function checkHandlers({ loop, running, failedMs }: Member, next: Delivery, fail: Report): void {
   const { topic, partition, atMs, batch } = next.event;
-  if (atMs > failedMs) fail("startedEarly", "although a handler of its loop has thrown");
+  if (atMs > failedMs) fail("startedEarly", "although its loop has to end");
   // `checkBatches` has the rules for those.
   if (batch !== undefined) return;
   if (running.size >= (loop.concurrency ?? Infinity)) {

@@ -152,17 +152,28 @@ export type Observation =
   | { readonly type: "commitRequested" } & Delivery
   /** Records may be delivered again, because a transaction has failed. */
   | { readonly type: "rewound"; readonly client: string }
+  /** The signal of its loop has aborted, so that no more records may start. */
+  | { readonly type: "loopAborted"; readonly client: string; readonly group: string }
+  /** The partition continues at this offset, and all its unfinished records are dropped. */
   | {
     readonly type: "sought";
     readonly client: string;
     readonly group: string;
     readonly offset: number;
-    /**
-     * Whether `offset` is at most the position, or the offset after a delivered record. Earlier records
-     * then still have to finish. Record `finished` first for a record that the seek gives up.
-     */
-    readonly isBack?: boolean;
+    /** Whether the target is the end of the log, which `endListed` can show to be after `offset`. */
+    readonly isToEnd?: boolean;
   } & Partition
+  /** What `assignment()` shows as the position. */
+  | {
+    readonly type: "position";
+    readonly client: string;
+    readonly group: string;
+    readonly offset: number;
+    /** Whether it is from `onPartitionsRevoked`. Record it before `revoked`. */
+    readonly isFinal: boolean;
+  } & Partition
+  /** The member does not get the finished offsets of the group's commits, or has turned them off. */
+  | { readonly type: "listsIgnored"; readonly client: string; readonly group: string }
   /** Record `closed` before the call of `close`. */
   | { readonly type: "closed" | "crashed"; readonly client: string }
   /** A second `close` has shortened the time limit, so that the records in progress may outlast it. */
@@ -171,6 +182,13 @@ export type Observation =
   /** A member has requested records from this offset. Only the check for idle handlers needs it. */
   | {
     readonly type: "fetching";
+    readonly client: string;
+    readonly group: string;
+    readonly offset: number;
+  } & Partition
+  /** A leader has told a member where the log ends, between a seek to that end and its next record. */
+  | {
+    readonly type: "endListed";
     readonly client: string;
     readonly group: string;
     readonly offset: number;
@@ -190,7 +208,14 @@ export type Observation =
     readonly offset: number;
     /** The ranges of later records that its metadata calls finished. */
     readonly finished?: readonly { readonly first: number; readonly last: number }[];
+    /** Whether the test has made those ranges up. */
+    readonly isForged?: boolean;
   } & Partition
+  /**
+   * The last `committed` came from an OffsetCommit whose sender had closed the connection. Kafka applies
+   * such a request even if it undoes a later commit or transaction, and no client can prevent that.
+   */
+  | { readonly type: "committedLate"; readonly group: string; readonly offset: number } & Partition
   /** The test has cut the log back from `endOffset` to `offset`. */
   | {
     readonly type: "truncated";
@@ -269,6 +294,9 @@ export interface Violation {
     | "failedButWritten"
     | "partialTransaction"
     | "commitBeyondProcessed"
+    | "listedButDelivered"
+    | "wrongPosition"
+    | "transactionUndone"
     | "twoOwners"
     | "startedEarly"
     | "startedLate"

@@ -37,8 +37,8 @@ interface Assignment extends Partition {
   readonly readyMs: number;
   /** The latest delivery of each offset, and when its retry is due. */
   readonly deliveries: Map<number, { delivery?: number; state: string; dueMs: number }>;
-  /** From here on, even the records that were finished before have to be delivered. */
-  soughtOffset: number;
+  /** After a seek, exactly the records from here on are due, even those that were finished before. */
+  soughtOffset?: number;
   /** The highest offset that the member has requested. */
   fetchOffset: number;
   /** Since when a handler has been free and one of its records could have started. */
@@ -104,7 +104,6 @@ export function checkIdleHandlers({ events, logs }: History, group: Group, repor
             records: listRecords(it),
             readyMs: atMs + ASSIGNMENT_MS,
             deliveries: new Map(),
-            soughtOffset: Infinity,
             fetchOffset: -1,
             idle: undefined,
           });
@@ -124,11 +123,9 @@ export function checkIdleHandlers({ events, logs }: History, group: Group, repor
       case "sought":
         if (!assignment) break;
         assignment.fetchOffset = -1;
-        assignment.soughtOffset = Math.min(assignment.soughtOffset, event.offset);
+        assignment.soughtOffset = event.offset;
         assignment.idle = undefined;
-        for (const offset of assignment.deliveries.keys()) {
-          if (offset >= event.offset) assignment.deliveries.delete(offset);
-        }
+        assignment.deliveries.clear();
         break;
       case "delivered": {
         if (member.loop?.concurrency !== undefined) member.running.set(event.delivery, event);
@@ -191,7 +188,9 @@ function findStartable(
     const latest = deliveries.get(offset);
     const isFinished = latest
       ? latest.state === "finished"
-      : offset < soughtOffset && finishedIds.has(id);
+      : soughtOffset === undefined
+      ? finishedIds.has(id)
+      : offset < soughtOffset;
     const isRunning = runningOffsets.has(offset);
     if (isFinished && !isRunning) continue;
     oldestOffset ??= offset;

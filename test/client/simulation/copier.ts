@@ -1,12 +1,12 @@
 // The application that copies the input topic to the output topic, exactly once.
 
 import type { Consumer, ConsumerOptions, ConsumerRecord } from "../../../mod.ts";
+import type { Seeker } from "./seeks.ts";
 import {
   ApplicationError,
   chooseBatching,
   connectMember,
   describeRecord,
-  maybeSeek,
   supervise,
   takeBatch,
   Writer,
@@ -24,9 +24,9 @@ export function copy(
     const writer = await Writer.connect(world, process, "transactional", transactionalId);
     const acknowledgementMode = world.choose("copy", ["implicit", "explicit"]);
     const own = { ...options, enableAutoCommit: false, acknowledgementMode };
-    const consumer = await connectMember(world, process, own);
+    const { consumer, seeker } = await connectMember(world, process, own);
     if (!process.isRunning || world.phase === "end") return;
-    const copier = new Copier(world, process, consumer, writer);
+    const copier = new Copier(world, process, consumer, seeker, writer);
     const loop = world.choose("copyLoop", [
       "batches",
       "batches",
@@ -34,11 +34,16 @@ export function copy(
       "forEachBatch",
       "forEach",
     ]);
-    if (loop === "batches") return await copier.iterate(acknowledgementMode === "explicit");
+    if (loop === "batches") {
+      const isExplicit = acknowledgementMode === "explicit";
+      return await seeker.duringLoop("delivery", () => copier.iterate(isExplicit));
+    }
+    void copier.commitPeriodically(true);
     while (process.isRunning && !process.hasGivenUp) {
-      await copier[loop]().catch((error) => {
+      await seeker.duringLoop("delivery", () => copier[loop]()).catch((error) => {
         if (!(error instanceof ApplicationError)) throw error;
       });
+      await seeker.seekBetweenLoops();
     }
   });
 }
@@ -47,16 +52,34 @@ class Copier {
   readonly #world: World;
   readonly #process: Process;
   readonly #consumer: Consumer;
+  readonly #seeker: Seeker;
   readonly #writer: Writer;
   readonly #batching: ReturnType<typeof chooseBatching>;
+  /** Whether it also calls `commit`, which must not undo or precede what its transactions commit. */
+  readonly #commits: boolean;
+  /** The records whose transactions have committed. */
+  readonly #copied: ConsumerRecord[] = [];
   #batchCount = 0;
 
-  constructor(world: World, process: Process, consumer: Consumer, writer: Writer) {
+  constructor(world: World, process: Process, consumer: Consumer, seeker: Seeker, writer: Writer) {
     this.#world = world;
     this.#process = process;
     this.#consumer = consumer;
+    this.#seeker = seeker;
     this.#writer = writer;
+    this.#commits = world.random.chance(60);
     this.#batching = chooseBatching(world, [3, 10, 25]);
+  }
+
+  /** @param mayCommitAll Whether the loop passes only records that a transaction has committed. */
+  async commitPeriodically(mayCommitAll: boolean): Promise<void> {
+    const { random } = this.#world;
+    while (this.#commits && this.#process.isRunning) {
+      const isBusy = this.#world.phase === "faults";
+      await this.#process.sleep(isBusy ? random.one([5, 50, 300, 2_000]) : 4_000);
+      const committing = this.#commit("timer", mayCommitAll && random.chance(60));
+      if (random.chance(80)) await committing;
+    }
   }
 
   /** Copies one batch at a time, or two in one transaction. */
@@ -66,9 +89,16 @@ class Copier {
     const { random } = world;
     const loop = this.#consumer.batches(this.#batching)[Symbol.asyncIterator]();
     const joinsBatches = random.chance(isExplicit ? 70 : 35);
+    // In implicit mode, the request for a second batch finishes the first.
+    void this.commitPeriodically(isExplicit || !joinsBatches);
+    let release = () => {};
     const request = async () => {
+      release();
       const { done, value } = await loop.next();
-      return done ? undefined : this.#receive(value).records;
+      if (done) return undefined;
+      const { records } = this.#receive(value);
+      release = this.#seeker.hold(records);
+      return records;
     };
     // A request for a second batch that takes too long provides the next transaction's first.
     let requested: Promise<Records | undefined> | undefined;
@@ -91,7 +121,7 @@ class Copier {
       const isCommitted = await this.#transact(
         second && !isSwapped ? [...first, ...second] : first,
       );
-      if (isCommitted && !requested) maybeSeek(world, process, this.#consumer, first[0]!, 20);
+      if (isCommitted && !requested) this.#seeker.maybeSeek("afterTransaction", first[0]!, 30);
     }
   }
 
@@ -100,25 +130,40 @@ class Copier {
     const concurrency = this.#world.random.one([1, 3, 3, 8]);
     return this.#consumer.forEachBatch(async (given) => {
       const { records, ...batch } = this.#receive(given, concurrency);
-      await this.#handle(records).finally(() =>
+      await this.#handle(records).finally(this.#seeker.hold(records)).finally(() =>
         this.#process.record({ type: "batchEnded", ...batch })
       );
-    }, { ...this.#batching, concurrency });
+    }, { ...this.#batching, concurrency, signal: this.#seeker.createLoopSignal() });
   }
 
   forEach(): Promise<void> {
     return this.#consumer.forEach((record) => {
       this.#process.record({ type: "delivered", ...describeRecord(this.#process, record) });
-      return this.#handle(record);
-    }, { concurrency: this.#world.random.one([1, 3]) });
+      return this.#handle(record).finally(this.#seeker.hold([record]));
+    }, { concurrency: this.#world.random.one([1, 3]), signal: this.#seeker.createLoopSignal() });
   }
 
   async #handle(input: ConsumerRecord | Records): Promise<void> {
     const world = this.#world;
     const process = this.#process;
-    if (await this.#transact(input)) {
-      maybeSeek(world, process, this.#consumer, world.random.one([input].flat()), 20);
-    } else if (process.hasGivenUp || world.random.chance(20)) throw new ApplicationError();
+    const isCommitted = await this.#transact(input);
+    if (!isCommitted && (process.hasGivenUp || world.random.chance(20))) {
+      throw new ApplicationError();
+    }
+    this.#seeker.maybeSeek("afterTransaction", world.random.one([input].flat()), 30);
+    // The transactions of the other handlers are open meanwhile.
+    if (this.#commits && world.random.chance(20)) {
+      await this.#commit("handler", world.random.chance(50));
+    }
+  }
+
+  /** Commits all finished records, or else one that has been copied a while ago. */
+  async #commit(caller: string, isAll: boolean): Promise<void> {
+    const world = this.#world;
+    const record = isAll ? undefined : world.random.one(this.#copied.slice(-30));
+    if (!isAll && !record) return;
+    world.note(`copierCommit:${caller}:${isAll ? "all" : "record"}`);
+    await this.#consumer.commit(record).catch((error) => this.#process.checkCommitError(error));
   }
 
   #receive(given: ConsumerRecord[], concurrency?: number) {
@@ -142,11 +187,17 @@ class Copier {
     const sources = all.map(({ value }) => parseValue(value).id);
     const finish = () => {
       for (const it of all) process.record({ type: "finished", ...describeRecord(process, it) });
+      this.#seeker.maybeSeek("inTransaction", random.one(all), 30);
     };
     // The order of the input must not matter.
     const records = all.length > 1 && random.chance(30) ? all.toReversed() : input;
-    if (await this.#writer.transact(OUTPUT, sources, { records, finish })) return true;
-    process.record({ type: "rewound", client: process.name });
+    const handleUnknownOutcome = () => this.#seeker.handleUnknownOutcome(all);
+    const transact = () =>
+      this.#writer.transact(OUTPUT, sources, { records, finish, handleUnknownOutcome });
+    if (await this.#seeker.duringTransaction(all, transact)) {
+      this.#copied.push(...all);
+      return true;
+    }
     if (random.chance(50)) await process.sleep(500);
     else {
       world.note("retry:input");

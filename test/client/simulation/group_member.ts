@@ -4,13 +4,14 @@
 import type { Consumer, ConsumerOptions, ConsumerRecord } from "../../../mod.ts";
 import { groupBy } from "../../../codec/protocol/group_by.ts";
 import type { Expectation, Ordering } from "../history/history.ts";
+import type { Seeker } from "./seeks.ts";
 import type { UnevenWork } from "./uneven_work.ts";
 import {
   ApplicationError,
   chooseBatching,
   connectMember,
   describeRecord,
-  maybeSeek,
+  recordPositions,
   supervise,
   takeBatch,
   work,
@@ -31,8 +32,8 @@ export function consume(world: World, options: Partial<ConsumerOptions>): Promis
     const acknowledgementMode = world.choose("acknowledgement", ["implicit", "explicit"]);
     const uneven = world.unevenWork?.chooseLimits();
     const own = { ...options, ...uneven?.options, enableAutoCommit, acknowledgementMode };
-    const consumer = await connectMember(world, process, own, uneven?.limits);
-    const member = new Member(world, process, consumer, own, uneven?.expectation);
+    const { consumer, seeker } = await connectMember(world, process, own, uneven?.limits);
+    const member = new Member(world, process, consumer, seeker, own, uneven?.expectation);
     void world.unevenWork?.watchMemory(process, consumer, own.fetchMaxBytes!);
     void (async () => {
       while (!enableAutoCommit && process.isRunning) {
@@ -46,6 +47,7 @@ export function consume(world: World, options: Partial<ConsumerOptions>): Promis
         if (!(error instanceof ApplicationError)) throw error;
         world.note("handlerThrew");
       }
+      await seeker.seekBetweenLoops();
     }
   });
 }
@@ -54,6 +56,7 @@ class Member {
   readonly #world: World;
   readonly #process: Process;
   readonly #consumer: Consumer;
+  readonly #seeker: Seeker;
   readonly #isExplicit: boolean;
   readonly #commitPercent: number;
   readonly #retryPercent: number;
@@ -63,6 +66,7 @@ class Member {
   readonly #choosesOffsets: boolean;
   /** The offsets that it has received and not finished, by the signal of their assignment. */
   readonly #unfinished = new Map<AbortSignal, Set<bigint>>();
+  #loopName = "";
   #isReadingAhead = false;
   /** Whether a loop that reads ahead is waiting for its next item, or was when it ended. */
   #isRequesting = false;
@@ -71,6 +75,7 @@ class Member {
     world: World,
     process: Process,
     consumer: Consumer,
+    seeker: Seeker,
     options: Partial<ConsumerOptions>,
     expectation: Expectation | undefined,
   ) {
@@ -78,6 +83,7 @@ class Member {
     this.#world = world;
     this.#process = process;
     this.#consumer = consumer;
+    this.#seeker = seeker;
     this.#isExplicit = options.acknowledgementMode === "explicit";
     this.#commitPercent = options.enableAutoCommit ? 3 : 20;
     this.#retryPercent = world.random.one([0, 3, 15]);
@@ -98,14 +104,18 @@ class Member {
         "forEach",
         "forEachBatch",
       ]);
+    this.#loopName = loop;
     this.#isReadingAhead = this.#isExplicit && (loop === "records" || loop === "batches");
     if (loop === "forEach") return await this.#forEach();
     if (loop === "forEachBatch") return await this.#forEachBatch();
     if (loop === "batches") return await this.#iterateBatches();
-    this.#recordLoop(this.#isExplicit ? "delivery" : "partition");
     const toRecords = (record: ConsumerRecord) => this.#receive([record]);
-    if (this.#isReadingAhead) return await this.#readAhead(this.#consumer, toRecords);
-    for await (const record of this.#consumer) await this.#handle(toRecords(record));
+    await this.#runAsLoop(this.#isExplicit ? "delivery" : "partition", undefined, async () => {
+      if (this.#isReadingAhead) return await this.#readAhead(this.#consumer, toRecords);
+      for await (const record of this.#consumer) {
+        await this.#handle(toRecords(record)).finally(this.#seeker.hold([record]));
+      }
+    });
   }
 
   /** Returns whether it has succeeded. */
@@ -156,34 +166,43 @@ class Member {
     const ordering = name === "default" ? undefined : name;
     const concurrency = world.random.one(world.unevenWork ? [3, 8, 50, 200] : [1, 3, 3, 8, 50]);
     const acknowledgesLater = this.#isExplicit && world.random.chance(60);
-    this.#recordLoop(ordering ?? (this.#isExplicit ? "delivery" : "partition"), concurrency);
-    await this.#consumer.forEach(
-      (record) => this.#runHandler(this.#receive([record]), acknowledgesLater),
-      { concurrency, ordering },
-    );
+    const actual = ordering ?? (this.#isExplicit ? "delivery" : "partition");
+    await this.#runAsLoop(actual, concurrency, () =>
+      this.#consumer.forEach(
+        (record) => this.#runHandler(this.#receive([record]), acknowledgesLater),
+        { concurrency, ordering, signal: this.#createSignal() },
+      ));
   }
 
   async #forEachBatch(): Promise<void> {
     const world = this.#world;
     const options = { ...chooseBatching(world), concurrency: world.random.one([1, 2, 3, 8]) };
     const acknowledgesLater = this.#isExplicit && world.random.chance(60);
-    this.#recordLoop("delivery", options.concurrency);
-    await this.#consumer.forEachBatch(
-      (batch) => this.#runBatchHandler(batch, options, acknowledgesLater),
-      options,
-    );
+    await this.#runAsLoop("delivery", options.concurrency, () =>
+      this.#consumer.forEachBatch(
+        (batch) => this.#runBatchHandler(batch, options, acknowledgesLater),
+        { ...options, signal: this.#createSignal() },
+      ));
   }
 
   async #iterateBatches(): Promise<void> {
     const options = chooseBatching(this.#world);
     const batches = this.#consumer.batches(options);
-    this.#recordLoop("delivery", this.#isReadingAhead ? undefined : 1);
-    if (this.#isReadingAhead) {
-      return await this.#readAhead(batches, (batch) => this.#receiveBatch(batch, options).records);
-    }
-    for await (const batch of batches) {
-      await this.#runBatchHandler(batch, { ...options, concurrency: 1 }, false);
-    }
+    const toRecords = (batch: ConsumerRecord[]) => this.#receiveBatch(batch, options).records;
+    await this.#runAsLoop("delivery", this.#isReadingAhead ? undefined : 1, async () => {
+      if (this.#isReadingAhead) return await this.#readAhead(batches, toRecords);
+      for await (const batch of batches) {
+        await this.#runBatchHandler(batch, { ...options, concurrency: 1 }, false);
+      }
+    });
+  }
+
+  #createSignal(): AbortSignal | undefined {
+    const signal = this.#seeker.createLoopSignal();
+    signal?.addEventListener("abort", () => {
+      this.#process.record({ type: "loopAborted", client: this.#process.name, group: GROUP });
+    });
+    return signal;
   }
 
   async #runBatchHandler(
@@ -201,6 +220,7 @@ class Member {
 
   async #runHandler(records: Records, acknowledgesLater: boolean): Promise<void> {
     const world = this.#world;
+    const release = this.#seeker.hold(records);
     let hasThrown = false;
     try {
       if (!acknowledgesLater) return await this.#handle(records, true);
@@ -211,8 +231,10 @@ class Member {
       if (world.random.chance(50)) await work(world, this.#process);
     } catch (error) {
       hasThrown = true;
+      this.#seeker.handleThrow(records);
       throw error;
     } finally {
+      release();
       // The loop ignores the error if a partition is lost.
       const hasFailed = hasThrown && !records.some(({ signal }) => signal.aborted);
       for (const it of records) {
@@ -259,14 +281,17 @@ class Member {
     if (!last) return;
     const isRetried = world.phase === "faults" && random.chance(this.#retryPercent);
     // Otherwise a record could be on its way to the loop, and appear to follow the retry or the seek.
-    if (this.#isReadingAhead && (isRetried || world.hasHabit("seeks"))) await process.sleep(1);
+    if (this.#isReadingAhead && isRetried || this.#isExplicit && world.hasHabit("seeks")) {
+      await process.sleep(1);
+    }
     const retried = isRetried ? records.filter((it) => it === last || random.chance(50)) : [];
     if (isRetried) this.#retry(retried);
     const finished = records.filter((it) => !retried.includes(it));
     this.#recordFinished(finished);
     // Neither this nor the commit may finish a delivery that `retry` has ended.
     if (this.#isExplicit) consumer.acknowledge(random.chance(50) ? records : finished);
-    const isReplayed = (maybeSeek(world, process, consumer, last, 10) ?? Infinity) <= last.offset;
+    const target = this.#seeker.maybeSeek(this.#loopName, last, 20);
+    const isReplayed = (target ?? Infinity) <= last.offset;
     if (random.chance(isReplayed ? 50 : this.#commitPercent)) {
       const isCommitted = await this.commit(random.chance(50) ? last : records);
       // The history cannot tell such a commit from one that was on its way before the seek.
@@ -299,26 +324,18 @@ class Member {
       const outcome = unevenWork.chooseOutcome(record);
       if (outcome === "finish") continue;
       world.seen.add(`outcome:${outcome}`);
-      this.#recordFinished(records.slice(0, i));
-      if (this.#isExplicit) this.#consumer.acknowledge(records.slice(0, i));
-      if (outcome === "retry") {
-        this.#retry(records.slice(i), world.random.one([1_000, 4_000, 8_000]));
-      } else this.#seekTo(record, outcome);
+      const finished = records.slice(0, outcome === "skip" ? i + 1 : i);
+      this.#recordFinished(finished);
+      if (this.#isExplicit) this.#consumer.acknowledge(finished);
+      const target = record.offset + (outcome === "skip" ? 1n : 0n);
+      const maySeek = outcome !== "retry" && !record.signal.aborted;
+      if (maySeek && this.#seeker.seekTo(record, target)) return true;
+      // That is also what a handler is told to do if its seek is refused.
+      const rest = records.slice(finished.length);
+      if (rest.length > 0) this.#retry(rest, world.random.one([1_000, 4_000, 8_000]));
       return true;
     }
     return false;
-  }
-
-  /** Seeks as a handler does that knows only its own record. */
-  #seekTo(record: ConsumerRecord, outcome: "repeat" | "skip"): void {
-    if (record.signal.aborted) return;
-    if (outcome === "skip") this.#recordFinished([record]);
-    const { client, group, topic, partition } = this.#describe(record);
-    const offset = record.offset + (outcome === "skip" ? 1n : 0n);
-    const target = { topic, partition, offset: Number(offset), isBack: true };
-    this.#world.hasSought = true;
-    this.#process.record({ type: "sought", client, group, ...target });
-    this.#consumer.seek(record, offset);
   }
 
   #recordFinished(records: Records): void {
@@ -334,6 +351,7 @@ class Member {
       this.#process.record({ type: "retried", ...this.#describe(it), delayMs });
     }
     this.#consumer.retry(records, { delayMs });
+    recordPositions(this.#process, this.#consumer, records, false);
   }
 
   #receiveBatch(given: ConsumerRecord[], options: Batching) {
@@ -357,11 +375,12 @@ class Member {
     return { ...describeRecord(this.#process, record), delivery: this.#deliveries.get(record)! };
   }
 
-  #recordLoop(ordering: Ordering, concurrency?: number): void {
+  #runAsLoop(ordering: Ordering, concurrency: number | undefined, run: () => Promise<void>) {
     const client = this.#process.name;
     const expectation = this.#expectation;
     const loop = { ordering, concurrency, expectation, followsCancellation: this.#isRequesting };
     this.#isRequesting = false;
     this.#process.record({ type: "loopStarted", client, group: GROUP, ...loop });
+    return this.#seeker.duringLoop(ordering, run);
   }
 }

@@ -1,6 +1,10 @@
 // What can make the finished offsets in a commit's metadata wrong, or lose them. A member may then
 // repeat records, but must skip none that nobody has finished. These need a run with uneven work.
 
+import {
+  encodeFinishedOffsets,
+  MAX_METADATA_LENGTH,
+} from "../../../codec/client/consumer/group/finished_offsets.ts";
 import { ConfigResourceType } from "../../../codec/protocol/enums.ts";
 import { OffsetCommitServer } from "../../../codec/protocol/messages/offset-commit.ts";
 import { OffsetFetchServer } from "../../../codec/protocol/messages/offset-fetch.ts";
@@ -73,6 +77,7 @@ async function replaceMetadata(
     broker.on(OffsetFetchServer, (request, context) => {
       const response = context.next(request);
       if (!response?.groups || !applies(context.clientId)) return response;
+      world.record({ type: "listsIgnored", client: context.clientId!, group: GROUP });
       const groups = response.groups
         .map((it) => ({ ...it, topics: edit(it.topics ?? [], { metadata: "" }) }));
       return { ...response, groups };
@@ -127,6 +132,27 @@ export const OFFSET_INCIDENTS: Readonly<Record<string, (world: World) => unknown
         if (offset + 1 < end) {
           world.expire(partition, offset + 1 + world.random.below(end - offset - 1));
         }
+      }
+    }),
+  /** Someone lists the unfinished records as finished, and those that have yet to be written. */
+  forgedLists: (world) =>
+    whileStopped(world, () => {
+      const { cluster, random } = world;
+      for (const { partition, offset, end } of listProgress(world)) {
+        const { topicId, partitions } = cluster.topic(INPUT)!;
+        const first = BigInt(offset + random.below(end - offset + 1));
+        const { log, leaderEpoch: currentEpoch } = partitions[partition]!;
+        const leaderEpoch = log.findEpoch(first) ?? currentEpoch;
+        // The log must not reach the end of the list before a member has compared the two.
+        const range = { first, last: BigInt(end + random.one([100_000, 2 ** 50])), leaderEpoch };
+        const place = { topic: INPUT, partition, offset: BigInt(offset) };
+        const subject = { ...place, groupId: GROUP, topicId };
+        const metadata = encodeFinishedOffsets(subject, [range], MAX_METADATA_LENGTH);
+        const committed = { ...place, leaderEpoch: -1, metadata };
+        writtenByTool.add(committed);
+        world.forgedCommits.add(committed);
+        world.note("list:forged");
+        cluster.offsets.commit(GROUP, committed);
       }
     }),
   /** Another client library neither reads the metadata nor keeps it. */

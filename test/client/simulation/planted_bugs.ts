@@ -11,6 +11,10 @@ import type { Plan } from "./simulation.ts";
 type Problem =
   | "no progress"
   | "passed a seek back"
+  | "after the seek"
+  | "is not refused"
+  | "refused wrongly"
+  | "turned off"
   | "reset an offset"
   | "is late"
   | "hot loop"
@@ -51,6 +55,8 @@ const isUneven = ({ isUneven }: Plan) => isUneven;
 const isCalm = (plan: Plan) => isUneven(plan) && plan.isUndisturbed;
 const deploysCalmly = (plan: Plan) => isCalm(plan) && has(plan, "deployment");
 const seeksInGroup = (plan: Plan) => isGroup(plan) && has(plan, "seeks");
+const isCopy = ({ reader }: Plan) => reader === "copy";
+const seeksInCopy = (plan: Plan) => isCopy(plan) && has(plan, "seeks");
 const readsDuring = (name: string) => (plan: Plan) => hasConsumer(plan) && has(plan, name);
 const sharesDuring = (name: string) => (plan: Plan) => isShare(plan) && has(plan, name);
 const tailsDuring = (name: string) => (plan: Plan) => isTail(plan) && has(plan, name);
@@ -120,7 +126,7 @@ export const BUGS: readonly Bug[] = [
     correct: "last.offset >= partition.commits.floor",
     wrong: "false",
     kinds: ["lost", "Cannot retry"],
-    isRelevant: ({ reader }) => reader === "copy",
+    isRelevant: isCopy,
   },
   {
     name: "delivers the records of aborted transactions",
@@ -175,10 +181,9 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "commits a record from before a seek back, and so skips the replay",
-    file: "consumer/partition.ts",
-    correct: "this.#moveForSeek(beforeSeek, { offset, leaderEpoch: -1 })",
-    wrong:
-      "(this.#moveForSeek(beforeSeek, { offset, leaderEpoch: -1 }), beforeSeek.origin.end = undefined, this.#origin = beforeSeek.origin)",
+    file: "consumer/shared/record.ts",
+    correct: "record.offset >= end.offset",
+    wrong: "end.offset < 0n",
     kinds: ["passed a seek back"],
     isRelevant: seeksInGroup,
   },
@@ -269,7 +274,7 @@ export const BUGS: readonly Bug[] = [
     correct: "partition.describeOffset(nextOffset)",
     wrong: "partition.describeOffset(first.offset + 1n)",
     kinds: ["duplicated", "no progress"],
-    isRelevant: ({ reader }) => reader === "copy",
+    isRelevant: isCopy,
   },
   {
     name: "forgets an earlier attempt to commit a transaction",
@@ -330,11 +335,12 @@ export const BUGS: readonly Bug[] = [
     isRelevant: isGroup,
   },
   {
-    name: "drops the unfinished records before the target of a seek back",
+    name: "does not seek beyond the records that it has delivered",
     file: "consumer/partition.ts",
-    correct: "isForward ? -1n : target.offset",
-    wrong: "-1n",
-    kinds: ["commitBeyondProcessed"],
+    correct: "this.restart({ offset: target, leaderEpoch: -1 }, target)",
+    wrong:
+      "this.restart({ offset: min(target, position < 0n ? target : position), leaderEpoch: -1 }, target)",
+    kinds: ["reordered", "after the seek"],
     isRelevant: seeksInGroup,
   },
   {
@@ -343,7 +349,7 @@ export const BUGS: readonly Bug[] = [
     correct: "offset >= nextOffset",
     wrong: "true",
     kinds: ["commitBeyondProcessed"],
-    isRelevant: ({ reader }) => reader === "copy",
+    isRelevant: isCopy,
   },
   {
     name: "commits no finished offsets",
@@ -411,12 +417,135 @@ export const BUGS: readonly Bug[] = [
     isRelevant: deploysCalmly,
   },
   {
-    name: "moves forward when a second handler seeks to its own record",
-    file: "consumer/partition.ts",
-    correct: "!this.#mayContinueBefore(position)",
+    name: "lets the first of two seeks win while its lookup is running",
+    file: "consumer/consumer.ts",
+    correct: "assigned.seek(position)",
+    wrong: "assigned.isSeeking || assigned.seek(position)",
+    kinds: ["skipped", "reordered"],
+    isRelevant: seeksInGroup,
+  },
+  {
+    name: "accepts a record as the target of a seek",
+    file: "consumer/consumer.ts",
+    correct: '"deliveryCount" in target',
+    wrong: "false",
+    kinds: ["is not refused"],
+    isRelevant: seeksInGroup,
+  },
+  {
+    name: "seeks while a concurrent loop is running",
+    file: "consumer/delivery/delivery.ts",
+    correct: "this.hasLoop && this.#isConcurrent",
+    wrong: "false",
+    kinds: ["is not refused"],
+    isRelevant: seeksInGroup,
+  },
+  {
+    name: "seeks while a loop in explicit mode is running",
+    file: "consumer/delivery/delivery.ts",
+    correct: "this.hasLoop && this.isExplicit",
+    wrong: "false",
+    kinds: ["is not refused"],
+    isRelevant: seeksInGroup,
+  },
+  {
+    name: "seeks after a concurrent handler has thrown",
+    file: "consumer/delivery/delivery.ts",
+    correct: "this.#failed.has(partition)",
+    wrong: "false",
+    kinds: ["is not refused"],
+    isRelevant: seeksInGroup,
+    focus: { changes: ["seeks"], isUndisturbed: false },
+  },
+  {
+    name: "seeks while a transaction has records of the partition",
+    file: "consumer/delivery/delivery.ts",
+    correct: "partition.commits.openInputs.size > 0",
+    wrong: "false",
+    kinds: ["is not refused"],
+    isRelevant: seeksInCopy,
+  },
+  {
+    name: "refuses a seek in onPartitionsAssigned",
+    file: "consumer/consumer.ts",
+    correct: "this.#delivery.findSeekHazard(assigned)",
+    wrong: 'assigned.status === "starting" ? "ordering" : this.#delivery.findSeekHazard(assigned)',
+    kinds: ["refused wrongly"],
+    isRelevant: seeksInGroup,
+  },
+  {
+    name: "starts records after the signal of its loop has aborted",
+    file: "consumer/shared/loops.ts",
+    correct: "!!signal?.aborted",
+    wrong: "false",
+    kinds: ["startedEarly"],
+    isRelevant: seeksInGroup,
+  },
+  {
+    name: "has a position beyond a record that awaits its retry",
+    file: "consumer/delivery/unfinished_records.ts",
+    correct: 'state !== "started" && state !== "finished"',
+    wrong: 'state === "waiting"',
+    kinds: ["wrongPosition"],
+    isRelevant: isGroup,
+  },
+  {
+    name: "has a position beyond the records in progress in onPartitionsRevoked",
+    file: "consumer/consumer.ts",
+    correct: "this.#rebalancer.isInRevokedListener",
+    wrong: "false",
+    kinds: ["wrongPosition"],
+    isRelevant: isUneven,
+  },
+  {
+    name: "commits a partition that is in an open transaction",
+    file: "consumer/group/committer.ts",
+    correct: "owner.commits.openInputs.size === 0",
+    wrong: "true",
+    kinds: ["transactionUndone", "duplicated", "no progress"],
+    isRelevant: isCopy,
+  },
+  {
+    name: "lets a transaction overtake a commit that is on its way",
+    file: "consumer/group/transaction_inputs.ts",
+    correct: "this.#committer.prepareTransaction(partition, deadlineMs)",
+    wrong: "Promise.resolve()",
+    kinds: ["transactionUndone", "duplicated"],
+    isRelevant: isCopy,
+    focus: { incidents: ["lateRequest"], changes: [] },
+  },
+  {
+    name: "commits an old record behind its transactions after a seek",
+    file: "consumer/group/committer.ts",
+    correct: "selected.offset > commits.floor",
+    wrong: "selected.offset > commits.floor || partition.hasEverSought",
+    kinds: ["transactionUndone"],
+    isRelevant: seeksInCopy,
+  },
+  {
+    name: "replays records that the group's commit still lists as finished",
+    file: "consumer/group/commit_state.ts",
+    correct: "offset <= this.#lastListed",
+    wrong: "false",
+    kinds: ["listedButDelivered"],
+    isRelevant: (plan) => isUneven(plan) && plan.maySeek,
+    focus: { incidents: ["deployment", "crashedClient"], changes: ["seeks"], isUndisturbed: false },
+  },
+  {
+    name: "trusts finished offsets beyond the end of the log",
+    file: "consumer/group/commit_state.ts",
+    correct: "this.#inherited.at(-1)!.last < end",
     wrong: "true",
     kinds: ["skipped", "commitBeyondProcessed"],
-    isRelevant: (plan) => isUneven(plan) && plan.maySeek,
+    isRelevant: readsDuring("forgedLists"),
+  },
+  {
+    name: "reads finished offsets although they are turned off",
+    file: "consumer/group/committer.ts",
+    correct: "partition.commits.listsFinished",
+    wrong: "true",
+    kinds: ["turned off"],
+    isRelevant: isUneven,
   },
   {
     name: "gives each partition of a batch all of maxRecords",
@@ -474,13 +603,13 @@ export const BUGS: readonly Bug[] = [
     wrong:
       'input.end(input.offset.partition === inputs[0].offset.partition ? outcome : "committed")',
     kinds: ["lost"],
-    isRelevant: ({ reader }) => reader === "copy",
+    isRelevant: isCopy,
   },
   {
     name: "calls onPartitionsAssigned before it has the committed offsets",
-    file: "consumer/group/rebalancer.ts",
-    correct: "!this.#context.settings.onPartitionsAssigned",
-    wrong: "true",
+    file: "consumer/partition.ts",
+    correct: 'this.#error?.reason !== "NO_OFFSET"',
+    wrong: "false",
     kinds: ["wrong offset"],
     isRelevant: isUndisturbed,
   },

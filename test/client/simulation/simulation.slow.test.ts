@@ -27,7 +27,13 @@ const EXPECTED = [
     send:DELIVERY_TIMEOUT send:QUEUE_FULL send:CLOSED errorCode:${ErrorCode.MESSAGE_TOO_LARGE}
     transaction:committed transaction:aborted transaction:unknown
     event:revoked event:lost event:truncated event:commitFailed event:offsetReset
-    seek:first seek:back seek:forward inputs:two inputs:samePartition
+    seek:back seek:forward seek:start seek:end seek:time inputs:two inputs:samePartition
+    seekFrom:records seekFrom:batches seekFrom:forEach seekFrom:forEachBatch seekFrom:timer
+    seekFrom:assigned seekFrom:revoked seekFrom:betweenLoops seekFrom:afterTransaction
+    seekRefused:record seekRefused:concurrentLoop seekRefused:explicitLoop
+    seekRefused:thrownHandler seekRefused:transaction revoked:lost
+    copierCommit:timer:all copierCommit:timer:record copierCommit:handler:all
+    copierCommit:handler:record lists:off list:forged event:skippingFinished
     defect:key defect:timestamp defect:type defect:size errorCode:${ErrorCode.UNKNOWN_TOPIC_ID}
     gaveUp:producer gaveUp:consumer gaveUp:copier
     fetch:incremental fetch:idle fetch:forgotten fetch:follower sessionSlots:0 sessionSlots:1

@@ -145,6 +145,15 @@ export function createPlan(seed: number) {
       const changes = plan.changes.filter((it) => FREQUENT_CHANGES.includes(it));
       return { ...uneven, incidents: [...incidents, ...plan.incidents.slice(0, 4)], changes };
     }
+    // A crash must not leave a list of finished offsets behind that a seek has made stale.
+    if (random.chance(20)) {
+      return {
+        ...uneven,
+        modes: [],
+        incidents: [...incidents, "crashedClient"],
+        changes: ["seeks"],
+      };
+    }
     // A run that has sought is spared most of these.
     const own = pick([1, 2, 4], ["replacedRecords", ...Object.keys(OFFSET_INCIDENTS)]);
     incidents.push(...own, ...own, ...pick([0, 1], ["crashedClient", "leaderMove"]));
@@ -182,6 +191,8 @@ export function createPlan(seed: number) {
       ...pick([Math.ceil(plan.incidents.length / 3)], Object.keys(FETCH_INCIDENTS)),
     );
   }
+  // Few other runs have both transactions and seeks.
+  if (plan.reader === "copy" && random.chance(20)) plan.changes.push("seeks", "seeks");
   if (plan.reader !== "group") return plan;
   // Faults excuse repetitions and delays, so some runs have none.
   if (random.chance(20)) return { ...plan, ...UNDISTURBED };
@@ -292,8 +303,9 @@ function findUnconsumed(world: World, group: Group, isLastCheck: boolean): strin
   for (const { topic, partition } of world.partitions.filter(({ topic }) => topic === INPUT)) {
     const last = world.readLog({ topic, partition }).records
       .filter(({ isCommitted }) => isCommitted || group.readsUncommitted).at(-1);
-    const seeks = select(world.events, "sought").filter((it) => it.partition === partition);
-    if (!last || seeks.some(({ offset, isBack }) => !isBack && offset > last.offset)) continue;
+    const seeks = select(world.events, "sought", "endListed")
+      .filter((it) => it.partition === partition);
+    if (!last || seeks.some(({ offset }) => offset > last.offset)) continue;
     const committed = world.cluster.offsets.get(GROUP, topic, partition)?.offset ?? 0n;
     const isFinished = isLastCheck ||
       world.events.some((it) =>

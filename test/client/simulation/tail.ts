@@ -25,8 +25,6 @@ export class Tail {
   readonly #deleted = new Set<string>();
   /** When the handler has last returned from slow work. */
   #idleMs = 0;
-  /** The partition whose record the handler is working on. */
-  #busyPartition: number | undefined;
 
   constructor(world: World) {
     this.#world = world;
@@ -92,10 +90,7 @@ export class Tail {
       } else if (rareAction === "recreate") {
         if (random.chance(40)) this.#recreate();
       } else if (consumer.assignment().length > 0) {
-        const position = Math.max(progress.records.length - random.one([0, 0, 1, 5]), 0);
-        // A seek may not skip the records before one that is in progress.
-        if (partition === this.#busyPartition && position > progress.position) continue;
-        progress.position = position;
+        progress.position = Math.max(progress.records.length - random.one([0, 0, 1, 5]), 0);
         progress.readyMs = clock.nowMs();
         world.note("tail:seek", `${partition} ${progress.position}`);
         consumer.seek(target, progress.position === 0 ? "start" : BigInt(progress.position));
@@ -150,9 +145,7 @@ export class Tail {
     progress.readyMs = clock.nowMs();
     if (world.phase !== "faults" || !random.chance(2)) return;
     // The buffers fill up meanwhile.
-    this.#busyPartition = partition;
     await world.sleep(random.one([50, 1_500]));
-    this.#busyPartition = undefined;
     this.#idleMs = clock.nowMs();
   }
 }

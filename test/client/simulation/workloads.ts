@@ -19,6 +19,7 @@ import {
   decompressSnappy,
 } from "../../../codec/protocol/records/compression/snappy.ts";
 import { type Partition, select } from "../history/history.ts";
+import { Seeker } from "./seeks.ts";
 import {
   GROUP,
   INPUT,
@@ -162,7 +163,11 @@ export class Writer {
   async transact(
     topic: string,
     sources: readonly string[],
-    input?: { readonly records: ConsumerRecord | readonly ConsumerRecord[]; finish(): void },
+    input?: {
+      readonly records: ConsumerRecord | readonly ConsumerRecord[];
+      finish(): void;
+      handleUnknownOutcome(): void;
+    },
   ): Promise<boolean> {
     const world = this.#world;
     const process = this.#process;
@@ -171,6 +176,10 @@ export class Writer {
     const end = (outcome: "committed" | "aborted" | "unknown", details = "") => {
       process.record({ type: "transactionEnded", transaction: name, outcome });
       world.note(`transaction:${outcome}`, details);
+      if (outcome === "unknown") input?.handleUnknownOutcome();
+      if (input && outcome !== "committed") {
+        process.record({ type: "rewound", client: process.name });
+      }
       return outcome === "committed";
     };
     try {
@@ -282,21 +291,45 @@ export function chooseFetching(world: World): Partial<ConsumerOptions> {
 }
 
 /** Connects a member of the group, and records the changes of its assignment. */
-export function connectMember(
+export async function connectMember(
   world: World,
   process: Process,
   own: Partial<ConsumerOptions>,
   limits: Partial<Limits> = {},
-): Promise<Consumer> {
+): Promise<{ consumer: Consumer; seeker: Seeker }> {
   const { random } = world;
-  const listen =
-    (type: "assigned" | "revoked" | "lost"): RebalanceListener => async (partitions, consumer) => {
-      if (type === "assigned") checkCommitted(world, process, consumer, partitions);
-      process.record({ type, client: process.name, group: GROUP, partitions });
-      if (random.chance(20)) await process.sleep(random.one([10, 2_000]));
-      if (type !== "assigned") return;
-      for (const partition of partitions) maybeSeek(world, process, consumer, partition, 60);
-    };
+  const member = { client: process.name, group: GROUP };
+  let seeker: Seeker | undefined;
+  const getSeeker = (consumer: Consumer) =>
+    seeker ??= new Seeker(world, process, consumer, own.acknowledgementMode === "explicit");
+  const dawdle = async () => {
+    if (random.chance(20)) await process.sleep(random.one([10, 2_000]));
+  };
+  const onPartitionsAssigned: RebalanceListener = (partitions, consumer) =>
+    getSeeker(consumer).duringAssignment(partitions, async () => {
+      checkCommitted(world, process, consumer, partitions);
+      process.record({ type: "assigned", ...member, partitions });
+      await dawdle();
+      for (const it of partitions) getSeeker(consumer).maybeSeek("assigned", it, 60);
+    });
+  const onPartitionsLost: RebalanceListener = (partitions) => {
+    process.record({ type: "lost", ...member, partitions });
+    return dawdle();
+  };
+  const onPartitionsRevoked: RebalanceListener = async (partitions, consumer, { signal }) => {
+    if (signal.aborted) {
+      world.note("revoked:lost");
+      return await onPartitionsLost(partitions, consumer, { signal });
+    }
+    // A copier's loop can pass records that its transactions have yet to finish.
+    if (process.role === "consumer") recordPositions(process, consumer, partitions, true);
+    process.record({ type: "revoked", ...member, partitions });
+    await dawdle();
+    if (!world.hasHabit("seeks")) return;
+    // The end of a loop or a transaction can have let this listener start, and not have been seen yet.
+    await process.sleep(1);
+    for (const it of partitions) getSeeker(consumer).maybeSeek("revoked", it, 30);
+  };
   const options: Partial<ConsumerOptions> = {
     topics: [INPUT],
     groupId: GROUP,
@@ -313,13 +346,24 @@ export function connectMember(
     decompressors: {
       snappy: (bytes) => process.sleep(random.below(30)).then(() => decompressSnappy(bytes)),
     },
-    onPartitionsAssigned: listen("assigned"),
-    onPartitionsRevoked: listen("revoked"),
-    onPartitionsLost: listen("lost"),
+    onPartitionsAssigned,
+    onPartitionsRevoked,
+    ...random.chance(70) && { onPartitionsLost },
+    // Without the lists, even an orderly handover repeats records.
+    ...!world.isUndisturbed && world.choose("lists", ["on", "on", "on", "on", "off"]) === "off" &&
+      { commitFinishedOffsets: false },
     ...own,
   };
   world.trace(() => `${process.name} connects with ${toJson({ ...options, ...limits })}`);
-  return process.connect((common) => connectWithLimits({ ...common, ...options }, limits));
+  if (options.commitFinishedOffsets === false) {
+    process.usesLists = false;
+    process.record({ type: "listsIgnored", ...member });
+  }
+  const consumer = await process.connect((common) =>
+    connectWithLimits({ ...common, ...options }, limits)
+  );
+  void getSeeker(consumer).runTimer();
+  return { consumer, seeker: getSeeker(consumer) };
 }
 
 /** Reports a new partition whose `committed` is not what the group has, or had when it was read. */
@@ -349,61 +393,18 @@ function checkCommitted(
   }
 }
 
-/** Goes back or forward to any offset in the log, with a probability of `percent` %, and returns it. */
-export function maybeSeek(
-  world: World,
+/** Records the positions of partitions, if they have any. */
+export function recordPositions(
   process: Process,
   consumer: Consumer,
-  { topic, partition }: Partition,
-  percent: number,
-): number | undefined {
-  const { random, cluster } = world;
-  if (!world.hasHabit("seeks") || world.hasReplacedRecords || !random.chance(percent)) return;
-  const current = consumer.assignment().find((it) => it.partition === partition);
-  if (!current) return;
-  const endOffset = Number(cluster.topic(topic)!.partitions[partition]!.log.endOffset);
-  const offset = random.chance(20) ? 0 : Math.max(endOffset - random.below(20), 0);
-  const direction = findDirection(world, process, partition, current.position, offset);
-  if (!direction) return;
-  world.hasSought = true;
-  if (current.position === undefined) world.note("seek:first");
-  else world.note(offset < current.position ? "seek:back" : "seek:forward");
-  const target = { topic, partition, offset, isBack: direction === "back" };
-  process.record({ type: "sought", client: process.name, group: GROUP, ...target });
-  consumer.seek({ topic, partition }, offset === 0 && random.chance(50) ? "start" : BigInt(offset));
-  return offset;
-}
-
-/**
- * Returns whether a seek keeps the unfinished records before its target (`"back"`) or drops them. It
- * returns `undefined` if that depends on which records the consumer takes to be in progress.
- */
-function findDirection(
-  { events }: World,
-  { name }: Process,
-  partition: number,
-  position: bigint | undefined,
-  target: number,
-): "back" | "forward" | undefined {
-  const unfinished = new Set<number>();
-  // The offsets after the highest delivered record, and after the highest since the last seek.
-  let [end, recentEnd] = [-1, -1];
-  for (const it of select(events, "assigned", "sought", "rewound", "delivered", "finished")) {
-    if (it.client !== name || "partition" in it && it.partition !== partition) continue;
-    if (it.type === "delivered") {
-      unfinished.add(it.offset);
-      [end, recentEnd] = [Math.max(end, it.offset + 1), Math.max(recentEnd, it.offset + 1)];
-    } else if (it.type === "finished") unfinished.delete(it.offset);
-    else if (it.type !== "assigned") recentEnd = -1;
-    else if (it.partitions.some((it) => it.partition === partition)) {
-      unfinished.clear();
-      end = recentEnd = -1;
-    }
+  partitions: readonly Partition[],
+  isFinal: boolean,
+): void {
+  for (const { topic, partition, position } of consumer.assignment()) {
+    if (position === undefined || !partitions.some((it) => it.partition === partition)) continue;
+    const place = { topic, partition, offset: Number(position) };
+    process.record({ type: "position", client: process.name, group: GROUP, ...place, isFinal });
   }
-  // Such a seek gives up the record before its target, unless that is in progress.
-  if (target >= recentEnd && unfinished.has(target - 1)) return undefined;
-  if (target <= Math.max(Number(position ?? -1), recentEnd)) return "back";
-  return target > end ? "forward" : undefined;
 }
 
 /** Returns the options of one member, which it keeps when it restarts. */

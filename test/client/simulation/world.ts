@@ -11,17 +11,19 @@ import {
   type ProducerOptions,
 } from "../../../mod.ts";
 import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
-import { ConfigResourceType } from "../../../codec/protocol/enums.ts";
+import { ConfigResourceType, OffsetSpec } from "../../../codec/protocol/enums.ts";
 import { ConsumerGroupHeartbeatServer } from "../../../codec/protocol/messages/consumer-group-heartbeat.ts";
 import { FetchServer } from "../../../codec/protocol/messages/fetch.ts";
 import { HeartbeatServer } from "../../../codec/protocol/messages/heartbeat.ts";
 import { InitProducerIdServer } from "../../../codec/protocol/messages/init-producer-id.ts";
+import { ListOffsetsServer } from "../../../codec/protocol/messages/list-offsets.ts";
+import type { OffsetCommitRequest } from "../../../codec/protocol/messages/offset-commit.ts";
 import { ABORT_TYPE, readControlType } from "../../../codec/protocol/records/control_record.ts";
 import { readBatches } from "../../../codec/protocol/records/read_batches.ts";
 import { BatchDecoder } from "../../../codec/testing/log/batch_codec.ts";
 import { BROKER_HANDLERS } from "../../../codec/testing/handlers/mod.ts";
 import { FakeCluster, type FakeTopic, VirtualClock } from "../../../codec/testing/mod.ts";
-import { Network } from "../../support/network.ts";
+import { Network, type SeenRequest } from "../../support/network.ts";
 import { Random } from "../../support/random.ts";
 import { findObstacles } from "../history/causes.ts";
 import {
@@ -119,6 +121,8 @@ export class World {
   lateUntilMs = 0;
   /** The brokers that have no offset of the partitions that they do not lead. */
   readonly emptyFollowerIds: Set<number> = new Set();
+  /** The commits whose finished offsets an incident has made up. */
+  readonly forgedCommits: WeakSet<object> = new WeakSet();
   readonly #delays: { readonly cause: unknown; readonly delayMs: number; endMs: number }[] = [];
   readonly #trace: ((line: string) => void) | undefined;
   readonly #maxMessageBytes: number;
@@ -159,6 +163,7 @@ export class World {
     this.createTopic(INPUT, (isWide ? 7 : 1) + random.below(4));
     for (const name of [OUTPUT, OTHER]) this.createTopic(name, 1 + random.below(4));
     this.#observeFollowers();
+    this.#observeEnds();
     this.#observeCoordinators();
     this.unevenWork = plan.isUneven ? new UnevenWork(this, plan) : undefined;
   }
@@ -240,6 +245,7 @@ export class World {
       partition,
       key,
       value: `${id}  ${padding}`.trim(),
+      timestamp: this.clock.nowMs(),
     }));
     this.cluster.appendRecords(INPUT, records);
     return sends.map(({ id }) => id);
@@ -348,6 +354,33 @@ export class World {
     }
   }
 
+  /** Records where the seeks to the end of a log can have led. */
+  #observeEnds(): void {
+    const isSeekingEnd = (client: string, partition: number) => {
+      const last = this.events.findLast((it) =>
+        (it.type === "sought" || it.type === "delivered") && it.client === client &&
+          it.partition === partition ||
+        it.type === "assigned" && it.client === client &&
+          it.partitions.some((it) => it.partition === partition)
+      );
+      return last?.type === "sought" && last.isToEnd;
+    };
+    for (const broker of this.cluster.brokers) {
+      broker.on(ListOffsetsServer, (request, context) => {
+        const response = context.next(request);
+        const client = context.clientId!;
+        const results = this.hasSought ? response?.topics?.[0]?.partitions ?? [] : [];
+        for (const { partitionIndex: partition, offset = -1n } of results) {
+          const query = request.topics[0]!.partitions.find((it) => it.partitionIndex === partition);
+          if (query!.timestamp !== OffsetSpec.LATEST || !isSeekingEnd(client, partition!)) continue;
+          const place = { topic: INPUT, partition: partition!, offset: Number(offset) };
+          this.record({ type: "endListed", client, group: GROUP, ...place });
+        }
+        return response;
+      });
+    }
+  }
+
   #observeCoordinators(): void {
     const { brokers, offsets, transactions } = this.cluster;
     const known = new WeakSet<object>();
@@ -361,7 +394,8 @@ export class World {
           .map(({ first, last }) => ({ first: Number(first), last: Number(last) }));
         if (finished.length > 0) this.seen.add("commit:finishedOffsets");
         const place = { topic, partition, offset: Number(offset) };
-        this.record({ type: "committed", group: GROUP, ...place, finished });
+        const isForged = this.forgedCommits.has(committed);
+        this.record({ type: "committed", group: GROUP, ...place, finished, isForged });
       }
     };
     const commit = offsets.commit.bind(offsets);
@@ -424,6 +458,8 @@ export class Process {
   state: "running" | "closing" | "crashed" = "running";
   /** Whether a client has reported the permanent obstacle, so that the application has given up. */
   hasGivenUp = false;
+  /** The option `commitFinishedOffsets` of its consumer. */
+  usesLists = true;
   readonly startMs: number;
   readonly #world: World;
   #isConnecting = false;
@@ -444,10 +480,14 @@ export class Process {
     );
     if (!latencyMs) this.network.jittersMs = random.one([[0], [0, 0, 1, 5], [0, 3, 40]]);
     if (world.link) this.network.setLink(world.link);
-    this.network.onRequest = watchFetches(world, this.name, (partition, offset) => {
+    const checkFetch = watchFetches(world, this.name, (partition, offset) => {
       const place = { group: GROUP, topic: INPUT, partition, offset };
       if (world.unevenWork) this.record({ type: "fetching", client: this.name, ...place });
     });
+    this.network.onRequest = (request) => {
+      if (request.apiName === "OffsetCommit") this.#handleCommit(request);
+      else checkFetch(request);
+    };
     world.processes.add(this);
   }
 
@@ -602,12 +642,31 @@ export class Process {
     return () => (end(), cancel());
   };
 
+  /** Looks at an OffsetCommit that a broker has just handled. */
+  #handleCommit({ body, socket, atMs }: SeenRequest): void {
+    const world = this.#world;
+    for (const it of (body as OffsetCommitRequest).topics.flatMap((it) => it.partitions)) {
+      const [partition, offset] = [it.partitionIndex, Number(it.committedOffset)];
+      if (!this.usesLists && it.committedMetadata?.startsWith("kafka-wire/")) {
+        world.reportProblem(`${this.name} commits finished offsets although they are turned off`);
+      }
+      if (socket.isActive) continue;
+      const last = select(world.events, "committed").findLast((it) => it.partition === partition);
+      if (last?.atMs !== atMs || last.offset !== offset) continue;
+      world.seen.add("commit:late");
+      world.record({ type: "committedLate", group: GROUP, topic: INPUT, partition, offset });
+    }
+  }
+
   #handleEvent(event: ClientEvent): void {
     const world = this.#world;
     world.seen.add(`event:${event.type}`);
     world.trace(() => `${this.name} event ${event.type} ${event.message}`);
     if (event.type === "offsetReset" && !world.hasReplacedRecords && !world.hasExpiredRecords) {
       world.reportProblem(`${this.name} has reset an offset that the leader has: ${event.message}`);
+    }
+    if (event.type === "skippingFinished" && !this.usesLists) {
+      world.reportProblem(`${this.name} reads finished offsets although they are turned off`);
     }
     if (!("error" in event)) return;
     world.seen.add(`errorCode:${event.error.errorCode}`);
