@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { Fetch } from "kafka-wire/messages/fetch";
 import { FindCoordinatorServer } from "kafka-wire/messages/find-coordinator";
+import { JoinGroup } from "kafka-wire/messages/join-group";
 
 import {
   type ClusterHarness,
@@ -143,5 +145,30 @@ describe("A cluster call to a coordinator", () => {
     const h = startCluster({ requestTimeoutMs: 3_000, connectTimeoutMs: null }).connect(1);
     const id = h.setMode("blackHole", 2).patchCoordinator(() => ({ nodeId: 2 })).call(COORDINATOR);
     expect(h.run(1_000).patchCoordinator(() => ({ nodeId: 1 })).servedBy(id, 2_200)).toBe(1);
+  });
+});
+
+describe("Cluster opens no spare connection", () => {
+  for (const route of [{ node: 1 }, "any"] as const) {
+    it(`for a call to ${JSON.stringify(route)} behind a Fetch`, () => {
+      const h = startCluster({}, [1]).connect(1).hold("Fetch", 1);
+      h.call({ node: 1 }, { api: Fetch, message: { maxWaitMs: 0, minBytes: 1, topics: [] } });
+      h.run(10).call(route);
+      expect(h.run(100).requestLog().slice(-2)).toEqual(["n:1/main Fetch", "n:1/main ListGroups"]);
+    });
+  }
+
+  it("for a second JoinGroup, which would block that one too", () => {
+    const h = startCluster({}, [1]).hold("JoinGroup", 1);
+    const message = {
+      groupId: "g",
+      sessionTimeoutMs: 10_000,
+      memberId: "",
+      protocolType: "consumer",
+      protocols: [],
+    };
+    for (const _ of range(0, 2)) h.run(100).call(COORDINATOR, { api: JoinGroup, message });
+    expect(h.run(100).requests("JoinGroup").map(({ connection }) => connection))
+      .toEqual(["n:1/coordinator", "n:1/coordinator"]);
   });
 });

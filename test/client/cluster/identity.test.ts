@@ -53,6 +53,15 @@ describe("Cluster with metadata from another cluster", () => {
       .toEqual(["n:2/main CLUSTER_MISMATCH", "n:2/coordinator INVALIDATED"]);
   });
 
+  it("sends nothing to a coordinator until new metadata has arrived", () => {
+    const h = startCluster({}, [oldBroker(1), oldBroker(2)]).connect(1);
+    h.servedBy(h.patchCoordinator(() => ({ nodeId: 1 })).call(COORDINATOR));
+    h.addBroker(oldBroker(2), new FakeCluster({ brokers: 0, controllers: 0, clusterId: OTHER_ID }));
+    const id = refreshFromNode2(h.connect(2)).run(50).call(COORDINATOR);
+    expect(h.run(500).requestLog().filter((it) => it.includes("coordinator"))).toHaveLength(1);
+    expect(h.release(1).servedBy(id)).toBe(1);
+  });
+
   it("uses it without metadataClusterCheckEnable", () => {
     const h = refreshFromNode2(start({ metadataClusterCheckEnable: false })).run(50);
     expect([h.view.clusterId, h.nodeIds, h.disconnects]).toEqual([OTHER_ID, [2], []]);

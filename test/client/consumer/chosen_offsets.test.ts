@@ -237,6 +237,24 @@ describe("onPartitionsAssigned", () => {
     expect([calls, reader.offsets()]).toEqual([["1@undefined", "0@5"], [5]]);
   });
 
+  scenario("receives its partitions together if one offset takes longer", async (t) => {
+    const heal = failFirstPartition(t, ErrorCode.UNSTABLE_OFFSET_COMMIT);
+    const calls: string[] = [];
+    await t.start({ ...EAGER, ...seekIfNew(calls) });
+    await t.sleep(5_000);
+    heal();
+    await t.sleep(5_000);
+    expect(calls).toEqual(["0@undefined,1@undefined"]);
+  });
+
+  scenario("is the only reason for a partition to wait for the offset of another", async (t) => {
+    t.append(1, 1);
+    failFirstPartition(t, ErrorCode.UNSTABLE_OFFSET_COMMIT);
+    const reader = await t.start(EAGER);
+    await t.untilEqual(() => reader.records.length, 1);
+    expect(reader.owned).toEqual([1]);
+  });
+
   scenario("finds no offset that a commit has taken from autoOffsetReset", async (t) => {
     t.append(2, 0);
     t.append(4, 1);

@@ -559,6 +559,21 @@ describe("commit(records)", () => {
     expect(committed).toMatchObject([7n, 10n].map((offset) => ({ offset, leaderEpoch: 0 })));
   });
 
+  test("goes back if it has passed a former owner's records that a new leader lacks", async (t) => {
+    t.append(5);
+    await runMember(t, [0]);
+    t.cluster.truncate("orders", 0, 2n);
+    t.append(3);
+    const consumer = await t.connectConsumer({ ...MANUAL, maxPollRecords: 1 });
+    const committed: unknown[] = [];
+    void consumer.forEach(async (record) => {
+      await consumer.commit(record);
+      committed.push(t.committed());
+    });
+    await t.sleep(6_000);
+    expect(committed.slice(1)).toEqual([3, 4, 5]);
+  });
+
   test("takes them in any order", async (t) => {
     t.append(6);
     const { consumer, records } = await startMember(t, [], MANUAL);
@@ -711,6 +726,17 @@ describe("A committed list of finished offsets", () => {
     await t.untilEqual(() => seen.length, 10);
   });
 
+  test("makes the loop throw if its withdrawal is denied, which is retried slowly", async (t) => {
+    t.append(4);
+    commitList(t, [toRange(2, 3)]);
+    const errorCode = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+    t.fail("OffsetCommit", errorCode, { times: Infinity });
+    const reader = await t.connect({ ...MANUAL, ...seekTo(0n) });
+    await expect(reader.read()).rejects.toMatchObject({ errorCode });
+    await t.sleep(4_000);
+    expect(t.count("OffsetCommit")).toBeLessThan(20);
+  });
+
   test("is withdrawn if the consumer's own commit of it may have been applied", async (t) => {
     t.append(5);
     const reader = await t.connect({ ...MANUAL, defaultApiTimeoutMs: 2_000 });
@@ -726,6 +752,73 @@ describe("A committed list of finished offsets", () => {
     consumer.seek(P0, 0n);
     for await (const _ of consumer) break;
     expect([t.committed(), getMetadata(t)]).toEqual([0, ""]);
+  });
+
+  test("is withdrawn if the consumer seeks while its commit is in flight", async (t) => {
+    t.append(5);
+    const { consumer } = await t.connect(MANUAL);
+    for await (const records of consumer.batches()) {
+      t.cluster.injectFault({ kind: "slow", api: "OffsetCommit", delayMs: 2_000 });
+      void consumer.commit(records.slice(3));
+      await t.sleep(1_000);
+      break;
+    }
+    consumer.seek(P0, 0n);
+    for await (const _ of consumer) break;
+    expect([t.committed(), getMetadata(t)]).toEqual([0, ""]);
+  });
+
+  test("is withdrawn after a commit without a list has failed", async (t) => {
+    t.append(5);
+    await runMember(t, [2]);
+    const { consumer } = await t.connect(MANUAL);
+    await t.sleep(4_000);
+    t.fail("OffsetCommit", ErrorCode.INVALID_REQUEST);
+    await expect(consumer.commitOffsets([{ ...P0, offset: 1n }])).rejects.toThrow();
+    consumer.seek(P0, 0n);
+    for await (const _ of consumer) break;
+    expect([t.committed(), getMetadata(t)]).toEqual([2, ""]);
+  });
+
+  test("is withdrawn before the records of an aborted transaction come again", async (t) => {
+    t.append(4);
+    commitList(t, [toRange(2, 3)]);
+    const producer = await t.connectProducer({ transactionalId: "copy" });
+    const { consumer } = await t.connect(MANUAL);
+    for await (const input of consumer.batches()) {
+      await expect(producer.transaction(() => Promise.reject(new Error("no")), { input }))
+        .rejects.toThrow("no");
+      break;
+    }
+    for await (const _ of consumer) break;
+    expect([t.committed(), getMetadata(t)]).toEqual([0, ""]);
+  });
+
+  test("is not withdrawn while a transaction commits a later offset", async (t) => {
+    t.append(6);
+    commitList(t, [toRange(4, 5)]);
+    const producer = await t.connectProducer({ transactionalId: "copy" });
+    const { consumer } = await t.connect(MANUAL);
+    for await (const input of consumer.batches({ maxRecords: 2 })) {
+      t.fail("OffsetCommit", ErrorCode.INVALID_REQUEST);
+      consumer.seek(P0, 2n);
+      t.cluster.injectFault({ kind: "slow", api: "EndTxn", delayMs: 3_000 });
+      await producer.transaction(() => {}, { input });
+      break;
+    }
+    expect([t.committed(), getMetadata(t)]).toEqual([2, ""]);
+  });
+
+  test("gives way to a commit that joins the retry of its withdrawal", async (t) => {
+    t.append(10);
+    await runMember(t, [5]);
+    const { consumer } = await t.connect(MANUAL);
+    await t.sleep(4_000);
+    t.fail("OffsetCommit", LOADING, { times: 3 });
+    consumer.seek(P0, 1n);
+    await t.sleep(50);
+    await consumer.commit();
+    expect([t.committed(), getMetadata(t)]).toEqual([1, ""]);
   });
 
   for (const committed of [1, undefined]) {

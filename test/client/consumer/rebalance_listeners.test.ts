@@ -101,6 +101,19 @@ describeGroups("the loss of partitions", (group) => {
     expect(calls).toEqual([["MEMBERSHIP_LOST", 0], [undefined, 2]]);
   });
 
+  scenario("aborts the signal that a listener got before a later rebalance", async (t) => {
+    const signals: AbortSignal[] = [];
+    const onPartitionsAssigned: RebalanceListener = (_, __, { signal }) => signals.push(signal);
+    const reader = await t.start({ ...group, onPartitionsAssigned });
+    await t.untilEqual(() => reader.owned.length, 2);
+    const other = await t.start(group);
+    await t.untilEqual(() => other.owned.length, 1);
+    await other.consumer.close();
+    await t.untilEqual(() => reader.owned.length, 2);
+    await expel(t, reader, group);
+    expect(signals[0]!.aborted).toBe(true);
+  });
+
   scenario("goes to onPartitionsRevoked if there is no onPartitionsLost", async (t) => {
     const calls: unknown[] = [];
     const reader = await t.start({ ...group, onPartitionsRevoked: failIfLost(t, calls) });

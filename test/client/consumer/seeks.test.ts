@@ -101,6 +101,15 @@ describe("A seek", () => {
       }
     });
 
+    test(`to ${name} is committed by the next commit()`, async (t) => {
+      appendTen(t);
+      const consumer = await t.connectConsumer(MANUAL);
+      await readFive(consumer);
+      consumer.seek(P0, target);
+      await consumer.commit();
+      expect(t.committed()).toBe(offset);
+    });
+
     test(`to ${name} from a handler delivers nothing before that handler returns`, async (t) => {
       appendTen(t);
       const reader: Reader = await t.start(EAGER, () => {
@@ -165,6 +174,34 @@ describe("A seek", () => {
     consumer.pause();
     consumer.seek(P0, 0n);
     await expect(consumer.close()).rejects.toThrow(/Cannot commit the position of orders-0/);
+  });
+
+  test("replays a partition after a signal has ended its concurrent loop", async (t) => {
+    t.append(3);
+    const reader = await t.connect(EAGER);
+    const controller = new AbortController();
+    const options = { ordering: "key", concurrency: 5, signal: controller.signal } as const;
+    await reader.consumer.forEach(({ offset }) => offset === 2n && controller.abort(), options);
+    reader.consumer.seek(P0, "start");
+    reader.read();
+    await t.untilEqual(() => reader.offsets().join(), "0,1,2");
+  });
+
+  test("continues after the outcome of a transaction could not be found out", async (t) => {
+    t.append(5);
+    const producer = await t.connectProducer({ transactionalId: "copy" });
+    const reader = await t.connect(MANUAL);
+    const { consumer } = reader;
+    await consumer.commit(await readFive(consumer));
+    consumer.seek(P0, 0n);
+    const input = await readFive(consumer);
+    obscureOutcome(t, false);
+    await expect(producer.transaction(() => {}, { input })).rejects.toThrow();
+    await expect(reader.read()).rejects.toMatchObject({ reason: "NO_OFFSET" });
+    await t.sleep(1_000);
+    consumer.seek(P0, 3n);
+    reader.read();
+    await t.untilEqual(() => reader.offsets().join(), "3,4");
   });
 
   test("works after a concurrent handler of a replaced topic has thrown", async (t) => {
@@ -258,6 +295,34 @@ describe("A seek throws", () => {
     void loop.return!();
     consumer.seek(P0, 7n);
     expect(getPosition(consumer)).toBe(7n);
+  });
+
+  test("in the body of a for await loop in explicit mode", async (t) => {
+    t.append(1);
+    const consumer = await t.connectConsumer(EXPLICIT);
+    for await (const _ of consumer) {
+      expectUnsafe(consumer, /end the loop/);
+      break;
+    }
+  });
+
+  test("after a concurrent handler has thrown for a record of a new topic", async (t) => {
+    t.append(1);
+    const reader = await t.connect({ ...EAGER, metadataMaxAgeMs: 1_000 });
+    // The old record's handler returns while the new topic's second record is waiting to start.
+    const reading = reader.read(
+      async ({ offset }) => {
+        if (offset === 1n) throw new Error("no");
+        if (reader.records.length > 1) return await t.sleep(5_000);
+        replaceTopic(t, 0);
+        appendTen(t);
+        while (reader.records.length < 2) await t.sleep(1);
+      },
+      2,
+      "unordered",
+    );
+    await expect(reading).rejects.toThrow("no");
+    expectUnsafe(reader.consumer, /catch its error inside the handler/);
   });
 
   scenario(
@@ -398,10 +463,16 @@ describeGroups("The offset of a seek to a time", (group) => {
     expect(t.committed()).toBe(4);
   });
 
+  test("is committed by close() if its lookup waits behind a long Fetch", async (t) => {
+    await (await seekToTime(t, { fetchMaxWaitMs: 20_000 })).close({ timeoutMs: 60_000 });
+    expect(t.committed()).toBe(4);
+  });
+
   test("is committed by a commit() that close() follows at once", async (t) => {
     const consumer = await seekToTime(t, { enableAutoCommit: false });
-    await Promise.all([consumer.commit(), consumer.close()]);
+    const elapsedMs = await t.measure(Promise.all([consumer.commit(), consumer.close()]));
     expect(t.committed()).toBe(4);
+    expect(elapsedMs).toBeLessThan(2_000);
   });
 
   test("is committed if onPartitionsRevoked seeks", async (t) => {
@@ -465,6 +536,15 @@ describe("The signal of a loop", () => {
     expect(loop.state).toBe("resolved");
     reader.read();
     await t.untilEqual(() => reader.records.length, 10);
+  });
+
+  test("ends an idle loop at once", async (t) => {
+    const consumer = await t.connectConsumer({ fetchMaxWaitMs: 20_000 });
+    const controller = new AbortController();
+    const loop = consumer.forEach(hang, { signal: controller.signal });
+    await t.sleep(1_234);
+    controller.abort();
+    expect(await t.measure(loop)).toBe(0);
   });
 
   test("makes a member stalled if no other loop follows", async (t) => {

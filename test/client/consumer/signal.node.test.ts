@@ -1,7 +1,8 @@
+import { getEventListeners } from "node:events";
 import process from "node:process";
 import { setImmediate } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
-import { Deployment } from "../../support/kit.ts";
+import { Deployment, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 
 describe("The signal of a record", () => {
@@ -18,5 +19,14 @@ describe("The signal of a record", () => {
     await setImmediate();
     process.off("warning", onWarning);
     expect(warnings).not.toContain("MaxListenersExceededWarning");
+  });
+});
+
+describe("The signal of a loop", () => {
+  scenario("has no listener left once the loop has ended", async (t) => {
+    const { signal } = new AbortController();
+    const consumer = await t.connectConsumer({ until: "end" });
+    await consumer.forEach(() => {}, { signal });
+    expect(getEventListeners(signal, "abort")).toEqual([]);
   });
 });

@@ -358,6 +358,20 @@ describe("a commit beside a transaction", () => {
     }, ONE_PARTITION);
   }
 
+  scenario("makes it abort if the commit outlasts the transaction's timeout", async (t) => {
+    t.append(4);
+    const { reader, consumer, next } = await connect(t);
+    const hasty = await t.connectProducer({ transactionalId: "b", transactionTimeoutMs: 3_000 });
+    const [earlier, input] = [await next(), await next()];
+    reader.network.held.add("OffsetCommit");
+    const committing = consumer.commit(earlier);
+    await expect(hasty.transaction(() => {}, { input })).rejects
+      .toThrow(/an earlier commit has not ended/);
+    reader.network.release();
+    await committing;
+    expect([t.committed(), t.count("TxnOffsetCommit")]).toEqual([2, 0]);
+  }, ONE_PARTITION);
+
   scenario("has the other partitions, and can be awaited in the callback", async (t) => {
     t.append(4);
     const { consumer, next, producer } = await connect(t);
