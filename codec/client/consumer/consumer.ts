@@ -350,9 +350,8 @@ class ConsumerImpl {
     if ("deliveryCount" in target) {
       throw new TypeError(
         "Cannot seek with a record, because a seek moves its whole partition. To repeat the record, " +
-          "call retry(record), and to skip it, return from the handler. In a transaction, skip it by " +
-          "keeping it in the input and sending nothing for it. To move the partition, pass " +
-          "{ topic, partition }.",
+          "call retry(record). To skip it, do nothing with it, but keep it in the input of any " +
+          "transaction. To move the partition, pass { topic, partition }.",
       );
     }
     validateOptions({ position }, { position: required(aPosition) });

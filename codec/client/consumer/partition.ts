@@ -27,6 +27,8 @@ export type Lookup =
     readonly type: "committed";
     /** The first offset of that transaction's input, and the offset that it would commit. */
     readonly input?: { readonly start: EpochOffset; readonly end: bigint };
+    /** Set if the offset has failed to show the outcome, so that the application has to seek. */
+    readonly isInconclusive?: boolean;
   }
   /** An offset from the leader. A time needs `end` first, in case no record is that recent. */
   | {
@@ -180,8 +182,9 @@ export class AssignedPartition implements TopicPartition {
 
   /** Whether a transaction is sending an offset of the partition, or may have committed one. */
   get awaitsTransaction(): boolean {
+    const lookup = this.#lookup;
     return [...this.commits.openInputs].some(({ isCommitting }) => isCommitting) ||
-      this.#lookup?.type === "committed" && !!this.#lookup.input && !this.#error;
+      lookup?.type === "committed" && !!lookup.input && !lookup.isInconclusive && !this.#error;
   }
 
   get buffer(): FetchBuffer | undefined {

@@ -26,6 +26,7 @@ import {
   encodeOffsets,
   LOADING,
   MANUAL,
+  obscureOutcome,
   RARE_COMMITS,
   replaceTopic,
 } from "./fixtures.ts";
@@ -866,6 +867,25 @@ describe("A committed list of finished offsets", () => {
     for await (const _ of consumer) break;
     expect([getMetadata(t), t.count("OffsetCommit")]).toEqual(["", 1]);
   });
+
+  for (const isApplied of [true, false]) {
+    const outcome = isApplied ? "committed" : "aborted";
+    test(`is gone after a transaction with an unknown outcome has ${outcome}`, async (t) => {
+      t.append(4);
+      commitList(t, [toRange(2, 3)]);
+      const producer = await t.connectProducer({ transactionalId: "copy" });
+      const reader = await t.connect(MANUAL);
+      for await (const input of reader.consumer) {
+        obscureOutcome(t, isApplied);
+        await expect(producer.transaction(() => {}, { input })).rejects.toThrow();
+        break;
+      }
+      reader.read();
+      await t.sleep(4_000);
+      expect([t.committed(), getMetadata(t)]).toEqual([Number(isApplied), ""]);
+      expect(reader.offsets()).toEqual(range(Number(isApplied), 4));
+    });
+  }
 
   test("is withdrawn without replacing or blocking a commit that goes back", async (t) => {
     t.append(10);

@@ -198,7 +198,6 @@ describe("A seek", () => {
     obscureOutcome(t, false);
     await expect(producer.transaction(() => {}, { input })).rejects.toThrow();
     await expect(reader.read()).rejects.toMatchObject({ reason: "NO_OFFSET" });
-    await t.sleep(1_000);
     consumer.seek(P0, 3n);
     reader.read();
     await t.untilEqual(() => reader.offsets().join(), "3,4");

@@ -141,6 +141,7 @@ export class Positions {
     if (input && (committed === undefined ? hasEverSought : committed === input.end)) {
       const problem = "the outcome of its transaction is unknown, and the group may have had " +
         `offset ${input.end} already before the consumer moved back`;
+      partition.continueWith({ type: "committed", input, isInconclusive: true });
       return this.#fail(partition, problem, ADVICE.seek, input.start.offset);
     }
     partition.continueWith(found);

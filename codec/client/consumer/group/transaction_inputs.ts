@@ -112,9 +112,9 @@ export class TransactionInputs {
       end: (outcome) => {
         openInputs.delete(open!);
         if (outcome === "committed") { for (const it of records) partition.unfinished.finish(it); }
-        // The transaction may have replaced the group's commit, and with it any list of finished
+        // The transaction has replaced the group's commit, and with it any list of finished
         // offsets. Withdrawing that list would bring the older offset back.
-        if (outcome !== "aborted") partition.commits.forgetList();
+        if (outcome === "committed") partition.commits.forgetList();
         this.#assignment.markChanged([partition]);
         if (partition.status === "removed" || !FetchedRecord.findOwner(first)) return;
         if (outcome === "committed") {
