@@ -141,6 +141,22 @@ describe("A seek", () => {
     });
   }
 
+  test("forward reports no truncation after a seek back to an older epoch", async (t) => {
+    t.append(3);
+    t.moveLeader();
+    t.append(3);
+    const reader = await t.connect({ from: 4n, maxPartitionFetchBytes: 1 });
+    for await (const { offset } of reader.consumer) if (offset === 5n) break;
+    reader.consumer.seek(P0, 0n);
+    for await (const _ of reader.consumer) {
+      reader.consumer.seek(P0, 5n);
+      break;
+    }
+    reader.read();
+    await t.sleep(3_000);
+    expect([reader.offsets(), reader.events("truncated")]).toEqual([[5], []]);
+  });
+
   test("continues at its target after a truncation has made the loop throw", async (t) => {
     t.append(5);
     t.setCommitted(0);

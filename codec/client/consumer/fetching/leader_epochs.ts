@@ -11,7 +11,7 @@ export class LeaderEpochs {
   /** Where reading began. Its epoch may be only that of the leader at the time, as in ListOffsets. */
   readonly #start: EpochOffset | undefined;
   #epochs: { readonly leaderEpoch: number; readonly startOffset: bigint }[] = [];
-  /** The highest position from which the application has sought. */
+  /** The highest position before a seek back, as long as the epochs up to it are still listed. */
   #readOffset = -1n;
   #isReportedTruncated = false;
 
@@ -31,6 +31,7 @@ export class LeaderEpochs {
     const known = this.#epochs.filter((it) => it.startOffset <= startOffset).at(-1);
     if (leaderEpoch < 0 || leaderEpoch === known?.leaderEpoch) return;
     this.#epochs = this.#epochs.filter((it) => it.startOffset < startOffset);
+    this.#readOffset = -1n;
     if (this.#epochs.push({ leaderEpoch, startOffset }) > MAX_EPOCHS) this.#epochs.shift();
   }
 
