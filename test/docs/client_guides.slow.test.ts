@@ -285,6 +285,8 @@ describeGuide("docs/guide/consuming.md", {
         position: 1n,
       }])
     );
+    await section.consumers.at(-1)!.close();
+    expect(section.getCommitted(1)).toBe(1n);
   },
 
   async "Read without a group"(section) {
@@ -397,8 +399,11 @@ describeGuide("docs/guide/from-kafkajs.md", {
   async "Commit and seek"(section) {
     section.kafka.appendRecords("orders", Array(50).fill("1"));
     await section.run();
-    const { value } = await section.consumers[0]![Symbol.asyncIterator]().next();
-    expect(value.offset).toBe(42n);
+    const loop = section.consumers[0]![Symbol.asyncIterator]();
+    expect((await loop.next()).value.offset).toBe(42n);
+    await loop.return!();
+    await section.consumers[0]!.close();
+    expect(section.getCommitted()).toBe(42n);
   },
 
   async "Move a running group"(section) {
