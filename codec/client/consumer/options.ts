@@ -141,7 +141,7 @@ export interface ConsumerOptions extends CommonOptions {
   readonly onPartitionsRevoked?: RebalanceListener;
   /**
    * Is called after partitions were lost. Other consumers may own them already. As in Java, it
-   * defaults to `onPartitionsRevoked`, which can tell a loss by its aborted `signal`.
+   * defaults to `onPartitionsRevoked`, whose `signal` has then aborted.
    */
   readonly onPartitionsLost?: RebalanceListener;
 }

@@ -85,7 +85,7 @@ export class CommitState {
     return this.#hasStaleList;
   }
 
-  /** Returns the commit that removes a stale list. It has `position` only if the group has no offset. */
+  /** Returns the last commit without its list. If the group has none, `position` is committed. */
   selectWithdrawal(position: PartitionOffset): PartitionCommit {
     return { ...this.#committed ?? position, finished: [], isWithdrawal: true };
   }
@@ -162,7 +162,7 @@ export class CommitState {
     this.#forgetFrom(offset);
   }
 
-  /** Handles a move to anywhere, after which no record is skipped. */
+  /** Forgets the inherited ranges, because a seek or a reset delivers everything from its target. */
   handleMove(): void {
     this.#forgetFrom(-1n);
   }

@@ -106,9 +106,10 @@ export class Rebalancer {
     const owned = [...this.#assignment];
     if (owned.length === 0) return;
     const partitions = listPartitions(owned);
-    // If `onPartitionsRevoked` stands in for the other listener, it gets no partition twice.
-    const told = new Set(this.#context.settings.onPartitionsLost ? [] : this.#releasing);
-    this.#lost.push(...listPartitions(owned.filter((it) => !told.has(it))));
+    // Without `onPartitionsLost`, the loss goes to `onPartitionsRevoked`, which must not receive the
+    // partitions again that it has just been called with.
+    const reported = new Set(this.#context.settings.onPartitionsLost ? [] : this.#releasing);
+    this.#lost.push(...listPartitions(owned.filter((it) => !reported.has(it))));
     this.#context.emit({ type: "lost", level: "warn", partitions, error });
     for (const partition of owned) this.#assignment.remove(partition, error);
     this.#controller.abort(error);
