@@ -146,6 +146,72 @@ describe("a cooperative member that joins again", () => {
     expect([generations, t.committed()]).toEqual([[1, 2], 1]);
   });
 
+  /** Returns a member whose new generation waits for a leader that has stopped after its JoinGroup. */
+  async function loseLeader(t: Deployment): Promise<Reader> {
+    const leader = await join(t, { ...COOPERATIVE, sessionTimeoutMs: 20_000 });
+    const options = { ...COOPERATIVE, sessionTimeoutMs: 6_000, autoCommitIntervalMs: 60_000 };
+    const reader = await join(t, options);
+    const count = reader.requests("SyncGroup").length;
+    leader.network.held.add("JoinGroup");
+    await t.start({ ...COOPERATIVE, topics: ["refunds"] });
+    await t.until(() => reader.requests("SyncGroup").length > count);
+    leader.isolate();
+    return reader;
+  }
+
+  scenario("goes on delivering while it waits for a leader that has stopped", async (t) => {
+    const reader = await loseLeader(t);
+    await t.sleep(10_000);
+    t.append(1, reader.owned[0]);
+    await t.sleep(1_000);
+    expect([reader.records.length, t.cluster.groups.peek("g")!.state])
+      .toEqual([1, "CompletingRebalance"]);
+  }, TWO_TOPICS);
+
+  scenario("commits when it closes while it waits for a leader that has stopped", async (t) => {
+    const reader = await loseLeader(t);
+    const [partition] = reader.owned;
+    t.append(1, partition);
+    await t.untilEqual(() => reader.records.length, 1);
+    await reader.consumer.close({ timeoutMs: 60_000 });
+    expect([t.committed(partition), reader.events("lost")]).toEqual([1, []]);
+  }, TWO_TOPICS);
+
+  scenario("commits when it closes just as its own SyncGroup fails", async (t) => {
+    t.append(1);
+    const reader = await join(t, { ...COOPERATIVE, autoCommitIntervalMs: 60_000 });
+    await t.untilEqual(() => reader.records.length, 1);
+    reader.network.held.add("JoinGroup");
+    await rebalance(t, reader);
+    t.fail("SyncGroup", ErrorCode.COORDINATOR_NOT_AVAILABLE);
+    const closing = t.measure(reader.consumer.close());
+    await t.sleep(100);
+    reader.network.release();
+    expect(await closing).toBeLessThan(2_000);
+    expect(t.committed()).toBe(1);
+  });
+
+  // Java's assignor ignores the claims of all members whose generation is below the highest.
+  scenario("claims the generation of its last assignment if a rebalance starts over", async (t) => {
+    const reader = await join(t, COOPERATIVE);
+    t.fail("SyncGroup", ErrorCode.REBALANCE_IN_PROGRESS);
+    await rebalance(t, reader);
+    await t.untilEqual(() => reader.requests("SyncGroup").length, 3);
+    const claims = reader.requests("JoinGroup").slice(-2)
+      .map(({ protocols }) => decodeSubscription(protocols[0].metadata).generationId);
+    expect(claims).toEqual([1, 1]);
+  });
+
+  scenario("commits after a new coordinator has forgotten the new generation", async (t) => {
+    const reader = await loseLeader(t);
+    const [partition] = reader.owned;
+    t.append(1, partition);
+    await t.untilEqual(() => reader.records.length, 1);
+    t.moveCoordinator();
+    expect(await t.measure(reader.consumer.commit())).toBeLessThan(2_000);
+    expect(t.committed(partition)).toBe(1);
+  }, TWO_TOPICS);
+
   for (const api of ["JoinGroup", "SyncGroup"]) {
     scenario(`takes no partitions if it leaves during ${api}`, async (t) => {
       t.append(1);

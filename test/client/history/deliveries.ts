@@ -77,7 +77,6 @@ export function checkDeliveries(
   };
   const hurried = new Set<string>();
   const closed = new Set<string>();
-  const unconfirmed = new Set<string>();
 
   for (const event of events) {
     if (event.type === "truncated" || event.type === "deleted") {
@@ -85,11 +84,6 @@ export function checkDeliveries(
     }
     if (event.type === "hurried") hurried.add(event.client);
     if (event.type === "closed") closed.add(event.client);
-    if (event.type === "unconfirmed") unconfirmed.add(event.client);
-    // A member cannot commit while it waits for the assignment of a leader that has closed.
-    if (event.type === "lost" && unconfirmed.has(event.client)) {
-      for (const partition of event.partitions) getHandedOver(partition).clear();
-    }
     if (!("client" in event && "group" in event) || event.group !== group.name) continue;
     const { client, atMs } = event;
     const member = members.get(client);

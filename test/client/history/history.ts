@@ -193,7 +193,7 @@ export type Observation =
     readonly group: string;
     readonly offset: number;
   } & Partition
-  /** A heartbeat has not confirmed a member, which waits for the assignment of a new generation. */
+  /** A heartbeat has not confirmed a member, which has yet to learn of the group's new generation. */
   | { readonly type: "unconfirmed"; readonly client: string; readonly group: string }
   /** From now on, nothing fails. */
   | { readonly type: "calm" }

@@ -42,6 +42,12 @@ export class ClassicMembership extends Membership {
   readonly #protocols: readonly Protocol[];
   readonly #config: ConfigFollower;
   #memberId = "";
+  /**
+   * The generation of the last JoinGroup response. As in Java, heartbeats use it at once, because the
+   * assignment can take a whole session if the leader has stopped. Commits and claims wait for that
+   * assignment: a generation without one is not stored, so a new coordinator can use its number again.
+   */
+  #generationId = -1;
   #needsJoin = true;
   #lastJoin: Promise<void> = Promise.resolve();
   /** Whether the first join will return an assignment that was made for other topics or partitions. */
@@ -136,8 +142,9 @@ export class ClassicMembership extends Membership {
   protected override async sendHeartbeat(timeoutMs: number): Promise<boolean> {
     const { identity, coordinator } = this;
     if (!identity) return false;
-    const { generationIdOrMemberEpoch: generationId, ...member } = identity;
-    const request = { ...member, generationId };
+    const { groupId, groupInstanceId, memberId } = identity;
+    const generationId = this.#generationId;
+    const request = { groupId, groupInstanceId, memberId, generationId };
     const { errorCode } = await this.parts.context.call(Heartbeat, request, coordinator, timeoutMs);
     if (identity !== this.identity) return false;
     switch (errorCode) {
@@ -179,7 +186,11 @@ export class ClassicMembership extends Membership {
     const isEager = this.#protocols.some(({ isCooperative }) => !isCooperative);
     await context.tasks.waitFor(this.#config.gate);
     for (let failures = 0;;) {
-      const canJoin = () => this.#needsJoin && this.isActive && rebalancer.isSettled;
+      // A member that starts to close in the middle of a join completes it, because it cannot commit
+      // without the new generation.
+      const canJoin = () =>
+        this.#needsJoin && this.isActive &&
+        (rebalancer.isSettled || this.isJoining && assignment.size > 0);
       do await context.tasks.waitUntil(canJoin); while (!canJoin());
       if (isEager && assignment.size > 0) {
         rebalancer.setTarget([]);
@@ -277,6 +288,7 @@ export class ClassicMembership extends Membership {
     }
     if (term !== this.term) return;
     throwOnError(joined);
+    this.#generationId = generationId;
 
     const assignments = await this.#lead(joined);
     const sentMs = context.clock.nowMs();
