@@ -295,7 +295,11 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
         if (unrepeated !== undefined) {
           fail("skipped", `but not offset ${unrepeated} after its seek`);
         }
-        const isListed = listed.some((it) => it.first <= event.offset && event.offset <= it.last);
+        // A range with another leader epoch is about records that the log no longer has.
+        const isListed = listed.some(({ first, last, leaderEpoch }) =>
+          first <= event.offset && event.offset <= last &&
+          (areOffsetsUnique || leaderEpoch === record?.leaderEpoch)
+        );
         if (isListed && !ignoringLists.has(client)) {
           fail("listedButDelivered", "which the group's commit lists as finished");
         }
@@ -358,8 +362,8 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
         if (offset !== undefined && !isMisleading) {
           fail("commitBeyondProcessed", `but ${offset} is unfinished`);
         }
-        listed = areOffsetsUnique ? event.finished ?? [] : [];
-        for (const { first, last } of event.isForged ? [] : listed) {
+        listed = event.finished ?? [];
+        for (const { first, last } of event.isForged || !areOffsetsUnique ? [] : listed) {
           const named = findUnfinished(last + 1, (it) => it >= first);
           if (named !== undefined) fail("commitBeyondProcessed", `and names ${named} as finished`);
         }

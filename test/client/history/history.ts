@@ -207,7 +207,11 @@ export type Observation =
     readonly group: string;
     readonly offset: number;
     /** The ranges of later records that its metadata calls finished. */
-    readonly finished?: readonly { readonly first: number; readonly last: number }[];
+    readonly finished?: readonly {
+      readonly first: number;
+      readonly last: number;
+      readonly leaderEpoch?: number;
+    }[];
     /** Whether the test has made those ranges up. */
     readonly isForged?: boolean;
   } & Partition
@@ -248,6 +252,7 @@ export function formatPlace({ topic, partition }: Partition, offset: number): st
 }
 
 export interface LogRecord extends Entry {
+  readonly leaderEpoch?: number;
   /** Whether `read_committed` returns it. */
   readonly isCommitted: boolean;
   /** In the output of a copy, the `id` of the input record. */

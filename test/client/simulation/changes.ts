@@ -8,6 +8,7 @@ import {
   AclResourceType,
 } from "../../../codec/protocol/enums.ts";
 import type { Obstacle } from "../history/history.ts";
+import { INCIDENTS } from "./incidents.ts";
 import { GROUP, INPUT, OTHER, OUTPUT, type Role, type World } from "./world.ts";
 
 const { ALL, READ, WRITE } = AclOperation;
@@ -157,7 +158,11 @@ export const CHANGES: Readonly<Record<string, (world: World) => unknown>> = {
     const topic = world.random.one([INPUT, INPUT, OUTPUT]);
     if (world.cluster.topic(topic)) world.limit(topic, world.random.one([150, 150, 300, 100_000]));
   },
-  seeks: setHabit("seeks", 8_000),
+  seeks(world) {
+    setHabit("seeks", 8_000)(world);
+    // A loop without records does not seek.
+    return world.unevenWork ? world.unevenWork.appendBacklog() : INCIDENTS["busyGroup"]!(world);
+  },
   invalidRecords: setHabit("invalidRecords", 8_000),
   slowReaders: setHabit("slowReaders", 15_000),
 };

@@ -46,7 +46,12 @@ export const FETCH_INCIDENTS: Readonly<Record<string, (world: World) => unknown>
   /** The session has advanced, and the broker takes the client to know what it has sent. */
   lostFetch(world) {
     const kind = world.random.one(["silence", "reset", "close", "truncate"] as const);
-    return inject(world, { kind, api: "Fetch" }, kind === "silence" ? 11_000 : 1_000);
+    if (kind !== "silence") return inject(world, { kind, api: "Fetch" }, 1_000);
+    // After a Fetch has timed out, the next ones get up to four times as long, because the cause
+    // may be a batch that is too large for the link.
+    const delayMs = world.seen.has("fetch:silent") ? 41_000 : 11_000;
+    world.note("fetch:silent");
+    return inject(world, { kind, api: "Fetch" }, delayMs);
   },
   async laggingFollower(world) {
     const { cluster, random } = world;

@@ -32,8 +32,13 @@ export function consume(world: World, options: Partial<ConsumerOptions>): Promis
     const acknowledgementMode = world.choose("acknowledgement", ["implicit", "explicit"]);
     const uneven = world.unevenWork?.chooseLimits();
     const own = { ...options, ...uneven?.options, enableAutoCommit, acknowledgementMode };
-    const { consumer, seeker } = await connectMember(world, process, own, uneven?.limits);
-    const member = new Member(world, process, consumer, seeker, own, uneven?.expectation);
+    const { consumer, seeker, options: all } = await connectMember(
+      world,
+      process,
+      own,
+      uneven?.limits,
+    );
+    const member = new Member(world, process, consumer, seeker, own, uneven?.getExpectation(all));
     void world.unevenWork?.watchMemory(process, consumer, own.fetchMaxBytes!);
     void (async () => {
       while (!enableAutoCommit && process.isRunning) {

@@ -191,8 +191,8 @@ export function createPlan(seed: number) {
       ...pick([Math.ceil(plan.incidents.length / 3)], Object.keys(FETCH_INCIDENTS)),
     );
   }
-  // Few other runs have both transactions and seeks.
-  if (plan.reader === "copy" && random.chance(20)) plan.changes.push("seeks", "seeks");
+  // Otherwise too few runs would have seeks beside transactions, and in each kind of loop.
+  if (plan.reader !== "none" && random.chance(20)) plan.changes.push("seeks", "seeks");
   if (plan.reader !== "group") return plan;
   // Faults excuse repetitions and delays, so some runs have none.
   if (random.chance(20)) return { ...plan, ...UNDISTURBED };

@@ -159,14 +159,18 @@ export class UnevenWork {
     const memoryMs = fetchMaxBytes < AMPLE_BYTES ? partitionCount * (TRIM_DELAY_MS + fetchMs) : 0;
     // If one response fills the buffers, the next is decoded only after the first one's last record.
     const handlerMs = fetchMaxBytes < 2 * RESPONSE_OVERHEAD ? LONGEST_HANDLER_MS : 0;
-    const expectation = {
+    // If a batch exceeds `maxPartitionFetchBytes`, a response has no other (KIP-74), so the
+    // partitions take turns. One whose lease of a follower ends has to wait for a second turn.
+    const turnsMs = 2 * partitionCount * roundTripMs;
+    const getExpectation = ({ maxPartitionFetchBytes = Infinity }: Partial<ConsumerOptions>) => ({
       // It may have to connect to a leader, and then to the follower that this one names.
-      maxIdleMs: 2 * (fetchMs + 3 * roundTripMs) + memoryMs + handlerMs,
+      maxIdleMs: 2 * (fetchMs + 3 * roundTripMs) + memoryMs + handlerMs +
+        (maxPartitionFetchBytes < this.#batchLength * this.#recordBytes ? turnsMs : 0),
       minRecordsAhead: Math.min(limits.maxRecordsAhead, Math.floor(reservedCount)),
       hasAmpleMemory: Math.min(fetchMaxBytes, limits.maxUnfinishedBytes) === AMPLE_BYTES &&
         limits.maxRecordsAhead === AMPLE_RECORDS,
-    };
-    return { options, limits, expectation };
+    });
+    return { options, limits, getExpectation };
   }
 
   /** Reports a member whose buffers exceed `fetchMaxBytes` by more than one batch. */

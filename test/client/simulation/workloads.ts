@@ -244,7 +244,9 @@ export async function work(world: World, process: Process): Promise<void> {
     else if (random.chance(40)) throw await process.sleep(300).then(() => new ApplicationError());
   }
   if (random.below(100) === 0) await process.sleep(random.one([3_000, 3_000, 25_000]));
-  if (random.chance(4)) throw new ApplicationError();
+  // The next loop may be of another kind, and the application may seek before it starts that one.
+  const isSeeking = process.role === "consumer" && world.hasHabit("seeks");
+  if (random.chance(isSeeking ? 12 : 4)) throw new ApplicationError();
 }
 
 /** Writes bursts of records to the input topic. Once the faults have ended, a write must succeed. */
@@ -296,7 +298,7 @@ export async function connectMember(
   process: Process,
   own: Partial<ConsumerOptions>,
   limits: Partial<Limits> = {},
-): Promise<{ consumer: Consumer; seeker: Seeker }> {
+): Promise<{ consumer: Consumer; seeker: Seeker; options: Partial<ConsumerOptions> }> {
   const { random } = world;
   const member = { client: process.name, group: GROUP };
   let seeker: Seeker | undefined;
@@ -363,7 +365,7 @@ export async function connectMember(
     connectWithLimits({ ...common, ...options }, limits)
   );
   void getSeeker(consumer).runTimer();
-  return { consumer, seeker: getSeeker(consumer) };
+  return { consumer, seeker: getSeeker(consumer), options };
 }
 
 /** Reports a new partition whose `committed` is not what the group has, or had when it was read. */

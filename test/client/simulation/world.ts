@@ -319,7 +319,7 @@ export class World {
     const records = [...this.#expired.get(log) ?? []];
     const open = new Map<bigint, LogRecord[]>();
     for (const batch of readBatches(log.read(0n))) {
-      const { producerId, isTransactional } = batch;
+      const { producerId, isTransactional, partitionLeaderEpoch: leaderEpoch } = batch;
       const decoded = new BatchDecoder().read(batch).records;
       if (batch.isControl) {
         const isCommitted = readControlType(decoded[0]!) !== ABORT_TYPE;
@@ -328,7 +328,7 @@ export class World {
         continue;
       }
       const added = decoded.map(({ offset, value }) => (
-        { offset: Number(offset), ...parseValue(value), isCommitted: !isTransactional }
+        { offset: Number(offset), leaderEpoch, ...parseValue(value), isCommitted: !isTransactional }
       ));
       records.push(...added);
       if (isTransactional) open.set(producerId, [...open.get(producerId) ?? [], ...added]);
@@ -391,7 +391,7 @@ export class World {
         const { topicId } = this.cluster.topic(topic) ?? {};
         const subject = { groupId: GROUP, topicId, partition, offset };
         const finished = decodeFinishedOffsets(subject, committed.metadata)
-          .map(({ first, last }) => ({ first: Number(first), last: Number(last) }));
+          .map((it) => ({ ...it, first: Number(it.first), last: Number(it.last) }));
         if (finished.length > 0) this.seen.add("commit:finishedOffsets");
         const place = { topic, partition, offset: Number(offset) };
         const isForged = this.forgedCommits.has(committed);
