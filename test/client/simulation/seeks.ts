@@ -49,7 +49,10 @@ export class Seeker {
 
   async duringLoop(ordering: Ordering, run: () => Promise<void>): Promise<void> {
     const isConcurrent = ordering === "key" || ordering === "unordered";
-    this.#loop = { isRunning: true, isConcurrent, thrown: [] };
+    // Once the consumer is closing, a new loop gets no records, so the last one's rules still apply.
+    this.#loop = this.#consumer.status().state === "closed"
+      ? { ...this.#loop, isRunning: true }
+      : { isRunning: true, isConcurrent, thrown: [] };
     await run().finally(() => this.#loop.isRunning = false);
   }
 
