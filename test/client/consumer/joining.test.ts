@@ -110,6 +110,17 @@ describe("a cooperative member that joins again", () => {
     });
   }
 
+  scenario("waits for onPartitionsLost if it loses its partitions during the join", async (t) => {
+    const reader = await join(t, { ...COOPERATIVE, onPartitionsLost: () => t.sleep(5_000) });
+    t.fail("SyncGroup", ErrorCode.ILLEGAL_GENERATION);
+    const count = reader.requests("JoinGroup").length;
+    await rebalance(t, reader);
+    await t.sleep(3_000);
+    expect([reader.events("lost").length, reader.requests("JoinGroup").length])
+      .toEqual([1, count + 1]);
+    await t.untilEqual(() => reader.events("assigned").length, 2);
+  });
+
   scenario("after a loss claims no partition and no generation", async (t) => {
     const reader = await join(t, COOPERATIVE);
     t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);

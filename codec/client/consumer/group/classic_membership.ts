@@ -43,9 +43,11 @@ export class ClassicMembership extends Membership {
   readonly #config: ConfigFollower;
   #memberId = "";
   /**
-   * The generation of the last JoinGroup response. As in Java, heartbeats use it at once, because the
-   * assignment can take a whole session if the leader has stopped. Commits and claims wait for that
-   * assignment: a generation without one is not stored, so a new coordinator can use its number again.
+   * The generation of the last JoinGroup response. As in Java, heartbeats use it at once, because
+   * SyncGroup can take a whole session if the group's leader has stopped.
+   *
+   * Commits and the next JoinGroup use `identity`, which changes only when SyncGroup has succeeded.
+   * Kafka does not store a generation before then, so a new coordinator can use its number again.
    */
   #generationId = -1;
   #needsJoin = true;
@@ -186,8 +188,9 @@ export class ClassicMembership extends Membership {
     const isEager = this.#protocols.some(({ isCooperative }) => !isCooperative);
     await context.tasks.waitFor(this.#config.gate);
     for (let failures = 0;;) {
-      // A member that starts to close in the middle of a join completes it, because it cannot commit
-      // without the new generation.
+      // A member normally joins only after its listeners have returned and its commits have ended.
+      // But one that starts to close in the middle of a join has to complete that join first,
+      // because it cannot commit its partitions without the new generation.
       const canJoin = () =>
         this.#needsJoin && this.isActive &&
         (rebalancer.isSettled || this.isJoining && assignment.size > 0);
