@@ -75,6 +75,7 @@ export class Survey implements Caller {
         : client.call(api, request, { route, timeoutMs: this.waitMs, idempotent: true }));
     } catch (error) {
       if (!(error instanceof ClientError) || error.reason !== "CALL_TIMEOUT") throw error;
+      if (error.code === "THROTTLED") throw error;
       const problem = `${subject} responded within ${this.waitMs} ms` +
         (coordinator ? await this.#describeSilentBrokers() : "");
       const { reason, sent } = error;

@@ -219,6 +219,23 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       ?.nodeId;
   }
 
+  /**
+   * @internal Returns until when a quota holds up the requests with this route, or has held them
+   * up. It is `-Infinity` if they have no connection, because they then wait for something else.
+   */
+  findThrottleEndMs(route: Route, nodeId: number | undefined): number {
+    const { coordinator, leader, node } = Object(route);
+    let connections: (NodeConnection | undefined)[] = [];
+    if (nodeId !== undefined) {
+      connections = [this.#pool.find(nodeId, coordinator ? "coordinator" : "main")];
+    } else if (leader === undefined && node === undefined) {
+      // Any broker can take the request, or find its coordinator.
+      connections = [...this.#pool.all()].filter(({ kind }) => kind === "main");
+    }
+    const endsMs = connections.flatMap((it) => it?.state === "ready" ? it.throttledUntilMs : []);
+    return endsMs.length > 0 ? Math.min(...endsMs) : -Infinity;
+  }
+
   /** @internal Whether the bootstrap connection is still in use, because a node advertises its address. */
   get hasKeptBootstrap(): boolean {
     return this.#pool.keptBootstrap !== undefined;

@@ -89,6 +89,10 @@ export class NodeConnection {
     return this.#machine.versions;
   }
 
+  get throttledUntilMs(): number {
+    return this.#machine.throttledUntilMs;
+  }
+
   get load(): ConnectionLoad {
     return this.#machine.load(this.#engine.nowMs);
   }

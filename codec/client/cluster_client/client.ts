@@ -8,6 +8,7 @@ import { hasResponse } from "../connection/calls.ts";
 import { Driver } from "../driver/driver.ts";
 import { createFailureError, type Failure } from "../errors/causes.ts";
 import { ClientError } from "../errors/client_error.ts";
+import { describeThrottle, type QuotaDetails, THROTTLE_GRACE_MS } from "../errors/quota.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import { AbortListeners } from "./abort_listeners.ts";
 import { BootstrapFailures } from "./bootstrap_failures.ts";
@@ -264,6 +265,16 @@ export class BaseClient {
     return this.#nextId++;
   }
 
+  /**
+   * Describes the throttle that holds up the requests with this route, if there is one. A throttle
+   * that is over counts only if it has ended recently, and in the second half of the wait.
+   */
+  findThrottle(route: Route, nodeId: number | undefined, waitedMs = 0): QuotaDetails | undefined {
+    const sinceMs = this.#settings.clock.nowMs() - Math.min(waitedMs / 2, THROTTLE_GRACE_MS);
+    const isThrottled = this.machine.findThrottleEndMs(route, nodeId) >= sinceMs;
+    return isThrottled ? describeThrottle(nodeId) : undefined;
+  }
+
   /** Returns the failure of a call in the terms of this kind of client. */
   protected describe(failure: Failure, route: Route | undefined): Failure {
     return { route, ...failure };
@@ -367,6 +378,10 @@ export class BaseClient {
         [],
         detail,
       );
+    }
+    if (reason === "CALL_TIMEOUT" && errorCode === undefined) {
+      const throttle = this.findThrottle(command.route ?? "any", nodeId);
+      if (throttle) return this.#createError(command, { reason, sent, nodeId, ...throttle });
     }
     const { code, tlsProblem, advertised, dialled } = connectionFailure ?? {};
     const details = { sent, lastFailure, nodeId, errorCode, code, tlsProblem, advertised, dialled };

@@ -264,6 +264,11 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     return this.negotiator.versions;
   }
 
+  /** @internal When the broker's latest throttle ends, or has ended. */
+  get throttledUntilMs(): number {
+    return this.requests.throttledUntilMs;
+  }
+
   /** @internal Returns how busy the connection is, for choosing the least loaded node. */
   load(nowMs: number): ConnectionLoad {
     const { state, requests, options } = this;

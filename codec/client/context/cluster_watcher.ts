@@ -7,7 +7,7 @@ import type { FailureDetail } from "../connection/effects.ts";
 import { isRoutine } from "../connection/failure.ts";
 import { findAdvice } from "../errors/advice.ts";
 import { addLastFailure, createFailureError } from "../errors/causes.ts";
-import { ClientError } from "../errors/client_error.ts";
+import { ClientError, type ErrorDetails } from "../errors/client_error.ts";
 import { formatAddress } from "../machine/address.ts";
 import type { FailureReason } from "../machine/failure.ts";
 import type { Wait, Work } from "./status.ts";
@@ -93,17 +93,25 @@ export class ClusterWatcher {
     const nodeId = node?.nodeId;
     const name = node ? `node ${nodeId} at ${formatAddress(node)}` : "the cluster";
     const errorCode = error?.errorCode;
+    const createStall = (why: string, details?: Partial<ErrorDetails>) => {
+      const problem = `${describeStall(nowMs - sinceMs)}: ${why}`;
+      const failure = { reason: "STALLED", problem, nodeId, errorCode, cause: error } as const;
+      return createFailureError(action, { ...failure, ...details });
+    };
+    const quota = error?.reason === "THROTTLED"
+      ? error
+      : this.#client.findThrottle(route, nodeId, nowMs - sinceMs);
+    if (quota && errorCode === undefined) {
+      return createStall(quota.problem, { code: quota.code, advice: quota.advice });
+    }
     let why: string;
     if (errorCode !== undefined) {
       why = error!.problem;
       if (node && route !== "any") why += `. It is waiting for ${name}`;
     } else if (node || route === "any") why = `${name} has not responded`;
     else why = `no ${isToLeader ? "leader" : "coordinator"} is known`;
-    const problem = `${describeStall(nowMs - sinceMs)}: ${why}`;
     const isGroupMissing = !node && Object(route).coordinator === "group";
-    const advice = isGroupMissing && { advice: CHECK_OFFSETS_TOPIC };
-    const details = { nodeId, errorCode, cause: error, ...advice };
-    const stall = createFailureError(action, { reason: "STALLED", problem, ...details });
+    const stall = createStall(why, isGroupMissing ? { advice: CHECK_OFFSETS_TOPIC } : {});
     if (errorCode !== undefined) return stall;
     return addLastFailure(stall, this.findConnectionFailure(sinceMs, nodeId));
   }

@@ -33,6 +33,6 @@ export interface Work {
 export interface Wait {
   /** Since when the work should have made progress. */
   readonly sinceMs: number;
-  /** Why its last attempt has failed. */
+  /** Why its last attempt has failed. With the reason `THROTTLED`, a stall blames the quota. */
   readonly error?: ClientError | undefined;
 }

@@ -30,6 +30,7 @@ import type { Endpoint } from "../redirect/decision.ts";
  * | `ABORTED` | The signal was aborted. The error's `cause` is the signal's reason. For a record of `sendAll`, an earlier one has failed. |
  * | `CLOSED` | The client is closed. |
  * | `STALLED` | Work has made no progress for ten seconds. It is reported by `status()` and `onEvent`, and never thrown. |
+ * | `THROTTLED` | A quota has made a broker empty its response to a consumer. It is the `cause` of a stall, and never thrown. |
  * | `INVALID_RECORD` | A record is malformed, or names a partition that does not exist. |
  * | `PARTITIONER_FAILED` | The `partitioner` has thrown the error's `cause`, or returned an invalid partition. |
  * | `COMPRESSOR_FAILED` | A compressor has thrown the error's `cause`, or returned an invalid result. |
@@ -68,6 +69,7 @@ export type ClientErrorReason =
   | "ABORTED"
   | "CLOSED"
   | "STALLED"
+  | "THROTTLED"
   | "INVALID_RECORD"
   | "PARTITIONER_FAILED"
   | "COMPRESSOR_FAILED"
@@ -135,7 +137,10 @@ export class ClientError extends Error {
   readonly sent: "no" | "maybe" = "no";
   /** If connecting failed, what the connection was doing, such as `"tcp"` or `"sasl"`. */
   declare readonly phase?: ConnectionPhase | undefined;
-  /** A more specific code from the runtime or this library, such as `ECONNREFUSED`. */
+  /**
+   * A more specific code from the runtime or this library, such as `ECONNREFUSED`. It is `THROTTLED`
+   * if a quota has caused a stall or a timeout.
+   */
   declare readonly code?: string | undefined;
   /** @internal If connecting failed, what happened to the last connection, without its addresses. */
   declare readonly connectionProblem?: string | undefined;

@@ -222,13 +222,22 @@ export class Sender {
 
   /** Returns the error for the records of a queue's oldest batch that have reached their deadline. */
   #createTimeout(queue: PartitionQueue): ClientError {
-    const { cluster, settings } = this.#context;
+    const { client, clock, cluster, settings } = this.#context;
+    const { leaderId } = queue;
+    const { createdMs } = queue.batches[0]!;
     const topicError = cluster.view.errorCodeOf(queue.topic);
     const cause = topicError !== undefined ? createResponseError(topicError) : queue.lastError;
-    const failure = cluster.findConnectionFailure(queue.batches[0]!.createdMs, queue.leaderId);
+    const failure = cluster.findConnectionFailure(createdMs, leaderId);
+    const throttle = leaderId >= 0 && cause?.errorCode === undefined
+      ? client.findThrottle({ node: leaderId }, leaderId, clock.nowMs() - createdMs)
+      : undefined;
     const { errorCode, lastFailure, advice = ADVICE.deliveryTimeout } = cause ?? {};
     let problem =
       `it was not acknowledged within the delivery timeout of ${settings.deliveryTimeoutMs} ms`;
+    if (throttle && !failure) {
+      const details = { reason: "DELIVERY_TIMEOUT", ...throttle, cause } as const;
+      return new ClientError(`${problem}: ${throttle.problem}`, details);
+    }
     if (!failure) problem += `: ${cause ? describeCause(cause) : describeLeader(queue)}`;
     const details = { reason: "DELIVERY_TIMEOUT", advice, errorCode, lastFailure, cause } as const;
     return addLastFailure(new ClientError(problem, details), failure);

@@ -10,6 +10,7 @@ import { ZERO_UUID } from "../../../protocol/wire/mod.ts";
 import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
 import { nestByTopic } from "../../context/topics.ts";
 import { ClientError } from "../../errors/client_error.ts";
+import { createEmptiedError, isEmptiedByQuota } from "../../errors/quota.ts";
 import { createResponseError } from "../../errors/response_errors.ts";
 import type { AssignedPartition, Snapshot } from "../partition.ts";
 import {
@@ -151,7 +152,8 @@ export class FetchSession {
 
   /**
    * Returns the outcomes of the partitions that a response mentions, and of those in `awaited` for
-   * which it has no news. If the request has failed, that is the outcome of all.
+   * which it has no news. If the request has failed or a quota has emptied the response, that is
+   * the outcome of all.
    */
   handleResponse(
     response: FetchResponse | ClientError,
@@ -166,13 +168,12 @@ export class FetchSession {
       const error = response instanceof ClientError
         ? response
         : createResponseError(response.errorCode);
-      return Array.from(this.#members.values(), (snapshot) => [snapshot, error]);
+      return this.#failAll(error);
     }
     // A broker whose cache is full creates no session, and is asked again each time.
     this.#id = this.#firstEpoch === FINAL_EPOCH ? 0 : response.sessionId;
     this.#epoch = this.#id === 0 ? this.#firstEpoch : this.#epoch % MAX_EPOCH + 1;
-    // A quota has made the broker hold back its whole response (KIP-219).
-    if (response.throttleTimeMs > 0 && response.responses.length === 0) return [];
+    if (isEmptiedByQuota(response)) return this.#failAll(createEmptiedError(this.nodeId));
     this.#respondedMs = nowMs;
 
     const results = this.#readPartitions(response);
@@ -188,6 +189,10 @@ export class FetchSession {
       if (snapshot) outcomes.push([snapshot, toResult(result)]);
     }
     return outcomes;
+  }
+
+  #failAll(error: ClientError): Outcome<FetchResult>[] {
+    return Array.from(this.#members.values(), (snapshot) => [snapshot, error]);
   }
 
   /**

@@ -80,7 +80,7 @@ export class Fetcher {
     this.#lookups = new Lookups(this.#parts, this.#responses);
     this.#timer = new DeadlineTimer(context.clock, () => this.#run());
     context.tasks.onClose(() => this.#timer.set(Infinity));
-    context.watch(() => this.#isStopped ? [] : waits.list((it) => this.#getBroker(it).dueMs));
+    context.watch(() => this.#isStopped ? [] : waits.list((it) => this.#getBroker(it)));
   }
 
   /**

@@ -8,6 +8,13 @@ import { describeReadError, type FetchResult, type Outcome } from "./leader_requ
 import type { Positions } from "./positions.ts";
 import type { Waits } from "./waits.ts";
 
+/**
+ * How long a quota may empty every response before that counts as a wait. Kafka lets ten seconds'
+ * worth of records through at once, and then nothing for up to 20 seconds. Without this time, a
+ * consumer that reads a backlog at the rate of its quota would be stalled between any two responses.
+ */
+const USUAL_EMPTIED_MS = 15_000;
+
 /** The parts of a consumer that a response concerns. */
 export interface FetchParts {
   readonly context: ConsumerContext;
@@ -42,11 +49,14 @@ export class Responses {
     let retriedError: ClientError | undefined;
     for (const [snapshot, result] of outcomes) {
       const { partition } = snapshot;
-      if (isTransient(result)) waits.add(partition, Math.min(dueMs, nowMs), result);
+      const isEmptied = result instanceof ClientError && result.reason === "THROTTLED";
+      if (isEmptied) waits.add(partition, nowMs + USUAL_EMPTIED_MS, result);
+      else if (isTransient(result)) waits.add(partition, Math.min(dueMs, nowMs), result);
       else if (result instanceof ClientError || (isProgress?.(partition, result) ?? true)) {
         waits.delete(partition);
       }
-      if (!partition.isUnchangedSince(snapshot)) {
+      // An emptied response is no fault of the broker, and its throttle takes the place of a backoff.
+      if (isEmptied || !partition.isUnchangedSince(snapshot)) {
         assignment.markChangedSilently(partition);
         continue;
       }

@@ -1,6 +1,7 @@
 import { describePartition } from "../../cluster/partitions.ts";
 import type { Wait, Work } from "../../context/status.ts";
 import type { ClientError } from "../../errors/client_error.ts";
+import { THROTTLE_GRACE_MS } from "../../errors/quota.ts";
 import type { Assignment } from "../assignment.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";
@@ -9,7 +10,7 @@ import type { AssignedPartition } from "../partition.ts";
 export class Waits {
   readonly #context: ConsumerContext;
   readonly #assignment: Assignment;
-  /** The partitions whose last request has failed, or that have no leader. */
+  /** The partitions whose last request has failed or was emptied by a quota, or that have no leader. */
   readonly #waits = new WeakMap<AssignedPartition, Wait>();
 
   constructor(context: ConsumerContext, assignment: Assignment) {
@@ -34,13 +35,14 @@ export class Waits {
     this.#waits.delete(partition);
   }
 
-  /** Lists the waiting partitions, including those whose broker's response is past `getDueMs`. */
-  *list(getDueMs: (nodeId: number) => number): Iterable<Work & Wait> {
+  /** Lists the waiting partitions, including those whose broker's response is past its `dueMs`. */
+  *list(getBroker: (nodeId: number) => { dueMs: number; silentMs: number }): Iterable<Work & Wait> {
     const nowMs = this.#context.clock.nowMs();
     for (const partition of this.#assignment) {
       const { status, replicas: { sourceId }, lookup } = partition;
       const wait = this.#waits.get(partition);
-      const sinceMs = Math.min(wait?.sinceMs ?? Infinity, getDueMs(sourceId));
+      const { dueMs, silentMs } = getBroker(sourceId);
+      const sinceMs = Math.min(wait?.sinceMs ?? Infinity, dueMs);
       if (sinceMs > nowMs) continue;
       const isIdle = status === "revoking" || partition.error || partition.isFetched ||
         lookup?.type === "committed" || this.#assignment.isPaused(partition);
@@ -49,7 +51,10 @@ export class Waits {
         continue;
       }
       const action = `read ${describePartition(partition)}`;
-      yield { action, route: { node: sourceId }, sinceMs, error: wait?.error };
+      // The broker may have frozen after it emptied a response.
+      const isOutdated = wait?.error?.reason === "THROTTLED" && silentMs > THROTTLE_GRACE_MS;
+      const error = isOutdated ? undefined : wait?.error;
+      yield { action, route: { node: sourceId }, sinceMs, error };
     }
   }
 

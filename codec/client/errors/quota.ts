@@ -1,0 +1,41 @@
+// What a client reports when a quota holds it up (KIP-219).
+//
+// A broker enforces a quota by reading no request for a while, which looks just like a frozen broker
+// or a broken network. It also empties the response to a Fetch that exceeds the quota.
+
+import { ClientError } from "./client_error.ts";
+
+/**
+ * For how long a quota still explains a wait after the throttle has ended, because the next response
+ * takes a while. It is half the time until a client is stalled. So if a broker freezes after a short
+ * throttle, the first warning already says that it has not responded.
+ */
+export const THROTTLE_GRACE_MS = 5_000;
+
+/** The parts of an error that blame a quota. */
+export type QuotaDetails = Pick<ClientError, "problem" | "code" | "advice">;
+
+/** Describes a wait for the end of a throttle. */
+export function describeThrottle(nodeId: number | undefined): QuotaDetails {
+  const node = nodeId === undefined ? "the broker" : `node ${nodeId}`;
+  return {
+    problem: `${node} is throttling the client, because it has exceeded a quota`,
+    code: "THROTTLED",
+    advice: "Raise the quota of this client's user or client ID, or reduce the traffic under it.",
+  };
+}
+
+/** Returns whether a broker has withheld the whole response to a Fetch or a ShareFetch. */
+export function isEmptiedByQuota(
+  response: { readonly throttleTimeMs: number; readonly responses: readonly unknown[] },
+): boolean {
+  return response.throttleTimeMs > 0 && response.responses.length === 0;
+}
+
+/** Returns the `error` of a wait for records whose last response was emptied. */
+export function createEmptiedError(nodeId: number): ClientError {
+  const problem = `node ${nodeId} returns empty responses, because the client has exceeded a quota`;
+  const advice = "Raise the quota of this client's user or client ID. " +
+    "A batch that is larger than about ten seconds of its consumer_byte_rate can never be read.";
+  return new ClientError(problem, { reason: "THROTTLED", code: "THROTTLED", advice });
+}
