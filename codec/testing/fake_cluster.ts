@@ -4,6 +4,7 @@ import {
   anArrayOf,
   anInteger,
   anObject,
+  aString,
   type Check,
   type Checks,
   either,
@@ -38,6 +39,7 @@ import {
 } from "./log/topic_records.ts";
 import { expandIsr, shrinkIsr } from "./metadata/replicas.ts";
 import type { FakePartition, FakeTopic, FakeTopicInit } from "./metadata/topic.ts";
+import type { FakeQuota } from "./session/quotas.ts";
 
 /**
  * The options of a {@linkcode FakeCluster}. `sasl`, `versions`, `transactionVersion` and
@@ -275,6 +277,28 @@ export class FakeCluster extends ClusterState {
    */
   injectFault(fault: Fault): () => void {
     return this.faults.add(fault);
+  }
+
+  /**
+   * Replaces the byte-rate quotas of a client ID. Pass `{}` to remove them.
+   *
+   * As in Kafka, each broker allows that rate on average over about ten seconds. Beyond it, a
+   * Produce request is written and then throttled, and a Fetch or ShareFetch response is throttled
+   * and loses its records.
+   *
+   * @throws {OptionsError} If a rate is unknown or invalid.
+   * @example
+   * ```ts
+   * import { FakeCluster } from "kafka-wire/testing";
+   *
+   * const cluster = new FakeCluster();
+   * cluster.setQuota("billing", { consumerByteRate: 50_000 });
+   * ```
+   */
+  setQuota(clientId: string, quota: FakeQuota): void {
+    validateOptions({ clientId }, { clientId: required(aString) });
+    validateOptions(quota, { producerByteRate: anInteger(1), consumerByteRate: anInteger(1) });
+    this.quotas.set(clientId, quota);
   }
 
   /**

@@ -55,5 +55,6 @@ export { ClientConfigStore } from "./configs/client_config_store.ts";
 
 // Change how a fake responds
 export type { FakeAction, Fault } from "./faults/faults.ts";
+export type { FakeQuota } from "./session/quotas.ts";
 export type { FaultTarget } from "./faults/fault_target.ts";
 export type { RequestContext } from "./handlers/handler.ts";

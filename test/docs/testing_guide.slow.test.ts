@@ -39,6 +39,7 @@ describeGuide("docs/guide/testing.md", {
     await (await section.connectProducer()).send({ topic: "orders", partition: 0, value: "paid" });
     const { requests } = kafka.broker(kafka.findLeader("orders", 0));
     expect(requests.filter(({ apiName }) => apiName === "Produce")).toHaveLength(3);
+    await section.run({ kafka });
   },
 
   "Require TLS and a login"(section) {

@@ -17,6 +17,7 @@ import { groupMigrationScenarios } from "./conformance/group_migration.ts";
 import { isKnown, KNOWN_DIFFERENCES } from "./conformance/known_differences.ts";
 import { limitationScenarios } from "./conformance/limitations.ts";
 import { offsetScenarios } from "./conformance/offsets.ts";
+import { quotaScenarios } from "./conformance/quotas.ts";
 import { recordScenarios } from "./conformance/records.ts";
 import { replicaScenarios } from "./conformance/replicas.ts";
 import { saslScenarios } from "./conformance/sasl.ts";
@@ -45,6 +46,7 @@ const SCENARIOS = Object.entries({
   ...adminScenarios,
   ...aclScenarios,
   ...shareGroupScenarios,
+  ...quotaScenarios,
 });
 
 const THREE_BROKER_SCENARIOS = Object.entries({

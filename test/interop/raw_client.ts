@@ -12,6 +12,7 @@ export class ConnectionClosedError extends Error {}
 
 /** A plain socket that sends one request at a time, with no version negotiation or SASL. */
 export class RawClient {
+  clientId = "kafka-wire-test";
   readonly #socket: Socket;
   readonly #chunks: AsyncIterator<Uint8Array>;
   readonly #reader = new FrameReader();
@@ -31,7 +32,7 @@ export class RawClient {
 
   /** Sends a request and returns its response. */
   async call<Req, Res>(api: Api<Req, Res>, request: Req, version: number): Promise<Res> {
-    const header = { correlationId: ++this.#correlationId, clientId: "kafka-wire-test" };
+    const header = { correlationId: ++this.#correlationId, clientId: this.clientId };
     this.#socket.write(encodeRequestFrame<Req>(api, header, request as never, version));
     return decodeResponseFrame(api as Api<never, Res>, await this.#readFrame(), version).body;
   }

@@ -45,7 +45,7 @@ export type FakeAction =
  * | `truncate` | The connection closes after `bytes` bytes of the response (default: half). |
  * | `garbage` | The response is replaced with `bytes` (default: an HTTP error response). |
  * | `wrongCorrelationId` | The response's correlation ID is too high by one. |
- * | `throttle` | The response has this `throttleTimeMs`. As in Kafka, a Fetch response is then empty. |
+ * | `throttle` | The response has this `throttleTimeMs`. As in Kafka, a Fetch or ShareFetch response then has no records. |
  *
  * The faults from `slow` to `throttle` do not stop the broker from processing the request.
  *

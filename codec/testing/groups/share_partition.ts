@@ -84,6 +84,12 @@ export class SharePartition {
       .map(({ offset, state, deliveryCount }) => ({ partition, offset, state, deliveryCount }));
   }
 
+  /** The offset at which the group's isolation level makes a fetch stop. */
+  get readableEndOffset(): bigint {
+    const { log } = this.partition;
+    return this.#isReadCommitted ? log.lastStableOffset : log.highWatermark;
+  }
+
   /** Returns the start offset and the number of unfinished offsets after it (KIP-1226). */
   describe(): { startOffset: bigint; leaderEpoch: number; lag: bigint } {
     const { startOffset = -1n, finishedCount = 0 } = this.#stored ?? {};
@@ -139,18 +145,19 @@ export class SharePartition {
    * Returns the log's batches from the first available offset on, or `undefined` if the limit on
    * records in flight has been reached.
    */
-  read(maxBytes: number): StoredBatch[] | undefined {
+  read(
+    { maxBytes, minOneBatch }: { maxBytes: number; minOneBatch: boolean },
+  ): StoredBatch[] | undefined {
     const { log } = this.partition;
     const offset = this.#nextOffset;
     if (offset === this.#endOffset && this.#freeLockCount <= 0) return undefined;
-    const endOffset = this.#isReadCommitted ? log.lastStableOffset : log.highWatermark;
     // Every batch has at least one offset, so no fetch can acquire more batches than this.
     const maxCount = this.#configs.getNumber("share.partition.max.record.locks");
     let sizeBytes = 0;
-    return log.listBatches(offset, endOffset, maxCount)
+    return log.listBatches(offset, this.readableEndOffset, maxCount)
       .filter(({ bytes }, i) => {
         sizeBytes += bytes.length;
-        return sizeBytes <= maxBytes || i === 0;
+        return sizeBytes <= maxBytes || minOneBatch && i === 0;
       });
   }
 

@@ -37,7 +37,11 @@ function fetch(
 ): FetchResponseInit | null {
   const { access, apiVersion, cluster, configs } = context;
   const isReadCommitted = request.isolationLevel === IsolationLevel.READ_COMMITTED;
-  const maxTotalBytes = Math.min(request.maxBytes, configs.getNumber("fetch.max.bytes"));
+  const maxTotalBytes = Math.min(
+    request.maxBytes,
+    cluster.quotas.getMaxFetchBytes(context),
+    configs.getNumber("fetch.max.bytes"),
+  );
   const isRackAware = configs.getString("replica.selector.class") !== null;
   // This is the ID of the broker that sent the request, or negative for a consumer.
   const replicaId = Math.max(request.replicaId, request.replicaState.replicaId);

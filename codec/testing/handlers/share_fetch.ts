@@ -240,15 +240,22 @@ function fetch(
     else states.set(key, found);
   }
 
-  const maxBytes = Math.min(request.maxBytes, configs.getNumber("fetch.max.bytes"));
+  const maxBytes = Math.min(
+    request.maxBytes,
+    cluster.quotas.getMaxFetchBytes(context),
+    configs.getNumber("fetch.max.bytes"),
+  );
+  const partitionMaxBytes = Math.floor(maxBytes / states.size);
   // Kafka responds at once, and without records, when it finds that the log's start has moved.
   const moved = [...states.values()].filter((state) => state.skipDeleted());
+  let availableBytes = 0;
   const reads = [...states].flatMap(([key, state]) => {
-    const batches = moved.includes(state) ? [] : state.read(maxBytes / states.size);
+    // Only the response's first batch may exceed the limit (KIP-74).
+    const limits = { maxBytes: partitionMaxBytes, minOneBatch: availableBytes === 0 };
+    const batches = moved.includes(state) ? [] : state.read(limits);
+    for (const { bytes } of batches ?? []) availableBytes += bytes.length;
     return batches ? { key, state, batches } : [];
   });
-  const availableBytes = reads.flatMap(({ batches }) => batches)
-    .reduce((total, { bytes }) => total + bytes.length, 0);
   const wantsMore = reads.length === 0 || availableBytes < Math.min(request.minBytes, maxBytes);
   if (wantsMore && moved.length === 0 && states.size > 0 && nowMs < deadlineMs) {
     const waiting = [...states.values()];
@@ -267,7 +274,12 @@ function fetch(
     const last = acquired.at(-1);
     const after = last && batches.find(({ baseOffset }) => baseOffset > last.lastOffset);
     const endOffset = after?.baseOffset ?? (batches.at(-1)?.lastOffset ?? 0n) + 1n;
-    const records = last && state.partition.log.read(acquired[0]!.firstOffset, { endOffset });
+    // Kafka cuts what it has read down to the acquired batches, unless only one batch is complete.
+    // The start of the next one is then sent too, and counts towards a quota.
+    const limits = batches.length === 1
+      ? { endOffset: state.readableEndOffset, maxBytes: partitionMaxBytes, minOneBatch: true }
+      : { endOffset };
+    const records = last && state.partition.log.read(acquired[0]!.firstOffset, limits);
     const data = records && { records, acquiredRecords: acquired };
     results.set(key, { errorCode: ErrorCode.NONE, ...data });
   }

@@ -4,6 +4,7 @@ import type { DeleteAclsResponseMatchingAcl } from "../../protocol/messages/dele
 import { randomUuid } from "../../protocol/uuids.ts";
 import { formatUuid } from "../../protocol/wire/uuid.ts";
 import { ChangeNotifier } from "../session/change_notifier.ts";
+import { Quotas } from "../session/quotas.ts";
 import { ShareSessions } from "../session/share_sessions.ts";
 import { ConfigStore } from "../configs/config_store.ts";
 import { FaultQueue } from "../faults/faults.ts";
@@ -91,6 +92,8 @@ export class ClusterState {
   );
   /** @internal */
   readonly shareSessions: ShareSessions = new ShareSessions(this);
+  /** @internal */
+  readonly quotas: Quotas = new Quotas();
   /** @internal */
   readonly transactions: FakeTransactionCoordinator = new FakeTransactionCoordinator(this.offsets);
   /**

@@ -155,11 +155,15 @@ export class Exchange implements RequestContext<unknown, unknown> {
     const shouldClose = this.#closeAfterMs !== undefined;
     const afterMs = this.#closeAfterMs ?? 0;
     if (response === null) return shouldClose ? [{ type: "close", afterMs }] : [];
+    const send = { type: "send", bytes: this.encode(response, version), afterMs } as const;
+    return shouldClose ? [send, { type: "close", afterMs: 0 }] : [send];
+  }
+
+  /** Returns the frame of a response. */
+  encode(response: object, version: number = this.apiVersion): Uint8Array {
     try {
       const header = { correlationId: this.correlationId };
-      const bytes = encodeResponseFrame(this.#current.api, header, response, version);
-      const send = { type: "send", bytes, afterMs } as const;
-      return shouldClose ? [send, { type: "close", afterMs: 0 }] : [send];
+      return encodeResponseFrame(this.#current.api, header, response, version);
     } catch (error) {
       if (!(error instanceof EncodeError)) throw error;
       throw this.#error(`returned an invalid response. ${error.message}`, error);

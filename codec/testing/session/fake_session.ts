@@ -11,6 +11,7 @@ import { applyFault, type FakeAction, type Fault, type FaultQueue } from "../fau
 import type { ApiHandler, RequestContext } from "../handlers/handler.ts";
 import { addPartialError, hideTarget, isPartialError } from "../faults/injected_error.ts";
 import type { FakeNodeOptions } from "../node_options.ts";
+import { emptyFetchResponse, isFetch } from "./quotas.ts";
 import { readRequest } from "./request_limits.ts";
 import { FAILED_AUTHENTICATION_DELAY_MS, SaslAuthenticator } from "../security/sasl.ts";
 
@@ -122,6 +123,10 @@ export class BrokerSession implements FakeSession {
   #wake: (() => void) | undefined;
   /** The memory of the latest request. */
   #requestBytes = 0;
+  /** The size of the latest request on the wire. */
+  #frameBytes = 0;
+  /** Until this time, a quota keeps the broker from reading the next request. */
+  #mutedUntilMs = -Infinity;
   #closeReason: string | undefined;
 
   constructor(host: SessionHost, clientHost: string) {
@@ -262,6 +267,10 @@ export class BrokerSession implements FakeSession {
   }
 
   #handleRequest(frame: Uint8Array, nowMs: number): FakeAction[] {
+    if (nowMs < this.#mutedUntilMs) {
+      const retry = (nowMs: number) => this.#handleRequest(frame, nowMs);
+      return this.#wait(retry, this.#mutedUntilMs, new Set());
+    }
     const { apiKey, apiVersion } = peekRequestFrame(frame);
     const supported = this.#host.findHandler(apiKey);
     if (!supported) {
@@ -285,6 +294,7 @@ export class BrokerSession implements FakeSession {
     const received = { apiName, apiKey, apiVersion, correlationId, clientId, body };
     this.#host.logRequest(received, sizeBytes);
     this.#requestBytes = sizeBytes;
+    this.#frameBytes = frame.length;
     const { cluster, node, fetchSessions } = this.#host.broker;
     const fetch = apiKey === ApiKey.Fetch
       ? fetchSessions?.begin(body as FetchRequest, { apiVersion, cluster, node, nowMs })
@@ -330,14 +340,28 @@ export class BrokerSession implements FakeSession {
         ? addPartialError(response, exchange.cluster, apiName, fault)
         : exchange.reject(fault.errorCode, nowMs);
     }
-    const { throttleTimeMs } = fault?.kind === "throttle" ? fault : this.#host.broker;
+    const quotaMs = this.#chargeQuota(exchange, response);
+    if (quotaMs > 0) this.#mutedUntilMs = nowMs + quotaMs;
+    const faultMs = fault?.kind === "throttle" ? fault.throttleTimeMs : undefined;
+    if (response && (quotaMs || faultMs) && isFetch(exchange.request)) {
+      response = emptyFetchResponse(exchange.request, response);
+    }
+    const throttleTimeMs = Math.max(quotaMs, faultMs ?? this.#host.broker.throttleTimeMs);
     if (response && throttleTimeMs > (response.throttleTimeMs ?? 0)) {
-      // A consumer that exceeds its quota gets no partitions (KIP-219).
-      const emptied = fetch && fault?.kind === "throttle" && { responses: [], nodeEndpoints: [] };
-      response = { ...response, ...emptied, throttleTimeMs };
+      response = { ...response, throttleTimeMs };
     }
     const sent = response && fetch ? fetch.finish(response as FetchResponseInit) : response;
     return applyFault(fault, exchange.send(sent));
+  }
+
+  /** Returns how long the client has to wait because it has exceeded a quota, or 0. */
+  #chargeQuota(exchange: Exchange, response: object | null): number {
+    const { quotas } = this.#host.broker.cluster;
+    if (exchange.request.apiKey === ApiKey.Produce) {
+      return quotas.charge(exchange, "producerByteRate", () => this.#frameBytes);
+    }
+    if (!response || !isFetch(exchange.request)) return 0;
+    return quotas.charge(exchange, "consumerByteRate", () => exchange.encode(response).length);
   }
 
   #close(reason: string, afterMs = 0): FakeAction[] {

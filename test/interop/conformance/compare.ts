@@ -109,6 +109,7 @@ function normalize({ exchanges, prefix, target }: Side): unknown[] {
     if (field.endsWith(".topicId") && value !== ZERO_UUID) return alias("topic", value);
     if (field.endsWith(".producerId") && value !== -1n) return alias("producer", value);
     if (field === "Fetch.sessionId" && value !== 0) return alias("session", value);
+    if (field.endsWith(".throttleTimeMs") && value !== 0) return "<throttled>";
     if (VARYING_FIELDS.test(field) && value !== -1n && value !== 0n) return "<varies>";
     if (field.endsWith(".port") && value === target.saslPort) return "<SASL port>";
     if (field.endsWith(".lastTimestamp") && value as bigint > FIRST_TIMESTAMP) {

@@ -23,6 +23,8 @@ export interface Target {
   /** Performs a controlled shutdown. The scenario must start the broker again. */
   stop(nodeId: number): Promise<void>;
   start(nodeId: number): Promise<void>;
+  /** Sets the `producer_byte_rate` and the `consumer_byte_rate` of a client ID. */
+  setQuota(clientId: string, bytesPerSecond: number): Promise<void>;
   /** Only the fake has this. Kafka compacts topics and applies retention in the background. */
   readonly cleaner?: Pick<FakeCluster, "applyRetention" | "compact">;
 }

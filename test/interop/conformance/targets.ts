@@ -1,6 +1,8 @@
 // Starts Kafka and a fake cluster with the same brokers and configs.
 
+import { setTimeout as sleep } from "node:timers/promises";
 import { CoordinatorType } from "../../../codec/protocol/enums.ts";
+import { AlterClientQuotas } from "../../../codec/protocol/messages/alter-client-quotas.ts";
 import { type RunningCluster, startCluster } from "../../../codec/testing/mod.ts";
 import { Broker, Cluster, CLUSTER_ID } from "../broker.ts";
 import { eventually } from "../eventually.ts";
@@ -77,6 +79,14 @@ async function toKafkaTarget(nodes: Broker | Cluster, ports: readonly number[]):
     ports,
     stop: (nodeId) => nodes.shutDown(nodeId),
     start: (nodeId) => nodes.restart(nodeId),
+    async setQuota(entityName, value) {
+      const entity = [{ entityType: "client-id", entityName }];
+      const ops = ["producer_byte_rate", "consumer_byte_rate"]
+        .map((key) => ({ key, value, remove: false }));
+      await new Side(target, "").probe(AlterClientQuotas, { entries: [{ entity, ops }] });
+      // No request shows when a broker has begun to enforce it.
+      await sleep(1_000);
+    },
   };
   // Kafka creates the topic of a coordinator when a client first looks for that coordinator.
   for (const keyType of [CoordinatorType.GROUP, CoordinatorType.TRANSACTION]) {
@@ -91,6 +101,10 @@ function toFakeTarget(cluster: RunningCluster): Target {
     cleaner: cluster,
     ports: cluster.brokers.map(({ port }) => port),
     stop: (nodeId) => Promise.resolve(cluster.stop(nodeId)),
+    setQuota: (clientId, rate) =>
+      Promise.resolve(
+        cluster.setQuota(clientId, { producerByteRate: rate, consumerByteRate: rate }),
+      ),
     async start(nodeId) {
       cluster.start(nodeId);
       await eventually(async () => (await RawClient.connect(cluster.broker(nodeId).port)).close());

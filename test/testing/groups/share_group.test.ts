@@ -102,6 +102,17 @@ describe("A share group of the fake", () => {
     expect(listStates()).toEqual(["exhausted", "accepted"]);
   });
 
+  it("counts the delivery of records that a throttle fault removes from a response", async () => {
+    const { cluster, connect, listStates } = createQueue(2);
+    const a = await connect("a");
+    cluster.injectFault({ kind: "throttle", api: "ShareFetch", throttleTimeMs: 100 });
+    expect(await a.fetch(1)).toBe("");
+    expect(listStates()).toEqual(["acquired", "available"]);
+    expect(await a.fetch()).toBe("1-1#1");
+    await a.acknowledge(0, RELEASE);
+    expect(await a.fetch()).toBe("0-0#2");
+  });
+
   it("stops at the limit on records in flight until the oldest is finished", async () => {
     const { cluster, connect } = createQueue(100, { "share.partition.max.record.locks": "100" });
     const a = await connect("a");
