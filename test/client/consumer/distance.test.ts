@@ -84,6 +84,52 @@ describe("a consumer that is far from its broker", () => {
     await t.until(() => reader.offsets().includes(0, count), 2_000);
   }, ONE_BROKER);
 
+  scenario("buffers little if the broker is near and the link very fast", async (t) => {
+    let peakBytes = 0;
+    await readBacklog(t, appendBacklog(t, [200]), {}, ({ consumer }) => {
+      peakBytes = Math.max(peakBytes, consumer.metrics().bufferedBytes);
+    });
+    expect(peakBytes).toBeLessThan(4 * MIB);
+  }, ONE_BROKER);
+
+  scenario("copes with responses that take no time on its clock", async (t) => {
+    t.link = { latencyMs: 0 };
+    await readBacklog(t, appendBacklog(t, [40]));
+  }, ONE_BROKER);
+
+  const faults: Record<string, (t: Deployment, reader: Reader) => unknown> = {
+    "a connection was reset": (t) => t.cluster.injectFault({ kind: "reset", api: "Fetch" }),
+    "a long poll was cut off": async (t) => {
+      await t.sleep(6_000);
+      t.cluster.stop(1);
+      t.cluster.start(1);
+      t.cluster.setLeader("orders", 0, 1);
+    },
+    "its broker has refused connections": async (t, { network }) => {
+      network.listener("broker-1:9092").mode = "down";
+      t.cluster.injectFault({ kind: "reset", api: "Fetch" });
+      await t.sleep(15_000);
+      t.cluster.setLeader("orders", 0, 2);
+      await t.sleep(60_000);
+      network.listener("broker-1:9092").mode = "normal";
+      t.cluster.setLeader("orders", 0, 1);
+    },
+  };
+  for (const [name, cause] of Object.entries(faults)) {
+    scenario(`still fills the link after ${name}`, async (t) => {
+      t.link = FAR;
+      appendBacklog(t, [40]);
+      const reader = await t.start({ fetchMaxWaitMs: 8_000 });
+      await t.untilEqual(() => reader.records.length, 40, 5_000);
+      await cause(t, reader);
+      await t.sleep(20_000);
+      const count = reader.requests("Fetch").length;
+      appendBacklog(t, [40]);
+      await t.untilEqual(() => reader.records.length, 80, 5_000);
+      expect(reader.requests("Fetch").length - count).toBeLessThanOrEqual(1);
+    }, { topics: [{ name: "orders", assignments: [[1, 2]] }] });
+  }
+
   scenario("divides the memory among the partitions that are behind and not paused", async (t) => {
     t.link = FAR;
     appendBacklog(t, [300, 300, 300, 300]);
@@ -148,10 +194,53 @@ describe("a consumer on a narrow link", () => {
     expect(reader.events("disconnected")).toEqual([]);
   }, ONE_BROKER);
 
+  scenario("does not take a long poll for latency, which would allow slow responses", async (t) => {
+    t.link = NARROW;
+    const reader = await t.start({ fetchMaxWaitMs: 20_000 });
+    await t.sleep(25_000);
+    appendBacklog(t, [150], 10_000);
+    // The first responses have the size that the consumer has assumed.
+    await t.until(() => reader.records.length > 60, 30_000);
+    while (reader.records.length < 150) {
+      const count = reader.records.length;
+      await t.until(() => reader.records.length > count, 7_000);
+    }
+  }, ONE_BROKER);
+
   scenario("reads batches that take longer than requestTimeoutMs", async (t) => {
     t.link = NARROW;
     for (const bytes of [1_000_000, 100_000, 1_000_000, 1_000_000]) t.append(1, 0, { bytes });
     const reader = await readBacklog(t, [4]);
     expect(reader.events("disconnected").filter(({ level }) => level !== "debug")).toHaveLength(1);
+  }, ONE_BROKER);
+});
+
+describe("a consumer whose Fetch gets no response", () => {
+  const options = { requestTimeoutMs: 3_000, fetchMaxWaitMs: 100 };
+
+  /** Lets `times` Fetch requests go unanswered, and returns the longest wait for the next one. */
+  async function measureSilence(t: Deployment, reader: Reader, times: number): Promise<number> {
+    const count = reader.requests("Fetch").length;
+    t.cluster.injectFault({ kind: "silence", api: "Fetch", times });
+    await t.until(() => reader.requests("Fetch").length > count + times, 100_000);
+    const timesMs = reader.network.listRequests("Fetch").slice(count).map(({ atMs }) => atMs);
+    return Math.max(...range(times).map((i) => timesMs[i + 1]! - timesMs[i]!));
+  }
+
+  scenario(
+    "waits four times requestTimeoutMs at most, and less once it has responses",
+    async (t) => {
+      const reader = await t.start(options);
+      expect(await measureSilence(t, reader, 4)).toBeLessThan(5 * 3_000);
+      await t.sleep(10_000);
+      expect(await measureSilence(t, reader, 1)).toBeLessThan(2 * 3_000);
+    },
+    ONE_BROKER,
+  );
+
+  scenario("does not wait longer because earlier polls were long", async (t) => {
+    const reader = await t.start({ ...options, fetchMaxWaitMs: 8_000 });
+    await t.sleep(20_000);
+    expect(await measureSilence(t, reader, 1)).toBeLessThan(8_000 + 2 * 3_000);
   }, ONE_BROKER);
 });

@@ -37,6 +37,18 @@ function fill(t: Deployment, topic: string, count: number, batchSize: number): v
   }
 }
 
+/** Like `fill`, with batches that hardly take space until they are decompressed. Returns their size. */
+async function fillCompressed(t: Deployment, topic: string, count: number, batchSize: number) {
+  const producer = await t.connectProducer({ compressionType: "lz4", batchSize: 300_000 });
+  const value = new Uint8Array(RECORD_BYTES);
+  const records = t.cluster.topic(topic)!.partitions
+    .flatMap(({ index: partition }) => range(batchSize).map(() => ({ topic, partition, value })));
+  for (const _ of range(count / batchSize)) {
+    await Promise.all(records.map((it) => producer.send(it)));
+  }
+  return producer.metrics().bytesSent;
+}
+
 /** Appends records of half a MiB to `orders`. */
 function fillLarge(t: Deployment, count: number, partition: number, key?: string): void {
   const value = new Uint8Array(1 << 19);
@@ -134,17 +146,34 @@ describe("Backlogs", () => {
     }, { topics: [{ name: "orders", partitions: 3 }] });
   }
 
-  scenario("that are paused after decompression leave room to decompress another", async (t) => {
-    const producer = await t.connectProducer({ compressionType: "lz4", batchSize: 200_000 });
-    const value = new Uint8Array(RECORD_BYTES);
-    await Promise.all(
-      range(0, 100).map((i) => producer.send({ topic: "orders", partition: i % 2, value })),
-    );
-    const reader: Reader = await t.start({ fetchMaxBytes: 100_000 }, (record) => {
-      if (reader.records.length === 1) reader.consumer.pause(record);
+  // The paused batch takes a third of the memory, or all of it.
+  for (const fetchMaxBytes of [300_000, 100_000]) {
+    const name =
+      `that are paused after decompression leave room for another in ${fetchMaxBytes} bytes`;
+    scenario(name, async (t) => {
+      await fillCompressed(t, "orders", 50, 50);
+      const reader: Reader = await t.start({ fetchMaxBytes }, (record) => {
+        if (reader.records.length === 1) reader.consumer.pause(record);
+      });
+      await t.untilEqual(() => reader.records.length, 51, 2_000);
     });
-    await t.untilEqual(() => reader.records.length, 51, 2_000);
-  });
+  }
+
+  for (const batchSize of [2, 100]) {
+    const name =
+      `in compressed batches of ${batchSize} stay within fetchMaxBytes, and are fetched once`;
+    scenario(name, async (t) => {
+      const storedBytes = await fillCompressed(t, "mail", 100, batchSize);
+      let peakBytes = 0;
+      const reader: Reader = await t.start({ ...BOTH, topics: ["mail"] }, () => {
+        peakBytes = Math.max(peakBytes, reader.consumer.metrics().bufferedBytes);
+        return t.sleep(1);
+      }, 10);
+      await t.untilEqual(() => reader.records.length, 1_000);
+      expect(peakBytes).toBeLessThan(FETCH_MAX_BYTES);
+      expect(reader.consumer.metrics().bytesReceived).toBe(storedBytes);
+    }, MAIL_AND_ORDERS);
+  }
 });
 
 describe("With a fetchMaxBytes below the size of a batch", () => {
@@ -234,6 +263,31 @@ describe("Records that wait for their key", () => {
     const reader = await t.start({}, handle, 10, "key");
     await t.untilEqual(() => reader.offsets().length, 135, 5_000);
   });
+});
+
+describe("Handlers that hang", () => {
+  scenario(
+    "leave memory for one large record, and for small ones of every partition",
+    async (t) => {
+      const reader = await t.connect({}, { maxUnfinishedBytes: 400_000 });
+      reader.read(({ offset }) => offset > 0n && hang(), 100, "unordered");
+      /** Appends a record that finishes and five that hang. Returns how many of those start. */
+      const offer = async (partition: number, bytes: number) => {
+        for (const count of [1, 5]) {
+          t.append(count, partition, { bytes });
+          await t.sleep(1_000);
+        }
+        return reader.offsets(partition).length - 1;
+      };
+      // The first partition fills the half that any can use. Each has a reserve of 20 kB.
+      expect(await offer(0, 50_000)).toBe(4);
+      expect(await offer(1, 8_000)).toBe(2);
+      expect(await offer(2, 90_000)).toBe(1);
+      expect(await offer(3, 90_000)).toBe(0);
+      expect(await offer(4, 1_000)).toBe(5);
+    },
+    { topics: [{ name: "orders", partitions: 5 }] },
+  );
 });
 
 describe("A partition that has stopped at a limit", () => {
@@ -441,6 +495,9 @@ describe("MemoryBudget", () => {
     expect([account.batchBytes, account.decodableBytes]).toEqual([400, 500]);
     account.setBuffered(0, 500);
     expect(account.decodableBytes).toBe(0);
+    // After a seek, only the end of a batch may be decoded, but the next is as large.
+    account.measureBatch(1_000, 10);
+    expect(account.batchBytes).toBe(1_000);
   });
 });
 

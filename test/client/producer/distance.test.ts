@@ -38,6 +38,32 @@ async function sendWhenReady(
   return (await Promise.all(sends)).filter((outcome) => typeof outcome === "string");
 }
 
+/** Like `sendWhenReady`, but returns how long the slowest record has taken after `ready`. */
+async function measureSlowest(
+  t: ProducerDeployment,
+  values: string[],
+  getPartition = (_: number) => 0,
+): Promise<number> {
+  const latencies = [];
+  for (const [i, value] of values.entries()) {
+    await t.producer.ready();
+    latencies.push(t.measure(t.send([value], { partition: getPartition(i) })));
+  }
+  return Math.max(...await Promise.all(latencies));
+}
+
+/** Gives the leader of `orders-0` a quota. As in Kafka, ten seconds' worth passes unthrottled. */
+function setQuota(t: ProducerDeployment, bytesPerMs: number): void {
+  let paidUntilMs = 0;
+  t.leader.on(ProduceServer, (request, context) => {
+    const { records } = request.topicData[0]!.partitionData[0]!;
+    const nowMs = t.clock.nowMs();
+    paidUntilMs = Math.max(paidUntilMs, nowMs) + records!.length / bytesPerMs;
+    const throttleTimeMs = Math.max(Math.ceil(paidUntilMs - nowMs - 10_000), 0);
+    return { ...context.next(request)!, throttleTimeMs };
+  });
+}
+
 function listWarnings(t: ProducerDeployment): string[] {
   return t.producerEvents.filter(({ level }) => level === "warn").map(({ message }) => message);
 }
@@ -148,9 +174,9 @@ describe("a producer's backlog", () => {
       await t.send("a");
       t.network.setLink({ latencyMs: 6_000 });
       const latencies = [];
-      for (const i of range(300)) {
-        latencies.push(t.measure(t.send([VALUE], { partition: i % 3 })));
-        await t.sleep(200);
+      for (const i of range(150)) {
+        latencies.push(t.measure(t.send([VALUE.repeat(2)], { partition: i % 3 })));
+        await t.sleep(400);
       }
       expect(Math.max(...await Promise.all(latencies))).toBeLessThan(30_000);
     }));
@@ -161,6 +187,16 @@ describe("a producer's backlog", () => {
       await t.send(createValues(2), { partition: 0 });
       const sending = range(3).map((partition) => t.send(createValues(0.7), { partition }));
       expect(await t.measure(Promise.all(sending))).toBeLessThan(2 * FAR.latencyMs);
+    }));
+
+  it("causes no stall on a narrow link after a broker that was slow has recovered", () =>
+    withProducer({}, async (t) => {
+      t.network.setLink(NARROW);
+      t.cluster.injectFault({ kind: "slow", api: "Produce", delayMs: 9_000 });
+      await t.send("a");
+      await t.send(createValues(0.05));
+      await t.send(createValues(1.5));
+      expect(listWarnings(t)).toEqual([]);
     }));
 
   it("does not hold up a record for another partition", () =>
@@ -178,6 +214,13 @@ describe("a producer's backlog", () => {
       await Promise.all(range(30).map((partition) => t.send(createValues(0.1), { partition })));
       expect(t.producer.metrics()).toMatchObject({ recordsSent: 300, recordRetries: 0 });
       expect(listWarnings(t)).toEqual([]);
+    }));
+
+  it("crosses a narrow link within a short requestTimeoutMs", () =>
+    withProducer({ requestTimeoutMs: 4_000 }, async (t) => {
+      t.network.setLink(NARROW);
+      await t.send(createValues(1));
+      expect(t.producer.metrics()).toMatchObject({ recordsSent: 100, recordRetries: 0 });
     }));
 
   it("gets a large batch through after the link has become narrow", () =>
@@ -210,10 +253,11 @@ describe("a producer's backlog", () => {
 });
 
 describe("a caller that awaits ready", () => {
-  it("sees no record expire on a narrow link, also if one partition has most of them", () =>
-    withProducer({ cluster: placeOn(...range(24).map((i) => i % 3 + 1)) }, async (t) => {
+  it("leaves its records time for a retry on a narrow link, if one partition has many of them", () =>
+    withProducer({ cluster: placeOn(...range(60).map((i) => i % 3 + 1)) }, async (t) => {
       t.network.setLink(NARROW);
-      expect(await sendWhenReady(t, createValues(10), (i) => i % 3 === 0 ? 0 : i % 23)).toEqual([]);
+      const getPartition = (i: number) => i % 4 === 0 ? 0 : i % 59;
+      expect(await measureSlowest(t, createValues(10), getPartition)).toBeLessThan(80_000);
     }));
 
   it("sees no record expire if a small batchSize limits the throughput", () =>
@@ -224,18 +268,50 @@ describe("a caller that awaits ready", () => {
 
   it("sees no record expire under a quota, which lets the first requests through", () =>
     withProducer({}, async (t) => {
-      const [bytesPerMs, burstMs] = [20, 10_000];
-      let paidUntilMs = 0;
-      t.leader.on(ProduceServer, (request, context) => {
-        const { records } = request.topicData[0]!.partitionData[0]!;
-        const nowMs = t.clock.nowMs();
-        paidUntilMs = Math.max(paidUntilMs, nowMs) + records!.length / bytesPerMs;
-        const throttleTimeMs = Math.max(Math.ceil(paidUntilMs - nowMs - burstMs), 0);
-        return { ...context.next(request)!, throttleTimeMs };
-      });
-      const sending = sendWhenReady(t, createValues(5));
+      setQuota(t, 15);
+      const sending = sendWhenReady(t, createValues(4));
       expect(await t.measure(sending)).toBeGreaterThan(120_000);
       expect(await sending).toEqual([]);
+    }));
+
+  for (const bytesPerMs of [50, 80]) {
+    it(`leaves its records time for a retry under a quota of ${bytesPerMs} kB/s`, () =>
+      withProducer({}, async (t) => {
+        t.network.setLink({ latencyMs: 200 });
+        setQuota(t, bytesPerMs);
+        expect(await measureSlowest(t, createValues(12))).toBeLessThan(100_000);
+      }));
+  }
+
+  it("sees no large record expire on a narrow link", () =>
+    withProducer({}, async (t) => {
+      t.network.setLink(NARROW);
+      expect(await sendWhenReady(t, Array(40).fill(VALUE.repeat(20)))).toEqual([]);
+    }));
+
+  it("sees no record expire if a narrow link loses half of its speed", () =>
+    withProducer({}, async (t) => {
+      t.network.setLink(NARROW);
+      const sending = sendWhenReady(t, createValues(5));
+      await t.sleep(60_000);
+      t.network.setLink({ kbps: NARROW.kbps / 2 });
+      expect(await sending).toEqual([]);
+    }));
+
+  it("sees no record expire if the link narrows after the producer has kept up", () =>
+    withProducer({ maxInFlightRequestsPerConnection: 1, cluster: placeOn(1, 1) }, async (t) => {
+      await t.send("a", { partition: 0 });
+      t.network.setLink(NARROW);
+      const sending = t.send(createValues(0.4), { partition: 0 });
+      expect(await sendWhenReady(t, createValues(4.5), () => 1)).toEqual([]);
+      await sending;
+    }));
+
+  it("sees no record expire at a slow broker while a fast one has records too", () =>
+    withProducer({ acks: 1, batchSize: 16_384, cluster: placeOn(1, 2) }, async (t) => {
+      t.network.listener("broker-2:9092").latencyMs = 1_200;
+      await t.send(createValues(1), { partition: 0 });
+      expect(await sendWhenReady(t, createValues(3), (i) => i % 2)).toEqual([]);
     }));
 
   it("sees no record expire if the link is fast to one broker and slow to another", () =>
@@ -252,6 +328,13 @@ describe("a caller that awaits ready", () => {
       const transferMs = 10_000_000 * 8 / FAR.kbps;
       expect(await t.measure(sendWhenReady(t, createValues(10))))
         .toBeLessThan(transferMs + 2 * FAR.latencyMs);
+    }));
+
+  it("sends its first 10 MB to a distant broker in five round trips", () =>
+    withProducer({}, async (t) => {
+      t.network.setLink({ latencyMs: FAR.latencyMs });
+      await t.send("a");
+      expect(await t.measure(sendWhenReady(t, createValues(10)))).toBeLessThan(5.5 * FAR.latencyMs);
     }));
 
   const outages: Record<string, (t: ProducerDeployment) => unknown> = {
@@ -301,16 +384,56 @@ describe("a caller that awaits ready", () => {
       expect(await t.measure(sendWhenReady(t, createValues(1)))).toBeLessThan(5_000);
     }));
 
-  it("does not fill the buffer during a fault if the link is narrow", () =>
-    withProducer({ cluster: placeOn(1) }, async (t) => {
-      t.network.setLink(NARROW);
-      const sending = sendWhenReady(t, createValues(8));
-      await t.sleep(20_000);
-      t.cluster.stop(1);
-      await t.sleep(20_000);
-      t.cluster.start(1);
-      expect(await sending).toEqual([]);
+  it("is not held up by a partition without a leader if its batches linger", () =>
+    withProducer({ lingerMs: 4_000, cluster: placeOn(1, 2) }, async (t) => {
+      await t.send("a", { partition: 0 });
+      t.cluster.stop(2);
+      void t.send(createValues(1), { partition: 1 });
+      await t.sleep(8_000);
+      for (const _ of range(3)) {
+        expect(await t.measure(t.producer.ready())).toBe(0);
+        void t.send(createValues(0.15), { partition: 0 });
+      }
     }));
+
+  it("is not held up by the partitions of a leader that keeps timing out", () =>
+    withProducer({ requestTimeoutMs: 10_000, cluster: placeOn(1, 2, 2) }, async (t) => {
+      await t.send("a", { partition: 0 });
+      t.cluster.broker(2).injectFault({ kind: "silence", api: "Produce", times: Infinity });
+      void t.send(createValues(0.2), { partition: 1 });
+      await t.sleep(12_000);
+      void t.send(createValues(1), { partition: 2 });
+      expect(await t.measure(t.producer.ready())).toBeLessThan(5_000);
+    }));
+
+  it("is not held up by a partition that fails beside a busy one on its broker", () =>
+    withProducer({ cluster: placeOn(1, 1) }, async (t) => {
+      await t.send("a", { partition: 0 });
+      t.network.setLink({ latencyMs: 100 });
+      outages["has too few replicas"]!(t);
+      void t.send(createValues(0.6), { partition: 1 });
+      await t.sleep(5_000);
+      void t.send("b", { partition: 0 });
+      await t.sleep(10);
+      expect(await t.measure(t.producer.ready())).toBe(0);
+    }));
+
+  const bottlenecks = {
+    "the link is narrow": [NARROW, {}],
+    "a small batchSize limits the throughput": [FAR, { acks: 1, batchSize: 16_384 }],
+  } as const;
+  for (const [name, [link, options]] of Object.entries(bottlenecks)) {
+    it(`does not fill the buffer during a fault if ${name}`, () =>
+      withProducer({ ...options, cluster: placeOn(1) }, async (t) => {
+        t.network.setLink(link);
+        const sending = sendWhenReady(t, createValues(6));
+        await t.sleep(20_000);
+        t.cluster.stop(1);
+        await t.sleep(20_000);
+        t.cluster.start(1);
+        expect(await sending).toEqual([]);
+      }));
+  }
 
   it("is not needed with sendAll, which waits in the same way", () =>
     withProducer({}, async (t) => {

@@ -19,8 +19,34 @@ export interface Limits {
   readonly maxUnfinishedBytes: number;
 }
 
+/**
+ * A partition keeps track of every record after its oldest unfinished one. Without this limit, that
+ * would grow for as long as one record is stuck, and no stall would be reported.
+ */
 const MAX_RECORDS_AHEAD = 5_000;
+/**
+ * What a batch may take after decoding, unless `fetchMaxBytes` is more. With that option alone, a
+ * consumer that has lowered it could not read a well-compressed batch at all.
+ */
 const DEFAULT_MAX_BATCH_BYTES = 64 << 20;
+
+/**
+ * The part of a limit that any partition can fill. If it were all of it, the first partitions that
+ * are stuck would take everything, and the handlers for the others would stay idle.
+ */
+const SHARED_PART = 1 / 2;
+/**
+ * The part of a limit for moving on. Without it, fetched batches could leave no room to decode any of
+ * them, and a record that exceeds its partition's reserve could not start beside a stuck partition.
+ * If it included the reserve, decoded batches would exceed the limit, and be dropped and fetched again.
+ */
+const PROGRESS_PART = 1 / 4;
+/**
+ * The part of a limit that is reserved in equal shares. Without it, a new record would wait until the
+ * backlogs of other partitions have made room.
+ */
+const RESERVED_PART = 1 / 4;
+const UNRESERVED_PART = SHARED_PART + PROGRESS_PART;
 
 /** The sums of all accounts of a budget. */
 interface Totals {
@@ -30,7 +56,7 @@ interface Totals {
   unfinishedBytes: number;
   /**
    * By how much decoding has last multiplied a batch. It applies to the accounts that have decoded
-   * no batch.
+   * no batch. Otherwise each would decode one that seems to fit into its reserve, and be trimmed.
    */
   expansion: number;
 }
@@ -56,7 +82,9 @@ export class MemoryBudget implements Limits {
   constructor(fetchMaxBytes: number, limits: Partial<Limits> = {}) {
     this.maxBufferedBytes = fetchMaxBytes;
     this.maxRecordsAhead = limits.maxRecordsAhead ?? MAX_RECORDS_AHEAD;
-    this.maxUnfinishedBytes = limits.maxUnfinishedBytes ?? 2 * getMaxBatchBytes(fetchMaxBytes);
+    // The shared part holds the records of the largest batch.
+    this.maxUnfinishedBytes = limits.maxUnfinishedBytes ??
+      getMaxBatchBytes(fetchMaxBytes) / SHARED_PART;
   }
 
   get bufferedBytes(): number {
@@ -69,12 +97,12 @@ export class MemoryBudget implements Limits {
 
   /** The part of `maxBufferedBytes` that any partition can fill. */
   get sharedBufferBytes(): number {
-    return this.maxBufferedBytes / 2;
+    return this.maxBufferedBytes * SHARED_PART;
   }
 
   /** The part of `maxUnfinishedBytes` that any partition can fill. */
   get sharedUnfinishedBytes(): number {
-    return Math.ceil(this.maxUnfinishedBytes / 2);
+    return Math.ceil(this.maxUnfinishedBytes * SHARED_PART);
   }
 
   /** How much any partition may still fetch. It is 0 or less if only the reserve is left. */
@@ -84,13 +112,13 @@ export class MemoryBudget implements Limits {
 
   /** Whether any partition may decode a batch. Fetched batches alone cannot prevent that. */
   get mayDecode(): boolean {
-    const quarter = this.maxBufferedBytes / 4;
-    return this.bufferedBytes < 3 * quarter || this.#totals.decodedBytes < quarter;
+    return this.bufferedBytes < this.maxBufferedBytes * UNRESERVED_PART ||
+      this.#totals.decodedBytes < this.maxBufferedBytes * PROGRESS_PART;
   }
 
   /** The buffered bytes that are reserved for each partition. */
   get reservedBytes(): number {
-    return Math.ceil(this.maxBufferedBytes / 4 / this.#totals.accounts);
+    return Math.ceil(this.maxBufferedBytes * RESERVED_PART / this.#totals.accounts);
   }
 
   /** Opens the account of a partition. A share consumer has one for all its records. */
@@ -126,10 +154,11 @@ export class MemoryAccount {
   /** How many bytes the partition may decode before it has to stop, or 0 if it cannot start. */
   get decodableBytes(): number {
     const { mayDecode, maxBufferedBytes, bufferedBytes, reservedBytes } = this.budget;
-    if (mayDecode) return Math.max(maxBufferedBytes * 3 / 4 - bufferedBytes, reservedBytes);
-    return this.batchBytes <= reservedBytes && this.#decodedBytes < reservedBytes
-      ? reservedBytes
-      : 0;
+    const unreservedBytes = maxBufferedBytes * UNRESERVED_PART - bufferedBytes;
+    if (mayDecode) return Math.max(unreservedBytes, reservedBytes);
+    // A batch that exceeds the reserve would be trimmed, and have to be fetched again.
+    const fitsReserve = this.batchBytes <= reservedBytes && this.#decodedBytes < reservedBytes;
+    return fitsReserve ? reservedBytes : 0;
   }
 
   /** Whether another record may leave its buffer. */
@@ -137,8 +166,10 @@ export class MemoryAccount {
     const { accounts, unfinishedBytes: total } = this.#totals;
     const limit = this.budget.maxUnfinishedBytes;
     if (total < this.budget.sharedUnfinishedBytes) return true;
-    const isReserved = this.#unfinishedBytes + this.#lastRecordBytes <= limit / 4 / accounts;
-    return isReserved ? total < limit : this.#unfinishedBytes === 0 && total < limit * 3 / 4;
+    const reservedBytes = limit * RESERVED_PART / accounts;
+    // The next record counts too, or large records would take the reserves of other partitions.
+    if (this.#unfinishedBytes + this.#lastRecordBytes <= reservedBytes) return total < limit;
+    return this.#unfinishedBytes === 0 && total < limit * UNRESERVED_PART;
   }
 
   /** Sets the size of the batches that wait to be decoded, and that of the decoded ones. */
@@ -154,6 +185,7 @@ export class MemoryAccount {
     this.#batchBytes = bytes;
   }
 
+  /** Takes the sizes of a batch. After a seek only its end is decoded, but the next is no smaller. */
   measureBatch(bytes: number, decodedBytes: number): void {
     this.#batchBytes = bytes;
     this.#expansion = this.#totals.expansion = Math.max(decodedBytes / bytes, 1);
