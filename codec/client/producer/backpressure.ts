@@ -7,6 +7,14 @@ import type { Backlog } from "./backlog.ts";
  */
 const RECHECK_MS = 1_000;
 
+/** One call of `sendAll`. */
+export interface BulkCall {
+  /** How much of the buffer its records take. */
+  readonly memory: number;
+  /** Whether it takes no more records. */
+  readonly isStopped: boolean;
+}
+
 /**
  * Decides when the callers of `ready` and `sendAll` may add a record to the buffer. They wait while
  * the buffer is full, and while `Backlog` finds that it would take too long to empty.
@@ -16,7 +24,9 @@ const RECHECK_MS = 1_000;
  * 2. The records of all calls of `sendAll` take at most half of the buffer. Otherwise a long call
  *    would keep it full, and every `send` in the process would fail. They wait for that half in a
  *    queue of their own, where they do not hold up `ready`.
- * 3. The calls of `sendAll` may always have one record in the buffer, so that a stream of sends
+ * 3. A call first waits until it holds less than what is left of that half. A call whose partition
+ *    is stuck then leaves room for the others, and does not wait in front of them.
+ * 4. The calls of `sendAll` may always have one record in the buffer, so that a stream of sends
  *    cannot starve them.
  */
 export class Backpressure {
@@ -34,9 +44,9 @@ export class Backpressure {
     this.#bulkQueue = new CallerQueue(accumulator);
   }
 
-  /** Whether `sendAll` may add a record without waiting. */
-  get admitsBulk(): boolean {
-    return this.#queue.isEmpty && this.#bulkQueue.isEmpty && this.#isWithinHalf &&
+  /** Returns whether a call of `sendAll` may add a record without waiting. */
+  admitsBulk(call: BulkCall): boolean {
+    return this.#queue.isEmpty && this.#bulkQueue.isEmpty && call.memory < this.#freeBulkMemory &&
       this.#hasBulkSpace;
   }
 
@@ -52,10 +62,17 @@ export class Backpressure {
     return this.#queue.add(() => this.#hasSpace, checkOpen);
   }
 
-  /** Calls `add` when `sendAll` may add a record or has stopped. */
-  async waitToSendBulk(isStopped: () => boolean, add: () => void): Promise<void> {
-    const waitForSpace = () => this.#queue.add(() => isStopped() || this.#hasBulkSpace, add);
-    const turn = this.#bulkQueue.add(() => isStopped() || this.#isWithinHalf, waitForSpace);
+  /** Calls `add` when a call of `sendAll` may add a record or has stopped. */
+  async waitToSendBulk(call: BulkCall, add: () => void): Promise<void> {
+    // A call that holds nothing waits only in the queues, where many such calls cost little.
+    const isWithinShare = () =>
+      call.isStopped || call.memory === 0 || call.memory < this.#freeBulkMemory;
+    while (!isWithinShare()) await waitForChange(this.#accumulator, isWithinShare);
+    const waitForSpace = () => this.#queue.add(() => call.isStopped || this.#hasBulkSpace, add);
+    const turn = this.#bulkQueue.add(
+      () => call.isStopped || this.#freeBulkMemory > 0,
+      waitForSpace,
+    );
     // The caller must have left the queues, or its next record would have to wait too.
     await this.#bulkQueue.drained;
     await turn;
@@ -65,8 +82,9 @@ export class Backpressure {
     return !this.#accumulator.isFull && !this.#backlog.isTooLong();
   }
 
-  get #isWithinHalf(): boolean {
-    return this.#bulkMemory < this.#accumulator.context.settings.bufferMemory / 2;
+  /** What the calls of `sendAll` have left of their half of the buffer. */
+  get #freeBulkMemory(): number {
+    return this.#accumulator.context.settings.bufferMemory / 2 - this.#bulkMemory;
   }
 
   get #hasBulkSpace(): boolean {
@@ -94,14 +112,9 @@ class CallerQueue {
   }
 
   add(mayContinue: () => boolean, onTurn: () => Promise<void> | void): Promise<void> {
-    const accumulator = this.#accumulator;
-    const { clock, tasks } = accumulator.context;
     this.#length++;
     const turn = this.#drained.then(async () => {
-      while (!mayContinue()) {
-        accumulator.endLinger();
-        await tasks.waitUntil(mayContinue, clock.nowMs() + RECHECK_MS);
-      }
+      while (!mayContinue()) await waitForChange(this.#accumulator, mayContinue);
       return onTurn();
     });
     // `#drained` resolves later than `turn`, so a caller that awaits `turn` sends first.
@@ -110,4 +123,11 @@ class CallerQueue {
     });
     return turn;
   }
+}
+
+/** Sends the lingering records to make space, and waits until a condition may hold. */
+function waitForChange(accumulator: Accumulator, condition: () => boolean): Promise<unknown> {
+  const { clock, tasks } = accumulator.context;
+  accumulator.endLinger();
+  return tasks.waitUntil(condition, clock.nowMs() + RECHECK_MS);
 }

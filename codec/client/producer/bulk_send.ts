@@ -1,6 +1,6 @@
 import { ClientError } from "../errors/client_error.ts";
 import type { Accumulator } from "./accumulator.ts";
-import type { Backpressure } from "./backpressure.ts";
+import type { Backpressure, BulkCall } from "./backpressure.ts";
 import { toRecordError } from "./record.ts";
 import { type FailedRecord, SendAllError } from "./send_all_error.ts";
 import type {
@@ -39,13 +39,14 @@ const MAX_BUSY_MS = 20;
  * The loop that reads the source can wait for it without limit. So `run` does not wait for that
  * loop, but for the end of the source or a failure.
  */
-export class BulkSend {
+export class BulkSend implements BulkCall {
   readonly #owner: BulkOwner;
   /** The written ranges by topic, and then by partition. */
   readonly #written = new Map<string, Map<number, WrittenRange>>();
   readonly #failures: FailedRecord[] = [];
   #takenCount = 0;
   #pendingCount = 0;
+  #memory = 0;
   /**
    * The source's iterator. It is unset once the source has ended or thrown, and so needs no
    * closing.
@@ -62,6 +63,14 @@ export class BulkSend {
 
   constructor(owner: BulkOwner) {
     this.#owner = owner;
+  }
+
+  get memory(): number {
+    return this.#memory;
+  }
+
+  get isStopped(): boolean {
+    return this.#failure !== undefined;
   }
 
   /** @throws {SendAllError} */
@@ -125,8 +134,8 @@ export class BulkSend {
         this.#fail(createSourceError(cause));
         return this.#endSource();
       }
-      if (backpressure.admitsBulk) this.#sendHeld();
-      else await backpressure.waitToSendBulk(() => !!this.#failure, () => this.#sendHeld());
+      if (backpressure.admitsBulk(this)) this.#sendHeld();
+      else await backpressure.waitToSendBulk(this, () => this.#sendHeld());
       if (clock.nowMs() - busySinceMs < MAX_BUSY_MS) continue;
       await tasks.sleep(1);
       busySinceMs = clock.nowMs();
@@ -154,14 +163,14 @@ export class BulkSend {
     const taken = this.#held;
     if (!taken) return;
     this.#held = undefined;
-    const { accumulator, backpressure } = this.#owner;
+    const { accumulator } = this.#owner;
     let memory = 0;
     let isSettled = false;
     const settle = (outcome: RecordMetadata | ClientError) => {
       // A record that has expired is still acknowledged with the rest of its batch.
       if (isSettled) return;
       isSettled = true;
-      backpressure.addBulkMemory(-memory);
+      this.#addMemory(-memory);
       if (outcome instanceof ClientError) {
         this.#failures.push({ ...taken, error: outcome });
         this.#fail(outcome);
@@ -175,8 +184,13 @@ export class BulkSend {
     });
     if (isSettled) return;
     memory = accumulator.usedMemory - usedBefore;
-    backpressure.addBulkMemory(memory);
+    this.#addMemory(memory);
     this.#owner.onRecord?.();
+  }
+
+  #addMemory(bytes: number): void {
+    this.#memory += bytes;
+    this.#owner.backpressure.addBulkMemory(bytes);
   }
 
   readonly #checkOpen = (): void => {

@@ -47,8 +47,8 @@ export interface ProducerOptions extends CommonOptions {
   /** How often a batch is sent again within `deliveryTimeoutMs`. Default 2147483647. */
   readonly retries?: number;
   /**
-   * The bytes of unacknowledged records at which `send` fails and `ready` waits. `sendAll` uses up to
-   * half. Default 32 MiB.
+   * The bytes of unacknowledged records at which `send` fails and `ready` waits. One call of
+   * `sendAll` uses up to a quarter, and all calls together up to half. Default 32 MiB.
    */
   readonly bufferMemory?: number;
   /**

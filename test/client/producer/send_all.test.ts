@@ -105,8 +105,8 @@ describe("sendAll", () => {
   it("puts an array in one batch", () =>
     withProducer(SMALL, async (t) => {
       await t.send("a");
-      await t.producer.sendAll(range(20).map((index) => createRecord(index, 0)));
-      expect(t.listBatches().map(({ count }) => count)).toEqual([1, 20]);
+      await t.producer.sendAll(range(10).map((index) => createRecord(index, 0)));
+      expect(t.listBatches().map(({ count }) => count)).toEqual([1, 10]);
     }));
 
   it("sends the records that an array has at the call, although the caller reuses it", () =>
@@ -148,6 +148,28 @@ describe("sendAll beside other callers", () => {
       t.cluster.start(1);
       expect((await sending).filter((outcome) => typeof outcome === "string")).toEqual([]);
       await Promise.all(calls);
+    }));
+
+  it("leaves space for send, however many calls are stuck", () =>
+    withProducer(SMALL, async (t) => {
+      t.cluster.freeze(1);
+      const calls = range(40).map(() => t.producer.sendAll(new Source().generate(3)));
+      await t.sleep(5_000);
+      expect(t.producer.metrics().bufferedBytes).toBeLessThan(6_200);
+      t.cluster.start(1);
+      await Promise.all(calls);
+    }));
+
+  it("does not hold up another call while its own partition is stuck", () =>
+    withProducer({ ...SMALL, cluster: placeOn(1, 2) }, async (t) => {
+      const generate = (partition: number) =>
+        new Source().generate(50, (index) => createRecord(index, 800, { partition }));
+      t.cluster.stop(2);
+      const stuck = t.producer.sendAll(generate(1));
+      await t.sleep(1_000);
+      expect(await t.measure(t.producer.sendAll(generate(0)))).toBeLessThan(1_000);
+      t.cluster.start(2);
+      expect((await stuck).count).toBe(50);
     }));
 
   it("does not hold up ready() while it waits for its own half of the buffer", () =>
@@ -242,7 +264,7 @@ describe("a sendAll that fails", () => {
     withProducer({ ...SMALL, deliveryTimeoutMs: 3_000 }, async (t) => {
       await t.send("a");
       t.cluster.freeze(1);
-      const source = new Source().generate(99, (index) => createRecord(index, 3_000));
+      const source = new Source().generate(99, (index) => createRecord(index, 1_500));
       const error = await catchSendAllError(t.producer.sendAll(source));
       expect(listFailures(error))
         .toEqual(["0 DELIVERY_TIMEOUT maybe", "1 DELIVERY_TIMEOUT maybe", "2 ABORTED no"]);
