@@ -39,6 +39,13 @@ const MAX_MISSING_MS = 10_000;
 /** A broker creates a request's topics together, and rejects more than 10,000 partitions at once. */
 const MAX_TOPICS_PER_LOOKUP = 100;
 
+/**
+ * How many unused topics are remembered, at about 1 kB for each partition. Forgetting them takes a
+ * new epoch, which briefly holds up every partition. With a much lower limit, a producer that merely
+ * has some rare topics would pay that again and again.
+ */
+const MAX_UNUSED_TOPICS = 100;
+
 /** A record that waits for the metadata of its topic. */
 interface WaitingRecord {
   readonly record: OutgoingRecord;
@@ -222,6 +229,16 @@ export class Accumulator implements QueueOwner {
     }
     if (this.#topicsInUse.size < countBefore) {
       client.useTopics(Array.from(this.#topicsInUse, ({ name }) => name));
+    }
+  }
+
+  /** Forgets the topics that have been released, once there are many of them. */
+  forgetUnusedTopics(): void {
+    const unused = [...this.#topics.values()]
+      .filter((topic) => !this.#topicsInUse.has(topic) && !this.#topicsBeingLookedUp.has(topic));
+    if (unused.length <= MAX_UNUSED_TOPICS) return;
+    for (const { name, allQueues } of unused) {
+      if (allQueues.every((queue) => queue.tryRetire())) this.#topics.delete(name);
     }
   }
 

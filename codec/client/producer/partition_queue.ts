@@ -106,6 +106,14 @@ export class PartitionQueue {
     return this.#leaderId;
   }
 
+  /**
+   * Prepares an empty queue to be dropped with its sequence numbers, and returns whether it can be.
+   * Its successor would start again at 0, so their epoch has to be over.
+   */
+  tryRetire(): boolean {
+    return !this.isInFlight && this.#owner.epochs.tryEnd(this.#producerId);
+  }
+
   setLeader(leaderId: number): void {
     if (leaderId === this.#leaderId) return;
     this.#leaderId = leaderId;

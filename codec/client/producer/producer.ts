@@ -355,6 +355,7 @@ class ProducerImpl {
     for (;;) {
       await this.#context.tasks.sleep(TOPIC_CHECK_INTERVAL_MS);
       this.#accumulator.releaseUnusedTopics();
+      this.#accumulator.forgetUnusedTopics();
     }
   }
 }

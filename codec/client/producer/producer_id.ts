@@ -51,4 +51,14 @@ export class ProducerEpochs {
     const canIncrement = this.mode === "idempotent" && id.producerEpoch < MAX_EPOCH;
     this.#current = canIncrement ? { ...id, producerEpoch: id.producerEpoch + 1 } : undefined;
   }
+
+  /**
+   * Makes sure that an epoch is never used again, and returns whether that was possible. A
+   * transactional producer has to wait until its coordinator has issued the next one.
+   */
+  tryEnd(id: ProducerId | undefined): boolean {
+    if (this.mode === "transactional") return this.#current !== undefined && id !== this.#current;
+    this.abandon(id);
+    return true;
+  }
 }

@@ -281,6 +281,84 @@ describe("a change of a topic's metadata", () => {
     }));
 });
 
+describe("a topic that is no longer used", () => {
+  const listNames = (count: number) => range(count).map((i) => `topic-${i}`);
+  const options = {
+    cluster: { topics: ["orders", ...listNames(150)].map((name) => ({ name })) },
+    metadataMaxIdleMs: 5_000,
+  };
+  const createRecords = (count: number) => listNames(count).map((topic) => ({ topic, value: "" }));
+
+  /** Returns whether the producer fails a record early, as it does only for a topic that it knows. */
+  async function isRemembered(t: ProducerDeployment, send: () => Promise<unknown>) {
+    await (await t.connectAdmin()).deleteTopics(["orders"]);
+    return await t.measure(catchClientError(send())) < 20_000;
+  }
+
+  for (const enableIdempotence of [true, false]) {
+    it(`is forgotten if there are many, with enableIdempotence ${enableIdempotence}`, () =>
+      withProducer({ ...options, enableIdempotence }, async (t) => {
+        await t.producer.sendAll([ORDER, ...createRecords(150)]);
+        await t.sleep(30_000);
+        expect(await isRemembered(t, () => t.producer.send(ORDER))).toBe(false);
+      }));
+  }
+
+  it("keeps its sequence numbers and the producer's epoch if there are few", () =>
+    withProducer(options, async (t) => {
+      await t.producer.sendAll([ORDER, ...createRecords(20)]);
+      await t.sleep(30_000);
+      await t.send("b");
+      expect(t.listSequences()).toMatch(/ 0:1$/);
+    }));
+
+  it("starts in a new epoch after it was forgotten, so its record is no duplicate", () =>
+    withProducer(options, async (t) => {
+      await t.producer.sendAll([ORDER, ...createRecords(150)]);
+      await t.sleep(30_000);
+      expect([await t.send("b"), await t.readLog()]).toEqual([[1], "ab"]);
+      expect(t.listSequences()).toMatch(/ 0:0 1:0$/);
+    }));
+
+  it("does not make another topic's uncertain batch a duplicate when it is forgotten", () =>
+    withProducer(options, async (t) => {
+      await t.producer.sendAll(createRecords(150));
+      const recover = t.fail("Produce", "REQUEST_TIMED_OUT", { times: Infinity, applied: true });
+      const sending = t.send("a");
+      await t.sleep(30_000);
+      recover();
+      expect([await sending, await t.send("b"), await t.readLog()]).toEqual([[0], [1], "ab"]);
+    }));
+
+  for (const [name, release] of [["with", {}], ["without", runRelease("3.3.2")]] as const) {
+    const transactional = {
+      ...options,
+      transactionalId: "t",
+      cluster: { ...options.cluster, ...release },
+    };
+
+    it(`can be used again in the same or a later transaction, ${name} KIP-890`, () =>
+      withProducer(transactional, async (t) => {
+        await t.producer.transaction(async (transaction) => {
+          await transaction.sendAll([ORDER, ...createRecords(150)]);
+          await t.sleep(30_000);
+          await transaction.send({ ...ORDER, value: "b" });
+        });
+        await t.sleep(30_000);
+        await t.producer.transaction((it) => it.send({ ...ORDER, value: "c" }));
+        expect(await t.readLog()).toBe("abc");
+      }));
+  }
+
+  it("is forgotten by a transactional producer once its epoch has ended", () =>
+    withProducer({ ...options, transactionalId: "t" }, async (t) => {
+      await t.producer.transaction((it) => it.sendAll([ORDER, ...createRecords(150)]));
+      await t.sleep(30_000);
+      expect(await isRemembered(t, () => t.producer.transaction((it) => it.send(ORDER))))
+        .toBe(false);
+    }));
+});
+
 describe("records without a key", () => {
   const cluster = { ...placeOn(0, 1), brokers: [{ nodeId: 0 }, { nodeId: 1 }] };
 
