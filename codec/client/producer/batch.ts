@@ -39,16 +39,11 @@ export class ProducerBatch {
   mayBeWritten = false;
   /** Whether that attempt had a larger batch, so that a broker would not recognize this one. */
   isFragment = false;
-  /**
-   * Whether the batch was split from one with invalid records, so that the next part may be
-   * rejected.
-   */
-  isNearInvalid = false;
+  /** Whether the batch is what remains of one with invalid records. */
+  hadInvalidRecords = false;
   attempts = 0;
   /** How many of its first records have failed at their deadline. */
   expiredCount = 0;
-  /** The records that the last response has named as invalid (KIP-467). */
-  invalidIndexes: ReadonlySet<number> | undefined;
   acknowledgement: Acknowledgement | undefined;
   readonly createdMs: number;
   readonly #pool: BufferPool;
@@ -133,27 +128,22 @@ export class ProducerBatch {
    * Returns parts that take over the batch's records, and its range of sequence numbers. If an
    * earlier attempt has written the whole batch, the broker therefore rejects them.
    *
-   * @param startsPart Returns whether the record at an index above 0 is the first of another part.
+   * @param groups The indexes of each part's records. An empty group gets no part.
    */
-  split(startsPart: (index: number) => boolean): ProducerBatch[] {
+  split(groups: readonly (readonly number[])[]): ProducerBatch[] {
     const [plain] = readBatches(this.#builder.build(), { crc: "skip" });
-    const parts: ProducerBatch[] = [];
     const encoder = new TextEncoder();
     const records = readRecords(plain!, { limits: { budget: Infinity, elements: Infinity } });
-    for (const [i, { key, value, headers }] of records.entries()) {
-      if (i === 0 || startsPart(i)) parts.push(new ProducerBatch(this.createdMs, this.#pool));
-      const receipt = this.receipts[i]!;
-      parts.at(-1)!.tryAppend(
-        {
-          timestamp: receipt.timestamp,
-          key,
-          value,
-          headers: headers.map(({ key, value }) => ({ key: encoder.encode(key), value })),
-        },
-        receipt,
-        Infinity,
-      );
-    }
+    const parts = groups.filter(({ length }) => length > 0).map((indexes) => {
+      const part = new ProducerBatch(this.createdMs, this.#pool);
+      for (const i of indexes) {
+        const { key, value, headers: decoded } = records[i]!;
+        const headers = decoded.map(({ key, value }) => ({ key: encoder.encode(key), value }));
+        const receipt = this.receipts[i]!;
+        part.tryAppend({ timestamp: receipt.timestamp, key, value, headers }, receipt, Infinity);
+      }
+      return part;
+    });
     let { producer } = this;
     for (const part of parts) {
       part.producer = producer;
@@ -165,6 +155,10 @@ export class ProducerBatch {
     }
     return parts;
   }
+}
+
+export function sumSizes(batches: readonly ProducerBatch[]): number {
+  return batches.reduce((sum, { size }) => sum + size, 0);
 }
 
 export function sumMemory(items: readonly { readonly memory: number }[]): number {

@@ -29,9 +29,9 @@ export interface ProducerOptions extends CommonOptions {
    */
   readonly lingerMs?: number;
   /**
-   * The size at which a batch is full, in bytes before compression. By default a batch takes all the
-   * records that are waiting, up to 1 MB and to what the link to the broker has been seen to carry.
-   * With `acks: 0` the default is 16 KiB.
+   * The size at which a batch is full, in bytes before compression. The default is 16 KiB, unless
+   * that would leave the link to the broker idle: a backlog then leaves in batches of up to 1 MB.
+   * With `acks: 0` the default is always 16 KiB.
    */
   readonly batchSize?: number;
   /** How batches are compressed. Default `"none"`. */

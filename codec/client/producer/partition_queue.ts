@@ -13,20 +13,23 @@
 // 4. The queue moves to a new epoch only when none of its batches may be in the log, because the
 //    broker would not recognize them there. Such batches are resent in their own epoch, where they
 //    succeed, fail with `sent: "maybe"`, or prove to be behind a gap that nothing can fill.
-// 5. A batch that is rejected for its size or content is split, until the records at fault are
-//    alone. That rejection says nothing about earlier attempts: the broker checks for duplicates
-//    only afterwards, and the topic's configuration may have changed. After invalid records the
-//    parts are sent one at a time, because all batches behind a rejected one have to be sent again.
+// 5. The records that a broker names as invalid fail, and the rest of their batch is sent again as
+//    one. If it names none, or an earlier attempt may have been written, the batch is halved instead
+//    until the records at fault are alone. A rejection says nothing about earlier attempts: the broker
+//    checks for duplicates only afterwards, and the topic's configuration may have changed.
 // 6. Batches are merged only before their first attempt.
+// 7. A record above 16 KiB that is larger than any batch the partition has recently accepted gets a
+//    batch of its own, and nothing follows until it is answered. Otherwise, if the topic rejected it
+//    after a lost response, the records with it and behind it would have to fail as possibly written.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import type { SerializedRecord } from "../../protocol/records/batch_builder.ts";
+import { estimateBatchSize, type SerializedRecord } from "../../protocol/records/batch_builder.ts";
 import type { BufferPool } from "../../protocol/records/buffer_pool.ts";
 import { describePartition } from "../cluster/partitions.ts";
 import { type ClientError, hasErrorCode, isTransient } from "../errors/client_error.ts";
 import { addContext } from "../errors/causes.ts";
-import { type Acknowledgement, ProducerBatch, sumMemory } from "./batch.ts";
-import { BatchSizeLimit } from "./batch_size.ts";
+import { type Acknowledgement, ProducerBatch, RECEIPT_BYTES, sumSizes } from "./batch.ts";
+import { BatchSizeLimit, type LinkEstimate } from "./batch_size.ts";
 import { MAX_IN_FLIGHT_BATCHES, type ProducerContext } from "./options.ts";
 import type { ProducerEpochs, ProducerId } from "./producer_id.ts";
 import type { Receipt } from "./record.ts";
@@ -42,6 +45,9 @@ export interface QueueOwner {
   adjustMemory(bytes: number): void;
 }
 
+/** The errors of the records that a broker has named as invalid (KIP-467), by index in the batch. */
+export type RecordErrors = ReadonlyMap<number, ClientError>;
+
 /** A broker can forget an idle producer, so rule 2 applies again after this long. */
 const MAX_IDLE_MS = 10_000;
 
@@ -52,6 +58,8 @@ export class PartitionQueue {
   readonly #owner: QueueOwner;
   readonly #sizeLimit: BatchSizeLimit;
   readonly #batches: ProducerBatch[] = [];
+  /** The sum of their sizes. */
+  #backlogSize = 0;
   #progressMs = 0;
   #leaderId = -1;
   #producerId: ProducerId | undefined;
@@ -131,26 +139,38 @@ export class PartitionQueue {
   append(record: SerializedRecord, receipt: Receipt, nowMs: number): boolean {
     const last = this.#batches.at(-1);
     if (!last && nowMs > this.#progressMs + MAX_IDLE_MS) this.#sizeLimit.handleIdle();
-    const maxSize = this.#sizeLimit.forAppending;
-    const memoryBefore = last?.memory ?? 0;
-    if (last?.tryAppend(record, receipt, maxSize)) {
-      this.#owner.adjustMemory(last.memory - memoryBefore);
+    const { forAppending: maxSize, acceptedSize } = this.#sizeLimit;
+    const sizeBefore = last?.size ?? 0;
+    const mayShare = last && !this.#hasUntriedSize(last) &&
+      estimateBatchSize(record) <= acceptedSize;
+    if (mayShare && last.tryAppend(record, receipt, maxSize)) {
+      this.#adjustBacklog(last.size - sizeBefore, 1);
       return false;
     }
     if (!last) this.#progressMs = nowMs;
     const batch = new ProducerBatch(nowMs, this.#owner.buffers);
     batch.tryAppend(record, receipt, maxSize);
     this.#batches.push(batch);
-    this.#owner.adjustMemory(batch.memory);
+    this.#adjustBacklog(batch.size, 1);
     this.#owner.activeQueues.add(this);
     return true;
+  }
+
+  #adjustBacklog(size: number, recordCount: number): void {
+    this.#backlogSize += size;
+    this.#owner.adjustMemory(size + recordCount * RECEIPT_BYTES);
+  }
+
+  /** Returns whether rule 7 applies to a batch. */
+  #hasUntriedSize({ size, receipts }: ProducerBatch): boolean {
+    return receipts.length === 1 && size > this.#sizeLimit.acceptedSize;
   }
 
   /** Keeps expired records from being sent, unless the broker needs them to detect a duplicate. */
   separateExpired(): void {
     const { expiredCount, state, mayBeWritten } = this.#batches[0]!;
     if (expiredCount > 0 && state === "queued" && !mayBeWritten) {
-      this.#split(0, (i) => i === expiredCount);
+      this.#splitAt(0, expiredCount);
     }
   }
 
@@ -162,7 +182,9 @@ export class PartitionQueue {
     if (nowMs >= this.#pipelineUntilMs || this.#producerId !== current) return undefined;
     const count = Math.min(this.#batches.length, MAX_IN_FLIGHT_BATCHES);
     for (let i = 0; i < count; i++) {
-      if (this.#batches[i]!.state === "queued") return this.#batches[i];
+      const batch = this.#batches[i]!;
+      if (batch.state === "queued") return batch;
+      if (this.#hasUntriedSize(batch) || this.#sizeLimit.isSuddenGrowth(batch.size)) break;
     }
     return undefined;
   }
@@ -170,20 +192,21 @@ export class PartitionQueue {
   /**
    * Returns roughly the size with which the batch from `peek` would start, and whether it would be
    * pointless to wait for more records.
-   *
-   * @param maxMergedSize What the request allows. It is 0 if batches must not be merged.
    */
-  preview(batch: ProducerBatch, maxMergedSize: number): { size: number; isFull: boolean } {
-    const maxSize = this.#sizeLimit.getForMerging(maxMergedSize);
-    const size = this.#listMergeable(batch, maxSize).reduce((sum, it) => sum + it.size, batch.size);
-    const isFull = batch.isSealed || size >= maxSize;
+  preview(batch: ProducerBatch, link: LinkEstimate): { size: number; isFull: boolean } {
+    const maxSize = this.#sizeLimit.getForMerging(this.#backlogSize, link);
+    const following = this.#listMergeable(batch, maxSize);
+    const size = batch.size + sumSizes(following);
+    const isLast = (following.at(-1) ?? batch) === this.#batches.at(-1);
+    const isFull = !this.#isMergeable(batch) || !isLast || size >= maxSize;
     return { size: Math.max(Math.min(size, maxSize), batch.size), isFull };
   }
 
   /** Marks the batch from `peek` as in flight, and assigns its sequence number if it has none. */
-  start(batch: ProducerBatch, maxMergedSize: number): void {
-    this.#merge(batch, this.#sizeLimit.getForMerging(maxMergedSize));
-    this.#sizeLimit.handleStart(batch.size, maxMergedSize);
+  start(batch: ProducerBatch, link: LinkEstimate): void {
+    const maxSize = this.#sizeLimit.getForMerging(this.#backlogSize, link);
+    this.#merge(batch, maxSize);
+    this.#sizeLimit.handleStart(maxSize, link);
     const { current, mode } = this.#owner.epochs;
     if (this.#producerId !== current && !this.#batches.some(({ mayBeWritten }) => mayBeWritten)) {
       this.#producerId = current;
@@ -206,13 +229,17 @@ export class PartitionQueue {
     this.#isAlone = this.#inFlightCount++ === 0;
   }
 
+  #isMergeable(batch: ProducerBatch | undefined): boolean {
+    return batch !== undefined && !batch.isSealed && !this.#hasUntriedSize(batch);
+  }
+
   /** Returns the batches behind this one that it may take over, up to the one that exceeds `maxSize`. */
   #listMergeable(batch: ProducerBatch, maxSize: number): ProducerBatch[] {
-    if (batch.isSealed) return [];
+    if (!this.#isMergeable(batch)) return [];
     const batches = this.#batches;
     const start = batches.indexOf(batch) + 1;
     let end = start;
-    for (let size = batch.size; size < maxSize && batches[end]?.isSealed === false; end++) {
+    for (let size = batch.size; size < maxSize && this.#isMergeable(batches[end]); end++) {
       size += batches[end]!.size;
     }
     return batches.slice(start, end);
@@ -221,10 +248,10 @@ export class PartitionQueue {
   #merge(batch: ProducerBatch, maxSize: number): void {
     const following = this.#listMergeable(batch, maxSize);
     if (following.length === 0) return;
-    const memoryBefore = batch.memory;
+    const sizeBefore = batch.size;
     const count = batch.merge(following, maxSize);
     const merged = this.#batches.splice(this.#batches.indexOf(batch) + 1, count);
-    this.#owner.adjustMemory(batch.memory - memoryBefore - sumMemory(merged));
+    this.#adjustBacklog(batch.size - sizeBefore - sumSizes(merged), 0);
   }
 
   handleSuccess(batch: ProducerBatch, acknowledgement: Acknowledgement, nowMs: number): void {
@@ -243,9 +270,12 @@ export class PartitionQueue {
     batch.state = "acknowledged";
     batch.mayBeWritten = true;
     batch.release();
-    // Without sequence numbers, only one batch at a time keeps the order.
-    const canPipeline = this.#inFlightCount === 0 && !batch.isNearInvalid ||
+    this.#sizeLimit.handleAccepted(batch.size);
+    // After invalid records, the next batch probably has some too. All batches in flight behind it
+    // would then have to be sent again.
+    const canPipeline = this.#inFlightCount === 0 && !batch.hadInvalidRecords ||
       nowMs < this.#pipelineUntilMs;
+    // Without sequence numbers, only one batch at a time keeps the order.
     if (canPipeline && this.#owner.epochs.mode !== "plain") {
       this.#pipelineUntilMs = nowMs + MAX_IDLE_MS;
     }
@@ -256,7 +286,12 @@ export class PartitionQueue {
   }
 
   /** Handles a failed attempt. `error.sent` is whether that attempt may have written the batch. */
-  handleFailure(batch: ProducerBatch, error: ClientError, nowMs: number): void {
+  handleFailure(
+    batch: ProducerBatch,
+    error: ClientError,
+    nowMs: number,
+    recordErrors: RecordErrors = new Map(),
+  ): void {
     this.#inFlightCount--;
     this.#pipelineUntilMs = -Infinity;
     if (batch.state === "done") return;
@@ -268,15 +303,15 @@ export class PartitionQueue {
       return;
     }
     if (isTooLarge(error)) this.#sizeLimit.handleTooLarge(batch.size, batch.receipts.length);
-    const invalidCount = batch.invalidIndexes?.size ?? 0;
     if (isSequenceError(error)) {
       if (!this.#isAlone) {
         batch.attempts--;
         return;
       }
       if (!this.#tryNewEpoch(error)) return this.failOldest(error);
-    } else if (isContentError(error) && batch.receipts.length > Math.max(invalidCount, 1)) {
-      return this.#splitRejected(error);
+    } else if (isContentError(error)) {
+      if (this.#canFailTogether(recordErrors)) return this.#failInvalid(recordErrors);
+      return batch.receipts.length > 1 ? this.#splitRejected() : this.failOldest(error);
     } else if (!isTransient(error) || batch.attempts > this.#owner.context.settings.retries) {
       return this.failOldest(error);
     }
@@ -301,32 +336,54 @@ export class PartitionQueue {
     return this.#batches.every(({ mayBeWritten }) => !mayBeWritten);
   }
 
-  /** Splits the oldest batch, and the queued ones that the topic would reject in the same way. */
-  #splitRejected(error: ClientError): void {
+  /**
+   * Returns whether the invalid records can be taken out of the oldest batch. The others then move to
+   * a new epoch, which would duplicate them if an earlier attempt has been written. Without
+   * idempotence, any retry has that risk.
+   */
+  #canFailTogether({ size: invalidCount }: RecordErrors): boolean {
+    const { receipts, mayBeWritten } = this.#batches[0]!;
+    return invalidCount > 0 &&
+      (!mayBeWritten || invalidCount === receipts.length || this.#owner.epochs.mode === "plain");
+  }
+
+  /** Fails the invalid records of the oldest batch, and leaves the others in its place. */
+  #failInvalid(recordErrors: RecordErrors): void {
+    const batch = this.#batches[0]!;
+    const validIndexes = [...batch.receipts.keys()].filter((i) => !recordErrors.has(i));
+    const groups = [...Array.from(recordErrors.keys(), (i) => [i]), validIndexes];
+    const rest = this.#split(0, groups)[recordErrors.size];
+    if (rest) rest.hadInvalidRecords = true;
+    batch.state = "done";
+    this.#owner.context.counters.recordRetries += validIndexes.length;
+    for (const error of recordErrors.values()) this.failOldest(error);
+  }
+
+  /** Halves the oldest batch, and the queued ones that the topic would reject as too large. */
+  #splitRejected(): void {
     const { topicLimit } = this.#sizeLimit;
     for (let i = this.#batches.length - 1; i > 0; i--) {
       const { state, size, receipts, mayBeWritten } = this.#batches[i]!;
       if (mayBeWritten) continue; // The broker recognizes it only as a whole.
       if (state === "queued" && size > topicLimit && receipts.length > 1) this.#halve(i);
     }
-    const { receipts, invalidIndexes = new Set() } = this.#batches[0]!;
-    const isBoundary = (i: number) => i > 0 && invalidIndexes.has(i) !== invalidIndexes.has(i - 1);
-    const parts = receipts.some((_, i) => isBoundary(i))
-      ? this.#split(0, isBoundary)
-      : this.#halve(0);
-    for (const part of parts) part.isNearInvalid = !isTooLarge(error);
+    this.#halve(0);
   }
 
-  #halve(index: number): ProducerBatch[] {
-    const middle = Math.ceil(this.#batches[index]!.receipts.length / 2);
-    return this.#split(index, (i) => i === middle);
+  #halve(index: number): void {
+    this.#splitAt(index, Math.ceil(this.#batches[index]!.receipts.length / 2));
   }
 
-  #split(index: number, startsPart: (index: number) => boolean): ProducerBatch[] {
+  #splitAt(index: number, recordIndex: number): void {
+    const indexes = [...this.#batches[index]!.receipts.keys()];
+    this.#split(index, [indexes.slice(0, recordIndex), indexes.slice(recordIndex)]);
+  }
+
+  #split(index: number, groups: readonly (readonly number[])[]): ProducerBatch[] {
     const [batch, ...following] = this.#batches.splice(index);
-    const parts = batch!.split(startsPart);
+    const parts = batch!.split(groups);
     for (const it of [...parts, ...following]) this.#batches.push(it);
-    this.#owner.adjustMemory(sumMemory(parts) - batch!.memory);
+    this.#adjustBacklog(sumSizes(parts) - batch!.size, 0);
     return parts;
   }
 
@@ -377,8 +434,11 @@ export class PartitionQueue {
   #removeOldest(): ProducerBatch {
     const batch = this.#batches.shift()!;
     batch.state = "done";
-    this.#owner.adjustMemory(-batch.memory);
-    if (this.#batches.length === 0) this.#owner.activeQueues.delete(this);
+    this.#adjustBacklog(-batch.size, -batch.receipts.length);
+    if (this.#batches.length === 0) {
+      this.#owner.activeQueues.delete(this);
+      this.#sizeLimit.handleEmpty();
+    }
     return batch;
   }
 }

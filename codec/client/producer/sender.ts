@@ -13,9 +13,9 @@ import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import type { Accumulator } from "./accumulator.ts";
 import type { Backlog } from "./backlog.ts";
 import type { Acknowledgement, Compression, ProducerBatch } from "./batch.ts";
-import { SMALL_BATCH_SIZE } from "./batch_size.ts";
+import { type LinkEstimate, SMALL_BATCH_SIZE } from "./batch_size.ts";
 import { ASSUMED_UPLOAD_KBPS, type ProducerContext } from "./options.ts";
-import type { PartitionQueue } from "./partition_queue.ts";
+import type { PartitionQueue, RecordErrors } from "./partition_queue.ts";
 
 /** The limits that a transaction puts on the sender. Without a transaction, there are none. */
 export interface SendPolicy {
@@ -44,6 +44,11 @@ interface Broker {
   /** The size of the batches in flight before compression. */
   bytesInFlight: number;
   readonly link: LinkCapacity;
+  /**
+   * How long its last two responses have taken, without their throttle times. The shorter counts as
+   * the round trip, so that one slow response does not turn a burst into large batches.
+   */
+  roundTripsMs: readonly [number, number];
   /** When the broker has last responded to a Produce request, even with an error. */
   respondedMs: number;
 }
@@ -176,6 +181,7 @@ export class Sender {
         requestsInFlight: 0,
         bytesInFlight: 0,
         link: new LinkCapacity(this.#context.settings.requestTimeoutMs, ASSUMED_UPLOAD_KBPS),
+        roundTripsMs: [Infinity, Infinity],
         respondedMs: -Infinity,
       };
       this.#brokers.set(nodeId, broker);
@@ -189,11 +195,14 @@ export class Sender {
   }
 
   /**
-   * Returns the size limit for merging. With `acks: 0` nothing is merged, because a batch that is
-   * too large for its topic would be lost without an error.
+   * Returns what decides the size of a broker's batches. With `acks: 0` they stay small, because a
+   * batch that is too large for its topic would be lost without an error.
    */
-  #getMaxMergedSize(broker: Broker): number {
-    return this.#getAcks() === 0 ? 0 : this.#getFreeBytes(broker);
+  #estimateLink(broker: Broker): LinkEstimate {
+    return {
+      maxBatchSize: this.#getAcks() === 0 ? 0 : this.#getFreeBytes(broker),
+      roundTripMs: Math.min(...broker.roundTripsMs),
+    };
   }
 
   /** Returns when a queue's next batch is due, or `Infinity` if it waits for something else. */
@@ -206,7 +215,7 @@ export class Sender {
     const lingerMs = this.#context.settings.lingerMs ?? (shouldWait ? MAX_DEFAULT_LINGER_MS : 0);
     const lingerEndMs = batch.createdMs + lingerMs;
     const lingers = lingerEndMs > nowMs && !isFull && batch.first.id > flushedId &&
-      !queue.preview(batch, this.#getMaxMergedSize(broker)).isFull;
+      !queue.preview(batch, this.#estimateLink(broker)).isFull;
     return Math.max(lingers ? lingerEndMs : nowMs, queue.retryAtMs);
   }
 
@@ -286,6 +295,11 @@ export class Sender {
     }
     broker.bytesInFlight -= size;
     const durationMs = clock.nowMs() - sentMs + (response?.throttleTimeMs ?? 0);
+    if (response) {
+      // Larger batches would not get more through a quota.
+      const roundTripMs = Math.max(broker.respondedMs - sentMs - response.throttleTimeMs, 0);
+      broker.roundTripsMs = [broker.roundTripsMs[1], roundTripMs];
+    }
     if (error) link.handleFailure(error, durationMs);
     else link.handleResponse(measuredBytes, durationMs);
     this.#applyResults(entries, durationMs, response, error);
@@ -340,14 +354,14 @@ export class Sender {
     const nowMs = clock.nowMs();
     const entries: Entry[] = [];
     const maxSize = Math.min(settings.maxRequestSize, this.#getFreeBytes(broker));
-    const maxMergedSize = this.#getMaxMergedSize(broker);
+    const link = this.#estimateLink(broker);
     let size = 0;
     for (const queue of activeQueues) {
       if (queue.leaderId !== broker.nodeId || queue.retryAtMs > nowMs) continue;
       queue.separateExpired();
       const batch = this.#findSendable(queue, nowMs);
       if (!batch) continue;
-      if (size + queue.preview(batch, maxMergedSize).size > maxSize && entries.length > 0) {
+      if (size + queue.preview(batch, link).size > maxSize && entries.length > 0) {
         // The partitions that do not fit come first next time.
         for (const { queue } of entries) {
           activeQueues.delete(queue);
@@ -355,7 +369,7 @@ export class Sender {
         }
         break;
       }
-      queue.start(batch, maxMergedSize);
+      queue.start(batch, link);
       size += batch.size;
       entries.push({ topicId: view.topicIdOf(queue.topic) ?? ZERO_UUID, queue, batch });
     }
@@ -413,9 +427,9 @@ export class Sender {
     });
     let retriedError: ClientError | undefined;
     for (const { queue, batch } of entries) {
-      const result = error ?? (response ? readResult(results.get(queue), batch) : NO_OFFSET);
+      const result = error ?? (response ? readResult(results.get(queue)) : NO_OFFSET);
       if (result instanceof ClientError) {
-        queue.handleFailure(batch, result, nowMs);
+        queue.handleFailure(batch, result, nowMs, readRecordErrors(results.get(queue), batch));
         if (batch.state !== "queued") continue;
         retriedError ??= result;
         context.counters.recordRetries += batch.receipts.length - batch.expiredCount;
@@ -457,21 +471,35 @@ function describeLeader({ leaderId }: PartitionQueue): string {
   return `its leader, node ${leaderId}, is unreachable or too slow`;
 }
 
-function readResult(
-  result: PartitionResponse | undefined,
-  batch: ProducerBatch,
-): Acknowledgement | ClientError {
+function readResult(result: PartitionResponse | undefined): Acknowledgement | ClientError {
   if (!result) {
     const problem = "the broker's response does not mention the partition";
     return new ClientError(problem, { reason: "PROTOCOL_ERROR", sent: "maybe" });
   }
-  const { errorCode, errorMessage, recordErrors } = result;
+  const { errorCode, errorMessage } = result;
   if (errorCode === ErrorCode.NONE) return result;
   if (errorCode === ErrorCode.DUPLICATE_SEQUENCE_NUMBER) return NO_OFFSET;
-  batch.invalidIndexes = new Set(recordErrors.map(({ batchIndex }) => batchIndex));
-  const explanation = recordErrors.length > 1
-    ? errorMessage
-    : recordErrors[0]?.batchIndexErrorMessage ?? errorMessage;
   const sent = REJECTIONS.includes(errorCode) ? "no" : "maybe";
-  return createResponseError(errorCode, explanation, sent);
+  return createResponseError(errorCode, errorMessage, sent);
+}
+
+/**
+ * Returns an error for each record that the response names. A response has only one error code, and
+ * its records can be invalid for different reasons. So if it names several, they get INVALID_RECORD
+ * with their own explanations, as in the Java producer.
+ */
+function readRecordErrors(
+  result: PartitionResponse | undefined,
+  batch: ProducerBatch,
+): RecordErrors {
+  const errors = new Map<number, ClientError>();
+  if (!result) return errors;
+  const { recordErrors, errorMessage } = result;
+  const errorCode = recordErrors.length > 1 ? ErrorCode.INVALID_RECORD : result.errorCode;
+  for (const { batchIndex, batchIndexErrorMessage } of recordErrors) {
+    if (!batch.receipts[batchIndex]) continue;
+    const explanation = batchIndexErrorMessage ?? errorMessage;
+    errors.set(batchIndex, createResponseError(errorCode, explanation, "no"));
+  }
+  return errors;
 }

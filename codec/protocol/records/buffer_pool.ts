@@ -1,5 +1,13 @@
 /** Smaller steps cost more, because a growing batch is copied at each. */
-const SIZES: readonly number[] = [256, 1_024, 4_096, 16_384, 65_536, 262_144, 1_000_000];
+export const BUFFER_SIZES: readonly number[] = [
+  256,
+  1_024,
+  4_096,
+  16_384,
+  65_536,
+  262_144,
+  1_000_000,
+];
 const MAX_FREE_BYTES = 8 << 20;
 
 /**
@@ -7,7 +15,7 @@ const MAX_FREE_BYTES = 8 << 20;
  * records takes 1.1 times the CPU time.
  */
 export class BufferPool {
-  readonly #free = new Map(SIZES.map((size) => [size, [] as Uint8Array[]]));
+  readonly #free = new Map(BUFFER_SIZES.map((size) => [size, [] as Uint8Array[]]));
   #freeBytes = 0;
 
   /**
@@ -15,7 +23,7 @@ export class BufferPool {
    * space to spare, but not beyond `maxSize`.
    */
   take(minSize: number, maxSize: number): Uint8Array {
-    const roundedSize = SIZES.find((size) => size >= minSize) ?? 2 * minSize;
+    const roundedSize = BUFFER_SIZES.find((size) => size >= minSize) ?? 2 * minSize;
     const size = Math.max(minSize, Math.min(roundedSize, maxSize));
     const buffer = this.#free.get(size)?.pop();
     if (buffer) this.#freeBytes -= size;

@@ -68,6 +68,70 @@ function listWarnings(t: ProducerDeployment): string[] {
   return t.producerEvents.filter(({ level }) => level === "warn").map(({ message }) => message);
 }
 
+describe("a producer's burst", () => {
+  const BURST = range(500).map(() => "x".repeat(1_000));
+
+  /** Sends the burst, and returns the size of its largest batch. */
+  async function measureLargestKb(t: ProducerDeployment): Promise<number> {
+    const count = t.listBatches().length;
+    await t.send(BURST);
+    return Math.max(...listSizesInKb(t).slice(count));
+  }
+
+  it("is written in batches of 16 KiB on a local network", () =>
+    withProducer({}, async (t) => {
+      await t.send(createValues(1));
+      expect(await measureLargestKb(t)).toBe(16);
+    }));
+
+  it("stays in small batches after one slow response", () =>
+    withProducer({}, async (t) => {
+      await t.send(createValues(1));
+      t.cluster.injectFault({ kind: "slow", api: "Produce", delayMs: 200 });
+      await t.send("a");
+      expect(await measureLargestKb(t)).toBe(16);
+    }));
+
+  it("stays in small batches if only a quota delays the responses", () =>
+    withProducer({}, async (t) => {
+      await t.send(createValues(1));
+      t.cluster.injectFault({ kind: "slow", api: "Produce", delayMs: 200, times: Infinity });
+      t.leader.on(ProduceServer, (request, context) => ({
+        ...context.next(request)!,
+        throttleTimeMs: 1_000,
+      }));
+      expect(await measureLargestKb(t)).toBe(16);
+    }));
+
+  it("is written in small batches after a long backlog has needed large ones", () =>
+    withProducer({ acks: 1 }, async (t) => {
+      await t.send("a");
+      t.network.setLink({ latencyMs: 40 });
+      await t.send(createValues(3));
+      t.network.setLink({ latencyMs: 0 });
+      const count = t.listBatches().length;
+      await t.send(BURST);
+      // The first batch is sent before a response shows that the round trip has changed.
+      expect(Math.max(...listSizesInKb(t).slice(count + 1))).toBeLessThan(100);
+    }));
+
+  const limits: [Options, number][] = [
+    [{}, 64],
+    [{ maxInFlightRequestsPerConnection: 2 }, 256],
+    [{ acks: 1 }, 500],
+  ];
+  for (const [options, expectedKb] of limits) {
+    it(`gets batches of about ${expectedKb} kB at a round trip of 22 ms, with ${JSON.stringify(options)}`, () =>
+      withProducer(options, async (t) => {
+        t.network.setLink({ latencyMs: 22 });
+        await t.send(createValues(1));
+        const largestKb = await measureLargestKb(t);
+        expect(largestKb).toBeGreaterThan(0.8 * expectedKb);
+        expect(largestKb).toBeLessThan(1.2 * expectedKb);
+      }));
+  }
+});
+
 describe("a producer's backlog", () => {
   const modes: Options[] = [{}, { acks: 1 }, { enableIdempotence: false }];
   for (const options of modes) {
@@ -93,6 +157,32 @@ describe("a producer's backlog", () => {
       }));
   }
 
+  it("stays in batches that fit into maxRequestSize", () =>
+    withProducer({ maxRequestSize: 100_000 }, async (t) => {
+      t.network.setLink(FAR);
+      await t.send(createValues(2));
+      expect(Math.max(...listSizesInKb(t))).toBeLessThanOrEqual(100);
+    }));
+
+  it("stays pipelined while its batches become slightly larger", () =>
+    withProducer({ batchSize: 30_000 }, async (t) => {
+      t.network.setLink({ latencyMs: 100 });
+      await t.send("a");
+      const values = range(20).flatMap((i) => range(2).map(() => "x".repeat(11_000 + 100 * i)));
+      expect(await t.measure(t.send(values))).toBeLessThan(6 * 100);
+    }));
+
+  it("is not appended to batches that a narrow link only just carries", () =>
+    withProducer({}, async (t) => {
+      t.network.setLink({ latencyMs: 80, kbps: 1_000 });
+      const first = t.send(createValues(1));
+      await t.sleep(3_000);
+      const second = t.send(createValues(1));
+      t.network.setLink(NARROW);
+      await Promise.all([first, second]);
+      expect(Math.max(...listSizesInKb(t).slice(-4))).toBeLessThan(200);
+    }));
+
   it("keeps the timestamps, keys and headers of its records when batches are merged", () =>
     withProducer({}, async (t) => {
       const records = range(60).map((i) => ({
@@ -114,10 +204,11 @@ describe("a producer's backlog", () => {
 
   it("does not add records to a batch that may have been written", () =>
     withProducer({}, async (t) => {
-      await t.send("a");
+      t.network.setLink(FAR);
+      await t.send(["x".repeat(16_000)]);
       t.fail("Produce", "REQUEST_TIMED_OUT", { applied: true });
       const first = t.send("b");
-      await t.sleep(5);
+      await t.sleep(FAR.latencyMs + 5);
       expect((await Promise.all([first, t.send(createValues(0.1))])).flat()).toEqual(range(1, 12));
       expect(t.listBatches().map(({ count }) => count)).toEqual([1, 1, 1, 10]);
     }));
@@ -151,6 +242,16 @@ describe("a producer's backlog", () => {
       const outcomes = (await Promise.all(keys.map((key) => t.send([VALUE], { key })))).flat();
       expect(outcomes.map((it) => typeof it === "number")).toEqual(keys.map(Boolean));
       expect(t.producer.metrics().bytesSent).toBeLessThan(3 * 600 * VALUE.length);
+    });
+  });
+
+  it("does not expire behind many invalid records", () => {
+    const topics = [{ name: "orders", configs: { "cleanup.policy": "compact" } }];
+    return withProducer({ cluster: { topics } }, async (t) => {
+      t.network.setLink(FAR);
+      const keys = range(2_000).map((i) => i % 4 === 1 ? null : "k");
+      const outcomes = (await Promise.all(keys.map((key) => t.send("a", { key })))).flat();
+      expect(outcomes.map((it) => typeof it === "number")).toEqual(keys.map(Boolean));
     });
   });
 
@@ -236,11 +337,14 @@ describe("a producer's backlog", () => {
 
   it("has only one batch of the former size if the link has narrowed during a pause", () =>
     withProducer({}, async (t) => {
-      await t.send(createValues(1));
+      t.network.setLink({ latencyMs: 40 });
+      await t.send(createValues(6));
+      t.network.setLink({ latencyMs: 1 });
+      await t.send("a");
       await t.sleep(60_000);
       t.network.setLink({ kbps: 1_000 });
       const count = t.listBatches().length;
-      await t.send(createValues(3));
+      await t.send(createValues(6));
       expect(listSizesInKb(t).slice(count).filter((size) => size > 900)).toHaveLength(1);
     }));
 

@@ -4,18 +4,24 @@ import { describe, expect, it } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { InitProducerIdServer } from "kafka-wire/messages/init-producer-id";
 import { ProducerBatch } from "../../../codec/client/producer/batch.ts";
+import { ConfigResourceType } from "../../../codec/protocol/enums.ts";
 import { BufferPool } from "../../../codec/protocol/records/buffer_pool.ts";
 import type { ErrorName } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { catchClientError } from "../../support/promises.ts";
 import {
   AUTO_CREATION,
+  ORDER,
   placeOn,
   type ProducerDeployment,
   runRelease,
   summarize,
   withProducer,
 } from "./fixtures.ts";
+
+function configure(t: ProducerDeployment, configs: Record<string, string>): void {
+  t.cluster.configs.set(ConfigResourceType.TOPIC, "orders", configs);
+}
 
 describe("an idempotent producer", () => {
   for (const batchSize of [0, 16_384]) {
@@ -147,7 +153,7 @@ describe("an idempotent producer", () => {
     const baseSequence = 2 ** 31 - 3;
     batch.producer = { producerId: 1n, producerEpoch: 0, baseSequence, isTransactional: false };
     expect(batch.nextSequence).toBe(2);
-    expect(batch.split((i) => i === 3).map(({ producer }) => producer!.baseSequence)).toEqual([
+    expect(batch.split([[0, 1, 2], [3, 4]]).map(({ producer }) => producer!.baseSequence)).toEqual([
       baseSequence,
       0,
     ]);
@@ -572,6 +578,46 @@ describe("a batch that is too large for its topic", () => {
     }));
 });
 
+describe("a record that is larger than any batch its partition has accepted", () => {
+  const cluster = { topics: [{ name: "orders", configs: { "max.message.bytes": "25000" } }] };
+  const large = "x".repeat(30_000);
+
+  /** Loses the response to every batch that the producer sends at once. */
+  async function sendWithLostResponses(t: ProducerDeployment, values: string[]) {
+    t.network.held.add("Produce");
+    const sending = t.send(values);
+    await t.sleep(1_000);
+    t.network.held.clear();
+    for (const socket of t.network.listOpenSockets()) socket.cut();
+    return await sending;
+  }
+
+  for (const options of [{}, { batchSize: 100_000 }]) {
+    it(`fails no other record after a lost response, with ${JSON.stringify(options)}`, () =>
+      withProducer({ cluster, ...options }, async (t) => {
+        t.network.setLink({ latencyMs: 200 });
+        await t.send("a");
+        expect(await sendWithLostResponses(t, ["b", large, ..."cd"]))
+          .toEqual([1, "MESSAGE_TOO_LARGE maybe", 2, 3]);
+        expect(t.listBatches().map(({ count }) => count)).toEqual([1, 1, 1, 1, 1, 2]);
+      }));
+  }
+
+  it("travels alone again once a rejection shows that the topic's limit has been lowered", () =>
+    withProducer({ batchSize: 100_000 }, async (t) => {
+      await t.send([large + large]);
+      configure(t, cluster.topics[0]!.configs);
+      await t.send([large + large]);
+      expect(await sendWithLostResponses(t, [large, "a"])).toEqual(["MESSAGE_TOO_LARGE maybe", 1]);
+    }));
+
+  it("shares batches once a record of its size has been accepted", () =>
+    withProducer({ batchSize: 100_000 }, async (t) => {
+      await t.send(range(7).map(() => large));
+      expect(t.listBatches().map(({ count }) => count)).toEqual([1, 3, 3]);
+    }));
+});
+
 describe("a record that its topic rejects", () => {
   const cluster = { topics: [{ name: "orders", configs: { "cleanup.policy": "compact" } }] };
   /** Sends each letter with a key, except for `x`, which has none, and `y`, which is too new. */
@@ -583,13 +629,56 @@ describe("a record that its topic rejects", () => {
 
   // https://github.com/apache/kafka/pull/10445
   for (const enableIdempotence of [true, false]) {
-    it(`fails alone and with its own error, with enableIdempotence ${enableIdempotence}`, () =>
+    it(`fails with the other invalid ones, and the rest is one batch, with enableIdempotence ${enableIdempotence}`, () =>
       withProducer({ cluster, enableIdempotence }, async (t) => {
         expect(await send(t, "xabycd"))
-          .toEqual(["INVALID_RECORD no", 0, 1, "INVALID_TIMESTAMP no", 2, 3]);
+          .toEqual(["INVALID_RECORD no", 0, 1, "INVALID_RECORD no", 2, 3]);
         expect(await t.readLog()).toBe("abcd");
+        expect(t.listBatches().map(({ count }) => count)).toEqual([6, 4]);
+        expect(t.producer.metrics())
+          .toMatchObject({ recordsSent: 4, recordErrors: 2, recordRetries: 4, bufferedBytes: 0 });
       }));
   }
+
+  it("has the broker's error code if it is the only invalid one", () =>
+    withProducer({ cluster }, async (t) => {
+      expect(await send(t, "ayb")).toEqual([0, "INVALID_TIMESTAMP no", 1]);
+    }));
+
+  it("has its own explanation if others are invalid for another reason", () =>
+    withProducer({ cluster }, async (t) => {
+      const errors = [{}, { key: "k", timestamp: 2 ** 50 }]
+        .map((fields) => catchClientError(t.producer.send({ ...ORDER, ...fields })));
+      expect((await Promise.all(errors)).map(({ message }) => message))
+        .toEqual([expect.stringContaining("without key"), expect.stringContaining("out of range")]);
+    }));
+
+  it("is found by halving its batch if the broker names no record of that batch", () =>
+    withProducer({ cluster }, async (t) => {
+      t.editResults(() => ({ recordErrors: [{ batchIndex: 9, batchIndexErrorMessage: null }] }));
+      expect(await send(t, "abxcd")).toEqual([0, 1, "INVALID_RECORD no", 2, 3]);
+    }));
+
+  it("does not duplicate the rest of a batch that was written before the topic became strict", () =>
+    withProducer({}, async (t) => {
+      t.fail("Produce", "REQUEST_TIMED_OUT", { applied: true });
+      t.network.onRequest = () => {
+        if (t.listBatches().length === 1) configure(t, { "cleanup.policy": "compact" });
+      };
+      expect(await send(t, "axb")).toEqual(range(3).map(() => expect.stringMatching(/ maybe$/)));
+      expect(await t.readLog()).toBe("axb");
+    }));
+
+  it("does not fail the batches behind it whose responses are lost", () =>
+    withProducer({ cluster, batchSize: 90 }, async (t) => {
+      await send(t, "a");
+      t.network.onRequest = () => {
+        if (t.listBatches().length !== 2) return;
+        t.cluster.injectFault({ kind: "silence", api: "Produce" });
+      };
+      expect(await send(t, "bxcdefgh")).toEqual([1, "INVALID_RECORD no", ...range(2, 8)]);
+      expect(await t.readLog()).toBe("abcdefgh");
+    }));
 
   it("fails alone after a lost response, once an earlier record proves that nothing was written", () =>
     withProducer({ cluster }, async (t) => {
@@ -600,13 +689,17 @@ describe("a record that its topic rejects", () => {
   it("may have been written before, if no sequence number proves the opposite", () =>
     withProducer({ cluster, enableIdempotence: false }, async (t) => {
       t.fail("Produce", "REQUEST_TIMED_OUT");
-      expect(await send(t, "ax")).toEqual([0, "INVALID_RECORD maybe"]);
+      expect(await send(t, "axb")).toEqual([0, "INVALID_RECORD maybe", 1]);
+      expect(t.listBatches().map(({ count }) => count)).toEqual([3, 3, 2]);
     }));
 
   it("takes no further request if its whole batch is invalid", () =>
     withProducer({ cluster }, async (t) => {
       expect(await send(t, "xxxx")).toEqual(range(4).map(() => "INVALID_RECORD no"));
       expect(t.listBatches()).toHaveLength(1);
+      t.fail("Produce", "REQUEST_TIMED_OUT");
+      expect(await send(t, "xxxx")).toEqual(range(4).map(() => "INVALID_RECORD maybe"));
+      expect(t.listBatches()).toHaveLength(3);
     }));
 });
 

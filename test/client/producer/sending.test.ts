@@ -51,8 +51,9 @@ describe("a producer's batches", () => {
       await timer;
     }));
 
-  it("fill beyond 16 KiB while they linger, until they have what the link carries", () =>
+  it("fill beyond 16 KiB while they linger for a distant broker, up to what the link carries", () =>
     withProducer({ lingerMs: 1_000 }, async (t) => {
+      t.network.setLink({ latencyMs: 200 });
       const createValues = (count: number) => range(count).map(() => "x".repeat(1_000));
       await t.send("a");
       const first = t.send(createValues(20));
@@ -62,6 +63,12 @@ describe("a producer's batches", () => {
       void t.send(createValues(1_200));
       await t.sleep(100);
       expect(t.listBatches()).toHaveLength(3);
+    }));
+
+  it("do not linger in front of a large record that cannot join them", () =>
+    withProducer({ lingerMs: 1_000, batchSize: 100_000 }, async (t) => {
+      await t.send("a");
+      expect(await t.measure(t.send(["b", "x".repeat(20_000)]))).toBeLessThan(100);
     }));
 
   it("collect records for a while by default if their own broker has a request in flight", () =>

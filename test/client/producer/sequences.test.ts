@@ -333,12 +333,12 @@ describe("a Produce response", () => {
 
   it("has the broker's explanation quoted, but not that of another record", () =>
     withProducer({}, async (t) => {
-      for (const [count, expected] of [[0, "batch"], [1, "record"], [2, "batch"]] as const) {
+      for (const [count, expected] of [[0, "batch"], [1, "record"], [2, "record 0"]] as const) {
         t.editResults(() => ({
           errorCode: ErrorCode.INVALID_RECORD,
           errorMessage: "bad batch",
           recordErrors: range(count).map((batchIndex) => (
-            { batchIndex, batchIndexErrorMessage: "bad record" }
+            { batchIndex, batchIndexErrorMessage: `bad record ${batchIndex}` }
           )),
         }));
         const { message } = await catchClientError(t.producer.send({ topic: "orders", value: "" }));

@@ -81,9 +81,8 @@ export const BUGS: readonly Bug[] = [
   {
     name: "merges a batch that may be written with those behind it",
     file: "producer/partition_queue.ts",
-    correct: "this.#merge(batch, this.#sizeLimit.getForMerging(maxMergedSize))",
-    wrong:
-      "this.#merge(Object.defineProperty(batch, 'isSealed', { value: false }), this.#sizeLimit.getForMerging(maxMergedSize))",
+    correct: "this.#merge(batch, maxSize)",
+    wrong: "this.#merge(Object.defineProperty(batch, 'isSealed', { value: false }), maxSize)",
     kinds: ["duplicated", "lost"],
     isRelevant: (plan) => isIdempotent(plan) && has(plan, "uncertainWrites"),
   },
@@ -98,8 +97,8 @@ export const BUGS: readonly Bug[] = [
   {
     name: "swaps the halves of a batch that is too large",
     file: "producer/partition_queue.ts",
-    correct: "batch!.split(startsPart)",
-    wrong: "batch!.split(startsPart).reverse()",
+    correct: "batch!.split(groups)",
+    wrong: "batch!.split(groups).reverse()",
     kinds: ["reordered"],
     isRelevant: isIdempotent,
     focus: { reader: "none", changes: ["changedSizeLimit"] },
@@ -246,8 +245,8 @@ export const BUGS: readonly Bug[] = [
   {
     name: "splits a batch only once after the size limit was lowered",
     file: "producer/partition_queue.ts",
-    correct: "Math.max(invalidCount, 1)",
-    wrong: "Math.max(invalidCount, 2)",
+    correct: "batch.receipts.length > 1",
+    wrong: "batch.receipts.length > 2",
     kinds: ["wrongCause"],
     isRelevant: (plan) => has(plan, "changedSizeLimit"),
   },
