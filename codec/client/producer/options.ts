@@ -29,9 +29,9 @@ export interface ProducerOptions extends CommonOptions {
    */
   readonly lingerMs?: number;
   /**
-   * The size at which a batch is full, in bytes before compression. The default is 16 KiB, unless
+   * The size at which a batch is full, in bytes before compression. By default it is 16 KiB, unless
    * that would leave the link to the broker idle: a backlog then leaves in batches of up to 1 MB.
-   * With `acks: 0` the default is always 16 KiB.
+   * With `acks: 0` batches do not grow.
    */
   readonly batchSize?: number;
   /** How batches are compressed. Default `"none"`. */
