@@ -87,7 +87,7 @@ export class Backlog {
   #acknowledgedMs = -Infinity;
   /** Whether the last batch was acknowledged soon after it was due. */
   #isKeepingUp = false;
-  /** When rule 5 last admitted a record. */
+  /** When rule 5 last admitted a record, or when the last throttle ends. */
   #probedMs = -Infinity;
   /** The `addedMemory` at which to check again. */
   #nextCheck = 0;
@@ -141,6 +141,11 @@ export class Backlog {
       bonus: isQuick ? bonus + BONUS_FACTOR * batch.memory : 0,
       atMs: nowMs,
     });
+  }
+
+  /** Suspends rule 5. Large records would otherwise pile up behind the throttle, and expire. */
+  handleThrottle(untilMs: number): void {
+    this.#probedMs = Math.max(this.#probedMs, untilMs);
   }
 
   /** Returns a partition's allowance, as of the last acknowledgement of any partition. */

@@ -296,9 +296,11 @@ export class Sender {
     broker.bytesInFlight -= size;
     const durationMs = clock.nowMs() - sentMs + (response?.throttleTimeMs ?? 0);
     if (response) {
+      const { throttleTimeMs } = response;
       // Larger batches would not get more through a quota.
-      const roundTripMs = Math.max(broker.respondedMs - sentMs - response.throttleTimeMs, 0);
+      const roundTripMs = Math.max(broker.respondedMs - sentMs - throttleTimeMs, 0);
       broker.roundTripsMs = [broker.roundTripsMs[1], roundTripMs];
+      if (throttleTimeMs > 0) this.#backlog.handleThrottle(broker.respondedMs + throttleTimeMs);
     }
     if (error) link.handleFailure(error, durationMs);
     else link.handleResponse(measuredBytes, durationMs);

@@ -378,6 +378,13 @@ describe("a caller that awaits ready", () => {
       expect(await sending).toEqual([]);
     }));
 
+  it("sees no large record expire under a quota", () =>
+    withProducer({}, async (t) => {
+      t.limitMs = 600_000;
+      setQuota(t, 30);
+      expect(await sendWhenReady(t, Array(35).fill("x".repeat(300_000)))).toEqual([]);
+    }));
+
   for (const bytesPerMs of [50, 80]) {
     it(`leaves its records time for a retry under a quota of ${bytesPerMs} kB/s`, () =>
       withProducer({}, async (t) => {
