@@ -8,7 +8,7 @@ import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
 
 const SECOND = 1_000;
 
-/** Returns a cluster in which the client ID "limited" has a quota. Broker N leads partition N - 1. */
+/** Returns a cluster in which the client ID "limited" has a quota. Each broker has a partition. */
 function setUp(quota: FakeQuota) {
   const topics = [{ name: "orders", assignments: [[1], [2]] }];
   const cluster = new FakeCluster({ brokers: 2, topics });

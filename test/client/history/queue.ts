@@ -67,7 +67,7 @@ interface Delivery {
 class Client {
   readonly holdings = new Map<Item, Holding>();
   readonly deliveries = new Map<number, Delivery>();
-  /** Those that have no response, or one with an error for the whole request. */
+  /** Those that have no response, an emptied one, or one with an error for the whole request. */
   readonly requests = new Map<string, EventOf<"requested">>();
   /** The acquired records that are neither delivered nor given up. */
   readonly waiting = new Set<Holding>();
@@ -281,7 +281,7 @@ class QueueChecker {
     const { acknowledgements, atMs: requestedMs } = client.requests.get(event.request)!;
     const expiresMs = event.atMs + event.lockMs;
     if (event.lockMs === 0) return;
-    client.requests.delete(event.request);
+    if (!event.isEmptied) client.requests.delete(event.request);
     for (const { type, ...range } of acknowledgements) {
       if (!event.confirmed.includes(range.partition)) continue;
       for (const item of this.#listItems(range)) {

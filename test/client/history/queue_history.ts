@@ -69,6 +69,8 @@ export type QueueObservation =
       readonly acquired: readonly (Range & { readonly deliveryCount: number })[];
       /** It is 0 if the whole request has failed. */
       readonly lockMs: number;
+      /** Whether a quota has emptied it. The broker may have acquired records all the same. */
+      readonly isEmptied?: boolean;
     }
   );
 

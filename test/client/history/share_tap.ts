@@ -109,6 +109,7 @@ function readResponse(frame: Uint8Array, apiKey: number, version: number) {
       ))
     ),
     lockMs: getLockMs(body),
+    isEmptied: body.throttleTimeMs > 0,
   };
 }
 

@@ -3,6 +3,7 @@ import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import { CHANGES } from "./changes.ts";
 import { SESSION_ERRORS } from "./fetch_incidents.ts";
 import { RETRIABLE_CODES } from "./incidents.ts";
+import { LARGE_WRITES } from "./large_writes.ts";
 import { plantBugs } from "./planted_bugs.ts";
 import { ALL_INCIDENTS, LAST_CI_SEED, simulate, simulateSeeds } from "./simulation.ts";
 import { MODES, PROTOCOLS } from "./workloads.ts";
@@ -10,6 +11,7 @@ import { MODES, PROTOCOLS } from "./workloads.ts";
 const EXPECTED = [
   ...Object.keys(ALL_INCIDENTS).map((name) => `incident:${name}`),
   ...Object.keys(CHANGES).map((name) => `change:${name}`),
+  ...Object.keys(LARGE_WRITES).map((name) => `largeWrite:${name}`),
   ...RETRIABLE_CODES.map((code) => `errorCode:${code}`),
   ...SESSION_ERRORS.map((code) => `sessionError:${code}`),
   ...MODES.map((mode) => `producer:${mode}`),
@@ -48,6 +50,11 @@ const EXPECTED = [
     handlers:fast handlers:medium handlers:slow shareHandlerThrew shareCloseFailed event:lockLost
     handlers:uneven shareRestarted shareLink:slow shareLimits:low
     acknowledged:gap acknowledged:renew state:accepted state:rejected state:exhausted
+    sizeLimit:2000 sizeLimit:300000 oversizedFault:leaderMove oversizedFault:brokerStop
+    batchBytes:1000 batchBytes:16000 batchBytes:100000 batchBytes:950000 downloadChecked
+    consumerQuota:ample consumerQuota:tight consumerQuota:tooSmall
+    shareQuota:ample shareQuota:tight shareQuota:tooSmall jobWorkers:steady jobWorkers:restarted
+    quotaBlamed:producer quotaBlamed:consumer
   `.trim().split(/\s+/),
 ];
 

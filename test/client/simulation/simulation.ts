@@ -14,7 +14,10 @@ import { LINK_INCIDENTS, NARROW_KBPS, sendBacklog } from "./distance.ts";
 import { FETCH_INCIDENTS } from "./fetch_incidents.ts";
 import { consume } from "./group_member.ts";
 import { INCIDENTS, SHARE_INCIDENTS } from "./incidents.ts";
+import { readLargeBatches } from "./large_reads.ts";
+import { DEFAULT_MAX_MESSAGE_BYTES, LARGE_WRITES } from "./large_writes.ts";
 import { OFFSET_INCIDENTS } from "./offset_incidents.ts";
+import { QUOTA_INCIDENTS } from "./quotas.ts";
 import { WorkQueue } from "./share_worker.ts";
 import { Tail } from "./tail.ts";
 import { UNEVEN_INCIDENTS } from "./uneven_work.ts";
@@ -36,6 +39,8 @@ export const LAST_CI_SEED = 360;
 const UNEVEN_PERIOD = 6;
 /** One in so many seeds has clients that are far from the cluster. */
 const DISTANT_PERIOD = 12;
+/** One in so many seeds has large batches, which would make the other runs too slow. */
+const LARGE_PERIOD = 12;
 
 const FAULT_PHASE_MS = 30_000;
 /** By then, the requests on broken connections have timed out, and their backoffs have ended. */
@@ -53,6 +58,7 @@ export const ALL_INCIDENTS = {
   ...UNEVEN_INCIDENTS,
   ...OFFSET_INCIDENTS,
   ...LINK_INCIDENTS,
+  ...QUOTA_INCIDENTS,
 };
 /** The incidents that state for how long they may delay a record. */
 const TIMED_INCIDENTS = [...Object.keys(FETCH_INCIDENTS), "leaderMove", "stoppedBroker"];
@@ -81,7 +87,10 @@ export async function simulate(
   process.on("unhandledRejection", reportProblem);
   const groups: Group[] = [];
   const queue = plan.reader === "share" ? new WorkQueue(world, plan) : undefined;
-  await world.clock.run(runPhases(world, plan, groups, queue)).catch(reportProblem);
+  const running = plan.hasLargeBatches
+    ? runLargeBatches(world)
+    : runPhases(world, plan, groups, queue);
+  await world.clock.run(running).catch(reportProblem);
   await setImmediate(); // The runtime reports unhandled rejections between tasks.
   process.off("unhandledRejection", reportProblem);
   Reflect.deleteProperty(crypto, "getRandomValues");
@@ -125,6 +134,7 @@ export function createPlan(seed: number) {
     changes: pick([0, 0, 1, 2, 3, 5], [...Object.keys(CHANGES), ...FREQUENT_CHANGES]),
     isUndisturbed: false,
     isUneven: false,
+    hasLargeBatches: false,
     link: undefined as { latencyMs: number; kbps: number } | undefined,
     // Only with a `link`.
     isHealthy: false,
@@ -170,6 +180,14 @@ export function createPlan(seed: number) {
     }
     return { ...distant, incidents: [...plan.incidents, ...pick([1, 3], ["narrowedLink"])] };
   }
+  if (seed % LARGE_PERIOD === 5) {
+    const idle = { modes: [], reader: "none" as Reader, incidents: [], changes: [] };
+    return { ...plan, ...idle, hasLargeBatches: true };
+  }
+  // Share groups have the most to lose from a quota.
+  if (new Random(hashSeed(`quota ${seed}`)).chance(plan.reader === "none" ? 30 : 10)) {
+    plan.incidents.push("lowQuota", "lowQuota");
+  }
   if (plan.reader === "none" && random.chance(80)) {
     const share = {
       ...plan,
@@ -202,6 +220,15 @@ export function createPlan(seed: number) {
 }
 
 export type Plan = ReturnType<typeof createPlan>;
+
+/** Runs two of the producers' scenarios, and then the readers. */
+async function runLargeBatches(world: World): Promise<void> {
+  for (let i = 0; i < 2; i++) {
+    for (const { name } of world.cluster.topics) world.limit(name, DEFAULT_MAX_MESSAGE_BYTES);
+    await LARGE_WRITES[world.choose("largeWrite", Object.keys(LARGE_WRITES))]!(world);
+  }
+  await readLargeBatches(world);
+}
 
 async function runPhases(
   world: World,

@@ -461,6 +461,8 @@ export class Process {
   /** The option `commitFinishedOffsets` of its consumer. */
   usesLists = true;
   readonly startMs: number;
+  /** The messages of its clients' warnings and errors. */
+  readonly warnings: string[] = [];
   readonly #world: World;
   #isConnecting = false;
   readonly #clients: Client[] = [];
@@ -662,6 +664,7 @@ export class Process {
     const world = this.#world;
     world.seen.add(`event:${event.type}`);
     world.trace(() => `${this.name} event ${event.type} ${event.message}`);
+    if (event.level === "warn" || event.level === "error") this.warnings.push(event.message);
     if (event.type === "offsetReset" && !world.hasReplacedRecords && !world.hasExpiredRecords) {
       world.reportProblem(`${this.name} has reset an offset that the leader has: ${event.message}`);
     }
