@@ -10,6 +10,7 @@ import {
   connectShareConsumer,
   type ConsumerRecord,
 } from "../../mod.ts";
+import { AlterClientQuotas } from "kafka-wire/messages";
 import { checkQueue } from "../client/history/queue.ts";
 import type { QueueEvent } from "../client/history/queue_history.ts";
 import { Program } from "../support/program.ts";
@@ -259,15 +260,14 @@ describe("share consumers that are restarted all the time", () => {
   const BATCHING = { maxRecords: 20, maxWaitMs: 100 };
   const CASES = [
     ["forEach", 3],
-    ["for await", 3],
-    ["for await", 24],
+    ["forEach", 24],
     ["forEachBatch", 3],
-    ["batches", 24],
+    ["forEachBatch", 24],
   ] as const;
 
   for (const [loop, partitions] of CASES) {
     it(`drop no record of ${partitions} partitions unseen with uneven work in ${loop}`, async () => {
-      const topic = `uneven-${loop.replace(" ", "-")}-${partitions}`;
+      const topic = `uneven-${loop}-${partitions}`;
       const groupId = topic;
       await admin.createTopics([{ name: topic, partitions, replicationFactor: NODES.length }]);
       await admin.alterConfigs({ group: groupId }, { "share.auto.offset.reset": "earliest" });
@@ -319,10 +319,7 @@ describe("share consumers that are restarted all the time", () => {
           };
           try {
             if (loop === "forEach") await consumer.forEach(handle, { concurrency: 4 });
-            else if (loop === "for await") { for await (const it of consumer) await handle(it); }
-            else if (loop === "batches") {
-              for await (const it of consumer.batches(BATCHING)) await handle(it);
-            } else await consumer.forEachBatch(handle, { ...BATCHING, concurrency: 4 });
+            else await consumer.forEachBatch(handle, { ...BATCHING, concurrency: 4 });
           } catch (error) {
             if (error !== poison) throw error;
           }
@@ -342,10 +339,35 @@ describe("share consumers that are restarted all the time", () => {
       );
       expect(seen.size).toBe(COUNT);
       expect(restartCount).toBeGreaterThan(20);
-      expect(maxSizes.any > 1).toBe(loop === "forEachBatch" || loop === "batches");
+      expect(maxSizes.any > 1).toBe(loop === "forEachBatch");
       expect(maxSizes.redelivered).toBe(1);
     });
   }
+});
+
+it("a share consumer gets every job of a large batch under a quota", async () => {
+  const [name, count] = ["quota", 950];
+  await admin.createTopics([{ name, partitions: 1, replicationFactor: NODES.length }]);
+  await admin.alterConfigs({ group: name }, { "share.auto.offset.reset": "earliest" });
+  const entity = [{ entityType: "client-id", entityName: name }];
+  const ops = [{ key: "consumer_byte_rate", value: 1_000_000, remove: false }];
+  await admin.call(AlterClientQuotas, { entries: [{ entity, ops }] });
+  const batching = { batchSize: 1_000_000, lingerMs: 300 };
+  await using producer = await connectProducer({ bootstrapServers, ...batching });
+  const record = { topic: name, value: "x".repeat(1_000) };
+  await Promise.all(Array.from({ length: count }, () => producer.send(record)));
+
+  const options = { bootstrapServers, clientId: name, groupId: name, topics: [name] };
+  const consumer = await connectShareConsumer(options);
+  const timer = setTimeout(() => consumer.close(), 60_000);
+  const offsets = new Set<bigint>();
+  await consumer.forEach(({ offset }) => {
+    if (offsets.add(offset).size === count) consumer.close();
+    return sleep(200);
+  }, { concurrency: 10 });
+  clearTimeout(timer);
+  expect(offsets.size).toBe(count);
+  expect(consumer.metrics().bytesReceived / producer.metrics().bytesSent).toBeLessThanOrEqual(6);
 });
 
 it("the test cluster shuts down and its directory is removed", async () => {

@@ -49,7 +49,8 @@ export type ClientEvent =
     | { readonly type: "assigned" | "revoked"; readonly partitions: readonly TopicPartition[] }
     /**
      * A consumer has released these partitions while a handler was running or an acknowledgement
-     * missing. A share consumer has released redeliveries that no handler has started.
+     * missing. A share consumer has used up deliveries that no handler has started: it has released
+     * redeliveries, or a response was emptied by a quota or has timed out.
      */
     | { readonly type: "abandoned"; readonly partitions: readonly TopicPartition[] }
     /** Partitions were taken away before their offsets could be committed. */

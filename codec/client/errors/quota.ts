@@ -25,7 +25,7 @@ export function describeThrottle(nodeId: number | undefined): QuotaDetails {
   };
 }
 
-/** Returns whether a broker has withheld the whole response to a Fetch or a ShareFetch. */
+/** Returns whether a broker has withheld the whole response to a Fetch. */
 export function isEmptiedByQuota(
   response: { readonly throttleTimeMs: number; readonly responses: readonly unknown[] },
 ): boolean {

@@ -9,6 +9,7 @@ import { FetchedRecord, getSize, isIntact, TRANSFERRED } from "../consumer/share
 import { RecordBytes } from "../context/record_data.ts";
 import type { Lock } from "./lock.ts";
 import type { ShareContext } from "./options.ts";
+import { isLargeBatch } from "./outlook.ts";
 import { type AcquiredBatch, createReadError } from "./partition.ts";
 
 /** A record that has left the buffer, and the memory that it takes. */
@@ -21,6 +22,7 @@ export interface Job {
 /** An acquired offset. It has its batch until that is decoded, and then its record. */
 interface Entry {
   readonly lock: Lock;
+  readonly isInLargeBatch: boolean;
   content: EncodedBatch | FetchedRecord | undefined;
   /** The size of its record, or its share of its batch. */
   size: number;
@@ -32,7 +34,8 @@ interface EncodedBatch {
 }
 
 /**
- * The acquired records that wait for a handler. Those with the fewest deliveries left come first.
+ * The acquired records that wait for a handler. Those that may be last deliveries come first, and
+ * then those that have had the most.
  *
  * A batch stays compressed until a handler needs one of its records, because decoding can multiply
  * its size by 100,000. Batches are decoded one at a time, as their size is known only afterwards.
@@ -70,24 +73,28 @@ export class ShareBuffer {
     return this.firstLock?.isRedelivery ?? false;
   }
 
+  get hasLastDeliveries(): boolean {
+    return this.firstLock?.mayBeLast ?? false;
+  }
+
   add(batches: readonly AcquiredBatch[]): void {
     this.#entries = this.#entries.slice(this.#nextIndex);
     this.#nextIndex = 0;
     for (const { batch, locks } of batches) {
       const encoded: EncodedBatch = { batch, entries: [] };
       for (const lock of locks) {
-        const entry = { lock, content: undefined, size: 0 };
+        const entry = { lock, isInLargeBatch: isLargeBatch(batch), content: undefined, size: 0 };
         this.#setContent(entry, encoded, Math.ceil(batch.bytes.length / locks.length));
         encoded.entries.push(entry);
         this.#entries.push(entry);
       }
     }
-    this.#entries.sort((a, b) => b.lock.deliveryCount - a.lock.deliveryCount);
+    this.#entries.sort(compareUrgency);
   }
 
   /** Returns whether `take` would return a record, or begin to decode one. */
-  canTake(onlyRedeliveries: boolean): boolean {
-    return !this.#isDecoding && this.#findNext(onlyRedeliveries) !== undefined;
+  canTake(onlyLastDeliveries: boolean): boolean {
+    return !this.#isDecoding && this.#findNext(onlyLastDeliveries) !== undefined;
   }
 
   /**
@@ -104,8 +111,8 @@ export class ShareBuffer {
   }
 
   /** Removes and returns the next record. If that has to be decompressed, a `notify` follows. */
-  take(onlyRedeliveries: boolean, nowMs: number): Job | undefined {
-    for (let entry; (entry = this.#findNext(onlyRedeliveries));) {
+  take(onlyLastDeliveries: boolean, nowMs: number): Job | undefined {
+    for (let entry; (entry = this.#findNext(onlyLastDeliveries));) {
       const { lock, content, size } = entry;
       // An expired record is released, because a renewal may be on its way, and would keep the
       // record locked without a handler.
@@ -121,9 +128,10 @@ export class ShareBuffer {
   }
 
   /** Releases some of the records, and forgets those whose locks have ended. */
-  release(shouldRelease: (lock: Lock) => boolean): void {
+  release(shouldRelease: (lock: Lock, isInLargeBatch: boolean) => boolean): void {
     for (const entry of this.#entries.slice(this.#nextIndex)) {
-      if (entry.content && (!entry.lock.isOpen || shouldRelease(entry.lock))) this.#release(entry);
+      const { content, lock, isInLargeBatch } = entry;
+      if (content && (!lock.isOpen || shouldRelease(lock, isInLargeBatch))) this.#release(entry);
     }
     this.#entries = this.#entries.filter(({ content }) => content);
     this.#nextIndex = 0;
@@ -137,14 +145,16 @@ export class ShareBuffer {
     return undefined;
   }
 
-  #findNext(onlyRedeliveries: boolean): Entry | undefined {
+  #findNext(onlyLastDeliveries: boolean): Entry | undefined {
     let entry = this.#findFirst();
     if (entry && !isDecoded(entry)) {
       if (this.#isDecoding) return undefined;
-      // Redeliveries have overtaken decoded records, which have to free memory.
-      if (!this.#account.budget.mayDecode) entry = this.#entries.find(isDecoded);
+      // Others have overtaken the decoded records, which have to free memory if they can start.
+      if (!this.#account.budget.mayDecode && !onlyLastDeliveries) {
+        entry = this.#entries.find(isDecoded);
+      }
     }
-    return !onlyRedeliveries || entry?.lock.isRedelivery ? entry : undefined;
+    return !onlyLastDeliveries || entry?.lock.mayBeLast ? entry : undefined;
   }
 
   #decode({ batch, entries }: EncodedBatch): void {
@@ -210,4 +220,11 @@ export class ShareBuffer {
 
 function isDecoded({ lock, content }: Entry): boolean {
   return content instanceof FetchedRecord && lock.isOpen;
+}
+
+/** A record of a small batch comes before those of a large one, or it would wait and be released. */
+function compareUrgency(a: Entry, b: Entry): number {
+  return Number(b.lock.mayBeLast) - Number(a.lock.mayBeLast) ||
+    b.lock.deliveryCount - a.lock.deliveryCount ||
+    Number(a.isInLargeBatch) - Number(b.isInLargeBatch);
 }

@@ -7,7 +7,7 @@ import type { ShareMembership } from "./membership.ts";
 import type { ShareContext } from "./options.ts";
 import { createLossError } from "./partition.ts";
 import type { Queue } from "./queue.ts";
-import { ROUND_MS, type SessionParts, ShareSession } from "./session.ts";
+import { type SessionParts, ShareSession } from "./session.ts";
 
 /** How often the locks are checked for expiry, renewal and release. */
 const CHECK_INTERVAL_MS = 250;
@@ -20,7 +20,7 @@ export class ShareFetcher implements SessionParts {
   readonly onFailure: (error: ClientError) => void;
   readonly #budget: MemoryBudget;
   readonly #membership: ShareMembership;
-  /** The sessions by node ID. The session that has fetched last is at the end. */
+  /** The sessions by node ID. */
   readonly #sessions = new Map<number, ShareSession>();
   /** An assigned partition whose topic or leader is not in the metadata. */
   #unplaced: TopicPartition | undefined;
@@ -52,42 +52,14 @@ export class ShareFetcher implements SessionParts {
   }
 
   /**
-   * Returns how many records a session should request. Brokers with a backlog respond at once, so
-   * they share what the queue wants. Any other broker gets a long poll for one record, which shows
-   * when it has records again. In serial fetching the sessions take turns.
+   * Returns how many records a session should request. Brokers with a backlog take turns, because
+   * each would return a record for the same free handler. Any other has a long poll for its share.
    */
-  countRecords(session: ShareSession): number {
-    const sessions = [...this.#sessions.values()];
-    const wanted = this.queue.countWanted(!sessions.some((it) => it.expectsRedeliveries));
-    if (wanted <= 0) return 0;
-    const reserved = this.queue.countReserved(this.context.clock.nowMs());
-    if (this.queue.isSerial) {
-      const ready = sessions.filter((it) => it.canFetchSoon || it === session);
-      const hasBacklog = ready.some((it) => it.hasBacklog);
-      const next = ready.find((it) => !hasBacklog || it.hasBacklog || it.mayHaveNewRecords);
-      if (reserved > 0 || next !== session) return 0;
-      return session.isBusy ? wanted : 1;
-    }
-    if (!session.isBusy) return 1;
-    const sharers = sessions.filter((it) => it.isBusy && !it.isFetching).length;
-    return Math.max(Math.ceil((wanted - reserved) / sharers), 0);
-  }
-
-  markFetching(session: ShareSession): void {
-    this.#sessions.delete(session.nodeId);
-    this.#sessions.set(session.nodeId, session);
-  }
-
-  /**
-   * Returns how long a request may wait for records. In serial fetching, a request that waits for
-   * some partitions holds up all other partitions, and any batch that is filling.
-   */
-  getMaxWaitMs(): number {
-    if (!this.queue.isSerial) return Infinity;
+  countRecords({ outlook: { supply, worthwhileCount } }: ShareSession): number {
+    const hasBacklog = supply === "backlog";
     const sessions = [...this.#sessions.values()].filter((it) => it.isAssigned);
-    if (sessions.some((it) => it.hasBacklog && it.canFetchSoon)) return 0;
-    const shareMs = sessions.length > 1 ? Math.ceil(ROUND_MS / sessions.length) : Infinity;
-    return Math.min(shareMs, this.queue.remainingWaitMs);
+    if (hasBacklog && sessions.some((it) => it.hasTurn)) return 0;
+    return this.queue.countWanted(hasBacklog ? 1 : sessions.length, worthwhileCount);
   }
 
   /**
@@ -95,7 +67,8 @@ export class ShareFetcher implements SessionParts {
    * however few bytes are requested, except for 0.
    */
   countBytes(): number {
-    return Math.max(Math.floor(this.#budget.fetchableBytes / this.#sessions.size), 1);
+    const share = Math.max(Math.floor(this.#budget.fetchableBytes / this.#sessions.size), 1);
+    return Math.min(share, this.context.settings.receiveMaxFrameBytes >> 1);
   }
 
   /** Applies the assignment and the metadata. */
@@ -113,6 +86,7 @@ export class ShareFetcher implements SessionParts {
     for (const nodeId of byLeader.keys()) {
       if (nodeId < 0 || this.#sessions.has(nodeId) || this.queue.isStopped) continue;
       this.#sessions.set(nodeId, new ShareSession(this, nodeId));
+      this.context.cluster.connectAhead([nodeId]);
     }
     for (const [nodeId, session] of this.#sessions) session.assign(byLeader.get(nodeId) ?? []);
     this.context.tasks.notify();
@@ -122,17 +96,18 @@ export class ShareFetcher implements SessionParts {
     await Promise.all(Array.from(this.#sessions.values(), (session) => session.close()));
   }
 
-  /** Reports whatever the sessions could not send before the deadline. */
   abandon(): void {
-    const error = createLossError("the consumer has closed before the broker responded");
-    for (const session of this.#sessions.values()) session.reset(error);
+    for (const session of this.#sessions.values()) session.abandon();
   }
 
   async #checkLocks(): Promise<never> {
     const { tasks, clock } = this.context;
     for (;;) {
       await tasks.sleep(CHECK_INTERVAL_MS);
-      for (const session of this.#sessions.values()) session.checkLocks(clock.nowMs());
+      const sessions = [...this.#sessions.values()];
+      for (const session of sessions) session.checkLocks(clock.nowMs());
+      const isDry = sessions.every((it) => !it.isAssigned || it.outlook.supply === "none");
+      if (isDry) this.queue.handleRunDry();
       this.queue.releaseWaiting();
       this.queue.forgetLost();
       tasks.notify();

@@ -23,6 +23,11 @@ export class Lock implements RecordOrigin, TopicPartition {
   readonly holder: LockOwner;
   readonly deliveryCount: number;
   /**
+   * Whether Kafka may drop the record if it is released. The client does not know the group's limit,
+   * but if that is at least 3, a last delivery comes without other records of its partition.
+   */
+  mayBeLast = false;
+  /**
    * The earliest time at which the broker can take the lock back, counted from when a request was
    * sent.
    */

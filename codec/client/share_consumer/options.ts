@@ -25,8 +25,8 @@ export interface ShareConsumerOptions extends
   /** How long a record may take before its lock is no longer renewed. Default 300000 ms. */
   readonly maxPollIntervalMs?: number;
   /**
-   * The most records that the consumer fetches ahead of fast handlers, and the default for the
-   * `maxRecords` of a batch. Default 1000.
+   * The most records that the consumer requests ahead of fast handlers, and the default for the
+   * `maxRecords` of a batch. Of a batch above 64 KiB, it requests at least a quarter. Default 1000.
    */
   readonly maxPollRecords?: number;
   /** The consumer's rack or zone, which the group's assignor receives. Default `""`. */
@@ -58,8 +58,7 @@ export const SHARE_CONSUMER_OPTIONS: OptionTable<ShareSettings> = /* @__PURE__ *
     property: "share.acknowledgement.mode",
   },
   maxPollIntervalMs: CONSUMER_OPTIONS.maxPollIntervalMs,
-  // The queue refills at half of this, so that a request is for as many records as the Java
-  // consumer's.
+  // Handlers wait during a request, so this halves the time that Java's default would lose.
   maxPollRecords: { ...CONSUMER_OPTIONS.maxPollRecords, defaultValue: 1_000 },
   clientRack: CONSUMER_OPTIONS.clientRack,
   fetchMaxWaitMs: CONSUMER_OPTIONS.fetchMaxWaitMs,

@@ -1,3 +1,4 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { AcknowledgeType } from "../../protocol/enums.ts";
 import type { ShareFetchResponse } from "../../protocol/messages/share-fetch.ts";
 import type { Batch } from "../../protocol/records/batch.ts";
@@ -5,7 +6,7 @@ import { scanBatches } from "../../protocol/records/fetched_records.ts";
 import { describePartition, formatPartition } from "../cluster/partitions.ts";
 import { getBatchOptions, toBatchError } from "../consumer/shared/batch_limits.ts";
 import { addContext } from "../errors/causes.ts";
-import { ClientError } from "../errors/client_error.ts";
+import { ClientError, hasErrorCode } from "../errors/client_error.ts";
 import { Lock, type LockOwner } from "./lock.ts";
 import type { ShareContext, ShareSettings } from "./options.ts";
 
@@ -87,6 +88,7 @@ export class SharePartition implements LockOwner {
         locks.push(new Lock(this, offset++, deliveryCount, nowMs, expiresMs));
       }
     }
+    if (locks.length === 1) locks[0]!.mayBeLast = locks[0]!.isRedelivery;
     const repeated = this.#findRepeated(locks);
     // The broker can be the first to notice that a lock has expired.
     this.expire(repeated, nowMs);
@@ -151,11 +153,12 @@ export class SharePartition implements LockOwner {
   }
 
   /** Returns the renewals that are due. They would make their locks last until `expiresMs`. */
-  takeRenewals(expiresMs: number): Acknowledgements {
+  takeRenewals(expiresMs: number, onRejected: () => void): Acknowledgements {
     const locks = [...this.locks].filter((it) => it.isOpen && it.renewal === "requested");
     return {
       ranges: toRanges(locks, () => AcknowledgeType.RENEW),
       handleResult: (error) => {
+        if (hasErrorCode(error, ErrorCode.INVALID_RECORD_STATE)) onRejected();
         for (const lock of locks) {
           lock.renewal = error ? "ended" : "none";
           if (!error) lock.expiresMs = expiresMs;
@@ -175,7 +178,7 @@ export class SharePartition implements LockOwner {
       ? "Increase maxPollIntervalMs, or do less work at a time."
       : expired.some(({ renewal }) => renewal === "ended")
       ? "The broker has not renewed them. Check share.renew.acknowledge.enable and share.record.lock.duration.ms of the group."
-      : "Check whether the broker is slow, or the event loop was blocked.";
+      : "Check whether the broker or the link is slow, or the event loop was blocked.";
     const problem = `they have expired${isMissing ? " without a call of acknowledge()" : ""}`;
     this.lose(expired, createLossError(problem, advice));
   }
@@ -197,7 +200,7 @@ export class SharePartition implements LockOwner {
     const offsets = locks.map(({ offset }) => offset);
     const more = offsets.length > 1 ? ` and ${offsets.length - 1} more` : "";
     const action = `keep the locks of offset ${offsets[0]}${more} in ${formatPartition(this)}`;
-    const outcome = "The records may be delivered again.";
+    const outcome = "The records may be delivered again, unless this was their last delivery.";
     const error = addContext(action, cause, { topic, partition, offset: offsets[0], outcome });
     for (const lock of locks) lock.lose(error);
     this.#context.counters.locksLost += locks.length;
@@ -207,7 +210,7 @@ export class SharePartition implements LockOwner {
     this.#context.tasks.notify();
   }
 
-  /** Warns of the redeliveries that are released without a handler, as each could be the last. */
+  /** Warns of the redeliveries that are released without a handler, as they may have no other. */
   #reportUnseen(locks: readonly Lock[]): void {
     const unseen = locks.filter(({ outcome, isRedelivery, isDelivered }) =>
       !isDelivered && isRedelivery && outcome === AcknowledgeType.RELEASE
@@ -217,9 +220,12 @@ export class SharePartition implements LockOwner {
       it.firstOffset === it.lastOffset ? it.firstOffset : `${it.firstOffset}-${it.lastOffset}`
     );
     const count = unseen.reduce((max, { deliveryCount }) => Math.max(max, deliveryCount), 0);
+    const risk = unseen.some(({ mayBeLast }) => mayBeLast)
+      ? "Kafka drops a record that has reached share.delivery.count.limit. Give close() enough " +
+        "time, and prefer forEach()."
+      : "They will be delivered again, unless share.delivery.count.limit is below 3.";
     const message = `Released offset ${offsets.join(", ")} of ${formatPartition(this)} before a ` +
-      `handler could start, after up to ${count} deliveries. Kafka drops a record that has ` +
-      "reached share.delivery.count.limit. Give close() enough time, and prefer forEach().";
+      `handler could start, after up to ${count} deliveries. ${risk}`;
     const partitions = [{ topic: this.topic, partition: this.partition }];
     this.#context.emit({ type: "abandoned", level: "warn", message, partitions });
   }
@@ -235,7 +241,8 @@ export function createReadError(lock: Lock, cause: unknown, settings: ShareSetti
   const action = `read ${describePartition(lock)} at offset ${offset}`;
   const error = toBatchError(cause as Error, settings);
   const advice = error.reason === "CORRUPT_BATCH" ? undefined : error.advice;
-  return addContext(action, error, { topic, partition, offset, advice });
+  const outcome = "Each restart uses up a delivery of these records, until Kafka drops them.";
+  return addContext(action, error, { topic, partition, offset, outcome, advice });
 }
 
 /** Returns ranges in the ascending order that the broker requires, and joins adjacent ones. */

@@ -1,20 +1,19 @@
-// Every fetch of a record uses up one of its deliveries, and keeps it from the other members. Hence
-// two rules:
+// Every fetch of a record uses up one of its deliveries, and keeps it from the other members. After
+// the last delivery Kafka drops it, even if no handler has seen it. Hence these rules:
 //
-// 1. No record is dropped without having reached a handler. Only a first delivery is released
-//    unseen. A redelivery starts before all others, even after a handler has thrown or `close` has
-//    begun. So that few have to, nothing is fetched ahead while a broker may have redeliveries.
-// 2. A first delivery that has waited for `MAX_WAIT_MS`, beyond the `maxWaitMs` of a batch, is
-//    released for an idle member to take.
-//
-// A redelivery is a batch of its own, so that a poison record does not use up the deliveries of others.
-//
-// An iterator can be left at any record, and then starts no other. So a record's last delivery must
-// be the next record that it starts, and for that the consumer fetches serially: only while it
-// waits and holds no redelivery, from one broker at a time, and either one record or from one
-// partition. Kafka sends a last delivery without others of its partition.
+// 1. The consumer fetches only while the free handlers could take more records than are waiting. It
+//    then requests about one second of work, or a worthwhile part of a large batch. A loop over
+//    batches requests only the batches that it can start.
+// 2. A record that may be a last delivery starts before all others, even after a handler has thrown
+//    or `close` has begun. The others are released then. An iterator that has been left can start
+//    nothing, so `close` has to release whatever it holds.
+// 3. A first delivery that has waited too long is released for an idle member to take, unless that
+//    member would have to download a large batch again. A redelivery keeps waiting.
+// 4. A redelivery is a batch of its own, so that a poison record does not use up the deliveries of
+//    others.
 
 import { AcknowledgeType } from "../../protocol/enums.ts";
+import { MAX_INT32 } from "../../protocol/options/validate.ts";
 import type { MemoryAccount, MemoryBudget } from "../consumer/shared/memory_budget.ts";
 import { FetchedRecord } from "../consumer/shared/record.ts";
 import { type RecordRequest, RecordSource } from "../consumer/shared/record_source.ts";
@@ -22,12 +21,15 @@ import { type Job, ShareBuffer } from "./buffer.ts";
 import type { Lock } from "./lock.ts";
 import type { ShareContext } from "./options.ts";
 import type { AcquiredBatch } from "./partition.ts";
+import { RecentCount } from "./recent_count.ts";
 
-/** The consumer fetches ahead what the handlers are likely to start within this time. */
-const PREFETCH_MS = 100;
-/** The weight of the latest call in the average time of a handler. */
-const SMOOTHING = 1 / 8;
-const MAX_WAIT_MS = 2_000;
+/**
+ * How much work a request is for. With less, fast handlers would wait for round trips. With more, a
+ * busy member would hold records that an idle one could start.
+ */
+const WORK_MS = 1_000;
+/** How long a first delivery waits, beyond any `maxWaitMs`. Steady handlers must not reach it. */
+const MAX_WAIT_MS = 2 * WORK_MS;
 
 type Request = RecordRequest<Turn, unknown>;
 
@@ -37,22 +39,12 @@ export interface Turn {
   readonly jobs: Job[];
 }
 
-/** A ShareFetch request in flight. */
-export interface Fetch {
-  readonly maxRecords: number;
-  /** Until when its records are not requested from other brokers. */
-  readonly reservedUntilMs: number;
-}
-
 /** Hands the acquired records to the application's loops, and decides how many more to acquire. */
 export class Queue extends RecordSource<Turn> {
   readonly #context: ShareContext;
   readonly #budget: MemoryBudget;
   readonly #account: MemoryAccount;
   readonly #buffer: ShareBuffer;
-  readonly #fetches = new Set<Fetch>();
-  /** The loops that have requested a record, until they can start no more. */
-  readonly #loops = new Set<Request>();
   readonly #turns = new Set<Turn>();
   /** The loops whose batch is waiting to fill. At `close`, they start it. */
   readonly #filling = new Set<Request>();
@@ -61,16 +53,15 @@ export class Queue extends RecordSource<Turn> {
    * 0 during a record's turn, which counts its memory, and then its size.
    */
   readonly #unacknowledged = new Map<Lock, number>();
+  #recentWork = new RecentCount(WORK_MS);
+  /** What can wait without losing its lock. It is counted only if the group forbids renewals. */
+  #workPerLock: RecentCount | undefined;
   /** How many records the turns have. */
   #runningCount = 0;
-  /** How many first deliveries have been acquired since the last redelivery. */
-  #freshCount = 0;
-  #finishedCount = 0;
-  /** How many records have finished since one took far longer than the average. */
-  #steadyCount = 0;
-  #handlerMs = 0;
-  /** The number of buffered records at which the sessions should fetch more. */
-  #refillCount = 0;
+  /** How many requests for records are in flight. */
+  #fetchCount = 0;
+  /** The highest `maxWaitMs` of any loop so far. */
+  #maxWaitMs = 0;
   #isAbandoned = false;
 
   constructor(context: ShareContext, budget: MemoryBudget) {
@@ -85,28 +76,23 @@ export class Queue extends RecordSource<Turn> {
     return this.#turns.size === 0;
   }
 
-  /** Whether only iterators read, so that the consumer has to fetch serially. */
-  get isSerial(): boolean {
-    return !this.#listLoops().some((it) => it.hasHandler);
-  }
-
   /** Whether `close` has no record left to start or to wait for. */
   get isDrained(): boolean {
     return this.isIdle && this.#filling.size === 0 && !this.findUnacknowledged() &&
-      (this.#listLoops().length === 0 || !this.#mayHaveRedeliveries);
+      !(this.hasLoop && this.#mayHaveLastDeliveries);
   }
 
-  /** Whether a redelivery is waiting, or a request in flight could return one. */
-  get #mayHaveRedeliveries(): boolean {
-    return this.#buffer.hasRedeliveries || this.#fetches.size > 0;
+  /** Whether a possible last delivery is waiting, or a request in flight could return one. */
+  get #mayHaveLastDeliveries(): boolean {
+    return this.#buffer.hasLastDeliveries || this.#fetchCount > 0;
   }
 
   /**
-   * Whether another record may start. An account stops at half of the limit. Redeliveries can have
-   * the rest, as they must start.
+   * Whether another record may start. An account stops at half of the limit. Last deliveries can
+   * have the rest, as they must start.
    */
   get #hasMemory(): boolean {
-    return this.#account.mayTake || this.#buffer.hasRedeliveries && !this.#isFull;
+    return this.#account.mayTake || this.#buffer.hasLastDeliveries && !this.#isFull;
   }
 
   get #isFull(): boolean {
@@ -134,63 +120,56 @@ export class Queue extends RecordSource<Turn> {
     return count >= maxRecordsAhead + this.#runningCount ? `${maxRecordsAhead} records` : undefined;
   }
 
-  /** Returns how many records to acquire now. It is 0 until that is worth a request. */
-  countWanted(mayPrefetch: boolean): number {
-    const loops = this.#listLoops();
-    const isEnding = this.isStopped || loops.length === 0 || loops.some((it) => it.isCancelled());
-    const bufferedCount = this.#buffer.count;
-    if (isEnding || this.findLimit() || this.#budget.fetchableBytes <= 0) return 0;
-    const { hasRedeliveries } = this.#buffer;
-    let freeSlots = 0;
+  /**
+   * Returns how many records to request from a broker now, or 0.
+   *
+   * @param brokerCount How many brokers share the work.
+   * @param worthwhileCount How many records the size of the broker's batches calls for.
+   */
+  countWanted(brokerCount: number, worthwhileCount: number): number {
+    if (this.isStopped || this.findLimit() || this.#budget.fetchableBytes <= 0) return 0;
     /** How many records the free handlers can take. */
     let capacity = 0;
+    let aheadCount = Math.min(this.#recentWork.count, this.#context.settings.maxPollRecords);
     for (const request of this.waiting) {
-      freeSlots += request.countFreeSlots();
-      capacity += request.countFreeSlots() * (hasRedeliveries ? 1 : request.maxRecords);
+      // A loop that has failed can end only when no request is in flight.
+      if (request.isCancelled()) return 0;
+      capacity += request.countFreeSlots() *
+        this.#countPerTurn(request);
+      // Whatever `close` releases would come back as batches of one record.
+      if (request.maxRecords > 1) aheadCount = 0;
     }
-    const isFilling = !hasRedeliveries && this.remainingWaitMs > 0 && this.#filling.size > 0;
-    if (this.isSerial && (freeSlots === 0 || bufferedCount > 0 && !isFilling)) return 0;
-    if (!mayPrefetch) {
-      this.#refillCount = 0;
-      // Each redelivery would need a call of its own, so batches grow only while none arrives.
-      return Math.max(Math.min(capacity - bufferedCount, Math.max(freeSlots, this.#freshCount)), 0);
-    }
-    const slots = freeSlots + this.#turns.size;
-    const calls = slots > 0 ? Math.floor(slots * PREFETCH_MS / this.#handlerMs) : 0;
-    const soon = calls * Math.min(...loops.map(({ maxRecords }) => maxRecords));
-    // One fast record says little about the next hundred.
-    const prefetch = Math.min(soon, this.#steadyCount, this.#context.settings.maxPollRecords);
-    this.#refillCount = prefetch >> 1;
-    const wanted = capacity + prefetch - bufferedCount;
-    return wanted >= prefetch - this.#refillCount ? wanted : 0;
+    const waitingCount = this.#buffer.count;
+    if (capacity <= waitingCount) return 0;
+    const share = Math.ceil((Math.max(capacity, aheadCount) - waitingCount) / brokerCount);
+    const minCount = Math.min(worthwhileCount, this.#workPerLock?.count ?? Infinity);
+    return Math.min(Math.max(share, minCount), MAX_INT32);
   }
 
-  /** For how long a batch that is filling still waits, or `Infinity` if there is none. */
-  get remainingWaitMs(): number {
-    let dueMs = Infinity;
-    for (const request of this.#filling) dueMs = Math.min(dueMs, this.#findDueMs(request));
-    return Math.max(Math.ceil(dueMs - this.#context.clock.nowMs()), 0);
+  beginFetch(): void {
+    this.#fetchCount++;
   }
 
-  /** Returns how many of the wanted records the requests in flight are about to return. */
-  countReserved(nowMs: number): number {
-    let count = 0;
-    for (const it of this.#fetches) if (nowMs < it.reservedUntilMs) count += it.maxRecords;
-    return count;
-  }
-
-  beginFetch(fetch: Fetch): void {
-    if (fetch.maxRecords > 0) this.#fetches.add(fetch);
-  }
-
-  endFetch(fetch: Fetch, batches: readonly AcquiredBatch[]): void {
-    this.#fetches.delete(fetch);
+  endFetch(batches: readonly AcquiredBatch[]): void {
+    this.#fetchCount--;
     this.#buffer.add(batches);
-    this.#freshCount = this.#buffer.hasRedeliveries
-      ? 0
-      : batches.reduce((count, { locks }) => count + locks.length, this.#freshCount);
     this.releaseWaiting();
     this.notify();
+  }
+
+  /** Counts a gap as work that took no time, so that requests grow where compaction has left many. */
+  handleGap(): void {
+    this.#recentWork.add(1, 0, 1);
+  }
+
+  /** Forgets the handlers' speed when no broker has records, because the next burst may be slow. */
+  handleRunDry(): void {
+    this.#recentWork = new RecentCount(WORK_MS);
+  }
+
+  handleRejectedRenewal(lockTimeoutMs: number): void {
+    // All records then start before half of their lock is over, when a renewal would be due.
+    this.#workPerLock ??= new RecentCount(lockTimeoutMs / 3);
   }
 
   /** Is called when the application has acknowledged a record. */
@@ -201,12 +180,18 @@ export class Queue extends RecordSource<Turn> {
 
   /** Releases the records that should wait no longer. */
   releaseWaiting(): void {
-    const waitMs = MAX_WAIT_MS + Math.max(0, ...this.#listLoops().map((it) => it.maxWaitMs));
-    const isOver = this.isStopped && this.#filling.size === 0;
-    const overdueMs = isOver ? Infinity : this.#context.clock.nowMs() - waitMs;
-    this.#buffer.release((lock) =>
-      this.#isAbandoned || !lock.isRedelivery && lock.sinceMs <= overdueMs
-    );
+    const overdueMs = this.#context.clock.nowMs() - MAX_WAIT_MS;
+    // The application may start another loop after the last one has ended.
+    const isOver = this.isStopped
+      ? this.#filling.size === 0
+      : !this.hasLoop && this.lastActiveMs <= overdueMs;
+    this.#buffer.release((lock, isInLargeBatch) => {
+      if (lock.mayBeLast) return this.#isAbandoned;
+      if (this.#isAbandoned || isOver) return true;
+      // A job that started shortly before the end of its lock would run twice.
+      if (isInLargeBatch) return lock.renewal === "ended";
+      return !lock.isRedelivery && lock.sinceMs + this.#maxWaitMs <= overdueMs;
+    });
   }
 
   /** Frees the memory of the unacknowledged records whose locks are lost. */
@@ -220,7 +205,7 @@ export class Queue extends RecordSource<Turn> {
     this.notify();
   }
 
-  /** Starts no more records, not even redeliveries. */
+  /** Starts no more records, not even last deliveries. */
   abandon(): void {
     this.#isAbandoned = true;
     this.releaseWaiting();
@@ -233,9 +218,9 @@ export class Queue extends RecordSource<Turn> {
     const { clock, tasks } = this.#context;
     this.#context.checkRequest("consume");
     // The acknowledgements that would free memory may come only after `forEach` has rejected.
-    const mayStartMore = () => this.#mayHaveRedeliveries && !(this.isIdle && this.#isFull);
+    const mayStartMore = () => this.#mayHaveLastDeliveries && !(this.isIdle && this.#isFull);
     const hasEnded = () => request.isCancelled() && !(request.hasHandler && mayStartMore());
-    this.#loops.add(request);
+    this.#maxWaitMs = Math.max(this.#maxWaitMs, request.maxWaitMs);
     this.waiting.add(request);
     try {
       while (!tasks.isClosed && !hasEnded()) {
@@ -259,7 +244,6 @@ export class Queue extends RecordSource<Turn> {
       this.#stopFilling(request);
       this.lastActiveMs = clock.nowMs();
     }
-    this.#loops.delete(request);
     if (!request.isCancelled()) await this.reportEnd();
     return undefined;
   }
@@ -293,15 +277,8 @@ export class Queue extends RecordSource<Turn> {
   #findStartMs(request: Request): number {
     if (!this.#hasMemory || !this.#buffer.canTake(request.isCancelled())) return Infinity;
     if (request.maxWaitMs === 0 || this.#buffer.hasRedeliveries) return -Infinity;
-    // The response could have a last delivery, which an iterator has to start first.
-    const fetches = this.isSerial ? [...this.#fetches] : [];
-    return Math.max(this.#findDueMs(request), ...fetches.map((it) => it.reservedUntilMs));
-  }
-
-  /** Returns when a batch stops waiting for more records. */
-  #findDueMs({ maxRecords, maxWaitMs }: Request): number {
-    const lock = this.#buffer.firstLock;
-    if (!lock) return Infinity;
+    const { maxRecords, maxWaitMs } = request;
+    const lock = this.#buffer.firstLock!;
     const isFull = this.#buffer.count >= maxRecords || this.#budget.fetchableBytes <= 0;
     if (isFull || this.isStopped || this.findLimit()) return -Infinity;
     // A group can forbid renewals, so the handler gets at least half of the lock's time.
@@ -314,10 +291,13 @@ export class Queue extends RecordSource<Turn> {
     this.notify();
   }
 
+  #countPerTurn(request: Request): number {
+    return this.#buffer.hasRedeliveries ? 1 : request.maxRecords;
+  }
+
   #tryTurn(request: Request): Turn | undefined {
-    const buffer = this.#buffer;
-    const count = buffer.hasRedeliveries ? 1 : request.maxRecords;
-    if (count > 1 && !buffer.decodeAhead(count)) return undefined;
+    const count = this.#countPerTurn(request);
+    if (count > 1 && !this.#buffer.decodeAhead(count)) return undefined;
     const nowMs = this.#context.clock.nowMs();
     const jobs: Job[] = [];
     do {
@@ -331,15 +311,6 @@ export class Queue extends RecordSource<Turn> {
     return turn;
   }
 
-  /**
-   * Returns the loops that can still start records. An iterator that has ended has no code left to
-   * run, unlike `forEach` after an exception.
-   */
-  #listLoops(): Request[] {
-    for (const it of this.#loops) if (!it.hasHandler && it.isCancelled()) this.#loops.delete(it);
-    return [...this.#loops];
-  }
-
   #take(request: Request, nowMs: number): Job | undefined {
     if (!this.#hasMemory) return undefined;
     const job = this.#buffer.take(request.isCancelled(), nowMs);
@@ -349,18 +320,15 @@ export class Queue extends RecordSource<Turn> {
     if (this.isExplicit) this.#unacknowledged.set(job.lock, 0);
     this.#context.counters.recordsConsumed++;
     this.#runningCount++;
-    if (this.#buffer.count === this.#refillCount) this.notify();
     return job;
   }
 
-  #finish({ jobs }: Turn, nowMs: number): void {
+  #finish({ jobs, request }: Turn, nowMs: number): void {
     if (jobs.length === 0) return;
     this.lastActiveMs = nowMs;
     const durationMs = nowMs - jobs[0]!.lock.sinceMs;
-    const isSteady = durationMs <= PREFETCH_MS + 2 * this.#handlerMs;
-    this.#steadyCount = isSteady ? this.#steadyCount + jobs.length : 0;
-    const weight = Math.max(1 / ++this.#finishedCount, SMOOTHING);
-    this.#handlerMs += weight * (durationMs - this.#handlerMs);
+    this.#recentWork.add(jobs.length, durationMs, request.concurrency);
+    this.#workPerLock?.add(jobs.length, durationMs, request.concurrency);
     for (let job; (job = jobs.pop());) {
       const { lock, size } = job;
       this.#runningCount--;

@@ -6,7 +6,6 @@ import {
   type ShareFetchRequest,
   type ShareFetchResponse,
 } from "../../protocol/messages/share-fetch.ts";
-import { MAX_INT32 } from "../../protocol/options/validate.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
 import { isStaleMetadataError } from "../cluster/error_codes.ts";
 import { describePartition } from "../cluster/partitions.ts";
@@ -14,9 +13,11 @@ import { groupBy } from "../../protocol/group_by.ts";
 import type { Wait, Work } from "../context/status.ts";
 import { addContext, toClientError } from "../errors/causes.ts";
 import { type ClientError, hasErrorCode, isTransient } from "../errors/client_error.ts";
+import { createEmptiedError } from "../errors/quota.ts";
 import { createResponseError } from "../errors/response_errors.ts";
 import type { Lock } from "./lock.ts";
 import type { ShareContext } from "./options.ts";
+import { FIRST_OUTLOOK, type Outlook, updateOutlook } from "./outlook.ts";
 import {
   type Acknowledgements,
   type AcquiredBatch,
@@ -32,10 +33,6 @@ export interface SessionParts {
   readonly memberId: string;
   /** Returns how many records a session should request now. */
   countRecords(session: ShareSession): number;
-  /** Is called when a session fetches, and puts it behind the others. */
-  markFetching(session: ShareSession): void;
-  /** Returns how long a request may wait for records now. */
-  getMaxWaitMs(): number;
   /** Returns how many bytes a session may request now. */
   countBytes(): number;
   /** Called if the acceptance or rejection of a record has failed. */
@@ -45,14 +42,9 @@ export interface SessionParts {
 type Sent = Map<SharePartition, Acknowledgements>;
 type Member = Pick<ShareFetchRequest, "groupId" | "memberId" | "shareSessionEpoch">;
 type Response<Entry> =
-  & Pick<ShareFetchResponse, "errorCode" | "errorMessage" | "acquisitionLockTimeoutMs">
+  & Pick<ShareFetchResponse, "errorCode" | "errorMessage">
+  & Pick<ShareFetchResponse, "acquisitionLockTimeoutMs" | "throttleTimeMs">
   & { readonly responses: readonly { topicId: string; partitions: readonly Entry[] }[] };
-
-/** What a ShareFetch request asks for. */
-interface Plan {
-  readonly maxRecords: number;
-  readonly targets: readonly SharePartition[];
-}
 
 const OPEN_EPOCH = 0;
 const CLOSE_EPOCH = -1;
@@ -61,18 +53,18 @@ const MAX_EPOCH = 2 ** 31 - 1;
 const RECORD_LIMIT_MODE = 1;
 /** How long acknowledgements wait for a ShareFetch request, before they are sent alone. */
 const LINGER_MS = 50;
-/** The `maxWaitMs` of a request that keeps the other sessions from fetching. */
-const BUSY_WAIT_MS = 20;
 /** The `maxWaitMs` of a request that acknowledgements, and thereby `close`, may have to wait for. */
 const LOCKED_WAIT_MS = 500;
-/** For how long the records requested from a busy broker are not requested from the others. */
-const RESERVATION_MS = 500;
 /**
- * The longer reservation for when a redelivery could be wasted. It includes the time to connect.
+ * For how long a broker with a backlog keeps the others from fetching. It responds at once, unless
+ * it has frozen.
  */
-const REDELIVERY_RESERVATION_MS = 2_000;
-/** In serial fetching, how often the partitions without a backlog are asked for records. */
-export const ROUND_MS = 150;
+const MAX_TURN_MS = 1_000;
+/**
+ * After two emptied responses in a row, a pause has a random length of up to this many locks. Members
+ * that share a quota would otherwise return together, and use up the deliveries of the same records.
+ */
+const MAX_PAUSE_LOCKS = 4;
 const MISSING = "the response lacks the partition";
 
 /**
@@ -88,27 +80,15 @@ export class ShareSession {
   /** The session's partitions, by `getKey`. */
   readonly #partitions = new Map<string, SharePartition>();
   #assignedCount = 0;
-  /** The partitions that had records when they were last fetched, in the order of those fetches. */
-  readonly #backlog = new Set<SharePartition>();
-  /** When a fetch of the partitions without a backlog last returned no records. */
-  #emptyMs = -Infinity;
-  /** The locks that the session's last fetch has acquired. It is `undefined` during a fetch. */
-  #acquired: readonly Lock[] | undefined = [];
-  /** How many offsets the latest fetches have acquired, as long as all of them were gaps. */
-  #gapCount = 0;
-  /**
-   * How many responses in a row have had only first deliveries. An empty one counts as infinite. A new
-   * streak replaces the object, so that the response to an earlier request does not count for it.
-   */
-  #freshStreak = { count: 0 };
+  #outlook = FIRST_OUTLOOK;
+  /** When the request for records that is in flight should have had its response. */
+  #fetchDueMs: number | undefined;
   #epoch = OPEN_EPOCH;
   /** How long a lock lasts. This is a guess until the first response reports the real value. */
   #lockTimeoutMs = 4 * LOCKED_WAIT_MS;
   /** Since when there have been unsent acknowledgements. */
   #settledMs = Infinity;
   #hasRenewals = false;
-  /** Whether the session neither waits for a response, nor backs off. */
-  #isIdle = false;
   #isClosing = false;
   #wait: Wait | undefined;
 
@@ -122,63 +102,43 @@ export class ShareSession {
 
   get waiting(): (Work & Wait)[] {
     const work = { action: "fetch or acknowledge records", route: { node: this.nodeId } };
-    return this.#wait ? [{ ...work, ...this.#wait }] : [];
+    const wait = this.#isPaused ? this.#outlook.pause : this.#wait;
+    return wait ? [{ ...work, ...wait }] : [];
   }
 
   get isAssigned(): boolean {
     return this.#assignedCount > 0;
   }
 
-  get hasBacklog(): boolean {
-    return this.#backlog.size > 0;
+  get outlook(): Outlook {
+    return this.#outlook;
   }
 
-  /** Whether the partitions without a backlog are worth a request that delays those with one. */
-  get mayHaveNewRecords(): boolean {
-    return this.#parts.context.clock.nowMs() >= this.#emptyMs + ROUND_MS;
+  /** Whether a request in flight is about to return all the records that are wanted. */
+  get hasTurn(): boolean {
+    const endMs = (this.#fetchDueMs ?? -Infinity) + MAX_TURN_MS;
+    return this.#outlook.supply === "backlog" && this.#parts.context.clock.nowMs() < endMs;
   }
 
-  /** Whether it is worth waiting for the session's next fetch. */
-  get canFetchSoon(): boolean {
-    return this.isAssigned && (this.#isIdle || this.#isResponsive);
+  get #remainingThrottleMs(): number {
+    const { client, clock } = this.#parts.context;
+    const endMs = client.machine.findThrottleEndMs({ node: this.nodeId }, this.nodeId);
+    return Math.max(Math.ceil(endMs - clock.nowMs()), 0);
   }
 
-  get isFetching(): boolean {
-    return this.#acquired === undefined;
-  }
-
-  /** Whether the session's next fetch is likely to return at once. */
-  get isBusy(): boolean {
-    return this.hasBacklog || this.expectsRedeliveries;
-  }
-
-  /**
-   * Whether the session's broker may have records that were delivered before. A broker returns
-   * those of a partition first, and begins each response with another partition. So they are over
-   * after an empty response, or once every partition has had its turn. A broker that fails holds up
-   * no other.
-   */
-  get expectsRedeliveries(): boolean {
-    return this.#freshStreak.count < 2 * this.#assignedCount && this.#isResponsive;
-  }
-
-  get #isResponsive(): boolean {
-    if (!this.#wait) return true;
-    const nowMs = this.#parts.context.clock.nowMs();
-    return !this.#wait.error && nowMs < this.#wait.sinceMs + REDELIVERY_RESERVATION_MS;
+  get #isPaused(): boolean {
+    return this.#parts.context.clock.nowMs() < (this.#outlook.pause?.untilMs ?? -Infinity);
   }
 
   /** Replaces the partitions to fetch. */
   assign(targets: readonly Pick<SharePartition, "topic" | "topicId" | "partition">[]): void {
-    const { context, onFailure } = this.#parts;
+    const { context, queue, onFailure } = this.#parts;
     const onSettled = ({ outcome }: Lock) => {
-      if (outcome === AcknowledgeType.RELEASE) this.#freshStreak = { count: 0 };
+      if (outcome === AcknowledgeType.GAP) queue.handleGap();
       if (this.#settledMs < Infinity) return;
       this.#settledMs = context.clock.nowMs();
       context.tasks.notify();
     };
-    const hasNew = targets.some((it) => !this.#partitions.get(getKey(it))?.isAssigned);
-    if (hasNew) this.#freshStreak = { count: 0 };
     for (const partition of this.#partitions.values()) partition.isAssigned = false;
     for (const target of targets) {
       const key = getKey(target);
@@ -188,20 +148,19 @@ export class ShareSession {
       this.#partitions.set(key, partition);
     }
     this.#assignedCount = targets.length;
-    for (const partition of this.#backlog) {
-      if (!partition.isAssigned) this.#backlog.delete(partition);
-    }
   }
 
   /** Loses the locks that have expired, and requests a renewal of those that are half over. */
   checkLocks(nowMs: number): void {
-    const { maxPollIntervalMs } = this.#parts.context.settings;
+    const { context: { settings }, queue } = this.#parts;
     for (const partition of this.#partitions.values()) {
       partition.expire(partition.locks, nowMs);
       for (const lock of partition.locks) {
+        // A record may wait for as long as the handlers make progress.
+        const activeMs = Math.max(lock.sinceMs, lock.isDelivered ? -Infinity : queue.lastActiveMs);
         const isDue = lock.isOpen && lock.renewal === "none" &&
           nowMs >= lock.expiresMs - this.#lockTimeoutMs / 2 &&
-          nowMs < lock.sinceMs + maxPollIntervalMs;
+          nowMs < activeMs + settings.maxPollIntervalMs;
         if (isDue) lock.renewal = "requested";
         this.#hasRenewals ||= isDue;
       }
@@ -213,9 +172,7 @@ export class ShareSession {
     this.#epoch = OPEN_EPOCH;
     this.#settledMs = Infinity;
     this.#hasRenewals = false;
-    this.#acquired &&= [];
-    this.#backlog.clear();
-    this.#freshStreak = { count: 0 };
+    this.#outlook = { ...this.#outlook, supply: "none" };
     for (const partition of this.#partitions.values()) partition.loseAll(cause);
   }
 
@@ -226,28 +183,28 @@ export class ShareSession {
     return this.#running;
   }
 
+  /** Reports what has not been sent or received when the time to close is up. */
+  abandon(): void {
+    if ((this.#fetchDueMs ?? Infinity) < this.#parts.context.clock.nowMs()) {
+      this.#warnOfLostResponse("has not arrived in time to close", "Give close() more time.");
+    }
+    this.reset(createLossError("the consumer has closed before the broker responded"));
+  }
+
   async #run(): Promise<void> {
-    const { context, queue } = this.#parts;
+    const { context } = this.#parts;
     const { clock, tasks } = context;
-    const countRecords = () => this.isAssigned ? this.#parts.countRecords(this) : 0;
-    // While other sessions fetch, this session keeps its last error, so that repeated failures
-    // count as a stall.
-    const waitsForOthers = () => this.isAssigned && queue.isSerial && queue.countWanted(false) > 0;
+    const mayFetch = () => this.isAssigned && !this.#isPaused;
+    const countRecords = () => mayFetch() ? this.#parts.countRecords(this) : 0;
     // A failed session is opened again even if no record is wanted. Otherwise an outage of its broker
     // would go unreported while other brokers keep the handlers busy.
     const wantsFetch = () =>
-      countRecords() > 0 ||
-      this.isAssigned && this.#epoch === OPEN_EPOCH && this.#wait !== undefined &&
-        !waitsForOthers();
-    const isUrgent = () =>
-      this.#isClosing || this.#hasRenewals || wantsFetch() ||
-      this.#wait !== undefined && !waitsForOthers();
+      countRecords() > 0 || mayFetch() && this.#epoch === OPEN_EPOCH && !!this.#wait?.error;
+    const isUrgent = () => this.#isClosing || this.#hasRenewals || wantsFetch();
     for (let failures = 0; !this.#isClosing;) {
-      if (!wantsFetch() && !waitsForOthers()) this.#wait = undefined;
-      this.#isIdle = true;
+      if (!wantsFetch()) this.#wait = undefined;
       await tasks.waitUntil(() => isUrgent() || this.#settledMs < Infinity);
       if (this.#settledMs < Infinity) await tasks.waitUntil(isUrgent, this.#settledMs + LINGER_MS);
-      this.#isIdle = false;
       if (this.#isClosing) break;
       const maxWaitMs = this.#chooseMaxWaitMs();
       const { sinceMs } = this.#wait ??= { sinceMs: clock.nowMs() + maxWaitMs };
@@ -264,7 +221,8 @@ export class ShareSession {
         this.#wait = { sinceMs, error };
         context.emit({ type: "retrying", level: "debug", error });
         context.cluster.refreshMetadata().catch(() => {});
-        const backoffMs = this.hasBacklog ? 0 : context.getBackoffMs(failures++);
+        // Other partitions of the same response may have had records.
+        const backoffMs = this.#outlook.supply === "none" ? context.getBackoffMs(failures++) : 0;
         await tasks.waitUntil(() => this.#isClosing, clock.nowMs() + backoffMs);
       }
     }
@@ -283,87 +241,44 @@ export class ShareSession {
    */
   #chooseMaxWaitMs(): number {
     const hasLocks = [...this.#partitions.values()].some(({ locks }) => locks.size > 0);
-    const limitMs = this.isBusy ? BUSY_WAIT_MS : hasLocks ? LOCKED_WAIT_MS : Infinity;
+    const limitMs = this.#outlook.supply === "backlog" ? 0 : hasLocks ? LOCKED_WAIT_MS : Infinity;
     const { fetchMaxWaitMs } = this.#parts.context.settings;
-    return Math.min(limitMs, this.#parts.getMaxWaitMs(), fetchMaxWaitMs, this.#lockTimeoutMs >> 2);
+    return Math.min(limitMs, fetchMaxWaitMs, this.#lockTimeoutMs >> 2);
   }
 
-  /**
-   * Counts the gaps of the latest fetches. Every offset counts towards `maxRecords`, so that limit
-   * doubles while compaction has left only gaps.
-   */
-  #countGaps(): void {
-    const acquired = this.#acquired!;
-    const hasOnlyGaps = acquired.every(({ outcome }) => outcome === AcknowledgeType.GAP);
-    this.#gapCount = this.hasBacklog && hasOnlyGaps ? this.#gapCount + acquired.length : 0;
-  }
-
-  #planFetch(wanted: number): Plan {
-    const { context, queue } = this.#parts;
-    const gapCount = wanted === 0 || this.expectsRedeliveries ? 0 : this.#gapCount;
-    const count = Math.max(wanted, Math.min(gapCount, context.settings.maxPollRecords));
-    const maxRecords = Math.min(count, MAX_INT32);
-    const assigned = [...this.#partitions.values()].filter((it) => it.isAssigned);
-    // Connecting can take longer than the other sessions wait, so that request acquires nothing.
-    const shouldOpen = queue.isSerial && this.#epoch === OPEN_EPOCH && !this.#wait?.error;
-    if (shouldOpen) return { maxRecords: 0, targets: assigned };
-    if (!queue.isSerial || maxRecords <= 1) return { maxRecords, targets: assigned };
-    // Each partition with a backlog has a request of its own. The others share a request for one
-    // record. If its response is empty, a backlog comes next, however long a round trip takes.
-    const [next] = this.#backlog;
-    const others = assigned.filter((it) => !this.#backlog.has(it));
-    const shouldPoll = others.length > 0 && this.mayHaveNewRecords && this.#acquired!.length > 0;
-    if (next && !shouldPoll) return { maxRecords, targets: [next] };
-    return { maxRecords: others.length > 1 ? 1 : maxRecords, targets: others };
-  }
-
-  async #fetch(wanted: number, maxWaitMs: number): Promise<void> {
+  async #fetch(maxRecords: number, maxWaitMs: number): Promise<void> {
     const { context, queue } = this.#parts;
     const sentMs = context.clock.nowMs();
-    this.#countGaps();
-    const { maxRecords, targets } = this.#planFetch(wanted);
-    const reservedMs = queue.isSerial || this.expectsRedeliveries
-      ? REDELIVERY_RESERVATION_MS
-      : this.isBusy
-      ? RESERVATION_MS
-      : 0;
-    const fetch = { maxRecords, reservedUntilMs: sentMs + reservedMs };
-    const streak = this.#freshStreak;
     const sent = this.#takeAcknowledgements();
-    const isPoll = maxRecords > 0 && targets.some((it) => !this.#backlog.has(it));
-    const forgotten = new Set(this.#partitions.values());
-    for (const it of targets) {
-      forgotten.delete(it);
-      this.#backlog.delete(it);
-    }
-    for (const it of forgotten) {
-      if (!it.isAssigned && it.locks.size === 0) this.#partitions.delete(getKey(it));
-    }
+    const targets = [...this.#partitions.values()].filter((it) => it.isAssigned);
+    const forgotten = [...this.#partitions.values()].filter((it) => !it.isAssigned);
+    for (const it of forgotten) if (it.locks.size === 0) this.#partitions.delete(getKey(it));
     // A broker takes the acknowledgements of a forgotten partition, and does not fetch it.
     const listed = [...new Set([...targets, ...sent.keys()])];
+    const { worthwhileCount, maxBytes } = this.#outlook;
     const request = {
       maxWaitMs,
       minBytes: 1,
-      maxBytes: Math.min(this.#parts.countBytes(), context.settings.receiveMaxFrameBytes >> 1),
+      // Each further partition could add a large batch, and a last delivery that `close` must start.
+      maxBytes: maxRecords <= worthwhileCount ? 1 : Math.min(maxBytes, this.#parts.countBytes()),
       maxRecords,
       batchSize: maxRecords,
       shareAcquireMode: RECORD_LIMIT_MODE,
       topics: toTopics(listed, (it) => describeAcknowledgements(it, sent)),
-      forgottenTopicsData: toTopics([...forgotten], (it) => it.partition),
+      forgottenTopicsData: toTopics(forgotten, (it) => it.partition),
     };
-    let locks: Lock[] = [];
     let batches: AcquiredBatch[] = [];
-    this.#acquired = undefined;
-    this.#parts.markFetching(this);
-    queue.beginFetch(fetch);
+    if (maxRecords > 0) this.#fetchDueMs = sentMs + maxWaitMs;
+    queue.beginFetch();
     try {
-      const results = await this.#call(ShareFetch, request, maxWaitMs);
+      const { results, throttleTimeMs } = await this.#call(ShareFetch, request, maxWaitMs);
       for (const [partition, { handleResult }] of sent) {
         const { acknowledgeErrorCode: errorCode = -1, acknowledgeErrorMessage = MISSING } =
           results.get(getKey(partition)) ?? {};
         handleResult(checkResult(partition, errorCode, acknowledgeErrorMessage));
       }
       let failure: ClientError | undefined;
+      let count = 0;
       for (const it of targets) {
         const result = results.get(getKey(it));
         const error = result && checkResult(it, result.errorCode, result.errorMessage);
@@ -373,19 +288,48 @@ export class ShareSession {
         }
         if (error || !result?.acquiredRecords.length) continue;
         const acquired = it.acquire(result, sentMs + this.#lockTimeoutMs);
-        if (it.isAssigned) this.#backlog.add(it);
-        locks = locks.concat(acquired);
+        count += acquired.length;
         batches = batches.concat(it.findBatches(result, acquired));
       }
-      if (locks.some(({ isRedelivery }) => isRedelivery)) streak.count = 0;
-      else if (locks.length > 0) streak.count++;
-      else if (maxRecords > 0 && !failure) streak.count = Infinity;
-      if (isPoll && locks.length === 0) this.#emptyMs = context.clock.nowMs();
+      if (maxRecords > 0 && count === 0 && throttleTimeMs > 0) this.#pauseForQuota();
+      else this.#outlook = updateOutlook(this.#outlook, maxRecords, count, batches);
       if (failure) throw failure;
+    } catch (error) {
+      if (maxRecords > 0 && isResponseTimeout(toClientError(error))) {
+        this.#warnOfLostResponse("has timed out", "The link may be too slow for its batches.");
+      }
+      throw error;
     } finally {
-      this.#acquired = locks;
-      queue.endFetch(fetch, batches);
+      this.#fetchDueMs = undefined;
+      queue.endFetch(batches);
     }
+  }
+
+  /**
+   * Stops fetching until the records of an emptied response are available again. By then the quota
+   * has recovered too. An earlier fetch would only use up the deliveries of further records.
+   */
+  #pauseForQuota(): void {
+    const { clock, random } = this.#parts.context;
+    const error = createEmptiedError(this.nodeId);
+    const previous = this.#outlook.pause;
+    const lockCount = previous ? 1 + random.draw() * (MAX_PAUSE_LOCKS - 1) : 1;
+    const pauseMs = Math.max(Math.ceil(lockCount * this.#lockTimeoutMs), this.#remainingThrottleMs);
+    const untilMs = clock.nowMs() + pauseMs;
+    // The consumer is stalled only if the next response is emptied too.
+    const pause = { untilMs, sinceMs: previous?.sinceMs ?? untilMs, error };
+    this.#outlook = { ...this.#outlook, maxBytes: 1, pause };
+    const problem = `was emptied by a quota, so fetching pauses for ${pauseMs} ms`;
+    this.#warnOfLostResponse(problem, error.advice!);
+  }
+
+  #warnOfLostResponse(problem: string, advice: string): void {
+    const message =
+      `A response of node ${this.nodeId} ${problem}. Any records in it have used up ` +
+      `a delivery without reaching a handler, and Kafka drops them after the last. ${advice}`;
+    const partitions = [...this.#partitions.values()].filter((it) => it.isAssigned)
+      .map(({ topic, partition }) => ({ topic, partition }));
+    this.#parts.context.emit({ type: "abandoned", level: "warn", message, partitions });
   }
 
   /**
@@ -396,14 +340,15 @@ export class ShareSession {
     const nowMs = this.#parts.context.clock.nowMs();
     this.checkLocks(nowMs);
     this.#hasRenewals = false;
-    const renewals = this.#take((it) => it.takeRenewals(nowMs + this.#lockTimeoutMs));
+    const onRejected = () => this.#parts.queue.handleRejectedRenewal(this.#lockTimeoutMs);
+    const renewals = this.#take((it) => it.takeRenewals(nowMs + this.#lockTimeoutMs, onRejected));
     return this.#acknowledge(renewals, true);
   }
 
   async #acknowledge(sent: Sent, isRenewAck = false): Promise<void> {
     if (sent.size === 0 && this.#epoch !== CLOSE_EPOCH) return;
     const topics = toTopics([...sent.keys()], (it) => describeAcknowledgements(it, sent));
-    const results = await this.#call(ShareAcknowledge, { topics, isRenewAck });
+    const { results } = await this.#call(ShareAcknowledge, { topics, isRenewAck });
     for (const [partition, { handleResult }] of sent) {
       const { errorCode = -1, errorMessage = MISSING } = results.get(getKey(partition)) ?? {};
       handleResult(checkResult(partition, errorCode, errorMessage));
@@ -415,21 +360,24 @@ export class ShareSession {
     api: Api<Request & Member, Response<Entry>>,
     fields: Request,
     maxWaitMs = 0,
-  ): Promise<Map<string, Entry>> {
+  ): Promise<{ results: Map<string, Entry>; throttleTimeMs: number }> {
     const { context, memberId } = this.#parts;
     const { groupId, requestTimeoutMs } = context.settings;
     const request = { ...fields, groupId, memberId, shareSessionEpoch: this.#epoch };
+    // A timeout loses all locks, which may well outlast a throttle.
+    const timeoutMs = requestTimeoutMs + maxWaitMs + this.#remainingThrottleMs;
     try {
-      const { errorCode, errorMessage, acquisitionLockTimeoutMs, responses } = await context
-        .call(api, request, { node: this.nodeId }, requestTimeoutMs + maxWaitMs);
+      const { errorCode, errorMessage, acquisitionLockTimeoutMs, throttleTimeMs, responses } =
+        await context.call(api, request, { node: this.nodeId }, timeoutMs);
       if (errorCode) throw createResponseError(errorCode, errorMessage);
       this.#epoch = request.shareSessionEpoch % MAX_EPOCH + 1;
       if (acquisitionLockTimeoutMs > 0) this.#lockTimeoutMs = acquisitionLockTimeoutMs;
-      return new Map(
+      const results = new Map(
         responses.flatMap(({ topicId, partitions }) =>
           partitions.map((it) => [getKey({ topicId, partition: it.partitionIndex }), it])
         ),
       );
+      return { results, throttleTimeMs };
     } catch (error) {
       this.reset(toClientError(error));
       throw error;
@@ -460,6 +408,10 @@ function isRetriable(error: unknown): boolean {
   const { FENCED_STATE_EPOCH, UNKNOWN_MEMBER_ID, GROUP_ID_NOT_FOUND } = ErrorCode;
   return hasErrorCode(error, FENCED_STATE_EPOCH, UNKNOWN_MEMBER_ID, GROUP_ID_NOT_FOUND) ||
     isTransient(error);
+}
+
+function isResponseTimeout({ sent, reason, lastFailure }: ClientError): boolean {
+  return sent === "maybe" && (reason === "CALL_TIMEOUT" || lastFailure === "REQUEST_TIMEOUT");
 }
 
 function getKey({ topicId, partition }: Pick<SharePartition, "topicId" | "partition">): string {

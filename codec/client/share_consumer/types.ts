@@ -40,8 +40,8 @@ export interface ShareConsumerMetrics extends RequestMetrics {
 export interface ShareConsumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   /**
    * Calls `handler` for each record, until the consumer is closed. A record is accepted when its
-   * handler resolves. If one throws, its record is released, and only the redeliveries that have been
-   * fetched still start. `forEach` then waits for the handlers and rejects with that error, unless the
+   * handler resolves. If one throws, its record is released, and only records that may be on their
+   * last delivery still start. `forEach` then waits for the handlers and rejects with that error, unless the
    * record's lock was lost meanwhile.
    */
   forEach(
@@ -80,8 +80,8 @@ export interface ShareConsumer extends AsyncIterable<ConsumerRecord>, AsyncDispo
   status(): ClientStatus;
   /**
    * Ends the loop, sends the acknowledgements, releases all other records, leaves the group and
-   * closes the connections, all within `timeoutMs` (default 10000). It first starts the redeliveries
-   * that have been fetched, as Kafka might drop them, and waits for the records in progress. That
+   * closes the connections, all within `timeoutMs` (default 10000). It first starts any record that
+   * may be on its last delivery, as Kafka would drop it, and waits for the records in progress. That
    * gets half of the time, or all but 5 seconds. Inside the loop, do not await it.
    *
    * @throws {ClientError} If an acknowledgement fails meanwhile, so that finished records may be

@@ -110,14 +110,19 @@ describe("checkQueue", () => {
     expect(check([fetch(), releaseAt(5_000)], UNDISTURBED)).toEqual(["hoarded"]);
   });
 
-  it("wants a redelivery started, unless its loop has been left and it is not the last", () => {
-    const wasted = [CLOSING, fetch(2), releaseAt(5_000)];
-    expect(check(wasted, UNDISTURBED)).toEqual(["wastedDelivery"]);
-    const left = [{ type: "loopLeft", client: "a" }, wasted] as const;
-    expect(check([left], UNDISTURBED)).toEqual([]);
-    const states = [{ ...PLACE, state: "exhausted" }];
-    expect(check([left, fetch(5)], { ...UNDISTURBED, states }))
-      .toEqual(["wastedDelivery", "droppedUnseen"]);
+  it("wants a redelivery that came alone started, unless its loop has been left", () => {
+    const options = { ...UNDISTURBED, states: [{ ...PLACE, state: "exhausted" }] };
+    const wasted = [CLOSING, fetch(5), releaseAt(5_000)];
+    expect(check(wasted, options)).toEqual(["wastedDelivery", "droppedUnseen"]);
+    expect(check([{ type: "loopLeft", client: "a" }, wasted], options)).toEqual([]);
+  });
+
+  it("lets only closing release a redelivery that came with others", () => {
+    const [request, response] = fetch(2);
+    const acquired = [{ ...RANGE, lastOffset: 1, deliveryCount: 2 }];
+    const steps = [request, { ...response, acquired }, releaseAt(5_000)] as Step[];
+    expect(check(steps, UNDISTURBED)).toEqual(["wastedDelivery"]);
+    expect(check([CLOSING, steps], UNDISTURBED)).toEqual([]);
   });
 
   const batching = { maxRecords: 2, maxWaitMs: 500, hasAmpleMemory: true };

@@ -18,7 +18,8 @@ const MAX_WAIT_MS = 2_000;
 const RELEASE_DELAY_MS = 2_000;
 /** A batch can have to wait for the response to a request in flight, on a slow link. */
 const BATCH_DELAY_MS = 1_000;
-const DEFAULT_DELIVERY_LIMIT = 5;
+/** With a lower limit, Kafka does not send a last delivery by itself. */
+const MIN_DELIVERY_LIMIT = 3;
 
 type EventOf<Type> = QueueEvent & { readonly type: Type };
 
@@ -33,6 +34,8 @@ interface Item {
   /** The highest count that a client has seen. */
   deliveryCount: number;
   hasReachedHandler?: boolean;
+  /** Whether a client had its last delivery, and no loop left to start it. */
+  isAbandoned?: boolean;
 }
 
 interface Acquisition {
@@ -40,6 +43,9 @@ interface Acquisition {
   readonly requestedMs: number;
   readonly respondedMs: number;
   readonly lockMs: number;
+  /** Whether the response had no other offset of its partition. */
+  readonly isAlone: boolean;
+  readonly mayBeInLargeBatch: boolean;
   /** When the client released it without having delivered it. */
   releasedMs?: number;
 }
@@ -272,7 +278,8 @@ class QueueChecker {
     acquisition: Acquisition,
   ): void {
     const waitedMs = atMs - acquisition.respondedMs;
-    if (!this.#history.isUndisturbed || acquisition.deliveryCount > 1) return;
+    const { deliveryCount, mayBeInLargeBatch } = acquisition;
+    if (!this.#history.isUndisturbed || deliveryCount > 1 || mayBeInLargeBatch) return;
     if (waitedMs <= MAX_WAIT_MS + maxWaitMs + RELEASE_DELAY_MS) return;
     this.#report("hoarded", `${client} has kept ${item.name} for ${waitedMs} ms, until ${atMs} ms`);
   }
@@ -294,6 +301,8 @@ class QueueChecker {
       }
     }
     for (const { deliveryCount, ...range } of event.acquired) {
+      const isAlone = range.firstOffset === range.lastOffset &&
+        event.acquired.filter(({ partition }) => partition === range.partition).length === 1;
       for (const item of this.#listItems(range)) {
         const holding = client.getHolding(item);
         holding.expiresMs = expiresMs;
@@ -303,6 +312,8 @@ class QueueChecker {
           requestedMs,
           respondedMs: event.atMs,
           lockMs: event.lockMs,
+          isAlone,
+          mayBeInLargeBatch: event.withLargeBatch?.includes(range.partition) ?? false,
         });
         item.deliveryCount = Math.max(item.deliveryCount, deliveryCount);
         if (this.#isVisible(item)) client.waiting.add(holding);
@@ -325,14 +336,13 @@ class QueueChecker {
     const { isUndisturbed, deliveryLimit } = this.#history;
     if (!isUndisturbed) return;
     for (const { item, undelivered, expiresMs } of client.holdings.values()) {
-      for (const { deliveryCount, respondedMs, releasedMs } of undelivered) {
+      for (const { deliveryCount, respondedMs, releasedMs, isAlone } of undelivered) {
         // Closing has to release what was fetched ahead.
         const isClosing = client.closingMs <= (releasedMs ?? expiresMs);
-        // With a lower limit, Kafka does not send a last delivery by itself.
-        const isAlone = deliveryCount >= Math.max(deliveryLimit, DEFAULT_DELIVERY_LIMIT);
         const isExcused = deliveryCount === 1
           ? isClosing || (releasedMs ?? 0) >= respondedMs + MAX_WAIT_MS
-          : isClosing && client.hasLeftLoop && !isAlone;
+          : isClosing && (!isAlone || client.hasLeftLoop);
+        if (isExcused && deliveryCount >= deliveryLimit) item.isAbandoned ||= client.hasLeftLoop;
         if (isExcused || !this.#isVisible(item)) continue;
         const what = `delivery ${deliveryCount} of ${item.name} at ${respondedMs} ms`;
         this.#report("wastedDelivery", `${name} has acquired ${what}, but not started it`);
@@ -346,10 +356,7 @@ class QueueChecker {
     // Each of these may have used up a delivery that no client has seen.
     const unseenCount = [...this.#clients.values()]
       .flatMap(({ requests }) => [...requests.values()]).filter((it) => it.maxRecords > 0).length;
-    // A loop that is left may have fetched ahead what another member has just released.
-    const mustReachHandler = this.#history.isUndisturbed &&
-      (deliveryLimit >= DEFAULT_DELIVERY_LIMIT || this.#history.hasOneMember ||
-        ![...this.#clients.values()].some(({ hasLeftLoop }) => hasLeftLoop));
+    const mustReachHandler = this.#history.isUndisturbed && deliveryLimit >= MIN_DELIVERY_LIMIT;
     for (const item of this.#items.values()) {
       if (!this.#isVisible(item)) continue;
       const { name, sent, deliveryCount } = item;
@@ -361,7 +368,8 @@ class QueueChecker {
         available: hasStopped,
         acquired: hasStopped,
       };
-      if (mustReachHandler && state === "exhausted" && !item.hasReachedHandler) {
+      const isUnseen = state === "exhausted" && !item.hasReachedHandler;
+      if (mustReachHandler && isUnseen && !item.isAbandoned) {
         this.#report("droppedUnseen", `${name} has used up its deliveries without a handler`);
       }
       if (states && !isExplained[state as keyof typeof isExplained]) {

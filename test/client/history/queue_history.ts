@@ -66,6 +66,8 @@ export type QueueObservation =
       readonly request: string;
       /** The partitions whose acknowledgements have succeeded. */
       readonly confirmed: readonly number[];
+      /** The partitions that have a batch above 64 KiB. */
+      readonly withLargeBatch?: readonly number[];
       readonly acquired: readonly (Range & { readonly deliveryCount: number })[];
       /** It is 0 if the whole request has failed. */
       readonly lockMs: number;
@@ -88,8 +90,6 @@ export interface QueueHistory {
   readonly hasStopped?: boolean;
   /** Whether nothing has failed or paused, and no handler has outlasted its lock. */
   readonly isUndisturbed?: boolean;
-  /** Whether the group has had only one member at a time. */
-  readonly hasOneMember?: boolean;
   /** The result of the fake's `listDeliveries`. A real broker does not tell. */
   readonly states?: readonly (Place & { readonly state: string })[];
 }

@@ -13,8 +13,10 @@ import {
   ShareAcknowledgeServer,
 } from "../../../codec/protocol/messages/share-acknowledge.ts";
 import { ShareFetch, ShareFetchServer } from "../../../codec/protocol/messages/share-fetch.ts";
+import { readBatches } from "../../../codec/protocol/records/read_batches.ts";
 import type { QueueObservation } from "./queue_history.ts";
 
+const LARGE_BATCH_BYTES = 64 << 10;
 const TYPES = ["gap", "accept", "release", "reject", "renew"] as const;
 
 /** Wraps a dialer without TLS. A request is recorded before it is written, and a response before it is read. */
@@ -103,6 +105,9 @@ function readResponse(frame: Uint8Array, apiKey: number, version: number) {
   const partitions = body.responses.flatMap(({ partitions }) => partitions);
   return {
     confirmed: partitions.filter((it) => !it.acknowledgeErrorCode).map((it) => it.partitionIndex),
+    withLargeBatch: partitions.filter(({ records }) =>
+      records && [...readBatches(records)].some(({ bytes }) => bytes.length > LARGE_BATCH_BYTES)
+    ).map((it) => it.partitionIndex),
     acquired: partitions.flatMap(({ partitionIndex, acquiredRecords }) =>
       acquiredRecords.map((it) => (
         { ...toRange(partitionIndex, it), deliveryCount: it.deliveryCount }

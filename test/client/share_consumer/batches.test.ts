@@ -3,7 +3,7 @@ import type { ConsumerRecord, ForEachBatchOptions, ShareConsumerOptions } from "
 import { decompressSnappy } from "../../../codec/protocol/records/compression/snappy.ts";
 import { type Deployment, ONE_PARTITION, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
-import { configure, connect, LOCK_MS, readRest } from "./fixtures.ts";
+import { appendBatch, configure, connect, LOCK_MS, readRest, redeliver } from "./fixtures.ts";
 
 const FAILURE = new Error("failed");
 const THREE_LEADERS = { topics: [{ name: "orders", assignments: [[1], [2], [3]] }] };
@@ -154,6 +154,41 @@ for (const loop of ["forEachBatch", "batches"]) {
 }
 
 describe("a share consumer's forEachBatch", () => {
+  scenario("leaves no records at close that would come back one by one", async (site) => {
+    await configure(site);
+    for (const _ of range(0, 80)) appendBatch(site, 100, 1);
+    let count = 0;
+    for (const ms of [2_550, 20_000]) {
+      const { consumer } = await connect(site);
+      void consumer.forEachBatch((records) => {
+        count += records.length;
+        return site.sleep(100);
+      }, { maxRecords: 100 });
+      await site.sleep(ms);
+      await consumer.close();
+    }
+    expect(count).toBe(8_000);
+  }, ONE_PARTITION);
+
+  scenario("requests only what a filling batch lacks", async (site) => {
+    await configure(site);
+    site.append(6);
+    const { consumer, requests } = await connect(site);
+    void consumer.forEachBatch(() => {}, { maxRecords: 10, maxWaitMs: 5_000 });
+    await site.sleep(2_000);
+    expect(requests("ShareFetch").at(-1).maxRecords).toBe(4);
+  }, ONE_PARTITION);
+
+  scenario("fetches no more while redeliveries wait", async (site) => {
+    await configure(site);
+    redeliver(site, range(0, 5));
+    site.append(5);
+    const { consumer, requests } = await connect(site);
+    void consumer.forEachBatch(() => site.sleep(1_000), { maxRecords: 100, concurrency: 2 });
+    await site.sleep(1_900);
+    expect(requests("ShareFetch")).toHaveLength(1);
+  }, ONE_PARTITION);
+
   scenario("runs several batches of one partition at a time", async (site) => {
     await configure(site);
     site.cluster.appendRecords("orders", range(0, 200).map(String));

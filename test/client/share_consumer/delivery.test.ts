@@ -154,6 +154,7 @@ describe("a share consumer", () => {
     });
     const error = await catchClientError((await connect(site)).read());
     expect(error).toMatchObject({ reason: "CORRUPT_BATCH", topic: "orders", offset: 0n });
+    expect(error.message).toContain("Each restart uses up a delivery");
     isDamaged = false;
     expect(await readRest(site)).toEqual(["0#2"]);
   }, ONE_PARTITION);

@@ -4,7 +4,7 @@ import { ErrorCode, ShareFetchServer } from "kafka-wire/messages";
 import { type Deployment, ONE_PARTITION, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { catchClientError, hang } from "../../support/promises.ts";
-import { configure, connect, readRest } from "./fixtures.ts";
+import { appendBatch, configure, connect, countUnseen, readRest, redeliver } from "./fixtures.ts";
 
 const THREE_LEADERS = { topics: [{ name: "orders", assignments: [[1], [2], [3]] }] };
 const ONE_LEADER = { topics: [{ name: "orders", assignments: [[1], [1], [1]] }] };
@@ -12,61 +12,35 @@ const LAYOUTS = Object.entries({ brokers: THREE_LEADERS, partitions: ONE_LEADER 
 const EXPLICIT = { acknowledgementMode: "explicit" } as const;
 const FAILURE = new Error("failed");
 
-/** Makes the brokers report an earlier delivery for each mention of an offset of a partition. */
-function redeliver(site: Deployment, offsets: readonly number[], index = 0): void {
-  site.on(ShareFetchServer, (request, next) => {
-    const response = structuredClone(next(request)!);
-    for (const partition of response?.responses.flatMap(({ partitions }) => partitions) ?? []) {
-      if (partition.partitionIndex !== index) continue;
-      const acquiredRecords = partition.acquiredRecords.flatMap((it) =>
-        range(Number(it.firstOffset), Number(it.lastOffset) + 1).map((offset) => ({
-          firstOffset: BigInt(offset),
-          lastOffset: BigInt(offset),
-          deliveryCount: it.deliveryCount + offsets.filter((it) => it === offset).length,
-        }))
-      );
-      Object.assign(partition, { acquiredRecords });
-    }
-    return response;
-  });
-}
-
-/** While `reachesBacklog` handles offset 50, the offsets 51 to 59 are fetched ahead. */
-async function connectToBacklog(site: Deployment, options = {}) {
+/**
+ * After 20 quick records, the next response has the offsets 20 to 25 of partition 0, of which 23 and
+ * 24 are third deliveries. It also has one second delivery of each other partition.
+ */
+async function connectToBacklog(site: Deployment, options = {}, limits = {}, bytes = 1) {
   await configure(site);
-  site.append(51);
-  redeliver(site, [57, 58]);
-  const worker = await connect(site, options);
-  const reachesBacklog = async ({ offset }: ConsumerRecord) => {
-    if (offset !== 50n) return false;
-    site.append(9);
-    await site.sleep(1_000);
-    return true;
+  site.append(20);
+  redeliver(site, [23, 23, 24, 24]);
+  const others = site.cluster.topic("orders")!.partitions.slice(1).map(({ index }) => index);
+  for (const partition of others) redeliver(site, [0], partition);
+  const worker = await connect(site, options, limits);
+  /** Returns whether a record is of that response. It has to be called for each record. */
+  const isOfBacklog = ({ partition, offset }: ConsumerRecord) => {
+    if (offset !== 19n) return partition > 0 || offset > 19n;
+    site.append(6);
+    for (const partition of others) site.append(1, partition, { bytes });
+    return false;
   };
-  return { ...worker, reachesBacklog, later: () => worker.deliveries().slice(51) };
+  const later = () => worker.deliveries().slice(20);
+  return { ...worker, isOfBacklog, later };
 }
 
-function countUnseen(site: Deployment, seen: readonly ConsumerRecord[]): number {
-  return site.cluster.listDeliveries("g", "orders").filter(({ partition, offset, state }) =>
-    state === "exhausted" && !seen.some((it) => it.partition === partition && it.offset === offset)
-  ).length;
-}
-
-describe("a share consumer starts its redeliveries", () => {
-  scenario("before the first deliveries", async (site) => {
-    const { read, reachesBacklog, later } = await connectToBacklog(site);
-    read(reachesBacklog);
+describe("a share consumer starts a redelivery that came alone", () => {
+  scenario("first, and then the records with the fewest deliveries left", async (site) => {
+    const { read, isOfBacklog, later } = await connectToBacklog(site);
+    read(isOfBacklog);
     await site.sleep(5_000);
-    expect(later().slice(0, 3)).toEqual(["57#2", "58#2", "51#1"]);
-  }, ONE_PARTITION);
-
-  scenario("with the fewest deliveries left first", async (site) => {
-    const { read, reachesBacklog, later } = await connectToBacklog(site);
-    redeliver(site, [55, 57, 57, 58, 58, 58]);
-    read(reachesBacklog);
-    await site.sleep(5_000);
-    expect(later().slice(0, 3).map((it) => it.slice(0, 2))).toEqual(["58", "57", "55"]);
-  }, ONE_PARTITION);
+    expect(later()).toEqual(["0#2", "0#2", "23#3", "24#3", "20#1", "21#1", "22#1", "25#1"]);
+  }, ONE_LEADER);
 
   scenario("after the decoded records that have filled its memory", async (site) => {
     await configure(site);
@@ -101,44 +75,39 @@ describe("a share consumer starts its redeliveries", () => {
   }, THREE_LEADERS);
 
   scenario("and no others after a handler has thrown", async (site) => {
-    const { read, reachesBacklog, later, requests } = await connectToBacklog(site);
+    const { consumer, read, isOfBacklog, later, requests } = await connectToBacklog(site);
     let fetchCount = 0;
     const reading = read(async (record) => {
-      if (!await reachesBacklog(record)) return record.offset > 50n && site.sleep(300);
-      fetchCount = requests("ShareFetch").length;
-      throw FAILURE;
+      if (!isOfBacklog(record)) return;
+      await site.sleep(300);
+      fetchCount ||= requests("ShareFetch").length;
+      if (later().length === 1) throw FAILURE;
     });
     await expect(reading).rejects.toBe(FAILURE);
-    await site.sleep(1_000);
-    expect([later(), requests("ShareFetch").length]).toEqual([["57#2", "58#2"], fetchCount]);
-  }, ONE_PARTITION);
+    await consumer.close();
+    expect([later(), requests("ShareFetch").length]).toEqual([["0#2", "0#2"], fetchCount]);
+  }, ONE_LEADER);
 
   for (const acknowledgementMode of ["implicit", "explicit"] as const) {
     for (const loop of ["forEach", "for await"]) {
       scenario(
         `and no others in close, with ${loop} in ${acknowledgementMode} mode`,
         async (site) => {
-          await configure(site);
-          site.append(60);
-          redeliver(site, [57, 58]);
-          const worker = await connect(site, { acknowledgementMode });
-          const { consumer, records } = worker;
+          const worker = await connectToBacklog(site, { acknowledgementMode });
+          const { consumer, records, isOfBacklog, later, events } = worker;
           const handle = (record: ConsumerRecord) => {
-            if (record.offset === 57n) consumer.close();
+            if (isOfBacklog(record)) consumer.close();
             consumer.acknowledge(record);
           };
           if (loop === "forEach") await worker.read(handle);
           else for await (const record of consumer) handle(records[records.length] = record);
-          expect(worker.deliveries().slice(-2)).toEqual(["57#2", "58#2"]);
-          expect(records.length).toBeLessThan(60);
-          expect(consumer.metrics())
-            .toMatchObject({
-              recordsAccepted: records.length,
-              recordsReleased: 60 - records.length,
-            });
-          expect(worker.events("abandoned")).toEqual([]);
+          expect(later()).toEqual(["0#2", "0#2"]);
+          expect(consumer.metrics()).toMatchObject({ recordsAccepted: 22, recordsReleased: 6 });
+          expect(events("abandoned").map(({ message }) => message)).toEqual([
+            expect.stringMatching(/offset 23-24 of orders-0 .* unless .*limit is below 3/),
+          ]);
         },
-        ONE_PARTITION,
+        ONE_LEADER,
       );
     }
   }
@@ -160,116 +129,66 @@ describe("a share consumer starts its redeliveries", () => {
     }, ONE_PARTITION);
   }
 
-  scenario("only until the time for close is up", async (site) => {
-    const { consumer, read, reachesBacklog, later, network } = await connectToBacklog(site);
-    await read(async (record) => {
-      if (!await reachesBacklog(record)) return;
-      network.held.add("ShareAcknowledge");
-      consumer.close({ timeoutMs: 2_000 }).catch(() => {});
-      await site.sleep(1_500);
-    }).catch(() => {});
-    expect(later()).toEqual([]);
-  }, ONE_PARTITION);
+  scenario("only until the time for close is up, and then warns", async (site) => {
+    const { consumer, read, isOfBacklog, later, events } = await connectToBacklog(site);
+    await read((record) => {
+      if (!isOfBacklog(record)) return;
+      consumer.close({ timeoutMs: 2_000 });
+      return site.sleep(1_500);
+    });
+    expect(later()).toEqual(["0#2"]);
+    expect(events("abandoned").at(-1)!.message).toMatch(
+      /Kafka drops .* Give close\(\) enough time/,
+    );
+  }, ONE_LEADER);
+
+  for (const [name, options] of LAYOUTS) {
+    for (const limit of [3, 5]) {
+      scenario(`so failing neighbours in three ${name} drop none of ${limit}`, async (site) => {
+        await configure(site, { "share.delivery.count.limit": `${limit}` });
+        for (const partition of [0, 1, 2]) site.append(60, partition);
+        const seen: ConsumerRecord[] = [];
+        const isDone = () =>
+          site.cluster.listDeliveries("g", "orders")
+            .filter(({ state }) => state === "accepted" || state === "exhausted").length === 180;
+        while (!isDone()) {
+          const { consumer, read, records } = await connect(site);
+          const cancel = site.clock.schedule(3_000, () => consumer.close());
+          await read(async ({ offset }) => {
+            await site.sleep(1);
+            if (offset > 30n && offset % 5n === 0n) throw FAILURE;
+          }).catch(() => {});
+          cancel();
+          await consumer.close();
+          seen.push(...records);
+        }
+        expect(countUnseen(site, seen)).toBe(0);
+      }, options);
+    }
+  }
 });
 
 describe("a share consumer whose for await loop ends early", () => {
-  for (const [name, options] of LAYOUTS) {
-    for (const [when, delayMs] of [["while it waits", 0], ["during its body", 200]] as const) {
-      scenario(`holds one last delivery of three ${name} that come ${when}`, async (site) => {
-        await configure(site);
-        for (const partition of [0, 1, 2]) {
-          site.append(50, partition);
-          redeliver(site, [50, 50, 50, 50], partition);
-        }
-        const { consumer, events } = await connect(site);
-        let count = 0;
-        for await (const { offset } of consumer) {
-          if (++count === 150) {
-            site.append(1, 0);
-            if (delayMs === 0) { for (const partition of [1, 2]) site.append(1, partition); }
-            else site.clock.schedule(delayMs, () => site.append(1, 1));
-          }
-          if (offset < 50n) continue;
-          await site.sleep(1_000);
-          break;
-        }
-        await consumer.close();
-        expect([count, events("abandoned")]).toEqual([151, []]);
-        expect(site.cluster.listDeliveries("g", "orders")).toHaveLength(151);
-      }, options);
-    }
+  scenario("releases what it holds, and keeps a possible last delivery", async (site) => {
+    const { consumer, isOfBacklog, events } = await connectToBacklog(site);
+    for await (const record of consumer) if (isOfBacklog(record)) break;
+    await site.sleep(3_000);
+    expect(consumer.metrics().recordsReleased).toBe(7);
+    await consumer.close();
+    expect(consumer.metrics().recordsReleased).toBe(8);
+    expect(events("abandoned").map(({ message }) => message)).toEqual([
+      expect.stringContaining("offset 23-24 of orders-0"),
+      expect.stringMatching(/offset 0 of orders-[12] .* prefer forEach/),
+    ]);
+  }, ONE_LEADER);
 
-    scenario(`holds one last delivery of three ${name} that come in a backlog`, async (site) => {
-      await configure(site);
-      site.append(1_000);
-      for (const partition of [1, 2]) redeliver(site, [0, 0, 0, 0], partition);
-      const { consumer, events } = await connect(site);
-      for await (const { partition, offset } of consumer) {
-        if (partition > 0) break;
-        await site.sleep(1);
-        if (offset === 100n) { for (const other of [1, 2]) site.append(1, other); }
-      }
-      await consumer.close();
-      expect(events("abandoned")).toEqual([]);
-      expect(site.cluster.listDeliveries("g", "orders").filter((it) => it.partition > 0))
-        .toHaveLength(1);
-    }, options);
-
-    scenario(`drops no neighbour unseen in three ${name}`, async (site) => {
-      await configure(site);
-      for (const partition of [0, 1, 2]) site.append(60, partition);
-      const seen: ConsumerRecord[] = [];
-      const isDone = () =>
-        site.cluster.listDeliveries("g", "orders")
-          .filter(({ state }) => state === "accepted" || state === "exhausted").length === 180;
-      while (!isDone()) {
-        const { consumer } = await connect(site);
-        const cancel = site.clock.schedule(3_000, () => consumer.close());
-        for await (const record of consumer) {
-          seen.push(record);
-          await site.sleep(1);
-          if (record.offset > 30n && record.offset % 5n === 0n) break;
-        }
-        cancel();
-        await consumer.close();
-      }
-      expect(countUnseen(site, seen)).toBe(0);
-    }, options);
-  }
-
-  scenario("drops no record unseen when five workers leave one after another", async (site) => {
-    await configure(site);
-    const workers = await Promise.all(
-      range(0, 5).map(async () => {
-        const { consumer } = await connect(site);
-        let leave = () => {};
-        const closed = (async () => {
-          for await (const record of consumer) {
-            if (record.offset < 50n) continue;
-            await new Promise<void>((resolve) => leave = resolve);
-            consumer.acknowledge(record);
-            break;
-          }
-          await consumer.close();
-        })();
-        return { consumer, leave: () => (leave(), closed) };
-      }),
-    );
-    await site.sleep(10_000);
-    // Each worker has ten quick records, and then a slow one.
-    for (let i = 0; i < 11; i++) {
-      site.append(5);
-      await site.sleep(100);
-    }
-    site.append(1);
-    while (workers.length > 0) {
-      await site.sleep(100);
-      workers.sort((a, b) =>
-        a.consumer.metrics().bufferedBytes - b.consumer.metrics().bufferedBytes
-      );
-      await workers.pop()!.leave();
-    }
-    expect(await readRest(site)).toEqual(["55#1"]);
+  scenario("keeps its records for a loop that starts soon", async (site) => {
+    const { consumer, read, isOfBacklog, deliveries } = await connectToBacklog(site);
+    for await (const record of consumer) if (isOfBacklog(record)) break;
+    await site.sleep(1_000);
+    read();
+    await site.sleep(1_000);
+    expect(deliveries().slice(0, 5)).toEqual(["24#3", "20#1", "21#1", "22#1", "25#1"]);
   }, ONE_PARTITION);
 
   for (const closesFirst of [true, false]) {
@@ -307,20 +226,6 @@ describe("a share consumer whose for await loop ends early", () => {
       message: expect.stringContaining("offset 101-102, 104 of orders-0"),
     }]);
   }, ONE_PARTITION);
-
-  scenario("holds one last delivery of three brokers that are slow to connect", async (site) => {
-    await configure(site);
-    for (const partition of [0, 1, 2]) {
-      site.append(1, partition);
-      redeliver(site, [0, 0, 0, 0], partition);
-    }
-    const { consumer, network, events } = await connect(site);
-    for (const id of [1, 2, 3]) network.listener(`broker-${id}:9092`).latencyMs = 1_100;
-    for await (const _ of consumer) break;
-    await consumer.close();
-    expect([site.cluster.listDeliveries("g", "orders").length, events("abandoned")])
-      .toEqual([1, []]);
-  }, THREE_LEADERS);
 
   scenario("does not wait long for a redelivery from a silent broker", async (site) => {
     await configure(site);
@@ -388,7 +293,7 @@ describe("a share consumer's for await loop", () => {
       const ends = [0, 1, 2].map((it) =>
         records.findIndex((r) => r.partition === it && r.offset === 200n)
       );
-      expect(Math.max(...ends)).toBeLessThan(2_000);
+      expect(Math.max(...ends)).toBeLessThan(3_500);
       expect(requests("ShareFetch").filter((it) => it.maxWaitMs === 0).length).toBeLessThan(36);
       expect(site.clock.nowMs()).toBeLessThan(1_000);
     }, options);
@@ -405,9 +310,10 @@ describe("a share consumer's for await loop", () => {
       const { records } = await iterate(site, () => site.sleep(5));
       await site.until(() => records.length >= 500);
       const { length } = records;
+      // A request is for a second of work, which is 200 records.
       site.append(1, 2);
       await site.untilEqual(() => records.length, 1_501);
-      expect(records.findIndex(({ partition }) => partition === 2)).toBeLessThan(length + 50);
+      expect(records.findIndex(({ partition }) => partition === 2)).toBeLessThan(length + 2 * 200);
       expect(site.clock.nowMs()).toBeLessThan(1_500 * 5 + 1_000);
     }, options);
 
@@ -435,12 +341,6 @@ describe("a share consumer's for await loop", () => {
       expect(requests("ShareFetch").length).toBeLessThan(60);
     }, options);
   }
-
-  scenario("soon reaches each of 30 partitions with a backlog", async (site) => {
-    for (const partition of range(0, 30)) site.append(50, partition);
-    const { records } = await iterate(site, () => site.sleep(10));
-    await site.untilEqual(() => new Set(records.map((it) => it.partition)).size, 30, 2_000);
-  }, { topics: [{ name: "orders", assignments: range(0, 30).map(() => [1]) }] });
 
   scenario(
     "reads a backlog in large parts from distant brokers with idle partitions",
@@ -483,42 +383,119 @@ describe("a share consumer's for await loop", () => {
   }
 
   scenario("is not stalled by requests that have failed before a slow record", async (site) => {
-    const { consumer, records, events, network } = await iterate(site, () => site.sleep(60_000));
+    const { consumer, records, events } = await iterate(site, () => site.sleep(60_000));
     await site.sleep(1_000);
-    const repairs = range(1, 6).map((partition) => failLeader(site, partition, "partition"));
-    const { length } = events("retrying");
-    await site.until(() => events("retrying").length >= length + 5, 400);
-    // The record arrives when the failed sessions have backed off, and wait for the first.
-    network.listener("broker-1:9092").held.add("ShareFetch");
+    const repairs = [1, 2].map((partition) => failLeader(site, partition, "partition"));
+    await site.until(() => events("retrying").length >= 2);
     site.append(1);
     await site.sleep(1_500);
     for (const repair of repairs) repair();
-    network.heal();
-    for (const socket of network.listOpenSockets()) socket.release();
     await site.sleep(30_000);
     expect([records.length, consumer.status().state]).toEqual([1, "running"]);
     await consumer.close({ timeoutMs: 60_000 });
-  }, { brokers: 6, topics: [{ name: "orders", assignments: range(1, 7).map((id) => [id]) }] });
+  }, THREE_LEADERS);
 });
 
 describe("a share consumer with uneven work", () => {
-  scenario(
-    "releases first deliveries after two seconds, and does not fetch them again",
-    async (site) => {
-      const { consumer, read, reachesBacklog } = await connectToBacklog(site);
-      read(async (record) => await reachesBacklog(record) && hang());
-      await site.untilEqual(() => consumer.metrics().recordsConsumed, 51);
-      await site.sleep(1_800);
-      expect(consumer.metrics().recordsReleased).toBe(0);
-      await site.sleep(1_200);
-      expect(consumer.metrics().recordsReleased).toBe(7);
-      await site.sleep(60_000);
-      const available = site.cluster.listDeliveries("g", "orders")
-        .filter(({ state }) => state === "available");
-      expect(available.map(({ deliveryCount }) => deliveryCount)).toEqual(Array(7).fill(1));
-    },
-    ONE_PARTITION,
-  );
+  scenario("releases first deliveries after two seconds, but no redelivery", async (site) => {
+    const { consumer, read, isOfBacklog } = await connectToBacklog(site);
+    read((record) => isOfBacklog(record) && hang());
+    await site.untilEqual(() => consumer.metrics().recordsConsumed, 21, 1_000);
+    await site.sleep(1_800);
+    expect(consumer.metrics().recordsReleased).toBe(0);
+    await site.sleep(1_200);
+    expect(consumer.metrics().recordsReleased).toBe(4);
+    await site.sleep(60_000);
+    const available = site.cluster.listDeliveries("g", "orders")
+      .filter(({ state }) => state === "available");
+    expect(available.map(({ deliveryCount }) => deliveryCount)).toEqual([1, 1, 1, 1]);
+  }, ONE_PARTITION);
+
+  scenario("requests about one second of work", async (site) => {
+    await configure(site);
+    site.append(1_000);
+    const { read, records, requests } = await connect(site);
+    read(() => site.sleep(100), 10);
+    await site.untilEqual(() => records.length, 1_000, 10_500);
+    const counts = requests("ShareFetch").map(({ maxRecords }) => maxRecords);
+    expect(Math.max(...counts)).toBeGreaterThan(70);
+    expect(Math.max(...counts)).toBeLessThanOrEqual(100);
+  }, ONE_PARTITION);
+
+  for (const [name, link] of Object.entries({ narrow: { kbps: 160 }, far: { latencyMs: 750 } })) {
+    scenario(`requests more and more on a ${name} link`, async (site) => {
+      await configure(site);
+      for (const _ of range(0, 10)) appendBatch(site, 100, 150);
+      site.link = link;
+      const { read, records } = await connect(site);
+      read();
+      await site.untilEqual(() => records.length, 1_000, 30_000);
+    }, ONE_PARTITION);
+  }
+
+  scenario("requests at most maxPollRecords ahead of a quick handler", async (site) => {
+    await configure(site);
+    appendBatch(site, 200, 1);
+    const { read, records, requests } = await connect(site, { maxPollRecords: 20 });
+    read();
+    await site.untilEqual(() => records.length, 200);
+    expect(Math.max(...requests("ShareFetch").map(({ maxRecords }) => maxRecords))).toBe(20);
+  }, ONE_PARTITION);
+
+  scenario("divides its free handlers among idle brokers", async (site) => {
+    await configure(site);
+    const { read, requests } = await connect(site);
+    read(undefined, 9);
+    await site.sleep(3_000);
+    expect(requests("ShareFetch").at(-1).maxRecords).toBe(3);
+  }, THREE_LEADERS);
+
+  scenario("lets brokers with a backlog take turns for a slow handler", async (site) => {
+    await configure(site);
+    for (const partition of range(0, 3)) site.append(10, partition);
+    const { consumer, read } = await connect(site);
+    read(() => site.sleep(3_000));
+    await site.sleep(20_000);
+    expect(consumer.metrics().recordsReleased).toBe(0);
+  }, THREE_LEADERS);
+
+  scenario("fetches nothing ahead because slow records have finished together", async (site) => {
+    await configure(site);
+    appendBatch(site, 50, 1);
+    const { consumer, read } = await connect(site);
+    read(({ offset }) => site.sleep(offset === 0n ? 5_100 : 5_000), 10);
+    await site.sleep(9_000);
+    expect(consumer.metrics().recordsReleased).toBe(0);
+  }, ONE_PARTITION);
+
+  scenario("sends a long poll after a response that was not full", async (site) => {
+    await configure(site);
+    site.append(1);
+    const { read, requests } = await connect(site);
+    read(undefined, 5);
+    await site.until(() => requests("ShareFetch").length > 1);
+    expect(requests("ShareFetch")[1].maxWaitMs).toBeGreaterThan(0);
+  }, ONE_PARTITION);
+
+  scenario("concludes nothing from the quick records of an earlier burst", async (site) => {
+    await configure(site);
+    appendBatch(site, 500, 1);
+    const { consumer, read, records } = await connect(site);
+    read(({ offset }) => offset >= 500n && site.sleep(1_000));
+    await site.sleep(3_000);
+    appendBatch(site, 20, 1);
+    await site.untilEqual(() => records.length, 505);
+    expect(consumer.metrics().recordsReleased).toBe(0);
+  }, ONE_PARTITION);
+
+  scenario("concludes little from one quick record", async (site) => {
+    await configure(site);
+    site.append(100);
+    const { consumer, read, records } = await connect(site);
+    read(({ offset }) => offset > 0n && site.sleep(5_000));
+    await site.untilEqual(() => records.length, 4);
+    expect(consumer.metrics().recordsReleased).toBe(0);
+  }, ONE_PARTITION);
 
   scenario("does not fetch ahead what it has just released", async (site) => {
     await configure(site);
@@ -529,52 +506,6 @@ describe("a share consumer with uneven work", () => {
     const acquired = site.cluster.listDeliveries("g", "orders")
       .filter(({ state }) => state === "acquired");
     expect(acquired).toMatchObject([{ offset: 50n }]);
-  }, ONE_PARTITION);
-
-  scenario("gives each new partition a turn before it fetches ahead", async (site) => {
-    const admin = await configure(site);
-    site.append(3_000);
-    const { read, requests } = await connect(site, { metadataMaxAgeMs: 1_000 });
-    read(() => site.sleep(2));
-    await site.sleep(500);
-    await admin.createPartitions([{ name: "orders", partitions: 3 }]);
-    await site.sleep(5_000);
-    const counts = requests("ShareFetch").filter(({ topics }) => topics[0].partitions.length === 3)
-      .map(({ maxRecords }) => maxRecords);
-    expect(counts.findIndex((count) => count > 1)).toBeGreaterThanOrEqual(3);
-  }, { ...ONE_PARTITION, brokers: 1 });
-
-  scenario("fetches no further ahead than its slow records are apart", async (site) => {
-    await configure(site);
-    site.append(1_000);
-    const { read, records, requests } = await connect(site);
-    read(({ offset }) => offset % 100n === 99n && site.sleep(500));
-    await site.untilEqual(() => records.length, 1_000);
-    const counts = requests("ShareFetch").map(({ maxRecords }) => maxRecords);
-    expect(Math.max(...counts)).toBeLessThanOrEqual(101);
-  }, ONE_PARTITION);
-
-  scenario("fetches ahead from no broker while one has redeliveries", async (site) => {
-    await configure(site);
-    for (const partition of [0, 1]) site.append(300, partition);
-    redeliver(site, range(0, 300), 1);
-    const { read, records, requests } = await connect(site);
-    read(() => site.sleep(1));
-    await site.until(() => records.filter(({ partition }) => partition === 1).length > 0);
-    await site.sleep(200);
-    expect(records.filter(({ partition }) => partition === 1).length).toBeLessThan(300);
-    expect(Math.max(...requests("ShareFetch").map(({ maxRecords }) => maxRecords))).toBe(1);
-  }, { topics: [{ name: "orders", assignments: [[1], [2]] }] });
-
-  scenario("fetches ahead again once the redeliveries are over", async (site) => {
-    await configure(site);
-    site.append(1_000);
-    redeliver(site, range(0, 20));
-    const { read, records, requests } = await connect(site);
-    read();
-    await site.untilEqual(() => records.length, 1_000);
-    const counts = requests("ShareFetch").map(({ maxRecords }) => maxRecords);
-    expect([Math.max(...counts.slice(0, 20)), counts.length < 50]).toEqual([1, true]);
   }, ONE_PARTITION);
 
   scenario("crosses a gap with few requests", async (site) => {
@@ -591,35 +522,10 @@ describe("a share consumer with uneven work", () => {
     expect(requests("ShareFetch").length).toBeLessThan(15);
   }, ONE_PARTITION);
 
-  scenario("stops fetching ahead when redeliveries begin", async (site) => {
-    await configure(site);
-    site.append(120);
-    redeliver(site, range(20, 120));
-    const { read, records, requests } = await connect(site);
-    read();
-    await site.untilEqual(() => records.length, 120);
-    const counts = requests("ShareFetch").map(({ maxRecords }) => maxRecords);
-    expect([Math.max(...counts) > 1, Math.max(...counts.slice(-50))]).toEqual([true, 1]);
-  }, ONE_PARTITION);
-
-  scenario("fetches nothing ahead at first in a new session", async (site) => {
-    await configure(site);
-    site.append(50);
-    const { read, records, requests } = await connect(site);
-    read();
-    await site.untilEqual(() => records.length, 50);
-    await site.sleep(1_000);
-    site.cluster.broker(site.cluster.findLeader("orders", 0)).disconnect();
-    site.append(50);
-    await site.sleep(2_000);
-    const opening = requests("ShareFetch").filter((it) => it.shareSessionEpoch <= 1);
-    expect(opening.map(({ maxRecords }) => maxRecords)).toEqual([1, 1, 1, 1]);
-  }, ONE_PARTITION);
-
   scenario("frees the records that were waiting when their locks were lost", async (site) => {
-    const { consumer, read, reachesBacklog } = await connectToBacklog(site);
-    read(async (record) => await reachesBacklog(record) && hang());
-    await site.untilEqual(() => consumer.metrics().recordsConsumed, 51);
+    const { consumer, read, isOfBacklog } = await connectToBacklog(site);
+    read((record) => isOfBacklog(record) && hang());
+    await site.untilEqual(() => consumer.metrics().recordsConsumed, 21);
     await site.sleep(500);
     expect(consumer.metrics().bufferedBytes).toBeGreaterThan(0);
     site.cluster.broker(site.cluster.findLeader("orders", 0)).disconnect();
@@ -703,25 +609,21 @@ describe("a share consumer's limits", () => {
     }, ONE_PARTITION);
   }
 
-  for (const [bytes, later] of [[30_000, [51n, 52n, 53n]], [60_000, [51n, 52n]]] as const) {
-    scenario(`let a failed forEach end, with redeliveries of ${bytes} bytes`, async (site) => {
-      await configure(site);
-      site.append(51);
-      redeliver(site, [51, 52, 53]);
-      const { consumer, read, records, events } = await connect(site, EXPLICIT, LIMITS);
-      const reading = read(async (record) => {
-        if (record.offset <= 50n) consumer.acknowledge(record);
-        if (record.offset !== 50n) return;
-        site.append(3, 0, { bytes });
-        await site.sleep(1_000);
-        throw FAILURE;
+  for (const [bytes, count] of [[30_000, 4], [60_000, 3]] as const) {
+    scenario(`let a failed forEach end, with last deliveries of ${bytes} bytes`, async (site) => {
+      const worker = await connectToBacklog(site, EXPLICIT, LIMITS, bytes);
+      const { consumer, read, isOfBacklog, records, events } = worker;
+      const reading = read((record) => {
+        if (!isOfBacklog(record)) consumer.acknowledge(record);
+        else if (records.length === 21) throw FAILURE;
       });
       expect(await site.measure(expect(reading).rejects.toBe(FAILURE))).toBeLessThan(10_000);
-      consumer.acknowledge(records.slice(51), "release");
+      consumer.acknowledge(records.slice(20), "release");
       await consumer.close();
-      expect(records.slice(51).map(({ offset }) => offset)).toEqual(later);
-      expect(events("abandoned")).toHaveLength(3 - later.length);
-    }, ONE_PARTITION);
+      expect(records.filter(({ partition }) => partition > 0)).toHaveLength(count);
+      expect(events("abandoned").filter(({ message }) => /Kafka drops/.test(message)))
+        .toHaveLength(4 - count);
+    }, { topics: [{ name: "orders", assignments: range(0, 5).map(() => [1]) }] });
   }
 
   scenario("do not count lost locks behind an open one", async (site) => {

@@ -44,13 +44,7 @@ const MAX_DOWNLOAD_MULTIPLE = 15;
 const WORKER_LIFE_MS = 3_000;
 const MAX_RESTARTS = 8;
 
-const WORKER_OPTIONS = {
-  clientId: GROUP,
-  groupId: GROUP,
-  topics: [INPUT],
-  // An acknowledgement fails if a throttle holds it up for longer than this.
-  requestTimeoutMs: 30_000,
-};
+const WORKER_OPTIONS = { clientId: GROUP, groupId: GROUP, topics: [INPUT] };
 
 interface Backlog {
   readonly ids: readonly string[];

@@ -58,11 +58,9 @@ export class WorkQueue {
   readonly #world: World;
   readonly #deliveryLimit: number;
   readonly #readsUncommitted: boolean;
-  readonly #hasOneMember: boolean;
 
   constructor(world: World, plan: Plan) {
     const { handlers } = plan;
-    this.#hasOneMember = plan.memberCount === 1;
     this.isUneven = handlers === "uneven";
     const renewsLocks = this.renewsLocks = plan.renewsLocks || this.isUneven;
     const { random } = this.#world = world;
@@ -75,7 +73,7 @@ export class WorkQueue {
       : lockMs / 6;
     this.handlerMs = { fast: 0, medium: 40, slow: slowMs, uneven: 2 }[handlers];
     this.poisonInterval = random.one([7, 31, Infinity]);
-    this.#deliveryLimit = random.one([2, 5, 5]);
+    this.#deliveryLimit = random.one([2, 3, 5, 5]);
     this.#readsUncommitted = random.chance(30);
     const configs = {
       "share.auto.offset.reset": "earliest",
@@ -147,7 +145,6 @@ export class WorkQueue {
       deliveryLimit: this.#deliveryLimit,
       readsUncommitted: this.#readsUncommitted,
       isUndisturbed: world.isUndisturbed,
-      hasOneMember: this.#hasOneMember,
       hasStopped: this.hasStopped,
       states,
     });

@@ -95,6 +95,7 @@ export class Loop<Turn, Item> implements AsyncIterableIterator<Item, undefined> 
       maxRecords: unit.maxRecords,
       maxWaitMs: unit.maxWaitMs,
       hasHandler: false,
+      concurrency: 1,
       countFreeSlots: () => 1,
       isCancelled: () => this.#state === "ended",
       onTurn: (turn) => {
@@ -203,6 +204,7 @@ export async function runHandlers<Turn, Item>(
     maxRecords: unit.maxRecords,
     maxWaitMs: unit.maxWaitMs,
     hasHandler: true,
+    concurrency,
     countFreeSlots: () => concurrency - runningCount,
     isCancelled,
     onTurn(turn: Turn) {

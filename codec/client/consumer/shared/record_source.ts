@@ -30,6 +30,8 @@ export interface RecordRequest<Turn, Result> {
   readonly maxWaitMs: number;
   /** Whether the loop calls a handler, and so knows when the work on a record has ended. */
   readonly hasHandler: boolean;
+  /** How many turns the loop can have at a time. */
+  readonly concurrency: number;
   /** How many turns the loop could start now. */
   countFreeSlots(): number;
   isCancelled(): boolean;
