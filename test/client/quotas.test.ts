@@ -123,6 +123,24 @@ describe("a producer with a quota", () => {
     expectQuota(await producer.send(ORDER).catch((error) => error), "DELIVERY_TIMEOUT");
   });
 
+  scenario("names it when a transaction times out", async (t) => {
+    const producer = await t.connectProducer({ transactionalId: "t" });
+    throttle(t, "Produce", 80_000);
+    const failing = producer.transaction(async (transaction) => {
+      await transaction.send(ORDER);
+      await transaction.send(ORDER);
+    });
+    expectQuota(await failing.catch((error) => error), "TRANSACTION_ABORTED");
+  }, ONE_BROKER);
+
+  scenario("names it when the metadata of a topic does not arrive", async (t) => {
+    const producer = await t.connectProducer({ maxBlockMs: 5_000 });
+    throttle(t, "Produce", 80_000);
+    await producer.send(ORDER);
+    const failing = producer.send({ ...ORDER, topic: "refunds" });
+    expectQuota(await failing.catch((error) => error), "CALL_TIMEOUT");
+  }, { ...ONE_BROKER, topics: [{ name: "orders" }, { name: "refunds" }] });
+
   for (const fault of ["freeze", "stop"] as const) {
     scenario(`does not blame it after a ${fault} of the broker`, async (t) => {
       const producer = await t.connectProducer({ deliveryTimeoutMs: 20_000 });

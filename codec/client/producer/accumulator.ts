@@ -193,7 +193,7 @@ export class Accumulator implements QueueOwner {
 
   /** Returns a destination that has unacknowledged records, and its last error. */
   findPending():
-    | { topic: string; partition?: number; lastError?: ClientError | undefined }
+    | { topic: string; partition?: number; leaderId?: number; lastError?: ClientError | undefined }
     | undefined {
     for (const { name, lastError } of this.#topicsBeingLookedUp) return { topic: name, lastError };
     return this.activeQueues.values().next().value;
@@ -544,7 +544,11 @@ export class Accumulator implements QueueOwner {
     const failure = expiryMs === Infinity
       ? undefined
       : this.context.cluster.findConnectionFailure(sinceMs);
-    const error = addLastFailure(cause, failure);
+    const throttle = cause.reason === "CALL_TIMEOUT" && !cause.code &&
+      this.context.client.findThrottle("any", undefined);
+    const error = throttle
+      ? new ClientError(`${cause.problem}: ${throttle.problem}`, { ...cause, ...throttle })
+      : addLastFailure(cause, failure);
     for (
       const { record, receipt, memory } of topic.waiting.splice(0, count < 0 ? Infinity : count)
     ) {

@@ -38,6 +38,12 @@ const MAX_DRAIN_MS = 20;
  */
 const SUDDEN_GROWTH_FACTOR = 2;
 
+/**
+ * A single record that was accepted vouches for records up to this many times its size. With 1,
+ * records that keep growing by a few bytes would take a round trip each, and expire on a distant link.
+ */
+const ACCEPTED_RECORD_FACTOR = 1.1;
+
 /** What the sender knows about the link to a partition's leader. */
 export interface LinkEstimate {
   /** The largest batch that the link can take now, or 0 if batches must stay small. */
@@ -68,7 +74,7 @@ export class BatchSizeLimit {
     return this.#topicLimit;
   }
 
-  /** The largest batch that the partition has recently accepted, and at least 16 KiB. */
+  /** About the largest batch that the partition has recently accepted, and at least 16 KiB. */
   get acceptedSize(): number {
     return this.#acceptedSize;
   }
@@ -114,8 +120,9 @@ export class BatchSizeLimit {
     this.#acceptedSize = SMALL_BATCH_SIZE;
   }
 
-  handleAccepted(size: number): void {
-    this.#acceptedSize = Math.max(size, this.#acceptedSize);
+  handleAccepted(size: number, recordCount: number): void {
+    const factor = recordCount === 1 ? ACCEPTED_RECORD_FACTOR : 1;
+    this.#acceptedSize = Math.max(factor * size, this.#acceptedSize);
   }
 
   /**

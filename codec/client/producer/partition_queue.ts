@@ -21,6 +21,7 @@
 // 7. A record above 16 KiB that is larger than any batch the partition has recently accepted gets a
 //    batch of its own, and nothing follows until it is answered. Otherwise, if the topic rejected it
 //    after a lost response, the records with it and behind it would have to fail as possibly written.
+// 8. Nothing follows a batch that is much larger than the recent ones, because the link may be slow.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { estimateBatchSize, type SerializedRecord } from "../../protocol/records/batch_builder.ts";
@@ -270,7 +271,7 @@ export class PartitionQueue {
     batch.state = "acknowledged";
     batch.mayBeWritten = true;
     batch.release();
-    this.#sizeLimit.handleAccepted(batch.size);
+    this.#sizeLimit.handleAccepted(batch.size, batch.receipts.length);
     // After invalid records, the next batch probably has some too. All batches in flight behind it
     // would then have to be sent again.
     const canPipeline = this.#inFlightCount === 0 && !batch.hadInvalidRecords ||
@@ -351,6 +352,7 @@ export class PartitionQueue {
   #failInvalid(recordErrors: RecordErrors): void {
     const batch = this.#batches[0]!;
     const validIndexes = [...batch.receipts.keys()].filter((i) => !recordErrors.has(i));
+    // Each invalid record gets a batch in front of the rest, so that `failOldest` can give it its error.
     const groups = [...Array.from(recordErrors.keys(), (i) => [i]), validIndexes];
     const rest = this.#split(0, groups)[recordErrors.size];
     if (rest) rest.hadInvalidRecords = true;

@@ -464,9 +464,13 @@ class OpenTransaction implements SendPolicy {
   }
 
   #createTimeoutError(): ClientError {
-    const { context: { settings }, accumulator } = this.#parts;
+    const { context: { settings, client }, accumulator } = this.#parts;
     const pending = accumulator.findPending();
-    const { topic, partition, lastError: cause } = pending ?? {};
+    const { topic, partition, leaderId = -1, lastError: cause } = pending ?? {};
+    const throttle = leaderId >= 0 && cause?.errorCode === undefined
+      ? client.findThrottle({ node: leaderId }, leaderId, settings.transactionTimeoutMs)
+      : undefined;
+    const why = throttle?.problem ?? (cause && describeCause(cause));
     const isReading = this.#bulkSends.size > 0;
     const problem = `the transaction has not finished within transactionTimeoutMs ` +
       `(${settings.transactionTimeoutMs} ms). ` +
@@ -475,11 +479,11 @@ class OpenTransaction implements SendPolicy {
         : isReading
         ? "The source of a sendAll has not ended"
         : "Its callback is still running") +
-      (cause ? `: ${describeCause(cause)}` : "");
+      (why ? `: ${why}` : "");
     const advice = pending || isReading
       ? cause?.advice
       : "Note that transactions cannot be nested.";
     const details = { reason: "TRANSACTION_ABORTED", advice, topic, partition, cause } as const;
-    return this.#failure ??= new ClientError(problem, details);
+    return this.#failure ??= new ClientError(problem, { ...details, ...throttle });
   }
 }

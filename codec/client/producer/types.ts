@@ -134,7 +134,7 @@ export interface Producer extends AsyncDisposal {
   /**
    * Sends every record of a source of any length, and resolves when all are acknowledged. Records
    * for one partition are written in the order of the source. Those of other calls can come between
-   * them. It waits like `ready`, and leaves half of the buffer to `send`. An array can be
+   * them. It waits like `ready`, and uses at most a quarter of the buffer. An array can be
    * reused as soon as the call returns, but do not change its records until the promise has settled.
    *
    * If a record fails, the source throws or the producer closes, it takes no more records, closes

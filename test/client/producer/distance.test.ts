@@ -378,6 +378,13 @@ describe("a caller that awaits ready", () => {
       expect(await sending).toEqual([]);
     }));
 
+  it("does not take a round trip for each of many records that keep growing", () =>
+    withProducer({}, async (t) => {
+      t.network.setLink({ latencyMs: 150 });
+      const values = range(100).map((i) => "x".repeat(20_000 + 10 * i));
+      expect(await t.measure(sendWhenReady(t, values))).toBeLessThan(20 * 150);
+    }));
+
   it("sees no large record expire under a quota", () =>
     withProducer({}, async (t) => {
       t.limitMs = 600_000;
