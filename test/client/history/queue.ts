@@ -18,6 +18,8 @@ const MAX_WAIT_MS = 2_000;
 const RELEASE_DELAY_MS = 2_000;
 /** A batch can have to wait for the response to a request in flight, on a slow link. */
 const BATCH_DELAY_MS = 1_000;
+/** How long a request can wait for its connection, on a slow link. */
+const CONNECT_MS = 1_000;
 /** With a lower limit, Kafka does not send a last delivery by itself. */
 const MIN_DELIVERY_LIMIT = 3;
 
@@ -227,8 +229,8 @@ class QueueChecker {
       this.#report("idleHandler", what);
     }
     // The handler gets half of the time for which the lock is certain to last. The client counts
-    // that from before its connection is ready, which is a little before `requestedMs`.
-    const minWaitMs = Math.min(maxWaitMs, (requestedMs + lockMs - respondedMs) / 2 - 100);
+    // that from before its connection is ready, which is before `requestedMs`.
+    const minWaitMs = Math.min(maxWaitMs, (requestedMs - CONNECT_MS + lockMs - respondedMs) / 2);
     if (size < maxRecords && waitedMs < minWaitMs && event.atMs < client.closingMs) {
       this.#report("unfilledBatch", what);
     }
