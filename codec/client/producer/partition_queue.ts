@@ -19,7 +19,7 @@
 //    checks for duplicates only afterwards, and the topic's configuration may have changed.
 // 6. Batches are merged only before their first attempt.
 // 7. A record above 16 KiB that is larger than any batch the partition has recently accepted gets a
-//    batch of its own, and nothing follows until it is answered. Otherwise, if the topic rejected it
+//    batch of its own, and nothing follows until its response. Otherwise, if the topic rejected it
 //    after a lost response, the records with it and behind it would have to fail as possibly written.
 // 8. Nothing follows a batch that is much larger than the recent ones, because the link may be slow.
 
