@@ -4,7 +4,7 @@ import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { startCluster } from "kafka-wire/testing";
 import { describe, expect, it } from "vitest";
-import { findFreeEndpoint } from "../support/sockets.ts";
+import { findFreePort } from "../support/ports.ts";
 import { runExample } from "./run_example.ts";
 
 async function withFakeBroker(test: (address: string) => Promise<void>): Promise<void> {
@@ -27,7 +27,7 @@ describe("the example program", () => {
     }));
 
   it("port_forward.ts names the advertised and redirected addresses when it cannot connect", async () => {
-    const { port } = await findFreeEndpoint();
+    const port = await findFreePort();
     const rule = `*.invalid => 127.0.0.1:${port}`;
     const error = await runExample("port_forward.ts", "broker-1.invalid:9092", rule)
       .catch((error) => error);

@@ -9,6 +9,7 @@ import { text } from "node:stream/consumers";
 import { startCluster } from "kafka-wire/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { eventually } from "../interop/eventually.ts";
+import { findFreePort } from "../support/ports.ts";
 import { Program } from "../support/program.ts";
 
 const MAIN = "docs/examples/service/main.ts";
@@ -30,12 +31,9 @@ it("the service waits for Kafka, retries, gives up, reports and shuts down", asy
     if (order === "slow") await new Promise<void>((resolve) => release = resolve);
     response.writeHead(order === "flaky" && isFirst ? 503 : 200).end(`invoice for ${order}`);
   });
-  const unused = createServer();
-  const [billingPort, port] = await Promise.all([billing, unused].map(async (server) => {
-    await once(server.listen(0, "127.0.0.1"), "listening");
-    return (server.address() as AddressInfo).port;
-  }));
-  await once(unused.close(), "close");
+  await once(billing.listen(0, "127.0.0.1"), "listening");
+  const billingPort = (billing.address() as AddressInfo).port;
+  const port = await findFreePort();
   onTestFinished(async () => {
     await Program.killAll();
     billing.close().closeAllConnections();

@@ -3,10 +3,10 @@
 import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
-import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
+import { findFreePort } from "../support/ports.ts";
 import { Program } from "../support/program.ts";
 
 /** The cluster ID that broker.sh formats the nodes with. */
@@ -112,7 +112,7 @@ export class Broker extends Nodes {
 
   /** Starts a broker, after downloading Kafka if necessary. */
   static async start(environment: Environment = {}): Promise<Broker> {
-    const basePort = await findBasePort([2, 3, 4, 5, 6, 7]);
+    const basePort = await findFreePort([2, 3, 4, 5, 6, 7]);
     const broker = new Broker(await createDirectory(), basePort, environment);
     await broker.runScript(["up", "single"]);
     return broker;
@@ -150,7 +150,7 @@ export class Cluster extends Nodes {
 
   /** Starts a cluster, after downloading Kafka if necessary. */
   static async start(environment: Environment = {}): Promise<Cluster> {
-    const basePort = await findBasePort([12, 13, 22, 23, 32, 33]);
+    const basePort = await findFreePort([12, 13, 22, 23, 32, 33]);
     const cluster = new Cluster(await createDirectory(), basePort, environment);
     await cluster.runScript(["up", "cluster"]);
     return cluster;
@@ -165,24 +165,4 @@ export class Cluster extends Nodes {
 
 function createDirectory(): Promise<string> {
   return mkdtemp(join(process.env["KAFKA_STATES"] ?? tmpdir(), "kafka-wire-"));
-}
-
-/**
- * Returns a base port at which all the given offsets are free. It is below the ephemeral range, so
- * that no outgoing connection takes a node's port while the node is down.
- */
-export async function findBasePort(offsets: readonly number[]): Promise<number> {
-  for (;;) {
-    const basePort = 10_000 + Math.floor(Math.random() * 20_000);
-    const free = await Promise.all(offsets.map((offset) => isPortFree(basePort + offset)));
-    if (free.every(Boolean)) return basePort;
-  }
-}
-
-function isPortFree(port: number): Promise<boolean> {
-  return new Promise((resolve) => {
-    const server = createServer();
-    server.once("error", () => resolve(false));
-    server.listen(port, "127.0.0.1", () => server.close(() => resolve(true)));
-  });
 }

@@ -2,19 +2,16 @@
 // behind a long poll. Only a real broker shows whether it is still read after the socket has closed.
 
 import { existsSync } from "node:fs";
-import { createServer } from "node:net";
 import { describe, expect, it } from "vitest";
 import { connectAdmin, connectConsumer, connectProducer, type Consumer } from "../../mod.ts";
-import { listen } from "../client/dialers/loopback.ts";
+import { findFreePort } from "../support/ports.ts";
 import { Broker } from "./broker.ts";
 import { eventually } from "./eventually.ts";
 
 const CONSUMERS = 20;
 const METRIC = "kafka.server:type=FetchSessionCache,name=NumIncrementalFetchSessions";
 
-const placeholder = createServer();
-const jmxPort = await listen(placeholder);
-placeholder.close();
+const jmxPort = await findFreePort();
 const broker = await Broker.start({
   KAFKA_JVM_ARGS: [`port=${jmxPort}`, "host=127.0.0.1", "authenticate=false", "ssl=false"]
     .map((setting) => `-Dcom.sun.management.jmxremote.${setting}`)

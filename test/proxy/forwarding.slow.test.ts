@@ -16,7 +16,8 @@ import {
 } from "../../codec/protocol/frame/mod.ts";
 import { startProxy } from "../../codec/proxy/mod.ts";
 import { allGoldenFrames } from "../support/golden.ts";
-import { findFreeEndpoint, Listener, Peer } from "../support/sockets.ts";
+import { findFreePort } from "../support/ports.ts";
+import { Listener, Peer } from "../support/sockets.ts";
 import {
   exchange,
   request,
@@ -412,7 +413,7 @@ describe("when a broker cannot be reached, the proxy", () => {
   });
 
   it("does not connect to itself", async () => {
-    const { port } = await findFreeEndpoint();
+    const port = await findFreePort();
     const errors = await getErrors({ port, bootstrapServers: `127.0.0.1:${port}` });
     expect(errors).toContainEqual(expect.stringContaining("an address of the proxy itself"));
   });
@@ -420,9 +421,9 @@ describe("when a broker cannot be reached, the proxy", () => {
   it("uses the other bootstrap servers, and starts each connection at another", async () => {
     const listeners = [await Listener.start(), await Listener.start()];
     onTestFinished(async () => void await Promise.all(listeners.map((it) => it.stop())));
-    const endpoints = [listeners[0]!.endpoint, await findFreeEndpoint(), listeners[1]!.endpoint];
+    const ports = [listeners[0]!.endpoint.port, await findFreePort(), listeners[1]!.endpoint.port];
     const { proxy, errors } = await startScriptedProxy({
-      bootstrapServers: endpoints.map(({ port }) => `127.0.0.1:${port}`),
+      bootstrapServers: ports.map((port) => `127.0.0.1:${port}`),
     });
     for (const listener of listeners) {
       const client = await Peer.connect(toEndpoint(proxy));

@@ -6,6 +6,7 @@ import { Metadata, MetadataServer } from "../../codec/protocol/catalog/mod.ts";
 import { encodeRequestFrame, encodeResponseFrame } from "../../codec/protocol/frame/mod.ts";
 import type { MetadataResponseInit } from "../../codec/protocol/messages/metadata.ts";
 import { type RunningProxy, startProxy, type StartProxyOptions } from "../../codec/proxy/mod.ts";
+import { findFreePort } from "../support/ports.ts";
 import { Listener, Peer } from "../support/sockets.ts";
 
 export interface ScriptedProxy {
@@ -93,15 +94,6 @@ export function shortenTimers(lengthMs: number): void {
 }
 
 /** Returns a free port for a proxy, for which the ports of nodes 1 to 3 are free too. */
-export async function findFixedPort(): Promise<number> {
-  for (;;) {
-    // Below the ephemeral range, no outgoing connection takes a port in the meantime.
-    const port = 10_000 + Math.floor(Math.random() * 20_000);
-    const results = await Promise.allSettled(
-      [0, 2, 3, 4, 1_002].map((offset) => Listener.start(port + offset)),
-    );
-    const listeners = results.flatMap((it) => it.status === "fulfilled" ? it.value : []);
-    await Promise.all(listeners.map((listener) => listener.stop()));
-    if (listeners.length === results.length) return port;
-  }
+export function findFixedPort(): Promise<number> {
+  return findFreePort([2, 3, 4, 1_002]);
 }

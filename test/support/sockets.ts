@@ -92,10 +92,3 @@ export class Listener {
     await new Promise((done) => this.#server.close(done));
   }
 }
-
-/** Returns a loopback address on which nothing is listening. */
-export async function findFreeEndpoint(): Promise<Endpoint> {
-  const listener = await Listener.start();
-  await listener.stop();
-  return listener.endpoint;
-}

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
 import { createServer as createTlsServer } from "node:tls";
 import { readPem } from "../../support/pem.ts";
+import { findFreePort } from "../../support/ports.ts";
 import { MB, type Ports, type Stats } from "./probe.ts";
 
 /** Listens on a free loopback port, without keeping the process alive, and returns the port. */
@@ -74,12 +75,10 @@ export async function startServers(): Promise<{ ports: Ports; stop(): Promise<vo
       write();
     }),
     stats: tcp((socket) => socket.end(JSON.stringify({ ...stats, open: sockets.size - 1 }))),
-    closed: createServer(),
   };
-  const ports: Record<string, number> = {};
+  const ports: Record<string, number> = { closed: await findFreePort() };
   for (const [name, server] of Object.entries(servers)) ports[name] = await listen(server);
   const close = (server: Server) => new Promise((resolve) => server.close(resolve));
-  await close(servers.closed);
   return {
     ports: ports as Ports,
     async stop() {

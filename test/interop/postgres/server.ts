@@ -8,7 +8,7 @@ import { join } from "node:path";
 import process from "node:process";
 import { promisify } from "node:util";
 import pg from "pg";
-import { findBasePort } from "../broker.ts";
+import { findFreePort } from "../../support/ports.ts";
 import { eventually } from "../eventually.ts";
 
 const DEBIAN_FOLDER = "/usr/lib/postgresql";
@@ -52,7 +52,7 @@ export class Postgres {
     if (user) chownSync(cwd, user.uid, user.gid);
     const args = ["-D", "data", "-U", "test", "-A", "trust", "-E", "UTF8", "--locale=C", "-N"];
     await promisify(execFile)(initdb, args, { cwd, ...user });
-    const server = new Postgres(cwd, await findBasePort([0]));
+    const server = new Postgres(cwd, await findFreePort());
     try {
       await eventually(() => server.run("SELECT 1"));
     } catch (cause) {

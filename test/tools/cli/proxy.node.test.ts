@@ -17,7 +17,8 @@ import { startCluster, type StartClusterOptions } from "kafka-wire/testing";
 import { eventually } from "../../interop/eventually.ts";
 import { findFixedPort, toFrame } from "../../proxy/scripted_proxy.ts";
 import { readPem } from "../../support/pem.ts";
-import { findFreeEndpoint, Listener, Peer } from "../../support/sockets.ts";
+import { findFreePort } from "../../support/ports.ts";
+import { Listener, Peer } from "../../support/sockets.ts";
 import { runCli } from "./run_cli.ts";
 
 const PASSWORD = "top-secret";
@@ -175,7 +176,7 @@ describe("kafka-wire proxy", () => {
   });
 
   it("records failed attempts, prints their error once, and diagnoses them", async () => {
-    const { port } = await findFreeEndpoint();
+    const port = await findFreePort();
     const kafka = await startKafka({ brokers: [{ advertised: { host: "127.0.0.1", port } }] });
     const { printed, bootstrapServers, read, stop } = await proxy(
       `127.0.0.1:${kafka.broker(1).port}`,
