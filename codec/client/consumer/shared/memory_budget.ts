@@ -36,9 +36,10 @@ const DEFAULT_MAX_BATCH_BYTES = 64 << 20;
  */
 const SHARED_PART = 1 / 2;
 /**
- * The part of a limit for moving on. Without it, fetched batches could leave no room to decode any of
- * them, and a record that exceeds its partition's reserve could not start beside a stuck partition.
- * If it included the reserve, decoded batches would exceed the limit, and be dropped and fetched again.
+ * The part of a limit that is kept for decoding fetched batches, and for a partition's only unfinished
+ * record. Without it, fetched batches could leave no memory to decode any of them, and a record that
+ * exceeds its partition's reserve could not start beside a stuck partition. If it included the
+ * reserve, decoded batches would exceed the limit, and be dropped and fetched again.
  */
 const PROGRESS_PART = 1 / 4;
 /**
