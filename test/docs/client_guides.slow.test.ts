@@ -221,6 +221,7 @@ describeGuide("docs/guide/consuming.md", {
     await section.run({ consumer });
     expect(section.kafka.offsets.get("billing", "orders", 0))
       .toMatchObject({ offset: 42n, metadata: "flushed" });
+    expect(section.lines).toEqual(["Partition 0 is at 42: flushed"]);
   },
 
   async "Handle a record that fails"(section) {
@@ -287,6 +288,23 @@ describeGuide("docs/guide/consuming.md", {
     );
     await section.consumers.at(-1)!.close();
     expect(section.getCommitted(1)).toBe(1n);
+  },
+
+  async "Change the topics"(section) {
+    const consumer = await section.connectConsumer({ groupId: "billing", topics: ["orders-dead"] });
+    await section.run({ consumer });
+    const listTopics = () => [...new Set(consumer.assignment().map(({ topic }) => topic))];
+    await eventually(() => expect(listTopics()).toEqual(["invoices", "orders"]));
+  },
+
+  async "Choose the partitions, and keep the offsets in Kafka"(section) {
+    const records = [0, 1].map((partition) => ({ partition, value: `in ${partition}` }));
+    section.kafka.appendRecords("orders", records);
+    const running = section.run();
+    await eventually(() => expect(section.lines).toEqual(["in 1"]));
+    section.process.emit("SIGTERM");
+    await running;
+    expect([section.getCommitted(0), section.getCommitted(1)]).toEqual([undefined, 1n]);
   },
 
   async "Read without a group"(section) {

@@ -40,7 +40,8 @@ export class Section {
   async connectConsumer(
     options: Partial<library.ConsumerOptions> = { groupId: "billing" },
   ): Promise<library.Consumer> {
-    const defaults = { bootstrapServers: this.kafka.bootstrapServers, topics: ["orders"] };
+    const topics = options.partitions ? [] : ["orders"];
+    const defaults = { bootstrapServers: this.kafka.bootstrapServers, topics };
     this.consumers.push(await library.connectConsumer({ ...defaults, ...options }));
     return this.consumers.at(-1)!;
   }

@@ -15,6 +15,7 @@ import { DecodeError, EncodeError } from "../../protocol/wire/mod.ts";
 import type { Route } from "../cluster/inputs.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import type { ClusterPartition } from "../cluster/view.ts";
+import { toApplicationMetadata } from "../consumer/group/finished_offsets.ts";
 import { listAssigned } from "../consumer/group/group_leader.ts";
 import { nestByTopic, toCommitTopics } from "../context/topics.ts";
 import { addContext, toClientError } from "../errors/causes.ts";
@@ -43,6 +44,7 @@ export type Member = Group["members"][number];
 
 export interface Progress extends TopicPartition {
   readonly committed?: bigint;
+  readonly metadata?: string;
   /**
    * The lag of a share group. It finishes records out of order, so only its coordinator can count
    * it.
@@ -225,10 +227,11 @@ export function listCommitted(
   topics: readonly Pick<OffsetFetchResponse["topics"][number], "name" | "partitions">[],
 ): Progress[] {
   return topics.flatMap(({ name: topic, partitions }) =>
-    partitions.map(({ partitionIndex, committedOffset, errorCode }) =>
-      toProgress({ topic, partition: partitionIndex }, committedOffset, errorCode)
-    )
-  ).filter((it) => it !== undefined);
+    partitions.flatMap(({ partitionIndex: partition, committedOffset, metadata, errorCode }) => {
+      const found = toProgress({ topic, partition }, committedOffset, errorCode);
+      return found ? { ...found, metadata: toApplicationMetadata(metadata) } : [];
+    })
+  );
 }
 
 /**

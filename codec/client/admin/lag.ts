@@ -183,14 +183,14 @@ async function fetchBatch(
 function toLag(progress: readonly Progress[], ends: FoundOffsets): Lag {
   const offsets: Lag["offsets"][number][] = [];
   const unavailable: Lag["unavailable"][number][] = [];
-  for (const { topic, partition, committed, shareLag, error } of progress) {
+  for (const { topic, partition, committed, metadata, shareLag, error } of progress) {
     const end = ends.get(formatPartition({ topic, partition }));
     if (end === undefined) continue;
     if (end instanceof ClientError) unavailable.push({ topic, partition, committed, error: end });
     else if (error) unavailable.push({ topic, partition, committed, error });
     else {
       const lag = shareLag ?? (committed === undefined ? undefined : end - committed);
-      offsets.push({ topic, partition, committed, end, lag });
+      offsets.push({ topic, partition, committed, metadata, end, lag });
     }
   }
   return { offsets, unavailable };

@@ -163,6 +163,11 @@ export interface GroupDescription extends GroupListing {
      * offset, which can be behind the oldest unfinished record.
      */
     readonly committed: bigint | undefined;
+    /**
+     * The metadata that was committed with the offset, as by `commitOffsets`, or `""`. A consumer's own
+     * list of finished offsets is left out. It is `undefined` without an offset, and for a share group.
+     */
+    readonly metadata: string | undefined;
     /** The high watermark. */
     readonly end: bigint;
     /**

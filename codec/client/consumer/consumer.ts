@@ -3,6 +3,7 @@
 //   AssignedPartition     the position in one partition
 //   group/
 //     Membership          joins the group and sends heartbeats, with one subclass for each protocol
+//     NonMember           commits in its place if the application has chosen the partitions
 //     Rebalancer          adds and releases partitions, and calls the application's listeners
 //     Committer           reads and writes the group's offsets, with the finished ones after them
 //   fetching/
@@ -50,6 +51,7 @@ import { ClassicMembership } from "./group/classic_membership.ts";
 import { Committer, waitForCommits } from "./group/committer.ts";
 import { ConsumerMembership } from "./group/consumer_membership.ts";
 import type { Membership } from "./group/membership.ts";
+import { NonMember } from "./group/non_member.ts";
 import { enforceMaxPollInterval } from "./group/poll_interval.ts";
 import { Rebalancer } from "./group/rebalancer.ts";
 import { TransactionInputs } from "./group/transaction_inputs.ts";
@@ -95,7 +97,8 @@ const DEFAULT_RETRY_DELAY_MS = 1_000;
 
 /**
  * Connects a consumer to a cluster. With a `groupId` it joins that group in the background, and
- * commits each record only after the application has finished it.
+ * commits each record only after the application has finished it. If it also has `partitions`, it
+ * does not join, and resolves when it has read the group's offsets.
  *
  * @throws {OptionsError} If an option is unknown or invalid.
  * @throws {ClientError} If it cannot connect, or a topic does not exist or is denied.
@@ -131,8 +134,8 @@ export async function connectWithLimits(
   const settings = resolveClientOptions(options, CONSUMER_OPTIONS, findConsumerConflicts);
   checkConsumerCaps(settings);
   return await Context.open("consumer", settings, async (context: ConsumerContext) => {
-    const { groupId, groupProtocol } = settings;
-    if (groupId !== undefined) {
+    const { groupId, groupProtocol, partitions } = settings;
+    if (groupId !== undefined && !partitions) {
       await context.retryConnect(() => MEMBERSHIPS[groupProtocol].checkSupport(context));
     }
     limitDisconnects(context);
@@ -141,19 +144,23 @@ export async function connectWithLimits(
     const first = subscription.listPartitions();
     const positions = await context.retryConnect(() => Positions.load(context, first));
     const budget = new MemoryBudget(settings.fetchMaxBytes, limits);
-    return new ConsumerImpl(context, budget, subscription, positions, first);
+    const consumer = new ConsumerImpl(context, budget, subscription, positions, first);
+    if (groupId !== undefined && partitions) await ConsumerImpl.waitForOffsets(consumer);
+    return consumer;
   }, (client) => prepareConsumer(client, settings));
 }
 
-/** The parts that only a member of a group has. */
+/** The parts that only a consumer with a `groupId` has. */
 interface Group {
-  readonly membership: Membership;
+  readonly membership: Membership | undefined;
   readonly committer: Committer;
   readonly inputs: TransactionInputs;
 }
 
 class ConsumerImpl {
   readonly #context: ConsumerContext;
+  readonly #subscription: Subscription;
+  readonly #positions: Positions;
   readonly #assignment: Assignment;
   readonly #delivery: Delivery;
   readonly #fetcher: Fetcher;
@@ -168,7 +175,10 @@ class ConsumerImpl {
     positions: Positions,
     firstPartitions: readonly TopicPartition[],
   ) {
-    const { groupId, groupProtocol, until, commitFinishedOffsets } = context.settings;
+    const { groupId, groupProtocol, partitions, until, commitFinishedOffsets } = context.settings;
+    this.#context = context;
+    this.#subscription = subscription;
+    this.#positions = positions;
     const applyMetadata = (partitions: Iterable<AssignedPartition>) => {
       positions.applyMetadata(partitions);
       // A partition has a new signal if its topic has been replaced.
@@ -191,19 +201,25 @@ class ConsumerImpl {
     this.#delivery = delivery;
     const fetcher = new Fetcher(context, assignment, positions, delivery);
     this.#fetcher = fetcher;
+    const watchAssignment = () =>
+      subscription.watch("assignment", [...new Set(Array.from(assignment, ({ topic }) => topic))]);
     const rebalancer = new Rebalancer(context, assignment, delivery, {
       consumer: this as unknown as Consumer,
+      isSubscribed: (topic) => subscription.includes(topic),
       onAdded: (partitions) => {
+        watchAssignment();
         if (!this.#group) { for (const partition of partitions) positions.start(partition); }
         applyMetadata(partitions);
         // The connections open while the committed offsets are fetched.
         context.cluster.connectAhead(context.cluster.listLeaders(partitions));
       },
-      onSettled: () => this.#group?.membership.handleSettled(),
+      onSettled: () => {
+        watchAssignment();
+        this.#group?.membership?.handleSettled();
+      },
       commit: async () => await this.#group?.committer.flush(),
     });
     this.#rebalancer = rebalancer;
-    this.#context = context;
     this.#shutdown = new Shutdown(context, delivery, {
       finish: (waitUntil, deadlineMs) => this.#shutDown(waitUntil, deadlineMs),
       abandon() {
@@ -211,32 +227,44 @@ class ConsumerImpl {
         for (const partition of assignment) assignment.remove(partition, reason);
       },
     });
-    const handleMetadata = () => {
-      const error = subscription.update();
-      if (error) return context.tasks.fail(error);
-      applyMetadata(assignment);
-      if (this.#group) this.#group.membership.handleMetadata();
-      // A topic that vanishes from the metadata may return, so its positions are kept.
-      else if (!until) rebalancer.setTarget([...assignment, ...subscription.listPartitions()]);
-    };
 
     if (delivery.isExplicit) context.tasks.spawn(() => this.#enforceAcknowledgements());
-    if (groupId === undefined) {
-      rebalancer.setTarget(firstPartitions);
-    } else {
-      const parts = { context, subscription, assignment, delivery, rebalancer };
-      const membership = new MEMBERSHIPS[groupProtocol](parts);
-      membership.start();
-      const committer = new Committer(context, assignment, membership, positions, fetcher);
-      const inputs = new TransactionInputs(context, assignment, membership, positions, committer);
+    const parts = { context, subscription, assignment, delivery, rebalancer };
+    const isMember = groupId !== undefined && !partitions;
+    const membership = isMember ? new MEMBERSHIPS[groupProtocol](parts) : undefined;
+    membership?.start();
+    if (groupId !== undefined) {
+      const authority = membership ?? new NonMember(context);
+      const committer = new Committer(context, assignment, authority, positions, fetcher);
+      const inputs = new TransactionInputs(context, assignment, authority, positions, committer);
       this.#group = { membership, committer, inputs };
+    }
+    if (membership) {
+      const { committer } = this.#group!;
       const checkAcknowledgements = () => this.#checkAcknowledgements();
       context.tasks.spawn(() =>
         enforceMaxPollInterval({ ...parts, membership, committer, checkAcknowledgements })
       );
-    }
-    context.cluster.observe(handleMetadata);
-    handleMetadata();
+    } else rebalancer.setTarget(firstPartitions);
+    subscription.follow(() => {
+      applyMetadata(assignment);
+      if (membership) membership.handleMetadata();
+      // A topic that vanishes from the metadata may return, so its positions are kept.
+      else if (!until) rebalancer.setTarget([...assignment, ...subscription.listPartitions()]);
+    });
+  }
+
+  /**
+   * Waits until `assignment()` has the partitions, because Java's users seek right after `assign`.
+   * It is static, so that it is not one of the consumer's methods.
+   */
+  static async waitForOffsets(consumer: ConsumerImpl): Promise<void> {
+    const isDone = () =>
+      !consumer.#rebalancer.hasUnannouncedPartitions ||
+      [...consumer.#assignment].some(({ awaitsOffset, error }) => awaitsOffset && error);
+    await consumer.#context.tasks.waitUntil(isDone).catch(() => {});
+    // This throws the error that has stopped the consumer.
+    if (consumer.#shutdown.hasBegun) await consumer.close();
   }
 
   [Symbol.asyncIterator](): Loop<Turn, FetchedRecord> {
@@ -337,6 +365,17 @@ class ConsumerImpl {
     await waitForCommits(offsets.map((it) => committer.commitOffset(it, this.#findAnnounced(it))));
   }
 
+  async subscribe(topics: readonly (string | RegExp)[]): Promise<void> {
+    for (const name of ["partitions", "until"] as const) {
+      if (this.#context.settings[name] === undefined) continue;
+      throw new OptionsError([settingError("UNSUPPORTED", name, "remove it to call subscribe()")]);
+    }
+    await this.#subscription.replace(topics, (added) => {
+      this.#positions.forgetTopics((topic) => !this.#subscription.includes(topic));
+      return this.#positions.loadEnds(added);
+    });
+  }
+
   pause(targets?: PauseTarget | readonly PauseTarget[]): void {
     this.#assignment.setPaused(toPauseTargets(targets), true);
   }
@@ -391,16 +430,17 @@ class ConsumerImpl {
     const willRepeat = !this.#delivery.hasLoop || this.#rebalancer.isInRevokedListener;
     return listPartitions(announced).map((it) => {
       const assigned = this.#assignment.find(it)!;
-      const { committed } = assigned.commits;
+      const { committed, metadata } = assigned.commits;
       const position = willRepeat ? assigned.finishedOffset : assigned.loopPosition;
       const end = assigned.end.findRecent(clock.nowMs(), settings.fetchMaxWaitMs);
       const lag = end === undefined ? undefined : assigned.getLag(end);
-      return { ...it, position, committed, lag, isPaused: this.#assignment.isPaused(assigned) };
+      const isPaused = this.#assignment.isPaused(assigned);
+      return { ...it, position, committed, metadata, lag, isPaused };
     });
   }
 
   status(): ClientStatus {
-    const isSettled = this.#group?.membership.isSettled !== false;
+    const isSettled = this.#group?.membership?.isSettled !== false;
     const { hasUnannouncedPartitions, listenerSinceMs } = this.#rebalancer;
     return this.#shutdown.getStatus(!isSettled || hasUnannouncedPartitions, listenerSinceMs);
   }
@@ -430,7 +470,7 @@ class ConsumerImpl {
     await this.#fetcher.stop();
     await waitUntil("work", () => !this.#delivery.hasWorkInProgress);
     await this.#rebalancer.close((condition) => waitUntil("commit", condition));
-    await this.#group?.membership.leave(deadlineMs);
+    await this.#group?.membership?.leave(deadlineMs);
   }
 
   #closeIfComplete(): boolean {

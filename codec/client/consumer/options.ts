@@ -45,7 +45,11 @@ export type RebalanceListener = (
 export interface ConsumerOptions extends CommonOptions {
   /** The topics to read, by name or by pattern. A pattern also matches topics that appear later. */
   readonly topics?: readonly (string | RegExp)[];
-  /** Without a group: the partitions to read instead of `topics`, each from its own position. */
+  /**
+   * The partitions to read instead of `topics`, like Java's `assign`. With a `groupId`, the consumer
+   * starts at the group's offsets and commits to it, but does not join it. Without one, each
+   * partition can have its own `from`.
+   */
   readonly partitions?: readonly (TopicPartition & { readonly from?: Position })[];
   /** Without a group: where to start. By default, `autoOffsetReset` decides. */
   readonly from?: Position;
@@ -97,8 +101,8 @@ export interface ConsumerOptions extends CommonOptions {
   readonly commitFinishedOffsets?: boolean;
   /**
    * Where to read a partition that has no valid offset: from its start (`"earliest"`, the default,
-   * unlike Java's), from the end that it had when the consumer connected (`"latest"`), or not at all
-   * (`"none"`), which makes the loop throw.
+   * unlike Java's), from the end that it had when the consumer connected or subscribed (`"latest"`), or
+   * not at all (`"none"`), which makes the loop throw.
    */
   readonly autoOffsetReset?: "earliest" | "latest" | "none";
   /** `"read_committed"` (the default, unlike Java's) hides open and aborted transactions. */
@@ -178,11 +182,20 @@ export const aPosition: Check = {
     typeof Object(value).getTime === "function" && (value as Date).getTime() >= 0,
 };
 
+const aPattern: Check = {
+  expected: "a RegExp",
+  test: (value) => Object.prototype.toString.call(value) === "[object RegExp]",
+};
+
+const aTopicList = /* @__PURE__ */ (() => anArrayOf(either(aTopicName, aPattern)))();
+
+export const aSubscription: Check = /* @__PURE__ */ (() => ({
+  ...aTopicList,
+  expected: "an array of at least one topic name or RegExp",
+  test: (value) => aTopicList.test(value) && (value as unknown[]).length > 0,
+}))();
+
 export const CONSUMER_OPTIONS: OptionTable<ConsumerSettings> = /* @__PURE__ */ (() => {
-  const aPattern = {
-    expected: "a RegExp",
-    test: (value: unknown) => Object.prototype.toString.call(value) === "[object RegExp]",
-  };
   const anAssignor = either(
     oneOf("range", "roundrobin", "cooperative-sticky", "RoundRobinAssigner"),
     {
@@ -197,7 +210,7 @@ export const CONSUMER_OPTIONS: OptionTable<ConsumerSettings> = /* @__PURE__ */ (
   });
   return {
     ...COMMON_OPTIONS,
-    topics: withDefault(anArrayOf(either(aTopicName, aPattern)), []),
+    topics: withDefault(aTopicList, []),
     partitions: anArrayOf(aPartition),
     from: aPosition,
     until: oneOf("end"),
@@ -267,10 +280,16 @@ export function findConsumerConflicts(
     if (options.enableAutoCommit) forbid("it requires a group ID", "enableAutoCommit");
     forbid("it requires a group ID", "groupInstanceId");
   } else {
-    const why = "it cannot be combined with groupId, because a group continues at its committed " +
-      "offsets. Use autoOffsetReset, or call seek() in onPartitionsAssigned";
-    forbid(why, "from");
-    forbid("it cannot be combined with groupId", "partitions", "until");
+    const why = "cannot be combined with groupId, because a group continues at its committed " +
+      "offsets. Use autoOffsetReset, or call seek()";
+    forbid(`it ${why} in onPartitionsAssigned`, "from");
+    if (options.partitions?.some(({ from }) => from !== undefined)) {
+      forbid(`the from of a partition ${why}`, "partitions");
+    }
+    forbid("it cannot be combined with groupId", "until");
+    if (options.partitions) {
+      forbid("a consumer with partitions does not join its group", "groupInstanceId");
+    }
   }
   if (groupProtocol === "consumer") {
     const why = 'the broker decides this when groupProtocol is "consumer"';

@@ -120,8 +120,8 @@ export interface OffsetToCommit extends TopicPartition {
   /** The offset of the next record to read, which is 1 more than that of the last finished one. */
   readonly offset: bigint;
   /**
-   * A note that is stored with the offset. By default, brokers accept 4,096 characters. Default
-   * `""`.
+   * A note that is stored with the offset, until the next commit. `assignment()` and `describeGroup`
+   * return it. By default, brokers accept 4,096 characters. Default `""`.
    */
   readonly metadata?: string | undefined;
 }
@@ -159,6 +159,11 @@ export interface PartitionProgress extends TopicPartition {
   readonly position: bigint | undefined;
   /** The group's committed offset as this consumer has last read or written it, if the group has one. */
   readonly committed: bigint | undefined;
+  /**
+   * The metadata that `commitOffsets` or another client has stored with that offset. It is `""` after
+   * any other commit.
+   */
+  readonly metadata: string | undefined;
   /**
    * The offsets from the oldest unfinished record to the readable end. It is known only if a leader
    * has reported that end in the last 10 s.
@@ -249,6 +254,18 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    * @throws {ClientError} As `commit` does. It never overwrites the offset of another member's partition.
    */
   commitOffsets(offsets: readonly OffsetToCommit[]): Promise<void>;
+  /**
+   * Replaces the topics, as in Java. It resolves when it has found the new ones, and does not wait for
+   * the rebalance, so a handler can await it. A removed topic is then handed over as in any rebalance:
+   * its records in progress are finished and committed, and no others start. For an added topic,
+   * `"latest"` means its end at the time of this call.
+   *
+   * @param topics At least one name or pattern, as in the option `topics`.
+   * @throws {OptionsError} If `topics` is invalid, or the consumer has `partitions` or `until`.
+   * @throws {ClientError} If a new name is missing or denied, or no broker responds within
+   *   `defaultApiTimeoutMs`. The consumer then continues with its old topics.
+   */
+  subscribe(topics: readonly (string | RegExp)[]): Promise<void>;
   /**
    * Stops delivering the records of these partitions or topics, or of all, until `resume`. That
    * outlasts a rebalance, and includes partitions that are assigned later. A record stands for its

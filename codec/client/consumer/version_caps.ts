@@ -11,6 +11,9 @@ export function checkConsumerCaps(settings: ConsumerSettings): void {
   checkVersionCaps(settings, "read records with their headers", { Fetch: 4 });
   checkVersionCaps(settings, "look up offsets", { ListOffsets: 1 });
   if (settings.groupId === undefined) return;
+  checkVersionCaps(settings, "fence the commits of former members", { OffsetCommit: 1 });
+  checkVersionCaps(settings, "read committed offsets", { OffsetFetch: 1 });
+  if (settings.partitions) return;
   if (settings.groupProtocol === "consumer") {
     // This protocol's assignments have topic IDs, and its commits a member epoch (KIP-848).
     checkVersionCaps(settings, 'use the group protocol "consumer"', {
@@ -25,8 +28,6 @@ export function checkConsumerCaps(settings: ConsumerSettings): void {
       OffsetCommit: 7,
     });
   }
-  checkVersionCaps(settings, "fence the commits of former members", { OffsetCommit: 1 });
-  checkVersionCaps(settings, "read committed offsets", { OffsetFetch: 1 });
   checkVersionCaps(settings, "make a rebalance wait for the records in progress", { JoinGroup: 1 });
 }
 

@@ -20,7 +20,7 @@ export interface PartitionOffset extends TopicPartition {
   readonly topicId?: string | undefined;
 }
 
-/** A consumer's membership in its group. */
+/** Commits in the name of a consumer, which is usually a member of its group. */
 export interface CommitAuthority {
   /**
    * Calls `commit` until it succeeds, with the member's current identity and a timeout for its call.

@@ -47,16 +47,20 @@ export class ShareMembership {
     this.#work = { action, route: { coordinator: "group", key: groupId } };
   }
 
+  /** The group's assignment, without the topics that `subscribe` has removed since. */
   get assignment(): readonly {
     readonly topicId: string;
     readonly partitions: readonly number[];
   }[] {
-    return this.#assignment;
+    return this.#assignment.filter(({ topicId }) => {
+      const topic = this.#context.cluster.view.topicNameOf(topicId);
+      return topic === undefined || this.#subscription.includes(topic);
+    });
   }
 
   /** Whether the member has partitions, or there are none to get. */
   get isAssigned(): boolean {
-    return this.#assignment.length > 0 || this.#subscription.listPartitions().length === 0;
+    return this.assignment.length > 0 || this.#subscription.listPartitions().length === 0;
   }
 
   /** @throws {ClientError} If the brokers do not have share groups, or a cap rules them out. */

@@ -1,5 +1,5 @@
 import { type Check, required } from "../../protocol/options/validate.ts";
-import { CONSUMER_OPTIONS, type ConsumerOptions } from "../consumer/options.ts";
+import { aSubscription, CONSUMER_OPTIONS, type ConsumerOptions } from "../consumer/options.ts";
 import type { Context } from "../context/context.ts";
 import { type CommonOptions, CONTEXT_OPTIONS, type ContextSettings } from "../context/options.ts";
 import type { OptionTable, Resolved } from "../machine/options.ts";
@@ -48,11 +48,7 @@ export const SHARE_CONSUMER_OPTIONS: OptionTable<ShareSettings> = /* @__PURE__ *
     isolationLevel: aGroupConfig("share.isolation.level"),
   },
   groupId: required(CONSUMER_OPTIONS.groupId),
-  topics: required({
-    ...CONSUMER_OPTIONS.topics,
-    expected: "an array of at least one topic name or RegExp",
-    test: (value) => CONSUMER_OPTIONS.topics.test(value) && (value as unknown[]).length > 0,
-  }),
+  topics: required(aSubscription),
   acknowledgementMode: {
     ...CONSUMER_OPTIONS.acknowledgementMode,
     property: "share.acknowledgement.mode",

@@ -4,9 +4,9 @@
 // 1. The consumer fetches only while the free handlers could take more records than are waiting. It
 //    then requests about one second of work, or a worthwhile part of a large batch. A loop over
 //    batches requests only the batches that it can start.
-// 2. A record that may be a last delivery starts before all others, even after a handler has thrown
-//    or `close` has begun. The others are released then. An iterator that has been left can start
-//    nothing, so `close` has to release whatever it holds.
+// 2. A record that may be a last delivery starts before all others, even after a handler has thrown,
+//    `close` has begun or `subscribe` has removed its topic. The others are released then. An iterator
+//    that has been left can start nothing, so `close` has to release whatever it holds.
 // 3. A first delivery that has waited too long is released for an idle member to take, unless that
 //    member would have to download a large batch again. A redelivery keeps waiting.
 // 4. A redelivery is a batch of its own, so that a poison record does not use up the deliveries of
@@ -17,6 +17,7 @@ import { MAX_INT32 } from "../../protocol/options/validate.ts";
 import type { MemoryAccount, MemoryBudget } from "../consumer/shared/memory_budget.ts";
 import { FetchedRecord } from "../consumer/shared/record.ts";
 import { type RecordRequest, RecordSource } from "../consumer/shared/record_source.ts";
+import type { Subscription } from "../consumer/shared/subscription.ts";
 import { type Job, ShareBuffer } from "./buffer.ts";
 import type { Lock } from "./lock.ts";
 import type { ShareContext } from "./options.ts";
@@ -43,6 +44,7 @@ export interface Turn {
 export class Queue extends RecordSource<Turn> {
   readonly #context: ShareContext;
   readonly #budget: MemoryBudget;
+  readonly #subscription: Subscription;
   readonly #account: MemoryAccount;
   readonly #buffer: ShareBuffer;
   readonly #turns = new Set<Turn>();
@@ -64,10 +66,11 @@ export class Queue extends RecordSource<Turn> {
   #maxWaitMs = 0;
   #isAbandoned = false;
 
-  constructor(context: ShareContext, budget: MemoryBudget) {
+  constructor(context: ShareContext, budget: MemoryBudget, subscription: Subscription) {
     super(context);
     this.#context = context;
     this.#budget = budget;
+    this.#subscription = subscription;
     this.#account = budget.open();
     this.#buffer = new ShareBuffer(context, this.#account);
   }
@@ -187,7 +190,7 @@ export class Queue extends RecordSource<Turn> {
       : !this.hasLoop && this.lastActiveMs <= overdueMs;
     this.#buffer.release((lock, isInLargeBatch) => {
       if (lock.mayBeLast) return this.#isAbandoned;
-      if (this.#isAbandoned || isOver) return true;
+      if (this.#isAbandoned || isOver || !this.#subscription.includes(lock.topic)) return true;
       // A job that started shortly before the end of its lock would run twice.
       if (isInLargeBatch) return lock.renewal === "ended";
       return !lock.isRedelivery && lock.sinceMs + this.#maxWaitMs <= overdueMs;

@@ -88,6 +88,7 @@ export async function connectWithLimits(
 
 class ShareConsumerImpl {
   readonly #context: ShareContext;
+  readonly #subscription: Subscription;
   readonly #budget: MemoryBudget;
   readonly #queue: Queue;
   readonly #membership: ShareMembership;
@@ -96,8 +97,9 @@ class ShareConsumerImpl {
 
   constructor(context: ShareContext, budget: MemoryBudget, subscription: Subscription) {
     this.#context = context;
+    this.#subscription = subscription;
     this.#budget = budget;
-    const queue = new Queue(context, budget);
+    const queue = new Queue(context, budget, subscription);
     this.#queue = queue;
     const membership: ShareMembership = new ShareMembership(
       context,
@@ -115,10 +117,9 @@ class ShareConsumerImpl {
     };
     const fetcher = new ShareFetcher(context, queue, budget, membership, onFailure);
     this.#fetcher = fetcher;
-    context.cluster.observe(() => {
-      const error = subscription.update();
-      if (error) context.tasks.fail(error);
-      else fetcher.update();
+    subscription.follow(() => {
+      fetcher.update();
+      queue.releaseWaiting();
     });
     context.tasks.spawn(() => membership.run(queue));
     if (queue.isExplicit) context.tasks.spawn(() => this.#enforceAcknowledgements());
@@ -173,6 +174,10 @@ class ShareConsumerImpl {
       lock.settle(outcome);
       this.#queue.handleAcknowledged(lock);
     }
+  }
+
+  subscribe(topics: readonly (string | RegExp)[]): Promise<void> {
+    return this.#subscription.replace(topics);
   }
 
   metrics(): ShareConsumerMetrics {

@@ -74,6 +74,17 @@ export interface ShareConsumer extends AsyncIterable<ConsumerRecord>, AsyncDispo
     records: ConsumerRecord | readonly ConsumerRecord[],
     type?: "accept" | "release" | "reject",
   ): void;
+  /**
+   * Replaces the topics, as in Java. It resolves when it has found the new ones, and does not wait for
+   * their assignment. The records in progress of a removed topic can still be acknowledged. Those that
+   * have not started are released, unless they may be on their last delivery.
+   *
+   * @param topics At least one name or pattern, as in the option `topics`.
+   * @throws {OptionsError} If `topics` is invalid.
+   * @throws {ClientError} If a new name is missing or denied, or no broker responds within
+   *   `defaultApiTimeoutMs`. The consumer then continues with its old topics.
+   */
+  subscribe(topics: readonly (string | RegExp)[]): Promise<void>;
   /** Returns the current counters and gauges. */
   metrics(): ShareConsumerMetrics;
   /** Returns whether the consumer is making progress, as a health check needs. It sends no request. */

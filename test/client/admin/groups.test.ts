@@ -101,8 +101,8 @@ describeGroups("describeGroup", (group) => {
       type,
       state: "Stable",
       offsets: [
-        { ...P0, committed: 3n, end: 5n, lag: 2n },
-        { ...P1, committed: undefined, end: 2n, lag: undefined },
+        { ...P0, committed: 3n, metadata: "", end: 5n, lag: 2n },
+        { ...P1, committed: undefined, metadata: undefined, end: 2n, lag: undefined },
       ],
     });
     expect(await admin.listGroups()).toEqual([{ groupId: "g", type, state: "Stable" }]);

@@ -2,6 +2,7 @@
 
 import { describe } from "vitest";
 import { type ConsumerOptions, ErrorCode } from "kafka-wire";
+import { MetadataServer } from "kafka-wire/messages/metadata";
 import { type BatchInit, encodePlainBatch } from "kafka-wire/records";
 import { V2_HEADER_SIZE } from "../../../codec/protocol/records/layout.ts";
 import type { Deployment } from "../../support/kit.ts";
@@ -50,4 +51,18 @@ export function obscureOutcome(t: Deployment, applied: boolean): void {
   const errorCode = ErrorCode.REQUEST_TIMED_OUT;
   t.cluster.injectFault({ kind: "error", api: "EndTxn", errorCode, applied });
   t.fail("EndTxn", ErrorCode.TRANSACTION_ABORTABLE);
+}
+
+/** Makes Metadata responses have an error for a topic, until the result is called. */
+export function hide(t: Deployment, name: string, errorCode: number): () => void {
+  let isHidden = true;
+  t.on(MetadataServer, (request, next) => {
+    const response = next(request)!;
+    const topics = response.topics!.flatMap((topic) => {
+      if (!isHidden || topic.name !== name) return topic;
+      return request.topics ? { name, errorCode, partitions: [] } : [];
+    });
+    return { ...response, topics };
+  });
+  return () => isHidden = false;
 }

@@ -48,6 +48,8 @@ describe("connectConsumer", () => {
     [{ groupInstanceId: "a" }, /groupInstanceId.*requires a group ID/],
     [{ ...EAGER, from: "start" }, /from.*autoOffsetReset/],
     [{ ...EAGER, until: "end" }, /until.*groupId/],
+    [{ ...EAGER, topics: [], partitions: [{ ...P0, from: "end" }] }, /from of a partition.*seek/],
+    [{ ...EAGER, topics: [], partitions: [P0], groupInstanceId: "a" }, /does not join/],
     [
       { ...EAGER, sessionTimeoutMs: 3_000, heartbeatIntervalMs: 3_000 },
       /less than the session timeout/,

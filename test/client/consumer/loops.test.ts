@@ -214,8 +214,8 @@ describe("pause, resume and seek", () => {
     await t.sleep(6_000);
     reader.consumer.resume([P1]);
     expect(reader.consumer.assignment()).toEqual([
-      { ...P0, position: 8n, committed: 8n, lag: 2n, isPaused: true },
-      { ...P1, position: 0n, committed: 0n, lag: 0n, isPaused: false },
+      { ...P0, position: 8n, committed: 8n, metadata: "", lag: 2n, isPaused: true },
+      { ...P1, position: 0n, committed: 0n, metadata: "", lag: 0n, isPaused: false },
     ]);
     reader.consumer.seek(P0, "start");
     reader.consumer.resume();

@@ -1,27 +1,13 @@
 import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { MetadataServer } from "kafka-wire/messages/metadata";
-import { type Deployment, P0, P1, type Reader, scenario, TWO_TOPICS } from "../../support/kit.ts";
-import { EAGER } from "./fixtures.ts";
+import { P0, P1, type Reader, scenario, TWO_TOPICS } from "../../support/kit.ts";
+import { EAGER, hide } from "./fixtures.ts";
 
 const UNKNOWN = ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
 
 function listOwned({ consumer }: Reader): string[] {
   return consumer.assignment().map(({ topic, partition }) => `${topic}-${partition}`);
-}
-
-/** Makes Metadata responses have an error for a topic, until the result is called. */
-function hide(t: Deployment, name: string, errorCode: number): () => void {
-  let isHidden = true;
-  t.on(MetadataServer, (request, next) => {
-    const response = next(request)!;
-    const topics = response.topics!.flatMap((topic) => {
-      if (!isHidden || topic.name !== name) return topic;
-      return request.topics ? { name, errorCode, partitions: [] } : [];
-    });
-    return { ...response, topics };
-  });
-  return () => isHidden = false;
 }
 
 describe("a subscription", () => {

@@ -17,6 +17,7 @@ type LeaderLookup = Exclude<Lookup, { readonly type: "committed" }>;
 
 /** Where `"latest"` starts a partition, as long as its topic has this ID. */
 interface Start {
+  readonly topic: string;
   readonly topicId: string | undefined;
   readonly end: EpochOffset | Lookup;
 }
@@ -31,38 +32,50 @@ export class Positions {
   readonly #context: ConsumerContext;
   /** The keys of the partitions that existed when the consumer connected. */
   readonly #firstKeys: ReadonlySet<string>;
-  /** The ends of those partitions at that time, if an option refers to them. */
+  /** The end of each partition when its topic was subscribed, if an option refers to that. */
   readonly #ends = new Map<string, Start>();
   /** Where the consumer has stopped in its former partitions, until the application commits. */
   #stops: Map<string, Start> | undefined = new Map();
 
-  /** Looks up the ends of the first partitions, if an option refers to them. */
   static async load(
     context: ConsumerContext,
     first: readonly TopicPartition[],
   ): Promise<Positions> {
-    const { autoOffsetReset, until, from, partitions = [], defaultApiTimeoutMs } = context.settings;
     const positions = new Positions(context, first);
-    const hasEnd = [from, ...partitions.map(({ from }) => from)].includes("end");
-    if (autoOffsetReset !== "latest" && !until && !hasEnd) return positions;
-    const { cluster: { view }, clock } = context;
-    const now = { type: "time", timestamp: BigInt(Date.now()) } as const;
-    const ends = new Map<string, EpochOffset>();
-    const timeoutMs = until ? defaultApiTimeoutMs : Math.min(defaultApiTimeoutMs, END_WAIT_MS);
-    await findEnds(context, first, ends, clock.nowMs() + timeoutMs).catch((error) => {
-      if (until || !isTransient(error)) throw error;
-    });
-    for (const partition of first) {
-      const key = formatPartition(partition);
-      const end = ends.get(key) ?? now;
-      positions.#ends.set(key, { topicId: view.topicIdOf(partition.topic), end });
-    }
+    await positions.loadEnds(first);
     return positions;
   }
 
   private constructor(context: ConsumerContext, first: readonly TopicPartition[]) {
     this.#firstKeys = new Set(first.map(formatPartition));
     this.#context = context;
+  }
+
+  /** Looks up the ends of newly subscribed partitions, if an option refers to them. */
+  async loadEnds(added: readonly TopicPartition[]): Promise<void> {
+    const context = this.#context;
+    const { autoOffsetReset, until, from, partitions = [], defaultApiTimeoutMs } = context.settings;
+    const hasEnd = [from, ...partitions.map(({ from }) => from)].includes("end");
+    if (autoOffsetReset !== "latest" && !until && !hasEnd) return;
+    const { cluster: { view }, clock } = context;
+    const now = { type: "time", timestamp: BigInt(Date.now()) } as const;
+    const ends = new Map<string, EpochOffset>();
+    const timeoutMs = until ? defaultApiTimeoutMs : Math.min(defaultApiTimeoutMs, END_WAIT_MS);
+    await findEnds(context, added, ends, clock.nowMs() + timeoutMs).catch((error) => {
+      if (until || !isTransient(error)) throw error;
+    });
+    for (const partition of added) {
+      const { topic } = partition;
+      const key = formatPartition(partition);
+      this.#ends.set(key, { topic, topicId: view.topicIdOf(topic), end: ends.get(key) ?? now });
+    }
+  }
+
+  /** Forgets the starts of removed topics. If one is added again, `"latest"` means its end then. */
+  forgetTopics(isRemoved: (topic: string) => boolean): void {
+    for (const starts of [this.#ends, this.#stops]) {
+      for (const [key, { topic }] of starts ?? []) if (isRemoved(topic)) starts!.delete(key);
+    }
   }
 
   /** Sets the first position of a partition without a group. */
@@ -89,7 +102,7 @@ export class Positions {
   }
 
   /**
-   * Starts a partition at the end that it had when the consumer connected, or where the consumer
+   * Starts a partition at the end that it had when the consumer subscribed, or where the consumer
    * last stopped in it. Looking the end up now would skip what was written while the consumer
    * joined its group, and the first records of a partition or topic that was created since
    * (KAFKA-12478).
@@ -109,7 +122,7 @@ export class Positions {
     const { key, topic, finishedOffset, topicId = this.#context.cluster.view.topicIdOf(topic) } =
       partition;
     if (finishedOffset === undefined || this.#context.settings.autoOffsetReset !== "latest") return;
-    this.#stops?.set(key, { topicId, end: partition.describeOffset(finishedOffset) });
+    this.#stops?.set(key, { topic, topicId, end: partition.describeOffset(finishedOffset) });
   }
 
   /**
@@ -133,6 +146,7 @@ export class Positions {
     partition: AssignedPartition,
     found: EpochOffset,
     finished: readonly FinishedRange[],
+    metadata: string,
   ): void {
     const { input } = partition.lookup as Exclude<Lookup, LeaderLookup>;
     const { commits: { committed }, hasEverSought } = partition;
@@ -145,7 +159,7 @@ export class Positions {
       return this.#fail(partition, problem, ADVICE.seek, input.start.offset);
     }
     partition.continueWith(found);
-    partition.commits.inherit({ ...partition.describeOffset(found.offset), finished });
+    partition.commits.inherit({ ...partition.describeOffset(found.offset), finished }, metadata);
   }
 
   /** Handles the end of the log, as its leader has reported it in ListOffsets. */

@@ -40,6 +40,7 @@ const FIRST_STATIC_VERSION = 5;
  */
 export class ClassicMembership extends Membership {
   readonly #protocols: readonly Protocol[];
+  readonly #isEager: boolean;
   readonly #config: ConfigFollower;
   #memberId = "";
   /**
@@ -64,6 +65,7 @@ export class ClassicMembership extends Membership {
     const { partitionAssignmentStrategy, sessionTimeoutMs, heartbeatIntervalMs } =
       parts.context.settings;
     this.#protocols = partitionAssignmentStrategy.map(toProtocol);
+    this.#isEager = this.#protocols.some(({ isCooperative }) => !isCooperative);
     this.#config = followDynamicConfig(parts.context, {
       role: "consumer",
       config: { sessionTimeoutMs, heartbeatIntervalMs },
@@ -122,7 +124,12 @@ export class ClassicMembership extends Membership {
   }
 
   override handleMetadata(): void {
-    const { context, subscription } = this.parts;
+    const { context, subscription, rebalancer } = this.parts;
+    // A topic that `subscribe` has removed stops at once, even if the member cannot join yet.
+    const { target } = rebalancer;
+    if (target.some(({ topic }) => !subscription.includes(topic))) {
+      rebalancer.setTarget(this.#isEager ? [] : target);
+    }
     const isOutdated = this.#joined?.topics !== subscription.topics ||
       this.#joined.sessionTimeoutMs !== this.#config.values.sessionTimeoutMs ||
       [...this.#assignedCounts].some(([topic, count]) => this.#countPartitions(topic) !== count);
@@ -185,7 +192,6 @@ export class ClassicMembership extends Membership {
 
   async #joinWhenNeeded(): Promise<never> {
     const { context, rebalancer, assignment } = this.parts;
-    const isEager = this.#protocols.some(({ isCooperative }) => !isCooperative);
     await context.tasks.waitFor(this.#config.gate);
     for (let failures = 0;;) {
       // A member normally joins only after its listeners have returned and its commits have ended.
@@ -195,7 +201,7 @@ export class ClassicMembership extends Membership {
         this.#needsJoin && this.isActive &&
         (rebalancer.isSettled || this.isJoining && assignment.size > 0);
       do await context.tasks.waitUntil(canJoin); while (!canJoin());
-      if (isEager && assignment.size > 0) {
+      if (this.#isEager && assignment.size > 0) {
         rebalancer.setTarget([]);
         continue;
       }
@@ -369,7 +375,7 @@ export class ClassicMembership extends Membership {
     const isLeader = joined.leader === joined.memberId;
     const members = isLeader ? decodeMembers(joined.members, reportInvalid) : [];
     const topics = [...new Set(members.flatMap(({ topics }) => topics))].filter(aTopicName.test);
-    subscription.watch(topics);
+    subscription.watch("group", topics);
     // A refresh can wait behind a long Fetch. If it changes a known count, another rebalance follows.
     if (topics.some((topic) => this.#countPartitions(topic) === 0)) {
       await context.cluster.refreshMetadata();

@@ -38,6 +38,7 @@ export class CommitState {
   readonly listsFinished: boolean;
   readonly openInputs: Set<OpenInput> = new Set();
   #committed: PartitionCommit | undefined;
+  #metadata: string | undefined;
   #floor = -1n;
   #target = -1n;
   #inherited: readonly FinishedRange[] = [];
@@ -55,6 +56,11 @@ export class CommitState {
   /** The group's offset, as far as the consumer knows. */
   get committed(): bigint | undefined {
     return this.#committed?.offset;
+  }
+
+  /** What an application has stored with that offset. */
+  get metadata(): string | undefined {
+    return this.#metadata;
   }
 
   /** The offsets before this one need no commit, because that would go back. A seek back lowers it. */
@@ -96,11 +102,12 @@ export class CommitState {
   }
 
   /** Takes the commit from which the consumer starts. */
-  inherit(commit: PartitionCommit): void {
+  inherit(commit: PartitionCommit, metadata: string): void {
     this.#inherited = commit.finished;
     this.#nextIndex = 0;
     this.#needsLogEnd = true;
     this.handleCommit(commit, true);
+    this.#metadata = metadata;
   }
 
   /** Returns whether the inherited ranges lie before the end of the log. */
@@ -138,6 +145,7 @@ export class CommitState {
   /** @param isCurrent Whether the partition has not moved back since the offset was chosen. */
   handleCommit(commit: PartitionCommit, isCurrent: boolean): void {
     this.#committed = commit;
+    this.#metadata = commit.metadata ?? "";
     if (isCurrent || commit.finished.length === 0) this.forgetList();
     this.noteList(commit);
     // Any later commit may go back from an offset of the application's choice.
@@ -168,7 +176,7 @@ export class CommitState {
   }
 
   handleNewTopic(): void {
-    this.#committed = undefined;
+    this.#committed = this.#metadata = undefined;
     this.forgetList();
   }
 

@@ -1,11 +1,16 @@
 import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { OffsetCommit } from "../../../protocol/messages/offset-commit.ts";
 import { OffsetFetch } from "../../../protocol/messages/offset-fetch.ts";
+import type { Route } from "../../cluster/inputs.ts";
 import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
 import { indexPartitions, nestByTopic, toCommitTopics } from "../../context/topics.ts";
-import type { MemberIdentity, PartitionOffset } from "../../context/transaction_input.ts";
+import type {
+  CommitAuthority,
+  MemberIdentity,
+  PartitionOffset,
+} from "../../context/transaction_input.ts";
 import { addContext, toClientError } from "../../errors/causes.ts";
-import { ClientError, isTransient } from "../../errors/client_error.ts";
+import { ClientError, hasErrorCode, isTransient } from "../../errors/client_error.ts";
 import {
   createPartitionError,
   createResponseError,
@@ -21,7 +26,8 @@ import type { FetchedRecord } from "../shared/record.ts";
 import type { OffsetToCommit } from "../types.ts";
 import { CommitMetadata } from "./commit_metadata.ts";
 import { advancePastFinished, compareCommits, type PartitionCommit } from "./commit_state.ts";
-import { isIdentityError, type Membership } from "./membership.ts";
+import { toApplicationMetadata } from "./finished_offsets.ts";
+import { isIdentityError } from "./membership.ts";
 import { createCommitError, getOwner } from "./stale_records.ts";
 
 /** The first version of OffsetFetch that can wait for open transactions (KIP-447). */
@@ -59,10 +65,11 @@ interface Commit {
 export class Committer {
   readonly #context: ConsumerContext;
   readonly #assignment: Assignment;
-  readonly #membership: Membership;
+  readonly #authority: CommitAuthority;
   readonly #positions: Positions;
   readonly #fetcher: Fetcher;
   readonly #groupId: string;
+  readonly #coordinator: Route;
   readonly #metadata: CommitMetadata;
   /** The commits that have not settled, oldest first. */
   readonly #pending = new Set<Commit>();
@@ -73,16 +80,17 @@ export class Committer {
   constructor(
     context: ConsumerContext,
     assignment: Assignment,
-    membership: Membership,
+    authority: CommitAuthority,
     positions: Positions,
     fetcher: Fetcher,
   ) {
     this.#fetcher = fetcher;
     this.#context = context;
     this.#assignment = assignment;
-    this.#membership = membership;
+    this.#authority = authority;
     this.#positions = positions;
     this.#groupId = context.settings.groupId!;
+    this.#coordinator = { coordinator: "group", key: this.#groupId };
     this.#metadata = new CommitMetadata(this.#groupId);
     context.tasks.spawn(() => this.#fetchWhenNeeded());
     context.tasks.spawn(() => this.#commitWhenNeeded());
@@ -326,7 +334,7 @@ export class Committer {
       const [oldest] = attempted.keys();
       if (!oldest) continue;
       try {
-        await this.#membership.commitAsMember(async (member, timeoutMs) => {
+        await this.#authority.commitAsMember(async (member, timeoutMs) => {
           try {
             await this.confirmTopics([...this.#selectOffsets().values()].flat());
             attempted = this.#selectOffsets();
@@ -337,6 +345,8 @@ export class Committer {
           }
         }, oldest.deadlineMs);
       } catch (error) {
+        // This says more than the broker's error.
+        if (hasErrorCode(error, ErrorCode.NON_EMPTY_GROUP)) this.#lastError = error;
         // After a transient error only the oldest commits fail, because the others still have time.
         const expiryMs = oldest.deadlineMs + context.settings.retryBackoffMaxMs;
         for (const commit of attempted.keys()) {
@@ -398,7 +408,7 @@ export class Committer {
     });
     const errors = await this.#metadata.commit([...merged.values()], async (offsets) => {
       const request = { ...member, topics: toCommitTopics(offsets) };
-      const route = this.#membership.coordinator;
+      const route = this.#coordinator;
       const response = await this.#context.call(OffsetCommit, request, route, timeoutMs);
       return new Map(
         findFailures(response)
@@ -461,12 +471,15 @@ export class Committer {
     const isWaiting = ({ lookup, error }: AssignedPartition) =>
       lookup?.type === "committed" && !error;
     const listWaiting = () => [...this.#assignment].filter(isWaiting);
-    for (;;) {
+    // With `partitions`, connecting waits for the first offsets, and so has to be able to fail.
+    const { partitions, retryConnect, defaultApiTimeoutMs } = context.settings;
+    const connectMs = partitions && !retryConnect ? defaultApiTimeoutMs : Infinity;
+    for (let deadlineMs = context.clock.nowMs() + connectMs;; deadlineMs = Infinity) {
       await context.tasks.waitUntil(this.#assignment.watch(isWaiting));
       const action = `read the offsets of group ${JSON.stringify(this.#groupId)}`;
       try {
-        const work = { action, route: this.#membership.coordinator };
-        await context.retry(work, (timeoutMs) => this.#fetch(listWaiting(), timeoutMs));
+        const work = { action, route: this.#coordinator };
+        await context.retry(work, (timeoutMs) => this.#fetch(listWaiting(), timeoutMs), deadlineMs);
       } catch (error) {
         if (!(error instanceof ClientError)) throw error;
         throw addContext(action, error);
@@ -479,7 +492,7 @@ export class Committer {
     const context = this.#context;
     if (partitions.length === 0) return;
     const lookups = partitions.map(({ lookup }) => lookup);
-    const route = this.#membership.coordinator;
+    const route = this.#coordinator;
     const { versions } = await context.client.ready(route, { timeoutMs });
     const request = {
       groupId: this.#groupId,
@@ -503,9 +516,10 @@ export class Committer {
         else partition.setError(describeReadError(partition, result));
       } else {
         const { committedOffset: offset, committedLeaderEpoch: leaderEpoch } = result;
-        const metadata = partition.commits.listsFinished ? result.metadata : null;
-        const finished = this.#metadata.read(partition.describeOffset(offset), metadata);
-        this.#positions.handleCommitted(partition, { offset, leaderEpoch }, finished);
+        const list = partition.commits.listsFinished ? result.metadata : null;
+        const finished = this.#metadata.read(partition.describeOffset(offset), list);
+        const metadata = toApplicationMetadata(result.metadata);
+        this.#positions.handleCommitted(partition, { offset, leaderEpoch }, finished, metadata);
       }
     }
     this.#assignment.markChanged();

@@ -92,6 +92,11 @@ export function decodeFinishedOffsets(subject: Subject, metadata: string | null)
   return ranges;
 }
 
+/** Returns the metadata that an application has committed, which a list of finished offsets is not. */
+export function toApplicationMetadata(metadata: string | null): string {
+  return metadata === null || metadata.startsWith(`${FORMAT} `) ? "" : metadata;
+}
+
 /** Returns the parts of ranges from `start` on, and before `end` if there is one. */
 export function clipRanges(
   ranges: readonly FinishedRange[],

@@ -40,7 +40,7 @@ const MIN_HEARTBEAT_TIMEOUT_MS = 1_000;
  * rebalance had begun.
  */
 export abstract class Membership implements CommitAuthority {
-  readonly coordinator: Route;
+  protected readonly coordinator: Route;
   protected readonly parts: MembershipParts;
   protected readonly groupId: string;
   protected readonly groupInstanceId: string | null;

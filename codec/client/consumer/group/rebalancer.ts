@@ -10,6 +10,7 @@ import type { Consumer } from "../types.ts";
 /** What the other parts of a consumer do when its assignment changes. */
 interface RebalanceHooks {
   readonly consumer: Consumer;
+  isSubscribed(topic: string): boolean;
   onAdded(partitions: readonly AssignedPartition[]): void;
   /** Is called when the assignment has reached its target. */
   onSettled(): void;
@@ -62,6 +63,10 @@ export class Rebalancer {
     return !this.#isRunning;
   }
 
+  get target(): TopicPartition[] {
+    return [...this.#target.values()];
+  }
+
   get hasUnannouncedPartitions(): boolean {
     return this.#unannounced.size > 0;
   }
@@ -85,9 +90,13 @@ export class Rebalancer {
     return this.#running?.sinceMs ?? Infinity;
   }
 
+  /**
+   * Topics outside the subscription are left out, because the group learns of a change only later.
+   */
   setTarget(partitions: readonly TopicPartition[]): void {
     if (this.#isClosing) return;
-    this.#target = new Map(partitions.map((partition) => [formatPartition(partition), partition]));
+    const subscribed = partitions.filter(({ topic }) => this.#hooks.isSubscribed(topic));
+    this.#target = new Map(subscribed.map((partition) => [formatPartition(partition), partition]));
     this.#removeUnwantedUnannounced();
     // Delivery stops now, although an earlier step may take long. The coordinator does not wait for
     // this member before it assigns the partitions of a recreated topic.
@@ -155,7 +164,7 @@ export class Rebalancer {
     }
     const revoked = this.#listUnwanted();
     if (revoked.length > 0) return () => this.#revoke(revoked);
-    const added = [...this.#target.values()].filter((it) => !this.#assignment.find(it));
+    const added = this.target.filter((it) => !this.#assignment.find(it));
     if (added.length > 0) return () => this.#add(listPartitions(added));
     return this.#listAnnounceable().length > 0 ? () => this.#announce() : undefined;
   }

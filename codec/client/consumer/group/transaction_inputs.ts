@@ -1,6 +1,10 @@
 import { OptionsError } from "../../../protocol/options/options_error.ts";
 import { formatPartition } from "../../cluster/partitions.ts";
-import { inputFactories, type TransactionInput } from "../../context/transaction_input.ts";
+import {
+  type CommitAuthority,
+  inputFactories,
+  type TransactionInput,
+} from "../../context/transaction_input.ts";
 import { settingError } from "../../machine/options.ts";
 import type { Assignment } from "../assignment.ts";
 import type { Positions } from "../fetching/positions.ts";
@@ -10,27 +14,26 @@ import { FetchedRecord, isIntact } from "../shared/record.ts";
 import { checkTransactionInputCaps } from "../version_caps.ts";
 import type { OpenInput } from "./commit_state.ts";
 import type { Committer } from "./committer.ts";
-import type { Membership } from "./membership.ts";
 import { createCommitError, getOwner } from "./stale_records.ts";
 
 /** Lets a producer's transactions commit a consumer's records, and moves the consumer by their outcomes. */
 export class TransactionInputs {
   readonly #context: ConsumerContext;
   readonly #assignment: Assignment;
-  readonly #membership: Membership;
+  readonly #authority: CommitAuthority;
   readonly #positions: Positions;
   readonly #committer: Committer;
 
   constructor(
     context: ConsumerContext,
     assignment: Assignment,
-    membership: Membership,
+    authority: CommitAuthority,
     positions: Positions,
     committer: Committer,
   ) {
     this.#context = context;
     this.#assignment = assignment;
-    this.#membership = membership;
+    this.#authority = authority;
     this.#positions = positions;
     this.#committer = committer;
   }
@@ -71,7 +74,7 @@ export class TransactionInputs {
     const { openInputs } = partition.commits;
     let open: OpenInput | undefined;
     const input: TransactionInput = {
-      group: this.#membership,
+      group: this.#authority,
       offset,
       begin: (inputs) => {
         open = { first, inputs, isCommitting: false };

@@ -1,4 +1,5 @@
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { required, validateOptions } from "../../../protocol/options/validate.ts";
 import { isFatalLookupError } from "../../cluster/error_codes.ts";
 import { describePartition, type TopicPartition } from "../../cluster/partitions.ts";
 import type { ClusterClientImpl } from "../../cluster_client/cluster_client.ts";
@@ -6,13 +7,15 @@ import type { Context } from "../../context/context.ts";
 import type { ContextSettings } from "../../context/options.ts";
 import type { Wait, Work } from "../../context/status.ts";
 import { ADVICE } from "../../errors/advice.ts";
-import { addContext, addLastFailure } from "../../errors/causes.ts";
+import { addContext, addLastFailure, toClientError } from "../../errors/causes.ts";
 import { ClientError } from "../../errors/client_error.ts";
 import { createResponseError } from "../../errors/response_errors.ts";
-import type { ConsumerSettings } from "../options.ts";
+import { aSubscription, type ConsumerSettings } from "../options.ts";
 
 type SubscriberSettings = Pick<ConsumerSettings, "groupId" | "topics" | "partitions" | "until">;
 type SubscriberContext = Context<ContextSettings & SubscriberSettings>;
+/** Is called with the partitions of the added topics, before they become part of the subscription. */
+type Prepare = (added: readonly TopicPartition[]) => Promise<void>;
 
 /** As in the Java consumer, patterns do not match these. */
 const INTERNAL_TOPICS = ["__consumer_offsets", "__transaction_state", "__share_group_state"];
@@ -23,28 +26,58 @@ const MISSING_TOPIC_WAIT_MS = 2_000;
 export function prepareConsumer(client: ClusterClientImpl, settings: SubscriberSettings): void {
   const { groupId } = settings;
   // A request for all topics leaves out those that are denied, so the names come first.
-  client.useTopics(listNames(settings));
+  client.useTopics(new TopicFilter(settings).names);
   if (groupId !== undefined) client.connectAhead({ coordinator: "group", key: groupId });
 }
 
-function listNames({ topics, partitions = [] }: SubscriberSettings): string[] {
-  const names = topics.filter((topic) => typeof topic === "string");
-  return [...new Set([...names, ...partitions.map(({ topic }) => topic)])];
+/** The names and patterns that the application has given. */
+class TopicFilter {
+  readonly names: readonly string[];
+  readonly hasPatterns: boolean;
+  readonly #names: ReadonlySet<string>;
+  readonly #patterns: readonly RegExp[];
+
+  constructor(
+    { topics, partitions = [] }: Pick<SubscriberSettings, "topics"> & Partial<SubscriberSettings>,
+  ) {
+    const names = topics.filter((topic) => typeof topic === "string");
+    this.#names = new Set([...names, ...partitions.map(({ topic }) => topic)]);
+    this.#patterns = topics.filter((topic) => typeof topic !== "string");
+    this.names = [...this.#names];
+    this.hasPatterns = this.#patterns.length > 0;
+  }
+
+  includes(topic: string): boolean {
+    // Unlike `test`, `search` ignores the position that a global pattern remembers.
+    return this.#names.has(topic) ||
+      !INTERNAL_TOPICS.includes(topic) && this.#patterns.some((it) => topic.search(it) >= 0);
+  }
+
+  /** Returns the names, and the existing topics that match a pattern, in order. */
+  select(existing: readonly string[]): string[] {
+    return [...new Set([...this.names, ...existing.filter((it) => this.includes(it))])].sort();
+  }
 }
 
 /** The topics that a consumer reads, and those whose metadata it needs. */
 export class Subscription {
   readonly #context: SubscriberContext;
-  readonly #names: readonly string[];
-  readonly #patterns: readonly RegExp[];
+  #filter: TopicFilter;
   #topics: readonly string[] = [];
   /** The named topics that were missing at the last update, and since when. */
   #missing: ReadonlyMap<string, number> = new Map();
+  readonly #watched: Record<"group" | "assignment", readonly string[]> = {
+    group: [],
+    assignment: [],
+  };
+  /** The topics that `replace` is looking up, or `null` for all. */
+  #candidates: readonly string[] | null | undefined;
+  #lastReplacement: Promise<unknown> = Promise.resolve();
+  #onChange = () => {};
 
   constructor(context: SubscriberContext) {
     this.#context = context;
-    this.#names = listNames(context.settings);
-    this.#patterns = context.settings.topics.filter((topic) => typeof topic !== "string");
+    this.#filter = new TopicFilter(context.settings);
   }
 
   /** The sorted names of the topics. It is the same array as long as they do not change. */
@@ -52,19 +85,33 @@ export class Subscription {
     return this.#topics;
   }
 
-  /** Returns the partitions that the consumer reads, alone or with its group. */
-  listPartitions(): readonly TopicPartition[] {
-    const { cluster: { view }, settings } = this.#context;
-    return settings.partitions ??
-      this.#topics.flatMap((topic) =>
-        view.partitionsOf(topic).map(({ partition }) => ({ topic, partition }))
-      );
+  /** Returns whether a name or a pattern covers a topic, whether or not that exists. */
+  includes(topic: string): boolean {
+    return this.#filter.includes(topic);
   }
 
-  /** Also keeps the metadata of these topics up to date, as the leader of a group must. */
-  watch(otherTopics: readonly string[]): void {
-    const topics = this.#patterns.length > 0 ? null : [...this.#names, ...otherTopics];
-    this.#context.client.useTopics(topics);
+  /** Returns the partitions that the consumer reads, alone or with its group. */
+  listPartitions(): readonly TopicPartition[] {
+    return this.#context.settings.partitions ?? this.#listPartitionsOf(this.#topics);
+  }
+
+  /**
+   * Also keeps the metadata of other topics up to date. The leader of a group needs those of all
+   * members. And a topic that has been removed must not look deleted before its last commit.
+   */
+  watch(purpose: "group" | "assignment", topics: readonly string[]): void {
+    this.#watched[purpose] = topics;
+    this.#useTopics();
+  }
+
+  /**
+   * Calls `onChange` now, and whenever the metadata or the subscription has changed. If a named
+   * topic is denied, the consumer fails instead.
+   */
+  follow(onChange: () => void): void {
+    this.#onChange = onChange;
+    this.#context.cluster.observe(() => this.#handleChange());
+    this.#handleChange();
   }
 
   /**
@@ -75,44 +122,106 @@ export class Subscription {
    */
   async load(): Promise<void> {
     const context = this.#context;
-    const { clock, client, settings } = context;
-    if (this.#names.length > 0) {
-      client.useTopics(this.#names);
-      const hasResult = (topic: string) =>
-        context.cluster.view.errorCodeOf(topic) !== undefined ||
-        context.cluster.view.partitionsOf(topic).length > 0;
-      const startMs = clock.nowMs();
-      const deadlineMs = startMs + settings.defaultApiTimeoutMs;
-      if (!await context.tasks.waitUntil(() => this.#names.every(hasResult), deadlineMs)) {
-        const topic = this.#names.find((name) => !hasResult(name));
-        const error = new ClientError(
-          `no broker has returned its metadata within ${settings.defaultApiTimeoutMs} ms`,
-          {
-            reason: "CALL_TIMEOUT",
-            action: `read topic ${JSON.stringify(topic)}`,
-            advice: ADVICE.apiTimeout,
-            topic,
-          },
-        );
-        throw addLastFailure(error, context.cluster.findConnectionFailure(startMs));
-      }
-      const isFinal = () => {
-        const error = this.#findError();
-        return !error || isFatalLookupError(error.errorCode!);
-      };
-      await context.tasks.waitUntil(isFinal, clock.nowMs() + MISSING_TOPIC_WAIT_MS);
-      const error = this.#findError();
-      if (error) throw error;
+    const { names, hasPatterns } = this.#filter;
+    if (names.length > 0) {
+      context.client.useTopics(names);
+      await this.#waitForTopics(names);
     }
-    this.watch([]);
-    if (this.#patterns.length > 0) await context.cluster.refreshMetadata();
-    this.update();
+    this.#useTopics();
+    if (hasPatterns) await context.cluster.refreshMetadata();
+    this.#update();
     await this.#connect();
-    this.update(); // The metadata may have changed meanwhile.
-    if (!settings.until) context.watch(() => this.#listWaiting());
-    if (this.#patterns.length === 0 && !settings.until) {
-      context.tasks.spawn(() => this.#failIfAllDeleted());
+    this.#update(); // The metadata may have changed meanwhile.
+    if (context.settings.until) return;
+    context.watch(() => this.#listWaiting());
+    context.tasks.spawn(() => this.#failIfAllDeleted());
+  }
+
+  /**
+   * Implements `subscribe`. The old topics stay until the new ones have been found, so a call that
+   * fails changes nothing. Calls take effect in the order in which they were made.
+   */
+  async replace(topics: SubscriberSettings["topics"], prepare?: Prepare): Promise<void> {
+    validateOptions({ topics }, { topics: required(aSubscription) });
+    this.#context.checkRequest("subscribe");
+    const filter = new TopicFilter({ topics });
+    const replacing = this.#lastReplacement.then(() => this.#replace(filter, prepare));
+    this.#lastReplacement = replacing.catch(() => {});
+    await replacing;
+  }
+
+  async #replace(filter: TopicFilter, prepare: Prepare | undefined): Promise<void> {
+    const { cluster, tasks } = this.#context;
+    const checkOpen = () => {
+      if (!tasks.isClosed) return;
+      throw new ClientError("the consumer is closed", { reason: "CLOSED", action: "subscribe" });
+    };
+    checkOpen();
+    try {
+      // A request for all topics leaves out those that are denied, so the names come first.
+      const names = filter.names.filter((topic) => !this.#topics.includes(topic));
+      if (names.length > 0) await this.#refresh(names);
+      await this.#waitForTopics(names);
+      if (filter.hasPatterns) await this.#refresh(null);
+      const added = filter.select(cluster.view.topics).filter((it) => !this.includes(it));
+      await prepare?.(this.#listPartitionsOf(added));
+      this.#filter = filter;
+    } finally {
+      this.#candidates = undefined;
+      checkOpen();
+      this.#useTopics();
     }
+    this.#handleChange();
+    tasks.notify();
+  }
+
+  /** Fetches the current metadata of more topics, as the cache may remember an old error. */
+  async #refresh(candidates: readonly string[] | null): Promise<void> {
+    this.#candidates = candidates;
+    this.#useTopics();
+    await this.#context.cluster.refreshMetadata().catch((error) => {
+      throw addContext("subscribe", toClientError(error));
+    });
+  }
+
+  #useTopics(): void {
+    const { names, hasPatterns } = this.#filter;
+    const { group, assignment } = this.#watched;
+    const candidates = this.#candidates;
+    const wanted = candidates === undefined
+      ? hasPatterns ? null : names
+      : candidates && [...this.#topics, ...candidates];
+    this.#context.client.useTopics(wanted && [...wanted, ...group, ...assignment]);
+  }
+
+  /** Waits for the metadata of topics, and throws if one is missing or denied. */
+  async #waitForTopics(names: readonly string[]): Promise<void> {
+    const { clock, cluster, settings, tasks } = this.#context;
+    const hasResult = (topic: string) =>
+      cluster.view.errorCodeOf(topic) !== undefined || cluster.view.partitionsOf(topic).length > 0;
+    const startMs = clock.nowMs();
+    if (
+      !await tasks.waitUntil(() => names.every(hasResult), startMs + settings.defaultApiTimeoutMs)
+    ) {
+      const topic = names.find((name) => !hasResult(name));
+      const error = new ClientError(
+        `no broker has returned its metadata within ${settings.defaultApiTimeoutMs} ms`,
+        {
+          reason: "CALL_TIMEOUT",
+          action: `read topic ${JSON.stringify(topic)}`,
+          advice: ADVICE.apiTimeout,
+          topic,
+        },
+      );
+      throw addLastFailure(error, cluster.findConnectionFailure(startMs));
+    }
+    const isFinal = () => {
+      const error = this.#findError(names);
+      return !error || isFatalLookupError(error.errorCode!);
+    };
+    await tasks.waitUntil(isFinal, clock.nowMs() + MISSING_TOPIC_WAIT_MS);
+    const error = this.#findError(names);
+    if (error) throw error;
   }
 
   /** Waits until a broker can be reached, and starts to connect to the leaders meanwhile. */
@@ -122,7 +231,7 @@ export class Subscription {
     // If the leaders came first, metadata would always have to share a connection with long polls.
     const connecting = client.waitForReachableBroker(settings.defaultApiTimeoutMs);
     const leaders = cluster.listLeaders(this.listPartitions());
-    if (settings.groupId === undefined) cluster.connectAhead(leaders);
+    if (settings.groupId === undefined || settings.partitions) cluster.connectAhead(leaders);
     else cluster.connectSpeculatively(leaders);
     await connecting.catch((error) => {
       // After a rebootstrap, the cluster client no longer knows why it could not reach the brokers.
@@ -137,24 +246,31 @@ export class Subscription {
    */
   async #failIfAllDeleted(): Promise<never> {
     const context = this.#context;
-    const hasTopic = () => this.#missing.size < this.#names.length;
+    const hasTopic = () =>
+      this.#filter.hasPatterns || this.#missing.size < this.#filter.names.length;
     for (;;) {
       await context.tasks.waitUntil(() => !hasTopic());
       const deadlineMs = context.clock.nowMs() + context.settings.defaultApiTimeoutMs;
       if (await context.tasks.waitUntil(hasTopic, deadlineMs)) continue;
       // During an outage, the metadata is too old to tell.
       const isCurrent = await context.cluster.refreshMetadata().then(() => true, () => false);
-      if (isCurrent && !hasTopic()) throw this.#createError(this.#names[0]!);
+      if (isCurrent && !hasTopic()) throw this.#createError(this.#filter.names[0]!);
     }
+  }
+
+  #handleChange(): void {
+    const error = this.#update();
+    if (error) this.#context.tasks.fail(error);
+    else this.#onChange();
   }
 
   /**
    * Applies new metadata, and returns the error of a named topic that is denied. A deleted topic is
    * only reported, because it may be created again.
    */
-  update(): ClientError | undefined {
+  #update(): ClientError | undefined {
     const { view } = this.#context.cluster;
-    const missing = this.#names.filter((topic) => view.partitionsOf(topic).length === 0);
+    const missing = this.#filter.names.filter((topic) => view.partitionsOf(topic).length === 0);
     for (const topic of missing) {
       const error = this.#createError(topic);
       if (isFatalLookupError(error.errorCode!)) return error;
@@ -164,14 +280,16 @@ export class Subscription {
     }
     const nowMs = this.#context.clock.nowMs();
     this.#missing = new Map(missing.map((topic) => [topic, this.#missing.get(topic) ?? nowMs]));
-    // Unlike `test`, `search` ignores the position that a global pattern remembers.
-    const matches = view.topics.filter((topic) =>
-      !INTERNAL_TOPICS.includes(topic) &&
-      this.#patterns.some((pattern) => topic.search(pattern) >= 0)
-    );
-    const topics = [...new Set([...this.#names, ...matches])].sort();
+    const topics = this.#filter.select(view.topics);
     if (topics.join() !== this.#topics.join()) this.#topics = topics;
     return undefined;
+  }
+
+  #listPartitionsOf(topics: readonly string[]): TopicPartition[] {
+    const { view } = this.#context.cluster;
+    return topics.flatMap((topic) =>
+      view.partitionsOf(topic).map(({ partition }) => ({ topic, partition }))
+    );
   }
 
   *#listWaiting(): Iterable<Work & Wait> {
@@ -181,9 +299,9 @@ export class Subscription {
     }
   }
 
-  #findError(): ClientError | undefined {
+  #findError(names: readonly string[]): ClientError | undefined {
     const { cluster: { view }, settings: { partitions = [] } } = this.#context;
-    const topic = this.#names.find((topic) => view.partitionsOf(topic).length === 0);
+    const topic = names.find((topic) => view.partitionsOf(topic).length === 0);
     if (topic !== undefined) return this.#createError(topic);
     const missing = partitions.find((it) => it.partition >= view.partitionsOf(it.topic).length);
     return missing && this.#createError(missing.topic, missing.partition);
