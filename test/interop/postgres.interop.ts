@@ -1,7 +1,12 @@
 // The sink and the outbox of docs/guide/postgres.md, with a real broker and a real Postgres server.
 // postgres.deep.ts has the faults that have to wait for a timeout.
 
-import { describe, expect, it } from "vitest";
+import * as otel from "@opentelemetry/api";
+import { AsyncLocalStorageContextManager } from "@opentelemetry/context-async-hooks";
+import { W3CTraceContextPropagator } from "@opentelemetry/core";
+import { BasicTracerProvider } from "@opentelemetry/sdk-trace-base";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { readSections, runCode } from "../docs/guide_runner.ts";
 import { OutboxTest } from "./postgres/outbox.ts";
 import { SinkTest } from "./postgres/sink.ts";
 import { stop, stopServers, untilFailed } from "./postgres/stage.ts";
@@ -76,6 +81,29 @@ describe("the outbox delivers each row in the order of its key", () => {
     await untilFailed(second, /Connection terminated/);
     await t.expectValues("a1", "a2", "a1", "a2", "a3");
   });
+});
+
+it("the outbox passes on the trace that the guide's recipe has stored", async () => {
+  otel.context.setGlobalContextManager(new AsyncLocalStorageContextManager());
+  otel.propagation.setGlobalPropagator(new W3CTraceContextPropagator());
+  onTestFinished(() => [otel.context, otel.propagation].forEach((api) => api.disable()));
+  const t = await OutboxTest.create();
+  const [recipe] = readSections("docs/guide/postgres.md").flatMap(({ examples }) => examples);
+  const db = await t.stage.begin();
+  const variables = { db, topic: t.topic, key: "a", value: "a1" };
+  const tracer = new BasicTracerProvider().getTracer("test");
+  const { traceId, spanId } = await tracer.startActiveSpan("request", async (span) => {
+    await runCode(recipe!, { "@opentelemetry/api": otel }, variables);
+    return span.spanContext();
+  });
+  await db.query("COMMIT");
+  await t.add("a2");
+
+  const relay = await t.start();
+  await t.expectValues("a1", "a2");
+  expect((await t.read()).map(({ traceparent }) => traceparent))
+    .toEqual([`00-${traceId}-${spanId}-01`, undefined]);
+  await stop(relay);
 });
 
 it("the broker and Postgres shut down, and their directories are removed", stopServers);

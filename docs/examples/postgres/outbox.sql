@@ -1,6 +1,12 @@
 CREATE TABLE orders (id text PRIMARY KEY, status text NOT NULL);
 
-CREATE TABLE outbox (id bigint PRIMARY KEY, topic text NOT NULL, key text NOT NULL, value text);
+CREATE TABLE outbox (
+  id bigint PRIMARY KEY,
+  topic text NOT NULL,
+  key text NOT NULL,
+  value text,
+  headers jsonb
+);
 CREATE SEQUENCE outbox_id OWNED BY outbox.id;
 
 -- A row gets its ID only when no other open transaction has a row with its key. So the IDs of one

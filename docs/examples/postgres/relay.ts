@@ -35,8 +35,8 @@ async function relay(): Promise<void> {
         await sleep(200);
         continue;
       }
-      const records = rows.map(({ id, topic, key, value }) => (
-        { topic, key, value, headers: { "outbox-id": String(id) } }
+      const records = rows.map(({ id, topic, key, value, headers }) => (
+        { topic, key, value, headers: { ...headers, "outbox-id": String(id) } }
       ));
       // If one record fails, the transaction also takes back the later ones.
       await producer.transaction((transaction) => transaction.sendAll(records));

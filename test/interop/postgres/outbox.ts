@@ -60,9 +60,16 @@ export class OutboxTest {
     const { bootstrapServers } = this.stage;
     const topics = [this.topic];
     const consumer = await connectConsumer({ bootstrapServers, topics, until: "end", ...options });
-    const records: { key: string; value: string; id: number }[] = [];
+    const records: { key: string; value: string; id: number; traceparent: string | undefined }[] =
+      [];
     await consumer.forEach((it) => {
-      records.push({ key: `${it.key}`, value: it.text(), id: Number(it.header("outbox-id")) });
+      const id = Number(it.header("outbox-id"));
+      records.push({
+        key: `${it.key}`,
+        value: it.text(),
+        id,
+        traceparent: it.header("traceparent"),
+      });
     });
     return records;
   }
