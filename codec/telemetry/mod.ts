@@ -21,6 +21,7 @@ export {
   type OpenTelemetryApi,
   type OpenTelemetrySpan,
   type SpanAttributes,
+  type TracingOptions,
 } from "./tracing.ts";
 
 // Report metrics

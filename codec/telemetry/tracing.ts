@@ -3,9 +3,10 @@
 
 import type { ConsumerRecord, ProcessTrace } from "../client/consumer/types.ts";
 import { getMessage } from "../client/machine/failure.ts";
-import type { SendTrace } from "../client/producer/types.ts";
+import type { ProducerRecord, SendTrace } from "../client/producer/types.ts";
 import { findTracingChannel, type TracingChannel } from "../platform/tracing.ts";
-import { validateOptions } from "../protocol/options/validate.ts";
+import { aBoolean, validateOptions } from "../protocol/options/validate.ts";
+import { isBytes } from "../protocol/wire/mod.ts";
 import { withFunctions } from "./checks.ts";
 
 /** The attributes of a span or a link. OpenTelemetry ignores one that is `undefined`. */
@@ -30,12 +31,14 @@ export interface OpenTelemetryApi {
     /** Returns a tracer. */
     getTracer(name: string): {
       /** Starts a span. */
-      startSpan(name: string, options: object): OpenTelemetrySpan;
+      startSpan(name: string, options: object, context?: object): OpenTelemetrySpan;
     };
     /** Returns a context that has the span. */
     setSpan(context: object, span: object): object;
     /** Returns the IDs of a context's span. */
     getSpanContext(context: object): object | undefined;
+    /** Returns whether those IDs belong to a trace. */
+    isSpanContextValid(spanContext: object): boolean;
   };
   /** The context API. */
   readonly context: {
@@ -53,6 +56,16 @@ export interface OpenTelemetryApi {
   };
 }
 
+/** The options of `enableTracing`. */
+export interface TracingOptions {
+  /**
+   * Whether the handler of a single record starts a new trace that only links to the record's
+   * sender, as the handler of a batch does. Default `false`: its span is a child of the sender's.
+   * OpenTelemetry's instrumentation of amqplib has the same option.
+   */
+  readonly useLinksForConsume?: boolean | undefined;
+}
+
 /** The values of OpenTelemetry's `SpanKind` and `SpanStatusCode`. */
 const PRODUCER = 3;
 const CONSUMER = 4;
@@ -64,27 +77,44 @@ const MAX_LINKS = 128;
 /** It is global, because a second copy of the library would create each span again. */
 const SUBSCRIBED = /* @__PURE__ */ Symbol.for("kafka-wire.tracedChannels");
 
+interface Subscription {
+  /** Keeps the channels alive, which a runtime may hold only weakly. */
+  readonly channels: readonly TracingChannel[];
+  readonly spans: Spans;
+}
+
+const decoder = /* @__PURE__ */ new TextDecoder();
+
 const HEADER_GETTER = {
-  keys: (record: ConsumerRecord) => record.headers.map(({ key }) => key),
-  get: (record: ConsumerRecord, key: string) => record.header(key),
+  keys: (headers: Map<string, unknown>) => [...headers.keys()],
+  get(headers: Map<string, unknown>, key: string): string | undefined {
+    const value = headers.get(key);
+    if (isBytes(value)) return decoder.decode(value);
+    return typeof value === "string" ? value : undefined;
+  },
 };
 
 /**
  * Creates an OpenTelemetry span for each record that a producer sends, and for each call of a
- * consumer's handler. The record's headers link the two. It applies to all clients of the process,
- * whether they have connected yet or not. A second call has no effect.
+ * consumer's handler. It applies to all clients of the process, whether they have connected yet or
+ * not. A second call only changes the options that it names.
+ *
+ * The record's headers carry the trace. A send is a child of the active span. If there is none, it
+ * continues the trace that is already in those headers. The handler of a single record is a child of
+ * the send, and the handler of a batch starts a new trace with links to the sends.
  *
  * Spans contain no keys, values, headers or error messages. If the tracer throws, the client
  * continues, and the first such error goes to `console.warn`.
  *
  * @param api The package, from `import * as otel from "@opentelemetry/api"`. Without an SDK, it
  * records nothing.
- * @throws {OptionsError} If `api` is not that package.
+ * @throws {OptionsError} If `api` is not that package, or an option is invalid.
  * @throws {Error} If the runtime has no `node:diagnostics_channel`, like a browser.
  */
-export function enableTracing(api: OpenTelemetryApi): void {
+export function enableTracing(api: OpenTelemetryApi, options: TracingOptions = {}): void {
   const functions = ["trace.getTracer", "context.bind", "propagation.inject"];
   validateOptions({ api }, { api: withFunctions('the package "@opentelemetry/api"', functions) });
+  validateOptions(options, { useLinksForConsume: aBoolean });
   const send = findTracingChannel("kafka-wire:send");
   const process = findTracingChannel("kafka-wire:process");
   if (!send || !process) {
@@ -93,11 +123,11 @@ export function enableTracing(api: OpenTelemetryApi): void {
         "or a Worker with the nodejs_compat flag.",
     );
   }
-  const globals = globalThis as { [SUBSCRIBED]?: readonly TracingChannel[] };
-  if (globals[SUBSCRIBED]) return;
-  // This also keeps the channels alive, which a runtime may hold only weakly.
-  globals[SUBSCRIBED] = [send, process];
+  const globals = globalThis as { [SUBSCRIBED]?: Subscription };
+  if (globals[SUBSCRIBED]) return globals[SUBSCRIBED].spans.configure(options);
   const spans = new Spans(api);
+  spans.configure(options);
+  globals[SUBSCRIBED] = { channels: [send, process], spans };
   spans.follow(send, (trace: SendTrace) => spans.startSend(trace), describeResult);
   spans.follow(process, (trace: ProcessTrace) => spans.startProcess(trace), () => ({}));
 }
@@ -106,10 +136,15 @@ export function enableTracing(api: OpenTelemetryApi): void {
 class Spans {
   readonly #api: OpenTelemetryApi;
   readonly #spans = new WeakMap<object, OpenTelemetrySpan>();
+  #useLinksForConsume = false;
   #hasWarned = false;
 
   constructor(api: OpenTelemetryApi) {
     this.#api = api;
+  }
+
+  configure({ useLinksForConsume = this.#useLinksForConsume }: TracingOptions): void {
+    this.#useLinksForConsume = useLinksForConsume;
   }
 
   follow<Trace extends { readonly error?: unknown }>(
@@ -132,13 +167,20 @@ class Spans {
 
   startSend(trace: SendTrace): void {
     const api = this.#api;
-    const { record: { topic, value }, headers } = trace;
+    const { record, headers } = trace;
+    const { topic, value } = record;
+    const active = api.context.active();
+    const stored = this.#findSpanContext(this.#extract(api.ROOT_CONTEXT, record));
+    // The active span wins, because a handler forwards a record with the headers that it came with.
+    const parent = this.#findSpanContext(active) ? active : this.#extract(active, record);
     // The record has not been validated yet.
-    const span = this.#start(trace, "send", typeof topic === "string" ? topic : undefined, {
+    const span = this.#start(trace, "send", typeof topic === "string" ? topic : undefined, parent, {
       kind: PRODUCER,
+      // If the active span has won, only this link leads to the record's previous trace.
+      links: stored ? [{ context: stored }] : [],
       attributes: { "messaging.kafka.message.tombstone": value === null || undefined },
     });
-    api.propagation.inject(api.trace.setSpan(api.context.active(), span), headers);
+    api.propagation.inject(api.trace.setSpan(parent, span), headers);
     // A record that is sent on must not keep the state of its previous trace.
     if (headers["traceparent"]) headers["tracestate"] ??= undefined;
   }
@@ -152,12 +194,13 @@ class Spans {
       records.every((it) => it.partition === first.partition);
 
     const links: object[] = [];
-    // A single record passes its baggage on to the handler. Those of a batch may disagree.
+    // A single record passes its trace and baggage on to the handler. Those of a batch may disagree.
+    // The active context is never the parent, because it is the one in which the loop was started.
     let parent = api.ROOT_CONTEXT;
     for (const record of records) {
-      const received = api.propagation.extract(api.ROOT_CONTEXT, record, HEADER_GETTER);
+      const received = this.#extract(api.ROOT_CONTEXT, record);
       if (!isBatch) parent = received;
-      const context = api.trace.getSpanContext(received);
+      const context = this.#findSpanContext(received);
       if (context) links.push({ context, attributes: describePlace(record) });
       if (links.length === MAX_LINKS) break;
     }
@@ -171,21 +214,39 @@ class Spans {
         ...describePlace(first),
         "messaging.kafka.message.tombstone": first.value === null || undefined,
       };
-    const span = this.#start(trace, "process", topic, {
+    const span = this.#start(trace, "process", topic, parent, {
       kind: CONSUMER,
-      // Otherwise all spans of a loop would be children of the span in which it was started.
-      root: true,
+      root: this.#useLinksForConsume,
+      // The conventions ask for a link even to the parent.
       links,
       attributes: { ...contents, "messaging.consumer.group.name": trace.groupId },
     });
     trace.handler = api.context.bind(api.trace.setSpan(parent, span), trace.handler);
   }
 
+  /** Adds what a record's headers carry to a context. The headers may not have been validated. */
+  #extract(context: object, { headers }: Pick<ProducerRecord, "headers">): object {
+    const entries: [string, unknown][] = Array.isArray(headers)
+      ? headers.map((header) => [header?.key, header?.value])
+      : Object.entries(headers ?? {});
+    // Of several headers with one key, the last counts, as in `record.header`.
+    const carrier = new Map(entries.filter(([, value]) => value !== undefined));
+    return this.#api.propagation.extract(context, carrier, HEADER_GETTER);
+  }
+
+  /** Ignores a span that belongs to no trace, such as one from a tracer without an SDK. */
+  #findSpanContext(context: object): object | undefined {
+    const { trace } = this.#api;
+    const spanContext = trace.getSpanContext(context);
+    return spanContext && trace.isSpanContextValid(spanContext) ? spanContext : undefined;
+  }
+
   #start(
     trace: SendTrace | ProcessTrace,
     operation: "send" | "process",
     topic: string | undefined,
-    options: { kind: number; root?: boolean; links?: object[]; attributes: SpanAttributes },
+    parent: object,
+    options: { kind: number; root?: boolean; links: object[]; attributes: SpanAttributes },
   ): OpenTelemetrySpan {
     const attributes = {
       "messaging.system": "kafka",
@@ -198,7 +259,7 @@ class Spans {
     const name = topic === undefined ? operation : `${operation} ${topic}`;
     // The tracer is looked up each time, because the application can set up or replace its SDK later.
     const tracer = this.#api.trace.getTracer("kafka-wire");
-    const span = tracer.startSpan(name, { ...options, attributes });
+    const span = tracer.startSpan(name, { ...options, attributes }, parent);
     this.#spans.set(trace, span);
     return span;
   }

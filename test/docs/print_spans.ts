@@ -7,8 +7,8 @@ import { BasicTracerProvider, type SpanProcessor } from "@opentelemetry/sdk-trac
 
 const printer: SpanProcessor = {
   onStart() {},
-  onEnd({ name, links }) {
-    console.log(JSON.stringify({ span: name, links: links.map(({ context }) => context.spanId) }));
+  onEnd({ name, parentSpanContext }) {
+    console.log(JSON.stringify({ span: name, parent: parentSpanContext?.spanId }));
   },
   forceFlush: () => Promise.resolve(),
   shutdown: () => Promise.resolve(),

@@ -72,7 +72,7 @@ it("the service waits for Kafka, retries, gives up, reports and shuts down", asy
   await eventually(async () => expect(await probe()).toEqual([503, 200]));
   release();
   const lines = (await service.finish()).map((line) => JSON.parse(line));
-  expect(lines).toContainEqual({ span: "process orders", links: [SENDER_SPAN] });
+  expect(lines).toContainEqual({ span: "process orders", parent: SENDER_SPAN });
   expect(await kafka.readRecords("invoices")).toHaveLength(3);
   expect(kafka.offsets.get("billing", "orders", 0)?.offset).toBe(4n);
 });

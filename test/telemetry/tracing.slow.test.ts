@@ -4,6 +4,7 @@ import * as otel from "@opentelemetry/api";
 import { AsyncLocalStorageContextManager } from "@opentelemetry/context-async-hooks";
 import {
   CompositePropagator,
+  suppressTracing,
   W3CBaggagePropagator,
   W3CTraceContextPropagator,
 } from "@opentelemetry/core";
@@ -12,13 +13,13 @@ import {
   InMemorySpanExporter,
   SimpleSpanProcessor,
 } from "@opentelemetry/sdk-trace-base";
-import { describe, expect, it } from "vitest";
-import { type ConsumerRecord, OptionsError } from "kafka-wire";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { type ConsumerRecord, OptionsError, type ProducerRecord } from "kafka-wire";
 import { enableTracing } from "kafka-wire/telemetry";
 import { traceHandler } from "../../codec/client/consumer/shared/tracing.ts";
 import { EAGER } from "../client/consumer/fixtures.ts";
 import { withoutBuiltins } from "../support/builtins.ts";
-import { scenario, TWO_TOPICS } from "../support/kit.ts";
+import { type Deployment, scenario, TWO_TOPICS } from "../support/kit.ts";
 import { range } from "../support/lists.ts";
 import { captureWarnings } from "../support/warnings.ts";
 import { loadCopy } from "./copy.ts";
@@ -30,16 +31,51 @@ const exporter = new InMemorySpanExporter();
 const propagators = [new W3CTraceContextPropagator(), new W3CBaggagePropagator()];
 const propagator = new CompositePropagator({ propagators });
 const processor = new SimpleSpanProcessor(exporter);
-otel.trace.setGlobalTracerProvider(new BasicTracerProvider({ spanProcessors: [processor] }));
+const provider = new BasicTracerProvider({ spanProcessors: [processor] });
+otel.trace.setGlobalTracerProvider(provider);
 otel.context.setGlobalContextManager(new AsyncLocalStorageContextManager());
 otel.propagation.setGlobalPropagator(propagator);
 const tracer = otel.trace.getTracer("test");
 
 const listSpans = (name: string) => exporter.getFinishedSpans().filter((it) => it.name === name);
 const getId = (span: Pick<otel.Span, "spanContext">) => span.spanContext().spanId;
+const listParents = (name: string) => listSpans(name).map((it) => it.parentSpanContext?.spanId);
+const listLinks = (name: string) =>
+  listSpans(name).map(({ links }) => links.map(({ context }) => context.spanId));
+const getTenant = () => otel.propagation.getActiveBaggage()?.getEntry("tenant")?.value;
+const runIn = <Result>(span: otel.Span, run: () => Result) =>
+  otel.context.with(otel.trace.setSpan(otel.ROOT_CONTEXT, span), run);
+
+const TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";
+const SENDER = "00f067aa0ba902b7";
+/** The headers of a sampled request in another process. */
+const STORED = {
+  traceparent: `00-${TRACE}-${SENDER}-01`,
+  tracestate: "vendor=1",
+  baggage: "tenant=acme",
+};
+const UNSAMPLED = { traceparent: `00-${TRACE}-${SENDER}-00` };
+const MALFORMED = { traceparent: `00-${TRACE}-0-01`, tracestate: "vendor=1" };
+
+const toRecord = (headers: ProducerRecord["headers"]) => (
+  { topic: "orders", partition: 0, value: "", headers }
+);
+const toTraceparent = (span: Pick<otel.Span, "spanContext">) =>
+  `00-${span.spanContext().traceId}-${getId(span)}-01`;
+
+/** Returns the headers of each record in the topic. It fails if a record repeats a key. */
+async function readHeaders(t: Deployment, topic = "orders"): Promise<Record<string, string>[]> {
+  const result = [];
+  for await (const { headers } of await t.connectConsumer({ topics: [topic], until: "end" })) {
+    const byKey = Object.fromEntries(headers.map(({ key, value }) => [key, `${value}`]));
+    expect(headers.map(({ key }) => key)).toEqual(Object.keys(byKey));
+    result.push(byKey);
+  }
+  return result;
+}
 
 describe("enableTracing", () => {
-  scenario("links each record's span to its sender's, and nests the handler's spans", async (t) => {
+  scenario("keeps a request, its sends and their handlers in one trace", async (t) => {
     const producer = await t.connectProducer();
     exporter.reset();
     const request = tracer.startSpan("request");
@@ -57,7 +93,7 @@ describe("enableTracing", () => {
     const tenants: unknown[] = [];
     await t.start(EAGER, async (record) => {
       await t.sleep(100); // Both handlers are running now.
-      tenants.push(otel.propagation.getActiveBaggage()?.getEntry("tenant")?.value);
+      tenants.push(getTenant());
       tracer.startSpan(`query ${record.partition}`).end();
       await producer.send(record.toProducerRecord("refunds"));
     }, 2);
@@ -71,12 +107,14 @@ describe("enableTracing", () => {
     for (const span of listSpans("process orders")) {
       const partition = Number(span.attributes["messaging.destination.partition.id"]);
       expect(span.links.map(({ context }) => context.spanId)).toEqual([getId(sends[partition]!)]);
-      expect(span.parentSpanContext).toBeUndefined();
+      expect(span.parentSpanContext?.spanId).toBe(getId(sends[partition]!));
       const children = exporter.getFinishedSpans()
         .filter((it) => it.parentSpanContext?.spanId === getId(span));
       expect(children.map(({ name }) => name)).toEqual([`query ${partition}`, "send refunds"]);
     }
     expect(tenants).toEqual(["acme", "acme"]);
+    expect(new Set(exporter.getFinishedSpans().map((it) => it.spanContext().traceId)))
+      .toEqual(new Set([request.spanContext().traceId]));
     const forwarded = await t.cluster.readRecords("refunds");
     expect(forwarded.map(({ headers }) => headers["traceparent"]?.split("-")[2]))
       .toEqual(listSpans("send refunds").map(getId));
@@ -150,7 +188,7 @@ describe("enableTracing", () => {
     await consumer.forEach(() => void consumer.close());
     expect(listSpans("process orders")).toMatchObject([{
       attributes: { "messaging.consumer.group.name": "q" },
-      links: [{ context: { spanId: getId(listSpans("send orders")[0]!) } }],
+      parentSpanContext: { spanId: getId(listSpans("send orders")[0]!) },
     }]);
   });
 
@@ -196,14 +234,14 @@ describe("enableTracing", () => {
     expect(spans[3]!.links.map(({ attributes }) => attributes!["messaging.destination.name"]))
       .toEqual(["orders", "refunds"]);
     expect(active).toEqual(spans.map(getId));
+    expect(spans.filter((it) => it.parentSpanContext)).toEqual([]);
   }, TWO_TOPICS);
 
   scenario("passes no record's baggage on to the handler of a batch", async (t) => {
     const headers = { baggage: "tenant=acme" };
     t.cluster.appendRecords("orders", [{ partition: 0, value: "", headers }]);
     const tenants: unknown[] = [];
-    const handler = () =>
-      tenants.push(otel.propagation.getActiveBaggage()?.getEntry("tenant")?.value);
+    const handler = () => tenants.push(getTenant());
     await (await t.connectConsumer({ until: "end" })).forEach(handler);
     await (await t.connectConsumer({ until: "end" })).forEachBatch(handler);
     expect(tenants).toEqual(["acme", undefined]);
@@ -246,5 +284,189 @@ describe("enableTracing", () => {
       expect(() => enableTracing(api as never)).toThrow(OptionsError);
     }
     await expect(withoutBuiltins(() => enableTracing(otel))).rejects.toThrow("diagnostics_channel");
+  });
+
+  it("throws for an invalid option", () => {
+    for (const options of [true, { useLinksForConsume: "false" }, { useLinks: true }]) {
+      expect(() => enableTracing(otel, options as never)).toThrow(OptionsError);
+    }
+  });
+});
+
+describe("the handler of a single record", () => {
+  scenario("starts a new trace if the record has no valid traceparent", async (t) => {
+    exporter.reset();
+    t.cluster.appendRecords(
+      "orders",
+      [STORED, {}, STORED, MALFORMED].map((headers) => (
+        { partition: 0, value: "", headers }
+      )),
+    );
+    const consumer = await t.connectConsumer({ until: "end" });
+    const tenants: unknown[] = [];
+    await runIn(tracer.startSpan("main"), () => consumer.forEach(() => tenants.push(getTenant())));
+    expect(listParents("process orders")).toEqual([SENDER, undefined, SENDER, undefined]);
+    expect(tenants).toEqual(["acme", undefined, "acme", undefined]);
+  });
+
+  scenario("passes on its sender's tracestate, baggage and sampling decision", async (t) => {
+    exporter.reset();
+    t.cluster.appendRecords(
+      "orders",
+      [STORED, UNSAMPLED].map((headers) => (
+        { partition: 0, value: "", headers }
+      )),
+    );
+    const producer = await t.connectProducer();
+    const consumer = await t.connectConsumer({ until: "end" });
+    await consumer.forEach(() => producer.send({ topic: "refunds", partition: 0, value: "" }));
+    expect(exporter.getFinishedSpans().map(({ name }) => name))
+      .toEqual(["send refunds", "process orders"]);
+    expect(await readHeaders(t, "refunds")).toEqual([
+      { ...STORED, traceparent: `00-${TRACE}-${getId(listSpans("send refunds")[0]!)}-01` },
+      { traceparent: expect.stringMatching(`^00-${TRACE}-.*-00$`) },
+    ]);
+  }, TWO_TOPICS);
+
+  scenario("is a child of the sender in each delivery of a retried record", async (t) => {
+    exporter.reset();
+    t.cluster.appendRecords("orders", [{ partition: 0, value: "", headers: STORED }]);
+    const consumer = await t.connectConsumer({ until: "end" });
+    await consumer.forEach((record) => {
+      if (record.deliveryCount < 3) consumer.retry(record, { delayMs: 100 });
+    });
+    expect(listParents("process orders")).toEqual([SENDER, SENDER, SENDER]);
+  });
+
+  scenario("only links to its sender with useLinksForConsume, and keeps the baggage", async (t) => {
+    onTestFinished(() => enableTracing(otel, { useLinksForConsume: false }));
+    enableTracing(otel, { useLinksForConsume: true });
+    enableTracing(otel); // This call does not name the option.
+    exporter.reset();
+    t.cluster.appendRecords(
+      "orders",
+      [STORED, UNSAMPLED].map((headers) => (
+        { partition: 0, value: "", headers }
+      )),
+    );
+    const consumer = await t.connectConsumer({ until: "end" });
+    const tenants: unknown[] = [];
+    await runIn(tracer.startSpan("main"), () => consumer.forEach(() => tenants.push(getTenant())));
+    expect(listParents("process orders")).toEqual([undefined, undefined]);
+    expect(listLinks("process orders")).toEqual([[SENDER], [SENDER]]);
+    expect(tenants).toEqual(["acme", undefined]);
+  });
+});
+
+describe("a send of a record that has a traceparent", () => {
+  scenario(
+    "continues that trace, in any form of headers, and leaves the record alone",
+    async (t) => {
+      exporter.reset();
+      const list = Object.entries(STORED).map(([key, value]) => ({ key, value }));
+      const bytes = list.map(({ key, value }) => ({ key, value: new TextEncoder().encode(value) }));
+      const records = [
+        STORED,
+        list,
+        bytes,
+        Object.fromEntries(bytes.map(({ key, value }) => [key, value])),
+        [{ key: "traceparent", value: "older" }, ...list, { key: "traceparent", value: undefined }],
+      ].map(toRecord);
+      const copies = structuredClone(records);
+      const producer = await t.connectProducer();
+      for (const record of records) await producer.send(record);
+
+      expect(listParents("send orders")).toEqual(records.map(() => SENDER));
+      expect(await readHeaders(t)).toEqual(
+        listSpans("send orders").map((it) => ({ ...STORED, traceparent: toTraceparent(it) })),
+      );
+      expect(records).toEqual(copies);
+    },
+  );
+
+  scenario("continues each record's own trace in a transaction's sendAll", async (t) => {
+    exporter.reset();
+    const producer = await t.connectProducer({ transactionalId: "relay" });
+    const records = [STORED, { traceparent: null }, UNSAMPLED, MALFORMED].map(toRecord);
+    await producer.transaction((transaction) => transaction.sendAll(records));
+    expect(listParents("send orders")).toEqual([SENDER, undefined, undefined]);
+    const [continued, second, fourth] = listSpans("send orders").map(toTraceparent);
+    expect(await readHeaders(t)).toEqual([
+      { ...STORED, traceparent: continued },
+      { traceparent: second },
+      { traceparent: expect.stringMatching(`^00-${TRACE}-.*-00$`) },
+      { traceparent: fourth },
+    ]);
+  });
+
+  scenario("does not take the span of another caller while sendAll waits for space", async (t) => {
+    exporter.reset();
+    const producer = await t.connectProducer({ bufferMemory: 100_000 });
+    const records = range(0, 20).map(() => ({ ...toRecord(STORED), value: "x".repeat(10_000) }));
+    const request = tracer.startSpan("request");
+    await Promise.all([
+      runIn(request, () => producer.sendAll(records.map((it) => ({ ...it, topic: "refunds" })))),
+      producer.sendAll(records),
+    ]);
+    expect(listParents("send orders")).toEqual(records.map(() => SENDER));
+    expect(listParents("send refunds")).toEqual(records.map(() => getId(request)));
+  }, TWO_TOPICS);
+
+  scenario(
+    "only links to that trace if a span is active, and keeps only its baggage",
+    async (t) => {
+      exporter.reset();
+      const producer = await t.connectProducer();
+      const request = tracer.startSpan("request");
+      await runIn(request, () => producer.send(toRecord({ ...STORED, id: "1" })));
+      expect(listParents("send orders")).toEqual([getId(request)]);
+      expect(listLinks("send orders")).toEqual([[SENDER]]);
+      expect(await readHeaders(t))
+        .toEqual([{
+          id: "1",
+          baggage: STORED.baggage,
+          traceparent: toTraceparent(listSpans("send orders")[0]!),
+        }]);
+    },
+  );
+
+  scenario("follows an active span that is not sampled, but not an invalid one", async (t) => {
+    const producer = await t.connectProducer();
+    const unsampled = { ...tracer.startSpan("request").spanContext(), traceFlags: 0 };
+    for (const ids of [unsampled, otel.INVALID_SPAN_CONTEXT]) {
+      await runIn(otel.trace.wrapSpanContext(ids), () => producer.send(toRecord(STORED)));
+    }
+    expect(await readHeaders(t)).toEqual([
+      {
+        baggage: STORED.baggage,
+        traceparent: expect.stringMatching(`^00-${unsampled.traceId}-.*-00$`),
+      },
+      { ...STORED, traceparent: expect.stringMatching(`^00-${TRACE}-.*-01$`) },
+    ]);
+  });
+
+  scenario("keeps its headers without a propagator or an SDK, or if suppressed", async (t) => {
+    onTestFinished(() => void otel.trace.setGlobalTracerProvider(provider));
+    const producer = await t.connectProducer();
+    const send = () => producer.send(toRecord(STORED));
+    await otel.context.with(suppressTracing(otel.ROOT_CONTEXT), send);
+    otel.propagation.disable();
+    await send();
+    otel.trace.disable();
+    await send();
+    otel.propagation.setGlobalPropagator(propagator);
+    await send();
+    expect(await readHeaders(t)).toEqual([STORED, STORED, STORED, STORED]);
+  });
+
+  scenario("has a span, and the producer's own error, if its headers are invalid", async (t) => {
+    exporter.reset();
+    const producer = await t.connectProducer();
+    const invalid = [null, "text", new Map(), [null], new Array(1), [{ key: 1 }], { id: 1 }];
+    for (const headers of invalid) {
+      await expect(producer.send(toRecord(headers as never))).rejects.toThrow("header");
+    }
+    expect(listSpans("send orders").map(({ attributes }) => attributes["error.type"]))
+      .toEqual(invalid.map(() => "INVALID_RECORD"));
   });
 });
