@@ -136,8 +136,7 @@ class Catalog {
   #parse(file: string, module: Module, text: string, builtIn: readonly Overlay[]): MessageSpec {
     const overlays = [...builtIn, ...this.#customOverlays]
       .map(({ file, additions }) => ({ ...NO_OVERLAY, file, additions }));
-    // Vendors use high tags, to stay clear of those that Kafka will assign.
-    return parseMessage({ file, module, text }, { overlays, contiguousTags: false });
+    return parseMessage({ file, module, text }, { overlays, allowExtensions: true });
   }
 
   /** Applies all annotations. Built-in ones that no longer fit are dropped, except for secrets. */

@@ -14,11 +14,11 @@ import { isEmpty, NONE } from "./versions.ts";
  * @throws {SchemaError} If the schema or one of its overlays is invalid.
  */
 export function parseMessage(source: SchemaSource, options: ParseOptions = {}): MessageSpec {
-  const { contiguousTags = true, overlays = [], descriptions = new Map() } = options;
+  const { allowExtensions = false, overlays = [], descriptions = new Map() } = options;
   const message = stripRemovedApi(readMessage(source.file, parseJson(source.file, source.text)));
   appendFields(message, overlays);
   const structs = collectStructs(message);
-  validateMessage(message, structs, contiguousTags);
+  validateMessage(message, structs, allowExtensions);
   return markFields(buildMessage(source, message, structs, descriptions), overlays);
 }
 
@@ -33,10 +33,11 @@ export interface SchemaSource {
 /** Options for {@linkcode parseMessage}. */
 export interface ParseOptions {
   /**
-   * Requires tags to count up from 0 without gaps, as Kafka does but some forks do not. Defaults to
-   * `true`.
+   * Accepts what forks add without changing how a message is encoded: their own `listeners` and
+   * `entityType` values, and high tags that stay clear of those that Kafka will assign. An unknown
+   * key is still an error, because it could be a misspelt one that does change the encoding.
    */
-  readonly contiguousTags?: boolean;
+  readonly allowExtensions?: boolean;
   /** The overlays to apply. Those for other messages are ignored. */
   readonly overlays?: readonly Overlay[];
   readonly descriptions?: Descriptions;

@@ -56,14 +56,12 @@ export interface RawField {
   readonly default: string | null;
   readonly ignorable: boolean;
   readonly mapKey: boolean;
-  readonly entityType: EntityType;
+  /** The kind of entity that the field identifies, such as `topicName`, or `unknown`. */
+  readonly entityType: string;
   readonly zeroCopy: boolean;
   readonly about: string;
   readonly overlay: string;
 }
-
-/** The kind of Kafka entity that a field identifies. */
-export type EntityType = typeof ENTITY_TYPES[number];
 
 const MESSAGE_KEYS = [
   "name",
@@ -99,17 +97,6 @@ const FIELD_KEYS = [
   "about",
 ];
 
-const LISTENERS = ["zkBroker", "broker", "controller"] as const;
-
-const ENTITY_TYPES = [
-  "unknown",
-  "transactionalId",
-  "producerId",
-  "groupId",
-  "topicName",
-  "brokerId",
-] as const;
-
 const HIGHEST_TAG = 2 ** 31 - 1;
 
 /** Kafka's longest name has 45 characters. The code for every field repeats its message's name. */
@@ -126,7 +113,7 @@ export function readMessage(file: string, object: JsonObject): RawMessage {
     apiKey: source.integer("apiKey", 0, OPEN),
     validVersions: source.requiredVersions("validVersions"),
     flexibleVersions: readMessageFlexibleVersions(source),
-    listeners: source.choices("listeners", LISTENERS),
+    listeners: source.texts("listeners"),
     latestVersionUnstable: source.flag("latestVersionUnstable"),
     headerVersions: readHeaderVersions(source),
     about: source.text("about") ?? "",
@@ -168,7 +155,7 @@ function readField(file: string, value: JsonValue, overlay: string): RawField {
     default: source.text("default"),
     ignorable: source.flag("ignorable"),
     mapKey: source.flag("mapKey"),
-    entityType: source.choice("entityType", ENTITY_TYPES) ?? "unknown",
+    entityType: checkNameLength(source, "entityType", source.text("entityType") ?? "unknown"),
     zeroCopy: source.flag("zeroCopy"),
     about: source.text("about") ?? "",
     overlay,

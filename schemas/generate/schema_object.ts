@@ -53,12 +53,18 @@ export class SchemaObject {
   /** Returns one of the `allowed` strings. */
   choice<T extends string>(key: string, allowed: readonly T[]): T | null {
     const value = this.value(key);
-    return value === null ? null : this.#checkChoice(key, allowed, value);
+    if (value === null) return null;
+    const choice = isScalar(value) ? allowed.find((text) => text === value.text) : undefined;
+    if (choice !== undefined) return choice;
+    throw this.mismatch(key, `one of ${allowed.join(", ")}`, describe(value));
   }
 
-  /** Returns a list of the `allowed` strings, which is empty if the key is absent. */
-  choices<T extends string>(key: string, allowed: readonly T[]): readonly T[] {
-    return (this.list(key) ?? []).map((value) => this.#checkChoice(key, allowed, value));
+  /** Returns a list of strings, which is empty if the key is absent. */
+  texts(key: string): readonly string[] {
+    return (this.list(key) ?? []).map((value) => {
+      if (isScalar(value)) return value.text;
+      throw this.mismatch(key, "a list of strings", describe(value));
+    });
   }
 
   /** Returns an integer from `min` to `max`. */
@@ -120,13 +126,6 @@ export class SchemaObject {
   locate(key: string): Location {
     const line = this.#object.members.get(key)?.value.line ?? this.#object.line;
     return { file: this.file, line };
-  }
-
-  #checkChoice<T extends string>(key: string, allowed: readonly T[], value: JsonValue): T {
-    const choice = isScalar(value) ? allowed.find((text) => text === value.text) : undefined;
-    if (choice !== undefined) return choice;
-    const problem = `${key} must be one of ${allowed.join(", ")}, found ${describe(value)}`;
-    throw this.#errorAt(value.line, problem);
   }
 
   #errorAt(line: number, problem: string): SchemaError {

@@ -1,8 +1,10 @@
 // The rules that Kafka's generator applies to a single schema (MessageSpec, StructSpec and FieldSpec).
 // Structs are checked in structs.ts, defaults in defaults.ts, and rules across files in check.ts.
 
+import { quote } from "../../codec/protocol/wire/escape.ts";
 import { fieldName, isReservedProperty } from "./names.ts";
 import type { HeaderVersion, RawField, RawMessage } from "./raw.ts";
+import type { SchemaObject } from "./schema_object.ts";
 import type { Structs } from "./structs.ts";
 import { canBeNull, formatType, getElementType } from "./types.ts";
 import {
@@ -19,24 +21,27 @@ import {
 /** Fetch has 19 versions. The emitters examine every field in every version. */
 const MAX_VERSIONS = 128;
 
-const ENTITY_FIELD_TYPES = {
-  transactionalId: "string",
-  producerId: "int64",
-  groupId: "string",
-  topicName: "string",
-  brokerId: "int32",
-} as const;
+const LISTENERS = ["zkBroker", "broker", "controller"];
+
+/** Kafka's entity types, and the type that a field needs for each. */
+const ENTITY_FIELD_TYPES = new Map([
+  ["transactionalId", "string"],
+  ["producerId", "int64"],
+  ["groupId", "string"],
+  ["topicName", "string"],
+  ["brokerId", "int32"],
+]);
 
 /**
  * Validates a message and all of its fields.
  *
- * @param contiguousTags Requires the tags of each struct to count up from 0 without gaps.
+ * @param allowExtensions See `ParseOptions`.
  * @throws {SchemaError} For the first rule that is broken.
  */
 export function validateMessage(
   message: RawMessage,
   structs: Structs,
-  contiguousTags: boolean,
+  allowExtensions: boolean,
 ): void {
   validateTopLevel(message);
   if (message.headerVersions !== null) validateHeaderVersions(message, message.headerVersions);
@@ -45,8 +50,9 @@ export function validateMessage(
       validateType(field, message);
       validateTag(field, message);
     }
-    validateSiblings(fields, contiguousTags);
+    validateSiblings(fields);
   }
+  if (!allowExtensions) rejectExtensions(message, structs);
   const mapKey = message.fields.find((field) => field.mapKey);
   if (mapKey) throw mapKey.source.error("mapKey", "a top-level field cannot be a mapKey");
 }
@@ -125,8 +131,9 @@ function validateType(field: RawField, message: RawMessage): void {
       throw source.mismatch("flexibleVersions", expected, formatVersions(flexibleVersions));
     }
   }
-  if (entityType !== "unknown" && getElementType(type).kind !== ENTITY_FIELD_TYPES[entityType]) {
-    const problem = `${entityType} needs type ${ENTITY_FIELD_TYPES[entityType]}`;
+  const entityFieldType = ENTITY_FIELD_TYPES.get(entityType);
+  if (entityFieldType && getElementType(type).kind !== entityFieldType) {
+    const problem = `${entityType} needs type ${entityFieldType}`;
     throw source.error("entityType", `${problem}, found ${formatType(type)}`);
   }
 }
@@ -158,7 +165,7 @@ function validateTag(field: RawField, message: RawMessage): void {
 }
 
 /** Checks the names and tags of one struct's fields, regardless of their versions. */
-function validateSiblings(fields: readonly RawField[], contiguousTags: boolean): void {
+function validateSiblings(fields: readonly RawField[]): void {
   const names = new Map<string, string>();
   const tags = new Map<number, string>();
   for (const { source, name, tag } of fields) {
@@ -173,9 +180,24 @@ function validateSiblings(fields: readonly RawField[], contiguousTags: boolean):
     if (tags.has(tag)) throw source.error("tag", `tag ${tag} is already used by ${tags.get(tag)}`);
     tags.set(tag, name);
   }
-  if (!contiguousTags) return;
-  const tagged = fields.filter(({ tag }) => tag !== null).sort((a, b) => a.tag! - b.tag!);
-  tagged.forEach(({ source, tag }, i) => {
-    if (tag !== i) throw source.error("tag", `tags must have no gaps: expected ${i}, found ${tag}`);
-  });
+}
+
+/** Rejects what only a fork has. In Kafka's own schemas, it would be a mistake. */
+function rejectExtensions(message: RawMessage, structs: Structs): void {
+  const requireKnown = (source: SchemaObject, key: string, value: string, known: string[]) => {
+    if (known.includes(value)) return;
+    throw source.mismatch(key, `one of ${known.join(", ")}`, quote(value));
+  };
+  for (const name of message.listeners) requireKnown(message.source, "listeners", name, LISTENERS);
+  const entityTypes = ["unknown", ...ENTITY_FIELD_TYPES.keys()];
+  for (const { fields } of [message, ...structs.byName.values()]) {
+    for (const { source, entityType } of fields) {
+      requireKnown(source, "entityType", entityType, entityTypes);
+    }
+    const tagged = fields.filter(({ tag }) => tag !== null).sort((a, b) => a.tag! - b.tag!);
+    tagged.forEach(({ source, tag }, i) => {
+      if (tag === i) return;
+      throw source.error("tag", `tags must have no gaps: expected ${i}, found ${tag}`);
+    });
+  }
 }

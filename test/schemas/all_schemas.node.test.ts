@@ -99,12 +99,12 @@ describe("the schemas", () => {
     const text = readFileSync(file, "utf8");
     const old = text.replace(/,\s*\{ "name": "CordonedLogDirs"[^}]*\}/, "");
     expect(old).not.toBe(text);
-    const parse = (contiguousTags: boolean) => () =>
-      parseMessage({ file, module: "metadata", text: old }, { overlays, contiguousTags });
-    expect(schemaError(parse(true))).toBe(
+    const parse = (allowExtensions: boolean) => () =>
+      parseMessage({ file, module: "metadata", text: old }, { overlays, allowExtensions });
+    expect(schemaError(parse(false))).toBe(
       'schemas/overlays/kip-1095/RegisterBrokerRecord.json:4: Invalid field "Pod": tags must have no gaps: expected 1, found 2',
     );
-    expect(schemaError(parse(false))).toBe("valid");
+    expect(schemaError(parse(true))).toBe("valid");
   });
 
   it("mark the expected fields as secret", () => {

@@ -41,7 +41,7 @@ describe("validateMessage() rejects", () => {
     );
     const request = '"type": "request", "validVersions": "0", "flexibleVersions": "none"';
     expect(parseError(messageText(`${request}, "listeners": ["broker",\n"raft"]`))).toBe(
-      `line 2: Invalid message "M": listeners must be one of zkBroker, broker, controller, found "raft"`,
+      `${M} listeners must be one of zkBroker, broker, controller, found "raft"`,
     );
     expect(fieldError('"type": "string", "versions": "0+", "entityType": "topic"')).toBe(
       `${F} entityType must be one of unknown, transactionalId, producerId, groupId, topicName, brokerId, found "topic"`,
@@ -176,7 +176,7 @@ describe("validateMessage() rejects", () => {
   it("a duplicate tag, regardless of versions", () => {
     const text = dataText(tagged("F", 0, "1+"), tagged("G", 0, "2+"));
     expect(parseError(text)).toBe(`${G} tag 0 is already used by F`);
-    expect(parseError(text, { contiguousTags: false })).toBe(
+    expect(parseError(text, { allowExtensions: true })).toBe(
       `${G} tag 0 is already used by F`,
     );
   });

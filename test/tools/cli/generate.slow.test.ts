@@ -244,6 +244,11 @@ describe("kafka-wire generate", () => {
       'a.json:9: Invalid field "ErrorCode": unknown type "int17"',
     ],
     [
+      "a misspelt key",
+      { "a.json": defineData("A", field("B", "string", { nullableVersion: "0+" })) },
+      'Invalid field "B": unknown key "nullableVersion"',
+    ],
+    [
       "a request without a response",
       { "a.json": LEASE_SCHEMAS["LeaseRequest.json"]! },
       "a.json:5: Invalid LeaseRequest: there is no response with apiKey 10000",
@@ -319,6 +324,17 @@ describe("kafka-wire generate", () => {
       [`${attack}/b.json`]: { message: "A", fields: [{ ...tagged("C", "0+"), ...keys }] },
     });
     expect(decodeA(encodeA({}, 0), 0)).toEqual({ b: attack, c: attack });
+  });
+
+  it("accepts the listeners and entity types of a fork", async () => {
+    const fields = ["streamId", "constructor", "*/ throw 1; /*"]
+      .map((entityType, i) => field(`F${i}`, "int8", { entityType }));
+    const { encodeHeartbeatRequest, encodeA } = await load({
+      "a.json": defineData("A", ...fields),
+      "b.json": extend("HeartbeatRequest", { listeners: ["broker", "gateway"] }),
+    });
+    expect([...encodeA({ f0: 1, f1: 2, f2: 3 }, 0).subarray(0, 3)]).toEqual([1, 2, 3]);
+    expect(encodeHeartbeatRequest).toBeTypeOf("function");
   });
 
   it("reports a schema without versions, which has no module", async () => {
