@@ -182,7 +182,24 @@ function checkTrend(
     title: `Group ${groupId} is ${trend}: ${change}`,
     detail: `It commits, but for ${formatSeconds(getSpanMs(samples))} its ` +
       `${formatCount(members.length, "member")} did not read faster than the producers wrote.`,
-    advice: "Make the handlers faster or concurrent, or add consumers" +
-      (type === "share" ? "." : " up to the number of partitions."),
+    advice: "Make the handlers faster or concurrent" +
+      (type === "share" ? ", or add consumers." : adviseOnConsumers(moving)),
   });
+}
+
+/**
+ * Returns the rest of the advice for a consumer group. Another consumer helps only if it can take a
+ * partition from a member that is behind.
+ */
+function adviseOnConsumers(backlogs: readonly Backlog[]): string {
+  const owners = new Set(backlogs.map(({ owner }) => owner));
+  const topicLists = Array.from(owners, ({ partitions }) => partitions.map(({ topic }) => topic));
+  if (topicLists.some((topics) => new Set(topics).size < topics.length)) {
+    return ", or add consumers up to the number of partitions.";
+  }
+  return topicLists.some((topics) => topics.length > 1)
+    ? ". No member that is behind has two partitions of one topic, so more consumers need more " +
+      "partitions, or another assignor than range."
+    : ". Each partition that is behind already has a member to itself, so more consumers would " +
+      "help only with more partitions.";
 }

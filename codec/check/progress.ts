@@ -11,6 +11,7 @@ import { formatList } from "../protocol/format_list.ts";
 import { escapeControls } from "../protocol/wire/escape.ts";
 import { START_ADVICE } from "./groups.ts";
 import { checkLag, getCommitLimitMs, getMaxWaitMs, listAwaited, listBacklogs } from "./lag.ts";
+import { describeClients } from "./members.ts";
 import { OffsetReader } from "./offsets.ts";
 import {
   describeMember,
@@ -170,7 +171,8 @@ function checkMembers(session: Session, samples: readonly Sample[]): boolean {
       severity: "warning",
       title: `Group ${groupId} is rebalancing, and has ${lag}`,
       detail: `It has ${formatCount(last.members.length, "member")}, and was not stable for most ` +
-        `of ${formatSeconds(getSpanMs(samples))}. Its state is ${last.state}.`,
+        `of ${formatSeconds(getSpanMs(samples))}. Its state is ${last.state}.` +
+        describeClients(last.members),
       advice: "A rebalance waits for a member that has crashed or is busy. Look for consumers " +
         "that keep restarting, and for handlers that take longer than max.poll.interval.ms.",
     });
@@ -181,6 +183,7 @@ function checkMembers(session: Session, samples: readonly Sample[]): boolean {
   const unassigned = names.filter((name) => !assigned.has(name));
   const idle = members.filter((it) => it.partitions.length === 0);
   const size = formatCount(members.length, "member");
+  const clients = describeClients(members);
   if (unassigned.length > 0) {
     const subscriptions = [...new Set(members.map((it) => `[${formatList(it.topics)}]`))];
     const differ = subscriptions.length > 1;
@@ -189,7 +192,7 @@ function checkMembers(session: Session, samples: readonly Sample[]): boolean {
       severity: "warning",
       title: `No member of group ${groupId} reads ${formatList(unassigned)}` +
         (differ ? ", and its members subscribe to different topics" : ""),
-      detail: `It has ${size}, with subscriptions to ${formatList(subscriptions)}.`,
+      detail: `It has ${size}, with subscriptions to ${formatList(subscriptions)}.${clients}`,
       advice: differ
         ? "Some clients assign only the topics of the group's leader. Give each application its " +
           "own group.id."
@@ -206,10 +209,13 @@ function checkMembers(session: Session, samples: readonly Sample[]): boolean {
       title: `Group ${groupId} has ${size} for ${formatCount(assigned.size, "partition")}, and ` +
         `${idle.length} without a partition`,
       detail: "Each partition goes to one member, so no records reach " +
-        `${formatList(idle.map(describeMember))}.`,
+        `${formatList(idle.map(describeMember))}.${clients}`,
       advice: "If they are different applications that should each receive every record, give " +
         "each a group.id of its own. To use more consumers of one application, add partitions.",
     });
-  } else session.pass(`Group ${groupId} is stable with ${size}, and every partition is assigned`);
+  } else {
+    const title = `Group ${groupId} is stable with ${size}, and every partition is assigned`;
+    session.pass(clients ? `${title}.${clients}` : title);
+  }
   return true;
 }

@@ -37,6 +37,22 @@ describeGroups("checkCluster's group steps", (group) => {
     expect(text).toMatch(/no progress in orders-0, and has a lag of 5 .*offset 4 .*client shop at/);
   });
 
+  scenario("name the members only if they differ", async (site) => {
+    await site.start({ ...group, clientId: "shop" });
+    await site.start({ ...group, clientId: "shop" });
+    await site.sleep(15_000);
+    expect((await check(site, GROUP)).text).toContain(
+      "2 members, and every partition is assigned\n",
+    );
+    await site.start({ ...group, clientId: "rdkafka" });
+    await site.sleep(15_000);
+    const { text, kinds } = await check(site, GROUP);
+    expect(kinds).toEqual([]);
+    expect(text).toMatch(
+      /assigned. Client IDs and hosts: rdkafka at \S+; shop at \S+ \(2 members\)/,
+    );
+  }, { topics: [{ name: "orders", partitions: 3 }] });
+
   scenario("find a member without a partition", async (site) => {
     await site.start(group);
     await site.start(group);
@@ -80,6 +96,23 @@ describe("checkCluster's group steps", () => {
       await site.sleep(1_000);
       expect((await check(site, GROUP)).text).toMatch(expected);
     });
+  }
+
+  for (
+    const [partitions, topics, advice] of [
+      [2, ["orders"], "or add consumers up to the number of partitions."],
+      [1, ["orders"], "more consumers would help only with more partitions."],
+      [1, ["orders", "refunds"], "more partitions, or another assignor than range."],
+    ] as const
+  ) {
+    scenario(`advise a slow member with ${partitions} partitions of ${topics}`, async (site) => {
+      site.append(400);
+      await site.start({ ...EAGER, topics }, () => site.sleep(150));
+      void produce(site, 100);
+      await site.sleep(6_000);
+      const { findings } = await check(site, GROUP);
+      expect(findings.map((it) => it.advice)).toEqual([expect.stringContaining(advice)]);
+    }, { topics: topics.map((name) => ({ name, partitions })) });
   }
 
   scenario("warn of a lag that stays the same", async (site) => {

@@ -77,11 +77,15 @@ const BY_REASON: { readonly [Reason in ClientErrorReason]?: string } = /* @__PUR
 }))();
 
 const CHECK_ACLS = "Check the ACLs of this client's principal.";
+const CHECK_REPLICAS =
+  "The partition has fewer in-sync replicas than the topic's min.insync.replicas. Bring back the brokers whose replicas are out of sync, or lower that setting.";
 
 /** The advice for Kafka error codes. A longer timeout helps against none of them. */
 const BY_ERROR_CODE: { readonly [code: number]: string } = /* @__PURE__ */ (() => ({
   [ErrorCode.UNKNOWN_TOPIC_OR_PARTITION]: "Check that the topic and the partition exist.",
   [ErrorCode.INVALID_TOPIC_EXCEPTION]: "Check the name of the topic.",
+  [ErrorCode.NOT_ENOUGH_REPLICAS]: CHECK_REPLICAS,
+  [ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND]: CHECK_REPLICAS,
   [ErrorCode.NON_EMPTY_GROUP]:
     "Stop its consumers first. One that has crashed is a member until its session times out.",
   [ErrorCode.TOPIC_AUTHORIZATION_FAILED]: CHECK_ACLS,

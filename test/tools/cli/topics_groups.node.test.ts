@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished } from "vitest";
-import { connectAdmin, connectConsumer } from "kafka-wire";
+import { connectAdmin, connectConsumer, ErrorCode } from "kafka-wire";
 import { startCluster } from "kafka-wire/testing";
 import { runCli, splitLines } from "./run_cli.ts";
 
@@ -55,6 +55,35 @@ describe("kafka-wire topics", () => {
       "logs             2         1  1 offline",
       "orders           2         2  2 under-replicated",
     ]);
+  });
+
+  it("names min.insync.replicas if a partition is below it, as does produce", async () => {
+    const { cluster, run, print } = await setUp();
+    cluster.createTopic({
+      name: "safe",
+      partitions: 1,
+      replicationFactor: 2,
+      configs: { "min.insync.replicas": "2" },
+    });
+    cluster.stop(2);
+    expect((await print("topics")).slice(2)).toEqual([
+      "orders           2         2  2 under-replicated",
+      "safe             1         2  1 below min.insync.replicas=2",
+    ]);
+    expect((await print("topics safe"))[1]).toMatch(/ below min.insync.replicas=2$/);
+    const produce = `produce -t safe -b ${cluster.bootstrapServers} --command-property retries=1`;
+    expect((await runCli(produce.split(" "), { "-": new TextEncoder().encode("a") })).err)
+      .toMatch(/NOT_ENOUGH_REPLICAS.* the topic's min.insync.replicas\. Bring back/);
+
+    cluster.injectFault({
+      kind: "error",
+      api: "DescribeConfigs",
+      errorCode: ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+    });
+    expect(await run("topics safe")).toMatchObject({
+      status: 0,
+      out: expect.stringContaining("under-replicated (min.insync.replicas unknown)"),
+    });
   });
 
   it("finds a topic by its ID, which can start with a dash", async () => {

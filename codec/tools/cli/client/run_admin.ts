@@ -21,9 +21,10 @@ import type { ClusterPartition } from "../../../client/cluster/view.ts";
 import { addContext, toClientError } from "../../../client/errors/causes.ts";
 import { ClientError, hasErrorCode } from "../../../client/errors/client_error.ts";
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
-import { OffsetSpec } from "../../../protocol/enums.ts";
+import { ConfigResourceType, OffsetSpec } from "../../../protocol/enums.ts";
 import { formatList } from "../../../protocol/format_list.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
+import { DescribeConfigs } from "../../../protocol/messages/describe-configs.ts";
 import { parseUuidInto } from "../../../protocol/wire/uuid.ts";
 import { type Arguments, describeUnknown, MAX_INT32 } from "../arguments.ts";
 import { CliError, ExitStatus } from "../errors.ts";
@@ -44,6 +45,8 @@ interface Report {
 
 /** What a table shows for a value that no broker has returned. */
 const UNKNOWN = "?";
+
+const MIN_ISR = "min.insync.replicas";
 
 const READERS = {
   topic: { list: listTopics, describe: showTopic },
@@ -76,10 +79,13 @@ export async function runQuery(
   return errors.length > 0 ? ExitStatus.FAILURE : ExitStatus.SUCCESS;
 }
 
-async function listTopics(admin: Admin): Promise<Report> {
+async function listTopics(admin: Admin, survey: Survey): Promise<Report> {
   const topics = await admin.describeTopics();
+  const minimums = await findMinInSyncReplicas(survey, topics);
   const rows = topics.map(({ name, partitions }) => {
-    const problems = [...groupBy(partitions, findProblem)].filter(([problem]) => problem)
+    const problems = [...groupBy(partitions, (it) => findProblem(it, minimums.get(name)))].filter((
+      [problem],
+    ) => problem)
       .map(([problem, { length }]) => `${length} ${problem}`);
     const replicas = partitions[0]?.replicas.length ?? 0;
     return [escapeControls(name), `${partitions.length}`, `${replicas}`, problems.join(", ")];
@@ -101,9 +107,10 @@ async function showTopic(admin: Admin, survey: Survey, nameOrId: string): Promis
     const toKnown = (offset: unknown) => typeof offset === "bigint" ? offset : undefined;
     return { ...it, start: toKnown(start), end: toKnown(end), error };
   });
+  const minimum = (await findMinInSyncReplicas(survey, [topic])).get(topic.name);
   const rows = partitions.map((it) => {
     const { partition, leaderId, replicas, isr, start = UNKNOWN, end = UNKNOWN, error } = it;
-    const problem = error && leaderId >= 0 ? "unavailable" : findProblem(it);
+    const problem = error && leaderId >= 0 ? "unavailable" : findProblem(it, minimum);
     return [partition, leaderId < 0 ? "-" : leaderId, replicas, isr, start, end, problem]
       .map(String);
   });
@@ -144,8 +151,39 @@ async function findTopic(
   }
 }
 
-function findProblem({ leaderId, replicas, isr }: ClusterPartition): string {
-  return leaderId < 0 ? "offline" : isr.length < replicas.length ? "under-replicated" : "";
+/**
+ * Returns `min.insync.replicas` by name, for the topics that are under-replicated. A topic is missing
+ * if that cannot be read, usually because it needs another permission than the rest of the table.
+ */
+async function findMinInSyncReplicas(
+  survey: Survey,
+  topics: readonly TopicDescription[],
+): Promise<Map<string, number>> {
+  const resources = topics.filter(({ partitions }) => partitions.some(isUnderReplicated))
+    .map(({ name }) => ({
+      resourceType: ConfigResourceType.TOPIC,
+      resourceName: name,
+      configurationKeys: [MIN_ISR],
+    }));
+  if (resources.length === 0) return new Map();
+  const response = await survey.call(DescribeConfigs, { resources }).catch(toClientError);
+  if (response instanceof ClientError) return new Map();
+  return new Map(response.results.flatMap(({ resourceName, configs }) => {
+    const value = configs.find(({ name }) => name === MIN_ISR)?.value;
+    return value ? [[resourceName, Number(value)]] : [];
+  }));
+}
+
+function isUnderReplicated({ leaderId, replicas, isr }: ClusterPartition): boolean {
+  return leaderId >= 0 && isr.length < replicas.length;
+}
+
+/** @param minimum The topic's `min.insync.replicas`, below which writes with `acks=all` fail. */
+function findProblem(partition: ClusterPartition, minimum: number | undefined): string {
+  if (partition.leaderId < 0) return "offline";
+  if (!isUnderReplicated(partition)) return "";
+  if (minimum === undefined) return `under-replicated (${MIN_ISR} unknown)`;
+  return partition.isr.length < minimum ? `below ${MIN_ISR}=${minimum}` : "under-replicated";
 }
 
 async function listGroups(_: Admin, survey: Survey): Promise<Report> {
