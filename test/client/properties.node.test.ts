@@ -339,3 +339,51 @@ describe("a line that is joined to the next one by mistake", () => {
 it("a value that only resembles a joined line is accepted", () => {
   expect(read("client.id=billing.region=eu").clientId).toBe("billing.region=eu");
 });
+
+describe("librdkafka's names for properties", () => {
+  it("set the same options as Java's", () => {
+    expect(read(
+      "metadata.broker.list=b:1",
+      "max.in.flight=2",
+      "request.required.acks=1",
+      "compression.codec=lz4",
+      "message.timeout.ms=3",
+      "queue.buffering.max.ms=4",
+      "message.send.max.retries=5",
+      "fetch.wait.max.ms=6",
+      "fetch.message.max.bytes=7",
+    )).toEqual({
+      bootstrapServers: "b:1",
+      maxInFlightRequestsPerConnection: 2,
+      acks: 1,
+      compressionType: "lz4",
+      deliveryTimeoutMs: 3,
+      lingerMs: 4,
+      retries: 5,
+      fetchMaxWaitMs: 6,
+      maxPartitionFetchBytes: 7,
+    });
+  });
+
+  it("appear in the error for an invalid value", () => {
+    expect(() => read("metadata.broker.list=b")).toThrow("Invalid metadata.broker.list");
+  });
+
+  it("must not contradict Java's", () => {
+    expect(read("bootstrap.servers=a:1", "metadata.broker.list=a:1"))
+      .toEqual({ bootstrapServers: "a:1" });
+    expect(() => read("bootstrap.servers=a:1", "metadata.broker.list=b:1"))
+      .toThrow("metadata.broker.list: it is another name for bootstrap.servers");
+  });
+});
+
+describe("a connection string in place of a host", () => {
+  it("is rejected and not quoted", async () => {
+    const host = "Endpoint=sb://b/;SharedAccessKey=secret";
+    for (const options of [{ host }, { host: "b", tls: { servername: host } }]) {
+      await expect(connectBroker({ ...options, port: 1 })).rejects.toThrow(
+        /^Invalid (?!.*secret)/s,
+      );
+    }
+  });
+});

@@ -554,7 +554,7 @@ describe("startProxy", () => {
   for (
     const [options, problem] of [
       [{ bootstrapServers: undefined }, "bootstrapServers"],
-      [{ bootstrapServers: "user:secret@b" }, '"…@b"'],
+      [{ bootstrapServers: "user:secret@b" }, "a URL with credentials"],
       [{ host: "0.0.0.0" }, "advertisedHost"],
       [{ sasl: { mechanism: "PLAIN", username: "a", password: "b" } }, "tls"],
       [{ redirector: "a =>" }, "redirector"],

@@ -1,6 +1,6 @@
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
 import { anArrayOf, aString, either, throwOnErrors } from "../../protocol/options/validate.ts";
-import { quote } from "../../protocol/wire/escape.ts";
+import { mayHaveCredentials } from "../machine/address.ts";
 import { type Option, settingError } from "../machine/options.ts";
 import type { Endpoint } from "../redirect/decision.ts";
 import { isPort, parseHost, splitHostPort } from "../redirect/host.ts";
@@ -18,6 +18,9 @@ export const aBootstrapList: Option = /* @__PURE__ */ (() => ({
  * Parses `bootstrap.servers` or `bootstrap.controllers`. An entry is `host:port` or `[IPv6]:port`.
  * As in Kafka, a scheme such as `SSL://` is ignored. Empty and duplicate entries are skipped.
  *
+ * An issue has the position of an invalid entry, and never its text. That could be a pasted secret,
+ * or the part of one before a comma, which nothing distinguishes from a host without a port.
+ *
  * @param setting The name of the option or property, for the issues.
  */
 export function parseBootstrapList(
@@ -26,17 +29,15 @@ export function parseBootstrapList(
 ): { readonly addresses: readonly Endpoint[]; readonly issues: readonly OptionIssue[] } {
   const addresses = new Map<string, Endpoint>();
   const issues: OptionIssue[] = [];
-  for (const [index, text] of [list].flat().join(",").split(",").entries()) {
-    // Hide the credentials of an entry such as "user:password@host:9092" from the error message.
-    const entry = text.trim().replace(/^.*@/s, "…@");
+  const entries = [list].flat().join(",").split(",").map((text) => text.trim());
+  for (const [index, entry] of entries.entries()) {
     if (entry === "") continue;
     const parsed = parseAddress(entry);
     if ("host" in parsed) {
       addresses.set(`${parsed.host.toLowerCase()}:${parsed.port}`, parsed);
     } else {
-      issues.push(
-        settingError(parsed.code, setting, `entry ${index}, ${quote(entry)}, ${parsed.problem}`),
-      );
+      const subject = entries.length > 1 ? `entry ${index + 1} of ${entries.length}` : "the value";
+      issues.push(settingError(parsed.code, setting, `${subject} ${parsed.problem}`));
     }
   }
   if (addresses.size + issues.length === 0) {
@@ -46,6 +47,10 @@ export function parseBootstrapList(
 }
 
 function parseAddress(entry: string): Endpoint | { code: string; problem: string } {
+  if (mayHaveCredentials(entry)) {
+    const problem = "looks like a connection string or a URL with credentials; use only host:port";
+    return { code: "BAD_HOST", problem };
+  }
   const [host, port] = splitHostPort(entry.replace(/^[\w.+-]*:\/\//, ""));
   if (port === undefined) {
     return { code: "NO_PORT", problem: "is not of the form host:port or [IPv6 address]:port" };

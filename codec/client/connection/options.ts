@@ -12,6 +12,7 @@ import {
   oneOf,
   required,
 } from "../../protocol/options/validate.ts";
+import { mayHaveCredentials } from "../machine/address.ts";
 import {
   aProtocolString,
   copyOptions,
@@ -210,7 +211,7 @@ export const SHARED_OPTIONS: OptionTable<SharedSettings> = /* @__PURE__ */ (() =
 export const NODE_OPTIONS: OptionTable<Required<NodeOptions>> = /* @__PURE__ */ (() => ({
   host: required({
     expected: "a host name or an IP address",
-    test: (value) => aHost.test(value) && !`${value}`.includes("@"),
+    test: (value) => aHost.test(value) && !mayHaveCredentials(`${value}`),
     secret: true, // It may be a pasted URL with credentials.
   }),
   port: required(aPort),

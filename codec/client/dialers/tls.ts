@@ -62,6 +62,7 @@ export const TLS_CHECKS: Checks<TlsOptions> = /* @__PURE__ */ (() => {
     servername: {
       expected: "a host name, without a port and not an IP address",
       test: (value) => typeof value === "string" && Object(parseHost(value)).kind === "name",
+      secret: true, // It may be a pasted URL with credentials.
     },
     verifyHostname: aBoolean,
     minVersion: aVersion,

@@ -60,8 +60,11 @@ export function readFile(path: string | URL): string {
     if (bytes.length > MAX_FILE_BYTES) throw new Error("it is larger than 4 MiB");
   } catch (error) {
     const { code, message } = Object(error);
-    // A path of several lines is probably a key or the contents of the file.
-    const name = /\n|-----/.test(String(path)) ? "the file" : JSON.stringify(String(path));
+    // A path of several lines is probably a key or the contents of the file, and one with "=" a
+    // property or a connection string.
+    const name = /\n|-----|=|:\/\/[^/]*@/.test(String(path))
+      ? "the file"
+      : JSON.stringify(String(path));
     throw new Error(`cannot read ${name}: ${code ?? message}`);
   }
   // TextDecoder's "latin1" is Windows-1252.

@@ -3,6 +3,7 @@
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
 import { invalidOption } from "../../protocol/options/validate.ts";
 import { type AnyTable, catchIssues, settingError, type Values } from "../machine/options.ts";
+import { listNames } from "./aliases.ts";
 import { getProperty, hasPlaceholder, NO_CONFIG_PROVIDERS, type Properties } from "./properties.ts";
 
 /** Why a property cannot be applied, and the option that can replace it, if there is one. */
@@ -18,9 +19,18 @@ export function parseProperties(
 ): { readonly options: Values; readonly problems: Problem[] } {
   const options: Values = {};
   const problems: Problem[] = [];
-  for (const [option, { property, test, expected, convert }] of Object.entries(table)) {
-    const text = property && getProperty(properties, property);
-    if (property === undefined || text === undefined) continue;
+  for (const [option, { property: javaName, test, expected, convert }] of Object.entries(table)) {
+    if (javaName === undefined) continue;
+    const [property, alias] = listNames(javaName)
+      .filter((name) => getProperty(properties, name) !== undefined);
+    if (property === undefined) continue;
+    const text = getProperty(properties, property)!;
+    if (alias !== undefined && getProperty(properties, alias) !== text) {
+      const message =
+        `it is another name for ${property}, and has another value. Remove one of them`;
+      problems.push({ option, issue: settingError("CONFLICT", alias, message) });
+      continue;
+    }
     if (hasPlaceholder(properties, text)) {
       problems.push({ option, issue: settingError("UNSUPPORTED", property, NO_CONFIG_PROVIDERS) });
       continue;

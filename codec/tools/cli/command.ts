@@ -53,7 +53,8 @@ export const CONNECTION_OPTIONS: readonly Option[] = inSection("Connection optio
   {
     name: "command-config",
     value: "FILE",
-    description: `${CONFIG_DESCRIPTION} Default: $${CONFIG_VARIABLE}.`,
+    description: `${CONFIG_DESCRIPTION} Default: $${CONFIG_VARIABLE}, which is refused if ` +
+      "its file is for other brokers.",
   },
   {
     name: "command-property",

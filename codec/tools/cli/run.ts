@@ -1,4 +1,5 @@
 import { formatString } from "../../analysis/text/strings.ts";
+import { hideCredentials } from "../../client/machine/address.ts";
 import { Arguments, describeUnknown, HELP_OPTION, usageError } from "./arguments.ts";
 import { COMMANDS, TASKS } from "./command_list.ts";
 import { Environment } from "./environment.ts";
@@ -61,7 +62,7 @@ async function dispatch(
     return print(operandHelp || formatCommandHelp(command));
   }
   if (entry.operands === "" && operand !== undefined) {
-    throw args.usageError(`Unexpected argument ${formatString(operand)}.`);
+    throw args.usageError(`Unexpected argument ${formatString(hideCredentials(operand))}.`);
   }
   if (command.readsFiles && operand === undefined) throw args.usageError("Missing input file.");
   if (command.readsFiles && files.indexOf("-") !== files.lastIndexOf("-")) {

@@ -229,12 +229,15 @@ describe("parseBootstrapList", () => {
     });
   }
 
-  it("names each invalid entry, without credentials and truncated to 100 characters", () => {
-    const { issues } = parse(["b1:1,b2:0", "sasl://alice:secret@b3:9092", "x".repeat(500)]);
+  it("names each invalid entry by its position, because its text could be a secret", () => {
+    const { issues } = parse(["b1:1,alice:sec,ret@b2:1", "Endpoint=sb://b3/;Key=secret", "secret"]);
+    const credentials =
+      "looks like a connection string or a URL with credentials; use only host:port";
     expect(issues.map(({ message }) => message)).toEqual([
-      'entry 1, "b2:0", needs a port from 1 to 65535',
-      'entry 2, "…@b3:9092", has no valid host name',
-      `entry 3, "${"x".repeat(100)}…", is not of the form host:port or [IPv6 address]:port`,
+      "entry 2 of 5 needs a port from 1 to 65535",
+      `entry 3 of 5 ${credentials}`,
+      `entry 4 of 5 ${credentials}`,
+      "entry 5 of 5 is not of the form host:port or [IPv6 address]:port",
     ]);
   });
 });

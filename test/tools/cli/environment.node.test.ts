@@ -28,15 +28,25 @@ async function run(args: string[], variables: Record<string, string>) {
 describe("KAFKA_BOOTSTRAP_SERVERS and KAFKA_COMMAND_CONFIG", () => {
   it("yield to the arguments, and to a file that an argument names", async () => {
     const file = writeConfig("bootstrap.servers=file:1");
+    const KAFKA_COMMAND_CONFIG = writeConfig("bootstrap.servers=a:9092,b:1,flag:1,property:1");
     const find = async (args: string[], KAFKA_BOOTSTRAP_SERVERS = "a,b:1") =>
-      (await run(["topics", ...args], { KAFKA_BOOTSTRAP_SERVERS, KAFKA_COMMAND_CONFIG: file }))
+      (await run(["topics", ...args], { KAFKA_BOOTSTRAP_SERVERS, KAFKA_COMMAND_CONFIG }))
         .dialled;
     expect(await find(["-b", "flag:1"])).toBe("flag:1");
     expect(await find(["--command-property", "bootstrap.servers=property:1"])).toBe("property:1");
     expect(await find(["--command-config", file])).toBe("file:1");
     expect(await find(["--command-config", writeConfig("client.id=a")])).toBe("a:9092,b:1");
     expect(await find([])).toBe("a:9092,b:1");
-    expect(await find([], "")).toBe("file:1");
+    expect(await find([], "")).toBe("a:9092,b:1,flag:1,property:1");
+  });
+
+  it("yield to librdkafka's name for the brokers, which an argument can replace", async () => {
+    const file = ["--command-config", writeConfig("metadata.broker.list=file:1")];
+    const find = async (...args: string[]) =>
+      (await run(["topics", ...args], { KAFKA_BOOTSTRAP_SERVERS: "variable:1" })).dialled;
+    expect(await find(...file)).toBe("file:1");
+    expect(await find("--command-property", "metadata.broker.list=a:1")).toBe("a:1");
+    expect(await find(...file, "--command-property", "bootstrap.servers=a:1")).toBe("a:1");
   });
 
   it("are unset if they are empty", async () => {
@@ -46,6 +56,29 @@ describe("KAFKA_BOOTSTRAP_SERVERS and KAFKA_COMMAND_CONFIG", () => {
 
   const COMMANDS = ["topics", "groups", "check", "call Metadata", "produce -t a"];
   for (const line of [...COMMANDS, "consume -t a"]) {
+    it(`do not let ${line} use the file of one cluster for another`, async () => {
+      const others: [args: string[], variable: string][] = [
+        [["-b", "other:1"], ""],
+        [["-b", "prod:1,other:1"], ""],
+        [["--command-property", "bootstrap.servers=other:1"], ""],
+        [["--command-property", "metadata.broker.list=other:1"], ""],
+        [[], "other:1"],
+      ];
+      for (const name of ["bootstrap.servers", "metadata.broker.list"]) {
+        const KAFKA_COMMAND_CONFIG = writeConfig(`${name}=prod:1`);
+        for (const [args, KAFKA_BOOTSTRAP_SERVERS] of others) {
+          const variables = { KAFKA_COMMAND_CONFIG, KAFKA_BOOTSTRAP_SERVERS };
+          expect(await run([...line.split(" "), ...args], variables)).toEqual({
+            status: 2,
+            err: expect.stringMatching(
+              /^Invalid KAFKA_COMMAND_CONFIG: .* for prod:1, .* other:1\./,
+            ),
+            dialled: "",
+          });
+        }
+      }
+    });
+
     it(`are named in the errors of ${line}, without a password`, async () => {
       const { status, err } = await run(line.split(" "), { KAFKA_BOOTSTRAP_SERVERS: "a:pw@b:1" });
       expect([status, err]).toEqual([2, expect.stringMatching(/^Invalid KAFKA_BOOTSTRAP_SERVERS/)]);
@@ -54,6 +87,29 @@ describe("KAFKA_BOOTSTRAP_SERVERS and KAFKA_COMMAND_CONFIG", () => {
         .toMatch(/none.*\nThe command used KAFKA_COMMAND_CONFIG from the environment\.\n$/);
     });
   }
+
+  for (
+    const [properties, line, dialled] of [
+      ["bootstrap.servers=SSL://A:9092, b:1", "topics -b a", "a:9092"],
+      ["bootstrap.servers=a:1", "topics -b a:2", ""],
+      ["bootstrap.servers=a:1", "call DescribeCluster --bootstrap-controller c:1", ""],
+      ["bootstrap.controllers=c:1", "call DescribeCluster --bootstrap-controller c:1", "c:1"],
+      ["bootstrap.controllers=c:1", "topics -b a:1", ""],
+      ["bootstrap.servers=${a}", "topics --command-property bootstrap.servers=a:1", ""],
+      ["client.id=a", "topics -b a:1", "a:1"],
+    ] as const
+  ) {
+    it(`${dialled ? "use" : "refuse"} a file with ${properties} for ${line}`, async () => {
+      expect(await run(line.split(" "), { KAFKA_COMMAND_CONFIG: writeConfig(properties) }))
+        .toMatchObject({ status: dialled ? 1 : 2, dialled });
+    });
+  }
+
+  it("leave a flag free to replace the brokers of a file that is named too", async () => {
+    const KAFKA_COMMAND_CONFIG = writeConfig("bootstrap.servers=prod:1");
+    const args = ["topics", "-b", "other:1", "--command-config", KAFKA_COMMAND_CONFIG];
+    expect((await run(args, { KAFKA_COMMAND_CONFIG })).dialled).toBe("other:1");
+  });
 
   for (const line of ["proxy -b b:1", "tunnel --allow-origin none --allow-broker b:1"]) {
     it(`lend no credentials to the clients of ${line}`, async () => {
@@ -99,4 +155,40 @@ describe("KAFKA_BOOTSTRAP_SERVERS and KAFKA_COMMAND_CONFIG", () => {
     expect((await run(["topics"], variables)).err).toContain("used KAFKA_BOOTSTRAP_SERVERS");
     expect((await run(["topics", "-b", "b:1"], variables)).err).not.toContain("KAFKA_");
   });
+});
+
+describe("credentials in place of an address", () => {
+  for (
+    const text of [
+      "Endpoint=sb://a.servicebus.windows.net/;SharedAccessKeyName=a;SharedAccessKey=hunter2=",
+      "SASL_SSL://alice:hunter2@b:1",
+      "ssl://alice:hunter2,;hunter2@b:1",
+      "hunter2==",
+    ]
+  ) {
+    it(`are not quoted from ${text}`, async () => {
+      const results = [
+        await run(["topics"], { KAFKA_BOOTSTRAP_SERVERS: text }),
+        await run(["topics"], { KAFKA_COMMAND_CONFIG: text }),
+        await run(["topics", "-b", "b:1"], {
+          KAFKA_COMMAND_CONFIG: writeConfig(`metadata.broker.list=${text}`),
+        }),
+      ];
+      for (
+        const line of [
+          "check",
+          "check -b",
+          "proxy -b",
+          "call DescribeCluster --bootstrap-controller",
+          "topics -b b:1 --redirect",
+          "tunnel --allow-origin none --allow-broker",
+          "tunnel --allow-broker b:1 --allow-origin",
+          "tunnel --allow-origin none --allow-broker b:1 --listen",
+        ]
+      ) results.push(await run([...line.split(" "), text], {}));
+      for (const { status, err } of results) {
+        expect([status, err]).toEqual([2, expect.not.stringContaining("hunter2")]);
+      }
+    });
+  }
 });

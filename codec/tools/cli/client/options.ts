@@ -3,14 +3,17 @@
 import { parseBootstrapList } from "../../../client/cluster/bootstrap.ts";
 import { CLUSTER_OPTIONS } from "../../../client/cluster/options.ts";
 import { CLIENT_OPTIONS } from "../../../client/cluster_client/options.ts";
-import { type AnyTable, pickOptions } from "../../../client/machine/options.ts";
-import type { Properties } from "../../../client/properties/properties.ts";
+import { formatAddress } from "../../../client/machine/address.ts";
+import { type AnyTable, pickOptions, settingError } from "../../../client/machine/options.ts";
+import { listNames, overrideProperties } from "../../../client/properties/aliases.ts";
+import { getProperty, type Properties } from "../../../client/properties/properties.ts";
 import {
   type ClientProperties,
   readPropertiesFile,
   toClientOptions,
 } from "../../../client/properties/read.ts";
 import type { CanaryOptions } from "../../../proposals/pods/canary.ts";
+import { formatList } from "../../../protocol/format_list.ts";
 import { throwOnErrors } from "../../../protocol/options/validate.ts";
 import { LINK_OPTIONS, type LinkSettings, PROXY_OPTIONS } from "../../../proxy/options.ts";
 import { type Arguments, describeUnknown, MAX_INT32 } from "../arguments.ts";
@@ -30,10 +33,12 @@ const SECURITY_PROPERTY = /^(?:security|sasl|ssl)\./;
  */
 const IDENTITY_PROPERTIES = ["group.id", "group.instance.id", "transactional.id"];
 
+/** The properties that say which cluster a file is for. */
+const BOOTSTRAP_PROPERTIES = ["bootstrap.servers", "bootstrap.controllers"].flatMap(listNames);
+
 /**
  * Returns the client's options. Other arguments override `--command-property`, which overrides the
- * `--command-config` file. Whatever the arguments name overrides the environment, so that a file for
- * one cluster is not used with the brokers of another that the user has forgotten about.
+ * `--command-config` file. Whatever the arguments name overrides the environment.
  *
  * @param table The options of this command's kind of client.
  */
@@ -53,14 +58,43 @@ export function readApplicationOptions(args: Arguments, table: AnyTable): Client
   return readClusterOptions(args, table, defaults);
 }
 
+/** @param defaults The properties of the variable's file, if it is used. */
 function readClusterOptions(
   args: Arguments,
   table: AnyTable,
   defaults: Properties,
 ): ClientProperties {
   const options = readOptions(args, { ...CLUSTER_OPTIONS, ...table }, defaults);
-  if ((options.bootstrapServers ?? options.bootstrapControllers) !== undefined) return options;
-  throw createMissingServersError(args);
+  const list = options.bootstrapServers ?? options.bootstrapControllers;
+  if (list === undefined) throw createMissingServersError(args);
+  const setting = options.bootstrapServers ? "bootstrapServers" : "bootstrapControllers";
+  rejectOtherCluster(defaults, listAddresses(list, setting));
+  return options;
+}
+
+/**
+ * Throws if the variable's file names brokers, and the command would contact any other. A variable
+ * is easy to forget, and the file's credentials would go to a host that they are not for. The rule
+ * ignores what else the file has, so it covers every kind of credentials.
+ */
+function rejectOtherCluster(file: Properties, addresses: readonly string[]): void {
+  const own = BOOTSTRAP_PROPERTIES.flatMap((name) => {
+    const list = getProperty(file, name);
+    return list === undefined ? [] : listAddresses(list, name);
+  });
+  const others = addresses.filter((address) => !own.includes(address));
+  if (own.length === 0 || others.length === 0) return;
+  const message = `its file is for ${formatList(own)}, and its credentials must not go to ` +
+    `${formatList(others)}. Unset the variable, or pass a file for that cluster as ` +
+    "--command-config";
+  throwOnErrors([settingError("CONFLICT", CONFIG_VARIABLE, message)]);
+}
+
+/** Returns the addresses of a bootstrap list in a form that can be compared. */
+function listAddresses(list: string | readonly string[], setting: string): string[] {
+  const { addresses, issues } = parseBootstrapList(list, setting);
+  throwOnErrors(issues);
+  return addresses.map((address) => formatAddress(address).toLowerCase());
 }
 
 export function createMissingServersError(args: Arguments): CliError {
@@ -96,16 +130,15 @@ export function readLinkOptions(
 /** @param defaults The properties that no argument names. */
 function readOptions(args: Arguments, table: AnyTable, defaults: Properties): ClientProperties {
   args.rejectCombination("bootstrap-server", "bootstrap-controller");
-  const known = Object.values(table).flatMap(({ property }) => property ?? []);
+  const known = Object.values(table).flatMap(({ property }) => property ? listNames(property) : []);
   const overrides = parseCommandProperties(args, known);
   const path = args.get("command-config");
-  const named = { ...path !== undefined && readPropertiesFile(path), ...overrides };
-  const properties = toClientOptions({ ...defaults, ...named }, { convertStore });
+  const named = overrideProperties(path === undefined ? {} : readPropertiesFile(path), overrides);
+  const properties = toClientOptions(overrideProperties(defaults, named), { convertStore });
   const { bootstrapServers, bootstrapControllers, ...settings } = properties;
   const isGiven = args.has("bootstrap-server") || args.has("bootstrap-controller");
   const needsDefault = args.accepts("bootstrap-server") && !isGiven &&
-    !("bootstrap.servers" in named) &&
-    !("bootstrap.controllers" in named);
+    !BOOTSTRAP_PROPERTIES.some((name) => name in named);
   const list = needsDefault ? readServersVariable(args) : args.get("bootstrap-server");
   const isReplaced = isGiven || list !== undefined;
   const servers = isReplaced ? list?.split(",").map(addDefaultPort) : bootstrapServers;
