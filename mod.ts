@@ -113,6 +113,7 @@ export type { ClientOptions } from "./codec/client/cluster_client/options.ts";
 export type { TlsOptions } from "./codec/client/dialers/tls.ts";
 export type {
   OAuthBearerOptions,
+  OAuthClientCredentialsOptions,
   PasswordOptions,
   SaslOptions,
 } from "./codec/client/connection/sasl_options.ts";

@@ -60,6 +60,7 @@ export async function contact(
       ? new ClientError(thrown.message, { reason: "DNS_FAILED", phase: "resolve" })
       : toClientError(thrown);
     return describeUnreachable(address, error) ??
+      describeOAuthFailure(session, address, error) ??
       describeRejection(address, error, certificateProblem) ??
       await findMismatch(session, options, error);
   }
@@ -93,6 +94,36 @@ function describeUnreachable(address: string, error: ClientError): Obstacle | un
   if (phase !== "tcp" && phase !== "redirect") return undefined;
   const advice = "Check the address, and the firewalls, security groups and VPN on the way.";
   return { ...common, step: "tcp", state: "cannot be reached", advice };
+}
+
+/** Tells a failure to get a token from a token that the broker rejects. */
+function describeOAuthFailure(
+  { settings }: Session,
+  address: string,
+  error: ClientError,
+): Obstacle | undefined {
+  if (settings.sasl?.mechanism !== "OAUTHBEARER") return undefined;
+  const { reason, code, errorCode } = error;
+  const detail = describeProblem(error);
+  const common = {
+    step: "login",
+    kind: "authentication-failure",
+    subject: "login at",
+    address,
+    detail,
+  } as const;
+  if (errorCode === ErrorCode.SASL_AUTHENTICATION_FAILED) {
+    const advice = "The broker's log says why it rejects the token. Check the scope, any SASL " +
+      "extensions, and the listener's sasl.oauthbearer.expected.audience and expected.issuer.";
+    return { ...common, state: "has failed", advice };
+  }
+  if (code !== "MECHANISM") return undefined;
+  const advice = reason === "AUTH_FAILED"
+    ? "Check the client ID, the secret, the scope and sasl.oauthbearer.token.endpoint.url. A " +
+      "secret with + or % may need sasl.oauthbearer.header.urlencode=true."
+    : "Check sasl.oauthbearer.token.endpoint.url, and that this host can reach that service and " +
+      "trusts its certificate.";
+  return { ...common, state: "gets no OAuth token", advice };
 }
 
 /** Explains the failures that say what is wrong by themselves. */

@@ -10,6 +10,7 @@ import {
 import { CLIENT_OPTIONS } from "../client/cluster_client/options.ts";
 import type { Dialer } from "../client/dialers/dialer.ts";
 import { sleep } from "../client/driver/clock.ts";
+import { shareToken } from "../client/driver/token_cache.ts";
 import { toClientError } from "../client/errors/causes.ts";
 import {
   ClientError,
@@ -72,7 +73,8 @@ export class Session implements Caller {
   #deadlineMs: number;
 
   constructor(settings: CheckSettings) {
-    this.settings = settings;
+    const { sasl, clock } = settings;
+    this.settings = { ...settings, ...sasl && { sasl: shareToken(sasl, clock) } };
     this.#timeoutMs = settings.timeoutMs ?? DEFAULT_TIMEOUT_MS;
     this.#deadlineMs = settings.clock.nowMs() + this.#timeoutMs;
   }

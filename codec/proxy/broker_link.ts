@@ -16,7 +16,9 @@ import type { Dialer, DialTarget, Duplex } from "../client/dialers/dialer.ts";
 import { pushDuplex, type PushEvents } from "../client/dialers/push_duplex.ts";
 import { formatAddress } from "../client/machine/address.ts";
 import type { BrokerClientOptions } from "../client/cluster_client/broker_client.ts";
+import { createClientClock } from "../client/driver/clock.ts";
 import { Driver } from "../client/driver/driver.ts";
+import { shareToken } from "../client/driver/token_cache.ts";
 import { createFailureError, type Failure } from "../client/errors/causes.ts";
 import {
   CLIENT_OPTIONS,
@@ -43,6 +45,12 @@ const FIRST_LOGIN_CORRELATION_ID = 1_000_000_000;
 /** @throws {OptionsError} If a setting is unknown or invalid. */
 export function validateLinkSettings(settings: LinkSettings): void {
   new BrokerLink({ ...settings, host: "localhost", port: 9092 }); // It does nothing until it is opened.
+}
+
+/** Returns valid settings in a form with which all links use one OAuth token. */
+export function shareLinkToken(settings: LinkSettings): LinkSettings {
+  const { sasl } = settings;
+  return { ...settings, ...sasl && { sasl: shareToken(sasl, createClientClock()) } };
 }
 
 /** A byte stream to a broker, for the requests of another program. */

@@ -6,7 +6,12 @@ import { type AsyncDisposal, makeDisposable } from "../client/cluster_client/cli
 import { copyOptions, pickOptions, resolveOptions } from "../client/machine/options.ts";
 import type { AcceptedSocket } from "../platform/tcp_server.ts";
 import { invalidOption, throwOnErrors } from "../protocol/options/validate.ts";
-import { BrokerLink, type LinkTarget, validateLinkSettings } from "./broker_link.ts";
+import {
+  BrokerLink,
+  type LinkTarget,
+  shareLinkToken,
+  validateLinkSettings,
+} from "./broker_link.ts";
 import {
   LINK_OPTIONS,
   type LinkSettings,
@@ -77,7 +82,7 @@ export async function startProxyWithDialer(
     const expected = "a name or address of this machine that clients can connect to";
     throwOnErrors([invalidOption("advertisedHost", expected, advertisedHost)]);
   }
-  const linkSettings: LinkSettings = pickOptions(copyOptions(options), LINK_OPTIONS);
+  const linkSettings = shareLinkToken(pickOptions(copyOptions(options), LINK_OPTIONS));
   const proxy = new Proxy(settings, { ...linkSettings, ...relayDialer && { dialer: relayDialer } });
   const port = await proxy.routes.listen(settings.port);
   // Without a fixed port, no client can know the proxy from an earlier run.

@@ -147,7 +147,7 @@ describe("readClientProperties", () => {
     [["security.protocol="], "security.protocol", 'found ""'],
     [[SASL, USER, "sasl.mechanisms=PLAIN"], "sasl.mechanisms", "differs from sasl.mechanism"],
     [["security.protocol=SASL_SSL"], "sasl.mechanism", "Kerberos"],
-    [[SASL, "sasl.mechanism=OAUTHBEARER"], "sasl.mechanism", "token provider"],
+    [[SASL, "sasl.mechanism=AWS_MSK_IAM"], "sasl.mechanism", "token provider"],
     [[SASL], "sasl.jaas.config", "requires a username and a password"],
     [[SASL, USER.slice(0, -1)], "sasl.jaas.config", "expected one entry"],
     [[SASL, USER.replace("org.apache", "com.example")], "sasl.jaas.config", "expected one entry"],

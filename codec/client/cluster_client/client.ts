@@ -147,7 +147,10 @@ export class BaseClient {
     this.stalls = new StallMonitor(settings.clock, this.emit);
     this.#settings = settings;
     this.machine = machine;
-    this.driver = new Driver(machine, settings, (event: MachineEvent) => this.#handleEvent(event));
+    const onRenewalFailed = (error: ClientError) =>
+      this.emit({ type: "retrying", level: "warn", error });
+    const config = { ...settings, onRenewalFailed };
+    this.driver = new Driver(machine, config, (event: MachineEvent) => this.#handleEvent(event));
   }
 
   /** How long the latest connection took to become ready, including TLS and SASL. */

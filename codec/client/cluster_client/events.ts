@@ -37,7 +37,7 @@ export type ClientEvent =
      * message has the `maxApiVersions` to try. It is repeated every minute.
      */
     | { readonly type: "requestsDropped"; readonly api: string; readonly version: number }
-    /** A request has failed, and will be sent again. */
+    /** A request to a broker or for an OAuth token has failed, and will be sent again. */
     | { readonly type: "retrying"; readonly error: ClientError }
     /** Work has made no progress for ten seconds. It is repeated every minute until `recovered`. */
     | { readonly type: "stalled"; readonly error: ClientError }

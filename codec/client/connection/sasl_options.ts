@@ -16,7 +16,11 @@ import { anId } from "../machine/options.ts";
 import type { SaslAuthenticator } from "./sasl_authenticator.ts";
 
 /** How a client authenticates with SASL: a built-in mechanism and its credentials, or your own. */
-export type SaslOptions = PasswordOptions | OAuthBearerOptions | SaslAuthenticator;
+export type SaslOptions =
+  | PasswordOptions
+  | OAuthClientCredentialsOptions
+  | OAuthBearerOptions
+  | SaslAuthenticator;
 
 /**
  * Credentials for PLAIN (RFC 4616), which sends the password itself, or for SCRAM (RFC 5802, RFC
@@ -33,7 +37,39 @@ export interface PasswordOptions {
   readonly delegationToken?: boolean;
 }
 
-/** The settings of OAUTHBEARER (RFC 7628, KIP-255), which authenticates with a bearer token. */
+/**
+ * OAUTHBEARER with tokens from OAuth's client credentials flow (RFC 6749, KIP-768). The client requests
+ * a token with the global `fetch`, shares it among its connections and renews it before it expires.
+ *
+ * If the endpoint cannot be reached or responds with status 408, 429 or 5xx, a login fails with
+ * `TOKEN_UNAVAILABLE` and is retried. A redirect or another error status is `AUTH_FAILED`. While the
+ * previous token is valid, the client uses that instead, and emits a `retrying` warning.
+ */
+export interface OAuthClientCredentialsOptions {
+  /** The name of the mechanism. */
+  readonly mechanism: "OAUTHBEARER";
+  /**
+   * The `https:` or `http:` URL that issues the tokens (`sasl.oauthbearer.token.endpoint.url`). With
+   * `http:`, the secret is sent unencrypted. The `tls` option does not apply to it.
+   */
+  readonly tokenEndpointUrl: string;
+  /** The application's ID at the identity provider. It is unrelated to Kafka's `client.id`. */
+  readonly clientId: string;
+  /** The application's secret, which is sent with HTTP Basic authentication. */
+  readonly clientSecret: string;
+  /** The scopes to request, separated by spaces (`sasl.oauthbearer.scope`). */
+  readonly scope?: string;
+  /**
+   * Whether to URL-encode the ID, the secret and the scope (`sasl.oauthbearer.header.urlencode`). An
+   * endpoint that follows RFC 6749 needs that if they contain `+` or `%`, or the ID contains `:`.
+   * Default `false`, as in Java.
+   */
+  readonly headerUrlencode?: boolean;
+  /** SASL extensions to send with the token (KIP-342), such as Confluent's `logicalCluster`. */
+  readonly extensions?: { readonly [name: string]: string };
+}
+
+/** OAUTHBEARER (RFC 7628, KIP-255) with tokens from a function of your own. */
 export interface OAuthBearerOptions {
   /** The name of the mechanism. */
   readonly mechanism: "OAUTHBEARER";
@@ -70,6 +106,31 @@ const anExtensionMap: Check = {
   secret: true,
 };
 
+/** `fetch` rejects a URL with credentials, in an error that quotes them. */
+const anEndpointUrl: Check = {
+  expected: "an https: or http: URL without a user name or password",
+  test(value) {
+    try {
+      const { protocol, username, password } = new URL(value as string);
+      return typeof value === "string" && /^https?:$/.test(protocol) && !username && !password;
+    } catch {
+      return false;
+    }
+  },
+  required: true,
+  secret: true,
+};
+
+export const CLIENT_CREDENTIALS: Checks<OAuthClientCredentialsOptions> = {
+  mechanism: aString,
+  tokenEndpointUrl: anEndpointUrl,
+  clientId: aCredential,
+  clientSecret: aCredential,
+  scope: aString,
+  headerUrlencode: aBoolean,
+  extensions: anExtensionMap,
+};
+
 const MECHANISMS = /* @__PURE__ */ (() => {
   const mechanism = aString;
   const plain = { mechanism, username: aCredential, password: aCredential };
@@ -89,10 +150,15 @@ export function isAuthenticator(sasl: object): sasl is SaslAuthenticator {
   return aFunction.test((sasl as SaslAuthenticator).start);
 }
 
+/** Returns whether `sasl` leaves it to the client to get OAuth tokens. */
+export function hasClientCredentials(sasl: SaslOptions): sasl is OAuthClientCredentialsOptions {
+  return sasl.mechanism === "OAUTHBEARER" && !("token" in sasl) && !isAuthenticator(sasl);
+}
+
 /** Throws an `OptionsError` unless `sasl` has what its mechanism needs, and otherwise returns it. */
 export function validateSasl(sasl: SaslOptions): SaslOptions {
   if (isAuthenticator(sasl)) return validateMechanismName(sasl);
-  const checks = MECHANISMS.get(sasl.mechanism);
+  const checks = hasClientCredentials(sasl) ? CLIENT_CREDENTIALS : MECHANISMS.get(sasl.mechanism);
   const expected = `${
     oneOf(...MECHANISMS.keys()).expected
   } (another mechanism needs a start() method)`;

@@ -3,10 +3,11 @@ import { ClientError } from "../errors/client_error.ts";
 import type { ConnectionAction, ConnectionState } from "../connection/effects.ts";
 import { getMessage } from "../machine/failure.ts";
 import type { CommandResult, Machine } from "../machine/machine.ts";
-import { startExchange } from "../sasl/mechanisms.ts";
+import { type SaslLogin, startExchange } from "../sasl/mechanisms.ts";
 import type { SaslOptions } from "../connection/sasl_options.ts";
 import type { Dialer } from "../dialers/dialer.ts";
 import { type Clock, DeadlineTimer } from "./clock.ts";
+import { shareToken, TokenCache } from "./token_cache.ts";
 import { type ActionOf, type Report, Transport } from "./transport.ts";
 
 /** The fields of a `Connection` or `Cluster` event that the driver reads. */
@@ -15,6 +16,7 @@ export interface MachineEvent {
   /** Identifies one of a cluster's connections. */
   readonly connection?: string | undefined;
   readonly to?: ConnectionState;
+  readonly reason?: string;
 }
 
 /** A machine whose `step` is `handle` without validation. The driver's inputs must be valid. */
@@ -27,6 +29,8 @@ export interface DriverConfig {
   readonly dialer: Dialer;
   readonly clock: Clock;
   readonly sasl?: SaslOptions;
+  /** Receives a failure to renew an OAuth token that is still valid. */
+  readonly onRenewalFailed?: (error: ClientError) => void;
 }
 
 type Action = ConnectionAction & { readonly connection?: string };
@@ -40,6 +44,7 @@ const STATES_WITHOUT_TRANSPORT: readonly ConnectionState[] = ["idle", "backoff",
 export class Driver<Input, Event extends MachineEvent> {
   readonly #machine: DrivenMachine<Input, Event | Action>;
   readonly #config: DriverConfig;
+  readonly #sasl: SaslLogin | undefined;
   readonly #timer: DeadlineTimer;
   readonly #onEvent: (event: Event) => void;
   readonly #afterInput: () => void;
@@ -60,6 +65,7 @@ export class Driver<Input, Event extends MachineEvent> {
   ) {
     this.#machine = machine;
     this.#config = config;
+    this.#sasl = config.sasl && shareToken(config.sasl, config.clock, config.onRenewalFailed);
     this.#timer = new DeadlineTimer(config.clock, () => {
       this.handle({ type: "tick" } as Input);
       afterInput();
@@ -122,6 +128,8 @@ export class Driver<Input, Event extends MachineEvent> {
     if (event.type === "stateChanged" && STATES_WITHOUT_TRANSPORT.includes(event.to!)) {
       this.#endTransport(event.connection, "abort");
     }
+    const isRejected = event.type === "disconnected" && event.reason === "AUTH_FAILED";
+    if (isRejected && this.#sasl instanceof TokenCache) this.#sasl.handleRejectedLogin();
     this.#onEvent(event);
   }
 
@@ -178,7 +186,7 @@ export class Driver<Input, Event extends MachineEvent> {
     const transport = this.#getTransport(action);
     let report: Report;
     try {
-      if (round === 0) transport.saslExchange = startExchange(this.#config.sasl!, transport.signal);
+      if (round === 0) transport.saslExchange = startExchange(this.#sasl!, transport.signal);
       const { token, done } = await transport.saslExchange!.respond(challenge);
       if (!isBytes(token)) {
         throw new ClientError("The SASL token must be a Uint8Array.", { reason: "AUTH_FAILED" });
@@ -188,7 +196,11 @@ export class Driver<Input, Event extends MachineEvent> {
       // Before the first token, the broker has no part in the failure, and retrying locks no account.
       const isFinal = error instanceof ClientError && error.reason === "AUTH_FAILED";
       const retriable = round === 0 && !isFinal;
-      report = { type: "saslFailed", round, message: getMessage(error), retriable };
+      // The text continues a sentence, so a bare problem fits better than its message.
+      const message = error instanceof ClientError && !error.action
+        ? error.problem
+        : getMessage(error);
+      report = { type: "saslFailed", round, message, retriable };
     }
     this.#report(action, report);
   }

@@ -14,8 +14,8 @@
  * | `TLS_HANDSHAKE` | The TLS handshake failed. |
  * | `TLS_IDENTITY` | The broker's certificate is untrusted or is for another host. |
  * | `SASL_UNSUPPORTED` | The broker has not enabled the SASL mechanism. |
- * | `TOKEN_UNAVAILABLE` | The token provider or SASL mechanism failed before anything was sent. |
- * | `AUTH_FAILED` | The broker rejected the login or the client certificate, or denied access to the cluster. |
+ * | `TOKEN_UNAVAILABLE` | The token endpoint, token provider or SASL mechanism failed before anything was sent. |
+ * | `AUTH_FAILED` | The broker rejected the login or the client certificate, or denied access to the cluster. Or the token endpoint rejected the request. |
  * | `NEGOTIATION_FAILED` | The broker returned an error for ApiVersions. |
  * | `CLUSTER_MISMATCH` | The address leads to another cluster or node (KIP-1242). |
  * | `REQUEST_TIMEOUT` | A request received no response in time. |

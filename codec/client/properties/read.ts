@@ -10,7 +10,8 @@ import { parsePropertiesFile, readFile } from "./file.ts";
 import { ASSIGNORS_PROPERTY, findUnsupportedClasses } from "./java_classes.ts";
 import { parseProperties } from "./parse.ts";
 import { type Properties, validateProperties } from "./properties.ts";
-import { parseSecurityProperties, type SecurityContext } from "./security.ts";
+import { parseSecurityProperties } from "./security.ts";
+import type { SecurityContext } from "./security_properties.ts";
 import { findUnsupportedFeatures } from "./unsupported_features.ts";
 import { VERSION_CAPS_PROPERTY } from "./version_caps.ts";
 
@@ -31,9 +32,9 @@ export interface ClientProperties extends ProducerOptions, Omit<ConsumerOptions,
  * kinds of client. A producer or a consumer fails to connect if a property of its own is invalid, or
  * would change its results but cannot be applied, such as `partitioner.class`.
  *
- * It reads the credentials for PLAIN and SCRAM, and PEM trust stores and key stores, either
- * inline or by location (KIP-651). As in Kafka, the file is ISO 8859-1, and locations are relative
- * to the working directory.
+ * It reads the credentials for PLAIN, SCRAM and OAuth's client credentials flow, and PEM trust stores
+ * and key stores, either inline or by location (KIP-651). As in Kafka, the file is ISO 8859-1, and
+ * locations are relative to the working directory.
  *
  * It is synchronous on purpose: spreading a promise by mistake would drop every security setting.
  *

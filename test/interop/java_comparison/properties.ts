@@ -22,16 +22,27 @@ const KEY_STORE = {
   "ssl.keystore.certificate.chain": readFileSync("test/fixtures/tls/cert.pem", "utf8"),
 };
 
+const OAUTH_LOGIN = {
+  "sasl.mechanism": "OAUTHBEARER",
+  "sasl.oauthbearer.token.endpoint.url": "https://login.example.com/token",
+  "sasl.oauthbearer.client.credentials.client.id": "id",
+  "sasl.oauthbearer.client.credentials.client.secret": "secret",
+};
+
 export type ClientKind = keyof typeof CLIENTS;
 
 /** Returns whether a client accepts a nonsensical value of a property, and keeps its settings. */
 export function isIgnored(kind: ClientKind, name: string): boolean {
+  return [LOGIN, OAUTH_LOGIN].every((login) => isIgnoredWith(login, kind, name));
+}
+
+function isIgnoredWith(login: object, kind: ClientKind, name: string): boolean {
   const [table, ownProperties, options] = CLIENTS[kind];
   const resolve = (extra: object) => {
     const common = {
       ...KEY_STORE,
       "bootstrap.servers": "kafka:9092",
-      ...LOGIN,
+      ...login,
       "security.protocol": "SASL_SSL",
     };
     const file = toClientOptions({ ...common, ...ownProperties, ...extra });

@@ -219,7 +219,7 @@ describe("kafka-wire call", () => {
     rmSync(folder, { recursive: true });
     expect(status).toBe(2);
     expect(splitLines(err)).toEqual([
-      expect.stringMatching(/Invalid sasl\.mechanism: .* or SCRAM-SHA-512$/),
+      expect.stringMatching(/Invalid sasl\.oauthbearer\.token\.endpoint\.url: .* token endpoint$/),
       expect.stringContaining("Invalid request.timeout.ms"),
     ]);
   });

@@ -18,7 +18,7 @@ import { formatAddress } from "../../../client/machine/address.ts";
 import type { Endpoint } from "../../../client/redirect/decision.ts";
 import { parseHost, splitHostPort } from "../../../client/redirect/host.ts";
 import { quote } from "../../../protocol/wire/escape.ts";
-import { BrokerLink } from "../../../proxy/broker_link.ts";
+import { BrokerLink, shareLinkToken } from "../../../proxy/broker_link.ts";
 import type { LinkSettings } from "../../../proxy/options.ts";
 import { LINGER_MS, Relay, type RelayOptions } from "../../../proxy/relay.ts";
 import { describeFailure } from "../client/errors.ts";
@@ -50,7 +50,8 @@ const SHUTDOWN_TIMEOUT_MS = 1_000;
 
 /** Starts a tunnel. It rejects if it cannot listen on the address. */
 export async function startTunnel(options: TunnelOptions): Promise<Tunnel> {
-  const { listen, origins, settings, log } = options;
+  const { listen, origins, log } = options;
+  const settings = shareLinkToken(options.settings ?? {});
   const brokers = new Map(options.brokers.map((it) => [toBrokerKey(it.host, `${it.port}`), it]));
   const clientSockets = new Set<Socket>();
   const links = new Set<BrokerLink>();
@@ -89,7 +90,7 @@ export async function startTunnel(options: TunnelOptions): Promise<Tunnel> {
         client.off("close", close); // The broker still has to receive what is left.
         const relay = {
           brokerName: formatAddress(target),
-          maxFrameBytes: settings?.receiveMaxFrameBytes,
+          maxFrameBytes: settings.receiveMaxFrameBytes,
         };
         serve(webSocket, link, relay, log).finally(close);
       });

@@ -3,7 +3,7 @@
 // does this.
 
 import type { X509Certificate } from "node:crypto";
-import { type BinaryStore, JKS_MAGIC } from "../../../../client/properties/security.ts";
+import { type BinaryStore, JKS_MAGIC } from "../../../../client/properties/security_properties.ts";
 import { readJks } from "./jks.ts";
 import { passwordError, Pkcs12Store, type Store, StoreError } from "./pkcs12.ts";
 

@@ -1,0 +1,195 @@
+// Keeps the access token that the connections of a client share.
+//
+// A token is needed only for a login, so logins drive its renewal and there is no background timer.
+// A broker ends a session when its token expires (KIP-368), and a connection logs in again after 85
+// to 95 % of its session. That login finds the token due for renewal, and requests the next one.
+//
+// If the request fails or is slow, the login uses the old token. Its session is then short, so the
+// connection soon tries again. Only when the old token has expired does the failure reach the
+// connection, which retries it like any other.
+
+import type { SaslAuthenticator, SaslExchange } from "../connection/sasl_authenticator.ts";
+import {
+  hasClientCredentials,
+  type OAuthClientCredentialsOptions,
+  type SaslOptions,
+} from "../connection/sasl_options.ts";
+import { createFailureError } from "../errors/causes.ts";
+import type { ClientError } from "../errors/client_error.ts";
+import type { SaslLogin } from "../sasl/mechanisms.ts";
+import { startOAuthBearer } from "../sasl/oauth_bearer.ts";
+import { endpointError, type IssuedToken, requestToken } from "../sasl/token_endpoint.ts";
+import { type Clock, sleep } from "./clock.ts";
+
+/**
+ * The part of its lifetime after which a token is due for renewal. Java's 0.8 is too close to 0.85:
+ * if the broker's clock were a little ahead, a connection would log in again with the same token.
+ */
+const RENEWAL_FACTOR = 0.5;
+/** A token is not used this close to its expiry: `exp` is rounded, and a session needs 2 seconds. */
+const EXPIRY_MARGIN_MS = 3_000;
+/** The lifetime that is assumed for a token if neither the endpoint nor the token states one. */
+const DEFAULT_LIFETIME_MS = 60_000;
+/** How long a request may hold up logins that could use the old token. Calls wait meanwhile. */
+const PATIENCE_MS = 1_000;
+/** Logins share one request, so a request that hangs blocks all others for this long. */
+const REQUEST_TIMEOUT_MS = 10_000;
+/** The pause after a failed request, which doubles. Each connection would otherwise retry by itself. */
+const BACKOFF_MS = 100;
+const MAX_BACKOFF_MS = 5_000;
+
+/**
+ * Replaces OAuth's client credentials by a `TokenCache`, and returns other options as they are. The
+ * result is a valid `sasl` option, with which several clients share one token.
+ *
+ * @param onRenewalFailed Receives the failures that no login reports, because the old token is valid.
+ */
+export function shareToken(
+  sasl: SaslOptions,
+  clock: Clock,
+  onRenewalFailed: (error: ClientError) => void = () => {},
+): SaslLogin {
+  return hasClientCredentials(sasl) ? new TokenCache(sasl, clock, onRenewalFailed) : sasl;
+}
+
+interface CachedToken {
+  readonly text: string;
+  readonly lifetimeMs: number;
+  /** Returns the time since the token was requested. */
+  readonly getAgeMs: () => number;
+}
+
+/** Logs in with OAUTHBEARER, and gets the tokens with the client credentials flow. */
+export class TokenCache implements SaslAuthenticator {
+  readonly mechanism = "OAUTHBEARER";
+  readonly #options: OAuthClientCredentialsOptions;
+  readonly #clock: Clock;
+  readonly #onRenewalFailed: (error: ClientError) => void;
+  #token: CachedToken | undefined;
+  #request: TokenRequest | undefined;
+  /** The failure of the last request. Until `retryAtMs`, it stands in for another request. */
+  #failure: { error: ClientError; backoffMs: number; retryAtMs: number } | undefined;
+
+  constructor(
+    options: OAuthClientCredentialsOptions,
+    clock: Clock,
+    onRenewalFailed: (error: ClientError) => void,
+  ) {
+    this.#options = options;
+    this.#clock = clock;
+    this.#onRenewalFailed = onRenewalFailed;
+  }
+
+  start(signal: AbortSignal): SaslExchange {
+    return startOAuthBearer(() => this.#getToken(signal), this.#options.extensions);
+  }
+
+  /** Makes the next login request a new token. The issuer may have replaced its signing key. */
+  handleRejectedLogin(): void {
+    this.#token = undefined;
+  }
+
+  async #getToken(signal: AbortSignal): Promise<string> {
+    const token = this.#token;
+    if (token && token.getAgeMs() < RENEWAL_FACTOR * token.lifetimeMs) return token.text;
+    if (this.#failure && this.#clock.nowMs() < this.#failure.retryAtMs) {
+      if (this.#hasUsableToken) return token!.text;
+      throw this.#failure.error;
+    }
+    const request = this.#request ??= this.#startRequest();
+    request.addConnection(signal);
+    await request.overdue;
+    if (this.#hasUsableToken) return this.#token!.text;
+    const outcome = await request.outcome;
+    if (outcome === "abandoned") throw signal.reason;
+    if (outcome instanceof Error) throw outcome;
+    return outcome.text; // However short its life is, there is no better token.
+  }
+
+  get #hasUsableToken(): boolean {
+    if (!this.#token) return false;
+    const { lifetimeMs, getAgeMs } = this.#token;
+    return getAgeMs() < lifetimeMs - Math.min(EXPIRY_MARGIN_MS, lifetimeMs / 4);
+  }
+
+  #startRequest(): TokenRequest {
+    const getAgeMs = startStopwatch(this.#clock);
+    return new TokenRequest(this.#options, this.#clock, (outcome) => {
+      this.#request = undefined;
+      if (outcome === "abandoned") return;
+      if (outcome instanceof Error) return this.#recordFailure(outcome);
+      const { text, lifetimeMs = DEFAULT_LIFETIME_MS } = outcome;
+      this.#token = { text, lifetimeMs, getAgeMs };
+      this.#failure = undefined;
+    });
+  }
+
+  #recordFailure(error: ClientError): void {
+    const last = this.#failure;
+    const backoffMs = last ? Math.min(2 * last.backoffMs, MAX_BACKOFF_MS) : BACKOFF_MS;
+    this.#failure = { error, backoffMs, retryAtMs: this.#clock.nowMs() + backoffMs };
+    if (!this.#hasUsableToken) return;
+    const { reason, problem } = error;
+    const outcome = "The current token is used until it expires.";
+    this.#onRenewalFailed(createFailureError("renew the token", { reason, problem, outcome }));
+  }
+}
+
+type Outcome = IssuedToken | ClientError | "abandoned";
+
+/**
+ * A request to the token endpoint. It is abandoned when all connections that have asked for it have
+ * ended, so closing a client stops it.
+ */
+class TokenRequest {
+  /** Resolves after `PATIENCE_MS`, or when the request has ended. */
+  readonly overdue: Promise<void>;
+  readonly outcome: Promise<Outcome>;
+  readonly #controller = new AbortController();
+  readonly #connections = new Set<AbortSignal>();
+  readonly #onEnd: (outcome: Outcome) => void;
+  readonly #cancelTimeout: () => void;
+  #resolve!: (outcome: Outcome) => void;
+
+  /** @param onEnd Is called before the promises resolve, so that no login joins an ended request. */
+  constructor(
+    options: OAuthClientCredentialsOptions,
+    clock: Clock,
+    onEnd: (outcome: Outcome) => void,
+  ) {
+    const { signal } = this.#controller;
+    this.#onEnd = onEnd;
+    this.overdue = sleep(clock, PATIENCE_MS, signal);
+    this.outcome = new Promise((resolve) => this.#resolve = resolve);
+    this.#cancelTimeout = clock.schedule(REQUEST_TIMEOUT_MS, () => {
+      this.#end(endpointError(options, `has not responded within ${REQUEST_TIMEOUT_MS} ms`));
+    });
+    requestToken(options, signal).then(this.#end, this.#end);
+  }
+
+  /** @param signal Aborts when the connection has ended. */
+  addConnection(signal: AbortSignal): void {
+    this.#connections.add(signal);
+    signal.addEventListener("abort", this.#handleDisconnect);
+  }
+
+  readonly #handleDisconnect = (): void => {
+    if ([...this.#connections].every(({ aborted }) => aborted)) this.#end("abandoned");
+  };
+
+  readonly #end = (outcome: Outcome): void => {
+    if (this.#controller.signal.aborted) return;
+    this.#controller.abort();
+    this.#cancelTimeout();
+    for (const it of this.#connections) it.removeEventListener("abort", this.#handleDisconnect);
+    this.#onEnd(outcome);
+    this.#resolve(outcome);
+  };
+}
+
+/** A monotonic clock may stand still while its host is suspended, so the time of day counts too. */
+function startStopwatch(clock: Clock): () => number {
+  const startMs = clock.nowMs();
+  const startDateMs = Date.now();
+  return () => Math.max(clock.nowMs() - startMs, Date.now() - startDateMs);
+}

@@ -1,0 +1,146 @@
+import type { OptionIssue } from "../../protocol/options/options_error.ts";
+import { escapeControls } from "../../protocol/wire/escape.ts";
+import type { SaslOptions } from "../connection/sasl_options.ts";
+import { settingError } from "../machine/options.ts";
+import { readFile } from "./file.ts";
+import { getProperty, hasPlaceholder, NO_CONFIG_PROVIDERS, type Properties } from "./properties.ts";
+
+/** A key store or trust store that is not PEM. */
+export interface BinaryStore {
+  readonly kind: "keystore" | "truststore";
+  /** The file as ISO 8859-1 text. */
+  readonly contents: string;
+  readonly password: string | undefined;
+  readonly keyPassword: string | undefined;
+}
+
+/** What the caller of `parseSecurityProperties` can supply. */
+export interface SecurityContext {
+  /** Returns a JKS or PKCS12 store as PEM, or throws an error that explains why it cannot. */
+  readonly convertStore?: (store: BinaryStore) => string;
+  /** Replaces the `sasl.*` properties. */
+  readonly sasl?: SaslOptions | undefined;
+}
+
+export const JKS_MAGIC = "\xFE\xED\xFE\xED";
+
+/** Properties that have no effect on PEM stores or on the built-in mechanisms. */
+const WITHOUT_EFFECT = [
+  /^ssl\.(key|trust)(store\.(type|password)|manager\.algorithm)$/,
+  /^sasl\.(kerberos|login\.(refresh|retry|connect|read))\./,
+  // These are for validating a token, which is left to the broker.
+  /^sasl\.oauthbearer\.(jwks|expected|allow\.unverified|clock\.skew|(scope|sub)\.claim)\./,
+];
+
+/** Reads properties and tracks which ones were read, so that the others can be reported. */
+export class SecurityProperties {
+  readonly #properties: Properties;
+  readonly #issues: OptionIssue[];
+  readonly #context: SecurityContext;
+  readonly #used = new Set<string>();
+  /** The PEM text for each location property, because a key store is used twice. */
+  readonly #files = new Map<string, string | undefined>();
+
+  constructor(properties: Properties, issues: OptionIssue[], context: SecurityContext) {
+    this.#properties = properties;
+    this.#issues = issues;
+    this.#context = context;
+  }
+
+  /** Returns the text of a property, even if it is empty. */
+  takeRaw(name: string): string | undefined {
+    this.#used.add(name);
+    const text = getProperty(this.#properties, name);
+    if (text && hasPlaceholder(this.#properties, text)) this.reject(name, NO_CONFIG_PROVIDERS);
+    return text;
+  }
+
+  /** Returns the text of a property, unless it is missing or empty. */
+  take(name: string): string | undefined {
+    return this.takeRaw(name) || undefined;
+  }
+
+  /** Returns the PEM blocks with this label from the one of `names` that is set. */
+  takePem(label: "CERTIFICATE" | "PRIVATE KEY", names: readonly string[]): string | undefined {
+    const [name, other] = names.filter((name) => this.take(name) !== undefined);
+    if (name === undefined) return undefined;
+    if (other !== undefined) return this.reject(other, `it cannot be combined with ${name}`);
+    const isFile = name.endsWith(".location");
+    if (isFile && !this.#files.has(name)) this.#files.set(name, this.#readPem(name));
+    const text = isFile ? this.#files.get(name) : this.take(name);
+    if (text === undefined) return undefined;
+    return extractPem(text, label) ||
+      this.reject(name, `it contains no ${label.toLowerCase()} in PEM format`);
+  }
+
+  #readPem(name: string): string | undefined {
+    const { convertStore } = this.#context;
+    const path = this.take(name)!;
+    const kind = name.split(".")[1];
+    try {
+      const contents = readFile(path);
+      if (!contents.includes("\0")) return contents;
+      const isStore = kind === "keystore" || kind === "truststore";
+      if (!convertStore || !isStore) {
+        return this.reject(name, explainConversion(name, path, contents));
+      }
+      const password = this.take(`ssl.${kind}.password`);
+      return convertStore({ kind, contents, password, keyPassword: this.take("ssl.key.password") });
+    } catch (error) {
+      return this.reject(name, (error as Error).message);
+    }
+  }
+
+  /** Lists the matching properties that are set, have an effect and have not been read. */
+  listUnused(pattern: RegExp): string[] {
+    return Object.keys(this.#properties).filter((name) =>
+      pattern.test(name) && !this.#used.has(name) && !WITHOUT_EFFECT.some((it) => it.test(name)) &&
+      getProperty(this.#properties, name)
+    );
+  }
+
+  rejectUnused(pattern: RegExp): void {
+    for (const name of this.listUnused(pattern)) {
+      this.reject(name, "this security setting is not supported. Remove it to connect without it");
+    }
+  }
+
+  /** Adds an issue, unless the property has one already. */
+  reject(name: string, message: string, alternative?: string): undefined {
+    const issue = {
+      ...settingError("UNSUPPORTED", escapeControls(name), escapeControls(message)),
+      ...(alternative && { alternative }),
+    };
+    if (!this.#issues.some(({ setting }) => setting === issue.setting)) this.#issues.push(issue);
+    return undefined;
+  }
+}
+
+/** Returns the blocks with this label, with the line breaks that a properties file removes. */
+function extractPem(text: string, label: string): string {
+  const block = new RegExp(
+    `-----BEGIN ([A-Z ]*${label})-----([^-]*|\\s*Proc-Type[^]*?)-----END`,
+    "g",
+  );
+  return [...text.matchAll(block)].map(([, type, body]) => {
+    // OpenSSL's traditional encrypted keys have headers, which Java cannot read inline either.
+    const lines = body!.includes(":") ? [body!.trim()] : body!.replace(/\s/g, "").match(/.{1,64}/g);
+    return [`-----BEGIN ${type}-----`, ...lines ?? [], `-----END ${type}-----\n`].join("\n");
+  }).join("");
+}
+
+/** Returns the commands that convert a JKS or PKCS12 store to PEM. */
+function explainConversion(name: string, path: string, contents: string): string {
+  const isJks = contents.startsWith(JKS_MAGIC);
+  const file = `'${path.replaceAll("'", "'\\''")}'`;
+  const problem = `${file} is not a PEM file, and ${isJks ? "JKS" : "PKCS12"} is not supported.`;
+  if (name !== "ssl.keystore.location") {
+    return `${problem} Run \`keytool -list -rfc -keystore ${file} > ca.pem\`, ` +
+      `then set ${name}=ca.pem and ssl.truststore.type=PEM`;
+  }
+  const toPkcs12 = `\`keytool -importkeystore -srckeystore ${file} -destkeystore client.p12 ` +
+    "-deststoretype PKCS12` and ";
+  return `${problem} Run ${isJks ? toPkcs12 : ""}` +
+    `\`openssl pkcs12 -in ${isJks ? "client.p12" : file} -out client.pem\`, then set ` +
+    `${name}=client.pem, ssl.keystore.type=PEM and ssl.key.password to the PEM pass phrase`;
+}

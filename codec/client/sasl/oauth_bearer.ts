@@ -1,0 +1,45 @@
+import type { SaslExchange } from "../connection/sasl_authenticator.ts";
+import type { OAuthBearerOptions } from "../connection/sasl_options.ts";
+import { ClientError } from "../errors/client_error.ts";
+import { getMessage } from "../machine/failure.ts";
+
+/** Sends a token as in RFC 7628, section 3.1. `SaslSession` handles an error challenge. */
+export function startOAuthBearer(
+  getToken: () => Promise<string>,
+  extensions: OAuthBearerOptions["extensions"],
+): SaslExchange {
+  return {
+    async respond(challenge) {
+      if (challenge !== null) return { token: new Uint8Array(0), done: true };
+      const pairs = { auth: `Bearer ${await getToken()}`, ...extensions };
+      const fields = Object.entries(pairs).map(([name, value]) => `${name}=${value}\x01`);
+      return { token: new TextEncoder().encode(`n,,\x01${fields.join("")}\x01`) };
+    },
+  };
+}
+
+/** RFC 6750 allows fewer characters, but validating the token is left to the broker. */
+export function isBearerToken(token: unknown): token is string {
+  return typeof token === "string" && /^[!-~]+$/.test(token);
+}
+
+/** Returns the result of the application's `token` function. */
+export async function callTokenFunction(
+  options: OAuthBearerOptions,
+  signal: AbortSignal,
+): Promise<string> {
+  let token: unknown;
+  try {
+    token = await options.token(signal);
+  } catch (error) {
+    throw new Error(`sasl.token() failed: ${getMessage(error)}`);
+  }
+  if (isBearerToken(token)) return token;
+  // The value may be a valid token with a line break, so it must not be shown.
+  const found = typeof token !== "string" ? `a value of type ${typeof token}` : "another string";
+  throw new ClientError(
+    `the function sasl.token() must return a non-empty ASCII string without spaces, line breaks ` +
+      `or "Bearer", but returned ${found}`,
+    { reason: "AUTH_FAILED" },
+  );
+}
