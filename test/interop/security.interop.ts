@@ -13,10 +13,15 @@ import { DENO, run, runDeno } from "../client/dialers/run.ts";
 import { readPem } from "../support/pem.ts";
 import { Broker, CLUSTER_ID } from "./broker.ts";
 import { eventually } from "./eventually.ts";
+import { Issuer } from "./security/issuer.ts";
 import { PASSPHRASE, type Report, runLogins, type Setup } from "./security/logins.ts";
+import { testOAuth } from "./security/oauth.ts";
 
+const issuer = await Issuer.start();
 const broker = await Broker.start({
-  KAFKA_EXTRA: "listener.name.sasl_plaintext.scram-sha-256.connections.max.reauth.ms=3000",
+  ...issuer.brokerEnvironment,
+  KAFKA_EXTRA: `${issuer.brokerEnvironment.KAFKA_EXTRA}\n` +
+    "listener.name.sasl_plaintext.scram-sha-256.connections.max.reauth.ms=3000",
 });
 
 const encryption = { cipher: "aes-256-cbc", passphrase: PASSPHRASE };
@@ -210,8 +215,10 @@ describe("a cluster client", () => {
   }
 });
 
+testOAuth(broker, issuer);
+
 it("the test broker shuts down and stops listening", async () => {
-  await broker.stop();
+  await Promise.all([broker.stop(), issuer.stop()]);
   await expect(connectBroker({ host: "127.0.0.1", port: broker.port }))
     .rejects.toThrow("ECONNREFUSED");
 });
