@@ -33,7 +33,8 @@ export function parseSecurityProperties(
   const text = reader.takeRaw("security.protocol");
   const protocol = text?.toUpperCase();
   if (protocol === undefined) {
-    const [name] = reader.listUnused(/^(security|sasl|ssl)\./);
+    // librdkafka's `sasl.oauthbearer.config` is free text for the application's own callback.
+    const [name] = reader.listUnused(/^(security|sasl|ssl)\.(?!oauthbearer\.config$)/);
     if (name) reader.reject("security.protocol", `it is required because ${name} is set`);
     return context.sasl ? { sasl: context.sasl } : {};
   }
