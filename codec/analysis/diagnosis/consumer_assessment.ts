@@ -16,6 +16,7 @@ import type { Traffic } from "../traffic/traffic.ts";
 import { MIN_GROWTH, MIN_SHARE } from "./growth.ts";
 import { type Pace, PartitionHistory, type Problem } from "./partition_history.ts";
 import { findBrevity, MIN_TREND_SECONDS } from "./rule.ts";
+import { isHot } from "./skew.ts";
 import { formatPartition, joinSentences } from "./wording.ts";
 
 /** The least growth of lag that counts on one partition, however many partitions there are. */
@@ -45,6 +46,21 @@ export interface Silence {
   readonly seconds: number;
   /** Whether the silence is far longer than the group takes between commits. */
   readonly isLong: boolean;
+}
+
+/**
+ * Whether more members could take work off a group's slow ones. If not, this is the reason:
+ *
+ * - `saturated`: the slow members have only one partition each.
+ * - `uneven`: they have several, although other members have none.
+ */
+export type Capacity = "expandable" | "saturated" | "uneven";
+
+/** A partition that receives `share` of the new records in `partitions` partitions of its topic. */
+export interface Skew {
+  readonly history: PartitionHistory;
+  readonly share: number;
+  readonly partitions: number;
 }
 
 export class ConsumerAssessment {
@@ -152,6 +168,43 @@ export class ConsumerAssessment {
     return isShort ? { consumed, produced } : undefined;
   }
 
+  /** Returns whether more members would help with the partitions that are falling behind. */
+  findCapacity(lagging: readonly PartitionHistory[]): Capacity {
+    // Any number of a share group's members can read one partition.
+    if (this.#summary?.type === "share") return "expandable";
+    const names = new Set(lagging.map(({ progress }) => formatPartition(progress.log)));
+    const assignments = (this.#summary?.generations.at(-1)?.members ?? [])
+      .flatMap(({ assignment }) => assignment ? [listPartitions(assignment)] : []);
+    const slow = assignments.filter((assigned) => assigned.some((name) => names.has(name)));
+    if (slow.some(({ length }) => length > 1)) {
+      return assignments.some(({ length }) => length === 0) ? "uneven" : "expandable";
+    }
+    if (slow.length === names.size) return "saturated";
+    // A capture that starts late has no assignments, so compare the numbers.
+    const members = this.consumer.members.filter(({ hasLeft, heartbeats }) =>
+      !hasLeft && this.#now - heartbeats.end < MIN_TREND_SECONDS
+    );
+    return members.length >= this.#countPartitions() ? "saturated" : "expandable";
+  }
+
+  /** Returns the partition, if any, that is falling behind and receives most of its topic's records. */
+  findSkew(lagging: readonly PartitionHistory[]): Skew | undefined {
+    const history = lagging.reduce((a, b) => b.rates.produced > a.rates.produced ? b : a);
+    const { log } = history.progress;
+    const siblings = this.#current.filter(({ progress }) =>
+      progress.log !== log && progress.log.topic === log.topic
+    );
+    // A partition that is rarely fetched seems to receive nothing, like one that is idle.
+    const isUnknown = ({ progress, rates, lag }: PartitionHistory) =>
+      rates.produced === 0 && (progress.log.endOffset === undefined || lag >= MIN_GROWTH);
+    if (siblings.some(isUnknown)) return undefined;
+    const others = siblings.map(({ rates }) => rates.produced);
+    const [{ produced }, partitions] = [history.rates, others.length + 1];
+    return produced > sum(others) && isHot(produced, others, partitions)
+      ? { history, share: produced / (produced + sum(others)), partitions }
+      : undefined;
+  }
+
   /** Returns the members that only send heartbeats, unless they are known to have no partitions. */
   listSilences(): Silence[] {
     const assignments = new Map(
@@ -222,11 +275,7 @@ export class ConsumerAssessment {
       ? "the one partition in the capture"
       : `the ${formatCount(seen.length, "partition")} in the capture`;
     const lag = formatCount(sum(seen.map(({ lag }) => lag)), "offset");
-    const topics = new Set(this.#current.map(({ progress }) => formatName(progress.log.topic)));
-    const total = sum(
-      [...topics].map((one) => this.#traffic.cluster.getPartitions(one)?.size ?? 0),
-    );
-    const others = Math.max(total, this.#current.length) - seen.length;
+    const others = this.#countPartitions() - seen.length;
     if (!seen.some(({ progress, advances }) => progress.recordsEnd || advances.count > 1)) {
       return joinSentences(`${name} keeps fetching, and no records arrive.`);
     }
@@ -238,6 +287,15 @@ export class ConsumerAssessment {
       others > 0 &&
         `Its topics have ${formatCount(others, "more partition")}, which no response shows.`,
     );
+  }
+
+  /** Returns how many partitions the consumer's topics are known to have. */
+  #countPartitions(): number {
+    const topics = new Set(this.#current.map(({ progress }) => formatName(progress.log.topic)));
+    const total = sum(
+      [...topics].map((one) => this.#traffic.cluster.getPartitions(one)?.size ?? 0),
+    );
+    return Math.max(total, this.#current.length);
   }
 
   /** Returns what the capture lacks to assess some of the consumer's partitions. */
@@ -354,9 +412,16 @@ export class ConsumerAssessment {
   #listAssigned(isSelected: (member: Activity | undefined) => boolean): string[] {
     return (this.#summary?.generations.at(-1)?.members ?? [])
       .filter(({ memberId }) => isSelected(this.#traffic.members.find(memberId)))
-      .flatMap(({ assignment = [] }) => assignment)
-      .flatMap(({ topic, partitions }) => partitions.map((i) => `${formatName(topic)}-${i}`));
+      .flatMap(({ assignment = [] }) => listPartitions(assignment));
   }
+}
+
+function listPartitions(
+  assignment: readonly { readonly topic: string; readonly partitions: readonly number[] }[],
+): string[] {
+  return assignment.flatMap(({ topic, partitions }) =>
+    partitions.map((index) => `${formatName(topic)}-${index}`)
+  );
 }
 
 function listWorkers(consumer: ObservedConsumer, all: readonly PartitionHistory[]): Worker[] {

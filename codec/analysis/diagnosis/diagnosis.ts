@@ -34,6 +34,7 @@ import { ProtocolMismatch } from "./rules/protocol_mismatch.ts";
 import { RebalanceStorm } from "./rules/rebalance_storm.ts";
 import { ShareDeliveries } from "./rules/share_deliveries.ts";
 import { Throttled } from "./rules/throttled.ts";
+import { TimestampsInSeconds } from "./rules/timestamps_in_seconds.ts";
 import { Transactions } from "./rules/transactions.ts";
 import { UnderReplicated } from "./rules/under_replicated.ts";
 import { UnreachableAdvertisedListener } from "./rules/unreachable_advertised_listener.ts";
@@ -54,6 +55,7 @@ const RULES = [
   DroppedConnections,
   PacketLoss,
   Transactions,
+  TimestampsInSeconds,
   OffsetJumps,
   ShareDeliveries,
   RebalanceStorm,

@@ -109,6 +109,11 @@ export class PartitionHistory {
     return this.#latest;
   }
 
+  /** The ID of a recent Fetch response with records that the consumer has not committed. */
+  get latestDelivery(): number | undefined {
+    return this.#deliveries.at(-1)?.event;
+  }
+
   /** The number of offsets that the consumer could read and is not known to have finished. */
   get lag(): number {
     return Math.max(0, (this.#end ?? 0) - (this.#offset ?? Infinity));

@@ -28,8 +28,11 @@ export type Link =
   | `server ${string}` // This broker is slow.
   | `expiry ${string}` // This broker ends SASL sessions.
   | `silence ${string}` // This broker seems to be silent.
+  | `path ${string}` // Large requests do not reach this broker.
   | `topic ${string}` // This topic's partitions are unavailable.
   | `log ${string}` // This topic's offsets have jumped.
+  | `retention ${string}` // This topic's records are deleted too soon.
+  | `skew ${string}` // This partition receives most of its topic's records.
   | `group ${string}` // This group's members lose their place.
   | `restarts ${string}` // This group's members restart.
   | `stall ${string}` // This group consumes nothing for a while.

@@ -27,6 +27,7 @@ export interface Finding {
     | "stuck-consumer"
     | "consumer-lag"
     | "producer-lag"
+    | "timestamps-in-seconds"
     | "inefficient-client"
     | "error-responses"
     | "hot-partition"

@@ -10,9 +10,16 @@ import { formatName } from "../../text/strings.ts";
 import { listConsumers, type ObservedConsumer } from "../../traffic/consumers.ts";
 import { Evidence, mergeEvidence, type Moment, Names } from "../../traffic/evidence.ts";
 import { formatClientCommand, formatRecordsCommand } from "../advice.ts";
-import { ConsumerAssessment, type Silence, UNMATCHED_TOPICS } from "../consumer_assessment.ts";
+import {
+  type Capacity,
+  ConsumerAssessment,
+  type Silence,
+  type Skew,
+  UNMATCHED_TOPICS,
+} from "../consumer_assessment.ts";
 import { PartitionHistory, type Problem } from "../partition_history.ts";
 import { concludeOrDoubt, type Link, type Report, type Result, Rule } from "../rule.ts";
+import { HOT_PARTITION_ADVICE } from "../skew.ts";
 import { formatDuration, formatPartition, joinSentences, listExamples } from "../wording.ts";
 
 interface Wording {
@@ -21,6 +28,16 @@ interface Wording {
   /** What the capture lacks, if the symptom is only a note. */
   readonly missing: string;
 }
+
+const CAPACITY_ADVICE: Readonly<Record<Capacity, string>> = {
+  expandable: "Make the handler faster, or spread the partitions over more members. A member " +
+    "without a partition does not help.",
+  saturated: "Make the handler faster, or process several records of a partition at once. " +
+    "The capture shows a member for each of these partitions, so another would be idle until " +
+    "you add partitions.",
+  uneven: "Make the handler faster, or choose a partition.assignment.strategy that spreads the " +
+    "partitions evenly. Some members have none, so adding more does not help.",
+};
 
 const SYMPTOMS: Readonly<Record<Problem["symptom"], Wording>> = {
   // The advice is never to skip the record, because the cause may be a service that is down.
@@ -41,9 +58,7 @@ const SYMPTOMS: Readonly<Record<Problem["symptom"], Wording>> = {
   },
   growing: {
     title: "is falling behind on",
-    advice:
-      "Make the handler faster, or spread the partitions over more members. A member without a " +
-      "partition does not help.",
+    advice: CAPACITY_ADVICE.expandable,
     missing: "nothing shows whether its lag keeps growing",
   },
   uncommitted: {
@@ -125,7 +140,7 @@ export class ConsumerProgress extends Rule {
     const [problems, silences] = [assessment.listProblems(), assessment.listSilences()];
     const observations = [...groupBy(problems, ({ symptom }) => symptom)].map(
       ([symptom, all]): Observation => [
-        this.#describe(consumer, all, silences),
+        this.#describe(assessment, all, silences),
         SYMPTOMS[symptom].missing,
       ],
     );
@@ -143,7 +158,12 @@ export class ConsumerProgress extends Rule {
     return observations;
   }
 
-  #describe(consumer: ObservedConsumer, problems: Problem[], silences: readonly Silence[]): Report {
+  #describe(
+    assessment: ConsumerAssessment,
+    problems: Problem[],
+    silences: readonly Silence[],
+  ): Report {
+    const { consumer } = assessment;
     // Describe the partition that stopped first, because it may have stopped the others.
     const [first] = problems.sort((a, b) => a.evidence.start - b.evidence.start) as [Problem];
     const { symptom, history } = first;
@@ -168,7 +188,7 @@ export class ConsumerProgress extends Rule {
     const mayBeBadRecord = !isSlow && symptom !== "uncommitted" && !hasRejections;
     const shown = mayBeBadRecord ? this.#findRecord(first) : {};
     const { effects, causes } = listLinks(symptom, formatName(consumer.groupId ?? ""));
-    return {
+    const report: Report = {
       kind: isSlow ? "consumer-lag" : "stuck-consumer",
       severity,
       title: joinSentences(
@@ -194,6 +214,37 @@ export class ConsumerProgress extends Rule {
       isOngoing: true,
       explains: severity === "info" || hasRejections ? [] : effects,
       symptomOf: causes,
+    };
+    if (symptom !== "growing" || isStill) return report;
+    const histories = problems.map(({ history }) => history);
+    const advised = { ...report, advice: CAPACITY_ADVICE[assessment.findCapacity(histories)] };
+    const skew = assessment.findSkew(histories);
+    return skew ? this.#addSkew(advised, skew) : advised;
+  }
+
+  /** Adds to a report of growing lag that one of its partitions is hot. */
+  #addSkew(report: Report, { history, share, partitions }: Skew): Report {
+    const { log } = history.progress;
+    const event = history.latestDelivery;
+    const command = event === undefined
+      ? undefined
+      : formatRecordsCommand(this.context.input, event);
+    return {
+      ...report,
+      detail: joinSentences(
+        report.detail,
+        `Partition ${formatPartition(log)} receives most of the records: ` +
+          `${
+            Math.round(100 * share)
+          }% of those in the ${partitions} partitions that it reads of that topic.`,
+      ),
+      advice: joinSentences(
+        report.advice,
+        HOT_PARTITION_ADVICE,
+        command && "This command prints the keys of one response.",
+      ),
+      command,
+      explains: [...report.explains ?? [], `skew ${formatPartition(log)}`],
     };
   }
 

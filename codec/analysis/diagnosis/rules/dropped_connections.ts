@@ -91,6 +91,8 @@ interface Drops {
   readonly symptom: keyof typeof SYMPTOMS;
   readonly server: Connection["server"];
   readonly evidence: Evidence;
+  /** Those on which TCP had to send data again. */
+  readonly retransmitted: Evidence;
   readonly requests: (Request & { readonly waited: number })[];
   occasions: number;
 }
@@ -115,6 +117,7 @@ export class DroppedConnections extends Rule {
       symptom,
       server,
       evidence: new Evidence(),
+      retransmitted: new Evidence(),
       requests: [],
       occasions: 0,
     });
@@ -124,6 +127,7 @@ export class DroppedConnections extends Rule {
     if (Math.floor(time) !== Math.floor(evidence.end)) drops.occasions++;
     if (symptom === "idle" && request!.idle >= LONG_IDLE_SECONDS) drops.occasions += MIN_DROPS;
     evidence.cite(request?.id ?? closure.id).add({ ...closure, time });
+    if (closure.retransmissions > 0) drops.retransmitted.add(closure);
     if (request && requests.length < MAX_REQUESTS) {
       requests.push({ ...request, waited: time - request.time });
     }
@@ -157,7 +161,7 @@ export class DroppedConnections extends Rule {
     });
   }
 
-  #describe({ symptom, server, evidence, requests }: Drops): Report {
+  #describe({ symptom, server, evidence, retransmitted, requests }: Drops): Report {
     const getLeast = (read: (request: Request) => number) => Math.min(...requests.map(read));
     const isLarge = requests.length > 0 &&
       requests.every(({ apiKey, bytes, connection }) =>
@@ -197,6 +201,7 @@ export class DroppedConnections extends Rule {
         "connections",
         ...[...evidence.connections].map(({ host }) => `host ${host}` as const),
         ...symptom === "idle" ? [`silence ${server.name}` as const] : [],
+        ...isLarge && retransmitted.count > 0 ? [`path ${server.name}` as const] : [],
         // Expired sessions also explain the drops of connections whose logins were not captured.
         ...symptom === "expired" ? [`expiry ${server.name}` as const] : [],
       ],

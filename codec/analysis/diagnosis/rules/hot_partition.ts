@@ -10,14 +10,10 @@ import type { Response } from "../../traffic/connections.ts";
 import { type Connection, Evidence } from "../../traffic/evidence.ts";
 import { formatRecordsCommand } from "../advice.ts";
 import { conclude, type Result, Rule } from "../rule.ts";
+import { HOT_PARTITION_ADVICE, isHot } from "../skew.ts";
 import { joinSentences } from "../wording.ts";
 
 const MIN_RECORDS = 100;
-/**
- * A hot partition has this many times the records of the average other partition, and half this
- * many times those of the second busiest.
- */
-const MIN_RATIO = 4;
 const MIN_CHOICES = 15;
 /** By default, no sticky partitioner sends more bytes than this before it chooses again. */
 const MAX_STICKY_BYTES = 65_536;
@@ -63,16 +59,14 @@ export class HotPartition extends Rule {
 
   #check(topic: string, loads: Load[]): Result[] {
     const { cluster } = this.traffic;
-    const [hot, next] = loads.sort((a, b) => b.records - a.records) as [Load, Load?];
+    const [hot, ...others] = loads.sort((a, b) => b.records - a.records) as [Load, ...Load[]];
     const total = loads.reduce((sum, { records }) => sum + records, 0);
     // A capture that is taken on one broker shows only the partitions that this broker leads.
     const partitions = cluster.getPartitions(topic);
     const leaders = new Set(loads.map(({ partition }) => partitions?.get(partition)?.leader));
     const led = [...partitions?.values() ?? []].filter(({ leader }) => leaders.has(leader));
     const visible = Math.max(led.length, loads.length);
-    const isSkewed = visible > 1 &&
-      hot.records >= MIN_RATIO * (total - hot.records) / (visible - 1) &&
-      hot.records >= MIN_RATIO / 2 * (next?.records ?? 0);
+    const isSkewed = isHot(hot.records, others.map(({ records }) => records), visible);
     const isCertain = hot.choices >= MIN_CHOICES;
     const verdict = conclude(
       `topic ${topic}`,
@@ -91,12 +85,10 @@ export class HotPartition extends Rule {
           `${topic}-${hot.partition}, out of ${formatNumber(total)} for ${visible} partitions.`,
         !isCertain && "The capture is too short to rule out the sticky partitioner.",
       ),
-      advice:
-        "Look for a dominant key, and for a producer that sets the partition itself. Choose " +
-        "a key with more distinct values; more partitions do not spread one key. This command " +
-        "prints the keys of one request.",
+      advice: `${HOT_PARTITION_ADVICE} This command prints the keys of one request.`,
       command: formatRecordsCommand(this.context.input, hot.evidence.read().events.at(-1)!),
       evidence: hot.evidence,
+      symptomOf: [`skew ${topic}-${hot.partition}`],
     }];
   }
 }

@@ -10,15 +10,15 @@ import type { OffsetChange, PartitionLog, Progress } from "../../offsets/types.t
 import { formatName } from "../../text/strings.ts";
 import { formatConsumer } from "../../traffic/consumers.ts";
 import { Evidence, mergeEvidence, type Moment, Names } from "../../traffic/evidence.ts";
-import { conclude, type Report, type Result, Rule } from "../rule.ts";
+import { conclude, type Link, type Report, type Result, Rule } from "../rule.ts";
 import { formatPartition, joinSentences, listExamples } from "../wording.ts";
 
 const CAUSES = {
   "out-of-range": {
     severity: "error",
     reason: "Retention had deleted the old offset, so it applied its reset policy.",
-    advice: "Reset the group's offsets to read what is left. Keep records for longer than the " +
-      "consumer can lag, and set auto.offset.reset to earliest.",
+    advice: "Keep records for longer than the consumer can lag. Their age counts from their " +
+      "timestamps, so check those too.",
   },
   "beyond-end": {
     severity: "error",
@@ -60,6 +60,9 @@ const CAUSES = {
   },
 } as const;
 
+const LEFTOVER_ADVICE =
+  "Reset the group's offsets to read what is left, and set auto.offset.reset to earliest.";
+
 /** The jumps of one kind on one partition. `from` and `to` are those of the longest. */
 interface Jump {
   readonly log: PartitionLog;
@@ -69,6 +72,8 @@ interface Jump {
   from: number;
   to: number;
   total: number;
+  /** Where the latest jump ended. */
+  latest: number;
 }
 
 export class OffsetJumps extends Rule {
@@ -86,10 +91,11 @@ export class OffsetJumps extends Rule {
     const jumps = this.#jumps.get(progress ?? log) ?? new Map<string, Jump>();
     const key = `${cause} ${to > from}`;
     const jump: Jump = jumps.get(key) ??
-      { log, progress, cause, from, to, total: 0, evidence: new Evidence() };
+      { log, progress, cause, from, to, total: 0, latest: to, evidence: new Evidence() };
     this.#jumps.set(progress ?? log, jumps.set(key, jump));
     if (Math.abs(to - from) > Math.abs(jump.to - jump.from)) Object.assign(jump, { from, to });
     jump.total += Math.abs(to - from);
+    jump.latest = to;
     jump.evidence.add(moment);
   }
 
@@ -229,6 +235,8 @@ function describeJumps(jumps: readonly Jump[]): Report {
   const { severity, reason, advice } = CAUSES[cause as keyof typeof CAUSES];
   const offsets = formatCount(sumOffsets(jumps), "offset");
   const partitions = new Names(jumps.map(({ log }) => formatPartition(log)));
+  const isDeleted = cause === "out-of-range";
+  const hasLeftovers = jumps.some(({ log, latest }) => latest > (log.logStartOffset ?? 0));
   return {
     kind: to > from ? "skipped-records" : "repeated-records",
     severity,
@@ -240,11 +248,13 @@ function describeJumps(jumps: readonly Jump[]): Report {
       listExamples(jumps.map(describeJump), "partition"),
       reason,
     ),
-    advice,
+    advice: joinSentences(isDeleted && hasLeftovers && LEFTOVER_ADVICE, advice),
     evidence: mergeEvidence(jumps),
     needsEveryMessage: !isOutOfRange(cause) && severity !== "info",
     explains: isOutOfRange(cause) ? [`log ${formatName(log.topic)}`] : [],
-    symptomOf: to > from
+    symptomOf: isDeleted
+      ? jumps.map(({ log }): Link => `retention ${formatName(log.topic)}`)
+      : to > from
       ? []
       : [`log ${formatName(log.topic)}`, `group ${formatName(progress!.group ?? "")}`],
   };

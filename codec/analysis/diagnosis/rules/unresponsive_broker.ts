@@ -106,7 +106,10 @@ export class UnresponsiveBroker extends Rule {
         "check the network path for dropped packets.",
       evidence,
       explains: isLocal ? ["brokers"] : [],
-      symptomOf: [`silence ${server.name}`, ...isLocal ? [] : ["brokers", "replication"] as const],
+      symptomOf: [
+        `silence ${server.name}`,
+        ...isLocal ? [] : ["brokers", "replication", `path ${server.name}`] as const,
+      ],
     };
   }
 }

@@ -30,6 +30,7 @@ export const CONSEQUENCES: Readonly<Record<Finding["kind"], string>> = {
   "stuck-consumer": "Its records wait, and retention can delete them unread.",
   "consumer-lag": "Records are processed late, and retention can delete them unread.",
   "producer-lag": "Records arrive late, and sends block or fail once the buffer is full.",
+  "timestamps-in-seconds": "Retention by time deletes such records at once, even unread ones.",
   "inefficient-client": "The extra work takes broker capacity from other clients.",
   "error-responses": "An operation that fails has to be retried, or is not done.",
   "hot-partition": "One broker and one consumer do most of the work, however many there are.",
