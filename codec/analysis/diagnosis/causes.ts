@@ -15,8 +15,14 @@ const MAX_DISTANCE_SECONDS = 30;
 
 type Period = Pick<Finding, "start" | "end">;
 
+/** A finding, and the reports of its cause and its symptoms. */
+export interface MergedReports {
+  readonly finding: Omit<Finding, "when">;
+  readonly reports: readonly Report[];
+}
+
 /** Returns the findings by severity. The order of `reports` decides between several causes. */
-export function mergeCauses(reports: readonly Report[]): Omit<Finding, "when">[] {
+export function mergeCauses(reports: readonly Report[]): MergedReports[] {
   const explanations = groupBy(
     reports.flatMap((report) => expand(report.explains, report).map((link) => ({ link, report }))),
     ({ link }) => link,
@@ -48,9 +54,8 @@ export function mergeCauses(reports: readonly Report[]): Omit<Finding, "when">[]
       [finding.start, finding.end].every((time) =>
         harmless.some(({ evidence }) => isNear(evidence, { start: time, end: time }))
       );
-    return isHarmless ? [] : { finding, order: order.get(root)! };
-  }).sort((a, b) => rank(a.finding) - rank(b.finding) || a.order - b.order)
-    .map(({ finding }) => finding);
+    return isHarmless ? [] : { finding, reports: all, order: order.get(root)! };
+  }).sort((a, b) => rank(a.finding) - rank(b.finding) || a.order - b.order);
 }
 
 /**

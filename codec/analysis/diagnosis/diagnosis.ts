@@ -6,7 +6,7 @@ import { anArrayOf, aString, oneOf, validateOptions } from "../../protocol/optio
 import { formatWallClock } from "../text/time.ts";
 import { type Connection, Evidence, type Request, Table } from "../traffic/evidence.ts";
 import { Traffic, type TrafficObserver } from "../traffic/traffic.ts";
-import { mergeCauses } from "./causes.ts";
+import { mergeCauses, type MergedReports } from "./causes.ts";
 import { findVerdict } from "./format_diagnosis.ts";
 import {
   concludeOrDoubt,
@@ -153,12 +153,16 @@ export class Diagnosis {
     const results = this.#readResults();
     const names = new Set(results.map(({ name }) => name));
     const reason = this.#counts.responses === 0 ? "no response was captured" : undefined;
+    const contradicted = this.#listContradicted(results);
     const verdicts = results.flatMap((result) => {
       const { name } = result;
       if (!("kind" in result)) {
         const subject = nameSubject(result.subject, this.#traffic.topicIds);
         const isBroker = this.#brokerClients.has(subject);
-        return isBroker ? [] : { ...result, subject, reason: result.reason ?? reason };
+        const isContradicted = !result.reason && contradicted.has(`${name} ${subject}`);
+        return isBroker || isContradicted
+          ? []
+          : { ...result, subject, reason: result.reason ?? reason };
       }
       return this.#isDoubtful(result) ? { ...concludeOrDoubt("", LOSS_REASON), name } : [];
     });
@@ -190,13 +194,7 @@ export class Diagnosis {
    * symptoms. It can be called at any time.
    */
   read(): Finding[] {
-    const reports = this.#readResults().flatMap((result) => "kind" in result ? result : [])
-      .map((report) =>
-        this.#isDoubtful(report)
-          ? { ...report, severity: "info" as const, detail: `${report.detail} ${LOSS_CAVEAT}` }
-          : report
-      ).map((report) => nameTopics(report, this.#traffic.topicIds));
-    return mergeCauses(reports).map((finding) => {
+    return this.#mergeReports(this.#readResults()).map(({ finding }) => {
       const [from, to] = [this.#formatTime(finding.start, 2), this.#formatTime(finding.end, 2)];
       return { ...finding, when: from === to ? from : `${from} to ${to}` };
     });
@@ -207,6 +205,28 @@ export class Diagnosis {
     return this.#rules.flatMap((rule) =>
       rule.read(this.#traffic.now).sort((a, b) => getStart(a) - getStart(b))
         .map((result) => ({ ...result, name: rule.check! }))
+    );
+  }
+
+  #mergeReports(results: readonly Result[]): MergedReports[] {
+    const reports = results.flatMap((result) => "kind" in result ? result : [])
+      .map((report) =>
+        this.#isDoubtful(report)
+          ? { ...report, severity: "info" as const, detail: `${report.detail} ${LOSS_CAVEAT}` }
+          : report
+      ).map((report) => nameTopics(report, this.#traffic.topicIds));
+    return mergeCauses(reports);
+  }
+
+  /** Returns the passes that a warning or an error contradicts, such as `progress group billing`. */
+  #listContradicted(results: readonly Result[]): Set<string> {
+    const problems = this.#mergeReports(results).flatMap(({ reports }) => reports)
+      .filter(({ severity }) => severity !== "info");
+    return new Set(
+      problems.flatMap(({ contradicts = {} }) => Object.entries(contradicts)).flatMap(
+        ([check, subjects]) =>
+          subjects.map((subject) => `${check} ${nameSubject(subject, this.#traffic.topicIds)}`),
+      ),
     );
   }
 

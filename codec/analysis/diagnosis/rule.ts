@@ -18,6 +18,27 @@ export interface Context {
   readonly formatTime: (seconds: number) => string;
 }
 
+/** What a rule checks. A user sees these names in the lists of what was and was not checked. */
+export type Check =
+  | "advertised address"
+  | "assignment"
+  | "availability"
+  | "connections"
+  | "efficiency"
+  | "error codes"
+  | "latency"
+  | "logins"
+  | "offsets"
+  | "packet loss"
+  | "partition balance"
+  | "progress"
+  | "quotas"
+  | "rebalances"
+  | "replicas"
+  | "responsiveness"
+  | "send delay"
+  | "transactions";
+
 /** What a cause and its symptoms have in common. Names are escaped. */
 export type Link =
   | "brokers" // Any broker has failed, or cannot be reached.
@@ -48,6 +69,12 @@ export interface Report extends Pick<Finding, "kind" | "severity" | "title" | "d
   readonly evidence: Evidence;
   readonly explains?: readonly Link[];
   readonly symptomOf?: readonly Link[];
+  /**
+   * The subjects that must not be listed as having passed a check, unless the report is only an
+   * `info`. Each rule sees only its own evidence: to the check of progress, a group that an open
+   * transaction blocks has read all that it can.
+   */
+  readonly contradicts?: { readonly [check in Check]?: readonly string[] };
   /** Whether the problem lasts to the end of the capture, so that no harmless cause explains it. */
   readonly isOngoing?: boolean;
   /** Whether messages that were not captured could give the same impression. */
@@ -75,8 +102,7 @@ export type Result = Report | Verdict;
  * evidence with the methods of `TrafficObserver`.
  */
 export abstract class Rule {
-  /** What the rule checks, such as `progress`. */
-  abstract readonly check: string | undefined;
+  abstract readonly check: Check | undefined;
   protected readonly traffic: Traffic;
   protected readonly context: Context;
 
@@ -104,6 +130,11 @@ export function concludeOrDoubt(
   ...obstacles: (string | false | undefined)[]
 ): Verdict {
   return { ...conclude(subject, ...obstacles), isRequired: true };
+}
+
+/** Returns the clients on the connections of some evidence, as the subjects of checks. */
+export function listClients({ connections }: Evidence): string[] {
+  return [...connections].map(({ client }) => `client ${client}`);
 }
 
 /** Returns an obstacle if a subject was not observed for long enough to rule out a trend. */

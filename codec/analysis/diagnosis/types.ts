@@ -88,7 +88,7 @@ export interface ExaminedTraffic {
   readonly brokers: number;
   /** For each consumer that keeps up, a sentence on what it was seen to do. */
   readonly scope: readonly string[];
-  /** The checks that passed. A subject that has a finding is not listed for that check. */
+  /** The checks that passed. A subject is not listed for a check that a finding about it contradicts. */
   readonly checked: readonly DiagnosisCheck[];
   /** The checks for which the capture is too short or too partial. */
   readonly unchecked: readonly DiagnosisCheck[];

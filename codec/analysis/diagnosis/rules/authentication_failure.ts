@@ -12,7 +12,7 @@ import {
   Names,
   type Server,
 } from "../../traffic/evidence.ts";
-import { conclude, NOT_SHOWN, type Report, type Result, Rule } from "../rule.ts";
+import { conclude, listClients, NOT_SHOWN, type Report, type Result, Rule } from "../rule.ts";
 import { type Closure, HANDSHAKE_APIS, type Response } from "../../traffic/connections.ts";
 import { formatTimes, joinSentences } from "../wording.ts";
 
@@ -143,6 +143,7 @@ function describe(failures: readonly Failures[]): Report {
     advice,
     evidence,
     explains: ["connections"],
+    contradicts: { "error codes": listClients(evidence) },
   };
 }
 

@@ -122,6 +122,7 @@ export class BrokerDown extends Rule {
       : isDown
       ? ["went down", "error"] as const
       : ["left the cluster", "warning"] as const;
+    const subjects = [cluster.name(server)];
     return {
       kind: isPlanned ? "planned-shutdown" : "broker-down",
       severity,
@@ -140,6 +141,12 @@ export class BrokerDown extends Rule {
       advice: isPlanned ? "Nothing is needed if this was intended." : ADVICE,
       evidence: evidence.add({ id: (until ?? removal ?? after)!.id, time: end }),
       explains: after ? ["brokers", `silence ${server.name}`] : [],
+      contradicts: {
+        availability: subjects,
+        responsiveness: subjects,
+        latency: subjects,
+        connections: subjects,
+      },
     };
   }
 

@@ -245,6 +245,7 @@ export class ConsumerProgress extends Rule {
       ),
       command,
       explains: [...report.explains ?? [], `skew ${formatPartition(log)}`],
+      contradicts: { "partition balance": [`topic ${formatName(log.topic)}`] },
     };
   }
 

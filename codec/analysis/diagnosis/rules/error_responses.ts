@@ -53,6 +53,9 @@ const SIZE_ERRORS = getErrorFamily(ErrorCode.MESSAGE_TOO_LARGE);
 const ACL_ERRORS = getErrorFamily(ErrorCode.TOPIC_AUTHORIZATION_FAILED);
 const MEMBER_ERRORS = getErrorFamily(ErrorCode.UNKNOWN_MEMBER_ID);
 const ASSIGNOR_ERRORS = getErrorFamily(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
+const REPLICA_ERRORS = [ErrorCode.NOT_ENOUGH_REPLICAS, ErrorCode.LEADER_NOT_AVAILABLE].map(
+  getErrorFamily,
+);
 const MOVING_ERRORS = [LEADER_ERRORS, MEMBER_ERRORS, getErrorFamily(ErrorCode.NOT_COORDINATOR)];
 
 /** The responses in which one client got one error code for one resource. Names are escaped. */
@@ -229,6 +232,7 @@ function describe(streaks: readonly Streak[], severity: Report["severity"]): Rep
     : /^UNKNOWN_TOPIC/.test(streaks[0]!.name)
     ? ["deletion"]
     : [];
+  const groups = link("group", "group");
   return {
     kind,
     severity,
@@ -247,7 +251,12 @@ function describe(streaks: readonly Streak[], severity: Report["severity"]): Rep
     advice: joinSentences(family.advice, options && "This command looks for the cause."),
     command: options ? formatClientCommand("check", connection, options) : undefined,
     evidence,
-    explains: family === MEMBER_ERRORS ? [] : ["connections", ...link("group", "group")],
+    contradicts: {
+      assignment: groups,
+      rebalances: groups,
+      replicas: REPLICA_ERRORS.includes(family) ? link("topic", "topic") : [],
+    },
+    explains: family === MEMBER_ERRORS ? [] : ["connections", ...groups],
     symptomOf: code === ErrorCode.OFFSET_OUT_OF_RANGE
       ? link("log", "topic")
       : isFatal

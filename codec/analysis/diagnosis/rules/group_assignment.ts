@@ -51,6 +51,7 @@ export class GroupAssignment extends Rule {
       member.joinedAt! > evidence.end - 1 && member.joinedAt! <= evidence.end
     );
     const names = new Names(busy.map(({ last }) => last.connection.client));
+    const subjects = [`group ${group}`];
     return {
       kind: "slow-rebalance",
       severity: "warning",
@@ -64,6 +65,7 @@ export class GroupAssignment extends Rule {
         "max.poll.records. With the consumer protocol of KIP-848, the other members do not wait.",
       evidence,
       needsEveryMessage: true,
+      contradicts: { assignment: subjects, rebalances: subjects, progress: subjects },
       explains: [`stall ${group}`],
       symptomOf: ["brokers", `group ${group}`, `restarts ${group}`],
     };
@@ -131,6 +133,7 @@ export class GroupAssignment extends Rule {
           "all, replace the range assignor.",
       evidence: new Evidence(times.slice(index, index + 2).map((time) => ({ id: event, time }))),
       needsEveryMessage: true,
+      contradicts: { progress: [`group ${group}`] },
       explains: unread.length > 0 ? [`stall ${group}`] : [],
       symptomOf: unread.length > 0 ? [] : [`lag ${group}`],
     };

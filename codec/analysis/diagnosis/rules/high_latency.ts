@@ -127,6 +127,7 @@ export class HighLatency extends Rule {
             "settings. Then check the same on this broker.",
         evidence,
         // One slow broker delays the writes of every leader that it follows.
+        contradicts: { responsiveness: [cluster.name(server)] },
         explains: [`server ${server.name}`, "replication"],
         symptomOf: direct?.longest ? ["brokers"] : ["brokers", "replication"],
       };

@@ -10,7 +10,7 @@ import type { OffsetChange, PartitionLog, Progress } from "../../offsets/types.t
 import { formatName } from "../../text/strings.ts";
 import { formatConsumer } from "../../traffic/consumers.ts";
 import { Evidence, mergeEvidence, type Moment, Names } from "../../traffic/evidence.ts";
-import { conclude, type Link, type Report, type Result, Rule } from "../rule.ts";
+import { conclude, type Link, listClients, type Report, type Result, Rule } from "../rule.ts";
 import { formatPartition, joinSentences, listExamples } from "../wording.ts";
 
 const CAUSES = {
@@ -235,6 +235,7 @@ function describeJumps(jumps: readonly Jump[]): Report {
   const { severity, reason, advice } = CAUSES[cause as keyof typeof CAUSES];
   const offsets = formatCount(sumOffsets(jumps), "offset");
   const partitions = new Names(jumps.map(({ log }) => formatPartition(log)));
+  const evidence = mergeEvidence(jumps);
   const isDeleted = cause === "out-of-range";
   const hasLeftovers = jumps.some(({ log, latest }) => latest > (log.logStartOffset ?? 0));
   return {
@@ -249,7 +250,11 @@ function describeJumps(jumps: readonly Jump[]): Report {
       reason,
     ),
     advice: joinSentences(isDeleted && hasLeftovers && LEFTOVER_ADVICE, advice),
-    evidence: mergeEvidence(jumps),
+    evidence,
+    contradicts: {
+      "progress": [formatConsumer(progress!)],
+      "error codes": isOutOfRange(cause) ? listClients(evidence) : [],
+    },
     needsEveryMessage: !isOutOfRange(cause) && severity !== "info",
     explains: isOutOfRange(cause) ? [`log ${formatName(log.topic)}`] : [],
     symptomOf: isDeleted

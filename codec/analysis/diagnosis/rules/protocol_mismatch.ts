@@ -8,7 +8,7 @@ import { isCommonBrokerPort } from "../../../capture/kafka/broker_ports.ts";
 import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { type Connection, Evidence, type Moment, type Server } from "../../traffic/evidence.ts";
 import { formatClientCommand } from "../advice.ts";
-import { concludeOrDoubt, type Report, type Result, Rule } from "../rule.ts";
+import { concludeOrDoubt, listClients, type Report, type Result, Rule } from "../rule.ts";
 import {
   type Closure,
   HANDSHAKE_APIS,
@@ -159,6 +159,11 @@ export class ProtocolMismatch extends Rule {
         advice,
         evidence,
         explains: ["connections"],
+        contradicts: {
+          "logins": listClients(evidence),
+          "error codes": listClients(evidence),
+          "connections": [cluster.name(server)],
+        },
       };
     });
     // A server that closes connections without a response may expect TLS or SASL, or be a proxy

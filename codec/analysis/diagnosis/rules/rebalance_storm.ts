@@ -264,6 +264,7 @@ function describe(
     advice,
     evidence,
     needsEveryMessage: hasRestarts && severity !== "info",
+    contradicts: { progress: [`group ${group}`] },
     // Restarts explain a stall of the group, and evictions explain errors about lost membership.
     explains: severity === "info" ? [] : hasRestarts ? [`stall ${group}`] : [`group ${group}`],
     symptomOf: hasRestarts ? [`restarts ${group}`] : rebalances === 0 ? ["brokers"] : [],

@@ -121,6 +121,7 @@ function findRepeats(group: string, deliveries: Deliveries): Report[] {
     evidence: mergeEvidence([repeated, expired]),
     explains: ["connections", `group ${group}`],
     symptomOf: ["brokers"],
+    contradicts: { progress: [`group ${group}`] },
   }];
 }
 
@@ -139,5 +140,6 @@ function findRejections(group: string, scopes: readonly Deliveries[]): Report[] 
       `${accepted.records}. A rejected record is not delivered again.`,
     advice: "Look in the application's log for the error after which it rejects them.",
     evidence: rejected.evidence,
+    contradicts: { progress: [`group ${group}`] },
   }];
 }

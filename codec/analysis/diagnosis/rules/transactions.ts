@@ -22,6 +22,7 @@ import { formatClientCommand } from "../advice.ts";
 import {
   conclude,
   findBrevity,
+  listClients,
   MIN_TREND_SECONDS,
   type Report,
   type Result,
@@ -40,6 +41,7 @@ import {
  * warning.
  */
 const MIN_OPEN_SECONDS = 5;
+const MAX_TOPICS = 10;
 const FENCING_ERRORS: ReadonlySet<number> = new Set([
   ErrorCode.PRODUCER_FENCED,
   ErrorCode.INVALID_PRODUCER_EPOCH,
@@ -59,6 +61,8 @@ class Producer {
   readonly starts = new Evidence();
   readonly fencing = new Evidence();
   readonly errors = new Names();
+  /** The first topics that it has written to, escaped. */
+  readonly topics = new Set<string>();
   cause: "replaced" | "timeout" | undefined;
   timeoutMs = Infinity;
   /** When the open transaction began. */
@@ -82,6 +86,9 @@ export class Transactions extends Rule {
     if (typeof transactionalId !== "string" || transactionalId === "") return;
     const producer = this.#producers.getOrAdd(formatName(transactionalId), () => new Producer());
     if (request.apiKey === ApiKey.Produce) producer.openedAt ??= request.time;
+    for (const { topic } of request.batches) {
+      if (producer.topics.size < MAX_TOPICS) producer.topics.add(topic);
+    }
     if (request.apiKey !== ApiKey.InitProducerId) return;
     producer.timeoutMs = transactionTimeoutMs as number;
     // A producer that passes its ID is only bumping its own epoch (KIP-360).
@@ -152,7 +159,7 @@ export class Transactions extends Rule {
 }
 
 function describeFencing([id, producer]: [string, Producer]): Report {
-  const { cause, starts, fencing, errors, timeoutMs } = producer;
+  const { cause, starts, fencing, errors, topics, timeoutMs } = producer;
   const reason = { replaced: " by another one with that ID", timeout: " because it timed out" };
   return {
     kind: "fenced-producer",
@@ -175,6 +182,10 @@ function describeFencing([id, producer]: [string, Producer]): Report {
     ),
     evidence: new Evidence().merge(fencing).merge(cause === "replaced" ? starts : fencing),
     explains: ["connections"],
+    contradicts: {
+      "error codes": listClients(fencing),
+      "transactions": [...topics].map((topic) => `topic ${topic}`),
+    },
   };
 }
 
@@ -208,6 +219,7 @@ function describeHolds(holds: readonly Hold[], isUnnamed: boolean): Report {
     ),
     command,
     evidence,
+    contradicts: { progress: readers.map(formatConsumer) },
     explains: readers.map((one) => `stall ${formatName(getGroup(one) ?? "")}` as const),
   };
 }

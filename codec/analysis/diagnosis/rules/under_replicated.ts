@@ -2,6 +2,8 @@
 
 import { groupBy } from "../../../protocol/group_by.ts";
 import type { Partition } from "../../traffic/cluster.ts";
+import { formatName } from "../../text/strings.ts";
+import { formatConsumer } from "../../traffic/consumers.ts";
 import { Evidence, Names } from "../../traffic/evidence.ts";
 import {
   conclude,
@@ -102,6 +104,9 @@ export class UnderReplicated extends Rule {
       `[${[...isr].sort()}] of [${[...replicas].sort()}].`
     );
     const mayBeCatchingUp = symptom === "lagging" && shrinks.length === 0;
+    const offline = new Set(leaderless.map(({ topic }) => topic));
+    const readers = this.traffic.offsets.listProgress()
+      .filter(({ log }) => offline.has(formatName(log.topic)));
     return {
       kind: "under-replicated",
       severity: leaderless.length > 0 ? "error" : mayBeCatchingUp ? "info" : "warning",
@@ -117,6 +122,7 @@ export class UnderReplicated extends Rule {
         ? []
         : ["replication", ...new Set(partitions.map(({ topic }) => `topic ${topic}` as const))],
       symptomOf: ["brokers"],
+      contradicts: { progress: readers.map(formatConsumer) },
     };
   }
 }

@@ -74,6 +74,7 @@ export class UnreachableAdvertisedListener extends Rule {
         ),
         evidence: new Evidence([advertised]).merge(failed.failures.evidence),
         explains: ["connections"],
+        contradicts: { availability: [`broker ${nodeId}`], connections: [`broker ${nodeId}`] },
       }];
     }
     // If the bootstrap server is advertised correctly, the capture may cover only that broker.
@@ -141,5 +142,6 @@ function describeSharedAddress(listeners: readonly Listener[]): Report {
       "for all brokers belongs only in bootstrap.servers.",
     evidence: new Evidence([advertised, advertised.connection.server.lastResponse!]),
     explains: ["brokers"],
+    contradicts: { availability: listeners.map(({ nodeId }) => `broker ${nodeId}`) },
   };
 }

@@ -90,6 +90,7 @@ export class UnresponsiveBroker extends Rule {
     );
     const problem = isLocal ? "did not respond" : "delayed writes";
     const broker = this.traffic.cluster.describe(server);
+    const subjects = [this.traffic.cluster.name(server)];
     return {
       kind: "unresponsive-broker",
       severity: isLocal && waits.length > 1 ? "error" : "warning",
@@ -105,6 +106,7 @@ export class UnresponsiveBroker extends Rule {
         "collection, a stalled disk, or a paused process or virtual machine. If there was none, " +
         "check the network path for dropped packets.",
       evidence,
+      contradicts: { latency: subjects, availability: isLocal ? subjects : [] },
       explains: isLocal ? ["brokers"] : [],
       symptomOf: [
         `silence ${server.name}`,
