@@ -98,6 +98,9 @@ export interface Response extends Required<Moment> {
   readonly readyAt: number;
 }
 
+/** A connection whose end was not captured counts as lost if a response was overdue for this long. */
+export const MIN_UNANSWERED_SECONDS = 5;
+
 /** The end of a connection. */
 export interface Closure extends Required<Moment> {
   /** Absent if the capture ended first, or if the decoder gave up on the connection. */

@@ -5,7 +5,7 @@ import { formatCount, formatNumber } from "../../../capture/format.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import { isLongPoll } from "../../event_fields.ts";
-import { findSilences, isUnsupported } from "../../traffic/connections.ts";
+import { findSilences, isUnsupported, MIN_UNANSWERED_SECONDS } from "../../traffic/connections.ts";
 import type { Closure, Response } from "../../traffic/connections.ts";
 import {
   type Connection,
@@ -27,8 +27,6 @@ const LONG_IDLE_SECONDS = 30;
 const MAX_REJECTION_SECONDS = 1;
 /** A client that closes its connection sooner than this after a request is just shutting down. */
 const MIN_TIMEOUT_SECONDS = 0.2;
-/** A connection whose end was not captured counts if a response was overdue for this long. */
-const MIN_UNANSWERED_SECONDS = 5;
 /** A request that is smaller than this fits into one packet on any path. */
 const MIN_SEGMENT_BYTES = 1_200;
 const MAX_REQUESTS = 100;

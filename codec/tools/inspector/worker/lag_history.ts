@@ -1,5 +1,5 @@
-import type { Progress } from "../../../analysis/offsets/types.ts";
-import { getGroup, getLag } from "../../../analysis/traffic/consumers.ts";
+import type { OffsetChange, Progress } from "../../../analysis/offsets/types.ts";
+import { getFinishedOffset, getGroup, getLag } from "../../../analysis/traffic/consumers.ts";
 import type { Traffic } from "../../../analysis/traffic/traffic.ts";
 
 /** The limit on samples. Beyond it, the interval grows so that half as many remain. */
@@ -20,12 +20,23 @@ export interface TopicLag {
 export interface LagSample {
   readonly seconds: number;
   readonly lags: readonly TopicLag[];
+  /** The parts of `lags` that may have existed before, but that no earlier sample could show. */
+  readonly discoveries: readonly TopicLag[];
 }
 
 /** A sample whose lags are each named by one of their partitions. */
 interface RawSample {
   readonly seconds: number;
   readonly lags: readonly { readonly progress: Progress; lag: number }[];
+}
+
+/** Lag that came to light late. A member can commit or retry far below what it has fetched. */
+interface Discovery {
+  readonly seconds: number;
+  readonly progress: Progress;
+  readonly lag: number;
+  /** False if the lag was known before, and has turned out to count from a lower offset. */
+  readonly isFirst: boolean;
 }
 
 /**
@@ -35,6 +46,9 @@ interface RawSample {
 export class LagHistory {
   readonly #traffic: Traffic;
   #samples: RawSample[] = [];
+  readonly #discoveries: Discovery[] = [];
+  /** The offset from which each lag counts, until the committed offset is known. */
+  readonly #estimates = new WeakMap<Progress, number | "committed">();
   #intervalSeconds = FIRST_INTERVAL_SECONDS;
   #now = 0;
   /** The times of the first and the last change since the last sample. */
@@ -44,7 +58,8 @@ export class LagHistory {
     this.#traffic = traffic;
     traffic.observe({
       onEvent: (_event, time) => this.#advance(time),
-      onOffsets: () => {
+      onOffsets: (change) => {
+        this.#discover(change);
         this.#changes ??= { from: this.#now, to: 0 };
         this.#changes.to = this.#now;
       },
@@ -54,10 +69,38 @@ export class LagHistory {
   /** Returns the samples so far, in order. */
   read(): readonly LagSample[] {
     const latest = this.#changes ? [this.#sample(this.#changes.to)] : [];
-    return [...this.#samples, ...latest].map(({ seconds, lags }) => ({
-      seconds,
-      lags: lags.map(({ progress, lag }) => ({ ...identify(progress), lag })),
-    }));
+    const name = ({ progress, lag }: RawSample["lags"][number]) => ({
+      ...identify(progress),
+      lag,
+    });
+    let next = 0;
+    return [...this.#samples, ...latest].map(({ seconds, lags }) => {
+      const first = next;
+      while (this.#discoveries[next]?.seconds! <= seconds) next++;
+      // Without a group, the lag counts from the position, and a seek really changes it.
+      const discoveries = this.#discoveries.slice(first, next)
+        .filter(({ isFirst, progress }) => isFirst || identify(progress).field === "group").map(
+          name,
+        );
+      return { seconds, lags: lags.map(name), discoveries };
+    });
+  }
+
+  #discover(change: OffsetChange): void {
+    if (change.type === "merge" && !this.#estimates.has(change.progress)) {
+      const estimate = this.#estimates.get(change.from);
+      if (estimate !== undefined) this.#estimates.set(change.progress, estimate);
+    }
+    for (const progress of "log" in change ? change.log.consumers.values() : [change.progress]) {
+      const estimate = this.#estimates.get(progress);
+      if (estimate === "committed") continue;
+      const [offset, { endOffset }] = [getFinishedOffset(progress), progress.log];
+      if (offset === undefined || endOffset === undefined) continue;
+      this.#estimates.set(progress, progress.committed === undefined ? offset : "committed");
+      const lag = (estimate ?? endOffset) - offset;
+      const isFirst = estimate === undefined;
+      if (lag > 0) this.#discoveries.push({ seconds: this.#now, progress, lag, isFirst });
+    }
   }
 
   #advance(time: number): void {

@@ -7,6 +7,7 @@ import {
   describeWarning,
 } from "../../../analysis/text/event_formatter.ts";
 import { getMicrosecondsSince } from "../../../analysis/text/time.ts";
+import { MIN_UNANSWERED_SECONDS } from "../../../analysis/traffic/connections.ts";
 import type { TcpConnectionEvent } from "../../../capture/event.ts";
 import { formatCount, formatEndpoint, formatNumber } from "../../../capture/format.ts";
 import type { EventRow, Severity } from "../protocol.ts";
@@ -101,11 +102,18 @@ function isUnanswered({ columns }: EventIndex, row: number): boolean {
   return columns.waitEndRow.get(row) !== ABSENT && columns.pairedRow.get(row) === ABSENT;
 }
 
-/** Returns whether the connection closed while a request, other than a long poll, was in flight. */
+/**
+ * Returns whether a request, other than a long poll, was in flight when its connection was closed.
+ * If only the capture of the connection ends, its response may still come, unless it is overdue.
+ */
 function isAbandoned(index: EventIndex, row: number): boolean {
-  const { waitEndRow, apiKey, kind } = index.columns;
-  return isUnanswered(index, row) && kind.get(waitEndRow.get(row)) === "connection" &&
-    !isLongPoll({ apiKey: apiKey.get(row) });
+  const { waitEndRow, apiKey } = index.columns;
+  if (!isUnanswered(index, row) || isLongPoll({ apiKey: apiKey.get(row) })) return false;
+  const endRow = waitEndRow.get(row);
+  const end = index.storedEvents.get(endRow);
+  if (end?.kind !== "connection") return false;
+  const waited = (getListedTime(index, endRow) ?? 0) - (getListedTime(index, row) ?? Infinity);
+  return end.closedBy !== undefined || waited >= MIN_UNANSWERED_SECONDS;
 }
 
 /** Returns the API and version of a frame, such as `Metadata v12`. */

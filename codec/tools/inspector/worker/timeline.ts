@@ -1,6 +1,7 @@
 // The data of the timeline: requests, latency, errors and lag over a period.
 
 import { isLongPoll } from "../../../analysis/event_fields.ts";
+import { groupBy } from "../../../protocol/group_by.ts";
 import type { Chart, Grouping, Period, Timeline } from "../protocol.ts";
 import type { EventIndex } from "./event_index.ts";
 import { findApiName, quoteFilterValue } from "./format.ts";
@@ -113,11 +114,20 @@ function buildLagChart(
   getKey: (lag: TopicLag) => [field: string, value: string, label?: string],
 ): Chart | undefined {
   const all = new Map<string, { name: string; peak: number; bySample: Map<number, number> }>();
-  for (const [i, { lags }] of samples.entries()) {
+  const identify = (entry: TopicLag) => {
+    const [field, value, label = value] = getKey(entry);
+    return { filter: `${field}==${quoteFilterValue(value)}`, name: `${field} ${label}` };
+  };
+  for (const [i, { lags, discoveries }] of samples.entries()) {
+    // A capture shows a consumer's partitions and commits one by one. If that reveals more lag than
+    // a series has had so far, its earlier values were only a small part of the real ones.
+    for (const [filter, entries] of groupBy(discoveries, (entry) => identify(entry).filter)) {
+      const discovered = entries.reduce((sum, { lag }) => sum + lag, 0);
+      if (discovered > (all.get(filter)?.peak ?? 0)) all.delete(filter);
+    }
     for (const entry of lags) {
-      const [field, value, label = value] = getKey(entry);
-      const filter = `${field}==${quoteFilterValue(value)}`;
-      const series = all.get(filter) ?? { name: `${field} ${label}`, peak: 0, bySample: new Map() };
+      const { filter, name } = identify(entry);
+      const series = all.get(filter) ?? { name, peak: 0, bySample: new Map() };
       const total = (series.bySample.get(i) ?? 0) + entry.lag;
       series.bySample.set(i, total);
       series.peak = Math.max(series.peak, total);
