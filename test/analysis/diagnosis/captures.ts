@@ -7,6 +7,7 @@ interface Truth {
   readonly omits?: readonly string[];
   readonly advises?: readonly string[];
   readonly unchecked?: string;
+  readonly notPassed?: readonly string[];
   readonly during?: readonly [start: number, end: number];
   readonly followedBy?: readonly string[];
 }

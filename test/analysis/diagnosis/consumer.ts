@@ -28,6 +28,7 @@ export interface FetchOptions {
   readonly stable?: number;
   readonly end?: number;
   readonly errorCode?: number;
+  readonly timestampMs?: number;
   readonly batch?: "marker" | "aborted" | "empty" | "partial" | "corrupt" | "gzip";
   /** Replaces fields of the request. */
   readonly request?: object;
@@ -133,6 +134,7 @@ export class Consumer {
   /** Fetches from offset `from`, and receives a batch that ends before `to` unless they are equal. */
   fetch(time: number, from: number, to: number, options: FetchOptions = {}): this {
     const { partition = 0, start = 0, end = to, stable = end, errorCode = 0, batch } = options;
+    const timestamp = BigInt(options.timestampMs ?? 0);
     const records = to === from ? null : encodePlainBatch({
       baseOffset: BigInt(from),
       lastOffset: BigInt(to - 1),
@@ -140,7 +142,7 @@ export class Consumer {
       isTransactional: true,
       producerId: 7n,
       producerEpoch: 0,
-      records: batch === "empty" ? [] : [{ timestamp: 0n, key: new Uint8Array(4), value: null }],
+      records: batch === "empty" ? [] : [{ timestamp, key: new Uint8Array(4), value: null }],
     }).subarray(0, batch === "partial" ? 30 : undefined);
     // Only the headers of batches are read, so the records need not be compressed.
     if (batch === "gzip") records![ATTRIBUTES_LOW_BYTE]! |= 1;

@@ -311,6 +311,48 @@ function lag(seconds: number, lags: number[], { step = 30, commits = true } = {}
 
 const LAG = "warning consumer-lag";
 
+/** Falls behind on partition 0, while partition 1 keeps up with `step` records each time. */
+function lagOnOne(members: Record<string, number[]>, step: number): Stage {
+  return (s) => {
+    const consumers = Object.keys(members).map((client) =>
+      new Consumer(s, { client }).join(0.1, 1, { members })
+    );
+    for (const consumer of consumers) consumer.stay(1, 22);
+    for (const [partition, produced, consumed] of [[0, 100, 50], [1, step, step]] as const) {
+      const owner = consumers[Object.values(members).findIndex((own) => own.includes(partition))]!;
+      owner.fetchOffset(0.2, 0, { partition });
+      for (const i of every(1, 3)) {
+        const time = 1.2 + 10 * i + partition / 2;
+        owner.fetch(time, i * produced, (i + 1) * produced, { partition })
+          .commit(time + 0.1, (i + 1) * consumed, { partition });
+      }
+    }
+  };
+}
+
+describeCases("the advice for a growing lag", {
+  "has more members if one member reads several partitions": [
+    lagOnOne({ a: [0, 1] }, 100),
+    `${LAG}…produced. | Make the handler faster, or spread the partitions over more members.`,
+  ],
+  "has no more members if each has one partition": [
+    lagOnOne({ a: [0], b: [1] }, 100),
+    `${LAG}…produced. | …another would be idle until you add partitions. |`,
+  ],
+  "has another assignor if a member is idle already": [
+    lagOnOne({ a: [0, 1], b: [] }, 100),
+    `${LAG}…adding more does not help`,
+  ],
+  "has the key if the partition is hot, even without the producer's traffic": [
+    lagOnOne({ a: [0], b: [1] }, 25),
+    `${LAG}…Partition orders-0 receives most of the records: 80%…dominant key`,
+  ],
+  "does not have the key for a smaller skew": [
+    lagOnOne({ a: [0], b: [1] }, 26),
+    `${LAG}…produced. |`,
+  ],
+});
+
 describeCases("consumer-lag", {
   "reports a lag that grows by 20 in 15 s": [
     lag(15.1, [5, 15, 25]),

@@ -28,7 +28,10 @@ function consume(seconds: number, state = ONE): Stage {
 }
 
 /** Commits every 5 s, `lag` records behind a log that grows by 50 in that time. */
-function keepUp(seconds: number, { lag = 0, state = ONE } = {}): Stage {
+function keepUp(
+  seconds: number,
+  { lag = 0, state = ONE, members = { app: [0] } as Record<string, number[]> } = {},
+): Stage {
   return (s) =>
     every(5, seconds / 5 + 1, 3).reduce(
       (consumer, time, i) =>
@@ -36,7 +39,7 @@ function keepUp(seconds: number, { lag = 0, state = ONE } = {}): Stage {
           time + 0.1,
           1_050 + 50 * i - lag,
         ),
-      new Consumer(s.bootstrap(state)).join(1).fetchOffset(2, 1_000 - lag),
+      new Consumer(s.bootstrap(state)).join(1, 1, { members }).fetchOffset(2, 1_000 - lag),
     );
 }
 
@@ -66,7 +69,7 @@ describe("Diagnosis.examined", () => {
       "group g: records are waiting, and there is no clear trend",
     ],
     "has a partition without traffic": [
-      keepUp(20, { state: { ...ONE, leaders: [1, 2] } }),
+      keepUp(20, { state: { ...ONE, leaders: [1, 2] }, members: { app: [0], other: [1] } }),
       "group g: passed",
     ],
     "has stopped fetching": [
@@ -121,6 +124,10 @@ describe("Diagnosis.examined", () => {
       ": the capture lacks the messages that would show a problem",
     ],
   };
+  it("does not pass the progress of a group that leaves a partition without a member", async () => {
+    expect(await check(keepUp(20, { state: { ...ONE, leaders: [1, 2] } }), "progress")).toEqual([]);
+  });
+
   for (const [name, [stage, result]] of Object.entries(progress)) {
     it(`assesses the progress of a consumer that ${name}`, async () => {
       expect(await check(stage, "progress")).toEqual([result]);

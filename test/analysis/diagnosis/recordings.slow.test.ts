@@ -20,6 +20,9 @@ describe("Diagnosis of recorded incidents", () => {
         expect(list(diagnosis.examined.unchecked)).toContain(unchecked);
         expect(list(diagnosis.examined.checked)).not.toContain(unchecked);
       }
+      for (const text of truth.notPassed ?? []) {
+        expect(list(diagnosis.examined.checked)).not.toContain(text);
+      }
       // Planned work is harmless, and nothing shows a quota to a producer with acks=0.
       const mayBeHealthy = /^(?:healthy-|controlled-shutdown|quota-without-acks)/.test(name);
       if (!mayBeHealthy) expect(diagnosis.verdict).not.toBe("healthy");
@@ -35,6 +38,20 @@ describe("Diagnosis of recorded incidents", () => {
       for (const text of advises) expect(advice).toContain(text);
     });
   }
+
+  it("says that the partition on which a group falls behind receives most of the records", async () => {
+    const diagnosis = await diagnose(await readCapture("incidents/hot-key-lag.pcap.gz"));
+    const { detail, related, advice } = diagnosis.read()[1]!;
+    expect(detail).toContain("receives most of the records: 93%");
+    expect(related).toEqual([expect.stringContaining("receives 93% of its records")]);
+    expect(advice).toContain("dominant key");
+    expect(advice).not.toContain("more members");
+  });
+
+  it("does not describe a group that a transaction blocks as healthy", async () => {
+    const diagnosis = await diagnose(await readCapture("incidents/open-transaction.pcap.gz"));
+    expect(diagnosis.examined.scope).toEqual([]);
+  });
 
   it("names the record that a consumer cannot get past, within its batch", async () => {
     const diagnosis = await diagnose(await readCapture("incidents/poison-pill-in-batch.pcap.gz"));

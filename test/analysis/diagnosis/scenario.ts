@@ -177,6 +177,8 @@ export interface ProduceOptions {
   readonly throttleTimeMs?: number;
   readonly acks?: number;
   readonly timestampMs?: number;
+  /** The time with which the broker replaces the timestamps. */
+  readonly logAppendTimeMs?: number;
   /** Where the records are appended. The default is the end of the previous ones. */
   readonly offset?: number;
   /** Makes the producer idempotent. */
@@ -308,7 +310,13 @@ export class Link {
     const topicData = [{ topicId: ORDERS_ID, partitionData: [{ index, records }] }];
     const baseOffset = options.offset ?? this.#logEnds[index] ?? 0;
     if (errorCode === 0) this.#logEnds[index] = baseOffset + (options.records ?? 1);
-    const partitionResponses = [{ index, errorCode, baseOffset: BigInt(baseOffset) }];
+    const logAppendTimeMs = BigInt(options.logAppendTimeMs ?? -1);
+    const partitionResponses = [{
+      index,
+      errorCode,
+      baseOffset: BigInt(baseOffset),
+      logAppendTimeMs,
+    }];
     const response = { responses: [{ topicId: ORDERS_ID, partitionResponses }], throttleTimeMs };
     const request = { acks, transactionalId, timeoutMs: 30_000, topicData };
     return this.call(time, "Produce", 13, request, response, acks === 0 ? Infinity : latency);

@@ -19,6 +19,8 @@ import {
   type Timeline,
 } from "../../../codec/tools/inspector/protocol.ts";
 import { Session } from "../../../codec/tools/inspector/worker/session.ts";
+import { Consumer } from "../../analysis/diagnosis/consumer.ts";
+import { Scenario } from "../../analysis/diagnosis/scenario.ts";
 import { eventually } from "../../interop/eventually.ts";
 import { concat, utf8 } from "../../support/bytes.ts";
 import { conversation, pcapFile } from "../../support/capture_writer.ts";
@@ -278,6 +280,50 @@ describe("The timeline", () => {
     );
     expect(Math.max(...errors)).toBeLessThan(30);
     expect(session.getTimeline(null, "topic").charts[0]!.series[0]!.name).toBe("topic t");
+  });
+
+  async function findChart(scenario: Scenario, metric: Chart["metric"]) {
+    const { charts } = (await openSession(scenario.toFile())).getTimeline(null, "broker");
+    return charts.find((chart) => chart.metric === metric)?.values[0]?.filter((v) => v !== null);
+  }
+
+  for (
+    const [outcome, end, errors] of [
+      ["is in flight when the capture ends", 1.1, undefined],
+      ["is long overdue when the capture ends", 7, [1]],
+      ["is in flight when its connection is closed", "close", [1]],
+    ] as const
+  ) {
+    it(`shows ${errors ? "an" : "no"} error for a request that ${outcome}`, async () => {
+      const scenario = new Scenario();
+      const link = scenario.bootstrap().produce(1, { latency: Infinity });
+      if (end === "close") link.close(1.1, "server");
+      else scenario.lastUntil(end);
+      expect(await findChart(scenario, "errors")).toEqual(errors);
+    });
+  }
+
+  it("starts a lag only once the partition with most of it has been seen", async () => {
+    const scenario = new Scenario().lastUntil(10);
+    new Consumer(scenario).fetchOffset(0.5, 5).fetch(1, 5, 5)
+      .fetchOffset(4, 100, { partition: 1 }).fetch(5, 100, 110, { partition: 1, end: 400 });
+    expect(new Set(await findChart(scenario, "lag"))).toEqual(new Set([300]));
+  });
+
+  it("starts a lag only at the first commit, if the consumer has fetched far ahead", async () => {
+    const scenario = new Scenario().lastUntil(10);
+    new Consumer(scenario).fetch(1, 400, 400).commit(5, 100);
+    expect(new Set(await findChart(scenario, "lag"))).toEqual(new Set([300]));
+  });
+
+  it("keeps the earlier lag if a partition adds little to it, or a consumer seeks", async () => {
+    const group = new Scenario().lastUntil(10);
+    new Consumer(group).fetchOffset(0.5, 100).fetch(1, 100, 110, { end: 400 })
+      .fetchOffset(4, 0, { partition: 1 }).fetch(5, 0, 5, { partition: 1 });
+    expect(new Set(await findChart(group, "lag"))).toEqual(new Set([300, 305]));
+    const tool = new Scenario().lastUntil(10);
+    new Consumer(tool).fetch(1, 400, 400).fetch(5, 100, 100, { end: 400 });
+    expect(new Set(await findChart(tool, "lag"))).toEqual(new Set([0, 300]));
   });
 
   it("counts an error only for its topic, and combines the topics that have no colour", async () => {
