@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.*;
 import java.util.concurrent.*;
 import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.*;
 import org.apache.kafka.clients.producer.*;
 import org.apache.kafka.common.*;
@@ -59,7 +60,14 @@ public class Driver {
         return Map.of("producer", ProducerConfig.configNames(), "consumer", ConsumerConfig.configNames());
       }
       case "openProducer" -> CLIENTS.put(name, new ProducerClient(command));
-      case "openConsumer" -> CLIENTS.put(name, new ConsumerClient(command));
+      case "openConsumer" -> {
+        // The consumer exists even if it rejects its subscription.
+        var client = new ConsumerClient(command);
+        CLIENTS.put(name, client);
+        if (command.has("partitions")) client.assign(command);
+        else client.subscribe(command);
+      }
+      case "openAdmin" -> CLIENTS.put(name, new AdminClient(command));
       case "openShareConsumer" -> CLIENTS.put(name, new ShareClient(command));
       default -> {
         return CLIENTS.get(name).run(command);
@@ -85,6 +93,7 @@ public class Driver {
     if (error.getCause() != null) return classify(error.getCause());
     if (error instanceof IllegalArgumentException) return "INVALID_ARGUMENT";
     if (message.contains("non-transactional producer")) return "CONFIG";
+    if (message.contains("mutually exclusive")) return "CONFIG";
     if (message.contains("closed")) return "CLOSED";
     if (message.matches("No current assignment.*|.*partitions assigned to this.*")) return "NOT_ASSIGNED";
     if (error instanceof IllegalStateException) return "ILLEGAL_STATE";
@@ -186,25 +195,29 @@ public class Driver {
     ConsumerClient(JsonNode command) {
       consumer = new KafkaConsumer<>(toProperties(command), new StringDeserializer(), new StringDeserializer());
       listeners = command.path("listeners");
-      if (command.has("partitions")) {
-        var partitions = new ArrayList<TopicPartition>();
-        String topic = command.get("topic").asText();
-        command.get("partitions").forEach(it -> partitions.add(new TopicPartition(topic, it.asInt())));
-        consumer.assign(partitions);
-      } else if (command.has("pattern")) {
-        consumer.subscribe(Pattern.compile(command.get("pattern").asText()), this);
-      } else {
-        consumer.subscribe(List.of(JSON.convertValue(command.get("topics"), String[].class)), this);
-      }
+    }
+
+    void assign(JsonNode command) {
+      var partitions = new ArrayList<TopicPartition>();
+      String topic = command.get("topic").asText();
+      command.get("partitions").forEach(it -> partitions.add(new TopicPartition(topic, it.asInt())));
+      consumer.assign(partitions);
+    }
+
+    void subscribe(JsonNode command) {
+      if (command.has("unsubscribesFirst")) consumer.unsubscribe();
+      if (command.has("pattern")) consumer.subscribe(Pattern.compile(command.get("pattern").asText()), this);
+      else consumer.subscribe(getTopics(command), this);
     }
 
     public Object run(JsonNode command) {
-      var partition = new TopicPartition(command.get("topic").asText(), command.get("partition").asInt());
+      var partition = getPartition(command);
       switch (command.get("do").asText()) {
         case "poll" -> {
           inProgress = consumer.poll(getTimeout(command));
           return describe(inProgress);
         }
+        case "subscribe" -> subscribe(command);
         case "idle" -> idle();
         case "finish", "fail" -> inProgress = ConsumerRecords.empty();
         case "seek" -> seek(partition, command.get("to"));
@@ -218,6 +231,10 @@ public class Driver {
         case "committed" -> {
           var committed = consumer.committed(Set.of(partition)).get(partition);
           return committed == null ? null : committed.offset();
+        }
+        case "metadata" -> {
+          var committed = consumer.committed(Set.of(partition)).get(partition);
+          return committed == null ? null : committed.metadata();
         }
         case "lag" -> {
           var lag = consumer.currentLag(partition);
@@ -238,6 +255,7 @@ public class Driver {
           var offset = new OffsetAndMetadata(command.get("offset").asLong(), command.path("metadata").asText(""));
           consumer.commitSync(Map.of(partition, offset));
         }
+        case "awaitCommitFailure" -> {}
         case "listenerCalls" -> {
           var calls = List.copyOf(listenerCalls);
           listenerCalls.clear();
@@ -328,6 +346,7 @@ public class Driver {
           records.forEach(record -> received.put(record.offset(), record));
           return describe(records);
         }
+        case "subscribe" -> consumer.subscribe(getTopics(command));
         case "acknowledge" -> {
           var type = AcknowledgeType.valueOf(command.get("outcome").asText().toUpperCase(Locale.ROOT));
           consumer.acknowledge(received.get(command.get("offset").asLong()), type);
@@ -337,6 +356,27 @@ public class Driver {
         }
         case "fail" -> {}
         case "close" -> consumer.close(getTimeout(command));
+        default -> throw new UnsupportedOperationException(command.toString());
+      }
+      return null;
+    }
+  }
+
+  static class AdminClient implements Client {
+    final Admin admin;
+
+    AdminClient(JsonNode command) {
+      admin = Admin.create(toProperties(command));
+    }
+
+    public Object run(JsonNode command) throws Exception {
+      switch (command.get("do").asText()) {
+        case "describeOffset" -> {
+          var offsets = admin.listConsumerGroupOffsets(command.get("group").asText());
+          var found = offsets.partitionsToOffsetAndMetadata().get().get(getPartition(command));
+          return found == null ? null : Map.of("offset", found.offset(), "metadata", found.metadata());
+        }
+        case "close" -> admin.close(getTimeout(command));
         default -> throw new UnsupportedOperationException(command.toString());
       }
       return null;
@@ -367,6 +407,14 @@ public class Driver {
     var properties = new Properties();
     command.get("properties").properties().forEach(it -> properties.put(it.getKey(), it.getValue().asText()));
     return properties;
+  }
+
+  static TopicPartition getPartition(JsonNode command) {
+    return new TopicPartition(command.get("topic").asText(), command.get("partition").asInt());
+  }
+
+  static List<String> getTopics(JsonNode command) {
+    return List.of(JSON.convertValue(command.get("topics"), String[].class));
   }
 
   static Duration getTimeout(JsonNode command) {

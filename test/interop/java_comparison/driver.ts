@@ -39,6 +39,12 @@ export interface AssignedPartition extends Required<Place> {
   readonly isPaused: boolean;
 }
 
+/** The result of `describeOffset`. */
+export interface GroupOffset {
+  readonly offset: number;
+  readonly metadata: string;
+}
+
 /** An entry of the result of `listenerCalls`. */
 export interface ListenerCall {
   readonly listener: keyof Listeners;

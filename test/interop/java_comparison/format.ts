@@ -14,11 +14,19 @@ export function formatRecords(records: readonly ReceivedRecord[], withContents =
     .sort().join("; ") || "nothing";
 }
 
-/** A share group promises no order at all. `2#3` is the third delivery of offset 2. */
+/**
+ * A share group promises no order at all. `2#3` is the third delivery of offset 2, in the default
+ * topic unless another is named.
+ */
 export function formatDeliveries(records: readonly ReceivedRecord[], withContents = false): string {
+  const format = (it: ReceivedRecord) =>
+    `${it.topic.endsWith("-orders") ? "" : `${it.topic}:`}${it.offset}#${it.deliveryCount}` +
+    (withContents ? ` ${formatContents(it)}` : "");
   return [...records]
-    .sort((a, b) => a.offset - b.offset || a.deliveryCount - b.deliveryCount)
-    .map((it) => `${it.offset}#${it.deliveryCount}${withContents ? ` ${formatContents(it)}` : ""}`)
+    .sort((a, b) =>
+      a.topic.localeCompare(b.topic) || a.offset - b.offset || a.deliveryCount - b.deliveryCount
+    )
+    .map(format)
     .join(" ") || "nothing";
 }
 
@@ -42,6 +50,10 @@ export function formatSendResults(results: readonly SendResult[]): string {
 export function formatAssignment(partitions: readonly AssignedPartition[]): string {
   return partitions.map((it) => `${it.topic}-${it.partition}${it.isPaused ? " paused" : ""}`)
     .sort().join(", ") || "nothing";
+}
+
+export function formatMetadata(metadata: string | null): string {
+  return metadata === null ? "none" : `'${metadata}'`;
 }
 
 export function formatListenerCalls(calls: readonly ListenerCall[]): string {

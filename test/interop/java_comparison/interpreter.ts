@@ -2,11 +2,13 @@
 
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
+import { isDeepStrictEqual } from "node:util";
 import { eventually } from "../eventually.ts";
 import {
   type AssignedPartition,
   ClientFailure,
   type Driver,
+  type GroupOffset,
   type ListenerCall,
   type ReceivedRecord,
   type SendResult,
@@ -15,6 +17,7 @@ import {
   formatAssignment,
   formatDeliveries,
   formatListenerCalls,
+  formatMetadata,
   formatRecords,
   formatSendResults,
 } from "./format.ts";
@@ -30,9 +33,17 @@ export interface Observation {
 type FullStep<Name = Step["do"]> = Step & Required<Place> & { readonly do: Name; by: string };
 
 interface OpenClient {
-  readonly kind: "openProducer" | "openConsumer" | "openShareConsumer";
+  readonly kind: "openProducer" | "openConsumer" | "openShareConsumer" | "openAdmin";
   readonly properties: Properties;
   readonly isSubscribed: boolean;
+  /** The last successful step that has changed its topics. */
+  readonly change?: FullStep<"subscribe">;
+}
+
+/** The driver of the side that is playing, and that of the other side. */
+export interface Drivers {
+  readonly own: Driver;
+  readonly other: Driver;
 }
 
 const POLL_MS = 100;
@@ -50,9 +61,12 @@ const PRODUCER_STEPS: readonly Step["do"][] = [
   "abortTransaction",
 ];
 
+const ADMIN_STEPS: readonly Step["do"][] = ["openAdmin", "describeOffset"];
+
 /** The properties of a client, unless its step sets them. */
 const DEFAULTS: { readonly [kind in OpenClient["kind"]]: Properties } = {
   openProducer: {},
+  openAdmin: {},
   openConsumer: {
     "group.id": "~group",
     "auto.offset.reset": "earliest",
@@ -69,7 +83,7 @@ const DEFAULTS: { readonly [kind in OpenClient["kind"]]: Properties } = {
 /** Returns what each step has shown. `prefix` replaces the `~` of the scenario. */
 export async function play(
   scenario: Scenario,
-  driver: Driver,
+  drivers: Drivers,
   stage: Stage,
   prefix: string,
 ): Promise<Observation[]> {
@@ -80,7 +94,7 @@ export async function play(
     await stage.write({ topic, partition }, count);
   }
 
-  const interpreter = new Interpreter(driver, stage, prefix);
+  const interpreter = new Interpreter(drivers, stage, prefix);
   const observations: Observation[] = [];
   try {
     for (const step of steps) {
@@ -96,18 +110,34 @@ export async function play(
   return observations;
 }
 
+function getDefaultClient(step: Step): string {
+  if (PRODUCER_STEPS.includes(step.do)) return "producer";
+  return ADMIN_STEPS.includes(step.do) ? "admin" : "consumer";
+}
+
+/** Returns whether these are the topics of a step. Those of a pattern only have to match it. */
+function isResultOf(
+  { topics, pattern }: FullStep<"subscribe">,
+  actual: readonly string[],
+): boolean {
+  if (pattern) return actual.every((topic) => new RegExp(pattern).test(topic));
+  return isDeepStrictEqual(new Set(topics), new Set(actual));
+}
+
 class Interpreter {
-  readonly #driver: Driver;
+  readonly #drivers: Drivers;
   readonly #stage: Stage;
   readonly #prefix: string;
   readonly #groupId: string;
   readonly #clients = new Map<string, OpenClient>();
+  /** The names of the clients that the other side's driver runs. */
+  readonly #guests = new Set<string>();
   /** The records of the current step. An error does not hide those that came before it. */
   #records: ReceivedRecord[] = [];
   #deadlineMs = 0;
 
-  constructor(driver: Driver, stage: Stage, prefix: string) {
-    this.#driver = driver;
+  constructor(drivers: Drivers, stage: Stage, prefix: string) {
+    this.#drivers = drivers;
     this.#stage = stage;
     this.#prefix = prefix;
     this.#groupId = `${prefix}group`;
@@ -116,7 +146,7 @@ class Interpreter {
   async observe(step: Step): Promise<Observation> {
     this.#records = [];
     this.#deadlineMs = Date.now() + STEP_LIMIT_MS;
-    const by = step.by ?? (PRODUCER_STEPS.includes(step.do) ? "producer" : "consumer");
+    const by = step.by ?? getDefaultClient(step);
     try {
       return { text: await this.#perform({ ...this.#complete(step), by }) ?? "ok" };
     } catch (error) {
@@ -159,6 +189,8 @@ class Interpreter {
         return await sleep(step.ms);
       case "members":
         return (await this.#listMembers()).join(", ") || "none";
+      case "groupState":
+        return (await stage.admin.describeGroup(this.#groupId)).state;
       case "log":
         await stage.awaitMarkers(this.#prefix);
         return await stage.formatLog(step);
@@ -169,7 +201,14 @@ class Interpreter {
       case "openProducer":
       case "openConsumer":
       case "openShareConsumer":
+      case "openAdmin":
         return await this.#open(step);
+      case "subscribe": {
+        await this.#run(by, step);
+        const client = this.#clients.get(by);
+        if (client) this.#clients.set(by, { ...client, change: step });
+        return;
+      }
       case "close":
         this.#clients.delete(by);
         return void await this.#run(by, step);
@@ -195,6 +234,8 @@ class Interpreter {
         return await this.#read(step);
       case "drain":
         return await this.#drain(step);
+      case "beginRebalance":
+        return await this.#beginRebalance(by);
       case "rebalance":
         return await this.#rebalance(step);
       case "assignment":
@@ -207,6 +248,12 @@ class Interpreter {
       case "committed":
       case "lag":
         return `${await this.#run(by, step) ?? "none"}`;
+      case "metadata":
+        return formatMetadata(await this.#run<string | null>(by, step));
+      case "describeOffset": {
+        const found = await this.#run<GroupOffset | null>(by, { group: "~group", ...step });
+        return found ? `${found.offset} ${formatMetadata(found.metadata)}` : "none";
+      }
       default:
         return void await this.#run(by, step);
     }
@@ -227,6 +274,7 @@ class Interpreter {
     );
     let command: Command = { ...step, properties };
     if (command.do === "openConsumer") {
+      if (command.isFromOtherSide) this.#guests.add(step.by);
       const listeners = Object.entries(command.listeners ?? {})
         .map(([name, commands]) => [name, commands.map((it) => this.#complete(it))]);
       command = { topics: [step.topic], ...command, listeners: Object.fromEntries(listeners) };
@@ -266,7 +314,7 @@ class Interpreter {
     return assignment.length > 0;
   }
 
-  async #drain({ by, outcomes = {}, contents }: FullStep<"drain">): Promise<string> {
+  async #drain({ by, topic, outcomes = {}, contents }: FullStep<"drain">): Promise<string> {
     await this.#stage.awaitMarkers(this.#prefix);
     const isExplicit =
       this.#clients.get(by)?.properties["share.acknowledgement.mode"] === "explicit";
@@ -277,10 +325,18 @@ class Interpreter {
         await this.#run(by, { do: "acknowledge", offset, outcome });
       }
       if (records.length > 0) continue;
-      const offsets = (await this.#describeGroup())?.offsets ?? [];
+      const offsets = (await this.#describeGroup())?.offsets.filter((it) => it.topic === topic) ??
+        [];
       if (offsets.length > 0 && offsets.every(({ lag }) => lag === 0n)) break;
     }
     return formatDeliveries(this.#records, contents);
+  }
+
+  async #beginRebalance(by: string): Promise<void> {
+    while (!(await this.#listMembers()).includes(by)) {
+      this.#checkDeadline();
+      await this.#run(by, { do: "idle" });
+    }
   }
 
   async #rebalance({ topic }: FullStep): Promise<void> {
@@ -299,6 +355,11 @@ class Interpreter {
   async #isBalanced(names: readonly string[], requiredTopic: string): Promise<boolean> {
     const group = await this.#describeGroup();
     if (group?.state !== "Stable" || group.members.length !== names.length) return false;
+    // After `subscribe`, the group is stable with the old topics until it learns of the new ones.
+    for (const { clientId, topics } of group.members) {
+      const change = this.#clients.get(clientId)?.change;
+      if (change && !isResultOf(change, topics)) return false;
+    }
     const format = (partitions: readonly Required<Place>[]) =>
       formatAssignment(partitions.map((it) => ({ ...it, isPaused: false })));
     let unassigned = 0;
@@ -337,8 +398,9 @@ class Interpreter {
   }
 
   async #run<Result>(by: string, command: Command): Promise<Result> {
+    const driver = this.#drivers[this.#guests.has(by) ? "other" : "own"];
     // The clients of all scenarios share a driver, so their names have the prefix too.
-    return await this.#driver.run(this.#prefix + by, this.#complete(command)) as Result;
+    return await driver.run(this.#prefix + by, this.#complete(command)) as Result;
   }
 
   /** Fills in the default topic and partition, and the prefix. */

@@ -1,10 +1,13 @@
 // Runs the commands of steps.ts on this project's clients, as Driver.java does on Kafka's.
 
+import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { toClientOptions } from "../../../codec/client/properties/read.ts";
 import { findErrorCode } from "../../../codec/protocol/catalog/error_codes.ts";
 import {
+  type Admin,
   ClientError,
+  connectAdmin,
   connectConsumer,
   connectProducer,
   connectShareConsumer,
@@ -17,6 +20,7 @@ import {
   type ShareConsumer,
   type Transaction,
 } from "../../../mod.ts";
+import { eventually } from "../eventually.ts";
 import {
   ClientFailure,
   type Driver,
@@ -33,7 +37,10 @@ type CommandOf<Name> = Extract<FullCommand, { do: Name }>;
 const DEFAULT_TIMEOUT_MS = 30_000;
 
 export class OurDriver implements Driver {
-  readonly #clients = new Map<string, ProducerClient | ConsumerClient | ShareClient>();
+  readonly #clients = new Map<
+    string,
+    ProducerClient | ConsumerClient | ShareClient | AdminClient
+  >();
 
   async run(name: string, command: FullCommand): Promise<unknown> {
     const clients = this.#clients;
@@ -49,6 +56,8 @@ export class OurDriver implements Driver {
         const topics = [command.topic];
         const consumer = await connectShareConsumer({ ...options, groupId: groupId!, topics });
         clients.set(name, new ShareClient(consumer, options.maxPollRecords !== undefined));
+      } else if (command.do === "openAdmin") {
+        clients.set(name, new AdminClient(await connectAdmin(toOptions(command.properties))));
       } else return await clients.get(name)!.run(command) ?? null;
       return null;
     } catch (error) {
@@ -59,6 +68,10 @@ export class OurDriver implements Driver {
 
 function toOptions(properties: Properties | undefined) {
   return { ...toClientOptions(Object(properties)), onEvent() {} };
+}
+
+function toTopics({ topics, pattern }: CommandOf<"openConsumer" | "subscribe">) {
+  return pattern ? [new RegExp(pattern)] : topics!;
 }
 
 /** The reasons and error codes for which the comparison has a broader name. */
@@ -158,9 +171,10 @@ class ConsumerClient {
   #consumer!: Consumer;
   #loop!: SteppedLoop;
   #lastListener: Promise<unknown> = Promise.resolve();
+  #commitFailure: ClientError | undefined;
 
   static async open(command: CommandOf<"openConsumer">): Promise<ConsumerClient> {
-    const { topic, topics, pattern, partitions, listeners = {} } = command;
+    const { topic, partitions, listeners = {} } = command;
     const options = toOptions(command.properties);
     const client = new ConsumerClient();
     const listen = (name: keyof Listeners): RebalanceListener => (partitions, consumer) => {
@@ -170,9 +184,12 @@ class ConsumerClient {
     };
     const consumer = await connectConsumer({
       ...options,
+      onEvent(event) {
+        if (event.type === "commitFailed") client.#commitFailure = event.error;
+      },
       ...partitions
         ? { partitions: partitions.map((partition) => ({ topic, partition })) }
-        : { topics: pattern ? [new RegExp(pattern)] : topics! },
+        : { topics: toTopics(command) },
       ...listeners.assigned && { onPartitionsAssigned: listen("assigned") },
       ...listeners.revoked && { onPartitionsRevoked: listen("revoked") },
       ...listeners.lost && { onPartitionsLost: listen("lost") },
@@ -205,6 +222,8 @@ class ConsumerClient {
         // A loop that kept waiting would take a record between two steps.
         if (this.inProgress.length === 0) await this.#loop.finish();
         return this.inProgress.map(describeRecord);
+      case "subscribe":
+        return await consumer.subscribe(toTopics(command));
       case "idle":
         await sleep(30);
         return void await this.#lastListener;
@@ -222,6 +241,8 @@ class ConsumerClient {
       case "committed":
       case "lag":
         return toNumber(findProgress()[command.do]);
+      case "metadata":
+        return findProgress().metadata;
       case "assignment":
         return consumer.assignment()
           .map(({ topic, partition, isPaused }) => ({ topic, partition, isPaused }));
@@ -236,6 +257,9 @@ class ConsumerClient {
         const { offset, metadata } = command;
         return await consumer.commitOffsets([{ ...place, offset: BigInt(offset), metadata }]);
       }
+      case "awaitCommitFailure":
+        await eventually(() => assert(this.#commitFailure));
+        throw this.#commitFailure;
       case "listenerCalls":
         return this.#listenerCalls.splice(0);
       case "throw":
@@ -282,6 +306,8 @@ class ShareClient {
         await this.#loop.next(command.timeoutMs);
         for (const it of this.#loop.inProgress) this.#received.set(Number(it.offset), it);
         return this.#loop.inProgress.map(describeRecord);
+      case "subscribe":
+        return await this.#consumer.subscribe(toTopics(command));
       case "acknowledge":
         return this.#consumer.acknowledge(this.#received.get(command.offset)!, command.outcome);
       case "finish":
@@ -292,6 +318,28 @@ class ShareClient {
         return await this.#loop.close(this.#consumer, command.timeoutMs ?? DEFAULT_TIMEOUT_MS);
     }
     throw new Error(`A share consumer cannot ${command.do}.`);
+  }
+}
+
+class AdminClient {
+  readonly #admin: Admin;
+
+  constructor(admin: Admin) {
+    this.#admin = admin;
+  }
+
+  async run(command: FullCommand): Promise<unknown> {
+    switch (command.do) {
+      case "describeOffset": {
+        const { offsets } = await this.#admin.describeGroup(command.group!);
+        const { committed, metadata } = offsets
+          .find((it) => it.topic === command.topic && it.partition === command.partition) ?? {};
+        return committed === undefined ? null : { offset: Number(committed), metadata };
+      }
+      case "close":
+        return await this.#admin.close();
+    }
+    throw new Error(`An admin client cannot ${command.do}.`);
   }
 }
 

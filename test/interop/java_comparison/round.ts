@@ -10,12 +10,14 @@ import { JavaDriver } from "./java_driver.ts";
 import { OurDriver } from "./our_driver.ts";
 import { countRows, listIgnoredProperties } from "./page.ts";
 import { isIgnored } from "./properties.ts";
+import { ASSIGN_SCENARIOS } from "./scenarios/assign.ts";
 import { COMMIT_SCENARIOS } from "./scenarios/commits.ts";
 import { GROUP_SCENARIOS } from "./scenarios/groups.ts";
 import { POSITION_SCENARIOS } from "./scenarios/positions.ts";
 import { PRODUCER_SCENARIOS } from "./scenarios/producer.ts";
 import { createRandomScenario } from "./scenarios/random.ts";
 import { SHARE_SCENARIOS } from "./scenarios/share.ts";
+import { SUBSCRIBE_SCENARIOS } from "./scenarios/subscribe.ts";
 import { TRANSACTION_SCENARIOS } from "./scenarios/transactions.ts";
 import { BROKER_PROPERTIES, Stage } from "./stage.ts";
 
@@ -24,6 +26,8 @@ const SCENARIOS = {
   "positions": POSITION_SCENARIOS,
   "commits": COMMIT_SCENARIOS,
   "groups": GROUP_SCENARIOS,
+  "changes of the subscription": SUBSCRIBE_SCENARIOS,
+  "assigned partitions with a group": ASSIGN_SCENARIOS,
   "transactions": TRANSACTION_SCENARIOS,
   "the share consumer": SHARE_SCENARIOS,
 };
@@ -44,8 +48,8 @@ export async function declareRound(options: { isDeep: boolean; seeds: number }):
         it(scenario.name, async () => {
           const id = ++runCount;
           const [java, ours] = await Promise.all([
-            play(scenario, drivers.java, stage, `java-${id}-`),
-            play(scenario, drivers.ours, stage, `ours-${id}-`),
+            play(scenario, { own: drivers.java, other: drivers.ours }, stage, `java-${id}-`),
+            play(scenario, { own: drivers.ours, other: drivers.java }, stage, `ours-${id}-`),
           ]);
           const { problems, transcript } = compare(scenario, java, ours);
           expect(problems, `\n${transcript}\n`).toEqual([]);

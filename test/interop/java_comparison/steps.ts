@@ -47,8 +47,18 @@ export type ConsumerCommand =
     readonly pattern?: string;
     readonly partitions?: readonly number[];
     readonly listeners?: Listeners;
+    /** Makes it one of our consumers in Java's run, and one of Java's in ours. */
+    readonly isFromOtherSide?: true;
   }
   | { readonly do: "openShareConsumer"; readonly properties?: Properties }
+  /** Replaces the subscription of either kind of consumer with `topics` or `pattern`. */
+  | {
+    readonly do: "subscribe";
+    readonly topics?: readonly string[];
+    readonly pattern?: string;
+    /** Java's consumer needs this to change between names and a pattern. Ours ignores it. */
+    readonly unsubscribesFirst?: true;
+  }
   /** Finishes the records in progress, and returns the next ones, if any arrive in time. */
   | { readonly do: "poll"; readonly timeoutMs: number }
   /** Takes part in rebalances for a moment, without receiving records. */
@@ -62,6 +72,8 @@ export type ConsumerCommand =
   | { readonly do: "position"; readonly timeoutMs?: number }
   /** The committed offset, as the client reports it. */
   | { readonly do: "committed" }
+  /** The metadata of that offset. */
+  | { readonly do: "metadata" }
   | { readonly do: "lag" }
   /** The assigned partitions, and whether each is paused. */
   | { readonly do: "assignment" }
@@ -72,6 +84,8 @@ export type ConsumerCommand =
   /** Commits the records in progress. */
   | { readonly do: "commitRecords" }
   | { readonly do: "commitOffset"; readonly offset: number; readonly metadata?: string }
+  /** Waits for the event of an automatic commit that has failed, and throws its error. Java has none. */
+  | { readonly do: "awaitCommitFailure" }
   /** Acknowledges a share consumer's record in progress. */
   | { readonly do: "acknowledge"; readonly offset: number; readonly outcome: Outcome }
   /** The listener calls since the last time. Those without partitions need `includeEmpty`. */
@@ -81,7 +95,13 @@ export type ConsumerCommand =
   /** Closes a client of any kind. Our handler then returns, which finishes its records. */
   | { readonly do: "close"; readonly timeoutMs?: number };
 
-export type Command = (ProducerCommand | ConsumerCommand) & Place;
+/** What a driver does with an admin client. Unless `by` names another, that is the client "admin". */
+export type AdminCommand =
+  | { readonly do: "openAdmin"; readonly properties?: Properties }
+  /** The offset of `~group` with its metadata, from `listConsumerGroupOffsets` and `describeGroup`. */
+  | { readonly do: "describeOffset"; readonly group?: string };
+
+export type Command = (ProducerCommand | ConsumerCommand | AdminCommand) & Place;
 
 /** What the interpreter composes of several commands. */
 type Routine =
@@ -95,7 +115,7 @@ type Routine =
    */
   | { readonly do: "read"; readonly count?: number; readonly contents?: true }
   /**
-   * Polls a share consumer until its group has no lag. `outcomes` lists, for an offset, how to
+   * Polls a share consumer until its group has no lag in `topic`. `outcomes` lists, for an offset, how to
    * acknowledge each of its deliveries. The others are accepted, or left to the implicit mode.
    */
   | {
@@ -103,7 +123,9 @@ type Routine =
     readonly outcomes?: { readonly [offset: number]: readonly Outcome[] };
     readonly contents?: true;
   }
-  /** Lets the open members poll until they own all partitions of their topics and of `topic`. */
+  /** Lets a new member poll until it has joined. A record in progress must hold up the rebalance. */
+  | { readonly do: "beginRebalance" }
+  /** Lets the open members poll until they own all partitions of their current topics and of `topic`. */
   | { readonly do: "rebalance" };
 
 /** What the interpreter does or reads at the broker, in the same way for both sides. */
@@ -130,6 +152,8 @@ export type BrokerStep =
   | { readonly do: "log" }
   /** Shows the group's offsets and their metadata, and with `epochs` their leader epochs. */
   | { readonly do: "groupOffsets"; readonly epochs?: true }
+  /** Shows the group's state, such as `Stable`. */
+  | { readonly do: "groupState" }
   /** Shows the client IDs of the group's members. */
   | { readonly do: "members" };
 

@@ -1,4 +1,4 @@
-import { type Scenario, START_TIME } from "../steps.ts";
+import { type Scenario, START_TIME, type Step } from "../steps.ts";
 import { AUTO_COMMIT, BATCHES, join, withBothConsumers } from "./consumers.ts";
 
 const SCENARIOS: readonly Scenario[] = [
@@ -373,14 +373,87 @@ const SCENARIOS: readonly Scenario[] = [
       },
     ],
   },
+];
+
+/** Returns the steps that show the metadata as a consumer and as an admin client report it. */
+function readMetadata(by = "consumer"): Step[] {
+  return [{ do: "metadata", by }, { do: "describeOffset" }];
+}
+
+/** Only its first word matters here. */
+const LIST = "kafka-wire/1 x";
+const LIST_ROW = "A list of finished offsets is reported as";
+
+const METADATA: readonly Scenario[] = [
   {
-    name: "assigned partitions together with a group",
-    steps: [{
-      do: "openConsumer",
-      partitions: [0],
-      differs: { row: "`assign` together with a group ID", java: "ok", ours: "error CONFIG" },
-    }],
+    name: "metadata can be read back until the next commit",
+    records: [3],
+    steps: [
+      { do: "openAdmin" },
+      ...join(),
+      ...readMetadata(),
+      { do: "commitOffset", offset: 1, metadata: "first" },
+      ...readMetadata(),
+      { do: "commitOffset", offset: 1, metadata: "second" },
+      ...readMetadata(),
+      { do: "commitOffset", offset: 0, metadata: "m".repeat(5_000), mayFail: true },
+      ...readMetadata(),
+      { do: "read" },
+      { do: "commit" },
+      ...readMetadata(),
+    ],
+  },
+  {
+    name: "each client reads the metadata that the other has written",
+    records: [3],
+    isDeep: true,
+    steps: [
+      { do: "openAdmin" },
+      { do: "openConsumer", by: "other", isFromOtherSide: true },
+      { do: "rebalance" },
+      { do: "commitOffset", by: "other", offset: 1, metadata: '{"file": "größe-📦.csv"}' },
+      { do: "close", by: "other" },
+      { do: "openConsumer", listeners: { assigned: [{ do: "metadata" }] } },
+      { do: "rebalance" },
+      { do: "listenerCalls" },
+      ...readMetadata(),
+      { do: "take" },
+      { do: "commitRecords" },
+      ...readMetadata(),
+    ],
+  },
+  {
+    name: "a transaction replaces the metadata",
+    records: [2],
+    isDeep: true,
+    steps: [
+      { do: "openAdmin" },
+      { do: "openProducer", properties: { "transactional.id": "~id" } },
+      ...join(),
+      { do: "commitOffset", offset: 0, metadata: "flushed" },
+      { do: "take" },
+      { do: "beginTransaction", input: "consumer" },
+      { do: "commitTransaction" },
+      { do: "groupOffsets" },
+      ...readMetadata(),
+    ],
+  },
+  {
+    name: "metadata that is a list of finished offsets",
+    records: [3],
+    isDeep: true,
+    steps: [
+      { do: "openAdmin" },
+      ...join({}, "first"),
+      { do: "commitOffset", by: "first", offset: 1, metadata: LIST },
+      { do: "close", by: "first" },
+      ...join(),
+      { do: "metadata", differs: { row: LIST_ROW, java: `'${LIST}'`, ours: "''" } },
+      { do: "describeOffset", differs: { row: LIST_ROW, java: `1 '${LIST}'`, ours: "1 ''" } },
+    ],
   },
 ];
 
-export const COMMIT_SCENARIOS: readonly Scenario[] = SCENARIOS.flatMap(withBothConsumers);
+export const COMMIT_SCENARIOS: readonly Scenario[] = [...SCENARIOS, ...METADATA].flatMap(
+  withBothConsumers,
+);

@@ -1,6 +1,6 @@
 // What the scenarios for consumers have in common.
 
-import type { Properties, Scenario, Step } from "../steps.ts";
+import type { Listeners, Properties, Scenario, Step } from "../steps.ts";
 
 const COOPERATIVE = "org.apache.kafka.clients.consumer.CooperativeStickyAssignor";
 
@@ -14,6 +14,12 @@ export type Protocol = keyof typeof PROTOCOLS;
 
 export const BATCHES: Properties = { "max.poll.records": 4 };
 export const AUTO_COMMIT: Properties = { "enable.auto.commit": true };
+export const ALL_LISTENERS: Listeners = { assigned: [], revoked: [], lost: [] };
+
+/** Returns the steps that create a topic with one partition, and write `count` records. */
+export function createTopic(topic: string, count = 1): Step[] {
+  return [{ do: "createTopic", topic }, { do: "write", topic, count }];
+}
 
 /** Returns the steps that open a consumer, and wait until it has its partitions. */
 export function join(properties: Properties = {}, by = "consumer"): Step[] {

@@ -1,9 +1,16 @@
 // Subscriptions, rebalances and their listeners.
 
-import { type Listeners, LOGIN, type Scenario, type Step } from "../steps.ts";
-import { AUTO_COMMIT, join, type Protocol, withBothConsumers, withProtocol } from "./consumers.ts";
+import { LOGIN, type Scenario, type Step } from "../steps.ts";
+import {
+  ALL_LISTENERS,
+  AUTO_COMMIT,
+  createTopic,
+  join,
+  type Protocol,
+  withBothConsumers,
+  withProtocol,
+} from "./consumers.ts";
 
-const ALL_LISTENERS: Listeners = { assigned: [], revoked: [], lost: [] };
 const STATIC = { "group.instance.id": "pod-0" };
 
 /** Returns the scenarios whose outcome depends on how the group rebalances. */
@@ -179,10 +186,6 @@ function listRebalances(protocol: Protocol): Scenario[] {
 }
 
 const FREQUENT_METADATA = { "metadata.max.age.ms": 300 };
-
-function createTopic(topic: string): Step[] {
-  return [{ do: "createTopic", topic }, { do: "write", topic, count: 1 }];
-}
 
 const SUBSCRIPTIONS: readonly Scenario[] = [
   {

@@ -1,4 +1,5 @@
 import { LOGIN, type Properties, type Scenario, type Step } from "../steps.ts";
+import { createTopic } from "./consumers.ts";
 
 const FROM_START: Step = {
   do: "configureGroup",
@@ -256,6 +257,112 @@ export const SHARE_SCENARIOS: readonly Scenario[] = [
       { do: "drain" },
     ],
   })),
+  {
+    name: "subscribe adds a topic, and removes one",
+    records: [1],
+    steps: [
+      FROM_START,
+      ...createTopic("~refunds"),
+      { do: "openShareConsumer" },
+      { do: "drain" },
+      { do: "subscribe", topics: ["~orders", "~refunds"] },
+      { do: "take" },
+      { do: "write", count: 1 },
+      { do: "drain" },
+      ...createTopic("~returns"),
+      { do: "subscribe", topics: ["~returns"] },
+      { do: "take" },
+      { do: "write", count: 1 },
+      { do: "write", topic: "~returns", count: 1 },
+      { do: "take" },
+      { do: "finish" },
+      { do: "openShareConsumer", by: "next" },
+      { do: "drain", by: "next" },
+    ],
+  },
+  {
+    name: "the records in progress of a removed topic can be acknowledged",
+    records: [3],
+    isDeep: true,
+    steps: [
+      FROM_START,
+      ...createTopic("~refunds"),
+      ...takeAll(3, EXPLICIT),
+      { do: "subscribe", topics: ["~refunds"] },
+      { do: "acknowledge", offset: 0, outcome: "accept" },
+      { do: "acknowledge", offset: 1, outcome: "release" },
+      { do: "acknowledge", offset: 2, outcome: "reject" },
+      { do: "finish" },
+      { do: "openShareConsumer", by: "next" },
+      { do: "take", by: "next" },
+    ],
+  },
+  {
+    name: "a topic that is removed and added again",
+    records: [1],
+    isDeep: true,
+    steps: [
+      FROM_START,
+      ...createTopic("~refunds"),
+      { do: "openShareConsumer" },
+      { do: "take" },
+      { do: "subscribe", topics: ["~refunds"] },
+      { do: "take" },
+      { do: "write", count: 1 },
+      { do: "subscribe", topics: ["~orders"] },
+      { do: "drain" },
+      { do: "subscribe", topics: ["~orders"] },
+      { do: "write", count: 1 },
+      { do: "drain" },
+    ],
+  },
+  {
+    name: "a removed topic has records that were fetched ahead",
+    isDeep: true,
+    steps: [
+      FROM_START,
+      ...createTopic("~refunds"),
+      // After the first record of such a large batch, our consumer requests two at a time.
+      { do: "openProducer", properties: { "batch.size": 500_000, "linger.ms": 50_000 } },
+      { do: "startSending", records: Array(8).fill({ value: "v".repeat(10_000) }) },
+      { do: "flush" },
+      ...takeAll(1, { "share.acquire.mode": "record_limit" }),
+      { do: "take" },
+      { do: "subscribe", topics: ["~refunds"] },
+      { do: "finish" },
+      { do: "openShareConsumer", by: "next" },
+      {
+        do: "drain",
+        by: "next",
+        differs: {
+          row: "A share consumer's `subscribe` releases",
+          java: "2#1 3#1 4#1 5#1 6#1 7#1",
+          ours: "2#2 3#1 4#1 5#1 6#1 7#1",
+        },
+      },
+    ],
+  },
+  {
+    name: "subscribe with a missing topic, or with none",
+    isDeep: true,
+    steps: [
+      { do: "openShareConsumer" },
+      {
+        do: "subscribe",
+        topics: ["~missing"],
+        differs: {
+          row: "`subscribe` returns a promise",
+          java: "ok",
+          ours: "error UNKNOWN_TOPIC_OR_PARTITION",
+        },
+      },
+      {
+        do: "subscribe",
+        topics: [],
+        differs: { row: "`unsubscribe`", java: "ok", ours: "error CONFIG" },
+      },
+    ],
+  },
   {
     name: "properties that a share consumer does not have",
     steps: [
