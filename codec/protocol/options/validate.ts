@@ -132,7 +132,7 @@ function unknownOption(name: string, known: readonly string[], prefix: string): 
 /** Shows primitives only, because objects and functions can contain credentials. */
 export function describeValue(value: unknown, secret = false): string {
   if (value === null || value === undefined) return String(value);
-  if (Array.isArray(value)) return "an array";
+  if (Array.isArray(value)) return value.length > 0 ? "an array" : "an empty array";
   if (isPromise(value)) return "a promise";
   if (ArrayBuffer.isView(value)) return "bytes";
   if (typeof value === "object") {

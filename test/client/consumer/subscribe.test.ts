@@ -189,9 +189,10 @@ describe("subscribe", () => {
 
   scenario("rejects what the option does, and a consumer with fixed partitions", async (t) => {
     const consumer = await t.connectConsumer();
-    for (const topics of [[], "orders", { topic: "orders" }, [""], undefined]) {
+    for (const topics of ["orders", { topic: "orders" }, [""], undefined]) {
       await expect(consumer.subscribe(topics as never)).rejects.toThrow(OptionsError);
     }
+    await expect(consumer.subscribe([])).rejects.toThrow(/at least one.*found an empty array/);
     for (const options of [{ partitions: [P0] }, { until: "end" } as const]) {
       await expect((await t.connectConsumer(options)).subscribe(["orders"]))
         .rejects.toThrow(/(partitions|until).*remove it to call subscribe/);
