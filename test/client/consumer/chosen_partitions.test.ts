@@ -1,8 +1,16 @@
 import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
+import { OffsetFetchServer } from "kafka-wire/messages/offset-fetch";
 import { P0, P1, scenario, TWO_TOPICS } from "../../support/kit.ts";
 import { hang } from "../../support/promises.ts";
-import { describeGroups, EAGER, KIP_848, MANUAL } from "./fixtures.ts";
+import {
+  describeGroups,
+  EAGER,
+  KIP_848,
+  MANUAL,
+  obscureOutcome,
+  replaceTopic,
+} from "./fixtures.ts";
 
 const CHOSEN = { groupId: "g", partitions: [P0] };
 const HAS_MEMBERS = {
@@ -76,6 +84,40 @@ describe("a consumer with partitions and a group", () => {
     },
   );
 
+  scenario("reports a partition whose offset is denied, instead of waiting for it", async (t) => {
+    const errorCode = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+    t.on(OffsetFetchServer, (request, next) => {
+      const response = structuredClone(next(request)!);
+      const [topic] = response.groups?.[0]?.topics ?? response.topics!;
+      Object.assign(topic!.partitions![0]!, { errorCode });
+      return response;
+    });
+    await expect(t.connect(CHOSEN).then(({ read }) => read())).rejects
+      .toMatchObject({ ...P0, errorCode });
+  });
+
+  scenario("differs from a member, whose wait for the offsets has no time limit", async (t) => {
+    t.append(1);
+    t.fail("OffsetFetch", "COORDINATOR_LOAD_IN_PROGRESS", { times: 6 });
+    const reader = await t.start({ ...EAGER, defaultApiTimeoutMs: 1_000 });
+    await t.untilEqual(() => reader.records.length, 1);
+  });
+
+  scenario("has no time limit for the offsets once it has connected", async (t) => {
+    t.append(1);
+    const producer = await t.connectProducer({ transactionalId: "copy" });
+    const reader = await t.connect({ ...MANUAL, ...CHOSEN, defaultApiTimeoutMs: 1_000 });
+    await t.sleep(2_000);
+    for await (const input of reader.consumer) {
+      obscureOutcome(t, false);
+      t.fail("OffsetFetch", "COORDINATOR_LOAD_IN_PROGRESS", { times: 3 });
+      await expect(producer.transaction(() => {}, { input })).rejects.toThrow();
+      break;
+    }
+    reader.read();
+    await t.untilEqual(() => reader.offsets().join(), "0");
+  });
+
   scenario("keeps its partitions however long a record takes", async (t) => {
     t.append(2);
     const reader = await t.start({ ...CHOSEN, maxPollIntervalMs: 1_000 }, () => t.sleep(5_000));
@@ -144,6 +186,14 @@ describe("the metadata of a commit", () => {
     await expect(commit("x".repeat(5_000))).rejects
       .toMatchObject({ errorCode: ErrorCode.OFFSET_METADATA_TOO_LARGE });
     expect(consumer.assignment()).toMatchObject([{ metadata: "old" }]);
+  });
+
+  scenario("is gone when the topic has been created again", async (t) => {
+    const consumer = await t.connectConsumer({ ...MANUAL, ...CHOSEN, metadataMaxAgeMs: 500 });
+    await consumer.commitOffsets([{ ...P0, offset: 0n, metadata: "old" }]);
+    replaceTopic(t, 0);
+    await t.sleep(2_000);
+    expect(consumer.assignment()).toMatchObject([{ committed: undefined, metadata: undefined }]);
   });
 
   scenario("is empty for a list of finished offsets", async (t) => {

@@ -1,7 +1,7 @@
 import { describe, expect } from "vitest";
 import { type ConsumerOptions, ErrorCode, OptionsError } from "kafka-wire";
 import { type Deployment, P0, type Reader, scenario, TWO_TOPICS } from "../../support/kit.ts";
-import { describeGroups, EAGER, hide, RARE_COMMITS } from "./fixtures.ts";
+import { COOPERATIVE, describeGroups, EAGER, hide, KIP_848, RARE_COMMITS } from "./fixtures.ts";
 
 const REFUNDS = { topic: "refunds" };
 const UNKNOWN = ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
@@ -90,6 +90,37 @@ describe("subscribe", () => {
     expect(reader.events("revoked").map(({ partitions }) => partitions.length)).toEqual([3]);
   }, TWO_TOPICS);
 
+  scenario("revokes only the removed topic of a cooperative member", async (t) => {
+    const reader = await startReading(t, { ...COOPERATIVE, topics: ["orders", "refunds"] });
+    await reader.consumer.subscribe(["orders"]);
+    await t.sleep(2_000);
+    expect(reader.events("revoked")).toMatchObject([{ partitions: [REFUNDS] }]);
+  }, TWO_TOPICS);
+
+  scenario("of a follower gets a topic that the group's leader does not read", async (t) => {
+    await startReading(t, EAGER);
+    const follower = await startReading(t, EAGER);
+    await follower.consumer.subscribe(["refunds"]);
+    await t.untilEqual(() => listTopics(follower), "refunds");
+  }, TWO_TOPICS);
+
+  scenario("stops requesting the metadata of a removed topic", async (t) => {
+    const reader = await startReading(t, { topics: ["orders", "refunds"], metadataMaxAgeMs: 500 });
+    await reader.consumer.subscribe(["orders"]);
+    await t.sleep(2_000);
+    expect(reader.requests("Metadata").at(-1).topics).toMatchObject([{ name: "orders" }]);
+  }, TWO_TOPICS);
+
+  scenario('does not move the start of a topic that it keeps with "latest"', async (t) => {
+    t.append(3);
+    const heal = t.fail("JoinGroup", "COORDINATOR_LOAD_IN_PROGRESS", { times: Infinity });
+    const reader = await t.start({ ...EAGER, autoOffsetReset: "latest" });
+    t.append(1);
+    await reader.consumer.subscribe(["orders", "refunds"]);
+    heal();
+    await t.untilEqual(() => reader.offsets().join(), "3");
+  }, TWO_TOPICS);
+
   const starts = [{ ...EAGER, autoOffsetReset: "latest" }, { from: "end" }] as const;
   for (const options of starts) {
     for (const added of ["refunds", /^ref/]) {
@@ -144,6 +175,25 @@ describe("subscribe", () => {
       }, TWO_TOPICS);
     }
   }
+
+  scenario("leaves a pattern as it was if it rejects", async (t) => {
+    const options = { ...KIP_848, topics: [/^ref/], metadataMaxAgeMs: 500 };
+    await startReading(t, options);
+    const idle = await t.start(options);
+    await t.sleep(1_000);
+    await expect(idle.consumer.subscribe(["missing"])).rejects.toThrow();
+    t.cluster.createTopic({ name: "refunds-eu" });
+    await t.sleep(2_000);
+    const sent = idle.requests("ConsumerGroupHeartbeat").map((it) => it.subscribedTopicNames);
+    expect([...new Set(sent.map(String))]).toEqual(["refunds", "refunds,refunds-eu"]);
+  }, TWO_TOPICS);
+
+  scenario("waits for a new topic to reach the metadata of a broker", async (t) => {
+    const reader = await startReading(t, {});
+    t.sleep(1_000).then(hide(t, "refunds", UNKNOWN));
+    await reader.consumer.subscribe(["refunds"]);
+    await t.untilEqual(() => listTopics(reader), "refunds");
+  }, TWO_TOPICS);
 
   scenario("applies calls in their order, whichever could end first", async (t) => {
     const { consumer } = await startReading(t, {});

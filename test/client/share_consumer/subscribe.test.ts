@@ -46,6 +46,19 @@ describe("subscribe of a share consumer", () => {
     );
   }
 
+  scenario("stops fetching a removed topic while the coordinator is unavailable", async (site) => {
+    await configure(site);
+    const { consumer, read } = await connect(site, { topics: ["orders", "refunds"] });
+    read();
+    await site.sleep(1_000);
+    site.fail("ShareGroupHeartbeat", "COORDINATOR_LOAD_IN_PROGRESS", { times: Infinity });
+    await consumer.subscribe(["refunds"]);
+    await site.sleep(1_000);
+    site.append(1);
+    await site.sleep(2_000);
+    expect(consumer.metrics()).toMatchObject({ recordsConsumed: 0, recordsReleased: 0 });
+  }, TWO_TOPICS);
+
   scenario("keeps the old topics if it rejects", async (site) => {
     await configure(site);
     const { consumer, read, deliveries } = await connect(site);
