@@ -400,7 +400,7 @@ class ConsumerImpl {
       throw new ClientError("the consumer is closed", { reason: "CLOSED", ...details });
     }
     if (!assigned) {
-      const advice = "In a group, seek in onPartitionsAssigned.";
+      const advice = this.#group?.membership && "In a group, seek in onPartitionsAssigned.";
       const problem = "it is not assigned to this consumer";
       throw new ClientError(problem, { reason: "NOT_ASSIGNED", advice, ...details });
     }
@@ -467,6 +467,7 @@ class ConsumerImpl {
   }
 
   async #shutDown(waitUntil: WaitInStage, deadlineMs: number): Promise<void> {
+    this.#subscription.close();
     await this.#fetcher.stop();
     await waitUntil("work", () => !this.#delivery.hasWorkInProgress);
     await this.#rebalancer.close((condition) => waitUntil("commit", condition));

@@ -257,12 +257,13 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   /**
    * Replaces the topics, as in Java. It resolves when it has found the new ones, and does not wait for
    * the rebalance, so a handler can await it. A removed topic is then handed over as in any rebalance:
-   * its records in progress are finished and committed, and no others start. For an added topic,
-   * `"latest"` means its end at the time of this call.
+   * its records in progress are finished, and no others start. With `enableAutoCommit: false`, commit
+   * before this call or in `onPartitionsRevoked`. For an added topic, `"latest"` includes all that is
+   * written after this call has resolved.
    *
    * @param topics At least one name or pattern, as in the option `topics`.
    * @throws {OptionsError} If `topics` is invalid, or the consumer has `partitions` or `until`.
-   * @throws {ClientError} If a new name is missing or denied, or no broker responds within
+   * @throws {ClientError} If a new name is missing or may not be described, or no broker responds within
    *   `defaultApiTimeoutMs`. The consumer then continues with its old topics.
    */
   subscribe(topics: readonly (string | RegExp)[]): Promise<void>;

@@ -198,6 +198,7 @@ class ShareConsumerImpl {
   }
 
   async #finish(waitUntil: WaitInStage, deadlineMs: number): Promise<void> {
+    this.#subscription.close();
     await waitUntil("work", () => this.#queue.isDrained);
     this.#queue.abandon();
     // A broker that does not respond must not keep the partitions from the other members.

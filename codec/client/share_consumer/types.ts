@@ -81,7 +81,7 @@ export interface ShareConsumer extends AsyncIterable<ConsumerRecord>, AsyncDispo
    *
    * @param topics At least one name or pattern, as in the option `topics`.
    * @throws {OptionsError} If `topics` is invalid.
-   * @throws {ClientError} If a new name is missing or denied, or no broker responds within
+   * @throws {ClientError} If a new name is missing or may not be described, or no broker responds within
    *   `defaultApiTimeoutMs`. The consumer then continues with its old topics.
    */
   subscribe(topics: readonly (string | RegExp)[]): Promise<void>;

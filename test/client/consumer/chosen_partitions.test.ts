@@ -118,6 +118,12 @@ describe("a consumer with partitions and a group", () => {
     await t.untilEqual(() => reader.offsets().join(), "0");
   });
 
+  scenario("names the transaction that holds its offsets back", async (t) => {
+    t.fail("OffsetFetch", "UNSTABLE_OFFSET_COMMIT", { times: Infinity });
+    await expect(t.connect({ ...CHOSEN, defaultApiTimeoutMs: 5_000 }))
+      .rejects.toThrow(/Connect its producer first/);
+  });
+
   scenario("keeps its partitions however long a record takes", async (t) => {
     t.append(2);
     const reader = await t.start({ ...CHOSEN, maxPollIntervalMs: 1_000 }, () => t.sleep(5_000));
@@ -139,6 +145,15 @@ describe("a consumer with partitions and a group", () => {
 });
 
 describeGroups("a consumer with partitions and a group that has members", (group) => {
+  scenario("throws if it has to withdraw their list of finished offsets", async (t) => {
+    t.append(3);
+    await t.start(group, ({ offset }) => offset === 0n && hang(), 3, "unordered");
+    await t.sleep(12_000);
+    const reader = await t.connect({ ...MANUAL, ...CHOSEN });
+    reader.consumer.seek(P0, "start");
+    await expect(reader.read()).rejects.toMatchObject({ ...HAS_MEMBERS, ...P0 });
+  });
+
   scenario("says why its commits fail, and succeeds once they have left", async (t) => {
     t.append(2);
     const member = await t.start({ ...group, topics: ["refunds"] });

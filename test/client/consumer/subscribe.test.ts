@@ -211,6 +211,7 @@ describe("subscribe", () => {
     const reader = await startReading(t, options);
     reader.isolate();
     expect(await t.measure(reader.consumer.subscribe(["orders"]))).toBe(0);
+    reader.consumer.subscribe([/^ref/]).catch(() => {}); // The next call has to wait for this one.
     const adding = reader.consumer.subscribe(["refunds"]).catch((error) => error);
     expect(await t.measure(adding)).toBeLessThan(6_000);
     expect(await adding).toMatchObject({ reason: "CALL_TIMEOUT", action: "subscribe" });
@@ -236,6 +237,23 @@ describe("subscribe", () => {
     expect(await waiting).toMatchObject({ reason: "CLOSED", action: "subscribe" });
     await expect(consumer.subscribe(["orders"])).rejects.toMatchObject({ reason: "CLOSED" });
   });
+
+  scenario("rejects while close waits for a handler", async (t) => {
+    t.append(1);
+    const { consumer, records } = await t.start(EAGER, () => t.sleep(3_000));
+    await t.until(() => records.length > 0);
+    const calls = [
+      consumer.subscribe(["refunds"]),
+      consumer.close(),
+      consumer.subscribe(["orders"]),
+    ];
+    const closed = { reason: { reason: "CLOSED" } };
+    expect(await Promise.allSettled(calls)).toMatchObject([
+      closed,
+      { status: "fulfilled" },
+      closed,
+    ]);
+  }, TWO_TOPICS);
 
   scenario("rejects what the option does, and a consumer with fixed partitions", async (t) => {
     const consumer = await t.connectConsumer();

@@ -42,6 +42,9 @@ const MAX_UNCONFIRMED_MS = 1_000;
  */
 const SEEK_WAIT_MS = 5_000;
 
+const END_TRANSACTION =
+  "A transaction with these offsets is open. Connect its producer first, which aborts it.";
+
 /** A commit that has not settled. */
 interface Commit {
   /**
@@ -268,7 +271,17 @@ export class Committer {
         .map((it) => it.commits.selectWithdrawal(it.describeOffset(it.finishedOffset!)));
     for (;;) {
       await tasks.waitUntil(this.#assignment.watch(isDue));
-      if (!await this.#report(this.#commit(select))) await tasks.sleep(settings.retryBackoffMaxMs);
+      if (await this.#report(this.#commit(select))) continue;
+      // A consumer outside the group could wait for ever, so its loop throws instead.
+      const error = this.#lastError;
+      if (hasErrorCode(error, ErrorCode.NON_EMPTY_GROUP)) {
+        for (const it of [...this.#assignment].filter(isDue)) {
+          const action = `go back in ${it.key}, which needs a commit`;
+          it.setError(addContext(action, error, { topic: it.topic, partition: it.partition }));
+        }
+        this.#assignment.markChanged();
+      }
+      await tasks.sleep(settings.retryBackoffMaxMs);
     }
   }
 
@@ -482,7 +495,8 @@ export class Committer {
         await context.retry(work, (timeoutMs) => this.#fetch(listWaiting(), timeoutMs), deadlineMs);
       } catch (error) {
         if (!(error instanceof ClientError)) throw error;
-        throw addContext(action, error);
+        const isHeld = error.errorCode === ErrorCode.UNSTABLE_OFFSET_COMMIT;
+        throw addContext(action, error, isHeld ? { advice: END_TRANSACTION } : {});
       }
     }
   }

@@ -8,7 +8,7 @@ import type { ContextSettings } from "../../context/options.ts";
 import type { Wait, Work } from "../../context/status.ts";
 import { ADVICE } from "../../errors/advice.ts";
 import { addContext, addLastFailure, toClientError } from "../../errors/causes.ts";
-import { ClientError } from "../../errors/client_error.ts";
+import { ClientError, type ErrorDetails } from "../../errors/client_error.ts";
 import { createResponseError } from "../../errors/response_errors.ts";
 import { aSubscription, type ConsumerSettings } from "../options.ts";
 
@@ -73,6 +73,7 @@ export class Subscription {
   /** The topics that `replace` is looking up, or `null` for all. */
   #candidates: readonly string[] | null | undefined;
   #lastReplacement: Promise<unknown> = Promise.resolve();
+  #isClosed = false;
   #onChange = () => {};
 
   constructor(context: SubscriberContext) {
@@ -145,43 +146,58 @@ export class Subscription {
     validateOptions({ topics }, { topics: required(aSubscription) });
     this.#context.checkRequest("subscribe");
     const filter = new TopicFilter({ topics });
-    const replacing = this.#lastReplacement.then(() => this.#replace(filter, prepare));
+    const startMs = this.#context.clock.nowMs();
+    const replacing = this.#lastReplacement.then(() => this.#replace(filter, startMs, prepare));
     this.#lastReplacement = replacing.catch(() => {});
     await replacing;
   }
 
-  async #replace(filter: TopicFilter, prepare: Prepare | undefined): Promise<void> {
+  /** Makes `replace` fail, so that a consumer does not get new partitions while it closes. */
+  close(): void {
+    this.#isClosed = true;
+  }
+
+  async #replace(filter: TopicFilter, startMs: number, prepare?: Prepare): Promise<void> {
     const { cluster, tasks } = this.#context;
     const checkOpen = () => {
-      if (!tasks.isClosed) return;
+      if (!this.#isClosed) return;
       throw new ClientError("the consumer is closed", { reason: "CLOSED", action: "subscribe" });
     };
     checkOpen();
     try {
       // A request for all topics leaves out those that are denied, so the names come first.
-      const names = filter.names.filter((topic) => !this.#topics.includes(topic));
-      if (names.length > 0) await this.#refresh(names);
+      const current = new Set(this.#topics);
+      const names = filter.names.filter((topic) => !current.has(topic));
+      if (names.length > 0) await this.#refresh(names, startMs);
       await this.#waitForTopics(names);
-      if (filter.hasPatterns) await this.#refresh(null);
+      if (filter.hasPatterns) await this.#refresh(null, startMs);
       const added = filter.select(cluster.view.topics).filter((it) => !this.includes(it));
       await prepare?.(this.#listPartitionsOf(added));
+      checkOpen();
       this.#filter = filter;
+    } catch (error) {
+      checkOpen();
+      throw error;
     } finally {
       this.#candidates = undefined;
-      checkOpen();
-      this.#useTopics();
+      if (!tasks.isClosed) this.#useTopics();
     }
     this.#handleChange();
     tasks.notify();
   }
 
   /** Fetches the current metadata of more topics, as the cache may remember an old error. */
-  async #refresh(candidates: readonly string[] | null): Promise<void> {
+  async #refresh(candidates: readonly string[] | null, startMs: number): Promise<void> {
+    const { cluster, settings, tasks } = this.#context;
     this.#candidates = candidates;
     this.#useTopics();
-    await this.#context.cluster.refreshMetadata().catch((error) => {
-      throw addContext("subscribe", toClientError(error));
-    });
+    const deadlineMs = startMs + settings.defaultApiTimeoutMs;
+    const isRefreshed = await tasks.waitFor(cluster.refreshMetadata(), deadlineMs).catch(
+      (error) => {
+        throw addContext("subscribe", toClientError(error));
+      },
+    );
+    if (!isRefreshed) throw this.#createTimeoutError(startMs, { action: "subscribe" });
   }
 
   #useTopics(): void {
@@ -200,20 +216,11 @@ export class Subscription {
     const hasResult = (topic: string) =>
       cluster.view.errorCodeOf(topic) !== undefined || cluster.view.partitionsOf(topic).length > 0;
     const startMs = clock.nowMs();
-    if (
-      !await tasks.waitUntil(() => names.every(hasResult), startMs + settings.defaultApiTimeoutMs)
-    ) {
+    const deadlineMs = startMs + settings.defaultApiTimeoutMs;
+    if (!await tasks.waitUntil(() => names.every(hasResult), deadlineMs)) {
       const topic = names.find((name) => !hasResult(name));
-      const error = new ClientError(
-        `no broker has returned its metadata within ${settings.defaultApiTimeoutMs} ms`,
-        {
-          reason: "CALL_TIMEOUT",
-          action: `read topic ${JSON.stringify(topic)}`,
-          advice: ADVICE.apiTimeout,
-          topic,
-        },
-      );
-      throw addLastFailure(error, cluster.findConnectionFailure(startMs));
+      const action = `read topic ${JSON.stringify(topic)}`;
+      throw this.#createTimeoutError(startMs, { action, topic });
     }
     const isFinal = () => {
       const error = this.#findError(names);
@@ -305,6 +312,18 @@ export class Subscription {
     if (topic !== undefined) return this.#createError(topic);
     const missing = partitions.find((it) => it.partition >= view.partitionsOf(it.topic).length);
     return missing && this.#createError(missing.topic, missing.partition);
+  }
+
+  #createTimeoutError(
+    startMs: number,
+    details: Pick<ErrorDetails, "action" | "topic">,
+  ): ClientError {
+    const { cluster, settings } = this.#context;
+    const error = new ClientError(
+      `no broker has returned the metadata within ${settings.defaultApiTimeoutMs} ms`,
+      { reason: "CALL_TIMEOUT", advice: ADVICE.apiTimeout, ...details },
+    );
+    return addLastFailure(error, cluster.findConnectionFailure(startMs));
   }
 
   #createError(topic: string, partition?: number): ClientError {
