@@ -11,7 +11,7 @@ import type { SecurityProperties } from "./security_properties.ts";
 
 const PACKAGE = "org.apache.kafka.common.security.oauthbearer";
 const JAAS = "sasl.jaas.config";
-const ENDPOINT = "sasl.oauthbearer.token.endpoint.url";
+export const ENDPOINT = "sasl.oauthbearer.token.endpoint.url";
 const EXTENSIONS = "sasl.oauthbearer.extensions";
 const URLENCODE = "sasl.oauthbearer.header.urlencode";
 

@@ -105,6 +105,30 @@ describe("KAFKA_BOOTSTRAP_SERVERS and KAFKA_COMMAND_CONFIG", () => {
     });
   }
 
+  it("keep a client secret away from a token endpoint that the file does not name", async () => {
+    const endpoint = "sasl.oauthbearer.token.endpoint.url";
+    const login = [
+      "security.protocol=SASL_PLAINTEXT",
+      "sasl.mechanism=OAUTHBEARER",
+      "sasl.oauthbearer.client.id=a",
+      "sasl.oauthbearer.client.secret=hunter2",
+    ].join("\n");
+    const file = writeConfig(`${login}\n${endpoint}=https://prod/token`);
+    const other = ["--command-property", `${endpoint}=https://other/hunter2`];
+    const find = (KAFKA_COMMAND_CONFIG: string, ...args: string[]) =>
+      run([...args, "-b", "b:1"], { KAFKA_COMMAND_CONFIG });
+    for (const command of ["topics", "check"]) {
+      expect(await find(file, command, ...other)).toEqual({
+        status: 2,
+        err: expect.stringMatching(/^Invalid KAFKA_COMMAND_CONFIG: (?!.*hunter2).*endpoint/s),
+        dialled: "",
+      });
+    }
+    expect((await find(file, "topics")).dialled).toBe("b:1");
+    expect((await find(file, "topics", ...other, "--command-config", file)).dialled).toBe("b:1");
+    expect((await find(writeConfig(login), "topics", ...other)).dialled).toBe("b:1");
+  });
+
   it("leave a flag free to replace the brokers of a file that is named too", async () => {
     const KAFKA_COMMAND_CONFIG = writeConfig("bootstrap.servers=prod:1");
     const args = ["topics", "-b", "other:1", "--command-config", KAFKA_COMMAND_CONFIG];

@@ -3,9 +3,11 @@
 import { parseBootstrapList } from "../../../client/cluster/bootstrap.ts";
 import { CLUSTER_OPTIONS } from "../../../client/cluster/options.ts";
 import { CLIENT_OPTIONS } from "../../../client/cluster_client/options.ts";
+import { hasClientCredentials } from "../../../client/connection/sasl_options.ts";
 import { formatAddress } from "../../../client/machine/address.ts";
 import { type AnyTable, pickOptions, settingError } from "../../../client/machine/options.ts";
 import { listNames, overrideProperties } from "../../../client/properties/aliases.ts";
+import { ENDPOINT } from "../../../client/properties/oauth.ts";
 import { getProperty, type Properties } from "../../../client/properties/properties.ts";
 import {
   type ClientProperties,
@@ -69,6 +71,7 @@ function readClusterOptions(
   if (list === undefined) throw createMissingServersError(args);
   const setting = options.bootstrapServers ? "bootstrapServers" : "bootstrapControllers";
   rejectOtherCluster(defaults, listAddresses(list, setting));
+  rejectOtherEndpoint(defaults, options);
   return options;
 }
 
@@ -87,6 +90,18 @@ function rejectOtherCluster(file: Properties, addresses: readonly string[]): voi
   const message = `its file is for ${formatList(own)}, and its credentials must not go to ` +
     `${formatList(others)}. Unset the variable, or pass a file for that cluster as ` +
     "--command-config";
+  throwOnErrors([settingError("CONFLICT", CONFIG_VARIABLE, message)]);
+}
+
+/**
+ * Like {@linkcode rejectOtherCluster}, for the token endpoint, which receives the client secret. The
+ * error quotes neither URL, because a URL can contain a key.
+ */
+function rejectOtherEndpoint(file: Properties, { sasl }: ClientProperties): void {
+  const own = getProperty(file, ENDPOINT);
+  if (!own || !sasl || !hasClientCredentials(sasl) || sasl.tokenEndpointUrl === own) return;
+  const message = `its file has another ${ENDPOINT}, and its client secret must not go anywhere ` +
+    "else. Unset the variable, or pass a file for that endpoint as --command-config";
   throwOnErrors([settingError("CONFLICT", CONFIG_VARIABLE, message)]);
 }
 
