@@ -32,8 +32,12 @@ const EXPIRY_MARGIN_MS = 3_000;
 const DEFAULT_LIFETIME_MS = 60_000;
 /** How long a request may hold up logins that could use the old token. Calls wait meanwhile. */
 const PATIENCE_MS = 1_000;
-/** Logins share one request, so a request that hangs blocks all others for this long. */
-const REQUEST_TIMEOUT_MS = 10_000;
+/**
+ * Logins share one request, so a request that hangs blocks all others for this long. From 8 seconds
+ * on, a connection's setup timeout or the first stall warning can come first, and neither names the
+ * endpoint. With 5 seconds or less, one lost DNS query would fail the request.
+ */
+const REQUEST_TIMEOUT_MS = 7_000;
 /** The pause after a failed request, which doubles. Each connection would otherwise retry by itself. */
 const BACKOFF_MS = 100;
 const MAX_BACKOFF_MS = 5_000;

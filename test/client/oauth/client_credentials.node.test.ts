@@ -157,7 +157,7 @@ describe("an outage of the token endpoint", () => {
     });
     expect(t.requests[0]!.signal.aborted).toBe(true);
     expect(t.listEvents().map(({ message }) => message).join()).toContain(
-      "has not responded within 10000 ms",
+      "has not responded within 7000 ms",
     );
   });
 
@@ -198,6 +198,7 @@ describe("connecting", () => {
     ["AUTH_FAILED", "status 404", () => new Response(`<p>${SECRET}`, { status: 404 })],
     ["AUTH_FAILED", "Use the final URL", () => Response.redirect(url, 307)],
     ["AUTH_FAILED", "--allow-net=login.example.com", fail(url, { name: "NotCapable" })],
+    ["TOKEN_UNAVAILABLE", "has not responded within 7000 ms", () => hang()],
     ["TOKEN_UNAVAILABLE", "status 408", () => json(408, null)],
     ["TOKEN_UNAVAILABLE", "status 429", () => json(429, [])],
     ["TOKEN_UNAVAILABLE", "status 502", () => new Response(endless(), { status: 502 })],
@@ -212,7 +213,7 @@ describe("connecting", () => {
     ["TOKEN_UNAVAILABLE", "cannot be reached", fail(url, { cause: { code: url } })],
   ];
   for (const [reason, ending, respond] of FAILURES) {
-    scenario(`fails at once with ${reason} and "${ending}", and shows no secret`, async (t) => {
+    scenario(`fails with ${reason} and "${ending}", and shows no secret`, async (t) => {
       t.respond = respond;
       const events: unknown[] = [];
       const onEvent = (event: unknown) => events.push(event);
@@ -223,6 +224,7 @@ describe("connecting", () => {
       expect(error.problem.slice(-ending.length)).toBe(ending);
       expect(inspect([error, events], { depth: null })).not.toMatch(SECRETS);
       expect([t.requests.length, t.logins]).toEqual([1, []]);
+      expect(events).not.toContainEqual(expect.objectContaining({ type: "stalled" }));
     });
   }
 
