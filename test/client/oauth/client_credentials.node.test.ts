@@ -36,6 +36,12 @@ async function keepBusy(t: OAuthDeployment, client: ClusterClient, untilMs: numb
   }
 }
 
+/** Returns the message with which a new connection would log in. */
+async function logIn(cache: object): Promise<string> {
+  const exchange = (cache as SaslAuthenticator).start(new AbortController().signal);
+  return new TextDecoder().decode((await exchange.respond(null)).token);
+}
+
 function listWarnings(t: OAuthDeployment): string[] {
   return t.listEvents().filter(({ level }) => level === "warn").map(({ message }) => message);
 }
@@ -75,11 +81,11 @@ describe("the token of a client", () => {
   for (const [name, getFields, lifetimeMs] of LIFETIMES) {
     scenario(`has the lifetime of ${name}`, async (t) => {
       t.respond = () => t.issue(getFields());
-      const cache = shareToken(SASL, t.clock) as SaslAuthenticator;
+      const cache = shareToken(SASL, t.clock);
       const counts: number[] = [];
       for (const part of [0.01, 0.4, 0.2]) {
         await t.sleep(part * lifetimeMs);
-        await cache.start(new AbortController().signal).respond(null);
+        await logIn(cache);
         counts.push(t.requests.length);
       }
       expect(counts).toEqual([1, 1, 2]);
@@ -123,6 +129,32 @@ describe("an outage of the token endpoint", () => {
       expect(listWarnings(t)[0]).toMatch(/^Cannot renew the token .* used until it expires/);
     });
   }
+
+  scenario("fails no login in the pause after a request while the token is valid", async (t) => {
+    const cache = shareToken(SASL, t.clock);
+    const first = await logIn(cache);
+    t.respond = OUTAGES["responds with 503"];
+    await t.sleep(0.6 * LIFETIME_MS);
+    expect([await logIn(cache), await logIn(cache)]).toEqual([first, first]);
+    expect(t.requests.length).toBe(2);
+  });
+
+  scenario(
+    "has pauses of at most five seconds, which start short again the next time",
+    async (t) => {
+      const cache = shareToken(SASL, t.clock);
+      for (const [failures, pauseMs] of [[10, 5_000], [1, 100]] as const) {
+        t.respond = OUTAGES["responds with 503"];
+        for (let i = 0; i < failures; i++) {
+          await expect(logIn(cache)).rejects.toThrow("503");
+          await t.sleep(pauseMs);
+        }
+        t.respond = undefined;
+        expect(await logIn(cache)).toContain("Bearer t0ken");
+        await t.sleep(LIFETIME_MS);
+      }
+    },
+  );
 
   scenario("delays records once the token has expired, with few requests", async (t) => {
     const producer = await t.connectProducer(LOGIN);
@@ -238,9 +270,31 @@ describe("connecting", () => {
   });
 
   scenario("sends the extensions to the broker", async (t) => {
-    const cache = shareToken({ ...SASL, extensions: { pool: "p" } }, t.clock) as SaslAuthenticator;
-    const { token } = await cache.start(new AbortController().signal).respond(null);
-    expect(new TextDecoder().decode(token)).toBe("n,,\x01auth=Bearer t0ken-1\x01pool=p\x01\x01");
+    const cache = shareToken({ ...SASL, extensions: { pool: "p" } }, t.clock);
+    expect(await logIn(cache)).toBe("n,,\x01auth=Bearer t0ken-1\x01pool=p\x01\x01");
+  });
+
+  scenario(
+    "sends trimmed credentials, URL-encoded on request, and follows no redirect",
+    async (t) => {
+      const sasl = { ...SASL, clientSecret: `${SECRET}\n`, scope: "a:b c" };
+      await logIn(shareToken(sasl, t.clock));
+      await logIn(shareToken({ ...sasl, headerUrlencode: true }, t.clock));
+      const request = (secret: string, scope: string) => ({
+        headers: { authorization: `Basic ${btoa(`orders:${secret}`)}` },
+        body: `grant_type=client_credentials&scope=${scope}`,
+        redirect: "manual",
+      });
+      expect(t.requests).toMatchObject([
+        request(SECRET, "a:b c"),
+        request("s3cret%7E%2B%2F%3D", "a%3Ab+c"),
+      ]);
+    },
+  );
+
+  scenario("uses an ID token if there is no access token, as Java does", async (t) => {
+    t.respond = () => json(200, { id_token: "t0ken" });
+    expect(await logIn(shareToken(SASL, t.clock))).toContain("Bearer t0ken");
   });
 
   const INVALID: [change: object, setting: string][] = [
