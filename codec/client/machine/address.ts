@@ -17,7 +17,7 @@ export function mayHaveCredentials(text: string): boolean {
 }
 
 /** Returns the part of an invalid address that an error can quote. */
-export function hideCredentials(text: string): string {
+export function maskAddress(text: string): string {
   // A connection string can have its key anywhere, and a key in base64 can end in "=".
   return mayHaveCredentials(text.replaceAll("@", "")) ? "…" : text.replace(/^.*@/s, "…@");
 }

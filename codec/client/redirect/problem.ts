@@ -1,11 +1,11 @@
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
 import { quote } from "../../protocol/wire/escape.ts";
-import { hideCredentials } from "../machine/address.ts";
+import { maskAddress } from "../machine/address.ts";
 
 /** Quotes a part of a rule for a message. It may be a pasted URL, so credentials are left out. */
 export function quotePart(text: string): string {
   // A separator in a password, such as ";", leaves the start of the URL without its "@".
-  return quote(hideCredentials(text).replace(/:\/\/.+/s, "://…"));
+  return quote(maskAddress(text).replace(/:\/\/.+/s, "://…"));
 }
 
 /**

@@ -1,6 +1,6 @@
 import { parseArgs } from "node:util";
 import { formatString } from "../../analysis/text/strings.ts";
-import { hideCredentials } from "../../client/machine/address.ts";
+import { maskAddress } from "../../client/machine/address.ts";
 import { suggestNames } from "../../protocol/options/suggest.ts";
 import { Environment } from "./environment.ts";
 import { CliError, ExitStatus } from "./errors.ts";
@@ -143,7 +143,7 @@ export class Arguments {
   /** Returns the usage error for an option whose value is not what was `expected`. */
   invalidValue(name: string, value: string, expected: string): CliError {
     return this.usageError(
-      `Invalid --${name}: expected ${expected}, found ${formatString(hideCredentials(value))}.`,
+      `Invalid --${name}: expected ${expected}, found ${formatString(maskAddress(value))}.`,
     );
   }
 

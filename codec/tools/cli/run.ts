@@ -1,5 +1,5 @@
 import { formatString } from "../../analysis/text/strings.ts";
-import { hideCredentials } from "../../client/machine/address.ts";
+import { maskAddress } from "../../client/machine/address.ts";
 import { Arguments, describeUnknown, HELP_OPTION, usageError } from "./arguments.ts";
 import { COMMANDS, TASKS } from "./command_list.ts";
 import { Environment } from "./environment.ts";
@@ -49,7 +49,9 @@ async function dispatch(
   const entry = COMMANDS.find((entry) => entry.name === (isHelp ? rest[0] : name));
   if (isHelp) return print(entry ? formatCommandHelp(await entry.load()) : formatOverview(TASKS));
   if (entry === undefined) {
-    throw usageError(describeUnknown("command", name, COMMANDS.map(({ name }) => name)));
+    throw usageError(
+      describeUnknown("command", maskAddress(name), COMMANDS.map(({ name }) => name)),
+    );
   }
 
   const command = await entry.load();
@@ -62,7 +64,7 @@ async function dispatch(
     return print(operandHelp || formatCommandHelp(command));
   }
   if (entry.operands === "" && operand !== undefined) {
-    throw args.usageError(`Unexpected argument ${formatString(hideCredentials(operand))}.`);
+    throw args.usageError(`Unexpected argument ${formatString(maskAddress(operand))}.`);
   }
   if (command.readsFiles && operand === undefined) throw args.usageError("Missing input file.");
   if (command.readsFiles && files.indexOf("-") !== files.lastIndexOf("-")) {

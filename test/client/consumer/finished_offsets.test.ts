@@ -170,7 +170,7 @@ describe("Inherited offsets", () => {
   const inherit = () => {
     const commits = new CommitState(true);
     const finished = [toRange(1), toRange(3, 5), toRange(7, 8, 1)];
-    commits.inherit({ ...P0, offset: 0n, leaderEpoch: 0, finished });
+    commits.inherit({ ...P0, offset: 0n, leaderEpoch: 0, finished }, "");
     return commits;
   };
 
