@@ -6,6 +6,7 @@ import {
   formatPlace,
   type Group,
   type HistoryEvent,
+  isSamePartition,
   type Partition,
   type Report,
   select,
@@ -85,8 +86,4 @@ function checkWaits(events: readonly HistoryEvent[], batches: Batch[], report: R
 
 function describe({ client, size, maxRecords, atMs }: EventOf<"batchStarted">): string {
   return `${client}: a batch of ${size} out of ${maxRecords} records at ${atMs} ms`;
-}
-
-function isSamePartition(a: Partition, b: Partition): boolean {
-  return a.topic === b.topic && a.partition === b.partition;
 }

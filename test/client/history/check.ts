@@ -17,6 +17,7 @@ import {
   type Violation,
 } from "./history.ts";
 import { checkIdleHandlers } from "./idle_handlers.ts";
+import { checkSubscriptions } from "./subscriptions.ts";
 
 /** Returns the violations of the guarantees of producers, groups and transactions. */
 export function checkHistory(unsorted: History): Violation[] {
@@ -31,6 +32,7 @@ export function checkHistory(unsorted: History): Violation[] {
     checkDeliveries(history.events, group, report);
     checkBatches(history.events, group, report);
     checkIdleHandlers(history, group, report);
+    checkSubscriptions(history.events, group, report);
     if (group.copiesTo !== undefined) checkCopy(history, group, demands, report);
   }
   return violations;

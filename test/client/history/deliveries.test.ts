@@ -51,6 +51,10 @@ function commit(offset: number): Observation {
   return { type: "committed", group: "g", ...HERE, offset };
 }
 
+function subscribe(...topics: string[]): Observation {
+  return { type: "subscribed", ...MEMBER, topics };
+}
+
 let nextDelivery = 0;
 
 /** Returns what can happen to one delivery of a record. */
@@ -84,6 +88,13 @@ describe("checkHistory, for a member that records its loops", () => {
     }
     expect(check([byKey, a0.start, b2.start, none3.start, none4.start])).toEqual([]);
     expect(check([loop("delivery"), a0.start, a1.start])).toEqual([]);
+  });
+
+  it("finds a record or an assignment of a topic that the member has removed", () => {
+    const removed = [byKey, subscribe("other"), 1];
+    expect(check([removed, a0.start])).toEqual(["notSubscribed"]);
+    expect(check([removed, own("revoked"), own("assigned")])).toEqual(["notSubscribed"]);
+    expect(check([removed, subscribe("in"), a0.start])).toEqual([]);
   });
 
   it("requires both the end of the handler and the acknowledgement before the key's next", () => {
@@ -315,6 +326,15 @@ describe("checkHistory, for a member that reads batches", () => {
     const thrown = [start, first.start, first.throwAfterLoss];
     expect(check([thrown, batch([0, 1], 2).start])).toEqual([]);
     expect(check([thrown, batch([2]).start])).toEqual(["startedEarly"]);
+  });
+
+  it("accepts only the batch that was filling after its topic was removed", () => {
+    const removed = [start, subscribe("other"), 1];
+    const first = batch([0, 1]);
+    expect(check([removed, first.start])).toEqual([]);
+    expect(check([removed, first.start, first.finish, batch([2]).start]))
+      .toEqual(["notSubscribed"]);
+    expect(check([removed, batch([0], 1, { maxWaitMs: 0 }).start])).toEqual(["notSubscribed"]);
   });
 
   it("wants a batch to wait until it is full, until maxWaitMs, or until a close or a rebalance", () => {

@@ -102,6 +102,13 @@ export type Observation =
     readonly group: string;
     readonly partitions: readonly Partition[];
   }
+  /** Its `subscribe` has resolved, with names and patterns that cover these topics. */
+  | {
+    readonly type: "subscribed";
+    readonly client: string;
+    readonly group: string;
+    readonly topics: readonly string[];
+  }
   /** A member that does not record this must receive each record once and in order, until `rewound`. */
   | {
     readonly type: "loopStarted";
@@ -247,6 +254,10 @@ export function select<Type extends HistoryEvent["type"]>(
   return events.filter((event): event is EventOf<Type> => types.includes(event.type as Type));
 }
 
+export function isSamePartition(a: Partition, b: Partition): boolean {
+  return a.topic === b.topic && a.partition === b.partition;
+}
+
 export function formatPlace({ topic, partition }: Partition, offset: number): string {
   return `${topic}-${partition}@${offset}`;
 }
@@ -303,6 +314,7 @@ export interface Violation {
     | "wrongPosition"
     | "transactionUndone"
     | "twoOwners"
+    | "notSubscribed"
     | "startedEarly"
     | "startedLate"
     | "idleHandler"

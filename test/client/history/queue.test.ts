@@ -125,6 +125,16 @@ describe("checkQueue", () => {
     expect(check([CLOSING, steps], UNDISTURBED)).toEqual([]);
   });
 
+  it("wants the records of a removed topic released, except for a possible last delivery", () => {
+    const removed: Step = { type: "subscribed", client: "a", excluded: [0] };
+    const added: Step = { type: "subscribed", client: "a", excluded: [] };
+    expect(check([fetch(), removed, deliver()], UNDISTURBED)).toEqual(["notSubscribed"]);
+    expect(check([fetch(), removed, added, deliver()], UNDISTURBED)).toEqual([]);
+    expect(check([fetch(), removed, releaseAt(1_000)], UNDISTURBED)).toEqual([]);
+    expect(check([fetch(2), removed, deliver(2)], UNDISTURBED)).toEqual([]);
+    expect(check([fetch(2), removed, releaseAt(1_000)], UNDISTURBED)).toEqual(["wastedDelivery"]);
+  });
+
   const batching = { maxRecords: 2, maxWaitMs: 500, hasAmpleMemory: true };
   const BATCHES: Step = { type: "loopStarted", client: "a", concurrency: 1, batching };
   const batch = (size: number) => ({ type: "batchStarted", client: "a", size } as const);

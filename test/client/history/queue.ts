@@ -28,6 +28,7 @@ type EventOf<Type> = QueueEvent & { readonly type: Type };
 /** What is known about one offset. */
 interface Item {
   readonly name: string;
+  readonly partition: number;
   record?: LogRecord;
   /** The outcomes that may have reached a broker. */
   readonly sent: Set<Outcome>;
@@ -50,6 +51,8 @@ interface Acquisition {
   readonly mayBeInLargeBatch: boolean;
   /** When the client released it without having delivered it. */
   releasedMs?: number;
+  /** Whether its partition has been outside the client's subscription since the response. */
+  isUnsubscribed: boolean;
 }
 
 /** What one client has done with one offset. After a change of leader, it can have two locks. */
@@ -79,6 +82,8 @@ class Client {
   readonly requests = new Map<string, EventOf<"requested">>();
   /** The acquired records that are neither delivered nor given up. */
   readonly waiting = new Set<Holding>();
+  /** Since when each partition has been outside its subscription. */
+  excludedMs: ReadonlyMap<number, number> = new Map();
   isTapped = false;
   handlerCount = 0;
   concurrency: number | undefined;
@@ -161,6 +166,8 @@ class QueueChecker {
       case "handlerEnded":
         if (client.handlerCount-- === client.concurrency) client.freeSinceMs = event.atMs;
         return;
+      case "subscribed":
+        return this.#subscribe(client, event);
       case "lockLost":
         return this.#lose(client, event);
       case "closing":
@@ -173,6 +180,15 @@ class QueueChecker {
         return this.#request(client, event);
       case "responded":
         return this.#respond(client, event);
+    }
+  }
+
+  #subscribe(client: Client, { excluded, atMs }: EventOf<"subscribed">): void {
+    client.excludedMs = new Map(excluded.map((it) => [it, client.excludedMs.get(it) ?? atMs]));
+    for (const { item, undelivered } of client.holdings.values()) {
+      if (!excluded.includes(item.partition)) continue;
+      // The release can be sent before the application sees the call resolve.
+      for (const it of undelivered) it.isUnsubscribed ||= (it.releasedMs ?? atMs) === atMs;
     }
   }
 
@@ -199,6 +215,12 @@ class QueueChecker {
     const index = holding.undelivered.findIndex((it) => it.deliveryCount === event.deliveryCount);
     const [acquisition] = index < 0 ? [] : holding.undelivered.splice(index, 1);
     if (acquisition) this.#checkWait(client, event, item, acquisition);
+    // After a change of leader, it can be either of two acquisitions.
+    const mayBeLast = event.deliveryCount > 1 &&
+      [acquisition, ...holding.undelivered].some((it) => it?.isAlone);
+    if (!mayBeLast && event.atMs > (client.excludedMs.get(item.partition) ?? Infinity)) {
+      this.#report("notSubscribed", `${what}, although it has removed that topic`);
+    }
     const { size, acquisitions } = client.batch;
     if (acquisition && client.batching && acquisitions.push(acquisition) === size) {
       this.#checkBatchStart(client, event);
@@ -315,6 +337,7 @@ class QueueChecker {
           respondedMs: event.atMs,
           lockMs: event.lockMs,
           isAlone,
+          isUnsubscribed: client.excludedMs.has(range.partition),
           mayBeInLargeBatch: event.withLargeBatch?.includes(range.partition) ?? false,
         });
         item.deliveryCount = Math.max(item.deliveryCount, deliveryCount);
@@ -338,12 +361,13 @@ class QueueChecker {
     const { isUndisturbed, deliveryLimit } = this.#history;
     if (!isUndisturbed) return;
     for (const { item, undelivered, expiresMs } of client.holdings.values()) {
-      for (const { deliveryCount, respondedMs, releasedMs, isAlone } of undelivered) {
-        // Closing has to release what was fetched ahead.
+      for (const acquisition of undelivered) {
+        const { deliveryCount, respondedMs, releasedMs, isAlone, isUnsubscribed } = acquisition;
+        // Closing has to release what was fetched ahead, and so does the removal of a topic.
         const isClosing = client.closingMs <= (releasedMs ?? expiresMs);
         const isExcused = deliveryCount === 1
-          ? isClosing || (releasedMs ?? 0) >= respondedMs + MAX_WAIT_MS
-          : isClosing && (!isAlone || client.hasLeftLoop);
+          ? isClosing || isUnsubscribed || (releasedMs ?? 0) >= respondedMs + MAX_WAIT_MS
+          : isClosing && client.hasLeftLoop || (isClosing || isUnsubscribed) && !isAlone;
         if (isExcused && deliveryCount >= deliveryLimit) item.isAbandoned ||= client.hasLeftLoop;
         if (isExcused || !this.#isVisible(item)) continue;
         const what = `delivery ${deliveryCount} of ${item.name} at ${respondedMs} ms`;
@@ -390,7 +414,7 @@ class QueueChecker {
   #getItem({ partition, offset }: Place): Item {
     const name = `${partition}@${offset}`;
     const item = this.#items.get(name) ??
-      { name, sent: new Set(), confirmedMs: Infinity, deliveryCount: 0 };
+      { name, partition, sent: new Set(), confirmedMs: Infinity, deliveryCount: 0 };
     this.#items.set(name, item);
     return item;
   }

@@ -1,5 +1,5 @@
-// What the members of one share group observed while they read one topic. Like a `History`, it is
-// plain JSON that several processes can write.
+// What the members of one share group observed. Like a `History`, it is plain JSON that several
+// processes can write. It names no topics, so the partitions of a second topic need other numbers.
 
 import type { Log } from "./history.ts";
 
@@ -51,6 +51,8 @@ export type QueueObservation =
     | { readonly type: "handlerEnded" }
     /** A `for await` loop has ended with `break` or an exception, and can start no more records. */
     | { readonly type: "loopLeft" }
+    /** Its `subscribe` has resolved, and leaves these partitions out. */
+    | { readonly type: "subscribed"; readonly excluded: readonly number[] }
     | { readonly type: "lockLost"; readonly partition: number; readonly offsets: readonly number[] }
     /** Before the call of `close`, and after it has settled. A killed process records no `closed`. */
     | { readonly type: "closing" | "closed" }
@@ -102,6 +104,7 @@ export interface QueueViolation {
     | "acceptedEarly"
     | "deliveredAgain"
     | "deliveredWithoutLock"
+    | "notSubscribed"
     | "unreported"
     | "tooManyHandlers"
     | "tooManyWaiting"

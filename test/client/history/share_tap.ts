@@ -19,11 +19,15 @@ import type { QueueObservation } from "./queue_history.ts";
 const LARGE_BATCH_BYTES = 64 << 10;
 const TYPES = ["gap", "accept", "release", "reject", "renew"] as const;
 
+/** Returns the number that a partition has in the history. */
+type Numbering = (topicId: string, partitionIndex: number) => number;
+
 /** Wraps a dialer without TLS. A request is recorded before it is written, and a response before it is read. */
 export function tapShareRequests(
   dial: Dial,
   client: string,
   record: (observation: QueueObservation) => void,
+  toNumber: Numbering = (_, partitionIndex) => partitionIndex,
 ): Dial {
   let connectionCount = 0;
   return async (target, signal) => {
@@ -35,7 +39,7 @@ export function tapShareRequests(
       if (api.apiKey !== ShareFetch.key && api.apiKey !== ShareAcknowledge.key) return;
       pending.set(correlationId, api);
       const request = `${connection}/${correlationId}`;
-      record({ type: "requested", client, request, ...readRequest(frame, api.apiKey) });
+      record({ type: "requested", client, request, ...readRequest(frame, api.apiKey, toNumber) });
     });
     const tapResponses = splitFrames((frame) => {
       const { correlationId } = peekResponseFrame(frame);
@@ -43,7 +47,7 @@ export function tapShareRequests(
       if (!api) return;
       pending.delete(correlationId);
       const request = `${connection}/${correlationId}`;
-      const response = readResponse(frame, api.apiKey, api.apiVersion);
+      const response = readResponse(frame, api.apiKey, api.apiVersion, toNumber);
       record({ type: "responded", client, request, ...response });
     });
     const [reader, writer] = [duplex.readable.getReader(), duplex.writable.getWriter()];
@@ -75,14 +79,14 @@ function splitFrames(handle: (frame: Uint8Array) => void): (bytes: Uint8Array) =
   };
 }
 
-function readRequest(frame: Uint8Array, apiKey: number) {
+function readRequest(frame: Uint8Array, apiKey: number, toNumber: Numbering) {
   const body = apiKey === ShareFetch.key
     ? decodeRequestFrame(ShareFetchServer, frame).body
     : { ...decodeRequestFrame(ShareAcknowledgeServer, frame).body, maxRecords: 0 };
-  const acknowledgements = body.topics.flatMap(({ partitions }) =>
+  const acknowledgements = body.topics.flatMap(({ topicId, partitions }) =>
     partitions.flatMap(({ partitionIndex, acknowledgementBatches }) =>
       acknowledgementBatches.flatMap((batch) => {
-        const range = toRange(partitionIndex, batch);
+        const range = toRange(toNumber(topicId, partitionIndex), batch);
         const types = batch.acknowledgeTypes.map((type) => TYPES[type]!);
         if (types.length === 1) return { ...range, type: types[0]! };
         return types.map((type, i) => (
@@ -94,15 +98,21 @@ function readRequest(frame: Uint8Array, apiKey: number) {
   return { maxRecords: body.maxRecords, acknowledgements };
 }
 
-function readResponse(frame: Uint8Array, apiKey: number, version: number) {
+function readResponse(frame: Uint8Array, apiKey: number, version: number, toNumber: Numbering) {
+  const listPartitions = <Entry extends { readonly partitionIndex: number }>(
+    responses: readonly { readonly topicId: string; readonly partitions: readonly Entry[] }[],
+  ) =>
+    responses.flatMap(({ topicId, partitions }) =>
+      partitions.map((it) => ({ ...it, partitionIndex: toNumber(topicId, it.partitionIndex) }))
+    );
   if (apiKey === ShareAcknowledge.key) {
     const { body } = decodeResponseFrame(ShareAcknowledge, frame, version);
-    const confirmed = body.responses.flatMap(({ partitions }) => partitions)
+    const confirmed = listPartitions(body.responses)
       .filter(({ errorCode }) => !errorCode).map((it) => it.partitionIndex);
     return { confirmed, acquired: [], lockMs: getLockMs(body) };
   }
   const { body } = decodeResponseFrame(ShareFetch, frame, version);
-  const partitions = body.responses.flatMap(({ partitions }) => partitions);
+  const partitions = listPartitions(body.responses);
   return {
     confirmed: partitions.filter((it) => !it.acknowledgeErrorCode).map((it) => it.partitionIndex),
     withLargeBatch: partitions.filter(({ records }) =>

@@ -1,10 +1,13 @@
 // The application that copies the input topic to the output topic, exactly once.
 
 import type { Consumer, ConsumerOptions, ConsumerRecord } from "../../../mod.ts";
+import { isSamePartition } from "../history/history.ts";
 import type { Seeker } from "./seeks.ts";
+import type { Subscriber } from "./subscriber.ts";
 import {
   ApplicationError,
   chooseBatching,
+  type Connected,
   connectMember,
   describeRecord,
   supervise,
@@ -24,9 +27,10 @@ export function copy(
     const writer = await Writer.connect(world, process, "transactional", transactionalId);
     const acknowledgementMode = world.choose("copy", ["implicit", "explicit"]);
     const own = { ...options, enableAutoCommit: false, acknowledgementMode };
-    const { consumer, seeker } = await connectMember(world, process, own);
+    const connected = await connectMember(world, process, own);
+    const { seeker } = connected;
     if (!process.isRunning || world.phase === "end") return;
-    const copier = new Copier(world, process, consumer, seeker, writer);
+    const copier = new Copier(world, process, connected, writer);
     const loop = world.choose("copyLoop", [
       "batches",
       "batches",
@@ -53,6 +57,7 @@ class Copier {
   readonly #process: Process;
   readonly #consumer: Consumer;
   readonly #seeker: Seeker;
+  readonly #subscriber: Subscriber | undefined;
   readonly #writer: Writer;
   readonly #batching: ReturnType<typeof chooseBatching>;
   /** Whether it also calls `commit`, which must not undo or precede what its transactions commit. */
@@ -61,11 +66,12 @@ class Copier {
   readonly #copied: ConsumerRecord[] = [];
   #batchCount = 0;
 
-  constructor(world: World, process: Process, consumer: Consumer, seeker: Seeker, writer: Writer) {
+  constructor(world: World, process: Process, connected: Connected, writer: Writer) {
     this.#world = world;
     this.#process = process;
-    this.#consumer = consumer;
-    this.#seeker = seeker;
+    this.#consumer = connected.consumer;
+    this.#seeker = connected.seeker;
+    this.#subscriber = connected.subscriber;
     this.#writer = writer;
     this.#commits = world.random.chance(60);
     this.#batching = chooseBatching(world, [3, 10, 25]);
@@ -109,7 +115,7 @@ class Copier {
       const second = requested && await Promise.race([requested, process.sleep(300)]);
       if (second) {
         requested = undefined;
-        const overlaps = second.some((a) => first.some((b) => a.partition === b.partition));
+        const overlaps = second.some((a) => first.some((b) => isSamePartition(a, b)));
         world.note(overlaps ? "inputs:samePartition" : "inputs:two");
       }
       // The first batch is unfinished then, so a second with one of its partitions must be rejected.
@@ -192,8 +198,10 @@ class Copier {
     // The order of the input must not matter.
     const records = all.length > 1 && random.chance(30) ? all.toReversed() : input;
     const handleUnknownOutcome = () => this.#seeker.handleUnknownOutcome(all);
+    const subscriber = this.#subscriber;
+    const interrupt = subscriber && (() => subscriber.maybeSubscribe("transaction", 8));
     const transact = () =>
-      this.#writer.transact(OUTPUT, sources, { records, finish, handleUnknownOutcome });
+      this.#writer.transact(OUTPUT, sources, { records, interrupt, finish, handleUnknownOutcome });
     if (await this.#seeker.duringTransaction(all, transact)) {
       this.#copied.push(...all);
       return true;

@@ -3,12 +3,14 @@
 
 import type { Consumer, ConsumerOptions, ConsumerRecord } from "../../../mod.ts";
 import { groupBy } from "../../../codec/protocol/group_by.ts";
-import type { Expectation, Ordering } from "../history/history.ts";
+import { type Expectation, isSamePartition, type Ordering } from "../history/history.ts";
 import type { Seeker } from "./seeks.ts";
+import type { Subscriber } from "./subscriber.ts";
 import type { UnevenWork } from "./uneven_work.ts";
 import {
   ApplicationError,
   chooseBatching,
+  type Connected,
   connectMember,
   describeRecord,
   recordPositions,
@@ -32,13 +34,9 @@ export function consume(world: World, options: Partial<ConsumerOptions>): Promis
     const acknowledgementMode = world.choose("acknowledgement", ["implicit", "explicit"]);
     const uneven = world.unevenWork?.chooseLimits();
     const own = { ...options, ...uneven?.options, enableAutoCommit, acknowledgementMode };
-    const { consumer, seeker, options: all } = await connectMember(
-      world,
-      process,
-      own,
-      uneven?.limits,
-    );
-    const member = new Member(world, process, consumer, seeker, own, uneven?.getExpectation(all));
+    const connected = await connectMember(world, process, own, uneven?.limits);
+    const { consumer, seeker, options: all } = connected;
+    const member = new Member(world, process, connected, own, uneven?.getExpectation(all));
     void world.unevenWork?.watchMemory(process, consumer, own.fetchMaxBytes!);
     void (async () => {
       while (!enableAutoCommit && process.isRunning) {
@@ -62,6 +60,7 @@ class Member {
   readonly #process: Process;
   readonly #consumer: Consumer;
   readonly #seeker: Seeker;
+  readonly #subscriber: Subscriber | undefined;
   readonly #isExplicit: boolean;
   readonly #commitPercent: number;
   readonly #retryPercent: number;
@@ -79,8 +78,7 @@ class Member {
   constructor(
     world: World,
     process: Process,
-    consumer: Consumer,
-    seeker: Seeker,
+    { consumer, seeker, subscriber }: Connected,
     options: Partial<ConsumerOptions>,
     expectation: Expectation | undefined,
   ) {
@@ -89,6 +87,7 @@ class Member {
     this.#process = process;
     this.#consumer = consumer;
     this.#seeker = seeker;
+    this.#subscriber = subscriber;
     this.#isExplicit = options.acknowledgementMode === "explicit";
     this.#commitPercent = options.enableAutoCommit ? 3 : 20;
     this.#retryPercent = world.random.one([0, 3, 15]);
@@ -145,7 +144,7 @@ class Member {
     });
     // This one must fail by itself. It would make the partition's owner skip records.
     const foreign = { topic: INPUT, partition: world.random.below(4), offset: 1_000_000n };
-    const isOwned = this.#consumer.assignment().some((it) => it.partition === foreign.partition);
+    const isOwned = this.#consumer.assignment().some((it) => isSamePartition(it, foreign));
     world.note(isOwned ? "commitOffsets:own" : "commitOffsets:foreign");
     await this.#consumer.commitOffsets(isOwned ? offsets : [foreign, ...offsets]).then(
       () => isOwned || world.reportProblem(`A commit of ${this.#process.name} was not rejected`),
@@ -276,11 +275,12 @@ class Member {
     const consumer = this.#consumer;
     const { random } = world;
     const { unevenWork } = world;
+    if (this.#subscriber) await this.#subscriber.maybeSubscribe("handler", 2);
     await (unevenWork ? this.#workUnevenly(unevenWork, received) : work(world, process));
     if (checksSignals && received.some(({ signal }) => signal.aborted) && random.chance(70)) {
       throw new ApplicationError();
     }
-    const records = [...groupBy(received, ({ partition }) => partition).values()]
+    const records = [...groupBy(received, (it) => `${it.topic}-${it.partition}`).values()]
       .filter((part) => !unevenWork || !this.#settleFailure(unevenWork, part)).flat();
     const last = records.at(-1);
     if (!last) return;
@@ -357,6 +357,7 @@ class Member {
     }
     this.#consumer.retry(records, { delayMs });
     recordPositions(this.#process, this.#consumer, records, false);
+    void this.#subscriber?.maybeSubscribe("retry", 10);
   }
 
   #receiveBatch(given: ConsumerRecord[], options: Batching) {

@@ -13,6 +13,7 @@ type Problem =
   | "passed a seek back"
   | "after the seek"
   | "is not refused"
+  | "is not rejected"
   | "refused wrongly"
   | "turned off"
   | "reset an offset"
@@ -57,6 +58,8 @@ const deploysCalmly = (plan: Plan) => isCalm(plan) && has(plan, "deployment");
 const seeksInGroup = (plan: Plan) => isGroup(plan) && has(plan, "seeks");
 const isCopy = ({ reader }: Plan) => reader === "copy";
 const seeksInCopy = (plan: Plan) => isCopy(plan) && has(plan, "seeks");
+const subscribes = ({ subscription }: Plan) => subscription === "changing";
+const subscribesInGroup = (plan: Plan) => subscribes(plan) && !isShare(plan);
 const readsDuring = (name: string) => (plan: Plan) => hasConsumer(plan) && has(plan, name);
 const sharesDuring = (name: string) => (plan: Plan) => isShare(plan) && has(plan, name);
 const tailsDuring = (name: string) => (plan: Plan) => isTail(plan) && has(plan, name);
@@ -197,7 +200,7 @@ export const BUGS: readonly Bug[] = [
   {
     name: "waits for ever for a deleted topic",
     file: "consumer/shared/subscription.ts",
-    correct: "this.#missing.size < this.#names.length",
+    correct: "this.#missing.size < this.#filter.names.length",
     wrong: "true",
     kinds: ["no progress"],
     isRelevant: readsDuring("deletedTopic"),
@@ -213,7 +216,7 @@ export const BUGS: readonly Bug[] = [
   {
     name: "does not rebalance when partitions are added",
     file: "consumer/consumer.ts",
-    correct: "this.#group.membership.handleMetadata()",
+    correct: "membership.handleMetadata()",
     wrong: "undefined",
     kinds: ["no progress"],
     isRelevant: readsDuring("addedPartitions"),
@@ -816,7 +819,8 @@ export const BUGS: readonly Bug[] = [
     name: "releases a possible last delivery when it closes",
     file: "share_consumer/queue.ts",
     correct: "lock.mayBeLast",
-    wrong: "lock.mayBeLast && !isOver",
+    // The brackets leave one occurrence for another bug.
+    wrong: "lock['mayBeLast'] && !isOver",
     kinds: ["wastedDelivery"],
     isRelevant: isUndisturbedShare,
     focus: { handlers: "uneven" },
@@ -898,6 +902,72 @@ export const BUGS: readonly Bug[] = [
     wrong: "(this.#parts.context.clock.schedule(60_000, () => {}), this.#isClosing = true)",
     kinds: ["has left"],
     isRelevant: isShare,
+  },
+  {
+    name: "drops the metadata of a removed topic before its last commit",
+    file: "consumer/shared/subscription.ts",
+    correct: "[...wanted, ...group, ...assignment]",
+    wrong: "[...wanted, ...group]",
+    kinds: ["duplicated"],
+    isRelevant: (plan) => isUndisturbed(plan) && !isUneven(plan) && !plan.link,
+    focus: { subscription: "changing" },
+  },
+  {
+    name: "subscribes to a topic without looking it up",
+    file: "consumer/shared/subscription.ts",
+    correct: "filter.names.filter((topic) => !current.has(topic))",
+    wrong: "[]",
+    kinds: ["is not rejected"],
+    isRelevant: subscribes,
+  },
+  {
+    name: "lets a call of subscribe overtake an earlier one",
+    file: "consumer/shared/subscription.ts",
+    correct: "this.#lastReplacement.then(() => this.#replace(filter, startMs, prepare))",
+    wrong: "this.#replace(filter, startMs, prepare)",
+    kinds: ["out of order"],
+    isRelevant: subscribes,
+  },
+  {
+    name: "reads a removed topic for as long as the group assigns it",
+    file: "consumer/group/rebalancer.ts",
+    correct: "this.#hooks.isSubscribed(topic)",
+    wrong: "true",
+    kinds: ["notSubscribed"],
+    isRelevant: subscribesInGroup,
+  },
+  {
+    name: "reads a removed topic until it has joined again",
+    file: "consumer/group/classic_membership.ts",
+    correct: "target.some(({ topic }) => !subscription.includes(topic))",
+    wrong: "false",
+    kinds: ["notSubscribed"],
+    isRelevant: (plan) => subscribesInGroup(plan) && plan.protocol === "cooperative-sticky",
+  },
+  {
+    name: "does not join again with its new topics",
+    file: "consumer/group/classic_membership.ts",
+    correct: "this.#joined?.topics !== subscription.topics",
+    wrong: "!this.#joined",
+    kinds: ["no progress"],
+    isRelevant: (plan) => subscribesInGroup(plan) && plan.protocol !== "consumer",
+  },
+  {
+    name: "starts the acquired records of a removed topic",
+    file: "share_consumer/queue.ts",
+    correct: "!this.#subscription.includes(lock.topic)",
+    wrong: "false",
+    kinds: ["notSubscribed"],
+    isRelevant: (plan) => subscribes(plan) && isShare(plan),
+  },
+  {
+    name: "releases a possible last delivery of a removed topic",
+    file: "share_consumer/queue.ts",
+    correct: "lock.mayBeLast",
+    wrong: "lock.mayBeLast && this.#subscription.includes(lock.topic)",
+    kinds: ["wastedDelivery"],
+    isRelevant: isUndisturbedShare,
+    focus: { handlers: "uneven", subscription: "changing" },
   },
 ];
 

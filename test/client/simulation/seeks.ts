@@ -2,7 +2,7 @@
 // consumer has to refuse, and reports each seek that is refused or accepted against those rules.
 
 import { ClientError, type Consumer, type ConsumerRecord, type Position } from "../../../mod.ts";
-import type { Ordering, Partition } from "../history/history.ts";
+import { isSamePartition, type Ordering, type Partition } from "../history/history.ts";
 import { GROUP, INPUT, type Process, type World } from "./world.ts";
 
 type Records = readonly ConsumerRecord[];
@@ -127,6 +127,7 @@ export class Seeker {
     const { random } = world;
     if (!world.hasHabit("seeks") || world.hasReplacedRecords || !random.chance(percent)) return;
     const { topic, partition } = subject;
+    if (topic !== INPUT) return;
     const target = this.#chooseTarget(partition);
     const passesRecord = "signal" in subject && random.chance(10);
     if (!this.#seek(passesRecord ? subject : { topic, partition }, target)) return;
@@ -164,7 +165,7 @@ export class Seeker {
     const before = this.#findProgress(partition);
     if (!before) return false;
     const undecidedMs = [...this.#undecided]
-      .findLast(([it]) => it.partition === partition && !it.signal.aborted)?.[1];
+      .findLast(([it]) => isSamePartition(it, subject) && !it.signal.aborted)?.[1];
     // The consumer looks the outcome up, and the application cannot tell if that has failed.
     const mayBeUndecided = undecidedMs !== undefined && before.position === undefined;
     const hazard = this.#findHazard(subject) ??
@@ -191,7 +192,7 @@ export class Seeker {
       report(`but is at ${reached} after the seek`);
     }
     for (const it of this.#undecided.keys()) {
-      if (it.partition === partition) this.#undecided.delete(it);
+      if (isSamePartition(it, subject)) this.#undecided.delete(it);
     }
     world.hasSought = true;
     if (typeof position === "bigint") {
@@ -203,12 +204,14 @@ export class Seeker {
   }
 
   #findProgress(partition: number) {
-    return this.#consumer.assignment().find((it) => it.partition === partition);
+    return this.#consumer.assignment().find((it) =>
+      it.topic === INPUT && it.partition === partition
+    );
   }
 
   #findHazard(subject: Partition): Hazard | undefined {
     const { isRunning, isConcurrent, thrown } = this.#loop;
-    const isHere = ({ partition }: Partition) => partition === subject.partition;
+    const isHere = (it: Partition) => isSamePartition(it, subject);
     // A record of an earlier assignment does not count.
     const hasOwn = (records: Records) => records.some((it) => isHere(it) && !it.signal.aborted);
     if ("signal" in subject) return "record";

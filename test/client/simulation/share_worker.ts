@@ -14,7 +14,7 @@ import { connectWithLimits } from "../../../codec/client/share_consumer/share_co
 import { readBatches } from "../../../codec/protocol/records/read_batches.ts";
 import { ConfigResourceType } from "../../../codec/protocol/enums.ts";
 import { decompressSnappy } from "../../../codec/protocol/records/compression/snappy.ts";
-import type { Log } from "../history/history.ts";
+import type { Log, Partition } from "../history/history.ts";
 import { checkQueue } from "../history/queue.ts";
 import type {
   Outcome,
@@ -24,6 +24,7 @@ import type {
 } from "../history/queue_history.ts";
 import { tapShareRequests } from "../history/share_tap.ts";
 import type { Plan } from "./simulation.ts";
+import { Subscriber, type Topics } from "./subscriber.ts";
 import { ApplicationError, chooseBatching, supervise, takeBatch, work } from "./workloads.ts";
 import {
   GROUP,
@@ -40,6 +41,8 @@ const MAX_IDLE_REQUESTS = 100;
 /** More than a record of a run takes on average, after decoding. */
 const MAX_RECORD_BYTES = 400;
 const AMPLE_BYTES = 1 << 20;
+/** In the history, the partitions of the second input topic have the numbers from this one on. */
+const SECOND_INPUT_BASE = 100;
 
 type WithoutClient<Observation> = Observation extends unknown ? Omit<Observation, "client"> : never;
 
@@ -89,7 +92,7 @@ export class WorkQueue {
   }
 
   /** Runs one member, again and again. */
-  runMember(): Promise<void> {
+  runMember(topics: Topics | undefined): Promise<void> {
     const world = this.#world;
     return supervise(world, "consumer", async (process) => {
       if (this.isUneven && world.choose("shareLink", ["fast", "fast", "slow"]) === "slow") {
@@ -97,7 +100,7 @@ export class WorkQueue {
       }
       const isRunning = () => process.isRunning && world.phase !== "end";
       for (let life = 0; isRunning(); life++) {
-        const worker = new Worker(world, process, this, `${process.name}.${life}`);
+        const worker = new Worker(world, process, this, `${process.name}.${life}`, topics);
         await process.connect((common) => worker.connect(common));
         if (this.isUneven && world.phase === "faults") void this.#restartSoon(worker);
         while (isRunning() && !worker.isClosing) await worker.runLoop();
@@ -124,11 +127,12 @@ export class WorkQueue {
     if (!world.cluster.topic(INPUT)) return undefined;
     const states = this.#listStates();
     const open = states.find(({ state }) => state === "available" || state === "acquired");
-    if (open) return `${INPUT}-${open.partition}@${open.offset} is ${open.state}`;
-    for (const { index: partition } of world.cluster.topic(INPUT)!.partitions) {
-      const last = world.readLog({ topic: INPUT, partition }).records.at(-1);
+    if (open) return `${open.partition}@${open.offset} is ${open.state}`;
+    for (const place of world.inputPartitions) {
+      const last = world.readLog(place).records.at(-1);
+      const partition = toNumber(place);
       if (last && !states.some((it) => it.partition === partition && it.offset >= last.offset)) {
-        return `${INPUT}-${partition} is not consumed`;
+        return `${place.topic}-${place.partition} is not consumed`;
       }
     }
   }
@@ -141,7 +145,8 @@ export class WorkQueue {
     for (const { state } of states) world.seen.add(`state:${state}`);
     return checkQueue({
       events: this.events,
-      logs: logs.filter(({ topic }) => topic === INPUT),
+      logs: logs.filter(({ topic }) => world.inputs.includes(topic))
+        .map((it) => ({ ...it, partition: toNumber(it) })),
       deliveryLimit: this.#deliveryLimit,
       readsUncommitted: this.#readsUncommitted,
       isUndisturbed: world.isUndisturbed,
@@ -151,8 +156,11 @@ export class WorkQueue {
   }
 
   #listStates() {
-    return this.#world.cluster.listDeliveries(GROUP, INPUT)
-      .map((it) => ({ ...it, offset: Number(it.offset) }));
+    const { inputs, cluster } = this.#world;
+    return inputs.flatMap((topic) =>
+      cluster.listDeliveries(GROUP, topic)
+        .map((it) => ({ ...it, partition: toNumber({ ...it, topic }), offset: Number(it.offset) }))
+    );
   }
 }
 
@@ -169,6 +177,7 @@ class Worker {
   readonly #limits: Partial<Limits>;
   readonly #isExplicit: boolean;
   #consumer!: ShareConsumer;
+  #subscriber: Subscriber | undefined;
   #deliveryCount = 0;
   /** The most records that the handlers of one of its loops can have. */
   #maxCapacity = 1;
@@ -177,7 +186,13 @@ class Worker {
   readonly #unfinished = new Set<ConsumerRecord>();
   #idle = { sinceMs: 0, count: 0 };
 
-  constructor(world: World, process: Process, queue: WorkQueue, name: string) {
+  constructor(
+    world: World,
+    process: Process,
+    queue: WorkQueue,
+    name: string,
+    topics: Topics | undefined,
+  ) {
     const { random } = this.#world = world;
     this.#name = name;
     this.#process = process;
@@ -188,7 +203,7 @@ class Worker {
     const mayUsePattern = !world.changes.some((it) => /deleted|Denial/.test(it));
     this.#options = {
       groupId: GROUP,
-      topics: [mayUsePattern && random.chance(30) ? new RegExp(`^${INPUT}$`) : INPUT],
+      topics: topics ?? [mayUsePattern && random.chance(30) ? new RegExp(`^${INPUT}$`) : INPUT],
       acknowledgementMode,
       maxPollRecords: random.one([2, 10, 500]),
       maxPollIntervalMs: world.isUndisturbed ? 300_000 : random.one([MIN_POLL_INTERVAL_MS, 60_000]),
@@ -211,18 +226,31 @@ class Worker {
   async connect(
     { enableDynamicConfig: _, ...common }: CommonOptions,
   ): Promise<this> {
+    const world = this.#world;
     const { network } = this.#process;
     this.#consumer = await connectWithLimits({
       ...common,
       ...this.#options,
-      dialer: tapShareRequests(network.dial, this.#name, (it) => this.#record(it)),
+      dialer: tapShareRequests(
+        network.dial,
+        this.#name,
+        (it) => this.#record(it),
+        (topicId, partition) => toNumber({ topic: world.findInput(topicId), partition }),
+      ),
       onEvent: (event) => {
         common.onEvent!(event);
         if (event.type !== "lockLost") return;
-        const { type, partition, offsets } = event;
-        this.#record({ type, partition, offsets: offsets.map(Number) });
+        const { type, offsets } = event;
+        this.#record({ type, partition: toNumber(event), offsets: offsets.map(Number) });
       },
     }, this.#limits);
+    if (world.changesTopics) {
+      this.#subscriber = new Subscriber(world, this.#process, this.#consumer, (topics) => {
+        const excluded = world.inputPartitions.filter(({ topic }) => !topics.includes(topic));
+        this.#record({ type: "subscribed", excluded: excluded.map(toNumber) });
+      });
+      void this.#subscriber.runTimer(this.#options.topics);
+    }
     return this;
   }
 
@@ -333,9 +361,9 @@ class Worker {
 
   /** Returns the number of the delivery. */
   #receive(record: ConsumerRecord): number {
-    const { partition, offset, deliveryCount, value } = record;
+    const { offset, deliveryCount, value } = record;
     const delivery = this.#deliveryCount++;
-    const place = { partition, offset: Number(offset), id: parseValue(value).id };
+    const place = { partition: toNumber(record), offset: Number(offset), id: parseValue(value).id };
     this.#record({ type: "delivered", delivery, deliveryCount, ...place });
     this.#startsMs.set(record, this.#world.clock.nowMs());
     this.#unfinished.add(record);
@@ -346,6 +374,11 @@ class Worker {
     const world = this.#world;
     const { handlerMs, isUneven, poisonInterval } = this.#queue;
     if (world.phase !== "faults") return;
+    if (this.#subscriber) {
+      const subscribing = this.#subscriber.maybeSubscribe("shareHandler", 3);
+      // Without renewals, the handler could outlast its lock.
+      if (this.#queue.renewsLocks) await subscribing;
+    }
     const hasPoison = records.some(({ offset }) => (Number(offset) + 1) % poisonInterval === 0);
     if (isUneven && hasPoison) throw new ApplicationError();
     if (isUneven && world.random.chance(4)) await this.#process.sleep(handlerMs * 3_000);
@@ -366,7 +399,7 @@ class Worker {
     const { bufferedBytes } = this.#consumer.metrics();
     const excess = bufferedBytes - this.#options.fetchMaxBytes!;
     if (excess <= 0 || world.hasReplacedRecords) return;
-    const logs = world.cluster.topic(INPUT)!.partitions.map((
+    const logs = world.inputs.flatMap((it) => world.cluster.topic(it)!.partitions).map((
       { log },
     ) => [...readBatches(log.read(0n))]);
     const maxBytes = Math.max(...logs.flat().map(({ bytes }) => bytes.length));
@@ -380,13 +413,14 @@ class Worker {
   /** Throws an error, unless it is a correct report of what has happened to a record. */
   #checkError(error: unknown): void {
     if (!(error instanceof ClientError)) throw error;
-    const { reason, action, partition, offset } = error;
+    const { reason, action, topic, partition, offset } = error;
     if (this.isClosing && action?.startsWith("keep the locks")) {
       return this.#world.note("shareCloseFailed");
     }
     const overdueMs = this.#world.clock.nowMs() - MIN_POLL_INTERVAL_MS;
     const isOverdue = [...this.#startsMs].some(([record, startMs]) =>
-      record.partition === partition && record.offset === offset && startMs <= overdueMs
+      record.topic === topic && record.partition === partition && record.offset === offset &&
+      startMs <= overdueMs
     );
     if (reason !== "NOT_ACKNOWLEDGED" || !isOverdue) throw error;
   }
@@ -410,4 +444,8 @@ class Worker {
     // Otherwise the run would take very long.
     queueMicrotask(() => process.crash());
   }
+}
+
+function toNumber({ topic, partition }: Partition): number {
+  return topic === INPUT ? partition : SECOND_INPUT_BASE + partition;
 }

@@ -6,6 +6,7 @@ import { RETRIABLE_CODES } from "./incidents.ts";
 import { LARGE_WRITES } from "./large_writes.ts";
 import { plantBugs } from "./planted_bugs.ts";
 import { ALL_INCIDENTS, LAST_CI_SEED, simulate, simulateSeeds } from "./simulation.ts";
+import { SUBSCRIPTION_NAMES } from "./subscriber.ts";
 import { MODES, PROTOCOLS } from "./workloads.ts";
 
 const EXPECTED = [
@@ -16,6 +17,7 @@ const EXPECTED = [
   ...SESSION_ERRORS.map((code) => `sessionError:${code}`),
   ...MODES.map((mode) => `producer:${mode}`),
   ...PROTOCOLS.map((protocol) => `protocol:${protocol}`),
+  ...SUBSCRIPTION_NAMES.map((name) => `subscribe:${name}`),
   ...`
     transactionVersion:1 transactionVersion:2 compression:slow member:static reader:copy
     loop:records loop:batches loop:forEach loop:forEachBatch commits:auto commits:manual
@@ -55,6 +57,10 @@ const EXPECTED = [
     consumerQuota:ample consumerQuota:tight consumerQuota:tooSmall
     shareQuota:ample shareQuota:tight shareQuota:tooSmall jobWorkers:steady jobWorkers:restarted
     quotaBlamed:producer quotaBlamed:consumer
+    subscription:partitions subscribing:awaited subscribing:unawaited subscribing:twice
+    subscribeFrom:timer subscribeFrom:handler subscribeFrom:retry subscribeFrom:transaction
+    subscribeFrom:assigned subscribeFrom:revoked subscribeFrom:lost subscribeFrom:shareHandler
+    subscribeRejected:missing
   `.trim().split(/\s+/),
 ];
 

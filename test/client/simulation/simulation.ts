@@ -19,10 +19,11 @@ import { DEFAULT_MAX_MESSAGE_BYTES, LARGE_WRITES } from "./large_writes.ts";
 import { OFFSET_INCIDENTS } from "./offset_incidents.ts";
 import { QUOTA_INCIDENTS } from "./quotas.ts";
 import { WorkQueue } from "./share_worker.ts";
+import { appendToInputs, chooseOwnTopics } from "./subscriber.ts";
 import { Tail } from "./tail.ts";
 import { UNEVEN_INCIDENTS } from "./uneven_work.ts";
 import { chooseMember, MODES, produce, PROTOCOLS } from "./workloads.ts";
-import { GROUP, INPUT, OUTPUT, World } from "./world.ts";
+import { GROUP, OUTPUT, World } from "./world.ts";
 
 export interface Run {
   readonly events: readonly HistoryEvent[];
@@ -121,6 +122,27 @@ export async function simulateSeeds(first: number, last: number) {
 
 /** Returns the main choices of a seed, so that a test can select seeds without running them. */
 export function createPlan(seed: number) {
+  const plan = chooseWorkload(seed);
+  return { ...plan, subscription: chooseSubscription(seed, plan) };
+}
+
+/** Returns whether the members keep their topics, call `subscribe`, or have `partitions`. */
+function chooseSubscription(
+  seed: number,
+  { reader, changes, memberCount, isUneven, link }: ReturnType<typeof chooseWorkload>,
+): "fixed" | "changing" | "partitions" {
+  const random = new Random(hashSeed(`subscription ${seed}`));
+  // The limits on the delays of these runs assume one topic.
+  if (reader === "none" || reader === "tail" || isUneven || link) return "fixed";
+  // A member that has another topic left, or a pattern, need not report these changes.
+  const mustReport = changes.some((it) => it === "deletedTopic" || it === "permanentDenial");
+  if (!mustReport && random.chance(28)) return "changing";
+  const hasSamePartitions = !changes.some((it) => /Topic|addedPartitions/.test(it));
+  const mayChoose = reader !== "share" && memberCount === 1 && hasSamePartitions;
+  return mayChoose && random.chance(60) ? "partitions" : "fixed";
+}
+
+function chooseWorkload(seed: number) {
   const random = new Random(hashSeed(`plan ${seed}`));
   const pick = <const Choice>(counts: number[], choices: readonly Choice[]) =>
     Array.from({ length: random.one(counts) }, () => random.one(choices));
@@ -242,20 +264,31 @@ async function runPhases(
   if (plan.link) producers.push(sendBacklog(world, plan.isHealthy));
   for (const mode of modes) world.note(`producer:${mode}`);
   world.note(`reader:${reader}`);
+  world.note(`subscription:${plan.subscription}`);
   world.note(`protocol:${protocol}`);
   const readsUncommitted = reader === "group" && random.chance(15);
   const isolationLevel = readsUncommitted ? "read_uncommitted" : "read_committed";
   if (reader === "group" || reader === "copy") {
     const copiesTo = reader === "copy" && { copiesTo: OUTPUT };
-    groups.push({ name: GROUP, topics: [INPUT], readsUncommitted, isUndisturbed, ...copiesTo });
+    groups.push({
+      name: GROUP,
+      topics: world.inputs,
+      readsUncommitted,
+      isUndisturbed,
+      ...copiesTo,
+    });
   }
   let activeCount = queue || groups.length > 0 ? memberCount : 0;
-  const members = Array.from({ length: activeCount }, async () => {
-    const options = { ...chooseMember(world, protocol), isolationLevel } as const;
+  const members = Array.from({ length: activeCount }, async (_, index) => {
+    const topics = world.changesTopics ? chooseOwnTopics(world, index, memberCount) : undefined;
+    const membership = plan.subscription === "partitions"
+      ? { partitions: world.inputPartitions }
+      : { ...chooseMember(world, protocol), ...topics && { topics } };
+    const options = { ...membership, isolationLevel } as const;
     if (reader === "copy") world.transactionalIds.push(world.createId("copier"));
     const transactionalId = world.transactionalIds.at(-1)!;
     await world.sleep(random.one([1, 1, 5_000, plan.isUneven ? 1 : 20_000]));
-    if (queue) await queue.runMember();
+    if (queue) await queue.runMember(topics);
     else if (reader === "copy") await copy(world, options, transactionalId);
     else await consume(world, options);
     activeCount--;
@@ -281,6 +314,7 @@ async function runPhases(
   world.phase = "recovery";
   await Promise.all(incidents);
   await world.sleep(world.lateUntilMs - clock.nowMs());
+  if (world.changesTopics) appendToInputs(world);
 
   let areProducersDone = false;
   // With `acks: 0`, a producer's last record is still on its way when it has closed.
@@ -318,7 +352,7 @@ async function runPhases(
   await Promise.all(Array.from(world.processes, (process) => process.close()));
   await Promise.all([...producers, ...members]);
   if (world.unsettledCount > 0) {
-    world.reportProblem(`${world.unsettledCount} sends have not settled`);
+    world.reportProblem(`${world.unsettledCount} sends or subscriptions have not settled`);
   }
 }
 
@@ -327,11 +361,11 @@ async function runPhases(
  * deleted topic can make it skip that record, so the last check leaves that question to the checker.
  */
 function findUnconsumed(world: World, group: Group, isLastCheck: boolean): string | undefined {
-  for (const { topic, partition } of world.partitions.filter(({ topic }) => topic === INPUT)) {
+  for (const { topic, partition } of world.inputPartitions) {
     const last = world.readLog({ topic, partition }).records
       .filter(({ isCommitted }) => isCommitted || group.readsUncommitted).at(-1);
     const seeks = select(world.events, "sought", "endListed")
-      .filter((it) => it.partition === partition);
+      .filter((it) => it.topic === topic && it.partition === partition);
     if (!last || seeks.some(({ offset }) => offset > last.offset)) continue;
     const committed = world.cluster.offsets.get(GROUP, topic, partition)?.offset ?? 0n;
     const isFinished = isLastCheck ||

@@ -18,8 +18,9 @@ import {
   compressSnappy,
   decompressSnappy,
 } from "../../../codec/protocol/records/compression/snappy.ts";
-import { type Partition, select } from "../history/history.ts";
+import { isSamePartition, type Partition, select } from "../history/history.ts";
 import { Seeker } from "./seeks.ts";
+import { Subscriber } from "./subscriber.ts";
 import {
   GROUP,
   INPUT,
@@ -165,6 +166,8 @@ export class Writer {
     sources: readonly string[],
     input?: {
       readonly records: ConsumerRecord | readonly ConsumerRecord[];
+      /** Is awaited while the transaction is open. */
+      readonly interrupt?: (() => Promise<void>) | undefined;
       finish(): void;
       handleUnknownOutcome(): void;
     },
@@ -189,6 +192,7 @@ export class Writer {
           const sending = this.send(topic, source, { send, name });
           if (random.chance(20)) await sending;
         }
+        if (input?.interrupt) await input.interrupt();
         await work(world, process);
         input?.finish();
       }, { input: input?.records ?? [] });
@@ -292,31 +296,40 @@ export function chooseFetching(world: World): Partial<ConsumerOptions> {
   };
 }
 
+/** A consumer, and the parts of its application that seek and that change its topics. */
+export interface Connected {
+  readonly consumer: Consumer;
+  readonly seeker: Seeker;
+  readonly subscriber: Subscriber | undefined;
+}
+
 /** Connects a member of the group, and records the changes of its assignment. */
 export async function connectMember(
   world: World,
   process: Process,
   own: Partial<ConsumerOptions>,
   limits: Partial<Limits> = {},
-): Promise<{ consumer: Consumer; seeker: Seeker; options: Partial<ConsumerOptions> }> {
+): Promise<Connected & { readonly options: Partial<ConsumerOptions> }> {
   const { random } = world;
   const member = { client: process.name, group: GROUP };
   let seeker: Seeker | undefined;
   const getSeeker = (consumer: Consumer) =>
     seeker ??= new Seeker(world, process, consumer, own.acknowledgementMode === "explicit");
-  const dawdle = async () => {
+  let subscriber: Subscriber | undefined;
+  const dawdle = async (listener: string) => {
+    if (subscriber) await subscriber.maybeSubscribe(listener, 15);
     if (random.chance(20)) await process.sleep(random.one([10, 2_000]));
   };
   const onPartitionsAssigned: RebalanceListener = (partitions, consumer) =>
     getSeeker(consumer).duringAssignment(partitions, async () => {
       checkCommitted(world, process, consumer, partitions);
       process.record({ type: "assigned", ...member, partitions });
-      await dawdle();
+      await dawdle("assigned");
       for (const it of partitions) getSeeker(consumer).maybeSeek("assigned", it, 60);
     });
   const onPartitionsLost: RebalanceListener = (partitions) => {
     process.record({ type: "lost", ...member, partitions });
-    return dawdle();
+    return dawdle("lost");
   };
   const onPartitionsRevoked: RebalanceListener = async (partitions, consumer, { signal }) => {
     if (signal.aborted) {
@@ -326,14 +339,14 @@ export async function connectMember(
     // A copier's loop can pass records that its transactions have yet to finish.
     if (process.role === "consumer") recordPositions(process, consumer, partitions, true);
     process.record({ type: "revoked", ...member, partitions });
-    await dawdle();
+    await dawdle("revoked");
     if (!world.hasHabit("seeks")) return;
     // The end of a loop or a transaction can have let this listener start, and not have been seen yet.
     await process.sleep(1);
     for (const it of partitions) getSeeker(consumer).maybeSeek("revoked", it, 30);
   };
   const options: Partial<ConsumerOptions> = {
-    topics: [INPUT],
+    ...!own.partitions && { topics: [INPUT] },
     groupId: GROUP,
     maxPollIntervalMs: world.isUndisturbed ? 60_000 : random.one([MIN_POLL_INTERVAL_MS, 60_000]),
     maxPollRecords: random.one([2, 500]),
@@ -365,7 +378,12 @@ export async function connectMember(
     connectWithLimits({ ...common, ...options }, limits)
   );
   void getSeeker(consumer).runTimer();
-  return { consumer, seeker: getSeeker(consumer), options };
+  if (world.changesTopics) {
+    const record = (topics: string[]) => process.record({ type: "subscribed", ...member, topics });
+    subscriber = new Subscriber(world, process, consumer, record);
+    void subscriber.runTimer(options.topics!);
+  }
+  return { consumer, seeker: getSeeker(consumer), subscriber, options };
 }
 
 /** Reports a new partition whose `committed` is not what the group has, or had when it was read. */
@@ -378,8 +396,8 @@ function checkCommitted(
   // The deletion of a topic also deletes its offsets.
   if (!isRunning || world.hasDeleted(INPUT)) return;
   const releases = select(world.events, "revoked", "lost").filter(({ client }) => client === name);
-  for (const { partition, committed } of consumer.assignment()) {
-    const isHere = (it: Partition) => it.partition === partition;
+  for (const { topic, partition, committed } of consumer.assignment()) {
+    const isHere = (it: Partition) => isSamePartition(it, { topic, partition });
     if (!partitions.some(isHere)) continue;
     // After a fault, a late commit or another owner can have changed it since.
     const sinceMs = world.isUndisturbed
@@ -390,7 +408,7 @@ function checkCommitted(
       .slice(commits.filter(({ atMs }) => atMs < sinceMs).length);
     if (committed !== undefined) world.seen.add("assigned:committed");
     if (offsets.includes(committed)) continue;
-    const found = `${committed} instead of ${offsets.at(-1)} in ${INPUT}-${partition}`;
+    const found = `${committed} instead of ${offsets.at(-1)} in ${topic}-${partition}`;
     world.reportProblem(`${name} is assigned with the wrong offset: ${found}`);
   }
 }
@@ -403,7 +421,8 @@ export function recordPositions(
   isFinal: boolean,
 ): void {
   for (const { topic, partition, position } of consumer.assignment()) {
-    if (position === undefined || !partitions.some((it) => it.partition === partition)) continue;
+    const isListed = partitions.some((it) => isSamePartition(it, { topic, partition }));
+    if (position === undefined || !isListed) continue;
     const place = { topic, partition, offset: Number(position) };
     process.record({ type: "position", client: process.name, group: GROUP, ...place, isFinal });
   }
@@ -439,7 +458,7 @@ export function chooseBatching(world: World, sizes: readonly number[] = [1, 3, 1
 /** Returns the records of a batch, and then changes the array as an application may. */
 export function takeBatch(world: World, batch: ConsumerRecord[]): readonly ConsumerRecord[] {
   const records = [...batch];
-  if (records.some((it) => it.partition !== records[0]!.partition)) {
+  if (records.some((it) => !isSamePartition(it, records[0]!))) {
     world.seen.add("batch:spanning");
   }
   if (world.random.chance(50)) batch.reverse().splice(world.random.below(2));

@@ -29,6 +29,7 @@ import { findObstacles } from "../history/causes.ts";
 import {
   type Failure,
   type HistoryEvent,
+  isSamePartition,
   type Log,
   type LogRecord,
   type Observation,
@@ -41,6 +42,8 @@ import type { Plan } from "./simulation.ts";
 import { UnevenWork } from "./uneven_work.ts";
 
 export const INPUT = "in";
+/** It exists only in the runs whose members call `subscribe`, and no change or seek concerns it. */
+export const SECOND_INPUT = "extra";
 export const OUTPUT = "out";
 /** Producers also write to this topic, whose troubles must not affect their other records. */
 export const OTHER = "other";
@@ -77,6 +80,10 @@ export class World {
   /** The names of the changes that can occur. */
   readonly changes: readonly string[];
   readonly reader: Plan["reader"];
+  /** Whether the members call `subscribe`. */
+  readonly changesTopics: boolean;
+  /** The topics that the group reads. */
+  readonly inputs: readonly string[];
   readonly clock: VirtualClock = new VirtualClock();
   readonly random: Random;
   readonly cluster: FakeCluster;
@@ -136,6 +143,8 @@ export class World {
     const random = this.random = new Random(Math.imul(seed, 0x9e3779b1));
     this.changes = changes;
     this.reader = reader;
+    this.changesTopics = plan.subscription === "changing";
+    this.inputs = this.changesTopics ? [INPUT, SECOND_INPUT] : [INPUT];
     this.isUndisturbed = plan.isUndisturbed;
     this.link = plan.link;
     this.mayTruncate = plan.incidents.some((it) => /truncatedLog|replacedRecords/.test(it));
@@ -162,6 +171,7 @@ export class World {
     const isWide = reader === "tail" || random.chance(plan.isUneven ? 30 : 10);
     this.createTopic(INPUT, (isWide ? 7 : 1) + random.below(4));
     for (const name of [OUTPUT, OTHER]) this.createTopic(name, 1 + random.below(4));
+    if (this.changesTopics) this.createTopic(SECOND_INPUT, 1 + random.below(3));
     this.#observeFollowers();
     this.#observeEnds();
     this.#observeCoordinators();
@@ -179,6 +189,11 @@ export class World {
 
   listMembers(): Process[] {
     return [...this.processes].filter(({ role }) => role === "consumer");
+  }
+
+  /** Returns the name of the input topic with this ID. Only the first can have been deleted. */
+  findInput(topicId: string): string {
+    return this.cluster.topic(SECOND_INPUT)?.topicId === topicId ? SECOND_INPUT : INPUT;
   }
 
   hasDeleted(topic: string): boolean {
@@ -224,17 +239,21 @@ export class World {
     );
   }
 
+  get inputPartitions(): Partition[] {
+    return this.partitions.filter(({ topic }) => this.inputs.includes(topic));
+  }
+
   /** Returns a busy key, a rare one or none. */
   chooseKey(): string | null {
     const rare = `${this.random.below(10)}`;
     return this.random.one([this.isCompacted ? "c" : null, "a", "a", "b", rare, rare]);
   }
 
-  /** Writes records to the input topic without a producer, and returns their IDs. */
+  /** Writes records to an input topic without a producer, and returns their IDs. */
   append(
     partition: number,
     count: number,
-    { chooseKey = () => this.chooseKey(), padding = "" } = {},
+    { chooseKey = () => this.chooseKey(), padding = "", topic = INPUT } = {},
   ): string[] {
     const sends = Array.from(
       { length: count },
@@ -247,7 +266,7 @@ export class World {
       value: `${id}  ${padding}`.trim(),
       timestamp: this.clock.nowMs(),
     }));
-    this.cluster.appendRecords(INPUT, records);
+    this.cluster.appendRecords(topic, records);
     return sends.map(({ id }) => id);
   }
 
@@ -343,7 +362,8 @@ export class World {
         const topics = request.topics.map((topic) => ({
           ...topic,
           partitions: topic.partitions.map((it) => {
-            const { leaderId = nodeId } = this.cluster.topic(INPUT)?.partitions[it.partition] ?? {};
+            const name = this.findInput(topic.topicId);
+            const { leaderId = nodeId } = this.cluster.topic(name)?.partitions[it.partition] ?? {};
             if (leaderId === nodeId) return it;
             if (it.fetchOffset > 0n) this.seen.add("fetch:follower");
             return this.emptyFollowerIds.has(nodeId) ? { ...it, fetchOffset: 1n << 40n } : it;
@@ -357,21 +377,23 @@ export class World {
   /** Records where the seeks to the end of a log can have led. */
   #observeEnds(): void {
     const isSeekingEnd = (client: string, partition: number) => {
+      const isHere = (it: Partition) => isSamePartition(it, { topic: INPUT, partition });
       const last = this.events.findLast((it) =>
-        (it.type === "sought" || it.type === "delivered") && it.client === client &&
-          it.partition === partition ||
-        it.type === "assigned" && it.client === client &&
-          it.partitions.some((it) => it.partition === partition)
+        (it.type === "sought" || it.type === "delivered") && it.client === client && isHere(it) ||
+        it.type === "assigned" && it.client === client && it.partitions.some(isHere)
       );
       return last?.type === "sought" && last.isToEnd;
     };
+    const isInput = ({ name }: { name?: string }) => name === INPUT;
     for (const broker of this.cluster.brokers) {
       broker.on(ListOffsetsServer, (request, context) => {
         const response = context.next(request);
         const client = context.clientId!;
-        const results = this.hasSought ? response?.topics?.[0]?.partitions ?? [] : [];
+        const results = this.hasSought ? response?.topics?.find(isInput)?.partitions ?? [] : [];
         for (const { partitionIndex: partition, offset = -1n } of results) {
-          const query = request.topics[0]!.partitions.find((it) => it.partitionIndex === partition);
+          const query = request.topics.find(isInput)!.partitions.find((it) =>
+            it.partitionIndex === partition
+          );
           if (query!.timestamp !== OffsetSpec.LATEST || !isSeekingEnd(client, partition!)) continue;
           const place = { topic: INPUT, partition: partition!, offset: Number(offset) };
           this.record({ type: "endListed", client, group: GROUP, ...place });
@@ -572,11 +594,12 @@ export class Process {
   }
 
   /** Returns whether an error names a record that the application has indeed kept for too long. */
-  #isOverdue({ reason, partition, offset }: ClientError): boolean {
+  #isOverdue({ reason, topic, partition, offset }: ClientError): boolean {
     if (reason !== "NOT_ACKNOWLEDGED") return false;
     const { events, clock } = this.#world;
     const own = select(events, "delivered", "finished", "retried").filter((it) =>
-      it.client === this.name && it.partition === partition && it.offset === Number(offset)
+      it.client === this.name && it.topic === topic && it.partition === partition &&
+      it.offset === Number(offset)
     );
     return own.some(({ type, delivery, atMs }) => {
       // In a copy, the rest of the transaction follows `finished`.
@@ -647,16 +670,20 @@ export class Process {
   /** Looks at an OffsetCommit that a broker has just handled. */
   #handleCommit({ body, socket, atMs }: SeenRequest): void {
     const world = this.#world;
-    for (const it of (body as OffsetCommitRequest).topics.flatMap((it) => it.partitions)) {
-      const [partition, offset] = [it.partitionIndex, Number(it.committedOffset)];
+    const commits = (body as OffsetCommitRequest).topics.flatMap(({ name, topicId, partitions }) =>
+      partitions.map((it) => ({ ...it, topic: name || world.findInput(topicId) }))
+    );
+    for (const it of commits) {
+      const place = { topic: it.topic, partition: it.partitionIndex };
+      const offset = Number(it.committedOffset);
       if (!this.usesLists && it.committedMetadata?.startsWith("kafka-wire/")) {
         world.reportProblem(`${this.name} commits finished offsets although they are turned off`);
       }
       if (socket.isActive) continue;
-      const last = select(world.events, "committed").findLast((it) => it.partition === partition);
+      const last = select(world.events, "committed").findLast((it) => isSamePartition(it, place));
       if (last?.atMs !== atMs || last.offset !== offset) continue;
       world.seen.add("commit:late");
-      world.record({ type: "committedLate", group: GROUP, topic: INPUT, partition, offset });
+      world.record({ type: "committedLate", group: GROUP, ...place, offset });
     }
   }
 

@@ -150,6 +150,6 @@ describe("kafka-wire groups", () => {
       "Without partitions: c on 127.0.0.1",
     ]);
     expect(JSON.parse((await run("groups --group billing --json")).out).offsets[0])
-      .toEqual({ topic: "orders", partition: 0, committed: 1, end: 3, lag: 2 });
+      .toEqual({ topic: "orders", partition: 0, committed: 1, metadata: "", end: 3, lag: 2 });
   });
 });
