@@ -96,7 +96,7 @@ function describeUnreachable(address: string, error: ClientError): Obstacle | un
   return { ...common, step: "tcp", state: "cannot be reached", advice };
 }
 
-/** Tells a failure to get a token from a token that the broker rejects. */
+/** Describes either a failure to get an OAuth token, or a token that the broker has rejected. */
 function describeOAuthFailure(
   { settings }: Session,
   address: string,

@@ -31,7 +31,7 @@ const EXPIRY_MARGIN_MS = 3_000;
 /** The lifetime that is assumed for a token if neither the endpoint nor the token states one. */
 const DEFAULT_LIFETIME_MS = 60_000;
 /** How long a request may hold up logins that could use the old token. Calls wait meanwhile. */
-const PATIENCE_MS = 1_000;
+const RENEWAL_WAIT_MS = 1_000;
 /**
  * Logins share one request, so a request that hangs blocks all others for this long. From 8 seconds
  * on, a connection's setup timeout or the first stall warning can come first, and neither names the
@@ -142,11 +142,11 @@ export class TokenCache implements SaslAuthenticator {
 type Outcome = IssuedToken | ClientError | "abandoned";
 
 /**
- * A request to the token endpoint. It is abandoned when all connections that have asked for it have
+ * A request to the token endpoint. It is abandoned when all connections that need it have
  * ended, so closing a client stops it.
  */
 class TokenRequest {
-  /** Resolves after `PATIENCE_MS`, or when the request has ended. */
+  /** Resolves after `RENEWAL_WAIT_MS`, or when the request has ended. */
   readonly overdue: Promise<void>;
   readonly outcome: Promise<Outcome>;
   readonly #controller = new AbortController();
@@ -163,7 +163,7 @@ class TokenRequest {
   ) {
     const { signal } = this.#controller;
     this.#onEnd = onEnd;
-    this.overdue = sleep(clock, PATIENCE_MS, signal);
+    this.overdue = sleep(clock, RENEWAL_WAIT_MS, signal);
     this.outcome = new Promise((resolve) => this.#resolve = resolve);
     this.#cancelTimeout = clock.schedule(REQUEST_TIMEOUT_MS, () => {
       this.#end(endpointError(options, `has not responded within ${REQUEST_TIMEOUT_MS} ms`));

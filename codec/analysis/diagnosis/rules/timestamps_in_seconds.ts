@@ -27,7 +27,7 @@ const MAX_DISTANCE_SECONDS = 365 * 86_400;
 const MIN_CLOCK_SECONDS = 1e9;
 
 /** The batches of one topic that have such timestamps, and were seen in the same way. */
-interface Sighting {
+interface Observation {
   readonly topic: string;
   readonly how: "stored" | "unacknowledged" | "fetched";
   /** The timestamp of the first batch. */
@@ -37,7 +37,7 @@ interface Sighting {
 
 export class TimestampsInSeconds extends Rule {
   readonly check = undefined;
-  readonly #sightings = this.createTable<string, Sighting>();
+  readonly #observations = this.createTable<string, Observation>();
 
   onRequest(_connection: Connection, request: Request): void {
     if (request.acks !== 0) return;
@@ -63,8 +63,8 @@ export class TimestampsInSeconds extends Rule {
 
   read(): Report[] {
     const { topicIds } = this.traffic;
-    const topics = groupBy(this.#sightings.values(), ({ topic }) => topicIds.resolve(topic));
-    return [...topics].map(([topic, sightings]) => describe(topic, sightings));
+    const topics = groupBy(this.#observations.values(), ({ topic }) => topicIds.resolve(topic));
+    return [...topics].map(([topic, observations]) => describe(topic, observations));
   }
 
   #isInSeconds(timestamp: number): boolean {
@@ -72,9 +72,9 @@ export class TimestampsInSeconds extends Rule {
     return clock >= MIN_CLOCK_SECONDS && Math.abs(timestamp - clock) <= MAX_DISTANCE_SECONDS;
   }
 
-  #add(topic: string, how: Sighting["how"], timestamp: number, moment: Moment): void {
+  #add(topic: string, how: Observation["how"], timestamp: number, moment: Moment): void {
     const create = () => ({ topic, how, timestamp, evidence: new Evidence() });
-    this.#sightings.getOrAdd(`${how} ${topic}`, create).evidence.add(moment);
+    this.#observations.getOrAdd(`${how} ${topic}`, create).evidence.add(moment);
   }
 }
 
@@ -89,12 +89,12 @@ function hasKeptTimestamps({ event, body }: Response, topic: string, partition: 
   );
 }
 
-function describe(topic: string, sightings: readonly Sighting[]): Report {
-  const sent = sightings.filter(({ how }) => how !== "fetched");
-  const fetched = sightings.filter(({ how }) => how === "fetched");
+function describe(topic: string, observations: readonly Observation[]): Report {
+  const sent = observations.filter(({ how }) => how !== "fetched");
+  const fetched = observations.filter(({ how }) => how === "fetched");
   const shown = sent.length > 0 ? sent : fetched;
   const { timestamp } = shown[0]!;
-  const isStored = sightings.some(({ how }) => how !== "unacknowledged");
+  const isStored = observations.some(({ how }) => how !== "unacknowledged");
   const formatDate = (ms: number) => new Date(ms).toISOString().slice(0, "1970-01-01".length);
   return {
     kind: "timestamps-in-seconds",

@@ -358,7 +358,8 @@ export class Committer {
           }
         }, oldest.deadlineMs);
       } catch (error) {
-        // This says more than the broker's error.
+        // `NonMember` has replaced the broker's error with one that names the group's members as the
+        // cause, and `close` should report that one.
         if (hasErrorCode(error, ErrorCode.NON_EMPTY_GROUP)) this.#lastError = error;
         // After a transient error only the oldest commits fail, because the others still have time.
         const expiryMs = oldest.deadlineMs + context.settings.retryBackoffMaxMs;

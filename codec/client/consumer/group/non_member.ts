@@ -21,11 +21,16 @@ export class NonMember implements CommitAuthority {
     deadlineMs: number,
   ): Promise<void> {
     const groupId = this.#context.settings.groupId!;
-    const nobody = { groupId, groupInstanceId: null, memberId: "", generationIdOrMemberEpoch: -1 };
+    const identity = {
+      groupId,
+      groupInstanceId: null,
+      memberId: "",
+      generationIdOrMemberEpoch: -1,
+    };
     const action = `commit offsets for group ${JSON.stringify(groupId)}`;
     const work = { action, route: { coordinator: "group", key: groupId } } as const;
     try {
-      await this.#context.retry(work, (timeoutMs) => commit(nobody, timeoutMs), deadlineMs);
+      await this.#context.retry(work, (timeoutMs) => commit(identity, timeoutMs), deadlineMs);
     } catch (cause) {
       if (!isIdentityError(cause)) throw cause;
       throw new ClientError("the group has members, and this consumer is not one of them", {
