@@ -76,7 +76,7 @@ export class AssignedPartition implements TopicPartition {
   #topicId: string | undefined;
   #confirmedMs = -Infinity;
   #controller = createSharedController();
-  #origin: RecordOrigin = { owner: this, signal: this.signal };
+  #origin: RecordOrigin = { owner: this, signal: this.#controller.signal };
 
   constructor(
     { topic, partition }: TopicPartition,
@@ -100,7 +100,7 @@ export class AssignedPartition implements TopicPartition {
   }
 
   get signal(): AbortSignal {
-    return this.#controller.signal;
+    return this.#origin.signal;
   }
 
   /** Why the partition cannot continue. It makes no requests until a loop has thrown this error. */
@@ -403,7 +403,7 @@ export class AssignedPartition implements TopicPartition {
   }
 
   #endOrigin(offset: bigint): void {
-    const next = { owner: this, signal: this.signal };
+    const next = { owner: this, signal: this.#controller.signal };
     this.#origin.end = { offset, next };
     this.#origin = next;
     this.commits.handleRewind(offset);

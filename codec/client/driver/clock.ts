@@ -32,18 +32,22 @@ export function createClientClock(): Clock {
   const timers = new Set<{ readonly atMs: number; readonly fire: () => void; cancel(): void }>();
   let globals = { setTimeout, performance };
   let offsetMs = 0;
-  const nowMs = (): number => {
-    if (globals.setTimeout !== setTimeout || globals.performance !== performance) {
-      offsetMs += globals.performance.now() - performance.now();
-      globals = { setTimeout, performance };
-      for (const timer of timers) {
-        timer.cancel();
-        timer.cancel = systemClock.schedule(timerDelayMs(timer.atMs, nowMs()), timer.fire);
-      }
+  const adoptGlobals = (): void => {
+    offsetMs += globals.performance.now() - performance.now();
+    globals = { setTimeout, performance };
+    for (const timer of timers) {
+      timer.cancel();
+      timer.cancel = systemClock.schedule(timerDelayMs(timer.atMs, nowMs()), timer.fire);
     }
+  };
+  const nowMs = (): number => {
+    if (globals.setTimeout !== setTimeout) adoptGlobals();
     return globals.performance.now() + offsetMs;
   };
   const schedule: Clock["schedule"] = (delayMs, callback) => {
+    // A test may fake `performance` alone. `nowMs` does not check for that, because Node's global
+    // `performance` is a slow getter, and a consumer reads the clock for every record.
+    if (globals.performance !== performance) adoptGlobals();
     const fire = () => {
       if (timers.delete(timer)) callback();
     };

@@ -12,7 +12,7 @@ import {
   MAX_SIZE,
   PREFIX,
 } from "./frame_size.ts";
-import { isInReadBuffer, releaseBlocks, takeBlock } from "./read_buffer.ts";
+import { isInReadBuffer } from "./read_buffer.ts";
 
 /** The default of Kafka's `socket.request.max.bytes`. */
 const DEFAULT_MAX_SIZE = 104_857_600;
@@ -74,15 +74,15 @@ export class FrameReader {
   private queueHead: QueuedChunk | undefined;
   private queueTail: QueuedChunk | undefined;
 
-  // The current frame. `parts` holds its bytes from earlier chunks. Small parts are first
-  // collected in `block`.
+  // The current frame. Until `frame` is allocated, `parts` holds its bytes from earlier chunks. Small
+  // parts are first collected in `block`.
   private prefixLength = 0;
   private size = 0;
   private partsLength = 0;
   private parts: Uint8Array[] = [];
   private block: Uint8Array = this.empty;
   private blockLength = 0;
-  private readonly takenBlocks: Uint8Array[] = [];
+  private frame: Uint8Array | undefined;
 
   /**
    * Creates a reader at the start of a stream.
@@ -184,7 +184,7 @@ export class FrameReader {
     this.position = end;
     this.prefixLength = 0;
     const { chunk } = this;
-    if (this.partsLength > 0 || from < PREFIX) return this.joinParts(chunk.subarray(from, end));
+    if (this.partsLength > 0 || from < PREFIX) return this.finishFrame(chunk.subarray(from, end));
     const start = from - PREFIX;
     return isInReadBuffer(chunk) ? chunk.slice(start, end) : chunk.subarray(start, end);
   }
@@ -234,8 +234,13 @@ export class FrameReader {
    * it is large and fills most of its buffer, since a view keeps the whole buffer alive.
    */
   private addPart(part: Uint8Array): void {
-    const isLarge = part.length >= MIN_RETAINED_LENGTH && 2 * part.length > part.buffer.byteLength;
-    if (isLarge && !isInReadBuffer(part)) {
+    // Only a client's own sockets use the read buffer. Their bytes cannot be retained, and collecting
+    // them first would copy each twice. So the client allocates the declared size, as Java's does.
+    if (isInReadBuffer(part)) this.frame ??= this.joinParts();
+    if (this.frame) {
+      this.frame.set(part, PREFIX + this.partsLength);
+      this.partsLength += part.length;
+    } else if (part.length >= MIN_RETAINED_LENGTH && 2 * part.length > part.buffer.byteLength) {
       this.flushBlock();
       this.parts.push(part);
       this.partsLength += part.length;
@@ -257,19 +262,11 @@ export class FrameReader {
     this.partsLength += part.length;
   }
 
-  /**
-   * Starts a block for `part`. Unless it is a reusable one, it doubles the memory for this frame, but
-   * does not exceed the frame's size.
-   */
+  /** Starts a block for `part`. It doubles the memory for this frame, up to the frame's size. */
   private grow(part: Uint8Array): void {
     this.flushBlock();
-    if (isInReadBuffer(part)) {
-      this.block = takeBlock();
-      this.takenBlocks.push(this.block);
-    } else {
-      const length = Math.max(part.length, this.partsLength);
-      this.block = new Uint8Array(Math.min(length, this.size - this.partsLength));
-    }
+    const length = Math.max(part.length, this.partsLength);
+    this.block = new Uint8Array(Math.min(length, this.size - this.partsLength));
   }
 
   /** Moves the filled region of the current block to the list of parts. */
@@ -279,19 +276,26 @@ export class FrameReader {
     this.blockLength = 0;
   }
 
-  /** Joins the prefix and all parts in a new buffer. */
-  private joinParts(last: Uint8Array): Uint8Array {
+  /** Allocates the whole frame, and moves the prefix and the parts so far into it. */
+  private joinParts(): Uint8Array {
     this.flushBlock();
-    this.parts.push(last);
     const received = this.parts.reduce((sum, part) => sum + part.length, 0);
-    if (received !== this.size) throw this.fail(createDetachedError()); // A detached part has length 0.
+    // A detached part has length 0.
+    if (received !== this.partsLength) throw this.fail(createDetachedError());
     const frame = new Uint8Array(PREFIX + this.size);
     new DataView(frame.buffer).setInt32(0, this.size);
     let position = PREFIX;
-    for (const part of this.parts) {
+    for (const part of this.parts.splice(0)) {
       frame.set(part, position);
       position += part.length;
     }
+    return frame;
+  }
+
+  /** Completes a frame that has begun in an earlier chunk. */
+  private finishFrame(last: Uint8Array): Uint8Array {
+    const frame = this.frame ?? this.joinParts();
+    frame.set(last, PREFIX + this.partsLength);
     this.clearParts();
     return frame;
   }
@@ -300,8 +304,8 @@ export class FrameReader {
   private clearParts(): void {
     this.parts = [];
     this.block = this.empty;
+    this.frame = undefined;
     this.partsLength = 0;
-    releaseBlocks(this.takenBlocks);
   }
 
   /** Returns the error for a stream that ends inside a frame. */

@@ -242,6 +242,16 @@ describe("the records of a log's batches", () => {
       .toEqual(["last", "", undefined]);
   });
 
+  scenario("have the timestamp as a number, whatever its size", async (t) => {
+    const timestamps = [-1n, 0n, 2n ** 31n, 2n ** 32n, 1_700_000_000_123n, 2n ** 63n - 1n];
+    for (const timestamp of timestamps) {
+      t.log().append(encodePlainBatch({ records: [{ timestamp }] }));
+    }
+    const reader = await t.connect({ until: "end" });
+    await reader.read();
+    expect(reader.records.map((it) => it.timestamp)).toEqual(timestamps.map(Number));
+  });
+
   const byte = Uint8Array.of(1);
   const parts = {
     key: { key: byte },

@@ -76,3 +76,12 @@ it("fake timers drive the timeouts of a client that connected before they were o
   expect(onError).toHaveBeenCalledWith(expect.objectContaining({ reason: "CALL_TIMEOUT" }));
   await client.close();
 });
+
+it("a producer that connected while only the time was fake sends after it is real again", async () => {
+  vi.useFakeTimers({ toFake: ["Date", "performance"] });
+  const producer = await connectProducer({ ...getOptions(), lingerMs: 5 });
+  vi.useRealTimers();
+  await producer.send(RECORD);
+  expect((await producer.send(RECORD)).offset).toBe(1n);
+  await producer.close();
+});

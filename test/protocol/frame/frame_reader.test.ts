@@ -520,25 +520,32 @@ describe("FrameReader with the sockets' read buffer", () => {
     });
   }
 
-  it("allocates nothing but the frame once it has read one of that size", () => {
+  it("allocates nothing but the frame", () => {
     const frame = createFrame(3 * MIB);
     const reader = new FrameReader();
+    getReadBuffer();
     const readFrame = () => {
       for (let i = 0; i < frame.length; i += 100_000) read(reader, frame.subarray(i, i + 100_000));
     };
-    readFrame();
     expect(allocations(readFrame)).toEqual([frame.length]);
   });
 
-  it("keeps at most 16 MiB for later frames", () => {
-    const frame = createFrame(20 * MIB);
+  it("allocates nothing for a size above the limit", () => {
+    const reader = new FrameReader({ maxSize: MIB });
+    const start = concat(createPrefix(MIB + 1), REQUEST);
+    getReadBuffer();
+    expect(allocations(() => catchDecodeError(() => read(reader, start)))).toEqual([]);
+  });
+
+  it("joins a frame of which only some parts are in the read buffer", () => {
+    const frame = createFrame(30_000);
     const reader = new FrameReader();
-    const readStart = () => {
-      for (let i = 0; i < 20; i++) read(reader, frame.subarray(i * MIB, (i + 1) * MIB));
-    };
-    readStart();
-    expect(read(reader, frame.subarray(20 * MIB)).length).toBe(1);
-    expect(sum(allocations(readStart))).toBe(4 * MIB);
+    reader.push(frame.slice(0, 10));
+    reader.push(frame.slice(10, 10_000));
+    read(reader, frame.subarray(10_000, 15_000));
+    reader.push(frame.slice(15_000, 25_000));
+    reader.push(frame.slice(25_000));
+    expect(drain(reader).map(toHex)).toEqual([toHex(frame)]);
   });
 });
 

@@ -42,6 +42,8 @@ export interface Entry {
 /** Roughly what a decoded record or header takes. Compression can fit millions into one response. */
 const OBJECT_OVERHEAD = 200;
 
+const int64 = /* @__PURE__ */ (() => new DataView(new ArrayBuffer(8)))();
+
 export const TRANSFERRED: string = "The buffer of a record has been transferred, and records " +
   "share their buffers. Transfer a copy, such as record.value.slice().";
 
@@ -75,7 +77,7 @@ export class FetchedRecord implements ConsumerRecord {
     this.topic = origin.owner.topic;
     this.partition = origin.owner.partition;
     this.offset = record.offset;
-    this.timestamp = Number(record.timestamp);
+    this.timestamp = toNumber(record.timestamp);
     // `FetchBuffer` tells the decoder to create `RecordBytes`.
     this.key = record.key as RecordBytes | null;
     this.value = record.value as RecordBytes | null;
@@ -173,6 +175,16 @@ export class FetchedRecord implements ConsumerRecord {
     // `console.log` calls this in Node, Deno and Bun. `isolatedDeclarations` rejects it as a method.
     Reflect.set(this.prototype, Symbol.for("nodejs.util.inspect.custom"), this.prototype.toJSON);
   }
+}
+
+/**
+ * Converts a 64-bit timestamp as `Number` does. For a bigint, `Number` calls into V8's runtime, which
+ * added a twentieth to the CPU time of consuming small records.
+ */
+function toNumber(timestamp: bigint | number): number {
+  if (typeof timestamp === "number") return timestamp;
+  int64.setBigInt64(0, timestamp);
+  return int64.getInt32(0) * 2 ** 32 + int64.getUint32(4);
 }
 
 /** Returns `false` if the application has transferred the memory of a record elsewhere. */
