@@ -5,7 +5,14 @@ import { execFile } from "node:child_process";
 import process from "node:process";
 import { promisify } from "node:util";
 import type { Job, Outcome, Workload } from "./client_worker.ts";
-import { createBacklog, createTopics, provideKafka, startTrickle, type Topics } from "./kafka.ts";
+import {
+  createBacklog,
+  createTopics,
+  createUsedTopics,
+  provideKafka,
+  startTrickle,
+  type Topics,
+} from "./kafka.ts";
 import {
   APPLICATION,
   compare,
@@ -30,8 +37,8 @@ const EACH: Workload = { kind: "produce", recordsPerCall: 1, concurrency: 5_000 
 const BULK: Workload = { kind: "produce", recordsPerCall: 1_000, concurrency: 5 };
 const WIDE = { partitions: 1_000 };
 /**
- * The topics of a `layout` serve all runs, because creating them takes seconds. Those cases have
- * one round, and come last, so that the broker does not have their partitions during the others.
+ * The topics of a `layout` serve all runs, because creating them takes seconds. Those cases come
+ * last, so that the broker does not have their partitions during the others.
  */
 const CASES: readonly [name: string, valueBytes: number, workload: Workload, layout?: Layout][] = [
   ["send each, 100 B", 100, EACH],
@@ -72,14 +79,14 @@ export async function* measureClients(settings: Settings): AsyncGenerator<Row> {
       }
     }
     if (layout && !layouts.has(layout)) {
-      layouts.set(layout, brokerStack.use(await createTopics(servers, layout)));
+      layouts.set(layout, brokerStack.use(await createUsedTopics(servers, layout)));
     }
     const shared = layouts.get(layout);
     if (workload.kind === "trickle") stack.use(await startTrickle(servers, shared!, valueBytes));
     const job = { ...durations, brokers: servers.split(","), valueBytes, workload, backlogs };
     for (const runtime of settings.runtimes) {
       const outcomes = await sample(
-        layout ? 1 : rounds,
+        workload.kind === "trickle" ? 1 : rounds, // A round takes several seconds.
         (library) => run(runtime, { ...job, library }, shared),
       );
       const isTwofold = outcomes.get("kafka-wire")![0]!.samples.length > 1;

@@ -114,6 +114,25 @@ export async function createBacklog(
   return topic;
 }
 
+/**
+ * Creates topics whose partitions have been written to. The first batches of a partition cost the
+ * broker more than twice as much as later ones, and the library that runs first would pay for that.
+ */
+export async function createUsedTopics(
+  bootstrapServers: string,
+  layout: Parameters<typeof createTopics>[1],
+) {
+  const topics = await createTopics(bootstrapServers, layout);
+  await using producer = await connectProducer({ bootstrapServers });
+  const value = createValue(0, 500);
+  const records = topics.names.flatMap((topic) =>
+    list(topics.partitions, (partition) => ({ topic, partition, value }))
+  );
+  // Many small batches also let the JVM compile the code for requests with many partitions.
+  for (let i = 0; i < 50; i++) await Promise.all(records.map((it) => producer.send(it)));
+  return topics;
+}
+
 /** Sends about 90 records a second to a topic, one at a time, until it is disposed of. */
 export async function startTrickle(bootstrapServers: string, topic: Topics, valueBytes: number) {
   const producer = await connectProducer({ bootstrapServers });
