@@ -2,7 +2,7 @@
 
 import { buildSync } from "esbuild";
 import { cpSync, existsSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
@@ -14,6 +14,18 @@ const project = await Project.create();
 const installed = `${project.folder}/node_modules/kafka-wire`;
 const read = (file: string) => readFileSync(join(installed, file), "utf8");
 const sources: Record<string, string> = JSON.parse(readFileSync("deno.json", "utf8")).exports;
+const ENTRIES = Object.keys(sources).map((subpath) => `kafka-wire${subpath.slice(1)}`);
+
+/** Returns a file of the package, and those that it imports, directly or indirectly. */
+function listLoadedFiles(entry: string): string[] {
+  const files = new Set([entry]);
+  for (const file of files) {
+    for (const [, path] of read(file).matchAll(/\bfrom ?"(\.[^"]+)"/g)) {
+      files.add(join(dirname(file), path!));
+    }
+  }
+  return [...files];
+}
 
 describe("the packed package", () => {
   it("has the licence notices of the code that its tools bundle", () => {
@@ -44,17 +56,65 @@ describe("the packed package", () => {
   });
 
   for (const [format, flags] of [["esm", []], ["cjs", ["--no-experimental-require-module"]]]) {
-    it(`names the file in a stack trace after the folder of its source (${format})`, async () => {
+    it(`has the names of its classes in a stack trace (${format})`, async () => {
       const code = `const { Cluster, Connection } = require("kafka-wire/client-parts");
         for (const Machine of [Cluster, Connection]) {
           try { new Machine({ unknownOption: 1 }); } catch (error) { console.log(error.stack); }
         }`;
       const stack = await project.run("node", ...flags!, "-e", code);
-      expect(stack).toMatch(`/dist/${format}/internal/protocol/options.js:`);
-      expect(stack).toMatch(/new Cluster \(.*\/internal\/client\/cluster\.js:/);
-      expect(stack).toMatch(/new Connection \(.*\/internal\/client\/connection\.js:/);
+      expect(stack).toMatch(new RegExp(`resolveOptions .*/dist/${format}/internal/core.js:`));
+      expect(stack).toMatch(/new Cluster \(.*\/internal\/client\.js:/);
+      expect(stack).toMatch(/new Connection \(.*\/internal\/client\.js:/);
+    });
+
+    it(`shares its classes and messages between entry points (${format})`, async () => {
+      const code = `const values = new Map();
+        for (const entry of ${JSON.stringify(ENTRIES)}) {
+          for (const [name, value] of Object.entries(require(entry))) {
+            if (values.has(name) && values.get(name) !== value) console.log(entry, name);
+            values.set(name, value);
+          }
+        }
+        const { DecodeError, EncodeError, OptionsError } = require("kafka-wire");
+        const check = (type, run) => (async () => run())().catch((it) => console.log(it instanceof type));
+        check(DecodeError, () => require("kafka-wire/messages/fetch").decodeFetchResponse(new Uint8Array(), 12));
+        check(EncodeError, () => require("kafka-wire/messages/vote").encodeVoteRequest({}, 99));
+        check(OptionsError, () => require("kafka-wire/records").readBatches(new Uint8Array(), { unknown: 1 }));
+        check(OptionsError, () => new (require("kafka-wire/client-parts").Cluster)({ unknown: 1 }));
+        check(OptionsError, () => require("kafka-wire/testing").startCluster({ unknown: 1 }));`;
+      expect(await project.run("node", ...flags!, "-e", code)).toBe("true\n".repeat(5));
     });
   }
+
+  it("has each source in one file, and copies only of messages, which have no class or state", () => {
+    const files = readdirSync(`${installed}/dist/esm`, { recursive: true, encoding: "utf8" });
+    const scripts = files.filter((file) => file.endsWith(".js"));
+    const parts = scripts.flatMap((file) =>
+      read(`dist/esm/${file}`).split(/^\/\/ (?=codec\/)/m).slice(1)
+    );
+    const names = parts.map((part) => /^[^?\n]+/.exec(part)![0]);
+    const copies = parts.filter((_, i) =>
+      names.indexOf(names[i]!) !== names.lastIndexOf(names[i]!)
+    );
+    expect(copies.length).toBeGreaterThan(0);
+    for (const copy of copies) {
+      expect(copy).toMatch(/^codec\/protocol\/messages\//);
+      expect(copy).not.toMatch(/^(class|let|var) |^const .*\bnew /m);
+    }
+  });
+
+  // Each file adds to the time of an import.
+  it("loads few files for the clients, for records and for one message", () => {
+    expect(listLoadedFiles("dist/esm/index.js")).toHaveLength(15);
+    expect(listLoadedFiles("dist/esm/records.js")).toHaveLength(4);
+    expect(listLoadedFiles("dist/esm/messages/fetch.js")).toHaveLength(2);
+  });
+
+  it("does not load the clients to start the CLI or to decode a capture", () => {
+    const files = ["dist/kafka-wire.js", "dist/cli/decode.js"].flatMap(listLoadedFiles);
+    expect(files).toContain("dist/esm/internal/client/redirect.js");
+    expect(files).not.toContain("dist/esm/internal/client.js");
+  });
 
   it("installs the CLI", async () => {
     const capture = resolve("codec/tools/cli/example.pcap");
@@ -63,16 +123,15 @@ describe("the packed package", () => {
   });
 
   it("exports the names of its sources as ES modules and as CommonJS, from every entry point", async () => {
-    const names = Object.keys(sources).map((subpath) => `kafka-wire${subpath.slice(1)}`);
     const files = Object.values(sources).map((file) => pathToFileURL(file).href);
     const print = (load: string, modules: readonly string[]) =>
       `(async () => { for (const name of ${JSON.stringify(modules)})
         console.log(...Object.keys(await ${load}(name)).sort()); })()`;
     const expected = await project.run("deno", "eval", "--quiet", print("import", files));
     expect(expected).toContain("\nMetadata MetadataRequestCodec ");
-    expect(await project.run("node", "-e", print("import", names))).toBe(expected);
+    expect(await project.run("node", "-e", print("import", ENTRIES))).toBe(expected);
     const withoutEsm = "--no-experimental-require-module";
-    expect(await project.run("node", withoutEsm, "-e", print("require", names))).toBe(expected);
+    expect(await project.run("node", withoutEsm, "-e", print("require", ENTRIES))).toBe(expected);
   });
 
   it("has one copy of its classes when Node both requires and imports it", async () => {
@@ -86,18 +145,21 @@ describe("the packed package", () => {
     expect(output).toMatch(/Tests: +3 passed, 3 total/);
   });
 
-  it("stays small in a bundle with one decoder", () => {
-    const contents = 'export { decodeMetadataResponse } from "kafka-wire";';
-    const { outputFiles, warnings } = buildSync({
-      stdin: { contents, resolveDir: project.folder },
-      bundle: true,
-      minify: true,
-      format: "esm",
-      write: false,
+  // Many sources share a file, so one statement that a bundler must keep would reach all of these.
+  const LIMITS = { decodeMetadataResponse: 4_000, ClientError: 600, connectProducer: 112_000 };
+  for (const [name, maxBytes] of Object.entries(LIMITS)) {
+    it(`stays small in a bundle of ${name}`, () => {
+      const { outputFiles, warnings } = buildSync({
+        stdin: { contents: `export { ${name} } from "kafka-wire";`, resolveDir: project.folder },
+        bundle: true,
+        minify: true,
+        format: "esm",
+        write: false,
+      });
+      expect(warnings).toEqual([]);
+      expect(gzipSync(outputFiles[0]!.contents).length).toBeLessThan(maxBytes);
     });
-    expect(warnings).toEqual([]);
-    expect(gzipSync(outputFiles[0]!.contents).length).toBeLessThan(4_000);
-  });
+  }
 
   it("declares no internal members", () => {
     const path = "node_modules/kafka-wire/dist/types/codec/client/cluster/cluster.d.ts";

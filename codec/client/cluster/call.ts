@@ -3,12 +3,12 @@ import type { RequestFailureReason } from "../connection/effects.ts";
 import type { CallCommand, ClusterInput, CoordinatorRoute, Route } from "./inputs.ts";
 import type { NodeConnection } from "./node_connection.ts";
 
-const BLOCKING_APIS: readonly number[] = [
+const BLOCKING_APIS: readonly number[] = /* @__PURE__ */ (() => [
   ApiKey.Fetch,
   ApiKey.ShareFetch,
   ApiKey.JoinGroup,
   ApiKey.SyncGroup,
-];
+])();
 
 /** A FindCoordinator request that the cluster makes for the calls that are routed to a coordinator. */
 export interface LookupCommand extends Omit<CallCommand, "type" | "message"> {

@@ -78,14 +78,15 @@ export interface StaticConfig {
  * The resource types that Kafka uses. A released broker would report success for these types and
  * describe some other resource.
  */
-const RESERVED_RESOURCE_TYPES: unknown[] = Object.values(ConfigResourceType);
+const RESERVED_RESOURCE_TYPES: unknown[] = /* @__PURE__ */ Object.values(ConfigResourceType);
 
 const aResourceType: Check = {
   expected: "an integer from 1 to 127 other than 2, 4, 8, 16 and 32",
   test: (value) => anInteger(1, 127).test(value) && !RESERVED_RESOURCE_TYPES.includes(value),
 };
 
-const aTime: Check = { expected: "an integer", test: Number.isInteger };
+// A bundler could not drop this constant if it read `Number.isInteger` as the module loads.
+const aTime: Check = { expected: "an integer", test: (value) => Number.isInteger(value) };
 
 export const STATIC_CONFIG: OptionTable<Required<StaticConfig>> = /* @__PURE__ */ (() => ({
   acks: withDefault(oneOf(-1, 0, 1), -1),

@@ -1,19 +1,59 @@
 // Decides which sources of the library share a file in the package.
 //
-// The time to import the library depends mostly on the number of files, so the sources of a folder
-// become one file with the folder's name. A stack trace thus shows `Cluster` in
-// `internal/client/cluster.js`.
+// Node needs about as long to find and link a file as to compile 20 kB of code, so `kafka-wire` loads
+// few files. A single file would be quicker still, but a program that imports one message or
+// `kafka-wire/records` would then compile all clients too.
 
-import { posix, relative } from "node:path";
-import type { ChunkingContext } from "rolldown";
+import { readFileSync } from "node:fs";
+import { dirname, posix, relative, resolve } from "node:path";
+import type { ChunkingContext, Plugin } from "rolldown";
+
+/** The small parts that most entry points need. They share the file `internal/core.js`. */
+const CORE = [
+  /^platform\//,
+  /^protocol\/(consumer|frame|options|response)\//,
+  /^protocol\/(\w+|catalog\/(constants|error_codes)|records\/prefixed)$/,
+  /^client\/(machine\/|.*(assignors?|\/partitioner)$)/,
+];
+
+/**
+ * The layers below the producer, the consumers and the admin client share `internal/client.js`. The
+ * redirect rules do not, because `kafka-wire decode` needs them and nothing else of the clients.
+ */
+const CLIENT = /^client\/(?!(admin|consumer|producer|properties|redirect|share_consumer)\/)/;
 
 /** Sources that keep a file of their own, because some entry points need nothing else nearby. */
 const SEPARATE = [
-  /^protocol\/(catalog\/.*|records\/prefixed)$/,
-  /^client\/.*(assignors?|\/partitioner)$/,
+  /^protocol\/catalog\//,
   // The rest of these folders loads all messages, which would slow the start of the CLI.
   /^(analysis\/(json_numbers|text\/strings|text\/table)|capture\/format|proxy\/options)$/,
 ];
+
+const ROOT_ENTRY = readFileSync("mod.ts", "utf8");
+
+/**
+ * Gives the clients and the frames their own copy of the messages that they use, in `client.js` and
+ * `core.js`. That saves 39 files, and a fifth of the code: the bundler leaves out the shapes, and
+ * the functions that only a broker needs.
+ *
+ * A copy cannot be told from the original, because a message has no class and no state, and the
+ * library identifies an API by its key. The messages that `kafka-wire` exports are loaded anyway.
+ */
+export const MESSAGE_COPY_PLUGIN: Plugin = {
+  name: "message-copy",
+  resolveId(specifier, importer) {
+    const message = /\/messages\/[\w-]+\.ts$/.exec(specifier)?.[0];
+    if (!message || !importer || ROOT_ENTRY.includes(message)) return null;
+    const path = resolve(dirname(importer), specifier);
+    const source = getSourceName(importer);
+    if (CORE.some((it) => it.test(source))) return `${path}?core`;
+    return source.startsWith("client/") ? `${path}?client` : null;
+  },
+  load(id) {
+    const [path, file] = id.split("?");
+    return file ? { code: readFileSync(path!, "utf8"), moduleType: "ts" } : null;
+  },
+};
 
 /**
  * Returns a function that names the file of a source, or returns null if the bundler may choose.
@@ -46,11 +86,20 @@ export function createFileChooser(): (id: string, context: ChunkingContext) => s
   return (id, context) => getFileName(id) && place(id, context);
 }
 
+/** Without another rule, the sources of a folder become one file with the folder's name. */
 function getFileName(id: string): string | null {
-  const source = relative("codec", id).replaceAll("\\", "/").replace(/\.ts$/, "");
+  const [source, fileOfCopy] = getSourceName(id).split("?") as [string, string?];
+  if (fileOfCopy) return `internal/${fileOfCopy}`;
   if (source.startsWith("protocol/messages/")) return `messages/${posix.basename(source)}`;
   if (/^(\.\.|tools)\//.test(source)) return null;
+  if (CORE.some((it) => it.test(source))) return "internal/core";
+  if (CLIENT.test(source)) return "internal/client";
   if (SEPARATE.some((it) => it.test(source))) return `internal/${source}`;
   const depth = /^(client|protocol)\//.test(source) ? 2 : 1;
   return `internal/${posix.dirname(source).split("/", depth).join("/")}`;
+}
+
+/** Returns a path such as `client/cluster/view`. */
+function getSourceName(id: string): string {
+  return relative("codec", id).replaceAll("\\", "/").replace(/\.ts$/, "");
 }

@@ -9,7 +9,7 @@ import { type InputOptions, type OutputOptions, type Plugin, rolldown } from "ro
 import { esmExternalRequirePlugin } from "rolldown/plugins";
 import { minifySync } from "rolldown/utils";
 import { packSchemas } from "../schemas.ts";
-import { createFileChooser } from "./library_files.ts";
+import { createFileChooser, MESSAGE_COPY_PLUGIN } from "./library_files.ts";
 import { readNotices } from "./notices.ts";
 
 /** The source file of each entry point, by the name of its output: `index`, `messages/fetch`, … */
@@ -94,10 +94,11 @@ async function bundle(input: InputOptions, output: OutputOptions) {
   await using build = await rolldown({
     ...input,
     platform: "neutral",
-    plugins: [ENTRY_PLUGIN, input.plugins],
+    plugins: [ENTRY_PLUGIN, MESSAGE_COPY_PLUGIN, input.plugins],
     treeshake: { moduleSideEffects: (id) => id.includes("node_modules") },
     preserveEntrySignatures: "allow-extension",
-    experimental: { attachDebugInfo: "none" },
+    // A comment names the source of each part of a file, for whoever follows a stack trace.
+    experimental: { attachDebugInfo: "simple" },
   });
   const { output: files } = await build.generate({
     ...output,

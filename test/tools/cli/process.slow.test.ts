@@ -48,7 +48,7 @@ describe("CLI bundle on Node", () => {
         files.add(join(dirname(file), path!));
       }
     }
-    expect(files).toContain(`${folder}/esm/messages/fetch.js`);
+    expect(files).toContain(`${folder}/esm/internal/client/consumer.js`);
     expect(files).not.toContain(`${folder}/esm/internal/protocol/catalog/registry.js`);
   });
   it("decompresses batches of all five codecs", () => {
