@@ -46,7 +46,7 @@ export interface Result extends Sample {
 
 /** The results of one case on one runtime, with kafka-wire's first. */
 export interface Row {
-  readonly section: "clients" | "messages" | "batches";
+  readonly section: "clients" | "messages" | "batches" | "imports" | "captures";
   readonly name: string;
   readonly runtime: string;
   readonly results: readonly Result[];

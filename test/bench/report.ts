@@ -32,7 +32,8 @@ export function formatRow({ name, runtime, results }: Row): string {
 
 /** Fills the page's template with the results on loopback. {@linkcode updateDistance} does the rest. */
 export function formatPage(template: string, rows: readonly Row[], environment: string): string {
-  const { clients = [], messages = [], batches = [] } = Object.groupBy(rows, (it) => it.section);
+  const sections = Object.groupBy(rows, (it) => it.section);
+  const { clients = [], messages = [], batches = [], imports = [], captures = [] } = sections;
   const contests: [subject: string, rows: Row[], metric: Metric][] = [
     ...(Object.keys(METRICS) as Metric[]).map((
       metric,
@@ -43,6 +44,8 @@ export function formatPage(template: string, rows: readonly Row[], environment: 
     ]),
     ["Messages", messages, "cpuMicros"],
     ["Record batches", batches, "cpuMicros"],
+    ["Import", imports, "cpuMicros"],
+    ["Captures", captures, "cpuMicros"],
   ];
   const values: Record<string, string> = {
     summary: formatTable(
@@ -53,6 +56,8 @@ export function formatPage(template: string, rows: readonly Row[], environment: 
     traffic: formatCases(clients.filter((it) => "networkBytes" in it.results[0]!), "networkBytes"),
     messages: formatCases(messages),
     batches: formatCases(batches),
+    imports: formatCases(imports),
+    captures: formatCases(captures),
     environment,
   };
   return fill(template, values);

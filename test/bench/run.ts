@@ -12,6 +12,7 @@ import { measureCodecs } from "./codecs.ts";
 import { measureDistance } from "./distance.ts";
 import { APPLICATION, type Row, type Runtime, type Settings } from "./measure.ts";
 import { CLIENTS } from "./peers/clients.ts";
+import { measureCaptures, measureImports } from "./processes.ts";
 import { formatDistance, formatPage, formatRow, updateDistance } from "./report.ts";
 
 const PAGE = "docs/reference/performance.md";
@@ -41,7 +42,9 @@ const settings: Settings = {
 
 await createApplication();
 const rows: Row[] = [];
-for (const measure of values.distance ? [] : [measureClients, measureCodecs]) {
+// The captures come first, so that the run fails at once if tshark is missing.
+const localCases = [measureCaptures, measureImports, measureClients, measureCodecs];
+for (const measure of values.distance ? [] : localCases) {
   for await (const row of measure(settings)) {
     console.log(formatRow(row));
     rows.push(row);
