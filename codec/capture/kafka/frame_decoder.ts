@@ -5,10 +5,11 @@ import { type ApiInfo, isRemoved } from "../../protocol/frame/mod.ts";
 import { traceMessage } from "../../protocol/inspect/mod.ts";
 import type { FieldIssue } from "../../protocol/records/segment_event.ts";
 import { omitTagLimit } from "../../protocol/records/record_content.ts";
-import { DecodeError, type MessageCodec, Reader, type Registry } from "../../protocol/wire/mod.ts";
+import { DecodeError, type MessageCodec, type Registry } from "../../protocol/wire/mod.ts";
 import type { ByteRange, Direction, FrameFlag, MessageEvent, UndecodableEvent } from "../event.ts";
 import { type CaptureLimits, captureLimits, type CaptureOptions } from "../options.ts";
 import type { CaptureTime, Mutable } from "../packet.ts";
+import { type Body, decodeBody } from "./body.ts";
 import type { Draft, FrameDraft } from "./event_queue.ts";
 import type { Struct } from "./fields.ts";
 import {
@@ -194,17 +195,18 @@ export class FrameDecoder {
   }
 
   #describeMessage(frame: Frame, info: FrameInfo, codec: MessageCodec, body: Body): FrameDraft {
-    const { message, trailingBytes } = body;
+    const { bytes, message, trailingBytes, isPlain } = body;
     const { name } = codec;
     const isExact = trailingBytes === 0;
     const isAmbiguous = this.#checkAmbiguity(frame, info, isExact);
     const masking = !this.#redact ? undefined : isAmbiguous ? "body" : chooseMasking({
       codec,
       version: info.version,
-      bytes: frame.bytes.subarray(info.bodyStart),
+      bytes,
       missing: frame.range.missing,
       fields: message,
       fit: isExact ? "exact" : "mismatch",
+      isPlain,
     });
     const event = this.#createMessage(frame, info, trailingBytes);
     const issues = event.issues as FieldIssue[];
@@ -219,7 +221,7 @@ export class FrameDecoder {
     if (trailingBytes > 0) event.trailingBytes = trailingBytes;
     if (records) event.records = records;
     if (topicNames) event.topicNames = topicNames;
-    if (this.#redact) redactEvent(event, codec, masking);
+    if (this.#redact) redactEvent(event, codec, masking, isPlain);
     return event;
   }
 
@@ -331,31 +333,6 @@ function isRequestHeader(
     apiVersion >= 0 && apiVersion <= MAX_API_VERSION;
   if (!isPlausible) return false;
   return clientId === null || clientId !== undefined && !/\p{Cc}/u.test(clientId);
-}
-
-interface Body {
-  readonly message: Struct;
-  readonly trailingBytes: number;
-}
-
-function decodeBody(
-  codec: MessageCodec,
-  bytes: Uint8Array,
-  version: number,
-  limits: CaptureLimits,
-): Body | DecodeError {
-  let reader: Reader | undefined;
-  try {
-    const message = codec.decode(bytes, version, {
-      allowTrailingBytes: true,
-      limits,
-      reader: (bytes, options) => reader = new Reader(bytes, options),
-    }) as Struct;
-    return { message, trailingBytes: reader ? reader.end - reader.position : 0 };
-  } catch (error) {
-    if (error instanceof DecodeError) return error;
-    throw error;
-  }
 }
 
 /**

@@ -70,7 +70,7 @@ const MIN_TEXT_BYTES = 4;
 /** Control characters other than white space. The length prefixes of most fields contain them. */
 const BINARY_CHARACTER = /[^\P{Cc}\t\n\r]/u;
 
-function isBinary(text: string): boolean {
+export function isBinary(text: string): boolean {
   return BINARY_CHARACTER.test(text);
 }
 
@@ -108,11 +108,14 @@ interface Decoding {
   readonly fields: object;
   /** `"incomplete"` means that the bytes fit the schema as far as they were captured. */
   readonly fit: "exact" | "incomplete" | "mismatch";
+  /** `Body.isPlain`, if the whole body was decoded. */
+  readonly isPlain?: boolean;
 }
 
 /** Returns how much of a frame to mask in addition to its secret fields, if anything. */
 export function chooseMasking(decoding: Decoding): Masking {
-  const { codec, fields, fit } = decoding;
+  const { codec, fields, fit, isPlain } = decoding;
+  if (fit === "exact" && isPlain) return undefined;
   const secrets = findSecrets(codec);
   // A corrupt frame can match the schema by chance, with a secret inside an ordinary string. That
   // string then also contains the secret's length prefix, which shows as control characters.
@@ -130,10 +133,7 @@ export function chooseMasking(decoding: Decoding): Masking {
   return hasTextInNumbers(decoding) ? "body" : "text";
 }
 
-/**
- * Returns whether any string in a value matches. It runs for every message, so it allocates nothing
- * and makes no call for a number.
- */
+/** Returns whether any string in a value matches. It makes no call for a number, which is faster. */
 function hasString(value: unknown, matches: (text: string) => boolean): boolean {
   if (typeof value === "string") return matches(value);
   if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return false;
@@ -184,11 +184,13 @@ function isText({ role, type }: Span): boolean {
  *
  * @param codec The codec with which the body was decoded, or `undefined` if it was not.
  * @param masking The result of {@linkcode chooseMasking}.
+ * @param isPlain `Body.isPlain`, if the whole body was decoded.
  */
 export function redactEvent(
   event: Mutable<FrameDraft>,
   codec: MessageCodec | undefined,
   masking: Masking,
+  isPlain = false,
 ): void {
   const { header, rawBytes } = event;
   if (header.clientId && (masking || !codec || hasNul(header.clientId))) {
@@ -210,7 +212,7 @@ export function redactEvent(
   } else if (event.message) {
     event.message = masking
       ? maskText(event.message) as object
-      : redactFields(codec!, event.message);
+      : redactFields(codec!, event.message, isPlain);
     if (masking && event.records) { // The topic is one of the masked strings.
       for (const set of event.records) delete (set as Mutable<typeof set>).topic;
     }
@@ -239,11 +241,11 @@ export function redactCredentials(
 }
 
 /** Returns a message with its secret fields replaced by placeholders. */
-function redactFields(codec: MessageCodec, message: object): object {
+function redactFields(codec: MessageCodec, message: object, isPlain = false): object {
   const secrets = findSecrets(codec);
   if (!secrets) return message;
   // In a message with credentials, a newer version may have added one in a tagged field.
-  let struct = (secrets.hasCredentials ? maskUnknownTags(message) : message) as Struct;
+  let struct = (secrets.hasCredentials && !isPlain ? maskUnknownTags(message) : message) as Struct;
   for (const field of secrets.fields) struct = maskField(struct, field, 0);
   return struct;
 }

@@ -1,0 +1,71 @@
+// Decodes the body of a frame, and notes on the way whether redaction has to search it.
+
+import { DecodeError, type MessageCodec, Reader } from "../../protocol/wire/mod.ts";
+import type { CaptureLimits } from "../options.ts";
+import type { Struct } from "./fields.ts";
+
+export interface Body {
+  readonly bytes: Uint8Array;
+  readonly message: Struct;
+  readonly trailingBytes: number;
+  /**
+   * Set if the body has no unknown tagged fields, and no string with a control character other than
+   * tab, line feed and carriage return. That is true of nearly every message, and finding it out
+   * from the decoded fields takes about as long as decoding them.
+   */
+  readonly isPlain: boolean;
+}
+
+/** Returns the decoded body, or the error if it is malformed. */
+export function decodeBody(
+  codec: MessageCodec,
+  bytes: Uint8Array,
+  version: number,
+  limits: CaptureLimits,
+): Body | DecodeError {
+  let reader: BodyReader | undefined;
+  try {
+    const message = codec.decode(bytes, version, {
+      allowTrailingBytes: true,
+      limits,
+      reader: (bytes, options) => reader = new BodyReader(bytes, options),
+    }) as Struct;
+    // A codec that was written by hand may not use the reader.
+    if (!reader) return { bytes, message, trailingBytes: 0, isPlain: false };
+    const isPlain = !reader.hasBinaryString && reader.unknownTags === 0;
+    return { bytes, message, trailingBytes: reader.end - reader.position, isPlain };
+  } catch (error) {
+    if (error instanceof DecodeError) return error;
+    throw error;
+  }
+}
+
+class BodyReader extends Reader {
+  hasBinaryString = false;
+
+  override take(n: number, kind: string): number {
+    const start = super.take(n, kind);
+    if (kind === "string") this.hasBinaryString ||= isBinaryUtf8(this, start, start + n);
+    return start;
+  }
+}
+
+/** Like `isBinary` in redaction.ts, but for UTF-8. It skips ordinary text four bytes at a time. */
+function isBinaryUtf8({ bytes, view }: Reader, start: number, end: number): boolean {
+  let at = start;
+  while (at + 4 <= end && isPrintableWord(view.getInt32(at, true))) at += 4;
+  for (; at < end; at++) {
+    const byte = bytes[at]!;
+    if (byte < 0x20 ? byte !== 0x09 && byte !== 0x0a && byte !== 0x0d : byte === 0x7f) return true;
+    if (byte === 0xc2 && bytes[at + 1]! < 0xa0) return true; // U+0080 to U+009F
+  }
+  return false;
+}
+
+/**
+ * Returns whether four bytes are all printable ASCII, 0x20 to 0x7e. Any other byte has its top bit
+ * set after subtracting 0x20 or after adding 1, and only such a byte carries into its neighbour.
+ */
+function isPrintableWord(word: number): boolean {
+  return ((word - 0x20202020 | word + 0x01010101) & 0x80808080) === 0;
+}
