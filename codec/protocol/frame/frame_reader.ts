@@ -234,8 +234,9 @@ export class FrameReader {
    * it is large and fills most of its buffer, since a view keeps the whole buffer alive.
    */
   private addPart(part: Uint8Array): void {
-    // Only a client's own sockets use the read buffer. Their bytes cannot be retained, and collecting
-    // them first would copy each twice. So the client allocates the declared size, as Java's does.
+    // The next read overwrites the read buffer, so its bytes go straight into the frame. Collecting
+    // them first would copy them twice. Only a client's own sockets use that buffer, and Java's client
+    // also allocates the size that a broker declares.
     if (isInReadBuffer(part)) this.frame ??= this.joinParts();
     if (this.frame) {
       this.frame.set(part, PREFIX + this.partsLength);

@@ -36,8 +36,9 @@ const ROOT_ENTRY = readFileSync("mod.ts", "utf8");
  * `core.js`. That saves 39 files, and a fifth of the code: the bundler leaves out the shapes, and
  * the functions that only a broker needs.
  *
- * A copy cannot be told from the original, because a message has no class and no state, and the
- * library identifies an API by its key. The messages that `kafka-wire` exports are loaded anyway.
+ * A copy behaves like the original, because a message has no class and no state, and the library
+ * identifies an API by its key. The five messages that `kafka-wire` exports are not copied, because
+ * their files are loaded anyway.
  */
 export const MESSAGE_COPY_PLUGIN: Plugin = {
   name: "message-copy",

@@ -179,7 +179,7 @@ export class FetchedRecord implements ConsumerRecord {
 
 /**
  * Converts a 64-bit timestamp as `Number` does. For a bigint, `Number` calls into V8's runtime, which
- * added a twentieth to the CPU time of consuming small records.
+ * added 3 to 9 % to the CPU time of consuming small records.
  */
 function toNumber(timestamp: bigint | number): number {
   if (typeof timestamp === "number") return timestamp;
