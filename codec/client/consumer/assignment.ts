@@ -1,6 +1,6 @@
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import type { ClientError } from "../errors/client_error.ts";
-import { TurnOrder } from "./delivery/turn_order.ts";
+import { RoundRobin } from "./delivery/round_robin.ts";
 import type { Schedule } from "./delivery/unfinished_records.ts";
 import { CommitState } from "./group/commit_state.ts";
 import { AssignedPartition } from "./partition.ts";
@@ -16,7 +16,7 @@ interface AssignmentHooks {
 
 /** The partitions that a consumer owns, and which partitions the application has paused. */
 export class Assignment implements Iterable<AssignedPartition> {
-  readonly turnOrder: TurnOrder<AssignedPartition> = new TurnOrder();
+  readonly roundRobin: RoundRobin<AssignedPartition> = new RoundRobin();
   readonly schedule: Schedule = { ordering: undefined };
   readonly budget: MemoryBudget;
   readonly #listsFinished: boolean;
@@ -83,7 +83,7 @@ export class Assignment implements Iterable<AssignedPartition> {
       this.budget.open(),
       new CommitState(this.#listsFinished),
       this.schedule,
-      () => this.turnOrder.add(added),
+      () => this.roundRobin.add(added),
     );
     this.#partitions.set(added.key, added);
     return added;
@@ -93,7 +93,7 @@ export class Assignment implements Iterable<AssignedPartition> {
     this.#hooks.onRemove(partition, reason);
     this.#partitions.delete(partition.key);
     partition.remove(reason);
-    this.turnOrder.delete(partition);
+    this.roundRobin.delete(partition);
     this.markChanged([partition]);
   }
 
@@ -121,7 +121,7 @@ export class Assignment implements Iterable<AssignedPartition> {
     const affected = targets?.every((it) => "partition" in it)
       ? targets.flatMap((it) => this.find(it) ?? [])
       : this;
-    for (const partition of affected) this.turnOrder.add(partition);
+    for (const partition of affected) this.roundRobin.add(partition);
     this.markChanged(affected);
   }
 }

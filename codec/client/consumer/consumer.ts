@@ -41,7 +41,7 @@ import { ClientError } from "../errors/client_error.ts";
 import { timerDelayMs } from "../machine/machine.ts";
 import { aProtocolString, settingError } from "../machine/options.ts";
 import { Assignment, listPartitions } from "./assignment.ts";
-import { Delivery, type Turn } from "./delivery/delivery.ts";
+import { Delivery, type Work } from "./delivery/delivery.ts";
 import { describeLimit } from "./delivery/limits.ts";
 import { SEEK_HAZARDS } from "./delivery/seek_hazards.ts";
 import { findOpenEntry } from "./delivery/unfinished_records.ts";
@@ -267,7 +267,7 @@ class ConsumerImpl {
     if (consumer.#shutdown.hasBegun) await consumer.close();
   }
 
-  [Symbol.asyncIterator](): Loop<Turn, FetchedRecord> {
+  [Symbol.asyncIterator](): Loop<Work, FetchedRecord> {
     return new Loop(this.#delivery, RECORD);
   }
 

@@ -17,7 +17,7 @@ import { Replicas } from "./fetching/replicas.ts";
 import type { CommitState, PartitionCommit } from "./group/commit_state.ts";
 import { clipRanges } from "./group/finished_offsets.ts";
 import type { MemoryAccount } from "./shared/memory_budget.ts";
-import type { RecordOrigin } from "./shared/record.ts";
+import type { RecordOwnership } from "./shared/record.ts";
 import type { Position } from "./types.ts";
 
 /** What has to be requested before a partition has a position. */
@@ -76,7 +76,7 @@ export class AssignedPartition implements TopicPartition {
   #topicId: string | undefined;
   #confirmedMs = -Infinity;
   #controller = createSharedController();
-  #origin: RecordOrigin = { owner: this, signal: this.#controller.signal };
+  #seekEpoch: RecordOwnership = { owner: this, signal: this.#controller.signal };
 
   constructor(
     { topic, partition }: TopicPartition,
@@ -100,7 +100,7 @@ export class AssignedPartition implements TopicPartition {
   }
 
   get signal(): AbortSignal {
-    return this.#origin.signal;
+    return this.#seekEpoch.signal;
   }
 
   /** Why the partition cannot continue. It makes no requests until a loop has thrown this error. */
@@ -157,7 +157,7 @@ export class AssignedPartition implements TopicPartition {
   forgetTopic(reason: ClientError): void {
     const old = this.#controller;
     this.#controller = createSharedController();
-    this.#endOrigin(-1n);
+    this.#endSeekEpoch(-1n);
     this.unfinished.dropFrom(-1n);
     this.commits.handleNewTopic();
     old.abort(reason);
@@ -195,8 +195,8 @@ export class AssignedPartition implements TopicPartition {
     return this.#epochs;
   }
 
-  get origin(): RecordOrigin {
-    return this.#origin;
+  get seekEpoch(): RecordOwnership {
+    return this.#seekEpoch;
   }
 
   /** Whether the application chose the offset, and no Fetch has succeeded there yet. */
@@ -287,7 +287,7 @@ export class AssignedPartition implements TopicPartition {
   selectFinished(): PartitionCommit {
     const offset = this.finishedOffset!;
     this.unfinished.markCommittable();
-    this.commits.raiseTarget(offset);
+    this.commits.raiseRequestedOffset(offset);
     return this.#describeCommit(offset);
   }
 
@@ -296,13 +296,17 @@ export class AssignedPartition implements TopicPartition {
    * transaction markers and gaps after them, but no later record that a loop has passed.
    */
   selectRequested(): PartitionCommit {
-    const { commits: { target, inherited }, unfinished, finishedOffset } = this;
-    if (finishedOffset !== undefined && unfinished.passedOffset < target) {
+    const { commits: { requestedOffset, finishedByPreviousOwner }, unfinished, finishedOffset } =
+      this;
+    if (finishedOffset !== undefined && unfinished.passedOffset < requestedOffset) {
       return this.#describeCommit(finishedOffset);
     }
     // The records from `target` on have to come again, so only those of former owners can be listed.
-    const offset = min(target, unfinished.oldestOffset);
-    return { ...this.describeOffset(offset), finished: clipRanges(inherited, offset) };
+    const offset = min(requestedOffset, unfinished.oldestOffset);
+    return {
+      ...this.describeOffset(offset),
+      finished: clipRanges(finishedByPreviousOwner, offset),
+    };
   }
 
   /** Returns whether the next owner would repeat finished records or miss a seek without this commit. */
@@ -316,18 +320,23 @@ export class AssignedPartition implements TopicPartition {
 
   /** Notes that a commit is being sent. Call the result if it succeeds. */
   beginCommit(commit: PartitionCommit): () => void {
-    const origin = this.#origin;
+    const seekEpoch = this.#seekEpoch;
     this.#hasUsedOffset = true;
     this.commits.noteList(commit);
     return () => {
       // If the topic has been replaced meanwhile, the commit says nothing about the new one.
-      if (origin.signal === this.signal) this.commits.handleCommit(commit, origin === this.#origin);
+      if (seekEpoch.signal === this.signal) {
+        this.commits.handleCommit(commit, seekEpoch === this.#seekEpoch);
+      }
     };
   }
 
   #describeCommit(finishedOffset: bigint): PartitionCommit {
     const { unfinished, commits } = this;
-    const unread = clipRanges(commits.inherited, unfinished.endOffset ?? finishedOffset);
+    const unread = clipRanges(
+      commits.finishedByPreviousOwner,
+      unfinished.endOffset ?? finishedOffset,
+    );
     const finished = commits.listsFinished
       ? [...unfinished.listCommittable(unread.length > 0), ...unread]
       : [];
@@ -358,7 +367,7 @@ export class AssignedPartition implements TopicPartition {
 
   /** Continues elsewhere. Delivered records from `validBefore` on can no longer be committed. */
   restart(target: EpochOffset | Lookup, validBefore: bigint = -1n): void {
-    this.#endOrigin(validBefore);
+    this.#endSeekEpoch(validBefore);
     this.unfinished.dropFrom(validBefore);
     this.commits.handleMove();
     this.continueWith(target);
@@ -366,7 +375,7 @@ export class AssignedPartition implements TopicPartition {
 
   /** Goes back to deliver the records from `offset` again. Earlier ones keep their state. */
   rewind(offset: bigint): void {
-    this.#endOrigin(offset);
+    this.#endSeekEpoch(offset);
     this.unfinished.dropFrom(offset);
     this.refetch(min(offset, this.position));
   }
@@ -399,13 +408,13 @@ export class AssignedPartition implements TopicPartition {
 
   /** Drops the buffered records beyond `maxBytes`, to fetch them again when they are needed. */
   trimBuffer(maxBytes: number): void {
-    this.#buffer = this.#buffer?.trim(maxBytes, this.#origin);
+    this.#buffer = this.#buffer?.trim(maxBytes, this.#seekEpoch);
   }
 
-  #endOrigin(offset: bigint): void {
+  #endSeekEpoch(offset: bigint): void {
     const next = { owner: this, signal: this.#controller.signal };
-    this.#origin.end = { offset, next };
-    this.#origin = next;
+    this.#seekEpoch.end = { offset, next };
+    this.#seekEpoch = next;
     this.commits.handleRewind(offset);
   }
 }

@@ -1,6 +1,6 @@
 import type { AcknowledgeType } from "../../protocol/enums.ts";
 import type { TopicPartition } from "../cluster/partitions.ts";
-import type { RecordOrigin } from "../consumer/shared/record.ts";
+import type { RecordOwnership } from "../consumer/shared/record.ts";
 import type { ClientError } from "../errors/client_error.ts";
 
 /** A gap is an acquired offset that has no record for the application. */
@@ -16,7 +16,7 @@ export interface LockOwner extends TopicPartition {
  * The acquisition lock of one offset, from its fetch until the broker has its outcome. It stands in
  * for the record's partition, so that `FetchedRecord.findOwner` returns it.
  */
-export class Lock implements RecordOrigin, TopicPartition {
+export class Lock implements RecordOwnership, TopicPartition {
   readonly topic: string;
   readonly partition: number;
   readonly offset: bigint;

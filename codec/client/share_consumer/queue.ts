@@ -32,22 +32,22 @@ const WORK_MS = 1_000;
 /** How long a first delivery waits, beyond any `maxWaitMs`. Steady handlers must not reach it. */
 const MAX_WAIT_MS = 2 * WORK_MS;
 
-type Request = RecordRequest<Turn, unknown>;
+type Request = RecordRequest<Work, unknown>;
 
 /** The time during which a loop, or one handler at a time, has a record or a batch. */
-export interface Turn {
+export interface Work {
   readonly request: Request;
   readonly jobs: Job[];
 }
 
 /** Hands the acquired records to the application's loops, and decides how many more to acquire. */
-export class Queue extends RecordSource<Turn> {
+export class Queue extends RecordSource<Work> {
   readonly #context: ShareContext;
   readonly #budget: MemoryBudget;
   readonly #subscription: Subscription;
   readonly #account: MemoryAccount;
   readonly #buffer: ShareBuffer;
-  readonly #turns = new Set<Turn>();
+  readonly #running = new Set<Work>();
   /** The loops whose batch is waiting to fill. At `close`, they start it. */
   readonly #filling = new Set<Request>();
   /**
@@ -76,7 +76,7 @@ export class Queue extends RecordSource<Turn> {
   }
 
   get isIdle(): boolean {
-    return this.#turns.size === 0;
+    return this.#running.size === 0;
   }
 
   /** Whether `close` has no record left to start or to wait for. */
@@ -111,7 +111,7 @@ export class Queue extends RecordSource<Turn> {
   }
 
   findBusiest(): Lock | undefined {
-    const locks = [...this.#turns].flatMap(({ jobs }) => jobs[0]?.lock ?? []);
+    const locks = [...this.#running].flatMap(({ jobs }) => jobs[0]?.lock ?? []);
     return locks.sort((a, b) => a.sinceMs - b.sinceMs)[0];
   }
 
@@ -217,7 +217,7 @@ export class Queue extends RecordSource<Turn> {
   /** Any number of loops can share the records, because they have no order. */
   protected prepareLoop(): void {}
 
-  async startTurn<Result>(request: RecordRequest<Turn, Result>): Promise<Result | undefined> {
+  async startWork<Result>(request: RecordRequest<Work, Result>): Promise<Result | undefined> {
     const { clock, tasks } = this.#context;
     this.#context.checkRequest("consume");
     // The acknowledgements that would free memory may come only after `forEach` has rejected.
@@ -232,8 +232,8 @@ export class Queue extends RecordSource<Turn> {
           continue;
         }
         const startMs = this.#findStartMs(request);
-        const turn = clock.nowMs() >= startMs ? this.#tryTurn(request) : undefined;
-        if (turn) return request.onTurn(turn);
+        const work = clock.nowMs() >= startMs ? this.#tryStartWork(request) : undefined;
+        if (work) return request.onWork(work);
         const mayWait = request.maxWaitMs > 0 && !request.isCancelled();
         if (mayWait && this.#buffer.count > 0) this.#filling.add(request);
         else this.#stopFilling(request);
@@ -251,7 +251,7 @@ export class Queue extends RecordSource<Turn> {
     return undefined;
   }
 
-  getRecords({ jobs }: Turn): FetchedRecord[] {
+  getRecords({ jobs }: Work): FetchedRecord[] {
     return jobs.map(({ record }) => record);
   }
 
@@ -259,20 +259,20 @@ export class Queue extends RecordSource<Turn> {
     return (FetchedRecord.findOwner(record) as Lock).isLost;
   }
 
-  continueTurn(turn: Turn): FetchedRecord | undefined {
+  continueWork(work: Work): FetchedRecord | undefined {
     const nowMs = this.#context.clock.nowMs();
-    this.#finish(turn, nowMs);
-    const job = this.mustYield(nowMs) ? undefined : this.#take(turn.request, nowMs);
-    if (job) turn.jobs.push(job);
+    this.#finish(work, nowMs);
+    const job = this.mustYield(nowMs) ? undefined : this.#take(work.request, nowMs);
+    if (job) work.jobs.push(job);
     return job?.record;
   }
 
-  endTurn(turn: Turn, hasFailed: boolean): void {
+  endWork(work: Work, hasFailed: boolean): void {
     const nowMs = this.#context.clock.nowMs();
-    if (hasFailed) { for (const { lock } of turn.jobs) lock.settle(AcknowledgeType.RELEASE); }
-    this.#finish(turn, nowMs);
+    if (hasFailed) { for (const { lock } of work.jobs) lock.settle(AcknowledgeType.RELEASE); }
+    this.#finish(work, nowMs);
     this.countBusyTime(nowMs);
-    this.#turns.delete(turn);
+    this.#running.delete(work);
     this.notify();
   }
 
@@ -298,7 +298,7 @@ export class Queue extends RecordSource<Turn> {
     return this.#buffer.hasRedeliveries ? 1 : request.maxRecords;
   }
 
-  #tryTurn(request: Request): Turn | undefined {
+  #tryStartWork(request: Request): Work | undefined {
     const count = this.#countPerTurn(request);
     if (count > 1 && !this.#buffer.decodeAhead(count)) return undefined;
     const nowMs = this.#context.clock.nowMs();
@@ -309,9 +309,9 @@ export class Queue extends RecordSource<Turn> {
       jobs.push(job);
     } while (jobs.length < count);
     if (jobs.length === 0) return undefined;
-    const turn = { request, jobs };
-    this.#turns.add(turn);
-    return turn;
+    const work = { request, jobs };
+    this.#running.add(work);
+    return work;
   }
 
   #take(request: Request, nowMs: number): Job | undefined {
@@ -326,7 +326,7 @@ export class Queue extends RecordSource<Turn> {
     return job;
   }
 
-  #finish({ jobs, request }: Turn, nowMs: number): void {
+  #finish({ jobs, request }: Work, nowMs: number): void {
     if (jobs.length === 0) return;
     this.lastActiveMs = nowMs;
     const durationMs = nowMs - jobs[0]!.lock.sinceMs;

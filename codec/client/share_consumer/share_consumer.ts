@@ -34,7 +34,7 @@ import { ShareFetcher } from "./fetcher.ts";
 import { Lock } from "./lock.ts";
 import { ShareMembership } from "./membership.ts";
 import { SHARE_CONSUMER_OPTIONS, type ShareConsumerOptions, type ShareContext } from "./options.ts";
-import { Queue, type Turn } from "./queue.ts";
+import { Queue, type Work } from "./queue.ts";
 import type { ShareConsumer, ShareConsumerMetrics } from "./types.ts";
 
 /**
@@ -125,7 +125,7 @@ class ShareConsumerImpl {
     if (queue.isExplicit) context.tasks.spawn(() => this.#enforceAcknowledgements());
   }
 
-  [Symbol.asyncIterator](): Loop<Turn, FetchedRecord> {
+  [Symbol.asyncIterator](): Loop<Work, FetchedRecord> {
     return new Loop(this.#queue, RECORD);
   }
 

@@ -1,6 +1,6 @@
 import { describe, expect } from "vitest";
 import type { Consumer, ConsumerRecord, ForEachBatchOptions } from "kafka-wire";
-import { TurnOrder } from "../../../codec/client/consumer/delivery/turn_order.ts";
+import { RoundRobin } from "../../../codec/client/consumer/delivery/round_robin.ts";
 import { type Deployment, ONE_PARTITION, P0, P1, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { describeGroups, EAGER, MANUAL, RARE_COMMITS } from "./fixtures.ts";
@@ -193,9 +193,9 @@ describe("the wait for a batch", () => {
     let held: ConsumerRecord[] = [];
     read(t, consumer, { ...LONG_WAIT, maxRecords: 99 }, (records) => held = records);
     await t.sleep(1_000);
-    const { filter } = TurnOrder.prototype;
+    const { filter } = RoundRobin.prototype;
     let selectionCount = 0;
-    TurnOrder.prototype.filter = function (test) {
+    RoundRobin.prototype.filter = function (test) {
       selectionCount++;
       return filter.call(this, test);
     };
@@ -203,7 +203,7 @@ describe("the wait for a batch", () => {
       for (const record of held) consumer.acknowledge(record);
       await t.sleep(1);
     } finally {
-      TurnOrder.prototype.filter = filter;
+      RoundRobin.prototype.filter = filter;
     }
     expect(held.length).toBe(99);
     expect(selectionCount).toBeLessThan(10);

@@ -8,7 +8,7 @@ import { P0 } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { encodeOffsets } from "./fixtures.ts";
 
-const origin = { owner: P0, signal: new AbortController().signal };
+const ownership = { owner: P0, signal: new AbortController().signal };
 
 function add(buffer: FetchBuffer, ...batches: Uint8Array[]): void {
   buffer.add({ records: concatBytes(batches) }, 0, () => {}, true);
@@ -18,7 +18,7 @@ function add(buffer: FetchBuffer, ...batches: Uint8Array[]): void {
 async function drain(buffer: FetchBuffer): Promise<FetchedRecord[]> {
   const records = [];
   while (buffer.hasBatches) {
-    await buffer.decode(origin, { count: 1, maxBytes: Infinity, endOffset: undefined }, {});
+    await buffer.decode(ownership, { count: 1, maxBytes: Infinity, endOffset: undefined }, {});
     while (buffer.decodedCount > 0) records.push(buffer.take());
   }
   return records;
@@ -86,7 +86,7 @@ describe("The memory of a FetchBuffer", () => {
       );
     add(buffer, ...batches);
     const decode = (count: number) =>
-      buffer.decode(origin, { count, maxBytes: Infinity, endOffset: undefined }, {});
+      buffer.decode(ownership, { count, maxBytes: Infinity, endOffset: undefined }, {});
     const countRecords = (bytes = budget.bufferedBytes) => Math.round(bytes / RECORD_BYTES);
     return { buffer, memory, decode, countRecords };
   }
@@ -121,12 +121,12 @@ describe("The memory of a FetchBuffer", () => {
     const { buffer, decode, countRecords } = create(5, 3);
     await decode(1);
     buffer.take();
-    const trimmed = buffer.trim(2.5 * RECORD_BYTES, origin);
+    const trimmed = buffer.trim(2.5 * RECORD_BYTES, ownership);
     // A response to an earlier request arrives.
     add(buffer, encodeOffsets([8]));
     expect(countRecords()).toBe(2);
     expect(trimmed).toMatchObject({ position: 1n, fetchOffset: 3n, isTrimmed: true });
-    expect(trimmed.trim(Infinity, origin).isTrimmed).toBe(true);
+    expect(trimmed.trim(Infinity, ownership).isTrimmed).toBe(true);
     add(trimmed, encodeOffsets([3]));
     expect(trimmed.isTrimmed).toBe(false);
   });

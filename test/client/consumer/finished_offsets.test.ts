@@ -170,21 +170,23 @@ describe("Inherited offsets", () => {
   const inherit = () => {
     const commits = new CommitState(true);
     const finished = [toRange(1), toRange(3, 5), toRange(7, 8, 1)];
-    commits.inherit({ ...P0, offset: 0n, leaderEpoch: 0, finished }, "");
+    commits.startFrom({ ...P0, offset: 0n, leaderEpoch: 0, finished }, "");
     return commits;
   };
 
   it("end at the first record that has another epoch, although later ones match", () => {
     const commits = inherit();
-    expect(range(0, 9).filter((it) => commits.isInherited(BigInt(it), it < 5 ? 0 : 1)))
+    expect(
+      range(0, 9).filter((it) => commits.isFinishedByPreviousOwner(BigInt(it), it < 5 ? 0 : 1)),
+    )
       .toEqual([1, 3, 4]);
-    expect(commits.inherited).toEqual([toRange(1), toRange(3, 4)]);
+    expect(commits.finishedByPreviousOwner).toEqual([toRange(1), toRange(3, 4)]);
   });
 
   it("end where the records will be delivered again", () => {
     const commits = inherit();
     commits.handleRewind(4n);
-    expect(commits.inherited).toEqual([toRange(1), toRange(3)]);
+    expect(commits.finishedByPreviousOwner).toEqual([toRange(1), toRange(3)]);
   });
 });
 

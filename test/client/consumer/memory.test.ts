@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { ClientError, type ConsumerOptions, type ConsumerRecord, ErrorCode } from "kafka-wire";
 import { Assignment } from "../../../codec/client/consumer/assignment.ts";
-import { TurnOrder } from "../../../codec/client/consumer/delivery/turn_order.ts";
+import { RoundRobin } from "../../../codec/client/consumer/delivery/round_robin.ts";
 import { MemoryBudget } from "../../../codec/client/consumer/shared/memory_budget.ts";
 import {
   type Deployment,
@@ -501,9 +501,9 @@ describe("MemoryBudget", () => {
   });
 });
 
-describe("TurnOrder", () => {
+describe("RoundRobin", () => {
   it("gives every other turn to a live partition", () => {
-    const turns = new TurnOrder<{ name: string }>();
+    const turns = new RoundRobin<{ name: string }>();
     for (const name of "ab") turns.add({ name });
     for (const name of "XYZ") turns.addLive({ name });
     const order = range(0, 6).map(() => {

@@ -125,7 +125,7 @@ export const BUGS: readonly Bug[] = [
   {
     name: "does not rewind after an aborted transaction",
     file: "consumer/group/transaction_inputs.ts",
-    correct: "last.offset >= partition.commits.floor",
+    correct: "last.offset >= partition.commits.minOffsetToCommit",
     wrong: "false",
     kinds: ["lost", "Cannot retry"],
     isRelevant: isCopy,
@@ -332,7 +332,8 @@ export const BUGS: readonly Bug[] = [
     name: "commits a record although an earlier one is unfinished",
     file: "consumer/partition.ts",
     correct: "this.#describeCommit(finishedOffset)",
-    wrong: "this.#describeCommit(target > finishedOffset ? target : finishedOffset)",
+    wrong:
+      "this.#describeCommit(requestedOffset > finishedOffset ? requestedOffset : finishedOffset)",
     kinds: ["commitBeyondProcessed"],
     isRelevant: isGroup,
   },
@@ -364,7 +365,7 @@ export const BUGS: readonly Bug[] = [
   {
     name: "does not pass on the finished offsets that it has not read",
     file: "consumer/partition.ts",
-    correct: "clipRanges(commits.inherited, unfinished.endOffset ?? finishedOffset)",
+    correct: "commits.finishedByPreviousOwner",
     wrong: "[]",
     kinds: ["duplicated"],
     isRelevant: deploysCalmly,
@@ -394,10 +395,10 @@ export const BUGS: readonly Bug[] = [
     isRelevant: readsDuring("restoredOffsets"),
   },
   {
-    name: "keeps the inherited finished offsets after a seek",
+    name: "keeps the previous owner's finished offsets after a seek",
     file: "consumer/group/commit_state.ts",
-    correct: "clipRanges(this.#inherited, 0n, offset)",
-    wrong: "this.#inherited",
+    correct: "clipRanges(this.#finishedByPreviousOwner, 0n, offset)",
+    wrong: "this.#finishedByPreviousOwner",
     kinds: ["skipped"],
     isRelevant: (plan) => isUneven(plan) && plan.maySeek,
     focus: { incidents: ["deployment"], changes: ["seeks"], isUndisturbed: false },
@@ -519,8 +520,8 @@ export const BUGS: readonly Bug[] = [
   {
     name: "commits an old record behind its transactions after a seek",
     file: "consumer/group/committer.ts",
-    correct: "selected.offset > commits.floor",
-    wrong: "selected.offset > commits.floor || partition.hasEverSought",
+    correct: "selected.offset > commits.minOffsetToCommit",
+    wrong: "selected.offset > commits.minOffsetToCommit || partition.hasEverSought",
     kinds: ["transactionUndone"],
     isRelevant: seeksInCopy,
   },
@@ -536,7 +537,7 @@ export const BUGS: readonly Bug[] = [
   {
     name: "trusts finished offsets beyond the end of the log",
     file: "consumer/group/commit_state.ts",
-    correct: "this.#inherited.at(-1)!.last < end",
+    correct: "this.#finishedByPreviousOwner.at(-1)!.last < end",
     wrong: "true",
     kinds: ["skipped", "commitBeyondProcessed"],
     isRelevant: readsDuring("forgedLists"),
@@ -560,8 +561,8 @@ export const BUGS: readonly Bug[] = [
   {
     name: "puts a partition into two batches at once",
     file: "consumer/delivery/delivery.ts",
-    correct: "part && !isShared",
-    wrong: "part && !isShared && part.entries.length < 2",
+    correct: "partitionWork && !isShared",
+    wrong: "partitionWork && !isShared && partitionWork.entries.length < 2",
     kinds: ["startedEarly"],
     isRelevant: isUneven,
   },
@@ -569,7 +570,8 @@ export const BUGS: readonly Bug[] = [
     name: "delivers only the first partition of a batch again after its handler has thrown",
     file: "consumer/delivery/delivery.ts",
     correct: "partition.unfinished.stop(entry, outcome)",
-    wrong: 'partition.unfinished.stop(entry, hasFailed && part !== turn[0] ? "finished" : outcome)',
+    wrong:
+      'partition.unfinished.stop(entry, hasFailed && partitionWork !== work[0] ? "finished" : outcome)',
     kinds: ["skipped", "commitBeyondProcessed"],
     isRelevant: (plan) => isGroup(plan) && !isUneven(plan),
     focus: { modes: [], incidents: ["busyGroup"], changes: [], isUndisturbed: false },

@@ -32,11 +32,11 @@ export class Decoder {
   async decode(partition: AssignedPartition, count: number): Promise<void> {
     while (this.#decoding) await this.#decoding;
     if (!this.canDecode(partition, count)) return;
-    const { buffer, origin, stopOffset: endOffset, memory } = partition;
+    const { buffer, seekEpoch, stopOffset: endOffset, memory } = partition;
     const { maxPollRecords, maxPartitionFetchBytes = DEFAULT_PARTITION_BYTES } = this.#settings;
     const maxBytes = Math.min(maxPartitionFetchBytes, memory.decodableBytes);
     const limits = { count: Math.max(count, maxPollRecords), maxBytes, endOffset };
-    this.#decoding = buffer!.decode(origin, limits, this.#options);
+    this.#decoding = buffer!.decode(seekEpoch, limits, this.#options);
     await this.#decoding;
     this.#decoding = undefined;
   }

@@ -18,13 +18,13 @@ import type { SeekHazard } from "./seek_hazards.ts";
  */
 const ACKNOWLEDGE_WAIT_MS = 5_000;
 
-type Request = RecordRequest<Turn, unknown>;
+type Request = RecordRequest<Work, unknown>;
 
 /** The time during which a loop, or one handler at a time, has records. Only a batch has several parts. */
-export type Turn = readonly Part[];
+export type Work = readonly PartitionWork[];
 
 /** The records that a turn has of one partition. */
-interface Part {
+interface PartitionWork {
   readonly partition: AssignedPartition;
   /** The signal of these records. The partition gets another if its topic is replaced. */
   readonly signal: AbortSignal;
@@ -48,7 +48,7 @@ interface DeliveryHooks {
 }
 
 /** Hands the buffered records to the application's loops, and gives the partitions turns. */
-export class Delivery extends RecordSource<Turn> {
+export class Delivery extends RecordSource<Work> {
   readonly #hooks: DeliveryHooks;
   readonly #context: ConsumerContext;
   readonly #assignment: Assignment;
@@ -57,7 +57,7 @@ export class Delivery extends RecordSource<Turn> {
    * The parts of the running turns. They are stored by partition key, so that a partition that is
    * lost and assigned again waits for its old handlers.
    */
-  readonly #turns = new Map<string, Set<Part>>();
+  readonly #running = new Map<string, Set<PartitionWork>>();
   /**
    * The partitions of each batch that is waiting to fill. A rebalance or `close` starts such a
    * batch first.
@@ -87,7 +87,7 @@ export class Delivery extends RecordSource<Turn> {
   }
 
   get isIdle(): boolean {
-    return this.#turns.size === 0;
+    return this.#running.size === 0;
   }
 
   /** Until when the consumer is certainly a member of its group. Later, records are held back. */
@@ -101,8 +101,8 @@ export class Delivery extends RecordSource<Turn> {
   }
 
   findBusiest(): OwnedProgress | undefined {
-    const parts = [...this.#turns.values()].flatMap((it) => [...it]);
-    return findOldest(parts.map(({ partition, entries }) => [partition, entries]));
+    const running = [...this.#running.values()].flatMap((it) => [...it]);
+    return findOldest(running.map(({ partition, entries }) => [partition, entries]));
   }
 
   findUnacknowledged(): Progress | undefined {
@@ -147,7 +147,7 @@ export class Delivery extends RecordSource<Turn> {
   /** Returns whether a partition is waiting for something other than a handler, such as a retry. */
   isSuspended(partition: AssignedPartition): boolean {
     return this.#assignment.isPaused(partition) ||
-      !this.#turns.has(partition.key) && partition.unfinished.isBlocked;
+      !this.#running.has(partition.key) && partition.unfinished.isBlocked;
   }
 
   /** Returns why a seek could skip or repeat records of a partition by accident, if it could. */
@@ -159,13 +159,14 @@ export class Delivery extends RecordSource<Turn> {
     if (this.hasLoop && this.#isConcurrent) return "ordering";
     if (this.hasLoop && this.isExplicit) return "explicitMode";
     if (this.#isConcurrent && this.#failed.has(partition)) return "failedHandler";
-    const [part] = this.#turns.get(partition.key) ?? [];
-    return part?.signal.aborted ? "lostRecord" : undefined;
+    const [partitionWork] = this.#running.get(partition.key) ?? [];
+    return partitionWork?.signal.aborted ? "lostRecord" : undefined;
   }
 
   /** Whether any record is in progress. The handlers of lost partitions count too. */
   get hasWorkInProgress(): boolean {
-    return this.#filling.size > 0 || [...this.#turns.keys()].some((key) => this.#isRunning(key)) ||
+    return this.#filling.size > 0 ||
+      [...this.#running.keys()].some((key) => this.#isRunning(key)) ||
       this.isExplicit && [...this.#assignment].some((it) => it.unfinished.findStarted());
   }
 
@@ -191,7 +192,7 @@ export class Delivery extends RecordSource<Turn> {
     await tasks.waitUntil(() => isSettled() || isDone() && !isPatient());
   }
 
-  async startTurn<Result>(request: RecordRequest<Turn, Result>): Promise<Result | undefined> {
+  async startWork<Result>(request: RecordRequest<Work, Result>): Promise<Result | undefined> {
     const { clock, tasks } = this.#context;
     this.#context.checkRequest("consume");
     this.waiting.add(request);
@@ -224,10 +225,10 @@ export class Delivery extends RecordSource<Turn> {
           await this.#waitForMore(request, partitions, dueMs);
           continue;
         }
-        const turn = this.#tryTurn(partitions, request);
-        if (turn) {
+        const work = this.#tryStartWork(partitions, request);
+        if (work) {
           if (request.countFreeSlots() === 1) this.#freeSinceMs.delete(request);
-          return request.onTurn(turn);
+          return request.onWork(work);
         }
         this.#stopFilling(request);
       }
@@ -240,9 +241,9 @@ export class Delivery extends RecordSource<Turn> {
     return undefined;
   }
 
-  getRecords(turn: Turn): FetchedRecord[] {
+  getRecords(work: Work): FetchedRecord[] {
     const records: FetchedRecord[] = [];
-    for (const { entries } of turn) for (const { record } of entries) records.push(record!);
+    for (const { entries } of work) for (const { record } of entries) records.push(record!);
     return records;
   }
 
@@ -250,8 +251,8 @@ export class Delivery extends RecordSource<Turn> {
     return record.signal.aborted;
   }
 
-  continueTurn(turn: Turn): FetchedRecord | undefined {
-    const { partition, signal, entries, isCopied } = turn[0]!;
+  continueWork(work: Work): FetchedRecord | undefined {
+    const { partition, signal, entries, isCopied } = work[0]!;
     const { unfinished } = partition;
     const nowMs = this.#context.clock.nowMs();
     unfinished.stop(entries[0]!, this.isExplicit ? "started" : "finished");
@@ -266,26 +267,26 @@ export class Delivery extends RecordSource<Turn> {
     this.#context.counters.recordsConsumed++;
     // If the oldest record has just finished, many more may be able to start.
     if (this.#isConcurrent && this.isWaiting) {
-      this.#assignment.turnOrder.add(partition);
+      this.#assignment.roundRobin.add(partition);
       this.notify();
     }
     return entry.record;
   }
 
-  endTurn(turn: Turn, hasFailed: boolean): void {
+  endWork(work: Work, hasFailed: boolean): void {
     const outcome = hasFailed ? "returned" : this.isExplicit ? "started" : "finished";
     this.lastActiveMs = this.#context.clock.nowMs();
     this.countBusyTime(this.lastActiveMs);
-    for (const part of turn) {
-      const { partition } = part;
-      for (const entry of part.entries) partition.unfinished.stop(entry, outcome);
-      if (hasFailed && !part.signal.aborted) this.#failed.add(partition);
+    for (const partitionWork of work) {
+      const { partition } = partitionWork;
+      for (const entry of partitionWork.entries) partition.unfinished.stop(entry, outcome);
+      if (hasFailed && !partitionWork.signal.aborted) this.#failed.add(partition);
       this.#releaseDecoded(partition);
       this.#endedMs.set(partition, this.lastActiveMs);
-      const parts = this.#turns.get(partition.key)!;
-      if (parts.delete(part) && parts.size === 0) this.#turns.delete(partition.key);
+      const running = this.#running.get(partition.key)!;
+      if (running.delete(partitionWork) && running.size === 0) this.#running.delete(partition.key);
       const current = this.#assignment.find(partition);
-      if (current) this.#assignment.turnOrder.add(current);
+      if (current) this.#assignment.roundRobin.add(current);
     }
     this.notify();
   }
@@ -336,7 +337,7 @@ export class Delivery extends RecordSource<Turn> {
   }
 
   #isRunning(key: string): boolean {
-    for (const { isAwaited } of this.#turns.get(key) ?? []) if (isAwaited) return true;
+    for (const { isAwaited } of this.#running.get(key) ?? []) if (isAwaited) return true;
     return false;
   }
 
@@ -368,9 +369,10 @@ export class Delivery extends RecordSource<Turn> {
 
   /** Returns whether a partition's records have to wait for the application. */
   #isBlocked(partition: AssignedPartition): boolean {
-    const [part] = this.#turns.get(partition.key) ?? [];
-    const isShared = this.#isConcurrent && part?.partition === partition && !partition.error;
-    return part && !isShared || !partition.error && partition.unfinished.isBlocked;
+    const [partitionWork] = this.#running.get(partition.key) ?? [];
+    const isShared = this.#isConcurrent && partitionWork?.partition === partition &&
+      !partition.error;
+    return partitionWork && !isShared || !partition.error && partition.unfinished.isBlocked;
   }
 
   /** Returns whether a partition has a record or an error for a loop. */
@@ -388,9 +390,9 @@ export class Delivery extends RecordSource<Turn> {
 
   /** Yields the partitions that have something for a loop, in the order of their turns. */
   #listReadable(): Generator<AssignedPartition, undefined> {
-    const { turnOrder } = this.#assignment;
+    const { roundRobin } = this.#assignment;
     const nowMs = this.#context.clock.nowMs();
-    return turnOrder.filter((partition) => {
+    return roundRobin.filter((partition) => {
       const { buffer, error, unfinished, memory } = partition;
       if (this.#hasWork(partition) && !this.#assignment.isPaused(partition)) {
         const needsDecoding = !error && !unfinished.nextReady && buffer!.decodedCount === 0 &&
@@ -401,17 +403,17 @@ export class Delivery extends RecordSource<Turn> {
       // A partition that cannot deliver would slow this search down, and is added again when it has
       // records or is resumed. A partition that waits for memory stays, because any other partition
       // can free memory.
-      if (memory.mayTake) turnOrder.delete(partition);
+      if (memory.mayTake) roundRobin.delete(partition);
       if (buffer?.isTrimmed && buffer.isEmpty && memory.mayTake) this.#hooks.onBufferChange();
       return false;
     });
   }
 
   /** Takes the decoded records of these partitions, unless none of them can start. */
-  #tryTurn(partitions: readonly AssignedPartition[], request: Request): Turn | undefined {
-    const { turnOrder } = this.#assignment;
+  #tryStartWork(partitions: readonly AssignedPartition[], request: Request): Work | undefined {
+    const { roundRobin } = this.#assignment;
     const nowMs = this.#context.clock.nowMs();
-    const turn: Part[] = [];
+    const work: PartitionWork[] = [];
     const visited: AssignedPartition[] = [];
     let count = 0;
     for (const partition of partitions) {
@@ -420,23 +422,33 @@ export class Delivery extends RecordSource<Turn> {
       if (hasFailed(partition)) {
         // The records come first. The error keeps its place in the order of turns.
         if (count > 0 || this.#isInterrupted(request)) continue;
-        turnOrder.rotate([partition]);
+        roundRobin.rotate([partition]);
         throw this.#takeError(partition);
       }
       visited.push(partition);
-      const part = this.#tryPart(partition, request, request.maxRecords - count, nowMs);
-      if (!part) continue;
-      turn.push(part);
-      count += part.entries.length;
+      const partitionWork = this.#tryTakeRecords(
+        partition,
+        request,
+        request.maxRecords - count,
+        nowMs,
+      );
+      if (!partitionWork) continue;
+      work.push(partitionWork);
+      count += partitionWork.entries.length;
     }
-    turnOrder.rotate(visited);
+    roundRobin.rotate(visited);
     this.#context.counters.recordsConsumed += count;
-    return count > 0 ? turn : undefined;
+    return count > 0 ? work : undefined;
   }
 
-  #tryPart(partition: AssignedPartition, request: Request, maxRecords: number, nowMs: number) {
+  #tryTakeRecords(
+    partition: AssignedPartition,
+    request: Request,
+    maxRecords: number,
+    nowMs: number,
+  ) {
     const { key, unfinished, memory } = partition;
-    const isCopied = this.#turns.size * memory.batchBytes > memory.budget.sharedBufferBytes;
+    const isCopied = this.#running.size * memory.batchBytes > memory.budget.sharedBufferBytes;
     const entries: Entry[] = [];
     // At the memory limit, only ready entries are added. A batch that is retried could otherwise
     // keep growing, into the memory of the other partitions.
@@ -454,9 +466,15 @@ export class Delivery extends RecordSource<Turn> {
       for (const entry of entries) entry.batch = batch;
     }
     const isAwaited = request.hasHandler || !this.isExplicit;
-    const part: Part = { partition, signal: partition.signal, entries, isAwaited, isCopied };
-    this.#turns.set(key, (this.#turns.get(key) ?? new Set<Part>()).add(part));
-    return part;
+    const partitionWork: PartitionWork = {
+      partition,
+      signal: partition.signal,
+      entries,
+      isAwaited,
+      isCopied,
+    };
+    this.#running.set(key, (this.#running.get(key) ?? new Set<PartitionWork>()).add(partitionWork));
+    return partitionWork;
   }
 
   /** Returns why a partition cannot continue. The next loop tries again. */

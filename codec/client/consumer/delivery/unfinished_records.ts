@@ -17,7 +17,7 @@ import type { FetchBuffer } from "../fetching/fetch_buffer.ts";
 import type { CommitState } from "../group/commit_state.ts";
 import type { FinishedRange } from "../group/finished_offsets.ts";
 import type { MemoryAccount } from "../shared/memory_budget.ts";
-import { type Entry, FetchedRecord, isIntact, type RecordOrigin } from "../shared/record.ts";
+import { type Entry, FetchedRecord, isIntact, type RecordOwnership } from "../shared/record.ts";
 import type { ForEachOptions } from "../types.ts";
 
 /** Starts the delay of a retry, and returns a function that cancels it. */
@@ -38,7 +38,7 @@ export interface Schedule {
 /** The partition that the records come from. */
 interface Source {
   readonly buffer: FetchBuffer | undefined;
-  readonly origin: RecordOrigin;
+  readonly seekEpoch: RecordOwnership;
   readonly commits: CommitState;
   readonly memory: MemoryAccount;
 }
@@ -304,16 +304,16 @@ export class UnfinishedRecords {
 
   /** Takes records until one is unfinished, and does not have to wait for its key. */
   #takeFromBuffer(isCopied: boolean): Entry | undefined {
-    const { buffer, commits, origin } = this.#partition;
+    const { buffer, commits, seekEpoch } = this.#partition;
     while (buffer?.canTake()) {
       const entry = this.#append(buffer.take(), "waiting");
-      if (commits.isInherited(entry.offset, entry.leaderEpoch)) {
+      if (commits.isFinishedByPreviousOwner(entry.offset, entry.leaderEpoch)) {
         entry.isCommittable = true;
         this.#update(entry, "finished");
       } else {
         const canStart = this.#claimKey(entry);
         // A record that has to wait is copied, or it would keep its whole response in memory.
-        if (isCopied || !canStart) entry.record = FetchedRecord.copy(entry.record!, origin, 1);
+        if (isCopied || !canStart) entry.record = FetchedRecord.copy(entry.record!, seekEpoch, 1);
         if (canStart) return entry;
       }
       if (this.limit) break;
@@ -322,7 +322,7 @@ export class UnfinishedRecords {
   }
 
   #copyForRedelivery(record: FetchedRecord): FetchedRecord {
-    return FetchedRecord.copy(record, this.#partition.origin, record.deliveryCount + 1);
+    return FetchedRecord.copy(record, this.#partition.seekEpoch, record.deliveryCount + 1);
   }
 
   #append(record: FetchedRecord, state: Entry["state"]): Entry {

@@ -69,11 +69,11 @@ export class BufferSpace {
 
   /** Keeps the buffers within their limit plus one batch, if batches were larger than expected. */
   enforceLimit(): void {
-    const { budget, turnOrder } = this.#assignment;
+    const { budget, roundRobin } = this.#assignment;
     if (budget.bufferedBytes <= budget.maxBufferedBytes) return;
     // The partition that has waited longest keeps its batch, so that each gets its turn in the end.
     const large = this.#listLarge()
-      .sort((a, b) => turnOrder.getLastTurn(a) - turnOrder.getLastTurn(b));
+      .sort((a, b) => roundRobin.getLastServed(a) - roundRobin.getLastServed(b));
     // Prefer to keep a buffer that fills the shared space. Otherwise there would be space to fetch,
     // and the same batch would come again at once.
     const kept = large.find(({ buffer }) => buffer!.size >= budget.sharedBufferBytes) ?? large[0];

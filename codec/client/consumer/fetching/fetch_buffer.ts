@@ -8,7 +8,7 @@ import {
   FetchedRecord,
   getSize,
   isIntact,
-  type RecordOrigin,
+  type RecordOwnership,
   TRANSFERRED,
 } from "../shared/record.ts";
 
@@ -174,7 +174,7 @@ export class FetchBuffer {
    * must not overlap.
    */
   async decode(
-    origin: RecordOrigin,
+    ownership: RecordOwnership,
     limits: { count: number; maxBytes: number; endOffset: bigint | undefined },
     options: OpenBatchOptions,
   ): Promise<void> {
@@ -194,7 +194,7 @@ export class FetchBuffer {
         const records = decoding instanceof Promise ? await decoding : decoding;
         // `canTake` has ended the buffer at an earlier record meanwhile.
         if (this.#responses[0] !== response) break;
-        const size = this.#push(records, origin, batch.partitionLeaderEpoch, endOffset);
+        const size = this.#push(records, ownership, batch.partitionLeaderEpoch, endOffset);
         newBytes += size;
         this.#decodedOffset = batch.lastOffset + 1n;
         const isLast = this.#decodedOffset === response.endOffset;
@@ -214,7 +214,7 @@ export class FetchBuffer {
   /** Adds the records of a batch that are in range, and returns their size. */
   #push(
     records: readonly LogRecord[],
-    origin: RecordOrigin,
+    ownership: RecordOwnership,
     leaderEpoch: number,
     endOffset: bigint | undefined,
   ): number {
@@ -222,7 +222,7 @@ export class FetchBuffer {
     for (const record of records) {
       if (record.offset < this.#decodedOffset) continue;
       if (endOffset !== undefined && record.offset >= endOffset) break;
-      this.#records.push(new FetchedRecord(origin, record, 1, leaderEpoch));
+      this.#records.push(new FetchedRecord(ownership, record, 1, leaderEpoch));
       size += getSize(record);
     }
     return size;
@@ -263,7 +263,7 @@ export class FetchBuffer {
    * Copies the data that was already buffered at the last call, so that it keeps no large response
    * alive.
    */
-  detachOld(origin: RecordOrigin): void {
+  detachOld(ownership: RecordOwnership): void {
     const oldOffset = this.#oldOffset;
     this.#oldOffset = this.#fetchOffset;
     for (const response of this.#responses) if (response.endOffset <= oldOffset) response.detach();
@@ -272,19 +272,19 @@ export class FetchBuffer {
     const { byteLength = 0 } = (next.value ?? next.key)?.buffer ?? {};
     if (byteLength > 2 * this.size) {
       this.#records = this.#records.slice(this.#recordIndex)
-        .map((it) => isIntact(it) ? FetchedRecord.copy(it, origin, 1) : it);
+        .map((it) => isIntact(it) ? FetchedRecord.copy(it, ownership, 1) : it);
       this.#recordIndex = 0;
     }
   }
 
   /** Returns a new buffer that has only the decoded records that fit into `maxBytes`. */
-  trim(maxBytes: number, origin: RecordOrigin): FetchBuffer {
+  trim(maxBytes: number, ownership: RecordOwnership): FetchBuffer {
     const trimmed = new FetchBuffer(this.position, this.#memory!);
     this.discard();
     while (this.canTake()) {
       const size = trimmed.#decodedBytes + getSize(this.#records[this.#recordIndex]!);
       if (size > maxBytes) break;
-      trimmed.#records.push(FetchedRecord.copy(this.take(), origin, 1));
+      trimmed.#records.push(FetchedRecord.copy(this.take(), ownership, 1));
       trimmed.#decodedBytes = size;
     }
     trimmed.#fetchOffset = trimmed.#decodedOffset = this.position;

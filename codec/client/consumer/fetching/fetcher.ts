@@ -144,7 +144,7 @@ export class Fetcher {
     for (const partition of assignment) {
       const { replicas, end } = partition;
       const { follower } = replicas;
-      partition.buffer?.detachOld(partition.origin);
+      partition.buffer?.detachOld(partition.seekEpoch);
       if (follower) {
         followers.checkLease(partition, this.#getBroker(follower.nodeId).silentMs, nowMs);
       }
@@ -162,7 +162,7 @@ export class Fetcher {
     if (groupId === undefined && partition.lookup?.type === "committed" && !partition.error) {
       positions.startWithoutOffset(partition);
     }
-    if (partition.error || partition.buffer?.error) assignment.turnOrder.add(partition);
+    if (partition.error || partition.buffer?.error) assignment.roundRobin.add(partition);
     this.#space.handleChange(partition);
     const { leaderId, sourceId } = partition.replicas;
     const session = this.#sessions.get(partition);

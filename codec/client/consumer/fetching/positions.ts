@@ -159,7 +159,7 @@ export class Positions {
       return this.#fail(partition, problem, ADVICE.seek, input.start.offset);
     }
     partition.continueWith(found);
-    partition.commits.inherit({ ...partition.describeOffset(found.offset), finished }, metadata);
+    partition.commits.startFrom({ ...partition.describeOffset(found.offset), finished }, metadata);
   }
 
   /** Handles the end of the log, as its leader has reported it in ListOffsets. */
@@ -172,7 +172,7 @@ export class Positions {
     // Any member can write a list of finished offsets, and it must not hide records that are written
     // later. Rewinding drops the list, and withdraws it from the group's commit.
     if (!commits.checkLogEnd(end)) return assigned.rewind(assigned.position!);
-    const count = countOffsets(commits.inherited);
+    const count = countOffsets(commits.finishedByPreviousOwner);
     const message = `Skipping ${count} offsets of ${key}, which a former owner has finished.`;
     const type = "skippingFinished";
     this.#context.emit({ type, level: "info", message, topic, partition, count });

@@ -113,8 +113,8 @@ export class Responses {
         counters.bytesReceived += bytes.length;
         partition.epochs.add(partitionLeaderEpoch, baseOffset);
       }, settings.checkCrcs);
-      if (wasWaiting) assignment.turnOrder.addLive(partition);
-      else assignment.turnOrder.add(partition);
+      if (wasWaiting) assignment.roundRobin.addLive(partition);
+      else assignment.roundRobin.add(partition);
       assignment.markChangedSilently(partition);
     }
     const { follower, sourceId } = partition.replicas;

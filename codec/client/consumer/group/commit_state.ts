@@ -39,9 +39,9 @@ export class CommitState {
   readonly openInputs: Set<OpenInput> = new Set();
   #committed: PartitionCommit | undefined;
   #metadata: string | undefined;
-  #floor = -1n;
-  #target = -1n;
-  #inherited: readonly FinishedRange[] = [];
+  #minOffsetToCommit = -1n;
+  #requestedOffset = -1n;
+  #finishedByPreviousOwner: readonly FinishedRange[] = [];
   /** The first inherited range that the records have not passed. */
   #nextIndex = 0;
   #needsLogEnd = false;
@@ -64,26 +64,26 @@ export class CommitState {
   }
 
   /** The offsets before this one need no commit, because that would go back. A seek back lowers it. */
-  get floor(): bigint {
-    return this.#floor;
+  get minOffsetToCommit(): bigint {
+    return this.#minOffsetToCommit;
   }
 
   /** The offset after the highest record that the application has passed to `commit`. */
-  get target(): bigint {
-    return this.#target;
+  get requestedOffset(): bigint {
+    return this.#requestedOffset;
   }
 
   /**
    * The ranges that former owners have finished. They keep their leader epochs, as the log may have
    * changed since.
    */
-  get inherited(): readonly FinishedRange[] {
-    return this.#inherited;
+  get finishedByPreviousOwner(): readonly FinishedRange[] {
+    return this.#finishedByPreviousOwner;
   }
 
   /** Whether the inherited ranges have yet to be compared with the end of the log. */
   get needsLogEnd(): boolean {
-    return this.#needsLogEnd && this.#inherited.length > 0;
+    return this.#needsLogEnd && this.#finishedByPreviousOwner.length > 0;
   }
 
   /** Whether the group's commit may list records that the partition is going to deliver. */
@@ -102,8 +102,8 @@ export class CommitState {
   }
 
   /** Takes the commit from which the consumer starts. */
-  inherit(commit: PartitionCommit, metadata: string): void {
-    this.#inherited = commit.finished;
+  startFrom(commit: PartitionCommit, metadata: string): void {
+    this.#finishedByPreviousOwner = commit.finished;
     this.#nextIndex = 0;
     this.#needsLogEnd = true;
     this.handleCommit(commit, true);
@@ -113,12 +113,12 @@ export class CommitState {
   /** Returns whether the inherited ranges lie before the end of the log. */
   checkLogEnd(end: bigint): boolean {
     this.#needsLogEnd = false;
-    return this.#inherited.at(-1)!.last < end;
+    return this.#finishedByPreviousOwner.at(-1)!.last < end;
   }
 
   /** Returns whether a former owner has finished a record. Offsets must ascend, until a rewind. */
-  isInherited(offset: bigint, leaderEpoch: number): boolean {
-    const ranges = this.#inherited;
+  isFinishedByPreviousOwner(offset: bigint, leaderEpoch: number): boolean {
+    const ranges = this.#finishedByPreviousOwner;
     while (this.#nextIndex < ranges.length && ranges[this.#nextIndex]!.last < offset) {
       this.#nextIndex++;
     }
@@ -126,13 +126,13 @@ export class CommitState {
     if (leaderEpoch === ranges[this.#nextIndex]!.leaderEpoch) return true;
     // The log was truncated, and this is another record. If a commit has passed it already, the
     // next has to go back.
-    if (offset < this.#floor) this.#floor = -1n;
+    if (offset < this.#minOffsetToCommit) this.#minOffsetToCommit = -1n;
     this.#forgetFrom(offset);
     return false;
   }
 
-  raiseTarget(offset: bigint): void {
-    if (offset > this.#target) this.#target = offset;
+  raiseRequestedOffset(offset: bigint): void {
+    if (offset > this.#requestedOffset) this.#requestedOffset = offset;
   }
 
   /** Notes the list of a commit that the group may have. Even one that seems to fail may be applied. */
@@ -149,9 +149,9 @@ export class CommitState {
     if (isCurrent || commit.finished.length === 0) this.forgetList();
     this.noteList(commit);
     // Any later commit may go back from an offset of the application's choice.
-    if (commit.metadata !== undefined) this.#floor = -1n;
-    else if (isCurrent && !commit.isWithdrawal && commit.offset > this.#floor) {
-      this.#floor = commit.offset;
+    if (commit.metadata !== undefined) this.#minOffsetToCommit = -1n;
+    else if (isCurrent && !commit.isWithdrawal && commit.offset > this.#minOffsetToCommit) {
+      this.#minOffsetToCommit = commit.offset;
     }
   }
 
@@ -164,9 +164,9 @@ export class CommitState {
   /** Handles that the records from `offset` on will be delivered again. */
   handleRewind(offset: bigint): void {
     if (this.#lastListed !== undefined && offset <= this.#lastListed) this.#hasStaleList = true;
-    if (offset < this.#target) this.#target = offset;
+    if (offset < this.#requestedOffset) this.#requestedOffset = offset;
     // The earlier records stay committed, perhaps by a transaction that no commit may undo.
-    if (offset < this.#floor) this.#floor = offset;
+    if (offset < this.#minOffsetToCommit) this.#minOffsetToCommit = offset;
     this.#forgetFrom(offset);
   }
 
@@ -181,7 +181,7 @@ export class CommitState {
   }
 
   #forgetFrom(offset: bigint): void {
-    this.#inherited = clipRanges(this.#inherited, 0n, offset);
+    this.#finishedByPreviousOwner = clipRanges(this.#finishedByPreviousOwner, 0n, offset);
     this.#nextIndex = 0;
   }
 }

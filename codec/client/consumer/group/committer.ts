@@ -140,12 +140,13 @@ export class Committer {
   async #commitPartitions(partitions: readonly AssignedPartition[]): Promise<void> {
     const entries = this.#listFinished(partitions).map((it) => {
       const partition = this.#assignment.find(it)!;
-      return { ...it, owner: partition, origin: partition.origin };
+      return { ...it, owner: partition, seekEpoch: partition.seekEpoch };
     });
     // An open transaction commits its partitions itself, and an older offset would undo that.
     await this.#commit(() =>
-      entries.filter(({ owner, origin, offset }) =>
-        owner.status !== "removed" && owner.origin === origin && offset >= owner.commits.floor &&
+      entries.filter(({ owner, seekEpoch, offset }) =>
+        owner.status !== "removed" && owner.seekEpoch === seekEpoch &&
+        offset >= owner.commits.minOffsetToCommit &&
         owner.commits.openInputs.size === 0 && this.exists(owner)
       )
     );
@@ -181,13 +182,13 @@ export class Committer {
     const partition = getOwner(this.#assignment, last);
     for (const record of records) partition.unfinished.commit(record);
     // A later record may have been committed first, and have had to stop at this one.
-    partition.commits.raiseTarget(last.offset + 1n);
+    partition.commits.raiseRequestedOffset(last.offset + 1n);
     this.#assignment.markChanged([partition]);
     await this.#commitNamed(partition, () => {
       const selected = advancePastFinished(getOwner(this.#assignment, last).selectRequested());
       const { commits } = partition;
-      const isAhead = selected.offset > commits.floor ||
-        selected.offset === commits.floor && commits.compare(selected) > 0n;
+      const isAhead = selected.offset > commits.minOffsetToCommit ||
+        selected.offset === commits.minOffsetToCommit && commits.compare(selected) > 0n;
       return isAhead ? [selected] : [];
     });
   }

@@ -68,7 +68,7 @@ export class TransactionInputs {
     // The position is also past any transaction markers that follow the newest record.
     const isNewest = partition.unfinished.takenOffset === last.offset;
     const nextOffset = (isNewest ? partition.position : undefined) ?? last.offset + 1n;
-    const { origin } = partition;
+    const { seekEpoch } = partition;
     const start = partition.describeOffset(first.offset);
     const offset = partition.describeOffset(nextOffset);
     const { openInputs } = partition.commits;
@@ -94,7 +94,7 @@ export class TransactionInputs {
       checkCurrent: () => {
         if (this.#context.settings.enableAutoCommit) throw createAutoCommitError();
         checkTransactionInputCaps(this.#context.settings);
-        if (first.offset < getOwner(this.#assignment, last).commits.floor) {
+        if (first.offset < getOwner(this.#assignment, last).commits.minOffsetToCommit) {
           throw createCommitError(first, "STALE_RECORD", "it has been committed already");
         }
         // If the other transaction aborted, this commit would skip its records.
@@ -132,12 +132,12 @@ export class TransactionInputs {
             .filter((it) => formatPartition(it) === partition.key)
             .reduce((max, { offset }) => offset > max ? offset : max, -1n);
           partition.restart({ type: "committed", input: { start, end } }, start.offset);
-        } else if (last.offset >= partition.commits.floor) {
-          const isWhole = start.offset >= partition.commits.floor;
+        } else if (last.offset >= partition.commits.minOffsetToCommit) {
+          const isWhole = start.offset >= partition.commits.minOffsetToCommit;
           const canKeep = isWhole && FetchedRecord.findOwner(last) && records.every(isIntact);
           // After a truncation, the offsets of the markers can have records.
-          const resumeOffset = partition.origin === origin ? nextOffset : last.offset + 1n;
-          partition.rewind(isWhole ? start.offset : partition.commits.floor);
+          const resumeOffset = partition.seekEpoch === seekEpoch ? nextOffset : last.offset + 1n;
+          partition.rewind(isWhole ? start.offset : partition.commits.minOffsetToCommit);
           // Restoring the records, unlike fetching them again, counts their deliveries and lets
           // `retry` delay them.
           if (canKeep) {

@@ -30,14 +30,14 @@ export interface Unit<Item> {
   /** Returns the item for these records, of which there is at least one. */
   toItem(records: readonly FetchedRecord[]): Item;
   /** Ends the work on a turn's item, and returns the next item if that needs no new turn. */
-  continueTurn<Turn>(source: RecordSource<Turn>, turn: Turn): Item | undefined;
+  continueWork<Work>(source: RecordSource<Work>, work: Work): Item | undefined;
 }
 
 export const RECORD: Unit<FetchedRecord> = {
   maxRecords: 1,
   maxWaitMs: 0,
   toItem: (records) => records[0]!,
-  continueTurn: (source, turn) => source.continueTurn(turn),
+  continueWork: (source, work) => source.continueWork(work),
 };
 
 type BatchSettings = Pick<ConsumerSettings, "maxPollRecords" | "clientId" | "groupId">;
@@ -46,8 +46,8 @@ const BATCH_OPTIONS =
   /* @__PURE__ */ (() => ({ maxRecords: anInteger(1), maxWaitMs: anInteger(0) }))();
 
 /** Implements `batches`. */
-export function iterateBatches<Turn>(
-  source: RecordSource<Turn>,
+export function iterateBatches<Work>(
+  source: RecordSource<Work>,
   settings: BatchSettings,
   options: BatchOptions = {},
 ): AsyncIterable<ConsumerRecord[]> {
@@ -57,8 +57,8 @@ export function iterateBatches<Turn>(
 }
 
 /** Implements `forEachBatch`. `checks` adds the options that a share consumer does not have. */
-export async function runBatchHandlers<Turn>(
-  source: RecordSource<Turn>,
+export async function runBatchHandlers<Work>(
+  source: RecordSource<Work>,
   settings: BatchSettings,
   handler: (records: ConsumerRecord[]) => unknown,
   options: ForEachBatchOptions = {},
@@ -72,22 +72,22 @@ export async function runBatchHandlers<Turn>(
 
 function createBatchUnit(settings: BatchSettings, options: BatchOptions): Unit<FetchedRecord[]> {
   const { maxRecords = settings.maxPollRecords, maxWaitMs = 0 } = options;
-  return { maxRecords, maxWaitMs, toItem: createBatch, continueTurn: () => undefined };
+  return { maxRecords, maxWaitMs, toItem: createBatch, continueWork: () => undefined };
 }
 
 /**
  * An iterator that is done with its current item at `next`, and puts it back at `return`. It is not a
  * generator, because a generator's `return` could not end a `next` that is waiting.
  */
-export class Loop<Turn, Item> implements AsyncIterableIterator<Item, undefined> {
-  readonly #source: RecordSource<Turn>;
+export class Loop<Work, Item> implements AsyncIterableIterator<Item, undefined> {
+  readonly #source: RecordSource<Work>;
   readonly #unit: Unit<Item>;
-  readonly #request: RecordRequest<Turn, FetchedRecord[]>;
+  readonly #request: RecordRequest<Work, FetchedRecord[]>;
   #state: "idle" | "waiting" | "ended" = "idle";
-  #turn: Turn | undefined;
+  #work: Work | undefined;
   #lastNext: Promise<IteratorResult<Item, undefined>> = Promise.resolve(DONE);
 
-  constructor(source: RecordSource<Turn>, unit: Unit<Item>) {
+  constructor(source: RecordSource<Work>, unit: Unit<Item>) {
     source.openLoop();
     this.#source = source;
     this.#unit = unit;
@@ -98,9 +98,9 @@ export class Loop<Turn, Item> implements AsyncIterableIterator<Item, undefined> 
       concurrency: 1,
       countFreeSlots: () => 1,
       isCancelled: () => this.#state === "ended",
-      onTurn: (turn) => {
-        this.#turn = turn;
-        return source.getRecords(turn);
+      onWork: (work) => {
+        this.#work = work;
+        return source.getRecords(work);
       },
     };
   }
@@ -118,22 +118,22 @@ export class Loop<Turn, Item> implements AsyncIterableIterator<Item, undefined> 
   }
 
   #next(): Promise<IteratorResult<Item, undefined>> {
-    const value = this.#turn && this.#state === "idle"
-      ? this.#unit.continueTurn(this.#source, this.#turn)
+    const value = this.#work && this.#state === "idle"
+      ? this.#unit.continueWork(this.#source, this.#work)
       : undefined;
-    return value ? Promise.resolve({ done: false, value }) : this.#startTurn();
+    return value ? Promise.resolve({ done: false, value }) : this.#startWork();
   }
 
   return(): Promise<IteratorResult<Item, undefined>> {
     if (this.#state !== "ended") this.#source.handleLoopEnd();
     this.#state = "ended";
     // In explicit mode, the acknowledgement can follow the end of the loop.
-    this.#endTurn(!this.#source.isExplicit);
+    this.#endWork(!this.#source.isExplicit);
     this.#source.notify();
     return Promise.resolve(DONE);
   }
 
-  async #startTurn(): Promise<IteratorResult<Item, undefined>> {
+  async #startWork(): Promise<IteratorResult<Item, undefined>> {
     const source = this.#source;
     if (this.#state === "waiting") {
       throw new TypeError(
@@ -147,21 +147,21 @@ export class Loop<Turn, Item> implements AsyncIterableIterator<Item, undefined> 
     try {
       // The records can be lost between the start of their turn and the end of the await.
       do {
-        this.#endTurn(false);
-        records = (await source.startTurn(this.#request))?.filter((it) => !source.isLost(it));
-      } while (this.#turn && records?.length === 0);
+        this.#endWork(false);
+        records = (await source.startWork(this.#request))?.filter((it) => !source.isLost(it));
+      } while (this.#work && records?.length === 0);
     } catch (cause) {
       source.handleLoopEnd({ cause });
       throw cause;
     } finally {
-      this.#state = this.#turn ? "idle" : "ended";
+      this.#state = this.#work ? "idle" : "ended";
     }
-    return this.#turn ? { done: false, value: this.#unit.toItem(records!) } : DONE;
+    return this.#work ? { done: false, value: this.#unit.toItem(records!) } : DONE;
   }
 
-  #endTurn(hasFailed: boolean): void {
-    if (this.#turn) this.#source.endTurn(this.#turn, hasFailed);
-    this.#turn = undefined;
+  #endWork(hasFailed: boolean): void {
+    if (this.#work) this.#source.endWork(this.#work, hasFailed);
+    this.#work = undefined;
   }
 }
 
@@ -170,8 +170,8 @@ export class Loop<Turn, Item> implements AsyncIterableIterator<Item, undefined> 
  * After the first failure, or when the signal has aborted, no record starts. Once the consumer has
  * closed, it no longer waits for handlers.
  */
-export async function runHandlers<Turn, Item>(
-  source: RecordSource<Turn>,
+export async function runHandlers<Work, Item>(
+  source: RecordSource<Work>,
   unit: Unit<Item>,
   handler: (item: Item) => unknown,
   { concurrency = 1, ordering, signal }: ForEachOptions,
@@ -179,15 +179,15 @@ export async function runHandlers<Turn, Item>(
   const errors: unknown[] = [];
   const isCancelled = () => errors.length > 0 || !!signal?.aborted;
   let runningCount = 0;
-  const run = async (turn: Turn) => {
-    const records = source.getRecords(turn);
+  const run = async (work: Work) => {
+    const records = source.getRecords(work);
     let item: Item | undefined = unit.toItem(records);
     let hasFailed = false;
     runningCount++;
     try {
       do {
         await handler(item!);
-        item = isCancelled() ? undefined : unit.continueTurn(source, turn);
+        item = isCancelled() ? undefined : unit.continueWork(source, work);
       } while (item);
     } catch (error) {
       hasFailed = true;
@@ -198,7 +198,7 @@ export async function runHandlers<Turn, Item>(
       if (!isLost) errors.push(error);
     }
     runningCount--;
-    source.endTurn(turn, hasFailed);
+    source.endWork(work, hasFailed);
   };
   const request = {
     maxRecords: unit.maxRecords,
@@ -207,8 +207,8 @@ export async function runHandlers<Turn, Item>(
     concurrency,
     countFreeSlots: () => concurrency - runningCount,
     isCancelled,
-    onTurn(turn: Turn) {
-      void run(turn);
+    onWork(work: Work) {
+      void run(work);
       return true;
     },
   };
@@ -218,7 +218,7 @@ export async function runHandlers<Turn, Item>(
   signal?.addEventListener("abort", wake);
   await source.runHandlerLoop(async () => {
     try {
-      while (await source.startTurn(request)) {
+      while (await source.startWork(request)) {
         await source.waitUntil(() => runningCount < concurrency);
       }
     } catch (error) {

@@ -11,11 +11,11 @@ import { previewRecord } from "./preview.ts";
  * Where records come from: a partition, between two seeks. A record that was delivered before a seek
  * can no longer be committed if the seek went back to it, or to somewhere unknown.
  */
-export interface RecordOrigin {
+export interface RecordOwnership {
   readonly owner: TopicPartition;
   readonly signal: AbortSignal;
   /** Set by the seek that ended it. The records before `offset` remain valid. */
-  end?: { readonly offset: bigint; readonly next: RecordOrigin };
+  end?: { readonly offset: bigint; readonly next: RecordOwnership };
 }
 
 /** What `UnfinishedRecords` knows about a record. Each delivery passes it on to the next. */
@@ -60,7 +60,7 @@ export class FetchedRecord implements ConsumerRecord {
   readonly value: RecordBytes | null;
   readonly headers: ConsumerRecord["headers"];
   readonly deliveryCount: number;
-  readonly #origin: RecordOrigin;
+  readonly #ownership: RecordOwnership;
   /**
    * The leader epoch of the record's batch, or -1. With the offset, it identifies the record across
    * truncations.
@@ -69,13 +69,13 @@ export class FetchedRecord implements ConsumerRecord {
   #entry: Entry | undefined;
 
   constructor(
-    origin: RecordOrigin,
+    ownership: RecordOwnership,
     record: Content,
     deliveryCount: number = 1,
     leaderEpoch: number = -1,
   ) {
-    this.topic = origin.owner.topic;
-    this.partition = origin.owner.partition;
+    this.topic = ownership.owner.topic;
+    this.partition = ownership.owner.partition;
     this.offset = record.offset;
     this.timestamp = toNumber(record.timestamp);
     // `FetchBuffer` tells the decoder to create `RecordBytes`.
@@ -83,17 +83,21 @@ export class FetchedRecord implements ConsumerRecord {
     this.value = record.value as RecordBytes | null;
     this.headers = record.headers as ConsumerRecord["headers"];
     this.deliveryCount = deliveryCount;
-    this.#origin = origin;
+    this.#ownership = ownership;
     this.#leaderEpoch = leaderEpoch;
   }
 
   /** Replaces a delivery with one that shares no memory with other records. */
-  static copy(record: FetchedRecord, origin: RecordOrigin, deliveryCount: number): FetchedRecord {
+  static copy(
+    record: FetchedRecord,
+    ownership: RecordOwnership,
+    deliveryCount: number,
+  ): FetchedRecord {
     if (!isIntact(record)) throw new TypeError(TRANSFERRED);
     const copy = (bytes: RecordBytes | null) => bytes && bytes.slice();
     const headers = record.headers.map(({ key, value }) => ({ key, value: copy(value) }));
     const content = { ...record, key: copy(record.key), value: copy(record.value), headers };
-    const delivery = new FetchedRecord(origin, content, deliveryCount, record.#leaderEpoch);
+    const delivery = new FetchedRecord(ownership, content, deliveryCount, record.#leaderEpoch);
     delivery.#entry = record.#entry;
     record.#entry = undefined;
     return delivery;
@@ -123,20 +127,20 @@ export class FetchedRecord implements ConsumerRecord {
   }
 
   /** Returns the partition of a record, or `undefined` if a seek has made the record invalid. */
-  static findOwner(record: FetchedRecord): RecordOrigin["owner"] | undefined {
-    for (let { end } = record.#origin; end; end = end.next.end) {
+  static findOwner(record: FetchedRecord): RecordOwnership["owner"] | undefined {
+    for (let { end } = record.#ownership; end; end = end.next.end) {
       if (record.offset >= end.offset) return undefined;
     }
-    return record.#origin.owner;
+    return record.#ownership.owner;
   }
 
   /** Returns whether neither another record nor a seek lies between two deliveries of a partition. */
   static areConsecutive(first: FetchedRecord, second: FetchedRecord): boolean {
-    return first.#origin === second.#origin && second.#entry?.previousOffset === first.offset;
+    return first.#ownership === second.#ownership && second.#entry?.previousOffset === first.offset;
   }
 
   get signal(): AbortSignal {
-    return this.#origin.signal;
+    return this.#ownership.signal;
   }
 
   text(): string {

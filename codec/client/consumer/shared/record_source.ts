@@ -23,7 +23,7 @@ export interface Progress extends TopicPartition {
 }
 
 /** What a loop requests from a `RecordSource`. */
-export interface RecordRequest<Turn, Result> {
+export interface RecordRequest<Work, Result> {
   /** The most records of a turn. */
   readonly maxRecords: number;
   /** How long the first record of a turn may wait for the others. */
@@ -36,18 +36,18 @@ export interface RecordRequest<Turn, Result> {
   countFreeSlots(): number;
   isCancelled(): boolean;
   /** Receives the turn as soon as it starts, so that its records cannot be lost in between. */
-  onTurn(turn: Turn): Result;
+  onWork(work: Work): Result;
 }
 
 /**
  * Hands records to the application's loops, for a consumer or a share consumer. A turn is the time
  * during which a loop, or one handler at a time, has a record or a batch.
  */
-export abstract class RecordSource<Turn> {
+export abstract class RecordSource<Work> {
   /** When a loop last received or finished a record. */
   lastActiveMs: number;
   readonly isExplicit: boolean;
-  protected readonly waiting: Set<RecordRequest<Turn, unknown>> = new Set();
+  protected readonly waiting: Set<RecordRequest<Work, unknown>> = new Set();
   readonly #context: SourceContext;
   /** For how long there have been turns since the event loop has last run for certain. */
   #busyMs = 0;
@@ -95,18 +95,18 @@ export abstract class RecordSource<Turn> {
    *
    * @throws {ClientError} If the consumer or a partition has failed.
    */
-  abstract startTurn<Result>(request: RecordRequest<Turn, Result>): Promise<Result | undefined>;
+  abstract startWork<Result>(request: RecordRequest<Work, Result>): Promise<Result | undefined>;
   /** Returns the records of a turn that has just started, in a new array. */
-  abstract getRecords(turn: Turn): FetchedRecord[];
+  abstract getRecords(work: Work): FetchedRecord[];
   /** Returns whether another consumer may have a record by now. */
   abstract isLost(record: FetchedRecord): boolean;
   /**
    * Ends the work on the only record of a turn, and returns the next record if that needs no
    * waiting. Most records take this path. A turn for each would take four times the CPU time.
    */
-  abstract continueTurn(turn: Turn): FetchedRecord | undefined;
+  abstract continueWork(work: Work): FetchedRecord | undefined;
   /** Ends a turn. If it has failed, its unsettled records are delivered again. */
-  abstract endTurn(turn: Turn, hasFailed: boolean): void;
+  abstract endWork(work: Work, hasFailed: boolean): void;
 
   get isWaiting(): boolean {
     return this.waiting.size > 0;

@@ -4,12 +4,12 @@
  * They take turns, but every other turn goes to a partition that had been waiting for new records. So
  * a live record does not wait for a whole round of backlogs, and cannot hold those up either.
  */
-export class TurnOrder<Partition extends object> {
+export class RoundRobin<Partition extends object> {
   readonly #partitions = new Set<Partition>();
   /** The partitions that have had no turn since their new records arrived. */
   readonly #live = new Set<Partition>();
-  readonly #lastTurns = new WeakMap<Partition, number>();
-  #turnCount = 0;
+  readonly #lastServed = new WeakMap<Partition, number>();
+  #servedCount = 0;
   #prefersLive = true;
 
   add(partition: Partition): void {
@@ -36,15 +36,15 @@ export class TurnOrder<Partition extends object> {
   }
 
   /** Returns a number that is lower the longer ago a partition has had a turn. */
-  getLastTurn(partition: Partition): number {
-    return this.#lastTurns.get(partition) ?? 0;
+  getLastServed(partition: Partition): number {
+    return this.#lastServed.get(partition) ?? 0;
   }
 
   /** Moves the partitions that have shared a turn to the end. */
   rotate(partitions: readonly Partition[]): void {
     this.#prefersLive = !(this.#prefersLive && this.#live.has(partitions[0]!));
     for (const partition of partitions) {
-      this.#lastTurns.set(partition, ++this.#turnCount);
+      this.#lastServed.set(partition, ++this.#servedCount);
       this.#live.delete(partition);
       if (this.#partitions.delete(partition)) this.#partitions.add(partition);
     }
