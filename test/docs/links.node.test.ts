@@ -43,16 +43,17 @@ describe("the Markdown pages", () => {
         .map((name) => readFileSync(join(folder, name), "utf8"))
     ).join("\n").replace(/\/\*[^]*?\*\/|\/\/ .*/g, "");
     const words = new Set([...sources.match(/\w+/g)!, ...readdirSync("codec/client")]);
-    const design = readFileSync("docs/design.md", "utf8");
+    const design = pages.filter((page) => /^docs.design/.test(page))
+      .map((page) => readFileSync(page, "utf8")).join("\n");
     const paths = design.match(/(?<=`)(codec|schemas|test)\/[^`]*/g)!;
     const names = design.match(/(?<=`)\w+(?=`)/g)!;
     expect(paths.filter((path) => !existsSync(path))).toEqual([]);
     expect(names.filter((name) => !words.has(name))).toEqual([]);
   });
 
-  it("include an index that lists every guide, example and reference page", () => {
+  it("include an index that lists every guide, example, reference page and design page", () => {
     const index = readFileSync("docs/README.md", "utf8");
-    const files = ["guide", "examples", "reference"].flatMap((folder) =>
+    const files = ["guide", "examples", "reference", "design"].flatMap((folder) =>
       readdirSync(`docs/${folder}`, { recursive: true, encoding: "utf8" })
         .filter((name) => /\.(md|ts)$/.test(name)).map((name) => `${folder}/${name}`)
     );
