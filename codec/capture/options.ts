@@ -10,6 +10,7 @@ import {
   aNumber,
   aString,
   type Checks,
+  type Defined,
   either,
   oneOf,
   required,
@@ -24,79 +25,79 @@ import { KeyLog } from "./tls/key_log.ts";
  * The limits that valid traffic can reach. `elements` and `budget` apply to each message, as in
  * `DecodeLimits`.
  */
-export interface CaptureLimits extends Partial<Pick<DecodeLimits, "elements" | "budget">> {
+export interface CaptureLimits extends Pick<DecodeLimits, "elements" | "budget"> {
   /**
    * The maximum size of a Kafka frame without its size prefix, or of a batch in a log segment.
    * Defaults to 100 MiB, like `socket.request.max.bytes`.
    */
-  readonly frameBytes: number;
+  readonly frameBytes?: number | undefined;
   /**
    * The maximum bytes buffered across all connections. It applies once to out-of-order segments,
    * and once more to incomplete frames and undetected connections, where the largest frame is
    * exempt. Defaults to 64 MiB.
    */
-  readonly totalPendingBytes: number;
+  readonly totalPendingBytes?: number | undefined;
   /**
    * The maximum number of connections tracked at once, at about 5 kB each. Beyond it, the one that
    * has been idle longest is closed, and continues as a new connection. Defaults to 20,000.
    */
-  readonly connections: number;
+  readonly connections?: number | undefined;
   /**
    * How often the same decode error is reported per connection. Further frames with that error are
    * suppressed, and counted in a `folded` warning. Defaults to 10.
    */
-  readonly eventsPerError: number;
+  readonly eventsPerError?: number | undefined;
   /**
    * The maximum number of records and record headers that are decoded in one message, or in one
    * batch of a log segment. It also limits the number of batches that are read in one message.
    * Defaults to 100,000.
    */
-  readonly messageRecords: number;
+  readonly messageRecords?: number | undefined;
   /**
    * The maximum size of all the decompressed records in one message, or in one batch of a log
    * segment. Defaults to 64 MiB.
    */
-  readonly decompressedBytes: number;
+  readonly decompressedBytes?: number | undefined;
 }
 
 /** Options for {@linkcode decodeCapture}, {@linkcode decodeStreams} and {@linkcode KafkaTracker}. */
 export interface CaptureOptions {
   /** Broker ports, as a hint. Kafka traffic is detected by its content on any port. */
-  readonly ports?: readonly number[];
+  readonly ports?: readonly number[] | undefined;
   /** Broker addresses such as `10.0.0.2` or `10.0.0.2:9092`, as a hint. */
-  readonly servers?: readonly string[];
+  readonly servers?: readonly string[] | undefined;
   /** Which bodies to decode: all (the default), none, or those that a function selects. */
-  readonly decode?: "all" | "headers" | ((header: FrameHeader) => boolean);
+  readonly decode?: "all" | "headers" | ((header: FrameHeader) => boolean) | undefined;
   /** Whether to infer the API of a response without a request (the default), or only read its header. */
-  readonly orphans?: "header" | "infer";
+  readonly orphans?: "header" | "infer" | undefined;
   /**
    * How much of the record batches in messages to decode: `"records"` for everything (the default),
    * `"batches"` for the batch headers, or `"internal"` for the headers plus the records of the
    * metadata log and the coordinators' topics. Log segments are always decoded in full.
    */
-  readonly records?: "batches" | "records" | "internal";
+  readonly records?: "batches" | "records" | "internal" | undefined;
   /**
    * The topic of a log segment, which selects the format of its records. By default, Kafka's
    * internal topics, such as `__consumer_offsets`, are recognised by their content.
    */
-  readonly topic?: string;
+  readonly topic?: string | undefined;
   /** Adds to or replaces the default decompressors, as in `openBatch`. */
   readonly decompressors?: OpenBatchOptions["decompressors"];
   /** Whether to mask credentials and record data. Defaults to `true`. */
-  readonly redact?: boolean;
+  readonly redact?: boolean | undefined;
   /**
    * Whether to show the keys, values and headers of records while credentials stay masked. This
    * includes the credentials in Kafka's metadata log. Defaults to `false`. `redact: false` shows
    * records regardless of this option.
    */
-  readonly showRecords?: boolean;
+  readonly showRecords?: boolean | undefined;
   /**
    * The contents of a TLS key log (RFC 9850, also known as SSLKEYLOGFILE), never its path. The
    * key logs inside a pcapng file are used as well.
    */
-  readonly keyLog?: string | Uint8Array | KeyLog;
+  readonly keyLog?: string | Uint8Array | KeyLog | undefined;
   /** The cryptography for decrypting TLS. Defaults to `node:crypto`, so a browser must set it. */
-  readonly tlsCrypto?: TlsCrypto;
+  readonly tlsCrypto?: TlsCrypto | undefined;
   /**
    * Receives decrypted data, and returns the file offset under which `range.file` refers to it. The
    * inspector uses this to read decrypted frames again.
@@ -111,12 +112,12 @@ export interface CaptureOptions {
    */
   readonly fileNames?: readonly string[];
   /** Overrides for the default limits. */
-  readonly limits?: Partial<CaptureLimits>;
+  readonly limits?: CaptureLimits | undefined;
   /** Which events have `rawBytes`. Defaults to `"on-error"`, meaning the undecodable frames. */
-  readonly keepRaw?: "always" | "on-error" | "never";
+  readonly keepRaw?: "always" | "on-error" | "never" | undefined;
 }
 
-const DEFAULT_LIMITS: CaptureLimits = {
+const DEFAULT_LIMITS: Defined<Omit<CaptureLimits, keyof DecodeLimits>> = {
   frameBytes: 104_857_600,
   totalPendingBytes: 67_108_864,
   connections: 20_000,
@@ -151,10 +152,13 @@ const FIXED_LIMITS = {
 };
 
 /** All limits of the decoder. Tests pass smaller fixed limits to its inner stages. */
-export type DecoderLimits = CaptureLimits & Readonly<typeof FIXED_LIMITS>;
+export type DecoderLimits = CaptureLimits & Readonly<typeof DEFAULT_LIMITS & typeof FIXED_LIMITS>;
+
+/** The limits that differ from their defaults. */
+export type LimitOverrides = CaptureLimits & Partial<typeof FIXED_LIMITS>;
 
 /** Returns the limits with the defaults filled in. */
-export function captureLimits(overrides: Partial<DecoderLimits> = {}): DecoderLimits {
+export function captureLimits(overrides: LimitOverrides = {}): DecoderLimits {
   const defined = Object.entries(overrides).filter(([, limit]) => limit !== undefined);
   return { ...FIXED_LIMITS, ...DEFAULT_LIMITS, ...Object.fromEntries(defined) };
 }

@@ -7,7 +7,7 @@ import {
 } from "../client/context/options.ts";
 import { type Option, type OptionTable, property, withDefault } from "../client/machine/options.ts";
 import { PRODUCER_OPTIONS, type ProducerOptions } from "../client/producer/options.ts";
-import { aFunction, anArrayOf, anInteger } from "../protocol/options/validate.ts";
+import { aFunction, anArrayOf, anInteger, type Defined } from "../protocol/options/validate.ts";
 import type { CheckStep } from "./types.ts";
 
 /**
@@ -23,22 +23,22 @@ export interface CheckOptions
     >,
     Pick<ProducerOptions, "acks" | "transactionalId" | "maxRequestSize"> {
   /** The topics to check in full, besides the group's. Without any, it checks all replicas. */
-  readonly topics?: readonly string[];
+  readonly topics?: readonly string[] | undefined;
   /**
    * The time limit for all steps in milliseconds. It replaces other timeouts. By default, it is
    * 15000 plus the time that the check waits for the commits of a group with a lag. That is up to
    * about twice `autoCommitIntervalMs`, which it takes to be 60000 unless it is set.
    */
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
   /** Receives each step as soon as it has a result. */
-  readonly onStep?: (step: CheckStep) => unknown;
+  readonly onStep?: ((step: CheckStep) => unknown) | undefined;
   /** Receives a line for the user when the check starts to wait longer for a commit. */
-  readonly onWait?: (message: string) => unknown;
+  readonly onWait?: ((message: string) => unknown) | undefined;
 }
 
 export type CheckSettings =
   & ContextSettings
-  & Required<Pick<CheckOptions, "topics">>
+  & Defined<Pick<CheckOptions, "topics">>
   & Omit<CheckOptions, keyof ContextSettings>;
 
 export const CHECK_OPTIONS: OptionTable<CheckSettings> = /* @__PURE__ */ (() => {

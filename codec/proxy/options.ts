@@ -31,26 +31,28 @@ export interface StartProxyOptions extends
    * a message, return a promise. The later messages in that direction of its connection wait too. If
    * the hook throws, the proxy closes that connection.
    */
-  readonly intercept?: (exchange: ProxyExchange) => ProxyAction | Promise<ProxyAction>;
+  readonly intercept?:
+    | ((exchange: ProxyExchange) => ProxyAction | Promise<ProxyAction>)
+    | undefined;
   /**
    * The address to listen on. Default `127.0.0.1`. The proxy does not authenticate clients, so anyone
    * who can reach it can use the brokers with its credentials.
    */
-  readonly host?: string;
+  readonly host?: string | undefined;
   /**
    * The bootstrap port. Default 0: any free ports. With another, node N gets `port + 1 + N % 1000`,
    * and the proxy opens those ports by itself, so that running clients survive its restart.
    */
-  readonly port?: number;
+  readonly port?: number | undefined;
   /** The host that replaces those of the brokers in responses. Default: `host`. */
-  readonly advertisedHost?: string;
+  readonly advertisedHost?: string | undefined;
   /**
    * Receives the reason whenever the proxy closes a connection by itself: a `ClientError` if it cannot
    * reach a broker or forward a message, or the error of the hook. With a fixed `port`, it also
    * receives a `ClientError` if the proxy cannot list the brokers. By default, errors are printed
    * with `console.error`, and `close()` rejects with the first error of the hook, which fails the test.
    */
-  readonly onError?: (error: unknown) => void;
+  readonly onError?: ((error: unknown) => void) | undefined;
 }
 
 /** How to reach any broker of a cluster. */

@@ -31,20 +31,20 @@ export interface FakeBrokerOptions extends FakeNodeOptions {
    * A cluster to join, such as a `FakeCluster` or another broker's `cluster`. Without it, the
    * broker creates its own cluster from the options below.
    */
-  readonly cluster?: ClusterState;
+  readonly cluster?: ClusterState | undefined;
   /** The cluster ID. Default: a random one. */
-  readonly clusterId?: string;
+  readonly clusterId?: string | undefined;
   /** The topics to create. */
-  readonly topics?: readonly FakeTopicInit[];
+  readonly topics?: readonly FakeTopicInit[] | undefined;
   /** Other brokers to list in the metadata. They do not accept connections. */
-  readonly nodes?: readonly Parameters<ClusterState["addNode"]>[0][];
+  readonly nodes?: readonly Parameters<ClusterState["addNode"]>[0][] | undefined;
   /** The static configs of all brokers, such as `num.partitions`. */
-  readonly defaultConfigs?: FakeConfigs;
+  readonly defaultConfigs?: FakeConfigs | undefined;
   /**
    * The limit on the memory for the records of all topics, in bytes. When it is reached, each
    * topic's retention is applied, and if that is not enough, Produce fails. Default 256 MiB.
    */
-  readonly maxLogBytes?: number;
+  readonly maxLogBytes?: number | undefined;
 }
 
 const TOPIC_CHECKS: Checks<FakeTopicInit> = {

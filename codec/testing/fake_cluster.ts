@@ -57,14 +57,14 @@ export interface FakeClusterOptions
    * The number of brokers, or the options of each. Default 1. By default, IDs start at 1 and
    * broker 1 listens on `broker-1:9092`.
    */
-  readonly brokers?: number | readonly FakeNodeOptions[];
+  readonly brokers?: number | readonly FakeNodeOptions[] | undefined;
   /**
    * The number of controllers, or the options of each. Default 1.
    * By default, IDs start at 100 and controller 100 listens on `controller-100:9093`.
    */
-  readonly controllers?: number | readonly FakeNodeOptions[];
+  readonly controllers?: number | readonly FakeNodeOptions[] | undefined;
   /** The topics to create. Their replication factor defaults to the number of brokers, up to 3. */
-  readonly topics?: readonly FakeTopicInit[];
+  readonly topics?: readonly FakeTopicInit[] | undefined;
 }
 
 const NODE_DEFAULTS = ["sasl", "versions", "transactionVersion", "throttleTimeMs"] as const;
@@ -419,7 +419,7 @@ export class FakeCluster extends ClusterState {
     topic: string,
     partition: number,
     nodeId: number,
-    options: { readonly inSync?: boolean } = {},
+    options: { readonly inSync?: boolean | undefined } = {},
   ): () => void {
     validateOptions(options, { inSync: aBoolean });
     const [owner, state] = [this.#getTopic(topic), this.#getPartition(topic, partition)];

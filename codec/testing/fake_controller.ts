@@ -25,16 +25,16 @@ import type { PartitionLog } from "./log/partition_log.ts";
 /** The options of a {@linkcode FakeController}. */
 export interface FakeControllerOptions extends Omit<FakeNodeOptions, "rack" | "pod" | "configs"> {
   /** The `node.id`. Default 100. */
-  readonly nodeId?: number;
+  readonly nodeId?: number | undefined;
   /** The port that the controller listens on. Default 9093. */
-  readonly port?: number;
+  readonly port?: number | undefined;
   /** The ID of the metadata log directory. Default `ZmFrZS1jb250cm9sbGVyLQ`. */
-  readonly directoryId?: string;
+  readonly directoryId?: string | undefined;
   /**
    * Joins the quorum of this controller as a standby. The two then share one cluster and one log,
    * and the options from `clusterId` to `placer` are ignored.
    */
-  readonly peer?: FakeController;
+  readonly peer?: FakeController | undefined;
   /**
    * The empty cluster that the first controller takes over, in place of a new one.
    *
@@ -42,32 +42,32 @@ export interface FakeControllerOptions extends Omit<FakeNodeOptions, "rack" | "p
    */
   readonly cluster?: ClusterState;
   /** The cluster ID. Default: a random one, or one that follows from `seed`. */
-  readonly clusterId?: string;
+  readonly clusterId?: string | undefined;
   /** Provides record timestamps, in milliseconds since the Unix epoch. Default: always 0. */
   readonly clock?: {
     /** Returns the current time. */
     nowMs(): number;
-  };
+  } | undefined;
   /** The leader epoch of a new log. Default 1. */
-  readonly leaderEpoch?: number;
+  readonly leaderEpoch?: number | undefined;
   /**
    * An existing metadata log, starting at offset 0. The controller continues in the log's last
    * epoch and treats its brokers as alive.
    */
-  readonly log?: Uint8Array;
+  readonly log?: Uint8Array | undefined;
   /** Makes every nth partition a canary (`canary.partition.interval`, KIP-1095). Default 0: none. */
-  readonly canaryInterval?: number;
+  readonly canaryInterval?: number | undefined;
   /** The pod that hosts canary partitions (`canary.pod.name`). Default `canary-broker`. */
-  readonly canaryPod?: string;
+  readonly canaryPod?: string | undefined;
   /** The `carryState` option of replica placement in `kafka-wire/pods`. Default `false`. */
-  readonly carryState?: boolean;
+  readonly carryState?: boolean | undefined;
   /**
    * Decides the cluster ID, the topic IDs and the placement of replicas. Without it, the IDs are
    * random, and replicas are placed as with 1.
    */
-  readonly seed?: number;
+  readonly seed?: number | undefined;
   /** Replaces Kafka's striped replica placement. */
-  readonly placer?: ReplicaPlacer;
+  readonly placer?: ReplicaPlacer | undefined;
 }
 
 export const CONTROLLER_CHECKS: Checks<FakeControllerOptions> = {

@@ -17,55 +17,72 @@ import type { FakeConfigs } from "./configs/config_store.ts";
 /** The options of one fake broker. */
 export interface FakeNodeOptions {
   /** The `node.id`. Default 1. */
-  readonly nodeId?: number;
+  readonly nodeId?: number | undefined;
   /** The host that the broker listens on. Default `localhost`. */
-  readonly host?: string;
+  readonly host?: string | undefined;
   /** The port that the broker listens on. Default 9092. */
-  readonly port?: number;
+  readonly port?: number | undefined;
   /** The address reported to clients (`advertised.listeners`). Default: `host` and `port`. */
-  readonly advertised?: { readonly host: string; readonly port: number };
+  readonly advertised?: { readonly host: string; readonly port: number } | undefined;
   /** The `broker.rack`. Default `null`. */
-  readonly rack?: string | null;
+  readonly rack?: string | null | undefined;
   /** The broker's pod (KIP-1095). Default `null`, which omits the tagged field. */
-  readonly pod?: string | null;
+  readonly pod?: string | null | undefined;
   /** The broker's static configs, as in `server.properties`. They override `defaultConfigs`. */
-  readonly configs?: FakeConfigs;
+  readonly configs?: FakeConfigs | undefined;
   /** Requires clients to authenticate with SASL. Sessions expire with `connections.max.reauth.ms`. */
   readonly sasl?: {
     /** Enables PLAIN, SCRAM-SHA-256 and SCRAM-SHA-512 with these passwords, keyed by user name. */
-    readonly users?: Readonly<Record<string, string>>;
+    readonly users?: Readonly<Record<string, string>> | undefined;
     /**
      * Custom mechanisms, keyed by name. Each is called at the start of an authentication and
      * returns a function that evaluates the client's tokens. That function returns, or resolves to,
      * the next `token` to send, and ends the exchange with a `principal` or an `error`.
      */
-    readonly mechanisms?: Readonly<
-      Record<
-        string,
-        () => (
-          token: Uint8Array,
-        ) =>
-          | { token?: Uint8Array; principal?: string; error?: string }
-          | Promise<{ token?: Uint8Array; principal?: string; error?: string }>
+    readonly mechanisms?:
+      | Readonly<
+        Record<
+          string,
+          () => (
+            token: Uint8Array,
+          ) =>
+            | {
+              token?: Uint8Array | undefined;
+              principal?: string | undefined;
+              error?: string | undefined;
+            }
+            | Promise<
+              {
+                token?: Uint8Array | undefined;
+                principal?: string | undefined;
+                error?: string | undefined;
+              }
+            >
+        >
       >
-    >;
-  };
+      | undefined;
+  } | undefined;
   /**
    * Overrides the version ranges of Kafka 4.4, keyed by API name. `null` disables an API. For
    * example, `{ Metadata: { max: 8 }, DescribeCluster: null }` imitates an older broker.
    */
-  readonly versions?: Readonly<
-    Record<string, { readonly min?: number; readonly max?: number } | null>
-  >;
+  readonly versions?:
+    | Readonly<
+      Record<
+        string,
+        { readonly min?: number | undefined; readonly max?: number | undefined } | null
+      >
+    >
+    | undefined;
   /**
    * The finalized `transaction.version` (KIP-890), which ApiVersions omits if it is 0. Default 2,
    * or 0 if `versions` excludes Produce v12, TxnOffsetCommit v5 or EndTxn v5.
    */
-  readonly transactionVersion?: 0 | 1 | 2;
+  readonly transactionVersion?: 0 | 1 | 2 | undefined;
   /** The minimum `throttleTimeMs` of every response. Default 0. */
-  readonly throttleTimeMs?: number;
+  readonly throttleTimeMs?: number | undefined;
   /** The maximum request size in bytes (`socket.request.max.bytes`). Default 104,857,600. */
-  readonly socketRequestMaxBytes?: number;
+  readonly socketRequestMaxBytes?: number | undefined;
 }
 
 const aPort = anInteger(0, 65_535);

@@ -42,7 +42,12 @@ export class VirtualClock implements Clock {
    * such as `() => new Promise((resolve) => setTimeout(resolve, 1))`.
    * @throws {OptionsError} If an option is unknown or invalid.
    */
-  constructor(options: { readonly nowMs?: number; readonly settle?: () => Promise<void> } = {}) {
+  constructor(
+    options: {
+      readonly nowMs?: number | undefined;
+      readonly settle?: (() => Promise<void>) | undefined;
+    } = {},
+  ) {
     validateOptions(options, { nowMs: aNumber(-Infinity), settle: aFunction });
     this.#nowMs = options.nowMs ?? 0;
     this.#customSettle = options.settle;

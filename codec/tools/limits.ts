@@ -10,7 +10,7 @@ import { suggestNames } from "../protocol/options/suggest.ts";
  *
  * @throws {RangeError} If a setting is invalid.
  */
-export function parseLimits(settings: readonly string[]): Partial<CaptureLimits> {
+export function parseLimits(settings: readonly string[]): CaptureLimits {
   return Object.fromEntries(settings.map((setting) => {
     const [, name, value] = /^(?:limits\.)?(\w+)=(\d+)$/.exec(setting) ?? [];
     if (name === undefined) {

@@ -80,7 +80,7 @@ describe("decodeCapture passes limits to the lower layers", () => {
   };
   const packets = conversation({ ...twice, segmentBytes: 60 });
   /** Returns the events with and without the limits. */
-  async function decodeWithAndWithout(source: Uint8Array, limits: Partial<CaptureLimits>) {
+  async function decodeWithAndWithout(source: Uint8Array, limits: CaptureLimits) {
     const [bounded, unbounded] = await Promise.all([
       describeCapture(source, { limits }),
       describeCapture(source),

@@ -116,8 +116,10 @@ export class Diagnosis {
    */
   constructor(
     source?: Pick<CaptureReading, "observe" | "statistics">,
-    options: { readonly time?: "relative" | "utc" | "local"; readonly input?: readonly string[] } =
-      {},
+    options: {
+      readonly time?: "relative" | "utc" | "local" | undefined;
+      readonly input?: readonly string[] | undefined;
+    } = {},
   ) {
     validateOptions(options, {
       time: oneOf("relative", "utc", "local"),

@@ -67,9 +67,9 @@ export function parseFilter(
      * The `statistics` of the capture. `time` then counts from its first packet instead of from the
      * first event.
      */
-    readonly statistics?: Pick<CaptureStatistics, "start">;
+    readonly statistics?: Pick<CaptureStatistics, "start"> | undefined;
     /** The shapes of your own schemas, whose fields then become valid in paths. */
-    readonly shapes?: readonly StructShape[];
+    readonly shapes?: readonly StructShape[] | undefined;
   } = {},
 ): (event: CaptureEvent) => boolean {
   validateOptions({ expression }, { expression: required(aString) });

@@ -100,7 +100,7 @@ export class Summary {
    */
   constructor(
     source?: Pick<CaptureReading, "observe" | "statistics">,
-    options: { readonly filter?: string } = {},
+    options: { readonly filter?: string | undefined } = {},
   ) {
     validateOptions(options, { filter: aString });
     this.#filter = options.filter || undefined;

@@ -31,31 +31,31 @@ export interface EventFormatterOptions {
    * The line width in characters that message fields are fitted into. Errors, groups, topics and
    * addresses are printed even if they exceed it. Defaults to 160.
    */
-  readonly width?: number;
+  readonly width?: number | undefined;
   /**
    * What to print below an event's line. `"errors"`, the default, explains decode failures and
    * other problems. `"all"` adds message fields, records, and the first bytes of undecodable
    * frames.
    */
-  readonly details?: "none" | "errors" | "all";
+  readonly details?: "none" | "errors" | "all" | undefined;
   /**
    * Whether times are seconds since the first event (the default), or the date and time in UTC or
    * in the local time zone.
    */
-  readonly time?: "relative" | "utc" | "local";
+  readonly time?: "relative" | "utc" | "local" | undefined;
   /** Whether to colour the lines with ANSI escape sequences. Defaults to `false`. */
-  readonly color?: boolean;
+  readonly color?: boolean | undefined;
   /**
    * The `statistics` of the capture. Relative times then count from its first packet, as in
    * Wireshark, instead of from the first event.
    */
-  readonly statistics?: Pick<CaptureStatistics, "start">;
+  readonly statistics?: Pick<CaptureStatistics, "start"> | undefined;
   /**
    * Returns the shape of a message such as `"MetadataResponse"`. The shape is used to omit fields
    * that are at their default or absent from the version. Defaults to the built-in messages; set it
    * if you decode with your own schemas.
    */
-  readonly findShape?: (messageName: string) => StructShape | undefined;
+  readonly findShape?: ((messageName: string) => StructShape | undefined) | undefined;
 }
 
 const TIME_COLUMN_WIDTHS = { relative: 11, utc: 27, local: 26 } as const;

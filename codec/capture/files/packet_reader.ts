@@ -1,6 +1,6 @@
 // Reads a pcap or pcapng file.
 
-import { captureLimits, type DecoderLimits } from "../options.ts";
+import { captureLimits, type DecoderLimits, type LimitOverrides } from "../options.ts";
 import {
   detectCaptureFormat,
   MAGIC_BYTES,
@@ -28,7 +28,7 @@ export class PacketReader {
   readonly #parser: PacketParser;
 
   /** Uses the limits `packetBytes` and `eventsPerError`. */
-  constructor(options: { readonly limits?: Partial<DecoderLimits> } = {}) {
+  constructor(options: { readonly limits?: LimitOverrides | undefined } = {}) {
     this.#parser = parseFile(this.#input, captureLimits(options.limits));
   }
 

@@ -1,7 +1,7 @@
 // Decodes the body of a frame, and notes on the way whether redaction has to search it.
 
 import { DecodeError, type MessageCodec, Reader } from "../../protocol/wire/mod.ts";
-import type { CaptureLimits } from "../options.ts";
+import type { DecoderLimits } from "../options.ts";
 import type { Struct } from "./fields.ts";
 
 export interface Body {
@@ -21,7 +21,7 @@ export function decodeBody(
   codec: MessageCodec,
   bytes: Uint8Array,
   version: number,
-  limits: CaptureLimits,
+  limits: DecoderLimits,
 ): Body | DecodeError {
   let reader: BodyReader | undefined;
   try {

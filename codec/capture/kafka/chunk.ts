@@ -8,7 +8,7 @@ export interface Chunk {
   readonly bytes?: Uint8Array | undefined;
   readonly length: number;
   readonly t?: CaptureTime | undefined;
-  readonly packet?: number;
+  readonly packet?: number | undefined;
   /** Replaces `packet` for a decrypted TLS record, which may span packets. */
   readonly packets?: readonly number[];
   readonly fileOffset?: number | undefined;

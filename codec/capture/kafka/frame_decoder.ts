@@ -7,7 +7,7 @@ import type { FieldIssue } from "../../protocol/records/segment_event.ts";
 import { omitTagLimit } from "../../protocol/records/record_content.ts";
 import { DecodeError, type MessageCodec, type Registry } from "../../protocol/wire/mod.ts";
 import type { ByteRange, Direction, FrameFlag, MessageEvent, UndecodableEvent } from "../event.ts";
-import { type CaptureLimits, captureLimits, type CaptureOptions } from "../options.ts";
+import { captureLimits, type CaptureOptions, type DecoderLimits } from "../options.ts";
 import type { CaptureTime, Mutable } from "../packet.ts";
 import { type Body, decodeBody } from "./body.ts";
 import type { Draft, FrameDraft } from "./event_queue.ts";
@@ -69,7 +69,7 @@ export class FrameDecoder {
   readonly #decode: NonNullable<CaptureOptions["decode"]>;
   readonly #keepRaw: NonNullable<CaptureOptions["keepRaw"]>;
   readonly #redact: boolean;
-  readonly #limits: CaptureLimits;
+  readonly #limits: DecoderLimits;
   readonly #topics: TopicNames;
   readonly #subjects = new RequestSubjects();
   readonly #codecCache = new Map<number, ReturnType<Registry["api"]>>();

@@ -91,11 +91,11 @@ export class KafkaTracker {
     t: CaptureTime | undefined,
     { client, server, midstream = false }: {
       /** The client's address. */
-      readonly client?: TcpEndpoint;
+      readonly client?: TcpEndpoint | undefined;
       /** The broker's address. */
-      readonly server?: TcpEndpoint;
+      readonly server?: TcpEndpoint | undefined;
       /** Whether the first bytes may be in the middle of a frame. Defaults to `false`. */
-      readonly midstream?: boolean;
+      readonly midstream?: boolean | undefined;
     },
   ): readonly CaptureEvent[] {
     this.#addKafka(connection, [client, server], midstream);
@@ -128,9 +128,9 @@ export class KafkaTracker {
     t: CaptureTime | undefined,
     bytes: Uint8Array,
     origin: {
-      readonly packet?: number;
-      readonly fileOffset?: number;
-      readonly retransmitted?: boolean;
+      readonly packet?: number | undefined;
+      readonly fileOffset?: number | undefined;
+      readonly retransmitted?: boolean | undefined;
     } = {},
   ): readonly CaptureEvent[] {
     if (direction !== "request" && direction !== "response" && direction !== 0 && direction !== 1) {

@@ -21,7 +21,7 @@ import {
 import { DecodeError, type Path, type Registry } from "../../protocol/wire/mod.ts";
 import type { CaptureEvent, MessageEvent, RecordBatch, RecordSet } from "../event.ts";
 import { formatCount, formatNumber } from "../format.ts";
-import { type CaptureLimits, captureLimits, type CaptureOptions } from "../options.ts";
+import { captureLimits, type CaptureOptions, type DecoderLimits } from "../options.ts";
 import type { Mutable } from "../packet.ts";
 import { visitFieldsAt } from "./fields.ts";
 import { redactRecord } from "./redaction.ts";
@@ -230,7 +230,7 @@ export async function openBatches(
 class BatchOpener {
   readonly #registry: Registry;
   readonly #options: OpenOptions;
-  readonly #limits: CaptureLimits;
+  readonly #limits: DecoderLimits;
   #elements = 0;
   #bytes = 0;
   #isSizeEstimated = false;

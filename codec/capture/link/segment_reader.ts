@@ -2,7 +2,7 @@
 
 import { type Fault, ProblemLimiter } from "../files/problem_limiter.ts";
 import { formatCount } from "../format.ts";
-import { captureLimits, type DecoderLimits } from "../options.ts";
+import { captureLimits, type LimitOverrides } from "../options.ts";
 import type { CaptureProblem, Packet, Segment, Unreachable } from "../packet.ts";
 import { createSkipCounters, type SkipCounters } from "../statistics.ts";
 import { ACK } from "../tcp/sequence.ts";
@@ -28,7 +28,7 @@ type SegmentItem = Segment | Unreachable | CaptureProblem;
 
 /** The capture options that apply to this layer. */
 export interface SegmentOptions {
-  readonly limits?: Partial<DecoderLimits>;
+  readonly limits?: LimitOverrides | undefined;
 }
 
 /**

@@ -1,6 +1,6 @@
 // TCP reassembly for all the connections of a capture.
 
-import { captureLimits, type DecoderLimits } from "../options.ts";
+import { captureLimits, type LimitOverrides } from "../options.ts";
 import type { CaptureTime, CloseCause, Segment, TcpChunk, Unreachable } from "../packet.ts";
 import { createSkipCounters, type SkipCounters } from "../statistics.ts";
 import { TcpConnectionState } from "./connection.ts";
@@ -48,7 +48,7 @@ export class TcpTracker {
   #count = 0;
 
   constructor(
-    options: { readonly limits?: Partial<DecoderLimits> } = {},
+    options: { readonly limits?: LimitOverrides | undefined } = {},
     skipped: SkipCounters = createSkipCounters(),
   ) {
     this.#context = new ReassemblyContext(captureLimits(options.limits), skipped);

@@ -25,7 +25,7 @@ export interface Admin extends AsyncDisposal, Pick<Client, "call"> {
    */
   createTopics(
     topics: readonly NewTopic[],
-    options?: { readonly ifNotExists?: boolean },
+    options?: { readonly ifNotExists?: boolean | undefined },
   ): Promise<void>;
   /** Returns the sorted names of the topics that the user may see, except for internal ones. */
   listTopics(): Promise<string[]>;

@@ -40,15 +40,15 @@ export interface CallCommand {
   /** The node to send the request to. */
   readonly route: Route;
   /** Allows a retry even if a broker may have processed the request already. Default: `false`. */
-  readonly idempotent?: boolean;
+  readonly idempotent?: boolean | undefined;
   /** The maximum number of retries. By default, the call is retried until it times out. */
-  readonly retries?: number;
+  readonly retries?: number | undefined;
   /**
    * The time limit for the whole call, including retries, in milliseconds. Default:
    * `defaultApiTimeoutMs`. A value above `requestTimeoutMs` also extends the wait for the response,
    * as JoinGroup or a long-polling Fetch needs.
    */
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
 }
 
 /** What `Cluster.handle` accepts: a command, a report about a socket, or a timer tick. */
@@ -73,13 +73,13 @@ export type ClusterInput =
    * ends with `metadataRefreshed` once a Metadata request sent after this command has succeeded, or
    * with `callFailed`.
    */
-  | { readonly type: "refreshMetadata"; readonly id?: number }
+  | { readonly type: "refreshMetadata"; readonly id?: number | undefined }
   /** Changes the redirector, and replaces the connections that it would send elsewhere. */
   | { readonly type: "setRedirector"; readonly redirector: Redirector | null }
   /** Keeps timeouts from firing for `delayMs`, so that I/O can catch up after the process was paused. */
   | { readonly type: "postponeTimeouts"; readonly delayMs: number }
   /** Rejects new calls, waits up to `timeoutMs` or `requestTimeoutMs` for the others, and closes. */
-  | { readonly type: "drain"; readonly timeoutMs?: number }
+  | { readonly type: "drain"; readonly timeoutMs?: number | undefined }
   /** Closes all connections immediately and fails the pending calls. */
   | { readonly type: "close" }
   /** Fires the timers that are due. */

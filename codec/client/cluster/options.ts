@@ -26,29 +26,29 @@ export interface ClusterOptions extends Omit<ConnectionOptions, keyof NodeOption
   /** The brokers to contact first, as `host:port` in an array or a comma-separated string. */
   readonly bootstrapServers: string | readonly string[];
   /** The age at which metadata is refreshed even if nothing has failed. Default 300000. */
-  readonly metadataMaxAgeMs?: number;
+  readonly metadataMaxAgeMs?: number | undefined;
   /** How long a topic stays in the metadata after the last call routed to it. Default 300000. */
-  readonly metadataMaxIdleMs?: number;
+  readonly metadataMaxIdleMs?: number | undefined;
   /** What to do when no known node is available (KIP-899). Default `"rebootstrap"`. */
-  readonly metadataRecoveryStrategy?: "rebootstrap" | "none";
+  readonly metadataRecoveryStrategy?: "rebootstrap" | "none" | undefined;
   /** How long metadata refreshes may fail before a rebootstrap (KIP-1102). Default 300000. */
-  readonly metadataRecoveryRebootstrapTriggerMs?: number;
+  readonly metadataRecoveryRebootstrapTriggerMs?: number | undefined;
   /**
    * Whether brokers must confirm the cluster ID and node ID (KIP-1242), and metadata with another
    * cluster ID than before is rejected. Default `true`. With `false`, a client follows its
    * addresses to another cluster, which is unsafe for a producer or a consumer unless that cluster
    * has the same offsets.
    */
-  readonly metadataClusterCheckEnable?: boolean;
+  readonly metadataClusterCheckEnable?: boolean | undefined;
   /** The delay before the first retry of a call or a metadata refresh. Default 100. */
-  readonly retryBackoffMs?: number;
+  readonly retryBackoffMs?: number | undefined;
   /** The maximum of that delay, which doubles. Default 1000, or `retryBackoffMs` if larger. */
-  readonly retryBackoffMaxMs?: number;
+  readonly retryBackoffMaxMs?: number | undefined;
   /**
    * The time limit of calls that do not set their own `timeoutMs`, including retries. Default 60000,
    * or `requestTimeoutMs` if that is larger.
    */
-  readonly defaultApiTimeoutMs?: number;
+  readonly defaultApiTimeoutMs?: number | undefined;
 }
 
 /** The options of a client that talks only to controllers (KIP-919), and has no `bootstrapServers`. */
@@ -59,8 +59,8 @@ export type WithBootstrapControllers<Options> = Omit<Options, "bootstrapServers"
 
 /** Both lists, before it is known that exactly one of them is set. */
 export interface BootstrapLists {
-  readonly bootstrapServers?: ClusterOptions["bootstrapServers"];
-  readonly bootstrapControllers?: ClusterOptions["bootstrapServers"];
+  readonly bootstrapServers?: ClusterOptions["bootstrapServers"] | undefined;
+  readonly bootstrapControllers?: ClusterOptions["bootstrapServers"] | undefined;
 }
 
 /** What `resolveClusterOptions` accepts. A cluster of one node has neither list. */

@@ -1,3 +1,4 @@
+import type { Defined } from "../../protocol/options/validate.ts";
 import { Cluster } from "../cluster/cluster.ts";
 import { CLUSTER_OPTIONS } from "../cluster/options.ts";
 import type { VersionTable } from "../connection/effects.ts";
@@ -57,7 +58,7 @@ export interface BrokerClient extends Client {
 export async function connectBroker(
   options: BrokerClientOptions,
 ): Promise<BrokerClient> {
-  const table: OptionTable<ClientSettings & Required<NodeOptions>> = {
+  const table: OptionTable<ClientSettings & Defined<NodeOptions>> = {
     ...NODE_OPTIONS,
     ...CLIENT_OPTIONS,
   };

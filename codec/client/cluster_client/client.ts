@@ -71,7 +71,7 @@ export interface Client extends AsyncDisposal {
 /** The options of `close()`. */
 export interface CloseOptions {
   /** The time limit in milliseconds. Connections that are still busy then are closed. */
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
 }
 
 /** The requests of a producer or a consumer, without those that log in and keep its routes current. */

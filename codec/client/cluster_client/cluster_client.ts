@@ -30,7 +30,7 @@ import { checkVersionCaps } from "./version_caps.ts";
 export interface ClusterClientOptions
   extends Omit<ClusterOptions, keyof ClientOptions | "transport">, ClientOptions {
   /** The topics to fetch metadata for, in addition to those in routes. `null` means all topics. */
-  readonly topics?: readonly string[] | null;
+  readonly topics?: readonly string[] | null | undefined;
 }
 
 export type ClusterClientSettings =
@@ -72,7 +72,7 @@ export interface ClusterClient extends Client {
    *
    * @throws {ClientError} If no metadata arrives within `defaultApiTimeoutMs`.
    */
-  refreshMetadata(options?: { readonly signal?: AbortSignal }): Promise<ClusterView>;
+  refreshMetadata(options?: { readonly signal?: AbortSignal | undefined }): Promise<ClusterView>;
   /**
    * Replaces the `topics` option.
    *

@@ -113,7 +113,10 @@ export const REMINDER_MS = 60_000;
  * console. The listener runs in a microtask, so it never finds the client in the middle of a change.
  */
 export function createEmitter(
-  { onEvent, clock }: { readonly onEvent?: (event: ClientEvent) => unknown; readonly clock: Clock },
+  { onEvent, clock }: {
+    readonly onEvent?: ((event: ClientEvent) => unknown) | undefined;
+    readonly clock: Clock;
+  },
 ): (event: NewEvent, repeats?: number) => void {
   const printedMs = new Map<string, number>();
   const print = (subject: string, message: string) => {

@@ -46,38 +46,38 @@ export interface ClientOptions {
    * Opens the connections. By default they use the sockets of Node, Deno, Bun, or a Worker with
    * `nodejs_compat`. Otherwise pass `webSocketDialer()`, `workersDialer()` or a function of your own.
    */
-  readonly dialer?: Dial | Dialer;
+  readonly dialer?: Dial | Dialer | undefined;
   /**
    * Encrypts the connections: `true`, or TLS settings for the sockets of Node, Deno or Bun. Default
    * `false`, but it is required with `sasl`.
    */
-  readonly tls?: boolean | TlsOptions;
+  readonly tls?: boolean | TlsOptions | undefined;
   /**
    * The default `timeoutMs` of a call, in milliseconds (`default.api.timeout.ms`). Default 60000, or
    * `requestTimeoutMs` if that is larger.
    */
-  readonly defaultApiTimeoutMs?: number;
+  readonly defaultApiTimeoutMs?: number | undefined;
   /**
    * How to authenticate, such as `{ mechanism: "SCRAM-SHA-512", username, password }`. It requires
    * the `tls` option, which may be `false`.
    */
-  readonly sasl?: SaslOptions;
+  readonly sasl?: SaslOptions | undefined;
   /**
    * Keeps trying to connect, with backoff, until `signal` aborts or a failure is not retriable, such
    * as a wrong password. Default `false`.
    */
-  readonly retryConnect?: boolean;
+  readonly retryConnect?: boolean | undefined;
   /**
    * Receives the client's events, including those of connecting. Its failures do not affect the
    * client. Without it, warnings and errors go to `console.warn`, each at most once a minute.
    */
-  readonly onEvent?: (event: ClientEvent) => unknown;
+  readonly onEvent?: ((event: ClientEvent) => unknown) | undefined;
   /** Aborts connecting. It has no effect once the client is connected. */
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
   /** The source of time and timers, for tests. Defaults to the runtime's. */
-  readonly clock?: Clock;
+  readonly clock?: Clock | undefined;
   /** Seeds the jitter of timeouts and backoffs, for tests. Defaults to a random integer. */
-  readonly seed?: number;
+  readonly seed?: number | undefined;
 }
 
 /** The options of one call. A broker client has one destination, so it ignores `route`. */
@@ -90,17 +90,17 @@ export interface CallOptions {
    * `requestTimeoutMs`. A larger `timeoutMs` extends that wait, as a long Fetch needs. For
    * JoinGroup, the default is at least the request's rebalance timeout plus 5 seconds.
    */
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
   /** Aborts the call. An unsent request is dropped, and a late response is ignored. */
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
   /** The API version to use. Defaults to the highest common one that can carry the request. */
-  readonly version?: number;
+  readonly version?: number | undefined;
   /** The node to send the request to. Default `"any"`. */
-  readonly route?: Route;
+  readonly route?: Route | undefined;
   /** Allows resending a request that a broker may have processed already. Default `false`. */
-  readonly idempotent?: boolean;
+  readonly idempotent?: boolean | undefined;
   /** The maximum number of retries. By default, a call is retried until it times out. Later calls overtake it meanwhile. */
-  readonly retries?: number;
+  readonly retries?: number | undefined;
 }
 
 export const aSignal: Check = /* @__PURE__ */ nullable({

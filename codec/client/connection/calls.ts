@@ -38,7 +38,7 @@ export function createSendCommand<Req, Res>(api: Api<Req, Res>, request: {
   readonly id: number;
   readonly message: Req;
   readonly versions: VersionTable;
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
 }): SendCommand {
   const { id, message, versions, timeoutMs } = request;
   const range = versions[api.key];

@@ -2,6 +2,7 @@ import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { FrameReader } from "../../protocol/frame/frame_reader.ts";
 import { encodeRequestHeader } from "../../protocol/messages/request-header.ts";
 import { decodeResponseHeader } from "../../protocol/messages/response-header.ts";
+import type { Defined } from "../../protocol/options/validate.ts";
 import { type Api, DecodeError, Reader } from "../../protocol/wire/mod.ts";
 import type { ClusterInfo } from "./address_selector.ts";
 import { LENIENT_DECODING } from "./calls.ts";
@@ -31,7 +32,7 @@ interface OutgoingRequest extends Omit<SendCommand, "type" | "id"> {
 }
 
 /** A request that is waiting for its response, or for its write to be flushed if it has none. */
-export interface InFlightRequest extends Required<Omit<OutgoingRequest, "body">> {
+export interface InFlightRequest extends Defined<Omit<OutgoingRequest, "body">> {
   readonly correlationId: number;
   /**
    * The write that completes its frame. Without that write, a broker cannot process the request.

@@ -18,14 +18,14 @@ export type ConnectionInput = ConnectionCommand | ConnectionReport | Tick;
 /** An instruction from the application. The connection may reject it. */
 export type ConnectionCommand =
   /** Start an attempt. During the reconnect backoff, `asap` queues it instead of rejecting it. */
-  | { readonly type: "connect"; readonly asap?: boolean }
+  | { readonly type: "connect"; readonly asap?: boolean | undefined }
   | SendCommand
   /** Check that the connection still works, before sending on one that has been idle for long. */
   | { readonly type: "probe" }
   /** Keep timeouts from firing for `delayMs`, so that I/O can catch up after the process was paused. */
   | { readonly type: "postponeTimeouts"; readonly delayMs: number }
   /** Reject new requests, wait for those in flight, then close. The default is `requestTimeoutMs`. */
-  | { readonly type: "drain"; readonly timeoutMs?: number }
+  | { readonly type: "drain"; readonly timeoutMs?: number | undefined }
   /** Close immediately and fail the requests in flight. */
   | { readonly type: "close" }
   /** Drop the socket or the reconnect backoff, and return to `idle`. */
@@ -36,9 +36,9 @@ export type ConnectionCommand =
     readonly id: number;
     readonly detail: string;
     /** Set if the response was valid but came from another cluster. */
-    readonly mismatch?: boolean;
+    readonly mismatch?: boolean | undefined;
     /** Set if the response was valid but denied access to the cluster. */
-    readonly errorCode?: number;
+    readonly errorCode?: number | undefined;
   }
   /** Apply the `throttleTimeMs` of a response that the application has decoded (KIP-219). */
   | { readonly type: "throttle"; readonly throttleMs: number }
@@ -47,8 +47,8 @@ export type ConnectionCommand =
     readonly type: "retarget";
     readonly host: string;
     readonly port: number;
-    readonly rack?: string | null;
-    readonly pod?: string | null;
+    readonly rack?: string | null | undefined;
+    readonly pod?: string | null | undefined;
   };
 
 /** Sends a request. {@linkcode createSendCommand} builds one from a message. */
@@ -66,9 +66,9 @@ export interface SendCommand {
   /** The encoded request, without its header. A large one is not copied, so do not reuse its buffer. */
   readonly body: Uint8Array;
   /** Set to `false` for Produce with `acks=0`, to which the broker sends no response. */
-  readonly expectResponse?: boolean;
+  readonly expectResponse?: boolean | undefined;
   /** Overrides `requestTimeoutMs`. A longer one also covers the requests that wait behind this one. */
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
 }
 
 /** The result of an action, or an event on the socket. Reports of past attempts are ignored. */
@@ -87,7 +87,7 @@ export type ConnectionReport =
     /** The host name could not be resolved. */
     | { readonly type: "resolveFailed"; readonly code: string }
     /** The socket is open. Set `secured` if its TLS handshake is already complete. */
-    | { readonly type: "opened"; readonly remote: string; readonly secured?: boolean }
+    | { readonly type: "opened"; readonly remote: string; readonly secured?: boolean | undefined }
     /** The socket could not be opened. `code` is the platform's, such as `ECONNREFUSED`. */
     | { readonly type: "openFailed"; readonly code: string }
     /** The transport can never perform this `resolve`, `open` or `secure` action. */
@@ -95,20 +95,24 @@ export type ConnectionReport =
     /** The TLS handshake succeeded. */
     | { readonly type: "secured" }
     /** The TLS handshake failed. Set `authentication` if the certificate was rejected. */
-    | { readonly type: "secureFailed"; readonly code: string; readonly authentication?: boolean }
+    | {
+      readonly type: "secureFailed";
+      readonly code: string;
+      readonly authentication?: boolean | undefined;
+    }
     /** The SASL mechanism produced a token. With `done`, it is complete and nothing is sent. */
     | {
       readonly type: "saslToken";
       readonly round: number;
       readonly token: Uint8Array;
-      readonly done?: boolean;
+      readonly done?: boolean | undefined;
     }
     /** The SASL mechanism failed. Set `retriable` if it may succeed later, as after an outage. */
     | {
       readonly type: "saslFailed";
       readonly round: number;
       readonly message: string;
-      readonly retriable?: boolean;
+      readonly retriable?: boolean | undefined;
     }
     /** Bytes arrived. They are not copied, so do not reuse or transfer their buffer. */
     | { readonly type: "received"; readonly bytes: Uint8Array }
@@ -117,7 +121,7 @@ export type ConnectionReport =
     /** The broker closed its side of the socket. */
     | { readonly type: "halfClosed" }
     /** The socket is closed. `code` is the platform's error code, if there was an error. */
-    | { readonly type: "peerClosed"; readonly code?: string }
+    | { readonly type: "peerClosed"; readonly code?: string | undefined }
   );
 
 /** The input with the given `type`. */

@@ -6,6 +6,7 @@ import {
   anObject,
   aString,
   type Check,
+  type Defined,
   either,
   invalidOption,
   nullable,
@@ -43,77 +44,84 @@ export interface ConnectionOptions {
    * The `client.id` sent in every request header. Default `"kafka-wire"`. Avoid `null`, with which
    * SyncGroup fails on Kafka 2.8.
    */
-  readonly clientId?: string | null;
+  readonly clientId?: string | null | undefined;
   /** The broker's node ID, or `null` (the default) if it is unknown, as for bootstrap servers. */
-  readonly nodeId?: number | null;
+  readonly nodeId?: number | null | undefined;
   /** The cluster ID that the broker must confirm, together with `nodeId` (KIP-1242). */
-  readonly clusterId?: string | null;
+  readonly clusterId?: string | null | undefined;
   /** What the connection is used for, for redirect rules. Default `"broker"`. */
-  readonly purpose?: RedirectInput["purpose"];
+  readonly purpose?: RedirectInput["purpose"] | undefined;
   /** The broker's rack, for redirect rules. */
-  readonly rack?: string | null;
+  readonly rack?: string | null | undefined;
   /** The broker's pod (KIP-1095), for redirect rules. */
-  readonly pod?: string | null;
+  readonly pod?: string | null | undefined;
   /**
    * Rewrites the advertised address before each attempt (`broker.redirector`). It is a function,
    * which may be asynchronous, the result of `parseRedirector`, or rules for that function, such as
    * `"*.internal => localhost"` or `{ "b1:9092": "localhost" }`.
    */
-  readonly redirector?: Redirector | string | { readonly [from: string]: string } | null;
+  readonly redirector?:
+    | Redirector
+    | string
+    | { readonly [from: string]: string }
+    | null
+    | undefined;
   /**
    * Whether to encrypt the connection. Default `false`, but it is required together with `sasl`, so
    * that credentials are never sent unencrypted by accident.
    */
-  readonly tls?: boolean;
+  readonly tls?: boolean | undefined;
   /**
    * How to authenticate. The connection implements PLAIN itself. For any other mechanism it needs
    * only the name, and emits an `evaluateChallenge` action for each token.
    */
-  readonly sasl?: SaslOptions | { readonly mechanism: string };
+  readonly sasl?: SaslOptions | { readonly mechanism: string } | undefined;
   /** What the driver's transport can do. */
-  readonly transport?: TransportCapabilities;
+  readonly transport?: TransportCapabilities | undefined;
   /** The time allowed for opening the socket, or `null` for no separate limit. Default 5000. */
-  readonly connectTimeoutMs?: number | null;
+  readonly connectTimeoutMs?: number | null | undefined;
   /** Lets the connect timeout double after each failure, up to this value. By default it is fixed. */
-  readonly connectTimeoutMaxMs?: number;
+  readonly connectTimeoutMaxMs?: number | undefined;
   /** The time allowed for redirection, DNS, TCP, TLS and SASL together (KIP-601). Default 10000. */
-  readonly socketConnectionSetupTimeoutMs?: number;
+  readonly socketConnectionSetupTimeoutMs?: number | undefined;
   /** The setup timeout doubles after each failure, up to this value. Default 30000. */
-  readonly socketConnectionSetupTimeoutMaxMs?: number;
+  readonly socketConnectionSetupTimeoutMaxMs?: number | undefined;
   /** The time to wait for a response before the connection is closed. Default 30000. */
-  readonly requestTimeoutMs?: number;
+  readonly requestTimeoutMs?: number | undefined;
   /** Closes the connection after this long without traffic; -1 disables it. Default 540000. */
-  readonly connectionsMaxIdleMs?: number;
+  readonly connectionsMaxIdleMs?: number | undefined;
   /** The time to wait before reconnecting after the first failure. Default 50. */
-  readonly reconnectBackoffMs?: number;
+  readonly reconnectBackoffMs?: number | undefined;
   /**
    * The backoff doubles after each failure, up to this value (KIP-144). Default 1000, or
    * `reconnectBackoffMs` if only that is set.
    */
-  readonly reconnectBackoffMaxMs?: number;
+  readonly reconnectBackoffMaxMs?: number | undefined;
   /** The maximum number of requests awaiting a response. Default 5. */
-  readonly maxInFlightRequestsPerConnection?: number;
+  readonly maxInFlightRequestsPerConnection?: number | undefined;
   /** The maximum size of a frame in bytes, without its length prefix. Default 104857600. */
-  readonly receiveMaxFrameBytes?: number;
+  readonly receiveMaxFrameBytes?: number | undefined;
   /** Which of the resolved addresses to try. Default `"any"`. */
-  readonly addressFamily?: AddressFamily;
+  readonly addressFamily?: AddressFamily | undefined;
   /**
    * The highest version to use of each API, such as `{ JoinGroup: 5 }`, for a broker that advertises
    * a version but cannot handle it. A cap that rules out a feature in use, such as `read_committed`,
    * fails like a broker that is too old. In a properties file, write
    * `max.api.versions=JoinGroup:5,Fetch:11`. Default `{}`.
    */
-  readonly maxApiVersions?: { readonly [Api in keyof typeof ApiKey]?: number };
+  readonly maxApiVersions?:
+    | { readonly [Api in keyof typeof ApiKey]?: number | undefined }
+    | undefined;
 }
 
 /** What a transport can do. This determines which actions a connection emits. */
 export interface TransportCapabilities {
   /** Set to `false` if the transport connects by host name and needs no `resolve` action. */
-  readonly resolve?: boolean;
+  readonly resolve?: boolean | undefined;
   /** Whether TLS starts on an open socket (`"upgrade"`, the default) or as part of opening it. */
-  readonly tls?: "upgrade" | "with-open";
+  readonly tls?: "upgrade" | "with-open" | undefined;
   /** Set to `false` if the transport cannot override the TLS server name or the name to verify. */
-  readonly tlsNames?: boolean;
+  readonly tlsNames?: boolean | undefined;
 }
 
 /** The options that identify the broker. The connections of a cluster share all the others. */
@@ -208,7 +216,7 @@ export const SHARED_OPTIONS: OptionTable<SharedSettings> = /* @__PURE__ */ (() =
   }, {}),
 }))();
 
-export const NODE_OPTIONS: OptionTable<Required<NodeOptions>> = /* @__PURE__ */ (() => ({
+export const NODE_OPTIONS: OptionTable<Defined<NodeOptions>> = /* @__PURE__ */ (() => ({
   host: required({
     expected: "a host name or an IP address",
     test: (value) => aHost.test(value) && !mayHaveCredentials(`${value}`),

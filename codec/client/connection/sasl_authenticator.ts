@@ -27,5 +27,5 @@ export interface SaslExchange {
    */
   respond(
     challenge: Uint8Array | null,
-  ): PromiseLike<{ readonly token: Uint8Array; readonly done?: boolean }>;
+  ): PromiseLike<{ readonly token: Uint8Array; readonly done?: boolean | undefined }>;
 }

@@ -34,7 +34,7 @@ export interface PasswordOptions {
   /** The password, or the HMAC of a delegation token in base64. */
   readonly password: string;
   /** For SCRAM, whether the credentials are a delegation token (`tokenauth`, KIP-48). */
-  readonly delegationToken?: boolean;
+  readonly delegationToken?: boolean | undefined;
 }
 
 /**
@@ -58,15 +58,15 @@ export interface OAuthClientCredentialsOptions {
   /** The application's secret, which is sent with HTTP Basic authentication. */
   readonly clientSecret: string;
   /** The scopes to request, separated by spaces (`sasl.oauthbearer.scope`). */
-  readonly scope?: string;
+  readonly scope?: string | undefined;
   /**
    * Whether to URL-encode the ID, the secret and the scope (`sasl.oauthbearer.header.urlencode`). An
    * endpoint that follows RFC 6749 needs that if they contain `+` or `%`, or the ID contains `:`.
    * Default `false`, as in Java.
    */
-  readonly headerUrlencode?: boolean;
+  readonly headerUrlencode?: boolean | undefined;
   /** SASL extensions to send with the token (KIP-342), such as Confluent's `logicalCluster`. */
-  readonly extensions?: { readonly [name: string]: string };
+  readonly extensions?: { readonly [name: string]: string } | undefined;
 }
 
 /** OAUTHBEARER (RFC 7628, KIP-255) with tokens from a function of your own. */
@@ -83,7 +83,7 @@ export interface OAuthBearerOptions {
    */
   readonly token: (signal: AbortSignal) => string | PromiseLike<string>;
   /** SASL extensions to send with the token (KIP-342), such as Confluent's `logicalCluster`. */
-  readonly extensions?: { readonly [name: string]: string };
+  readonly extensions?: { readonly [name: string]: string } | undefined;
 }
 
 /** PLAIN separates its fields with NUL characters, and SCRAM forbids them. */

@@ -44,110 +44,114 @@ export type RebalanceListener = (
 /** The options of `connectConsumer`: the Java consumer's properties in camel case, and a few more. */
 export interface ConsumerOptions extends CommonOptions {
   /** The topics to read, by name or by pattern. A pattern also matches topics that appear later. */
-  readonly topics?: readonly (string | RegExp)[];
+  readonly topics?: readonly (string | RegExp)[] | undefined;
   /**
    * The partitions to read instead of `topics`, like Java's `assign`. With a `groupId`, the consumer
    * starts at the group's offsets and commits to it, but does not join it. Without one, each
    * partition can have its own `from`.
    */
-  readonly partitions?: readonly (TopicPartition & { readonly from?: Position })[];
+  readonly partitions?:
+    | readonly (TopicPartition & { readonly from?: Position | undefined })[]
+    | undefined;
   /** Without a group: where to start. By default, `autoOffsetReset` decides. */
-  readonly from?: Position;
+  readonly from?: Position | undefined;
   /** Without a group: closes the consumer at the end that the partitions had when it connected. */
-  readonly until?: "end";
+  readonly until?: "end" | undefined;
   /** The consumer group. Without one, the consumer reads all partitions and commits nothing. */
-  readonly groupId?: string;
+  readonly groupId?: string | undefined;
   /** `"classic"` (the default), or `"consumer"` for the protocol of Kafka 4.0 (KIP-848). */
-  readonly groupProtocol?: "classic" | "consumer";
+  readonly groupProtocol?: "classic" | "consumer" | undefined;
   /** Makes the consumer a static member, which can restart without a rebalance (KIP-345). */
-  readonly groupInstanceId?: string;
+  readonly groupInstanceId?: string | undefined;
   /** With the `"consumer"` protocol, the broker's assignor, such as `"uniform"` or `"range"`. */
-  readonly groupRemoteAssignor?: string;
+  readonly groupRemoteAssignor?: string | undefined;
   /**
    * With the classic protocol, the assignors in order of preference. The default is
    * `["range", "cooperative-sticky"]`. Rebalances are cooperative if all of them are (KIP-429).
    * `"RoundRobinAssigner"` is the name that kafkajs uses.
    */
-  readonly partitionAssignmentStrategy?: readonly (
-    | "range"
-    | "roundrobin"
-    | "cooperative-sticky"
-    | "RoundRobinAssigner"
-    | Assignor
-  )[];
+  readonly partitionAssignmentStrategy?:
+    | readonly (
+      | "range"
+      | "roundrobin"
+      | "cooperative-sticky"
+      | "RoundRobinAssigner"
+      | Assignor
+    )[]
+    | undefined;
   /** With the classic protocol, how long a silent member keeps its partitions. Default 45000 ms. */
-  readonly sessionTimeoutMs?: number;
+  readonly sessionTimeoutMs?: number | undefined;
   /** With the classic protocol, the time between heartbeats. Default 3000 ms. */
-  readonly heartbeatIntervalMs?: number;
+  readonly heartbeatIntervalMs?: number | undefined;
   /** How long a record, batch or listener may take before partitions are lost. Default 300000 ms. */
-  readonly maxPollIntervalMs?: number;
+  readonly maxPollIntervalMs?: number | undefined;
   /** The default for the `maxRecords` of a batch. Default 500. */
-  readonly maxPollRecords?: number;
+  readonly maxPollRecords?: number | undefined;
   /**
    * When a record is finished: when its handler resolves or the loop requests the next one
    * (`"implicit"`, the default), or only at `acknowledge` (`"explicit"`). Code that reads ahead, such
    * as a stream, needs `"explicit"`.
    */
-  readonly acknowledgementMode?: "implicit" | "explicit";
+  readonly acknowledgementMode?: "implicit" | "explicit" | undefined;
   /** Commits finished records periodically, at a rebalance and in `close()`. Default `true`. */
-  readonly enableAutoCommit?: boolean;
+  readonly enableAutoCommit?: boolean | undefined;
   /** The time between automatic commits. Default 5000 ms. */
-  readonly autoCommitIntervalMs?: number;
+  readonly autoCommitIntervalMs?: number | undefined;
   /**
    * Whether a commit lists the records after its offset that are finished, and the consumer skips
    * those that the group's commit lists. Default `true`. Set it to `false` for as long as the group
    * has members of other clients, which process records without updating that list.
    */
-  readonly commitFinishedOffsets?: boolean;
+  readonly commitFinishedOffsets?: boolean | undefined;
   /**
    * Where to read a partition that has no valid offset: from its start (`"earliest"`, the default,
    * unlike Java's), from the end that it had when the consumer connected or subscribed (`"latest"`), or
    * not at all (`"none"`), which makes the loop throw.
    */
-  readonly autoOffsetReset?: "earliest" | "latest" | "none";
+  readonly autoOffsetReset?: "earliest" | "latest" | "none" | undefined;
   /** `"read_committed"` (the default, unlike Java's) hides open and aborted transactions. */
-  readonly isolationLevel?: "read_committed" | "read_uncommitted";
+  readonly isolationLevel?: "read_committed" | "read_uncommitted" | undefined;
   /**
    * The consumer's rack or zone, as the brokers name theirs. If they have a replica selector, the
    * consumer reads from a replica in that rack (KIP-392). The consumer also reports the rack to
    * its group, for rack-aware assignment. Default `""`, which is no rack.
    */
-  readonly clientRack?: string;
+  readonly clientRack?: string | undefined;
   /** The bytes that a broker collects before it responds to a Fetch. Default 1. */
-  readonly fetchMinBytes?: number;
+  readonly fetchMinBytes?: number | undefined;
   /** How long a broker waits for `fetchMinBytes`. Default 500 ms. */
-  readonly fetchMaxWaitMs?: number;
+  readonly fetchMaxWaitMs?: number | undefined;
   /**
    * The memory for records that have been fetched and not delivered, which one batch can exceed. It
    * also limits a response. Default 50 MiB. Above 64 MiB, it also raises the limits for one batch after
    * decompression, and for the records in progress.
    */
-  readonly fetchMaxBytes?: number;
+  readonly fetchMaxBytes?: number | undefined;
   /**
    * The most that the consumer fetches of one partition at a time. A larger batch is still
    * returned. By default it is 1 MiB, and the partitions that are behind divide half of
    * `fetchMaxBytes` if that is more.
    */
-  readonly maxPartitionFetchBytes?: number;
+  readonly maxPartitionFetchBytes?: number | undefined;
   /**
    * Whether to verify the checksum of each batch. Default `true`. With `false`, records that were
    * damaged on a disk or on the network can be delivered.
    */
-  readonly checkCrcs?: boolean;
+  readonly checkCrcs?: boolean | undefined;
   /** Adds to or replaces the default decompressors. zstd has one only if the runtime does. */
-  readonly decompressors?: { readonly [codec in CompressionCodec]?: Decompress };
+  readonly decompressors?: { readonly [codec in CompressionCodec]?: Decompress } | undefined;
   /**
    * Is called with new partitions, before any of their records is delivered. `assignment()` then has
    * their committed offsets.
    */
-  readonly onPartitionsAssigned?: RebalanceListener;
+  readonly onPartitionsAssigned?: RebalanceListener | undefined;
   /** Is called before partitions are released, after their last record and before the commit. */
-  readonly onPartitionsRevoked?: RebalanceListener;
+  readonly onPartitionsRevoked?: RebalanceListener | undefined;
   /**
    * Is called after partitions were lost. Other consumers may own them already. As in Java, it
    * defaults to `onPartitionsRevoked`, whose `signal` has then aborted.
    */
-  readonly onPartitionsLost?: RebalanceListener;
+  readonly onPartitionsLost?: RebalanceListener | undefined;
 }
 
 export type ConsumerSettings =

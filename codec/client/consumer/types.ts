@@ -229,7 +229,7 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    */
   retry(
     unfinished: ConsumerRecord | readonly ConsumerRecord[],
-    options?: { readonly delayMs?: number },
+    options?: { readonly delayMs?: number | undefined },
   ): void;
   /**
    * Finishes records, and commits their partitions up to them. The committed offset stays at an
@@ -292,7 +292,10 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    *   - While records of the partition are the input of a transaction, or its outcome is unknown.
    *   - While the partition's record in progress has an aborted `signal`.
    */
-  seek(partition: TopicPartition & { readonly deliveryCount?: never }, position: Position): void;
+  seek(
+    partition: TopicPartition & { readonly deliveryCount?: never | undefined },
+    position: Position,
+  ): void;
   /** Returns the assigned partitions, with the position and the lag of each. */
   assignment(): PartitionProgress[];
   /** Returns the current counters and gauges. The lag is in `assignment`. */

@@ -1,6 +1,11 @@
 // The options that the producer, the consumer and the admin client share.
 
-import { anInteger, required, validateOptions } from "../../protocol/options/validate.ts";
+import {
+  anInteger,
+  type Defined,
+  required,
+  validateOptions,
+} from "../../protocol/options/validate.ts";
 import type { CloseOptions } from "../cluster_client/client.ts";
 import {
   CLUSTER_CLIENT_OPTIONS,
@@ -13,19 +18,19 @@ import type { OptionTable } from "../machine/options.ts";
 /** The options that the producer and the consumers share. Most are those of `connectCluster`. */
 export interface CommonOptions extends Omit<ClusterClientOptions, "topics" | "signal"> {
   /** Aborts connecting, or calls `close()` if the client is connected. */
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
   /**
    * Whether the cluster may change some options while the client runs (`enable.dynamic.config`,
    * KIP-649). The default, `"auto"`, first checks that the brokers support it.
    */
-  readonly enableDynamicConfig?: "auto" | boolean;
+  readonly enableDynamicConfig?: "auto" | boolean | undefined;
 }
 
 export type ContextSettings =
   & Omit<ClusterClientSettings, "bootstrapControllers" | "topics">
   & Pick<CommonOptions, "bootstrapServers">;
 
-export type CommonSettings = ContextSettings & Required<Pick<CommonOptions, "enableDynamicConfig">>;
+export type CommonSettings = ContextSettings & Defined<Pick<CommonOptions, "enableDynamicConfig">>;
 
 export const CONTEXT_OPTIONS: OptionTable<ContextSettings> = /* @__PURE__ */ (() => {
   const { bootstrapControllers: _, topics: __, ...inherited } = CLUSTER_CLIENT_OPTIONS;

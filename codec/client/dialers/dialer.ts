@@ -47,9 +47,9 @@ export type Dial = (target: DialTarget, signal: AbortSignal) => Promise<Duplex>;
 /** Opens connections in separate steps, so that DNS, TCP and TLS failures can be distinguished. */
 export interface Dialer {
   /** Limitations of the connections, other than a missing `resolve` or `secure` method. */
-  readonly capabilities?: TransportCapabilities;
+  readonly capabilities?: TransportCapabilities | undefined;
   /** Set if the dialer has TLS settings, so that a client without `tls: true` is rejected. */
-  readonly requiresTls?: boolean;
+  readonly requiresTls?: boolean | undefined;
   /** Returns the IP addresses of a host. Without this method, `open` receives the host name. */
   resolve?(host: string, family: AddressFamily, signal: AbortSignal): Promise<readonly string[]>;
   /** Opens a connection, as a {@linkcode Dial} function does. */

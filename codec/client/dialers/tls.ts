@@ -16,28 +16,28 @@ import { parseHost } from "../redirect/host.ts";
 /** TLS settings for Node, Bun and Deno. Certificates and keys are PEM, as text or as bytes. */
 export interface TlsOptions {
   /** The certificate authorities to trust instead of the runtime's. */
-  readonly ca?: string | Uint8Array | readonly (string | Uint8Array)[];
+  readonly ca?: string | Uint8Array | readonly (string | Uint8Array)[] | undefined;
   /** The client's certificate, followed by any intermediate certificates. It requires `key`. */
-  readonly cert?: string | Uint8Array;
+  readonly cert?: string | Uint8Array | undefined;
   /** The private key of `cert`. */
-  readonly key?: string | Uint8Array;
+  readonly key?: string | Uint8Array | undefined;
   /** The password of `key`, if it is encrypted (`ssl.key.password`). */
-  readonly passphrase?: string;
+  readonly passphrase?: string | undefined;
   /**
    * The host name to send to every broker as SNI, and to verify its certificate against. By default
    * it is each broker's advertised host, or the name that a redirect rule has chosen.
    */
-  readonly servername?: string;
+  readonly servername?: string | undefined;
   /**
    * Set to `false` to accept a trusted certificate that was issued for another host, like an empty
    * `ssl.endpoint.identification.algorithm`. Any holder of such a certificate can then impersonate
    * the broker. Default `true`.
    */
-  readonly verifyHostname?: boolean;
+  readonly verifyHostname?: boolean | undefined;
   /** The oldest protocol version to allow. Default `"TLSv1.2"`. */
-  readonly minVersion?: "TLSv1.2" | "TLSv1.3";
+  readonly minVersion?: "TLSv1.2" | "TLSv1.3" | undefined;
   /** The newest protocol version to allow. Default `"TLSv1.3"`. */
-  readonly maxVersion?: "TLSv1.2" | "TLSv1.3";
+  readonly maxVersion?: "TLSv1.2" | "TLSv1.3" | undefined;
 }
 
 export const TLS_CHECKS: Checks<TlsOptions> = /* @__PURE__ */ (() => {

@@ -28,7 +28,7 @@ type DrivenMachine<Input, Effect> = Omit<Machine<Input, Effect>, "handle"> & {
 export interface DriverConfig {
   readonly dialer: Dialer;
   readonly clock: Clock;
-  readonly sasl?: SaslOptions;
+  readonly sasl?: SaslOptions | undefined;
   /** Receives a failure to renew an OAuth token that is still valid. */
   readonly onRenewalFailed?: (error: ClientError) => void;
 }

@@ -1,4 +1,5 @@
 import type { DescribeConfigsResponseResourceResult } from "../../protocol/messages/describe-configs.ts";
+import type { Defined } from "../../protocol/options/validate.ts";
 import { escapeControls } from "../../protocol/wire/escape.ts";
 import type { DynamicConfigEvent, EventOf } from "../cluster_client/config_event.ts";
 import {
@@ -17,7 +18,7 @@ type ConfigOrigin = EventOf<"applied">["changes"][number]["source"];
 type IgnoreReason = EventOf<"ignored">["reason"];
 type RejectReason = EventOf<"rejected">["reason"];
 type Role = FollowConfigOptions["role"];
-type NamedValues = Required<
+type NamedValues = Defined<
   Pick<StaticConfig, "acks" | "sessionTimeoutMs" | "heartbeatIntervalMs">
 >;
 export type ConfigEntry = Pick<
@@ -43,7 +44,7 @@ const MAX_TEXT_LENGTH = 99;
  */
 export class EffectiveConfig {
   private readonly emit: (event: DynamicConfigEvent) => void;
-  private readonly config: Required<StaticConfig>;
+  private readonly config: Defined<StaticConfig>;
   /** The keys of this role. For a consumer, the session timeout comes first. */
   private readonly keys: readonly ConfigKey[];
   private readonly staticValues: Values<number>;
@@ -192,7 +193,7 @@ export class EffectiveConfig {
   }
 }
 
-function validateStaticConfig(role: Role, config: Required<StaticConfig>): void {
+function validateStaticConfig(role: Role, config: Defined<StaticConfig>): void {
   const { acks, acksLocked, sessionTimeoutMs, heartbeatIntervalMs } = config;
   if (role === "producer" && acksLocked && acks !== -1) {
     throw new RangeError(`Invalid acks ${acks}: it must be -1 (all) when acksLocked is set`);

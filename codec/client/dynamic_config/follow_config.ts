@@ -32,9 +32,11 @@ const GATE_TIMEOUT_MS = 3_000;
 /** Tracks a client's dynamic configuration. Returned by {@linkcode followConfig}. */
 export interface ConfigFollower {
   /** The values in effect now. */
-  readonly values: Required<
-    Pick<StaticConfig, "acks" | "sessionTimeoutMs" | "heartbeatIntervalMs">
-  >;
+  readonly values: {
+    readonly [Name in "acks" | "sessionTimeoutMs" | "heartbeatIntervalMs"]: NonNullable<
+      StaticConfig[Name]
+    >;
+  };
   /**
    * Resolves when a consumer may send its first JoinGroup. That is at once, except for a classic
    * consumer with `enabled: true`, which waits up to three seconds for the first response.

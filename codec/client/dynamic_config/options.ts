@@ -5,6 +5,7 @@ import {
   anInteger,
   anObject,
   type Check,
+  type Defined,
   oneOf,
   required,
 } from "../../protocol/options/validate.ts";
@@ -29,29 +30,29 @@ export interface FollowConfigOptions {
   /** `client.id`. If it is empty, only the default for all clients is read. */
   readonly clientId: string;
   /** Set this if `clientId` was generated. Only the default is read then. Defaults to `false`. */
-  readonly clientIdGenerated?: boolean;
+  readonly clientIdGenerated?: boolean | undefined;
   /**
    * `enable.dynamic.config`. With `"auto"`, the follower polls only after ListConfigResources has
    * shown that the broker supports KIP-649. `true` skips that probe, delays a consumer's first
    * JoinGroup, and warns if the broker lacks support. `false` sends nothing. Defaults to `"auto"`.
    */
-  readonly enabled?: "auto" | boolean;
+  readonly enabled?: "auto" | boolean | undefined;
   /** The config resource type of clients. Defaults to 9. */
-  readonly resourceType?: number;
+  readonly resourceType?: number | undefined;
   /** `request.timeout.ms`, which caps the wait for `gate`. Defaults to 30,000. */
-  readonly requestTimeoutMs?: number;
+  readonly requestTimeoutMs?: number | undefined;
   /** `metadata.max.age.ms`: the polling interval, with ±10 % jitter. Defaults to 300,000. */
-  readonly metadataMaxAgeMs?: number;
+  readonly metadataMaxAgeMs?: number | undefined;
   /** `retry.backoff.ms`: the initial delay after a failed request. Defaults to 100. */
-  readonly retryBackoffMs?: number;
+  readonly retryBackoffMs?: number | undefined;
   /** `retry.backoff.max.ms`: the longest delay after a failed request. Defaults to 1,000. */
-  readonly retryBackoffMaxMs?: number;
+  readonly retryBackoffMaxMs?: number | undefined;
   /** Receives the `dynamicConfig` events. Without it, warnings go to `console.warn`. */
-  readonly onEvent?: (event: ClientEvent) => unknown;
+  readonly onEvent?: ((event: ClientEvent) => unknown) | undefined;
   /** Seeds the jitter. Defaults to a random seed. */
-  readonly seed?: number;
+  readonly seed?: number | undefined;
   /** The source of time and timers. Defaults to the system clock. */
-  readonly clock?: Clock;
+  readonly clock?: Clock | undefined;
 }
 
 /**
@@ -60,18 +61,18 @@ export interface FollowConfigOptions {
  */
 export interface StaticConfig {
   /** `acks`, where -1 means `all`. Defaults to -1. */
-  readonly acks?: -1 | 0 | 1;
+  readonly acks?: -1 | 0 | 1 | undefined;
   /** Whether idempotence or transactions require `acks=all`. Defaults to `false`. */
-  readonly acksLocked?: boolean;
+  readonly acksLocked?: boolean | undefined;
   /** `session.timeout.ms`. Defaults to 45,000. */
-  readonly sessionTimeoutMs?: number;
+  readonly sessionTimeoutMs?: number | undefined;
   /** `heartbeat.interval.ms`, which must be below the session timeout. Defaults to 3,000. */
-  readonly heartbeatIntervalMs?: number;
+  readonly heartbeatIntervalMs?: number | undefined;
   /**
    * `group.protocol`. With `"consumer"` (KIP-848), the broker controls both times. Defaults to
    * `"classic"`.
    */
-  readonly groupProtocol?: "classic" | "consumer";
+  readonly groupProtocol?: "classic" | "consumer" | undefined;
 }
 
 /**
@@ -88,7 +89,7 @@ const aResourceType: Check = {
 // A bundler could not drop this constant if it read `Number.isInteger` as the module loads.
 const aTime: Check = { expected: "an integer", test: (value) => Number.isInteger(value) };
 
-export const STATIC_CONFIG: OptionTable<Required<StaticConfig>> = /* @__PURE__ */ (() => ({
+export const STATIC_CONFIG: OptionTable<Defined<StaticConfig>> = /* @__PURE__ */ (() => ({
   acks: withDefault(oneOf(-1, 0, 1), -1),
   acksLocked: withDefault(aBoolean, false),
   sessionTimeoutMs: withDefault(aTime, 45_000),

@@ -6,6 +6,7 @@ import { type OptionIssue, OptionsError } from "../../protocol/options/options_e
 import {
   anObject,
   type Check,
+  type Defined,
   findOptionIssues,
   throwOnErrors,
 } from "../../protocol/options/validate.ts";
@@ -22,7 +23,7 @@ export interface Option extends Check {
 
 /** The options with their defaults filled in. Those named in `Unset` have no default. */
 export type Resolved<Options, Unset extends keyof Options = never> =
-  & Required<Omit<Options, Unset>>
+  & Defined<Omit<Options, Unset>>
   & Pick<Options, Unset>;
 
 /**

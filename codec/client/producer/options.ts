@@ -20,55 +20,55 @@ export interface ProducerOptions extends CommonOptions {
    * 1 once the leader has it, and 0 once the socket has it. The last two can lose records, and turn
    * idempotence off.
    */
-  readonly acks?: "all" | -1 | 0 | 1;
+  readonly acks?: "all" | -1 | 0 | 1 | undefined;
   /** Keeps retries from duplicating records. Default `true`, unless `acks` or `retries` rule it out. */
-  readonly enableIdempotence?: boolean;
+  readonly enableIdempotence?: boolean | undefined;
   /**
    * How long a batch waits for more records, in milliseconds. By default it waits only while its
    * broker has not responded to an earlier request, and for at most 5 ms. With `acks: 0` it is 5 ms.
    */
-  readonly lingerMs?: number;
+  readonly lingerMs?: number | undefined;
   /**
    * The size at which a batch is full, in bytes before compression. By default it is 16 KiB, unless
    * that would leave the link to the broker idle: a backlog then leaves in batches of up to 1 MB.
    * With `acks: 0` batches do not grow.
    */
-  readonly batchSize?: number;
+  readonly batchSize?: number | undefined;
   /** How batches are compressed. Default `"none"`. */
-  readonly compressionType?: CompressionCodec | "none";
+  readonly compressionType?: CompressionCodec | "none" | undefined;
   /** Adds to or replaces the default compressors. zstd has one only if the runtime does. */
-  readonly compressors?: { readonly [codec in CompressionCodec]?: Compress };
+  readonly compressors?: { readonly [codec in CompressionCodec]?: Compress } | undefined;
   /**
    * The time from `send` until a record fails, including retries, in milliseconds. Default 120000.
    * With idempotence, a request gets at most half of this, or one second, unless you set a shorter
    * `requestTimeoutMs`.
    */
-  readonly deliveryTimeoutMs?: number;
+  readonly deliveryTimeoutMs?: number | undefined;
   /** How often a batch is sent again within `deliveryTimeoutMs`. Default 2147483647. */
-  readonly retries?: number;
+  readonly retries?: number | undefined;
   /**
    * The bytes of unacknowledged records at which `send` fails and `ready` waits. One call of
    * `sendAll` uses up to a quarter, and all calls together up to half. Default 32 MiB.
    */
-  readonly bufferMemory?: number;
+  readonly bufferMemory?: number | undefined;
   /**
    * The limit for the records of one request, and so for one record, in bytes before compression.
    * Default 1 MiB.
    */
-  readonly maxRequestSize?: number;
+  readonly maxRequestSize?: number | undefined;
   /** How long to wait for a topic or a transaction coordinator, in milliseconds. Default 60000. */
-  readonly maxBlockMs?: number;
+  readonly maxBlockMs?: number | undefined;
   /**
    * Whether sending to a missing topic creates it, if the broker's configuration allows that. With
    * `false`, its records fail after about 10 seconds. Default `true`.
    */
-  readonly allowAutoCreateTopics?: boolean;
+  readonly allowAutoCreateTopics?: boolean | undefined;
   /** Chooses the partition of records that have none. By default it depends on the key. */
-  readonly partitioner?: Partitioner;
+  readonly partitioner?: Partitioner | undefined;
   /** Enables transactions. Connecting fences any other producer that has the same ID. */
-  readonly transactionalId?: string;
+  readonly transactionalId?: string | undefined;
   /** The time after which an open transaction is aborted, in milliseconds. Default 60000. */
-  readonly transactionTimeoutMs?: number;
+  readonly transactionTimeoutMs?: number | undefined;
 }
 
 export type ProducerSettings =

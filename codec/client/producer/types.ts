@@ -116,7 +116,7 @@ export interface TransactionOptions {
    * `enableAutoCommit: false`. The transaction fails if that would commit an earlier record that is
    * unfinished, so pass a whole batch, even if some of its records have no output.
    */
-  readonly input?: ConsumerRecord | readonly ConsumerRecord[];
+  readonly input?: ConsumerRecord | readonly ConsumerRecord[] | undefined;
 }
 
 /** Sends records to Kafka. Create one with `connectProducer`, and share it within the process. */

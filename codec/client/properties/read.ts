@@ -54,7 +54,7 @@ export interface ClientProperties extends ProducerOptions, Omit<ConsumerOptions,
  */
 export function readClientProperties(
   path: string | URL,
-  options: { readonly sasl?: SaslOptions } = {},
+  options: { readonly sasl?: SaslOptions | undefined } = {},
 ): ClientProperties {
   validateOptions(options, { sasl: anyValue });
   return toClientOptions(readPropertiesFile(path), options);

@@ -75,9 +75,9 @@ export type RedirectDecision =
 /** An address to connect to instead of the advertised one. */
 export interface RedirectTarget {
   /** A host name or an IP address. Defaults to the advertised host. */
-  readonly host?: string;
+  readonly host?: string | undefined;
   /** The port, from 1 to 65535. Defaults to the advertised port. */
-  readonly port?: number;
+  readonly port?: number | undefined;
   /**
    * The host name that TLS sends as SNI and verifies the certificate against. `"original"`, the
    * default, is the advertised host, and `"target"` is the host connected to. An object sets the
@@ -86,7 +86,8 @@ export interface RedirectTarget {
   readonly tls?:
     | "original"
     | "target"
-    | { readonly serverName?: string; readonly verifyName?: string };
+    | { readonly serverName?: string; readonly verifyName?: string }
+    | undefined;
 }
 
 /** A redirect rule as `parseRedirector` has read it. */

@@ -43,7 +43,11 @@ export function explainRedirect(
   rules: RedirectRules,
   broker:
     & Endpoint
-    & Partial<Pick<RedirectInput, "nodeId" | "rack" | "pod" | "clusterId" | "purpose">>,
+    & {
+      readonly [Name in "nodeId" | "rack" | "pod" | "clusterId" | "purpose"]?:
+        | RedirectInput[Name]
+        | undefined;
+    },
 ): RedirectResult {
   // Other fields are ignored, so that a broker from a Metadata response can be passed as it is.
   const { host, port, nodeId, rack, pod, clusterId, purpose } = { ...broker };

@@ -23,14 +23,14 @@ export interface ShareConsumerOptions extends
   /** The topics to read, by name or by pattern. A pattern also matches topics that appear later. */
   readonly topics: readonly (string | RegExp)[];
   /** How long a record may take before its lock is no longer renewed. Default 300000 ms. */
-  readonly maxPollIntervalMs?: number;
+  readonly maxPollIntervalMs?: number | undefined;
   /**
    * The most records that the consumer requests ahead of fast handlers, and the default for the
    * `maxRecords` of a batch. Of a batch above 64 KiB, it requests at least a quarter. Default 1000.
    */
-  readonly maxPollRecords?: number;
+  readonly maxPollRecords?: number | undefined;
   /** The consumer's rack or zone, which the group's assignor receives. Default `""`. */
-  readonly clientRack?: string;
+  readonly clientRack?: string | undefined;
 }
 
 export type ShareSettings =

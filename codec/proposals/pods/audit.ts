@@ -98,8 +98,8 @@ const TOLERATED_SPREAD = 2;
 export function auditPlacement(
   options: PodCluster & {
     readonly rules: PlacementRules;
-    readonly expectedReplicationFactor?: number;
-    readonly skewLimit?: number;
+    readonly expectedReplicationFactor?: number | undefined;
+    readonly skewLimit?: number | undefined;
   },
 ): { readonly findings: readonly PodFinding[]; readonly pods: readonly PodDescription[] } {
   validateOptions(options, {

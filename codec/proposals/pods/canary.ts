@@ -55,7 +55,7 @@ export function isCanary(partition: number, interval: number): boolean {
  * ```
  */
 export function canaryRules(
-  options: { readonly interval: number; readonly pod?: string },
+  options: { readonly interval: number; readonly pod?: string | undefined },
 ): PlacementRules {
   validateOptions(options, {
     interval: required(anInteger(0)),

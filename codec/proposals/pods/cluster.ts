@@ -9,16 +9,16 @@ export interface PodBroker {
   /** The node ID. */
   readonly id: number;
   /** The rack. Defaults to `null`. */
-  readonly rack?: string | null;
+  readonly rack?: string | null | undefined;
   /** The pod, or `null` (the default) if it has none. The empty string is a valid pod name. */
-  readonly pod?: string | null;
+  readonly pod?: string | null | undefined;
   /** Whether the controller has fenced the broker. Defaults to `false`. */
-  readonly isFenced?: boolean;
+  readonly isFenced?: boolean | undefined;
   /**
    * How reliable `pod` is: `seen` (the default) if the latest response contained it, `stale` if only
    * an earlier one did, and `none` if no pod is known. See {@linkcode observePods}.
    */
-  readonly confidence?: "seen" | "stale" | "none";
+  readonly confidence?: "seen" | "stale" | "none" | undefined;
 }
 
 /** A partition and its replicas. */
@@ -28,11 +28,11 @@ export interface PodPartition {
   /** The broker IDs of the replicas, starting with the preferred leader. */
   readonly replicas: readonly number[];
   /** The current leader, or -1 if there is none. Defaults to the first replica. */
-  readonly leader?: number;
+  readonly leader?: number | undefined;
   /** The in-sync replicas. Defaults to all replicas. */
-  readonly isr?: readonly number[];
+  readonly isr?: readonly number[] | undefined;
   /** The log directory of each replica, in the order of `replicas`: a path or `"any"`. */
-  readonly logDirs?: readonly string[];
+  readonly logDirs?: readonly string[] | undefined;
 }
 
 /** A topic and its partitions. */
@@ -46,7 +46,7 @@ export interface PodTopic {
 /** The brokers and topics of a cluster. */
 export interface PodCluster {
   /** The cluster ID, if known. It does not affect any result. */
-  readonly clusterId?: string | null;
+  readonly clusterId?: string | null | undefined;
   /** All known brokers, including fenced ones. */
   readonly brokers: readonly PodBroker[];
   /** Some or all of the topics. */

@@ -52,7 +52,7 @@ export function observePods(previous: readonly PodObservation[], response: {
   readonly responder: number | string;
   readonly nowMs: number;
   readonly brokers: readonly PodBroker[];
-  readonly maxAgeMs?: number;
+  readonly maxAgeMs?: number | undefined;
 }): readonly PodObservation[] {
   const { responder, nowMs, brokers, maxAgeMs = DEFAULT_METADATA_MAX_AGE_MS } = response;
   const recent = previous.filter(({ seenMs }) => seenMs !== null && nowMs - seenMs <= 2 * maxAgeMs);

@@ -17,16 +17,16 @@ export interface PlacementRequest {
   /** The number of partitions, at most 1,000,000. */
   readonly count: number;
   /** The index of the first partition. Defaults to 0. Set it when adding partitions to a topic. */
-  readonly start?: number;
+  readonly start?: number | undefined;
   /** The number of replicas of each partition. */
   readonly replicationFactor: number;
   /** The placement rules, usually from {@linkcode canaryRules}. Defaults to no rules. */
-  readonly rules?: PlacementRules;
+  readonly rules?: PlacementRules | undefined;
   /**
    * Continues each range where the previous range on the same brokers ended, which keeps the load
    * even. Defaults to `false`: as in the pull request, each range starts at a random offset.
    */
-  readonly carryState?: boolean;
+  readonly carryState?: boolean | undefined;
 }
 
 /** The result of {@linkcode placePartitions}. */

@@ -78,7 +78,7 @@ export interface ReassignmentPlan {
  * ```
  */
 export function planReassignment(
-  options: PodCluster & { readonly rules: PlacementRules; readonly seed?: number },
+  options: PodCluster & { readonly rules: PlacementRules; readonly seed?: number | undefined },
 ): ReassignmentPlan {
   validateOptions(options, {
     clusterId: anyValue,

@@ -90,7 +90,7 @@ export class FrameReader {
    * @throws {OptionsError} If `maxSize` is not an integer from 0 to 2³¹ − 1, or an option is
    *   unknown.
    */
-  constructor(options: { readonly maxSize?: number } = {}) {
+  constructor(options: { readonly maxSize?: number | undefined } = {}) {
     validateOptions(options, { maxSize: MAX_SIZE_CHECK });
     if (options.maxSize !== undefined) this.maxSize = options.maxSize;
   }

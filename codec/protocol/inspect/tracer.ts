@@ -12,13 +12,13 @@ export interface TraceOptions extends Omit<DecodeOptions, "reader" | "headerRead
    * The maximum number of spans for the header and for the body. Decoding continues beyond it without
    * recording spans. The default is 1,000,000, which takes about 250 MB.
    */
-  readonly maxSpans?: number;
+  readonly maxSpans?: number | undefined;
   /**
    * For `traceMessage`, the number of bytes known to be missing from the end, as in a capture with a
    * small snapshot length. Counts and lengths may then extend into them, so the available part of an
    * array is still decoded. The default is 0. Frames derive it from their size prefix.
    */
-  readonly missing?: number;
+  readonly missing?: number | undefined;
 }
 
 /** The result of tracing a message or frame. */

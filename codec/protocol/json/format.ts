@@ -42,7 +42,7 @@ export function formatJson(
   shape: Shape,
   message: object,
   version: number,
-  options?: { readonly records?: "empty" | "size" },
+  options?: { readonly records?: "empty" | "size" | undefined },
 ): string {
   if (options !== undefined) validateOptions(options, { records: oneOf("empty", "size") });
   const mode = options?.records === "size" ? "record-sizes" : "plain";

@@ -26,6 +26,9 @@ export interface Check {
 /** A check for every property of `Options`. The compiler reports a missing one. */
 export type Checks<Options> = { readonly [Name in keyof Required<Options>]: Check };
 
+/** Like `Required`, but also removes the `undefined` that every optional option accepts. */
+export type Defined<Options> = { [Name in keyof Options]-?: Exclude<Options[Name], undefined> };
+
 export const MAX_INT32 = 2_147_483_647;
 
 /** The equivalents of those kafkajs options for which spelling suggests nothing, or the wrong one. */

@@ -88,7 +88,7 @@ export interface RecordHeader {
   /** The header value. */
   readonly value: Uint8Array | null;
   /** The original key bytes. Present only if `replaceInvalidUtf8` changed `key`. */
-  readonly rawKey?: Uint8Array;
+  readonly rawKey?: Uint8Array | undefined;
 }
 
 /** A decoded record. Its key and value are views of the batch or of the decompressed data. */
@@ -117,45 +117,45 @@ export interface RecordInit {
   /** The timestamp in epoch milliseconds, or -1 for no timestamp. */
   readonly timestamp: bigint;
   /** With `"logAppend"`, the timestamp to store in the record. Defaults to `timestamp`. */
-  readonly createTimestamp?: bigint;
+  readonly createTimestamp?: bigint | undefined;
   /** The record key. Defaults to `null`. */
-  readonly key?: Uint8Array | null;
+  readonly key?: Uint8Array | null | undefined;
   /** The record value. Defaults to `null`, a tombstone. */
-  readonly value?: Uint8Array | null;
+  readonly value?: Uint8Array | null | undefined;
   /** The headers. Empty by default. */
-  readonly headers?: readonly RecordHeader[];
+  readonly headers?: readonly RecordHeader[] | undefined;
   /** Must increase from record to record. Defaults to the previous offset + 1, or `baseOffset`. */
-  readonly offset?: bigint;
+  readonly offset?: bigint | undefined;
 }
 
 /** A batch to encode. To encode a decoded batch again, pass `{ ...batch, records }`. */
 export interface BatchInit {
   /** The offset of the first record. Defaults to 0; the broker assigns the real offsets. */
-  readonly baseOffset?: bigint;
+  readonly baseOffset?: bigint | undefined;
   /** Defaults to the offset of the last record. It is higher if compaction removed records. */
-  readonly lastOffset?: bigint;
+  readonly lastOffset?: bigint | undefined;
   /** The leader epoch. Defaults to -1. */
-  readonly partitionLeaderEpoch?: number;
+  readonly partitionLeaderEpoch?: number | undefined;
   /** The compression type. Defaults to `"none"`. */
-  readonly codec?: CompressionCodec | "none";
+  readonly codec?: CompressionCodec | "none" | undefined;
   /** Defaults to `"create"`. `"none"`, which only magic 0 has, is rejected. */
-  readonly timestampType?: Batch["timestampType"];
+  readonly timestampType?: Batch["timestampType"] | undefined;
   /** Whether the batch is part of a transaction. Defaults to `false`. */
-  readonly isTransactional?: boolean;
+  readonly isTransactional?: boolean | undefined;
   /** Whether the batch contains control records. Defaults to `false`. */
-  readonly isControl?: boolean;
+  readonly isControl?: boolean | undefined;
   /** The delete horizon in epoch milliseconds (KIP-534). It is stored in `baseTimestamp`. */
-  readonly deleteHorizonMs?: bigint | null;
+  readonly deleteHorizonMs?: bigint | null | undefined;
   /** The base of the timestamp deltas. Defaults to the timestamp of the first record. */
-  readonly baseTimestamp?: bigint;
+  readonly baseTimestamp?: bigint | undefined;
   /** Defaults to the largest record timestamp. With `"logAppend"`, pass the append time. */
-  readonly maxTimestamp?: bigint;
+  readonly maxTimestamp?: bigint | undefined;
   /** The ID of an idempotent producer. Defaults to -1. */
-  readonly producerId?: bigint;
+  readonly producerId?: bigint | undefined;
   /** The producer epoch. Defaults to -1. */
-  readonly producerEpoch?: number;
+  readonly producerEpoch?: number | undefined;
   /** The sequence number of the first record. Defaults to -1. */
-  readonly baseSequence?: number;
+  readonly baseSequence?: number | undefined;
   /** The records. A batch may be empty. */
   readonly records: readonly RecordInit[];
 }

@@ -20,7 +20,8 @@ export interface FetchedPartition {
       /** The offset at which the transaction starts. */
       readonly firstOffset: bigint;
     }[]
-    | null;
+    | null
+    | undefined;
 }
 
 /** The application's records in a fetched partition. */

@@ -17,23 +17,23 @@ export interface OpenBatchOptions {
    * `crcValid`, and `"skip"` does not check, like `check.crcs=false`. In `openBatch`, it applies to
    * the messages inside a compressed message set of magic 0 or 1.
    */
-  readonly crc?: "throw" | "report" | "skip";
+  readonly crc?: "throw" | "report" | "skip" | undefined;
   /** Adds to or replaces the default decompressors. zstd has one only if the runtime does. */
   readonly decompressors?: { readonly [codec in CompressionCodec]?: Decompress } | undefined;
   /** Limits for one batch. */
   readonly limits?: {
     /** The size of the decompressed records. Defaults to 64 MiB and is capped at 1 GiB. */
-    readonly decompressedBytes?: number;
+    readonly decompressedBytes?: number | undefined;
     /** The heap size of the decoded records in bytes, as in `DecodeLimits`. */
-    readonly budget?: number;
+    readonly budget?: number | undefined;
     /** The number of records and headers, as in `DecodeLimits`. */
-    readonly elements?: number;
-  };
+    readonly elements?: number | undefined;
+  } | undefined;
   /**
    * Replaces invalid UTF-8 in header keys with U+FFFD and keeps the original bytes in `rawKey`. By
    * default, such a key causes an `invalid-utf8` error.
    */
-  readonly replaceInvalidUtf8?: boolean;
+  readonly replaceInvalidUtf8?: boolean | undefined;
 }
 
 /** Checks an object of compressors or decompressors. */

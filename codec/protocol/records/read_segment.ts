@@ -35,22 +35,24 @@ import { type InvalidRegion, SegmentScanner } from "./segment_scanner.ts";
 export interface ReadSegmentOptions
   extends Pick<OpenBatchOptions, "decompressors" | "replaceInvalidUtf8"> {
   /** Enables decoding of control records and of the records of Kafka's internal topics. */
-  readonly registry?: Registry;
+  readonly registry?: Registry | undefined;
   /**
    * The topic that the segment belongs to, which selects the format of keys and values. If it is
    * omitted, Kafka's internal topics are detected from the first records.
    */
-  readonly topic?: string;
+  readonly topic?: string | undefined;
   /**
    * What to read: `"batches"` for batch headers only, `"metadata"` to add the records of a metadata
    * log, or `"records"` (the default) for everything.
    */
-  readonly records?: "batches" | "metadata" | "records";
+  readonly records?: "batches" | "metadata" | "records" | undefined;
   /**
    * The limits of `openBatch`, and `batchBytes`, the size above which a batch is treated as corrupt
    * (default 100 MiB).
    */
-  readonly limits?: OpenBatchOptions["limits"] & { readonly batchBytes?: number };
+  readonly limits?:
+    | OpenBatchOptions["limits"] & { readonly batchBytes?: number | undefined }
+    | undefined;
 }
 
 const DEFAULT_BATCH_BYTES = 104_857_600;

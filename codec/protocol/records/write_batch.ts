@@ -1,5 +1,6 @@
 // Writes record batches of magic 2.
 
+import type { Defined } from "../options/validate.ts";
 import { toDataView } from "../wire/bytes.ts";
 import { byteCount, isWellFormed } from "../wire/writer.ts";
 import {
@@ -189,7 +190,7 @@ function putLength(w: Writer, start: number, width: number): void {
 }
 
 /** A record with its defaults applied. Each property of the caller's object is read only once. */
-type ResolvedRecord = Required<RecordInit>;
+type ResolvedRecord = Defined<RecordInit>;
 
 /** Validates the records of a batch and assigns their offsets. */
 function resolveRecords(w: Writer, init: BatchInit): readonly ResolvedRecord[] {

@@ -13,14 +13,14 @@ export interface TaggedField {
 /** Options for the functions that decode messages and frames. */
 export interface DecodeOptions {
   /** Ignores bytes after the last field instead of throwing. Defaults to `false`. */
-  readonly allowTrailingBytes?: boolean;
+  readonly allowTrailingBytes?: boolean | undefined;
   /**
    * Replaces invalid UTF-8 with U+FFFD instead of throwing. The original bytes are listed in the
    * message's `invalidText` property. Defaults to `false`.
    */
-  readonly replaceInvalidUtf8?: boolean;
+  readonly replaceInvalidUtf8?: boolean | undefined;
   /** Overrides some of the default limits. */
-  readonly limits?: Partial<DecodeLimits>;
+  readonly limits?: DecodeLimits | undefined;
   /**
    * Creates the reader for the first pass, which lets a subclass observe decoding. The reader needs
    * a name, or its `at` and `take` methods are not called for numbers.
@@ -61,7 +61,7 @@ export class Reader extends Cursor {
   /** The length of the input. */
   declare readonly end: number;
   /** The limits that the caller has overridden. */
-  declare readonly limits: Partial<DecodeLimits>;
+  declare readonly limits: DecodeLimits;
   /** The heap bytes that may still be allocated. */
   declare budget: number;
   /** The number of elements that may still be read. */

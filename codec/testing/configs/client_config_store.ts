@@ -53,7 +53,10 @@ export class ClientConfigStore {
    * @throws {OptionsError} If an option is unknown or invalid.
    */
   constructor(
-    options: { readonly minSessionTimeoutMs?: number; readonly maxSessionTimeoutMs?: number } = {},
+    options: {
+      readonly minSessionTimeoutMs?: number | undefined;
+      readonly maxSessionTimeoutMs?: number | undefined;
+    } = {},
   ) {
     const aTimeout = anInteger(0);
     validateOptions(options, { minSessionTimeoutMs: aTimeout, maxSessionTimeoutMs: aTimeout });

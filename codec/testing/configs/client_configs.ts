@@ -25,7 +25,10 @@ import { ClientConfigStore } from "./client_config_store.ts";
  */
 export function enableClientConfigs(
   broker: FakeBroker,
-  options: { readonly store?: ClientConfigStore; readonly resourceType?: number } = {},
+  options: {
+    readonly store?: ClientConfigStore | undefined;
+    readonly resourceType?: number | undefined;
+  } = {},
 ): ClientConfigStore {
   validateOptions(options, { store: anObject(), resourceType: anInteger(-128, 127) });
   const { store = new ClientConfigStore(), resourceType = CLIENT_RESOURCE_TYPE } = options;

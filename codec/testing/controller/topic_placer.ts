@@ -24,11 +24,11 @@ export interface Placement {
 }
 
 interface TopicPlacerOptions {
-  readonly canaryInterval?: number;
-  readonly canaryPod?: string;
-  readonly carryState?: boolean;
-  readonly seed?: number;
-  readonly placer?: ReplicaPlacer;
+  readonly canaryInterval?: number | undefined;
+  readonly canaryPod?: string | undefined;
+  readonly carryState?: boolean | undefined;
+  readonly seed?: number | undefined;
+  readonly placer?: ReplicaPlacer | undefined;
 }
 
 /**

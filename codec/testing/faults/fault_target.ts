@@ -9,11 +9,11 @@ export interface TopicNames {
 /** Limits a fault to the requests for a topic, a partition or a group. */
 export interface FaultTarget {
   /** A topic name. It also matches requests that use the topic's ID. */
-  readonly topic?: string;
+  readonly topic?: string | undefined;
   /** A partition of `topic`. */
-  readonly partition?: number;
+  readonly partition?: number | undefined;
   /** A group ID. */
-  readonly groupId?: string;
+  readonly groupId?: string | undefined;
 }
 
 const OFFSET_APIS = ["OffsetCommit", "OffsetDelete", "OffsetFetch", "TxnOffsetCommit"];

@@ -60,26 +60,26 @@ export type Fault =
       readonly api: string;
       readonly errorCode: number;
       /** Makes the request take effect before the broker returns the error. Default `false`. */
-      readonly applied?: boolean;
+      readonly applied?: boolean | undefined;
     }
     | (
       & (
         | { readonly kind: "slow"; readonly delayMs: number }
-        | { readonly kind: "truncate"; readonly bytes?: number }
-        | { readonly kind: "garbage"; readonly bytes?: Uint8Array }
+        | { readonly kind: "truncate"; readonly bytes?: number | undefined }
+        | { readonly kind: "garbage"; readonly bytes?: Uint8Array | undefined }
         | { readonly kind: "throttle"; readonly throttleTimeMs: number }
         | { readonly kind: "silence" | "wrongCorrelationId" | "close" | "reset" }
       )
       & FaultTarget
       & {
         /** Limits the fault to one API, such as `"Metadata"`. Default: any API. */
-        readonly api?: string;
+        readonly api?: string | undefined;
       }
     )
   )
   & {
     /** How many times the fault occurs. Default 1. Use `Infinity` for a permanent fault. */
-    readonly times?: number;
+    readonly times?: number | undefined;
   };
 
 const CONNECT_FAULTS = ["refuse", "blackHole", "hangUp"] as const;

@@ -12,11 +12,11 @@ import { FakeBrokerError } from "../fake_broker_error.ts";
 /** The options of `FakeCluster.waitForStableGroup()`. */
 export interface StableGroupOptions {
   /** The exact number of members to wait for. Default: at least one. */
-  readonly members?: number;
+  readonly members?: number | undefined;
   /** Default 4,000, which expires before the default timeout of Jest and Vitest. */
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
   /** The clock for `timeoutMs`, such as a `VirtualClock`. Default: the system clock. */
-  readonly clock?: Clock;
+  readonly clock?: Clock | undefined;
 }
 
 const DEFAULT_TIMEOUT_MS = 4000;

@@ -152,7 +152,11 @@ export class PartitionLog {
    */
   read(
     offset: bigint,
-    limits: { maxBytes?: number; minOneBatch?: boolean; endOffset?: bigint } = {},
+    limits: {
+      maxBytes?: number | undefined;
+      minOneBatch?: boolean | undefined;
+      endOffset?: bigint | undefined;
+    } = {},
   ): Uint8Array {
     const { maxBytes = Infinity, minOneBatch = false, endOffset = this.#endOffset } = limits;
     const first = this.#findBatchIndex(offset);

@@ -24,15 +24,15 @@ import { validateBatch } from "./log_validator.ts";
 /** A record for `FakeCluster.appendRecords()`. Strings are encoded as UTF-8. */
 export interface FakeRecordInit {
   /** The record key. Default `null`. */
-  readonly key?: string | Uint8Array | null;
+  readonly key?: string | Uint8Array | null | undefined;
   /** The record value. Default `null`, a tombstone. */
-  readonly value?: string | Uint8Array | null;
+  readonly value?: string | Uint8Array | null | undefined;
   /** The header values, keyed by name. */
-  readonly headers?: Readonly<Record<string, string | Uint8Array | null>>;
+  readonly headers?: Readonly<Record<string, string | Uint8Array | null>> | undefined;
   /** Default: the partition that the Java producer selects for the key, or 0 without a key. */
-  readonly partition?: number;
+  readonly partition?: number | undefined;
   /** The timestamp in epoch milliseconds. Default `Date.now()`. */
-  readonly timestamp?: number;
+  readonly timestamp?: number | undefined;
 }
 
 /** A record from `FakeCluster.readRecords()`, with its key, value and headers decoded as UTF-8. */

@@ -133,7 +133,12 @@ export class ClusterState {
   #maxStoredBytes = 0;
 
   /** Creates an empty cluster. `seed` decides the IDs that are otherwise random. */
-  constructor({ clusterId, seed }: { readonly clusterId?: string; readonly seed?: number } = {}) {
+  constructor(
+    { clusterId, seed }: {
+      readonly clusterId?: string | undefined;
+      readonly seed?: number | undefined;
+    } = {},
+  ) {
     // Clients tell a cluster or a topic from its successor only by the ID.
     this.#idPrefix = seed?.toString(36) ?? randomUuid().slice(0, 12);
     this.clusterId = clusterId ?? createUuid(this.#idPrefix, 0);
@@ -184,7 +189,9 @@ export class ClusterState {
    * Adds a node to the metadata without starting a broker, replacing any node with the same ID. In
    * a cluster with a controller, the node is listed only after it has registered.
    */
-  addNode(init: Pick<FakeNode, "nodeId"> & Partial<FakeNode>): FakeNode {
+  addNode(
+    init: Pick<FakeNode, "nodeId"> & { [Name in keyof FakeNode]?: FakeNode[Name] | undefined },
+  ): FakeNode {
     if (this.writer) return this.writer.addNode(init);
     const node = createNode(init);
     this.nodes.set(node.nodeId, node);

@@ -75,17 +75,17 @@ export interface FakeTopicInit {
   /** The topic name. */
   readonly name: string;
   /** The number of partitions. Default 1. */
-  readonly partitions?: number;
+  readonly partitions?: number | undefined;
   /** The number of replicas of each partition. Default 1. */
-  readonly replicationFactor?: number;
+  readonly replicationFactor?: number | undefined;
   /** The replicas of each partition, leader first. Overrides `partitions` and `replicationFactor`. */
-  readonly assignments?: readonly (readonly number[])[];
+  readonly assignments?: readonly (readonly number[])[] | undefined;
   /** The topic ID, in Kafka's base64 form. Default: a generated ID. */
-  readonly topicId?: string;
+  readonly topicId?: string | undefined;
   /** Whether this is an internal topic. Default `false`. */
-  readonly isInternal?: boolean;
+  readonly isInternal?: boolean | undefined;
   /** Topic-level configs. */
-  readonly configs?: FakeConfigs;
+  readonly configs?: FakeConfigs | undefined;
 }
 
 export function applyPartitionChange(partition: FakePartition, change: PartitionChange): void {

@@ -50,7 +50,10 @@ export function serve(
     fail(error: Error): void;
     ready?(): void;
   },
-  options: { readonly clock?: Clock; readonly onError?: (error: unknown) => void } = {},
+  options: {
+    readonly clock?: Clock | undefined;
+    readonly onError?: ((error: unknown) => void) | undefined;
+  } = {},
 ): {
   /** Passes bytes from the client to the broker. */
   receive(bytes: Uint8Array): void;

@@ -28,21 +28,21 @@ import { type Address, TcpListeners } from "../../platform/tcp_listeners.ts";
 /** The options of {@linkcode startCluster}. */
 export interface StartClusterOptions extends FakeClusterOptions {
   /** The address that the nodes listen on. Default `127.0.0.1`. */
-  readonly host?: string;
+  readonly host?: string | undefined;
   /** The port of the first broker. The others use the following ports. Default 0: free ports. */
-  readonly port?: number;
+  readonly port?: number | undefined;
   /** The host that the nodes report to clients (`advertised.listeners`). Default: `host`. */
-  readonly advertisedHost?: string;
+  readonly advertisedHost?: string | undefined;
   /**
    * Makes every node accept only TLS, with this certificate chain and private key in PEM format.
    * The certificate must be valid for `advertisedHost`. Client certificates are not requested.
    */
-  readonly tls?: { readonly cert: string; readonly key: string };
+  readonly tls?: { readonly cert: string; readonly key: string } | undefined;
   /**
    * Receives the error of a failed handler, or of a restarted broker whose port has been taken. By
    * default the error is printed with `console.error`, and `close()` rejects with the first one.
    */
-  readonly onError?: (error: unknown) => void;
+  readonly onError?: ((error: unknown) => void) | undefined;
 }
 
 /**

@@ -15,9 +15,9 @@ import type { FakeConfigValues } from "../configs/config_store.ts";
 /** The limits of one client ID on each broker. A rate that is left out is unlimited. */
 export interface FakeQuota {
   /** `producer_byte_rate`: the bytes of Produce requests per second. */
-  readonly producerByteRate?: number;
+  readonly producerByteRate?: number | undefined;
   /** `consumer_byte_rate`: the bytes of Fetch and ShareFetch responses per second. */
-  readonly consumerByteRate?: number;
+  readonly consumerByteRate?: number | undefined;
 }
 
 /** The sender of a request, and the broker that has received it. */

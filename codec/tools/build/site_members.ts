@@ -41,7 +41,7 @@ export function shortenMaxApiVersions(project: ProjectReflection): void {
   for (const property of properties as DeclarationReflection[]) {
     if (property.name !== "maxApiVersions") continue;
     project.removeTypeReflections(property.type);
-    property.type = new UnknownType("{ [Api in keyof typeof ApiKey]?: number }");
+    property.type = new UnknownType("{ [Api in keyof typeof ApiKey]?: number | undefined }");
   }
 }
 

@@ -176,7 +176,7 @@ describe("limits.totalPendingBytes with incomplete frames", () => {
   /**
    * Opens one connection per argument with a request, then pushes that many bytes of its response.
    */
-  function pushPartialResponses(limits: Partial<CaptureLimits>, ...bytes: readonly number[]) {
+  function pushPartialResponses(limits: CaptureLimits, ...bytes: readonly number[]) {
     const tracker = new KafkaTracker(registry, { limits });
     for (let i = 0; i < bytes.length; i++) {
       tracker.push(i, "request", timeAt(i), metadataRequest(1));

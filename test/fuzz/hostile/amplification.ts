@@ -196,7 +196,7 @@ export function isWithinLimits(target: MessageVersion, body: Uint8Array): boolea
 function findExceededLimit(
   { codec, version }: MessageVersion,
   body: Uint8Array,
-  limits: Partial<DecodeLimits>,
+  limits: DecodeLimits,
 ) {
   try {
     codec.decode(body, version, { limits });

@@ -39,7 +39,7 @@ function tagged(count: number, size: number): Uint8Array {
 const METADATA_V13 = getMessageVersion(getCodec("MetadataResponse"), 13);
 const NO_TAGS = [0, 3, 0, 13, 0, 0, 0, 1, 255, 255];
 
-function header(bytes: Uint8Array, limits: Partial<DecodeLimits> = {}): string {
+function header(bytes: Uint8Array, limits: DecodeLimits = {}): string {
   return outcome(() => decodeRequestHeader(bytes, 2, { limits }));
 }
 
@@ -52,7 +52,7 @@ function brokers(counts: readonly number[], size: number, clusterId = ""): Uint8
   return encodeMetadataResponse({ brokers: list, clusterId, topics: [] }, 13);
 }
 
-function metadata(bytes: Uint8Array, limits: Partial<DecodeLimits> = {}): string {
+function metadata(bytes: Uint8Array, limits: DecodeLimits = {}): string {
   return outcome(() => decodeMetadataResponse(bytes, 13, { limits }));
 }
 
@@ -64,20 +64,20 @@ function int8s(count: number): Uint8Array {
   return bytes;
 }
 
-function listed(count: number, limits: Partial<DecodeLimits> = {}): string {
+function listed(count: number, limits: DecodeLimits = {}): string {
   return outcome(() => decodeListConfigResourcesRequest(int8s(count), 1, { limits }));
 }
 
 /**
  * Decodes `count` topics with invalid null names. Decoding stops right after the count is charged.
  */
-function nulls(count: number, limits: Partial<DecodeLimits>): string {
+function nulls(count: number, limits: DecodeLimits): string {
   const bytes = new Uint8Array(2 * count + 32);
   bytes.set(varint(count + 1));
   return outcome(() => decodeMetadataRequest(bytes, 9, { limits }));
 }
 
-const LARGE_BUDGET: Partial<DecodeLimits> = { budget: 2 ** 30 };
+const LARGE_BUDGET: DecodeLimits = { budget: 2 ** 30 };
 
 describe("DecodeLimits.elements", () => {
   it("defaults to exactly 1,000,000", () => {

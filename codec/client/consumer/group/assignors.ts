@@ -54,9 +54,9 @@ export interface Assignor {
    * Whether members keep their partitions during a rebalance (KIP-429). The assignor still returns
    * the final assignment, and the consumer withholds a partition until its owner has revoked it.
    */
-  readonly isCooperative?: boolean;
+  readonly isCooperative?: boolean | undefined;
   /** The data to add to this member's subscription. */
-  readonly userData?: Uint8Array;
+  readonly userData?: Uint8Array | undefined;
 }
 
 /**

@@ -66,7 +66,7 @@ export function createZstdDecompressor(
   create: (
     ondata: (chunk: Uint8Array) => void,
   ) => { push(chunk: Uint8Array, final: boolean): unknown },
-  options: { readonly maxWindow?: number } = {},
+  options: { readonly maxWindow?: number | undefined } = {},
 ): Decompress {
   validateOptions({ create }, { create: required(aFunction) });
   validateOptions(options, { maxWindow: aNumber(0) });
@@ -121,7 +121,10 @@ export function decompressZstd(
  */
 export function validateZstdBlock(
   block: Uint8Array,
-  { maxBytes, maxWindow }: { readonly maxBytes?: number; readonly maxWindow?: number } = {},
+  { maxBytes, maxWindow }: {
+    readonly maxBytes?: number | undefined;
+    readonly maxWindow?: number | undefined;
+  } = {},
 ): void {
   scanFrames(block, new OutputBuffer(SUBJECT, maxBytes), maxWindow);
 }
