@@ -33,10 +33,11 @@ describe("the packed package", () => {
     expect(read("dist/inspector/index.html")).toContain("MIT License");
   });
 
-  it("has the files that its README links to", () => {
+  it("has the files that its README links to, except the screenshot", () => {
+    // npm's website loads a README's images from the repository.
     const targets = [...read("README.md").matchAll(/\]\((?!https?:|#)([^)#]+)/g)];
     expect(targets.length).toBeGreaterThan(10);
-    const paths = targets.map(([, path]) => path!);
+    const paths = targets.map(([, path]) => path!).filter((path) => !path.endsWith(".png"));
     expect(paths.filter((path) => !existsSync(join(installed, path)))).toEqual([]);
   });
 
