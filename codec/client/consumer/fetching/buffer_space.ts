@@ -1,13 +1,18 @@
 // How the partitions share `fetchMaxBytes`
 //
-// While `MemoryBudget` has space, every partition fetches ahead. By default they divide that space,
-// because a round trip for each MiB would leave the link to a distant broker idle. After that, only a
-// partition without records is fetched, and only if it has been keeping up or its batches fit into its
-// reserve. The others take turns as memory becomes free.
+// `MemoryBudget` divides that memory into a shared space, which any partition can fill, and a small
+// reserve for each partition.
 //
-// Records that wait for a retry or `resume` may not free their memory for a long time. So if
-// another partition needs the memory, their buffers are trimmed, and fetched again later. So are
-// the buffers behind running handlers, but only for a handler that would otherwise be idle.
+// While the shared space has room, every partition fetches ahead. By default the partitions divide
+// the whole space among them, because a round trip for each MiB would leave the link to a distant
+// broker idle. Once the shared space is full, a partition is fetched only if its buffer is empty,
+// and it has either caught up with the log or has batches that fit into its reserve. The other
+// partitions take turns as memory becomes free.
+//
+// A partition that is paused or waits for a retry may hold on to its buffer for a long time. If
+// another partition needs the memory, that buffer is trimmed: most of its records are dropped, and
+// fetched again later. A partition that is only waiting for a running handler is trimmed too, but
+// only if another handler would otherwise have nothing to do.
 
 import { DeadlineTimer } from "../../driver/clock.ts";
 import type { Assignment } from "../assignment.ts";
@@ -16,16 +21,19 @@ import { type ConsumerContext, DEFAULT_PARTITION_BYTES } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";
 import { RESPONSE_OVERHEAD } from "./fetch_buffer.ts";
 
-/** How long memory is short before buffers are trimmed. Fast handlers free the memory sooner. */
+/**
+ * How long to wait after the memory has run out before trimming buffers. Fast handlers free the
+ * memory within this time, and then nothing has to be fetched twice.
+ */
 const TRIM_DELAY_MS = 100;
 
-/** Decides how much the partitions may fetch, and takes memory back from those that cannot use it. */
+/** Decides how much each partition may fetch, and trims buffers when others need the memory. */
 export class BufferSpace {
   readonly #context: ConsumerContext;
   readonly #assignment: Assignment;
   readonly #delivery: Delivery;
   readonly #timer: DeadlineTimer;
-  /** The partitions that are behind and not paused. */
+  /** The partitions that have more records on the broker, and are not paused. */
   readonly #behind = new Set<AssignedPartition>();
   #isTimerSet = false;
 
@@ -49,39 +57,45 @@ export class BufferSpace {
     const { bytes, isEmpty, isTrimmed } = partition.buffer!;
     if (isTrimmed && !(isEmpty && this.#delivery.mayStart(partition))) return 0;
     const shareBytes = this.#getShare(partition);
-    // The next Fetch is sent as soon as a response has arrived, so one full response in the buffer
-    // must not prevent it.
+    // Allow a Fetch even if the buffer already holds one full response. The next Fetch is sent as
+    // soon as a response has arrived, before the application has had time to process it.
     if (budget.fetchableBytes > 0 && bytes <= shareBytes + RESPONSE_OVERHEAD) return shareBytes;
     if (isEmpty && !partition.isBehind) return maxPartitionFetchBytes;
-    // A response that exceeds the reserve could be trimmed at once, and be fetched again.
+    // Only the partition's reserve is left, so fetch only if its batches fit into that. A larger
+    // response could be trimmed as soon as it arrives, and be fetched again and again.
     const reservedBytes = budget.reservedBytes - RESPONSE_OVERHEAD;
     const { batchBytes } = partition.memory;
     const mayUseReserve = isEmpty && batchBytes > 0 && batchBytes <= reservedBytes;
     return mayUseReserve ? Math.min(reservedBytes, maxPartitionFetchBytes) : 0;
   }
 
-  /** Returns the size limit of a response from one of this many brokers. */
+  /** Returns the `maxBytes` that the memory allows for a Fetch, if this many brokers are in use. */
   getResponseBytes(brokerCount: number): number {
     const { fetchableBytes, maxBufferedBytes } = this.#assignment.budget;
-    // Without a minimum, a consumer that is behind would send a request for every batch.
+    // Allow at least an eighth of the limit, even if the shared space is nearly full. Otherwise a
+    // consumer with a backlog would send a request for every single batch.
     return Math.ceil(Math.max(fetchableBytes, maxBufferedBytes / 8) / brokerCount);
   }
 
-  /** Keeps the buffers within their limit plus one batch, if batches were larger than expected. */
+  /**
+   * Trims buffers if together they exceed `fetchMaxBytes`, which happens when batches are larger
+   * than expected. One partition keeps its batch, so that even a batch above the limit can be read.
+   */
   enforceLimit(): void {
     const { budget, roundRobin } = this.#assignment;
     if (budget.bufferedBytes <= budget.maxBufferedBytes) return;
-    // The partition that has waited longest keeps its batch, so that each gets its turn in the end.
+    // Spare the partition that has gone longest without a delivery. If the same partition were
+    // trimmed every time, it would never be read.
     const large = this.#listLarge()
       .sort((a, b) => roundRobin.getLastServed(a) - roundRobin.getLastServed(b));
-    // Prefer to keep a buffer that fills the shared space. Otherwise there would be space to fetch,
-    // and the same batch would come again at once.
+    // But prefer to spare a buffer that fills the shared space by itself. Trimming it would make
+    // room for a Fetch, which would return the same large batch at once, in an endless loop.
     const kept = large.find(({ buffer }) => buffer!.size >= budget.sharedBufferBytes) ?? large[0];
     const others = large.filter((it) => it !== kept).reverse();
     if (kept) this.#trim(others, budget.maxBufferedBytes + kept.memory.batchBytes);
   }
 
-  /** Checks a little later whether a partition is waiting for memory that others cannot use. */
+  /** If the shared space is full, schedules `#trimBlocked` to run after `TRIM_DELAY_MS`. */
   watch(): void {
     const { clock } = this.#context;
     if (this.#isTimerSet || this.#assignment.budget.fetchableBytes > 0) return;
@@ -101,6 +115,10 @@ export class BufferSpace {
       Math.max(Math.floor(budget.sharedBufferBytes / count), DEFAULT_PARTITION_BYTES);
   }
 
+  /**
+   * If some partition could deliver but lacks the memory to fetch or decode, trims the buffers of
+   * the partitions that cannot deliver.
+   */
   #trimBlocked(): void {
     const delivery = this.#delivery;
     this.#isTimerSet = false;
@@ -124,11 +142,11 @@ export class BufferSpace {
       .sort((a, b) => b.buffer!.size - a.buffer!.size);
   }
 
-  /** Trims one buffer after another, until all together are below `maxBytes`. */
+  /** Trims these partitions in order, until the consumer's buffers total less than `maxBytes`. */
   #trim(partitions: readonly AssignedPartition[], maxBytes: number): void {
     const { budget } = this.#assignment;
-    // The first pass trims less: the more a partition keeps, the less often its batch is fetched
-    // again.
+    // Try leaving each partition twice its reserve first. The more records a partition keeps, the
+    // less often the rest of their batch has to be fetched again.
     for (const keptBytes of [2 * budget.reservedBytes, budget.reservedBytes]) {
       for (const partition of partitions.filter(({ buffer }) => buffer!.size > keptBytes)) {
         if (budget.bufferedBytes < maxBytes) return;

@@ -12,12 +12,18 @@ import {
   TRANSFERRED,
 } from "../shared/record.ts";
 
-/** Roughly what a response takes besides its records, so that many small ones are bounded too. */
+/**
+ * Roughly how many bytes of memory a buffered response takes besides its records. Without counting
+ * them, a great many tiny responses could take far more memory than the limit.
+ */
 export const RESPONSE_OVERHEAD = 4096;
 /**
- * How many responses a buffer holds without copying its batches. A view of a response keeps the
- * bytes of all its partitions alive, so a partition that falls behind copies from further
- * responses. A backlog fills the buffer with two, and needs no copy.
+ * How many responses a buffer may point into before it starts to copy its batches out of them.
+ *
+ * A partition's batches are a view of the response, so they keep the bytes of all other partitions
+ * in that response alive. A slow partition could thus hold on to many whole responses. The limit is
+ * two because a partition that is reading a backlog normally holds two, and should not pay for
+ * copies.
  */
 const MAX_SHARED_RESPONSES = 2;
 
@@ -29,8 +35,9 @@ class ResponseBatches {
   readonly endOffset: bigint;
   #fetched: FetchedPartition;
   /**
-   * Parses the batches a second time when they are needed. A parsed batch can be much larger than
-   * its bytes: with one small record in each, keeping them takes 2.5 times the process's memory.
+   * Parses the batches again, one at a time, as they are needed. `FetchBuffer.add` has parsed them
+   * once, but does not keep the results, which can be much larger than the bytes. With one small
+   * record in each batch, keeping them made the process use 2.5 times as much memory.
    */
   #batches: Iterator<ScannedBatch, undefined> | undefined;
   #next: ScannedBatch | undefined;
@@ -40,7 +47,7 @@ class ResponseBatches {
     this.endOffset = endOffset;
   }
 
-  /** Returns the first batch that reaches `offset`, which must be below `endOffset`. */
+  /** Returns the first batch that ends at or after `offset`, which must be below `endOffset`. */
   findBatch(offset: bigint): ScannedBatch {
     this.#batches ??= scanBatches(this.#fetched, { crc: "skip" });
     while (!this.#next || this.#next.batch.lastOffset < offset) {
@@ -49,7 +56,10 @@ class ResponseBatches {
     return this.#next;
   }
 
-  /** Copies the batches if they are a small part of the memory that they keep alive. */
+  /**
+   * Copies the batches out of the response, so that it can be garbage collected. It does nothing if
+   * they make up at least half of the response's memory.
+   */
   detach(): void {
     const records = this.#fetched.records!;
     if (records.buffer.byteLength <= 2 * records.length) return;
@@ -60,14 +70,20 @@ class ResponseBatches {
 
 /**
  * The records of one partition that have been fetched and not delivered. Batches stay compressed
- * until they are needed. A seek or `trim` replaces the whole buffer, so late responses go to the old one.
+ * until `decode` needs them.
+ *
+ * A seek or `trim` does not modify the buffer, but replaces it. So a response or a decompression
+ * that was still under way cannot add records at the new position.
  */
 export class FetchBuffer {
   /** The account that counts this buffer, or `undefined` once the buffer has been replaced. */
   #memory: MemoryAccount | undefined;
   #fetchOffset: bigint;
   #bytes = 0;
-  /** The size of the decoded batches after decompression, until their last record is finished. */
+  /**
+   * The size of the decoded batches after decompression. It counts until the handlers are done with
+   * their last record, when `releaseDecoded` is called.
+   */
   #decodedBytes = 0;
   readonly #responses: ResponseBatches[] = [];
   #records: FetchedRecord[] = [];
@@ -79,7 +95,7 @@ export class FetchBuffer {
   #isTrimmed = false;
   /** The `fetchOffset` at the last call of `detachOld`. */
   #oldOffset = -1n;
-  /** When the responses with undelivered records have arrived, oldest first. */
+  /** The arrival time of each response that still has undelivered records, oldest first. */
   readonly #arrivals: { readonly endOffset: bigint; readonly atMs: number }[] = [];
 
   constructor(offset: bigint, memory: MemoryAccount) {
@@ -97,7 +113,10 @@ export class FetchBuffer {
     return this.#records[this.#recordIndex]?.offset ?? this.#decodedOffset;
   }
 
-  /** When the next record has arrived. It is `-Infinity` for a record that `trim` has kept. */
+  /**
+   * When the next record to deliver arrived from the broker. It is `-Infinity` if the record was
+   * carried over by `trim`.
+   */
   get arrivedMs(): number {
     const { position } = this;
     return this.#arrivals.find(({ endOffset }) => endOffset > position)?.atMs ?? -Infinity;
@@ -136,14 +155,15 @@ export class FetchBuffer {
     return this.#error;
   }
 
-  /** Adds a partition of a Fetch response, and calls `onBatch` for each new batch. */
+  /** Adds this partition's data from a Fetch response, and calls `onBatch` for each new batch. */
   add(
     fetched: FetchedPartition,
     nowMs: number,
     onBatch: (batch: Batch) => void,
     checkCrcs: boolean,
   ): void {
-    // The Fetch was sent before `decode` failed, so these batches follow a gap.
+    // Ignore a response that was in flight when `decode` failed. The failure has dropped the
+    // buffered batches, so adding later batches would skip records.
     if (this.#error) return;
     const { fetchOffset } = this;
     try {
@@ -169,9 +189,10 @@ export class FetchBuffer {
   }
 
   /**
-   * Decodes batches until `count` records are available, or until the new ones take `maxBytes`. It
-   * also passes the transaction markers after them. Records from `endOffset` on are dropped. Calls
-   * must not overlap.
+   * Decodes batches until `count` records are available, or until the newly decoded records take
+   * `maxBytes`. It then also skips any transaction markers and aborted batches that come next, so
+   * that the position moves past them. Records from `endOffset` on are dropped. Calls must not
+   * overlap.
    */
   async decode(
     ownership: RecordOwnership,
@@ -179,7 +200,8 @@ export class FetchBuffer {
     options: OpenBatchOptions,
   ): Promise<void> {
     const { count, maxBytes, endOffset } = limits;
-    // The records that are left over keep their share of `#decodedBytes`.
+    // Stop counting the records that have been taken, by scaling `#decodedBytes` down to the
+    // fraction of the records that is left.
     this.#decodedBytes = Math.ceil(
       this.#decodedBytes * this.decodedCount / (this.#records.length || 1),
     );
@@ -192,7 +214,8 @@ export class FetchBuffer {
         if (isVisible && (this.decodedCount >= count || newBytes >= maxBytes)) break;
         const decoding = isVisible ? decompressAndRead(batch, options, RecordBytes) : [];
         const records = decoding instanceof Promise ? await decoding : decoding;
-        // `canTake` has ended the buffer at an earlier record meanwhile.
+        // During the decompression, `canTake` may have found an unusable record and emptied the
+        // buffer. Adding this batch would then move the position past that record.
         if (this.#responses[0] !== response) break;
         const size = this.#push(records, ownership, batch.partitionLeaderEpoch, endOffset);
         newBytes += size;
@@ -211,7 +234,7 @@ export class FetchBuffer {
     this.#updateAccount();
   }
 
-  /** Adds the records of a batch that are in range, and returns their size. */
+  /** Adds a batch's records from `#decodedOffset` up to `endOffset`, and returns their size. */
   #push(
     records: readonly LogRecord[],
     ownership: RecordOwnership,
@@ -229,9 +252,11 @@ export class FetchBuffer {
   }
 
   /**
-   * Returns whether there is a decoded record to take. If the application has transferred the
-   * memory that the record shares with an earlier one, the record would appear empty, so the buffer
-   * ends with an error.
+   * Returns whether there is a decoded record to take.
+   *
+   * Records share an `ArrayBuffer`. If the application has transferred an earlier record's
+   * `ArrayBuffer`, for example to a worker, the next record would appear to be empty. In that case
+   * this drops the remaining records, and sets `error`.
    */
   canTake(): boolean {
     const record = this.#records[this.#recordIndex];
@@ -251,7 +276,10 @@ export class FetchBuffer {
     return record;
   }
 
-  /** Stops counting the decoded batches if all their records are taken. Returns whether it did. */
+  /**
+   * Returns the memory of the decoded batches to the budget, if all their records have been taken.
+   * Returns whether it did.
+   */
   releaseDecoded(): boolean {
     if (this.#decodedBytes === 0 || this.decodedCount > 0) return false;
     this.#decodedBytes = 0;
@@ -260,8 +288,9 @@ export class FetchBuffer {
   }
 
   /**
-   * Copies the data that was already buffered at the last call, so that it keeps no large response
-   * alive.
+   * Copies old batches and records out of their responses, so that a few records in a slow or
+   * paused partition do not keep a large response in memory. The fetcher calls this once a second,
+   * and data counts as old if it was already buffered at the previous call.
    */
   detachOld(ownership: RecordOwnership): void {
     const oldOffset = this.#oldOffset;
@@ -277,7 +306,10 @@ export class FetchBuffer {
     }
   }
 
-  /** Returns a new buffer that has only the decoded records that fit into `maxBytes`. */
+  /**
+   * Returns a buffer to replace this one, with copies of the decoded records that fit into
+   * `maxBytes`. Everything after them has to be fetched again.
+   */
   trim(maxBytes: number, ownership: RecordOwnership): FetchBuffer {
     const trimmed = new FetchBuffer(this.position, this.#memory!);
     this.discard();

@@ -1,8 +1,9 @@
 // A fetch session (KIP-227)
 //
-// A broker remembers the partitions of a full Fetch request. Each later request lists only those that
-// are new, have changed or are to be forgotten, and its response only those with records, an error or
-// a new end. Whenever the two sides may disagree, the next request is a full one again.
+// A session starts with a full Fetch request, which lists all partitions, and the broker remembers
+// them. Later requests are incremental: they list only the partitions to add, update or forget.
+// Their responses list only the partitions with records, an error or a new end offset. Whenever the
+// consumer and the broker may disagree about the session, the next request is a full request again.
 
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
 import type { FetchResponse } from "../../../protocol/messages/fetch.ts";
@@ -20,19 +21,23 @@ import {
   toResult,
 } from "./leader_requests.ts";
 
-/** The epoch of a full request that closes the session with its ID, and requests a new one. */
+/** The session epoch of a full request that asks for a new session, and closes any old one. */
 const INITIAL_EPOCH = 0;
-/** The epoch of a full request that closes the session with its ID, and creates none. */
+/** The session epoch of a full request that asks for no session, and closes any old one. */
 const FINAL_EPOCH = -1;
 const MAX_EPOCH = 2 ** 31 - 1;
 
-/** The broker has evicted the session or has restarted, or cannot continue it for another reason. */
+/**
+ * The errors with which a broker says that it cannot continue a session, for example because it has
+ * evicted the session or has restarted. A full request follows at once.
+ */
 const SESSION_ERRORS: readonly number[] = /* @__PURE__ */ (() => [
   ErrorCode.FETCH_SESSION_ID_NOT_FOUND,
   ErrorCode.INVALID_FETCH_SESSION_EPOCH,
   ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR,
 ])();
 
+/** Stands in for the result of a partition that an incremental response leaves out. */
 const NO_NEWS = {
   errorCode: 0,
   records: null,
@@ -46,11 +51,17 @@ interface Entry extends TopicPartition {
   readonly currentLeaderEpoch: number;
   readonly fetchOffset: bigint;
   readonly partitionMaxBytes: number;
-  /** The ends that the broker has last reported, and does not repeat. An error clears them. */
+  /**
+   * The end offsets that the broker last reported. They are kept because an incremental response
+   * leaves the partition out while they stay the same. An error clears them.
+   */
   ends: Pick<FetchResult, "highWatermark" | "lastStableOffset"> | undefined;
 }
 
-/** The partitions that a consumer fetches from one broker. A partition is in at most one session. */
+/**
+ * The partitions that a consumer fetches from one broker. A partition is in at most one session at
+ * a time.
+ */
 export class FetchSession {
   readonly nodeId: number;
   readonly #firstEpoch: number;
@@ -59,9 +70,12 @@ export class FetchSession {
   #respondedMs = -Infinity;
   /** The partitions' entries by key, in the order in which the broker fills its response. */
   readonly #entries = new Map<string, Entry>();
-  /** The partitions to fetch. The entries of all others are forgotten with the next request. */
+  /**
+   * The partitions to fetch, by key. If a partition is in `#entries` but not here, the next request
+   * tells the broker to forget it.
+   */
   readonly #members = new Map<string, Snapshot>();
-  /** The keys for which the next request has news. */
+  /** The keys of the partitions that the next incremental request has to add, update or forget. */
   readonly #changed = new Set<string>();
 
   /** @param isIncremental Whether to request a session. The broker need not create one. */
@@ -75,8 +89,8 @@ export class FetchSession {
   }
 
   /**
-   * Returns when a response last showed no error for a partition, even by leaving the partition
-   * out.
+   * Returns when a response last showed that a partition has no error, or `-Infinity`. An
+   * incremental response also shows that by leaving the partition out.
    */
   getConfirmedMs(partition: AssignedPartition): number {
     return this.#has(partition) && this.#entries.get(partition.key)?.ends
@@ -85,15 +99,16 @@ export class FetchSession {
   }
 
   /**
-   * Fetches a partition from where its buffer ends. The partition must have left any other session,
-   * and no request may be in flight.
+   * Adds or updates a partition, so that the next request fetches it from where its buffer ends.
+   * The partition must have left any other session, and no request may be in flight.
    */
   set(assigned: AssignedPartition, partitionMaxBytes: number): void {
     const { key, topic, topicId = ZERO_UUID, partition, replicas: { leaderEpoch } } = assigned;
     const { fetchOffset } = assigned.buffer!;
     this.#members.set(key, assigned.takeSnapshot());
     const known = this.#entries.get(key);
-    // To the broker, the partition of a recreated topic is another one.
+    // If the topic has been recreated, start a new session. The broker would take the new topic ID
+    // for an additional partition, and keep the old partition in the session.
     if (known && known.topicId !== topicId) this.#epoch = this.#firstEpoch;
     else if (
       known?.fetchOffset === fetchOffset && known.currentLeaderEpoch === leaderEpoch &&
@@ -118,7 +133,10 @@ export class FetchSession {
     this.#changed.add(partition.key);
   }
 
-  /** Returns the session's part of the next request. The response must go to `handleResponse`. */
+  /**
+   * Returns the fields of the next Fetch request that name the session and its partitions. The
+   * response must be passed to `handleResponse`.
+   */
   createRequest(): SessionRequest {
     const isFull = this.#epoch === this.#firstEpoch;
     const topics: { topic: string; topicId: string; partitions: Entry[] }[] = [];
@@ -130,7 +148,8 @@ export class FetchSession {
         this.#entries.delete(key);
         if (!isFull) forgotten.push(entry);
       } else if (topics.at(-1)?.topic === topic) topics.at(-1)!.partitions.push(entry);
-      // The order decides which partitions get records, so as in Java, a topic can occur again.
+      // The broker fills its response in the order of the request. To keep that order, a topic is
+      // listed again if its partitions are not adjacent, as Java's consumer does.
       else topics.push({ topic, topicId, partitions: [entry] });
     }
     this.#changed.clear();
@@ -142,7 +161,7 @@ export class FetchSession {
     return { sessionId: this.#id, sessionEpoch: this.#epoch, topics, forgottenTopicsData };
   }
 
-  /** Returns the session's part of the request that closes it, if the broker has one. */
+  /** Returns the fields of a Fetch request that closes the session, if the broker has one. */
   createFinalRequest(): SessionRequest | undefined {
     const sessionId = this.#id;
     this.#id = 0;
@@ -151,9 +170,12 @@ export class FetchSession {
   }
 
   /**
-   * Returns the outcomes of the partitions that a response mentions, and of those in `awaited` for
-   * which it has no news. If the request has failed or a quota has emptied the response, that is
-   * the outcome of all.
+   * Updates the session from a response, and returns a result or an error for each partition that
+   * the response mentions. A partition in `awaited` gets a result even if it is left out: no
+   * records, and the same end offsets as before.
+   *
+   * If the whole request has failed, or the broker has sent an empty response because of a quota,
+   * every partition in the session gets that error.
    */
   handleResponse(
     response: FetchResponse | ClientError,
@@ -170,7 +192,8 @@ export class FetchSession {
         : createResponseError(response.errorCode);
       return this.#failAll(error);
     }
-    // A broker whose cache is full creates no session, and is asked again each time.
+    // A broker whose session cache is full returns the ID 0. The next request is then a full
+    // request, which asks for a session again.
     this.#id = this.#firstEpoch === FINAL_EPOCH ? 0 : response.sessionId;
     this.#epoch = this.#id === 0 ? this.#firstEpoch : this.#epoch % MAX_EPOCH + 1;
     if (isEmptiedByQuota(response)) return this.#failAll(createEmptiedError(this.nodeId));
@@ -196,8 +219,8 @@ export class FetchSession {
   }
 
   /**
-   * Compares the object and not only the key, because the partition may have been lost and assigned
-   * again.
+   * Returns whether a partition is in the session. It compares the object and not only the key,
+   * because a partition that was lost and assigned again is a new object with the same key.
    */
   #has(partition: AssignedPartition): boolean {
     return this.#members.get(partition.key)?.partition === partition;
@@ -210,8 +233,9 @@ export class FetchSession {
         const { partitionIndex: partition, errorCode, highWatermark, lastStableOffset } = result;
         const key = formatPartition({ topic, partition });
         const entry = this.#entries.get(key);
-        // An unknown partition restarts the session. It is not always the broker's fault, because
-        // the ID of a deleted topic has no name.
+        // If the response has a partition that we do not know, start a new session, but report no
+        // error. The broker need not be at fault: responses identify topics by ID, and we can no
+        // longer map the ID of a deleted topic to its name.
         if (!entry) this.#epoch = this.#firstEpoch;
         else {
           entry.ends = errorCode === ErrorCode.NONE

@@ -17,38 +17,52 @@ import type { Positions } from "./positions.ts";
 import { type FetchParts, Responses } from "./responses.ts";
 import { Waits } from "./waits.ts";
 
-/** How often to check all partitions. Nothing else visits an idle partition. */
+/**
+ * How often `#sweep` goes through all partitions. Otherwise the fetcher looks only at partitions
+ * that have changed, and would never notice that an idle partition's timer has run out.
+ */
 const SWEEP_INTERVAL_MS = 1_000;
 /**
- * The speed in kbit/s that the first Fetch expects of the link. It is higher than the producer's,
- * because a Fetch that has timed out can be repeated with less.
+ * The download speed in kbit/s that sizes the first Fetch, before anything has been measured. It
+ * can be more optimistic than the producer's guess, because a Fetch that times out can simply be
+ * repeated with a lower `maxBytes`.
  */
 const ASSUMED_DOWNLOAD_KBPS = 512;
 
-/** The work for one broker, or with the ID -1, for the partitions that have no leader. */
+/**
+ * What the fetcher knows about one broker. The entry with the node ID -1 collects the partitions
+ * that have no leader.
+ */
 interface Broker {
   readonly nodeId: number;
   readonly session: FetchSession;
   readonly link: LinkCapacity;
-  /** The partitions to check before the next request. The others are idle, or in the session. */
+  /**
+   * The partitions to check before the next request. The broker's other partitions either need no
+   * request, or are in the fetch session already and have not changed.
+   */
   readonly pending: Set<AssignedPartition>;
   /** When the response to the request in flight is due, or `Infinity` if there is none. */
   dueMs: number;
   /**
-   * By how much that response is late, apart from any throttle time. It counts sweeps, which leaves
-   * out the time in which the process was paused or blocked, and could not read its sockets.
+   * How long the response in flight is overdue, not counting any throttle time. Each sweep adds its
+   * interval, instead of reading the clock. So the broker is not blamed for a time in which our
+   * process was paused or blocked, and could not read its sockets.
    */
   silentMs: number;
   lastFetchMs: number;
 }
 
 /**
- * Decides which request each broker receives next, with one in flight to each. A
- * partition first gets a position, then has it confirmed by any new leader, and is then fetched
- * as far as `BufferSpace` and `LinkCapacity` allow.
+ * Fills the partitions' buffers. It keeps at most one request in flight to each broker, and decides
+ * what the next request is. A partition goes through up to three stages:
  *
- * It checks only the partitions that were passed to `Assignment.markChanged`, so that a Fetch costs
- * the same however many others are idle.
+ * 1. If it has no position, ListOffsets finds one.
+ * 2. If it has a new leader, OffsetForLeaderEpoch checks that the log has not been truncated.
+ * 3. It is fetched, as far as the memory (`BufferSpace`) and the network (`LinkCapacity`) allow.
+ *
+ * The fetcher looks only at the partitions that were passed to `Assignment.markChanged`, so that
+ * the cost of a Fetch does not grow with the number of idle partitions.
  */
 export class Fetcher {
   readonly #parts: FetchParts;
@@ -64,7 +78,10 @@ export class Fetcher {
   /** Whether a full buffer has kept a partition from being fetched. */
   #isHeldBack = false;
 
-  /** Looks for work once the current code has finished. */
+  /**
+   * Makes the fetcher look for requests to send, once the calling code has finished. Several calls
+   * in a row cause only one run.
+   */
   readonly wake: () => void = coalesce(() => this.#run());
 
   constructor(
@@ -84,8 +101,8 @@ export class Fetcher {
   }
 
   /**
-   * Stops fetching, and closes the fetch sessions, of which a broker has only so many. It resolves
-   * without their responses, because a long poll may be ahead on the connection.
+   * Stops fetching, and closes the fetch sessions, because a broker has only a limited number of
+   * slots for them. It does not wait for the responses, which could be stuck behind a long poll.
    */
   async stop(): Promise<void> {
     const { context } = this.#parts;
@@ -96,7 +113,8 @@ export class Fetcher {
       const request = session.createFinalRequest();
       return request ? fetchRecords(context, { node: nodeId }, request, options) : [];
     });
-    // A request that follows another in the same tick is written only in the next.
+    // Wait a moment, so that the requests are written before the connections close. If a connection
+    // has already written a request in this tick, it writes the next only in the following tick.
     await context.tasks.waitFor(Promise.allSettled(closing), context.clock.nowMs() + 1);
   }
 
@@ -109,7 +127,10 @@ export class Fetcher {
     this.#space.watch();
   }
 
-  /** Returns when the topic of a partition last had its ID for certain. */
+  /**
+   * Returns when metadata or a Fetch response last showed that a partition's topic still has the
+   * same ID, and so has not been recreated.
+   */
   getConfirmedMs(partition: AssignedPartition): number {
     const sessionMs = this.#sessions.get(partition)?.getConfirmedMs(partition) ?? -Infinity;
     return Math.max(partition.confirmedMs, sessionMs);
@@ -124,7 +145,8 @@ export class Fetcher {
     this.#space.watch();
     assignment.takeChanges((changed) => {
       for (const partition of changed) this.#distribute(partition);
-      // The conditions of `Assignment.watch` must see these partitions before they are forgotten.
+      // Other tasks wait for changed partitions too, through `Assignment.watch`. Let them check
+      // now, because `takeChanges` clears the set when this callback returns.
       tasks.notify();
     });
     let wakeMs = this.#sweepMs;
@@ -134,7 +156,11 @@ export class Fetcher {
     this.#timer.set(wakeMs);
   }
 
-  /** Finds the partitions that need attention only because time has passed. */
+  /**
+   * Does the checks that depend on time rather than on a change: it copies old buffered data out of
+   * its responses, leaves followers that are silent or have been used for long enough, and finds
+   * the partitions whose end offset is getting old.
+   */
   #sweep(nowMs: number): void {
     const { assignment, followers } = this.#parts;
     this.#sweepMs = nowMs + SWEEP_INTERVAL_MS;
@@ -148,17 +174,22 @@ export class Fetcher {
       if (follower) {
         followers.checkLease(partition, this.#getBroker(follower.nodeId).silentMs, nowMs);
       }
-      // Two sweeps ahead is early enough for a Fetch to confirm the end, which saves a ListOffsets.
+      // Mark the partition two sweeps before its end offset is due for a refresh. That is early
+      // enough for the next Fetch to confirm the end offset, so that no ListOffsets is needed.
       const isDue = end.needsRefreshBefore(nowMs + 2 * SWEEP_INTERVAL_MS);
       if (isDue || replicas.follower !== follower) assignment.markChangedSilently(partition);
     }
   }
 
-  /** Passes a partition that has changed to its leader and its follower. */
+  /**
+   * Adds a changed partition to the `pending` set of its leader, and of any follower that it is
+   * read from.
+   */
   #distribute(partition: AssignedPartition): void {
     const { context: { settings: { groupId } }, assignment, positions } = this.#parts;
-    // The lookup of the committed offset remains after `NO_OFFSET`, and without a group there is no
-    // committer to do it.
+    // Without a group there is no `Committer` to look up a committed offset, so apply
+    // `autoOffsetReset` instead. A partition gets here after it has failed with `NO_OFFSET` for
+    // lack of a position, and the application's loop has thrown that error.
     if (groupId === undefined && partition.lookup?.type === "committed" && !partition.error) {
       positions.startWithoutOffset(partition);
     }
@@ -177,7 +208,8 @@ export class Fetcher {
       const { until, requestTimeoutMs } = this.#parts.context.settings;
       broker = {
         nodeId,
-        // With `until`, no session is requested, as it would only displace another client's.
+        // A consumer with `until` reads to the end once and closes, so it requests no fetch
+        // session. Its session would only take a slot from another client.
         session: new FetchSession(nodeId, !until),
         link: new LinkCapacity(requestTimeoutMs, ASSUMED_DOWNLOAD_KBPS),
         pending: new Set(),
@@ -190,7 +222,10 @@ export class Fetcher {
     return broker;
   }
 
-  /** Sends the most urgent request to a broker that has none in flight. Returns when to look again. */
+  /**
+   * Sends the most urgent request to a broker that has none in flight. Lookups come before a Fetch.
+   * Returns the time at which to check this broker again, or `Infinity`.
+   */
   #serve(broker: Broker, nowMs: number): number {
     const { nodeId, session, pending } = broker;
     const lookups = this.#lookups;
@@ -202,7 +237,8 @@ export class Fetcher {
     for (const partition of pending) {
       const { status, error, buffer, lookup, end } = partition;
       const { leaderId, sourceId, retryAtMs } = partition.replicas;
-      // The last commit of a partition needs the offset of its seek.
+      // A partition that is being given up needs no more requests, unless it is still looking up
+      // the target of a seek. Its last commit needs that offset.
       const isLeaving = this.#isStopped || status === "revoking" || status === "removed";
       const isActive = (nodeId === leaderId || nodeId === sourceId) && !error && !buffer?.error &&
         (!isLeaving || partition.isSeeking);
@@ -233,7 +269,10 @@ export class Fetcher {
     return wakeMs;
   }
 
-  /** Updates the session and sends a Fetch, or returns when to consider one again. */
+  /**
+   * Updates the broker's fetch session with these partitions, and sends a Fetch if one is due.
+   * Returns the time at which to check again, or `Infinity`.
+   */
   #maybeFetch(broker: Broker, partitions: AssignedPartition[], nowMs: number): number {
     const { context: { settings: { fetchMaxWaitMs } }, assignment } = this.#parts;
     const { nodeId, session, link, pending } = broker;
@@ -257,8 +296,9 @@ export class Fetcher {
       }
     }
     if (session.isEmpty || this.#isStopped) return Infinity;
-    // A long poll for the idle partitions would delay the next Fetch for a partition whose buffer
-    // is full. The idle ones are polled just as often, but the waiting happens here.
+    // Avoid a long poll while a partition is left out because its buffer is full. The buffer may
+    // have room again in a moment, and its Fetch would then be stuck behind the long poll. Instead,
+    // wait here until `fetchMaxWaitMs` has passed, and poll the idle partitions with a wait of 0.
     const pollMs = broker.lastFetchMs + fetchMaxWaitMs;
     const hasBacklog = open.some(({ isBehind }) => isBehind);
     if (hasFull && pollMs > nowMs && !hasBacklog) return pollMs;
@@ -275,7 +315,8 @@ export class Fetcher {
   #getResponseBytes(link: LinkCapacity, brokerCount: number, partitionCount: number): number {
     const { fetchMinBytes, maxPartitionFetchBytes = DEFAULT_PARTITION_BYTES } =
       this.#parts.context.settings;
-    // A seek and the new records of other partitions wait for the response, so its size is limited.
+    // Ask for no more than it takes to use the link well, or to give each partition its usual
+    // amount. While a large response is in transit, a seek and any newer records have to wait.
     const usefulBytes = Math.max(
       link.efficientBytes,
       (partitionCount || 1) * maxPartitionFetchBytes,
@@ -284,7 +325,7 @@ export class Fetcher {
     return Math.min(Math.max(linkBytes, fetchMinBytes), this.#space.getResponseBytes(brokerCount));
   }
 
-  /** Sends a Fetch and applies its response. Returns for how long the broker throttles the next. */
+  /** Sends a Fetch and applies its response. Returns the response's throttle time, in ms. */
   async #fetch(
     broker: Broker,
     partitions: AssignedPartition[],
@@ -301,7 +342,8 @@ export class Fetcher {
     const request = session.createRequest();
     const mayWait = context.settings.fetchMinBytes > 1 || !partitions.some((it) => it.isBehind);
     const waitMs = mayWait ? maxWaitMs : 0;
-    // A broker returns a whole batch, even if that exceeds `maxBytes`.
+    // A broker returns at least one whole batch, even if it exceeds `maxBytes`. On a slow link that
+    // can take longer than `requestTimeoutMs`, so this timeout grows after slow requests.
     const timeoutMs = link.extendedTimeoutMs;
     const response = await fetchRecords(context, { node: nodeId }, request, options, timeoutMs)
       .catch(toClientError);
@@ -315,7 +357,9 @@ export class Fetcher {
   }
 
   /**
-   * Keeps a broker busy until a request has been applied. `request` can resolve to a throttle time.
+   * Marks a broker as busy until `request` has resolved, and then looks for the next request. If
+   * `request` resolves to a throttle time, the next response may be that much later without
+   * counting as overdue.
    */
   #occupy(broker: Broker, dueMs: number, request: Promise<number | void>): void {
     broker.dueMs = dueMs;

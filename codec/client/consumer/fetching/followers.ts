@@ -1,8 +1,12 @@
 // Reading from followers (KIP-392)
 //
-// Each Fetch names the consumer's rack, and a leader can respond with a follower to read from. Only
-// records come from that follower. Whether an offset exists and where a log ends are for the leader to
-// say, so whatever goes wrong on a follower just takes the partition back to its leader.
+// Each Fetch names the consumer's rack, and a leader can respond with a follower to read from. The
+// partition then has a lease on that follower for `metadataMaxAgeMs`, after which the leader
+// chooses again.
+//
+// We trust a follower only for records. It can lag, so only the leader can say that an offset does
+// not exist, or where the log ends. Whatever goes wrong on a follower therefore just sends the
+// partition back to its leader.
 
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { describePartition } from "../../cluster/partitions.ts";
@@ -11,16 +15,20 @@ import { ClientError } from "../../errors/client_error.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";
 
-/** How long a follower may take to reach an end that its leader has reported, or to respond. */
+/**
+ * How long a follower may lag behind its leader, or be overdue with a response, before the
+ * partition goes back to the leader.
+ */
 const MAX_DELAY_MS = 3_000;
 /**
- * How long the requests to a leader omit `rackId` after one of its followers has failed. Otherwise the
- * leader would keep choosing a follower that only the brokers can reach, and no record would arrive.
+ * How long the requests to a leader omit `rackId` after one of its followers has failed. Otherwise
+ * the leader would keep choosing that follower, even if the consumer cannot reach it at all, and no
+ * record would arrive.
  */
 const SUSPENSION_MS = 30_000;
 /**
- * The longer suspension for a follower that has not responded, because each attempt holds up the
- * records.
+ * Replaces `SUSPENSION_MS` if the follower has never responded. It is longer because each new
+ * attempt to reach such a follower holds up the partition's records for several seconds.
  */
 const LONG_SUSPENSION_MS = 300_000;
 
@@ -53,7 +61,12 @@ export class Followers {
     partition.replicas.setFollower(follower);
   }
 
-  /** Ends a lease that has expired, or whose follower's response is late by `silentMs`. */
+  /**
+   * Sends a partition back to its leader if its follower's response is too late, or if its time
+   * with that follower (the lease) is over.
+   *
+   * @param silentMs How long the follower's response is overdue.
+   */
   checkLease(partition: AssignedPartition, silentMs: number, nowMs: number): void {
     const { leaseEndMs, end } = partition.replicas.follower!;
     if (silentMs > MAX_DELAY_MS) {
@@ -61,12 +74,16 @@ export class Followers {
       const error = new ClientError("it has not responded", { reason: "STALLED", advice });
       this.abandon(partition, error, nowMs);
     } else if (nowMs >= leaseEndMs && end >= partition.end.offset!) {
-      // A follower that is behind keeps its lease, because a new one would give it more time.
+      // The lease ends only if the follower has caught up. A new lease would restart the timer in
+      // `checkEnd`, so with short leases, a follower that lags would never be noticed.
       partition.replicas.setFollower(undefined);
     }
   }
 
-  /** Takes the end that a partition's follower has reported, and returns an error if it lags. */
+  /**
+   * Stores the end offset that a partition's follower has reported. Returns an error if the
+   * follower has been behind the leader for longer than `MAX_DELAY_MS`.
+   */
   checkEnd(partition: AssignedPartition, end: bigint, nowMs: number): ClientError | undefined {
     const follower = partition.replicas.follower!;
     follower.end = end;
@@ -83,17 +100,21 @@ export class Followers {
     });
   }
 
-  /** Takes a partition back to its leader, because its follower has failed or has lagged too long. */
+  /**
+   * Sends a partition back to its leader because its follower has failed or lags. For a while, the
+   * requests to that leader then omit `rackId`, so that it does not choose the follower again.
+   */
   abandon(partition: AssignedPartition, cause: ClientError, nowMs: number): void {
     const { topic, partition: index, replicas: { leaderId } } = partition;
     const { nodeId, caughtUpMs, end } = partition.replicas.follower!;
-    // Redpanda returns this until the follower has learned of the leader's latest high watermark.
+    // Tolerate OFFSET_NOT_AVAILABLE for a short time. A Redpanda follower returns it until it has
+    // learned of the leader's latest high watermark.
     const isLag = cause.errorCode === ErrorCode.OFFSET_NOT_AVAILABLE;
     if (isLag && nowMs - caughtUpMs <= MAX_DELAY_MS) return;
     partition.replicas.setFollower(undefined);
     if (nowMs < (this.#suspensions.get(leaderId) ?? 0)) return;
-    // Only a follower that has never responded during this lease gets the long suspension. Any
-    // other may only be restarting, or reading from a slow disk.
+    // Avoid followers for the longer time only if this one has not responded once since the leader
+    // chose it. If it has responded before, it may just be restarting, or reading from a slow disk.
     const isSilent = cause.reason === "STALLED" && end < 0n;
     const durationMs = isSilent ? LONG_SUSPENSION_MS : SUSPENSION_MS;
     this.#suspensions.set(leaderId, nowMs + durationMs);

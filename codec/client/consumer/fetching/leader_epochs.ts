@@ -3,15 +3,29 @@ import type { PartitionOffset } from "../../context/transaction_input.ts";
 /** An offset with the leader epoch of the record before it, or -1. */
 export type EpochOffset = Pick<PartitionOffset, "offset" | "leaderEpoch">;
 
-/** Elections are rare, so this many epochs cover the records that a new leader can lose. */
+/**
+ * How many epochs to remember. Elections are rare, so this covers the records that a new leader
+ * could have lost.
+ */
 const MAX_EPOCHS = 100;
 
-/** The leader epochs of the records that have been fetched from a partition since it last moved. */
+/**
+ * Remembers the leader epochs of the records that have been fetched from a partition since it last
+ * moved. A commit includes the epoch of the record before its offset, and a new leader is asked
+ * where the last epoch ends, which reveals a truncated log (KIP-320).
+ */
 export class LeaderEpochs {
-  /** Where reading began. Its epoch may be only that of the leader at the time, as in ListOffsets. */
+  /**
+   * The offset at which reading began, with its epoch. It is kept out of `#epochs` because the
+   * epoch need not be that of a record: ListOffsets can return the leader's current epoch instead.
+   */
   readonly #start: EpochOffset | undefined;
   #epochs: { readonly leaderEpoch: number; readonly startOffset: bigint }[] = [];
-  /** The highest position before a seek back, as long as the epochs up to it are still listed. */
+  /**
+   * The highest position from which the application has sought. `#epochs` covers the offsets up to
+   * there, so it is still valid after a seek back and then forward again. A change of `#epochs`
+   * resets this to -1.
+   */
   #readOffset = -1n;
   #isReportedTruncated = false;
 
@@ -26,7 +40,10 @@ export class LeaderEpochs {
     return (earlier ?? start)?.leaderEpoch ?? -1;
   }
 
-  /** Adds the epoch of a fetched batch. If it differs from before, the log has been rewritten. */
+  /**
+   * Notes the epoch of a fetched batch. If another epoch was known for this offset, the log may
+   * have been rewritten, so the epochs from this offset on are replaced.
+   */
   add(leaderEpoch: number, startOffset: bigint): void {
     const known = this.#epochs.filter((it) => it.startOffset <= startOffset).at(-1);
     if (leaderEpoch < 0 || leaderEpoch === known?.leaderEpoch) return;
@@ -36,20 +53,25 @@ export class LeaderEpochs {
   }
 
   /**
-   * Returns whether the epochs still apply after a seek from `position`. They do at an offset that
-   * has been read, unless the seek is the application's response to a truncation.
+   * Returns whether these epochs can be kept after a seek from `position` to `target`. They can if
+   * the consumer has already read up to the target. The exception is a seek after a truncation
+   * error, where the old epochs would cause the same error again.
    */
   handleSeek(position: bigint, target: bigint): boolean {
     if (position > this.#readOffset) this.#readOffset = position;
     return target <= this.#readOffset && !this.#isReportedTruncated;
   }
 
-  /** Notes that an error tells the application about a truncation. */
+  /** Notes that a truncation has been reported to the application as an error. */
   handleTruncationError(): void {
     this.#isReportedTruncated = true;
   }
 
-  /** Returns where the fetched records stop matching a log in which an epoch ends at `end`. */
+  /**
+   * Returns the offset from which the fetched records may differ from the leader's log. `end` is
+   * the leader's response to OffsetForLeaderEpoch: an epoch, and the offset at which it ends. The
+   * logs diverge at that offset, or sooner if we have fetched a higher epoch before it.
+   */
   findDivergence(end: EpochOffset): bigint {
     const unknown = this.#epochs.find(({ leaderEpoch }) => leaderEpoch > end.leaderEpoch);
     return unknown && unknown.startOffset < end.offset ? unknown.startOffset : end.offset;

@@ -1,5 +1,6 @@
-// The requests that a consumer sends to partition leaders and followers. Each function makes one
-// attempt. Most return the response's entries by `formatPartition`.
+// The requests that a consumer sends to partition leaders and followers. Apart from `findEnds`,
+// each function makes one attempt. Most return a map from each partition's `formatPartition` key to
+// its entry in the response.
 
 import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { IsolationLevel, OffsetSpec } from "../../../protocol/enums.ts";
@@ -26,7 +27,10 @@ import type { AssignedPartition, Snapshot } from "../partition.ts";
 import type { EpochOffset } from "./leader_epochs.ts";
 
 export type Results<Result> = ReadonlyMap<string, Result & { readonly errorCode: number }>;
-/** What a response means for a partition, with the state that the partition had at the request. */
+/**
+ * A partition's result or error, with a snapshot of the partition from when the request was sent.
+ * The snapshot shows whether the partition has moved since, which makes the result obsolete.
+ */
 export type Outcome<Result> = readonly [Snapshot, Result | ClientError];
 export type FetchResult = Pick<
   FetchResponse["responses"][number]["partitions"][number],
@@ -37,7 +41,7 @@ export type FetchResult = Pick<
   | "preferredReadReplica"
   | "records"
 >;
-/** The part of a Fetch request that names its partitions. */
+/** The fields of a Fetch request that name its session and its partitions. */
 export type SessionRequest = Required<
   Pick<FetchRequestInit, "sessionId" | "sessionEpoch" | "topics" | "forgottenTopicsData">
 >;
@@ -55,8 +59,8 @@ export function fetchRecords(
   const request = {
     maxWaitMs,
     minBytes: fetchMinBytes,
-    // Half of the frame limit, because `maxBytes` counts only records, and a response has other
-    // fields too.
+    // Ask for at most half of `receiveMaxFrameBytes`. `maxBytes` counts only records, and the
+    // response must fit into a frame together with its other fields.
     maxBytes: Math.min(maxBytes, receiveMaxFrameBytes >> 1),
     isolationLevel: getIsolationLevel(context),
     sessionId,
@@ -84,7 +88,8 @@ export async function listOffsets(
   };
   const { topics } = await context.call(ListOffsets, request, route, timeoutMs);
   const results = indexPartitions(topics);
-  // Only the search for a time can find nothing. Every log has a start and an end.
+  // Only a search by time may find no offset, because every log has a start and an end. If a broker
+  // returns no offset for those, treat that as a retriable error.
   const searches = new Set(queries.filter(({ timestamp }) => timestamp >= 0n).map(formatPartition));
   for (const [key, it] of results) {
     const isMissing = it.errorCode === ErrorCode.NONE && it.offset < 0n && !searches.has(key);
@@ -111,7 +116,8 @@ export async function findEpochEnds(
     timeoutMs: context.settings.requestTimeoutMs,
   });
   if (!versions[ApiKey.OffsetForLeaderEpoch]) {
-    // Some other implementations of Kafka report epochs, but lack this API.
+    // Some other implementations of Kafka report leader epochs, but lack this API. Act as if the
+    // leader did not know the epoch, which skips the check for truncation.
     const unknown = { errorCode: ErrorCode.NONE, leaderEpoch: -1, endOffset: -1n };
     return new Map(partitions.map(({ key }) => [key, unknown]));
   }
@@ -123,7 +129,10 @@ export async function findEpochEnds(
   );
 }
 
-/** Adds the current end of each partition to `ends`, and throws if one is missing at the deadline. */
+/**
+ * Looks up the current end offset of each partition with retries, and adds it to `ends`. If it
+ * throws, for example at the deadline, `ends` still has the offsets that were found.
+ */
 export async function findEnds(
   context: ConsumerContext,
   partitions: readonly TopicPartition[],
@@ -151,7 +160,7 @@ export async function findEnds(
   }, deadlineMs);
 }
 
-/** Returns the entry of a partition, or its error. */
+/** Returns a partition's entry in a response, or the error of that entry or of the request. */
 export function getResult<Result>(
   results: Results<Result> | ClientError,
   partition: TopicPartition,
@@ -171,7 +180,7 @@ export function toResult<Result extends { readonly errorCode: number }>(
   return new ClientError(problem, { reason: "PROTOCOL_ERROR" });
 }
 
-/** Returns a copy of an error that names the partition. */
+/** Returns a copy of an error, with the partition and the offset that could not be read. */
 export function describeReadError(
   { topic, partition }: TopicPartition,
   error: ClientError,

@@ -1,40 +1,52 @@
-/** How old the end offset of a partition can get while it is not fetched. Its lag depends on that. */
+/**
+ * How old a partition's end offset may get before ListOffsets refreshes it. Without the refresh,
+ * the lag of a partition that is not being fetched would stop growing.
+ */
 const MAX_AGE_MS = 5_000;
 
-/** The end of what can be read from a partition, as of the last response. */
+/**
+ * The end offset of a partition, as a broker last reported it. That is the high watermark, or with
+ * `read_committed` the last stable offset.
+ */
 export class LogEnd {
   #offset: bigint | undefined;
   /** When the leader last reported the end. */
   #reportedMs = -Infinity;
-  /** When to request the end if no Fetch has returned it. If unset, `scheduleRefresh` sets it. */
+  /**
+   * When to send ListOffsets for the end, unless a Fetch reports the end first. It is `undefined`
+   * if no refresh is scheduled.
+   */
   #refreshAtMs: number | undefined;
 
   get offset(): bigint | undefined {
     return this.#offset;
   }
 
-  /** Returns the offset, unless the leader has stopped responding. A Fetch can take `maxWaitMs`. */
+  /**
+   * Returns the end offset, or `undefined` if the leader has not reported it for too long. The
+   * limit allows for a Fetch that waits on the broker for `maxWaitMs`.
+   */
   findRecent(nowMs: number, maxWaitMs: number): bigint | undefined {
     return nowMs > this.#reportedMs + 2 * MAX_AGE_MS + maxWaitMs ? undefined : this.#offset;
   }
 
-  /** Takes the end that the leader has reported. */
+  /** Stores the end that the leader has reported. */
   update(offset: bigint, nowMs: number): void {
     this.#offset = offset;
     this.#reportedMs = nowMs;
   }
 
-  /** Takes the end that a follower has reported, which can be lower than the leader's. */
+  /** Stores the end that a follower has reported, unless it is lower, because followers can lag. */
   raise(offset: bigint): void {
     if (offset > (this.#offset ?? -1n)) this.#offset = offset;
   }
 
-  /** Returns whether a refresh is due before `timeMs`, or has to be scheduled. */
+  /** Returns whether a refresh is due before `timeMs`, or none has been scheduled yet. */
   needsRefreshBefore(timeMs: number): boolean {
     return (this.#refreshAtMs ?? -Infinity) < timeMs;
   }
 
-  /** Returns when the next refresh is due. */
+  /** Schedules a refresh if there is none, and returns when it is due. */
   scheduleRefresh(nowMs: number): number {
     return this.#refreshAtMs ??= nowMs + MAX_AGE_MS;
   }

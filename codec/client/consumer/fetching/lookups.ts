@@ -15,18 +15,23 @@ import {
 import type { FetchParts, Responses } from "./responses.ts";
 
 /**
- * How often to look for a leader that is as recent as the committed offset. There may be none, if the
- * offset was copied from another cluster.
+ * How many times to refresh the metadata if its leader epoch is lower than that of the committed
+ * offset. Usually the metadata is just stale. But if the offset was copied from another cluster,
+ * the leader may never reach that epoch, so the consumer has to go ahead in the end.
  */
 const MAX_STALE_LEADER_RETRIES = 10;
-/** How often to look for a partition that is missing. One broker's metadata can lag behind. */
+/**
+ * How many times to refresh the metadata before a missing partition is reported as an error. One
+ * response is not enough, because a broker's metadata can lag behind.
+ */
 const MAX_MISSING_RETRIES = 5;
 
 type Partitions = readonly AssignedPartition[];
 
 /**
- * Makes the requests that prepare a Fetch, or stand in for one. Each method resolves once its
- * response is applied.
+ * Makes the fetcher's requests other than Fetch: those that find a leader, find a position, check
+ * it for truncation, or find the end of the log. Each method resolves once it has applied the
+ * response.
  */
 export class Lookups {
   readonly #parts: FetchParts;
@@ -37,7 +42,10 @@ export class Lookups {
     this.#responses = responses;
   }
 
-  /** Refreshes the metadata, which would otherwise show a new leader only after `metadataMaxAgeMs`. */
+  /**
+   * Refreshes the metadata for partitions that have no leader. Otherwise the consumer would learn
+   * of their new leader only after `metadataMaxAgeMs`.
+   */
   async findLeaders(partitions: Partitions): Promise<void> {
     const { context, assignment, waits } = this.#parts;
     const nowMs = context.clock.nowMs();
@@ -50,7 +58,7 @@ export class Lookups {
     assignment.markChanged(partitions);
   }
 
-  /** Finds the start, the end or the time that each partition's `lookup` names. */
+  /** Looks up the offset that each partition is waiting for: its start, its end, or a time. */
   findPositions(nodeId: number, partitions: Partitions): Promise<void> {
     const { context, positions } = this.#parts;
     const queries = partitions.map(({ topic, partition, replicas: { leaderEpoch }, lookup }) => (
@@ -66,7 +74,9 @@ export class Lookups {
     const sending = findEpochEnds(context, { node: nodeId }, partitions);
     return this.#apply(partitions, sending, (partition, { endOffset, leaderEpoch }) => {
       const { epochs, buffer, replicas } = partition;
-      // A former leader would report the offset as out of range, and cause a reset.
+      // If our position has a higher epoch than this leader, the metadata is probably stale, and
+      // the broker is a former leader. It could report the offset as out of range and cause a
+      // reset, so wait for newer metadata.
       const isStale = epochs.findBefore(buffer!.fetchOffset) > replicas.leaderEpoch;
       if (isStale && replicas.failures < MAX_STALE_LEADER_RETRIES) {
         context.cluster.refreshMetadata().catch(() => {});
@@ -76,8 +86,9 @@ export class Lookups {
   }
 
   /**
-   * Requests the ends of partitions that are paused, full or read from a follower, and of those
-   * whose list of finished offsets has to be checked.
+   * Requests end offsets from the leader with ListOffsets. That keeps the lag up to date for the
+   * partitions that send no Fetch to their leader, because they are paused, have a full buffer or
+   * are read from a follower. The end is also needed to check a previous owner's finished offsets.
    */
   refreshEnds(
     nodeId: number,
@@ -85,13 +96,15 @@ export class Lookups {
     isFull: (partition: AssignedPartition) => boolean,
   ): Promise<void> {
     const { context, positions, waits } = this.#parts;
-    // If this request fails, the next must be a Fetch.
+    // Cancel the refresh now rather than on success. A refresh that is due comes before any Fetch,
+    // so one that kept failing would stop the fetching.
     for (const { end } of partitions) end.cancelRefresh();
     const queries = partitions.map(({ topic, partition, replicas: { leaderEpoch } }) => (
       { topic, partition, leaderEpoch, timestamp: OffsetSpec.LATEST }
     ));
     const sending = listOffsets(context, { node: nodeId }, queries);
-    // The end is no progress for a partition whose Fetch has failed and will be repeated.
+    // If a partition's Fetch keeps failing, a successful ListOffsets must not hide that stall. It
+    // does end the wait if the buffer is full, because the partition then needs no Fetch.
     const isProgress = (it: AssignedPartition) => !waits.hasFailed(it) || isFull(it);
     const onResult = (it: AssignedPartition, end: EpochOffset) =>
       positions.handleLogEnd(it, end.offset);
@@ -99,7 +112,8 @@ export class Lookups {
   }
 
   /**
-   * Fails a partition that stays missing, if `partitions` lists it or `until` waits for its end.
+   * Fails a partition that is still missing from the metadata after several retries, if the
+   * consumer cannot do without it: the `partitions` option lists it, or `until` waits for its end.
    */
   #checkExists(partition: AssignedPartition): void {
     const { cluster: { view }, settings } = this.#parts.context;
@@ -112,7 +126,7 @@ export class Lookups {
     partition.setError(describeReadError(partition, error, partition.position));
   }
 
-  /** Handles a request to a leader whose response has an entry for each of these partitions. */
+  /** Waits for a leader's response, and passes each partition's result to `Responses.apply`. */
   async #apply<Result>(
     partitions: Partitions,
     sending: Promise<Results<Result>>,
@@ -124,7 +138,8 @@ export class Lookups {
     const snapshots = partitions.map((it) => it.takeSnapshot());
     const results = await sending.catch(toClientError);
     const outcomes = snapshots.map((it) => [it, getResult(results, it.partition)] as const)
-      // A leader that fails is no reason to stop reading from its follower.
+      // Drop the leader's errors for a partition that is read from a follower. `Responses` would
+      // blame the follower, and stop reading from it.
       .filter(([{ partition }, result]) =>
         !partition.replicas.follower || !(result instanceof ClientError)
       );

@@ -1,4 +1,5 @@
-// Decides where a partition continues: at first, after a lookup, and when its position has vanished.
+// Decides where a partition is read from: when it is first assigned, after a seek, and when its
+// position has disappeared from the log.
 
 import { OffsetSpec } from "../../../protocol/enums.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
@@ -15,7 +16,10 @@ import { describeReadError, findEnds } from "./leader_requests.ts";
 
 type LeaderLookup = Exclude<Lookup, { readonly type: "committed" }>;
 
-/** Where `"latest"` starts a partition, as long as its topic has this ID. */
+/**
+ * Where `autoOffsetReset: "latest"` starts a partition. It applies only while the topic still has
+ * this ID. A recreated topic is read from its beginning.
+ */
 interface Start {
   readonly topic: string;
   readonly topicId: string | undefined;
@@ -23,18 +27,29 @@ interface Start {
 }
 
 /**
- * How long connecting waits for the ends, so that one partition without a leader does not hold up
- * the others. That partition's end then becomes the first record from the time of connecting on.
+ * How long connecting waits for the partitions' end offsets, so that one partition without a leader
+ * does not hold up the others. If a partition's end is still unknown by then, the partition later
+ * starts at its first record with a timestamp at or after the time of connecting.
  */
 const END_WAIT_MS = 10_000;
 
+/**
+ * Moves partitions according to the offsets that `Committer` and `Lookups` have received from the
+ * brokers, and applies the options `autoOffsetReset`, `from` and `until`.
+ */
 export class Positions {
   readonly #context: ConsumerContext;
   /** The keys of the partitions that existed when the consumer connected. */
   readonly #firstKeys: ReadonlySet<string>;
-  /** The end of each partition when its topic was subscribed, if an option refers to that. */
+  /**
+   * The end of each partition at the time when the consumer subscribed to its topic. It is looked
+   * up only for `autoOffsetReset: "latest"`, `from: "end"` and `until`.
+   */
   readonly #ends = new Map<string, Start>();
-  /** Where the consumer has stopped in its former partitions, until the application commits. */
+  /**
+   * How far the consumer got in the partitions that it no longer owns (see `handleRemoval`). It
+   * becomes `undefined` for good when the application first commits (see `expectCommits`).
+   */
   #stops: Map<string, Start> | undefined = new Map();
 
   static async load(
@@ -51,7 +66,7 @@ export class Positions {
     this.#context = context;
   }
 
-  /** Looks up the ends of newly subscribed partitions, if an option refers to them. */
+  /** Looks up the end offsets of newly subscribed partitions, if the options need them. */
   async loadEnds(added: readonly TopicPartition[]): Promise<void> {
     const context = this.#context;
     const { autoOffsetReset, until, from, partitions = [], defaultApiTimeoutMs } = context.settings;
@@ -71,14 +86,17 @@ export class Positions {
     }
   }
 
-  /** Forgets the starts of removed topics. If one is added again, `"latest"` means its end then. */
+  /**
+   * Forgets where to start in the topics that `subscribe` has removed. If such a topic is added
+   * again later, `"latest"` means its end at that later time.
+   */
   forgetTopics(isRemoved: (topic: string) => boolean): void {
     for (const starts of [this.#ends, this.#stops]) {
       for (const [key, { topic }] of starts ?? []) if (isRemoved(topic)) starts!.delete(key);
     }
   }
 
-  /** Sets the first position of a partition without a group. */
+  /** Sets the first position of a partition, for a consumer without a group. */
   start(partition: AssignedPartition): void {
     const { partitions, from, until } = this.#context.settings;
     const own = partitions?.find((it) =>
@@ -88,7 +106,8 @@ export class Positions {
     if (until) partition.stopAt((this.#ends.get(partition.key)!.end as EpochOffset).offset);
     if (position === undefined) this.startWithoutOffset(partition);
     else if (position === "end") this.#startAtFirstEnd(partition);
-    // An offset that was meant for the existing partitions would skip the records of a new one.
+    // A numeric `from` was meant for the partitions that existed when the consumer connected. In a
+    // partition that was created later, it would skip the first records.
     else if (typeof position === "bigint" && !this.#firstKeys.has(partition.key)) {
       partition.seek("start");
     } else partition.seek(position);
@@ -103,9 +122,11 @@ export class Positions {
 
   /**
    * Starts a partition at the end that it had when the consumer subscribed, or where the consumer
-   * last stopped in it. Looking the end up now would skip what was written while the consumer
-   * joined its group, and the first records of a partition or topic that was created since
-   * (KAFKA-12478).
+   * stopped if it has owned the partition before. A partition that was created since the consumer
+   * subscribed starts at its beginning.
+   *
+   * Looking the end up now would skip the records that were written while the consumer was joining
+   * its group, and the first records of every new partition (KAFKA-12478).
    */
   #startAtFirstEnd(partition: AssignedPartition): void {
     const { topicId, end } = this.#stops?.get(partition.key) ?? this.#ends.get(partition.key) ?? {};
@@ -126,9 +147,11 @@ export class Positions {
   }
 
   /**
-   * Forgets where former partitions have stopped, and restarts those that have continued from
-   * there. An application that commits may have dropped the records that it had not committed, and
-   * needs them again.
+   * Is called whenever the application commits or begins a transaction. The first call turns off
+   * the resuming that `handleRemoval` provides, and restarts the partitions that have been resumed.
+   *
+   * An application that commits for itself may discard its uncommitted work in a rebalance, and
+   * expects to receive those records again. Resuming after them would lose them.
    */
   expectCommits(assignment: Assignment): void {
     const stops = this.#stops;
@@ -141,7 +164,11 @@ export class Positions {
     assignment.markChanged();
   }
 
-  /** Continues at the group's offset, which is negative if it has none. */
+  /**
+   * Moves a partition to the offset that OffsetFetch has returned, which is negative if the group
+   * has none. After a transaction with an unknown outcome, the offset also shows whether that
+   * transaction has committed. If it has not, the partition goes back to the transaction's input.
+   */
   handleCommitted(
     partition: AssignedPartition,
     found: EpochOffset,
@@ -165,12 +192,15 @@ export class Positions {
   /** Handles the end of the log, as its leader has reported it in ListOffsets. */
   handleLogEnd(assigned: AssignedPartition, end: bigint): void {
     const { topic, partition, key, commits, stopOffset } = assigned;
-    // Unlike the end in a Fetch response, this end goes back only if records are gone (KIP-207).
+    // If the log now ends before the offset at which `until: "end"` stops, stop earlier. A Fetch
+    // can report a lower end just after an election, but ListOffsets does so only if the records
+    // are really gone (KIP-207).
     if (stopOffset !== undefined) assigned.stopAt(end);
     assigned.end.update(end, this.#context.clock.nowMs());
     if (!commits.needsLogEnd || !assigned.buffer) return;
-    // Any member can write a list of finished offsets, and it must not hide records that are written
-    // later. Rewinding drops the list, and withdraws it from the group's commit.
+    // Do not trust a list of finished offsets that reaches beyond the end of the log. Any member
+    // can write such a list, and it would make us skip records that have not been written yet.
+    // Rewinding to the current position drops the list, and makes `Committer` withdraw it.
     if (!commits.checkLogEnd(end)) return assigned.rewind(assigned.position!);
     const count = countOffsets(commits.finishedByPreviousOwner);
     const message = `Skipping ${count} offsets of ${key}, which a former owner has finished.`;
@@ -178,7 +208,10 @@ export class Positions {
     this.#context.emit({ type, level: "info", message, topic, partition, count });
   }
 
-  /** Returns the `timestamp` of the next ListOffsets request for a lookup. */
+  /**
+   * Returns the `timestamp` of the next ListOffsets request for a lookup. A lookup by time takes
+   * two requests. The first finds the end of the log, which is used if no record is recent enough.
+   */
   getTimestamp(lookup: Lookup): bigint {
     const { type, timestamp, end } = lookup as LeaderLookup;
     if (type === "start") return OffsetSpec.EARLIEST;
@@ -195,11 +228,12 @@ export class Positions {
       return this.#fail(partition, problem, ADVICE.seek, invalidOffset);
     }
     const target = found.offset < 0n && end ? end : found;
-    // Without topic IDs, only an offset that has gone back shows that the delivered records belong
-    // to another log.
+    // If an offset reset moves the partition back, the topic may have been recreated. Without topic
+    // IDs this is the only sign of that, so `restart` keeps the records that were delivered from
+    // the old log from being committed.
     if (found.offset < (invalidOffset ?? -1n)) partition.restart(found);
     else partition.continueWith(target);
-    // This leader has just reported the offset.
+    // The offset comes from the current leader, so it needs no check for truncation.
     partition.replicas.confirmPosition();
     if (invalidOffset !== undefined) {
       this.#emit("offsetReset", partition, invalidOffset, found.offset);
@@ -232,13 +266,17 @@ export class Positions {
       const { buffer, lookup, hasUsedOffset, hasEverSought } = partition;
       partition.forgetTopic(reason);
       if (this.#context.settings.groupId !== undefined && !hasUsedOffset && !hasEverSought) {
-        // The group may have been reading the new topic for a long time.
+        // We have not used this partition yet, so it may only be our metadata that was old. The
+        // group may have been reading the new topic for a long time, so ask for its offset again.
         partition.restart({ type: "committed" });
       } else if (buffer || lookup?.type === "committed") this.handleOutOfRange(partition, true);
     } else if (!partition.isFetched) this.#context.tasks.fail(reason);
   }
 
-  /** Handles a position that is not in the log: it was deleted, or the topic was recreated. */
+  /**
+   * Applies `autoOffsetReset` to a position that is not in the log, for example because retention
+   * has deleted it, or because the topic was recreated.
+   */
   handleOutOfRange(partition: AssignedPartition, isNewTopic: boolean = false): void {
     const { autoOffsetReset } = this.#context.settings;
     const { position: invalidOffset, isSought } = partition;
@@ -252,7 +290,11 @@ export class Positions {
     partition.restart(lookup, invalidOffset);
   }
 
-  /** Handles a new leader's response to where the epoch of the last fetched record ends (KIP-320). */
+  /**
+   * Handles a new leader's response to OffsetForLeaderEpoch, which says where the epoch of our last
+   * fetched record ends in its log (KIP-320). If we have fetched beyond that point, the log has
+   * been truncated. That is reported only if some of the lost records have been delivered already.
+   */
   handleEpochEnd(partition: AssignedPartition, end: EpochOffset): void {
     const { position, fetchOffset } = partition.buffer!;
     // If the leader does not know the epoch, the next Fetch shows whether it has the offset.
@@ -266,7 +308,8 @@ export class Positions {
       }
       this.#emit("truncated", partition, position, offset);
       partition.rewind(offset);
-      // Before the first fetched record, only the leader knows the epoch for the next validation.
+      // The next check for truncation needs the epoch of the record before the new position. If we
+      // have never fetched that record, take the epoch from the leader's response.
       if (partition.epochs.findBefore(offset) < 0) {
         partition.epochs.add(end.leaderEpoch, offset - 1n);
       }

@@ -1,12 +1,13 @@
 /** The follower that a partition is read from. `Followers` keeps it up to date. */
 export interface Follower {
   readonly nodeId: number;
-  /** When to let the leader choose again. */
+  /** When to go back to the leader, so that it can choose a follower again. */
   readonly leaseEndMs: number;
   /** The end that the follower has last reported, or -1. */
   end: bigint;
-  /** The leader's end when the follower last caught up, and when that was. */
+  /** The offset that the follower has to reach next: the partition's end as of `caughtUpMs`. */
   expectedEnd: bigint;
+  /** When the follower last reached its `expectedEnd`. If that is long ago, it is lagging. */
   caughtUpMs: number;
 }
 
@@ -14,7 +15,10 @@ export interface Follower {
 export class Replicas {
   #leaderId = -1;
   #leaderEpoch = -1;
-  /** The epoch of the leader that is known to have the same records up to the position (KIP-320). */
+  /**
+   * The epoch of the last leader whose log is known to match what we have fetched. A leader with a
+   * higher epoch has to be checked for truncation first (KIP-320).
+   */
   #validatedEpoch = -1;
   #follower: Follower | undefined;
   #failures = 0;
@@ -28,7 +32,7 @@ export class Replicas {
     return this.#leaderEpoch;
   }
 
-  /** The follower that the leader has chosen for this position (KIP-392). */
+  /** The follower that the leader has told us to read from (KIP-392), if any. */
   get follower(): Follower | undefined {
     return this.#follower;
   }
@@ -38,7 +42,7 @@ export class Replicas {
     return this.#follower?.nodeId ?? this.#leaderId;
   }
 
-  /** Whether the leader has yet to confirm the position. */
+  /** Whether the current leader's log has yet to be checked for truncation. */
   get hasNewLeader(): boolean {
     return this.#leaderEpoch > this.#validatedEpoch;
   }
@@ -68,7 +72,10 @@ export class Replicas {
     this.#validatedEpoch = this.#leaderEpoch;
   }
 
-  /** Forgets whatever applied only to the previous position. */
+  /**
+   * Is called when the partition moves to another offset. The follower, the check for truncation
+   * and the backoff all applied to the old offset, and are forgotten.
+   */
   handleMove(): void {
     this.#follower = undefined;
     this.#validatedEpoch = -1;

@@ -9,13 +9,14 @@ import type { Positions } from "./positions.ts";
 import type { Waits } from "./waits.ts";
 
 /**
- * How long a quota may empty every response before that counts as a wait. Kafka lets ten seconds'
- * worth of records through at once, and then nothing for up to 20 seconds. Without this time, a
- * consumer that reads a backlog at the rate of its quota would be stalled between any two responses.
+ * How long a broker may send only empty responses because of a quota, before the partition starts
+ * to count as waiting, and so towards a stall. Kafka lets ten seconds' worth of records through at
+ * once, and then nothing for up to 20 seconds. Without this allowance, a consumer that reads a
+ * backlog at the rate of its quota would be reported as stalled in every such gap.
  */
 const USUAL_EMPTIED_MS = 15_000;
 
-/** The parts of a consumer that a response concerns. */
+/** The components that `Fetcher`, `Lookups` and `Responses` all use. */
 export interface FetchParts {
   readonly context: ConsumerContext;
   readonly assignment: Assignment;
@@ -24,7 +25,10 @@ export interface FetchParts {
   readonly waits: Waits;
 }
 
-/** Applies the responses of leaders and followers to the partitions, and decides what follows an error. */
+/**
+ * Applies the brokers' responses to the partitions. After an error, it decides whether a partition
+ * retries, goes back to its leader, resets its offset or fails.
+ */
 export class Responses {
   readonly #parts: FetchParts;
 
@@ -33,10 +37,12 @@ export class Responses {
   }
 
   /**
-   * Passes each partition's result to `onResult`, unless it has moved or changed leaders meanwhile.
-   * `onResult` can return an error in its place.
+   * Passes each partition's result to `onResult`, and handles the errors. A result is ignored if
+   * the partition has moved or changed leaders since the request was sent.
    *
    * @param dueMs When the response should have arrived.
+   * @param onResult Can return an error, which is handled like an error from the broker.
+   * @param isProgress Whether a result ends the partition's wait in `Waits`. By default it does.
    */
   apply<Result>(
     outcomes: readonly Outcome<Result>[],
@@ -55,7 +61,8 @@ export class Responses {
       else if (result instanceof ClientError || (isProgress?.(partition, result) ?? true)) {
         waits.delete(partition);
       }
-      // An emptied response is no fault of the broker, and its throttle takes the place of a backoff.
+      // A response that is empty because of a quota does not count as a failure. It needs no
+      // backoff either, because the throttle already delays the next request.
       if (isEmptied || !partition.isUnchangedSince(snapshot)) {
         assignment.markChangedSilently(partition);
         continue;
@@ -73,7 +80,7 @@ export class Responses {
     if (retriedError) context.emit({ type: "retrying", level: "debug", error: retriedError });
   }
 
-  /** Applies the response to a Fetch that could wait for `maxWaitMs`. */
+  /** Applies a Fetch response. `maxWaitMs` is the value that the request had. */
   applyFetch(outcomes: readonly Outcome<FetchResult>[], dueMs: number, maxWaitMs: number): void {
     const nowMs = this.#parts.context.clock.nowMs();
     const isEmptyPoll = maxWaitMs === 0 && !outcomes.some(([, it]) => Object(it).records?.length);
@@ -123,7 +130,9 @@ export class Responses {
       if (lagError) return lagError;
     } else {
       partition.end.update(end, nowMs);
-      // A new leader may have lost the end of a reader's range, or only have a low high watermark.
+      // A Fetch has reported the end, so no ListOffsets is needed for now. The exception is an end
+      // below the offset at which `until: "end"` stops. A new leader may have lost those records,
+      // or its high watermark may just be lagging, and only ListOffsets can tell which.
       if (end >= (partition.stopOffset ?? -1n)) partition.end.postponeRefresh(nowMs);
     }
     if (isReferral(partition, result)) {
@@ -140,9 +149,9 @@ export class Responses {
     }
     partition.handleFetch();
     if (partition.isBehind) assignment.markChangedSilently(partition);
-    // A Fetch without progress needs a backoff, or it would be repeated in a tight loop. After
-    // compaction, a broker can have nothing new before the end, and it does not wait at an offset
-    // beyond its high watermark.
+    // Back off if the Fetch has made no progress and the broker has not waited, or we would repeat
+    // it in a tight loop. That happens when compaction has removed the last records before the end,
+    // and when our offset is beyond the broker's high watermark.
     const isStuck = records?.length
       ? buffer.fetchOffset === fetchOffset && !buffer.error
       : fetchOffset > end || isEmptyPoll && partition.isBehind;
@@ -150,11 +159,12 @@ export class Responses {
     else partition.replicas.handleSuccess();
   }
 
-  /** Returns whether the request will be repeated. */
+  /** Handles a partition's error from its leader, and returns whether the request is retried. */
   #handleError(partition: AssignedPartition, error: ClientError): boolean {
     const { buffer, unfinished } = partition;
     const isOutOfRange = error.errorCode === ErrorCode.OFFSET_OUT_OF_RANGE && buffer !== undefined;
-    // The records that are buffered already are delivered first.
+    // Reset the offset only once the buffer is empty, because a reset drops the buffered records.
+    // Until then, the Fetch is retried below.
     if (isOutOfRange && buffer.isEmpty) {
       this.#parts.positions.handleOutOfRange(partition);
       this.backOff(partition);
@@ -162,7 +172,9 @@ export class Responses {
     }
     // Kafka marks CORRUPT_MESSAGE as retriable, but in a Fetch it means that the log is damaged.
     const isCorrupt = error.errorCode === ErrorCode.CORRUPT_MESSAGE;
-    // The error waits for the unfinished records, which a seek past the damage would drop.
+    // Keep retrying, even after a permanent error, until the buffered records have been delivered.
+    // If the log is damaged, also wait for the unfinished records. The application will probably
+    // respond to the error by seeking past the damage, and a seek would drop them.
     const hasWork = buffer?.isEmpty === false || isCorrupt && !unfinished.isEmpty;
     if (isOutOfRange || isTransient(error) && !isCorrupt || hasWork) {
       this.backOff(partition);
@@ -173,7 +185,10 @@ export class Responses {
   }
 }
 
-/** Returns whether a leader sends a partition to a follower, which may yet fail to return records. */
+/**
+ * Returns whether the result is the leader telling us to read from a follower (KIP-392). That does
+ * not count as progress, because the follower may never return any records.
+ */
 function isReferral({ replicas }: AssignedPartition, result: FetchResult): boolean {
   const { preferredReadReplica: nodeId } = result;
   return !replicas.follower && nodeId >= 0 && nodeId !== replicas.leaderId;

@@ -6,11 +6,17 @@ import type { Assignment } from "../assignment.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";
 
-/** Knows since when each partition has been waiting for a broker, which can make the consumer stalled. */
+/**
+ * Tracks how long each partition has been waiting for a broker, and why. `status()` reports the
+ * consumer as stalled when such a wait has lasted for about ten seconds.
+ */
 export class Waits {
   readonly #context: ConsumerContext;
   readonly #assignment: Assignment;
-  /** The partitions whose last request has failed or was emptied by a quota, or that have no leader. */
+  /**
+   * The partitions that have no leader, whose last request has failed, or whose last response was
+   * empty because of a quota.
+   */
   readonly #waits = new WeakMap<AssignedPartition, Wait>();
 
   constructor(context: ConsumerContext, assignment: Assignment) {
@@ -22,7 +28,7 @@ export class Waits {
     return this.#waits.get(partition)?.error !== undefined;
   }
 
-  /** Starts or continues a wait. */
+  /** Notes that a partition is waiting. If it was already, the earlier start time is kept. */
   add(partition: AssignedPartition, sinceMs: number, error?: ClientError): void {
     const wait = this.#waits.get(partition) ?? { sinceMs };
     this.#waits.set(partition, {
@@ -35,7 +41,7 @@ export class Waits {
     this.#waits.delete(partition);
   }
 
-  /** Lists the waiting partitions, including those whose broker's response is past its `dueMs`. */
+  /** Lists the waiting partitions, including those whose broker is overdue with a response. */
   *list(getBroker: (nodeId: number) => { dueMs: number; silentMs: number }): Iterable<Work & Wait> {
     const nowMs = this.#context.clock.nowMs();
     for (const partition of this.#assignment) {
@@ -51,7 +57,8 @@ export class Waits {
         continue;
       }
       const action = `read ${describePartition(partition)}`;
-      // The broker may have frozen after it emptied a response.
+      // Stop blaming the quota if the broker has been silent for too long since the throttle ended.
+      // It may have frozen in the meantime.
       const isOutdated = wait?.error?.reason === "THROTTLED" && silentMs > THROTTLE_GRACE_MS;
       const error = isOutdated ? undefined : wait?.error;
       yield { action, route: { node: sourceId }, sinceMs, error };
@@ -59,8 +66,9 @@ export class Waits {
   }
 
   /**
-   * Returns whether a partition should have a leader. Without a group, a deleted topic that a
-   * pattern has matched stays assigned for ever.
+   * Returns whether a partition without a leader is worth waiting for. It is not if the consumer
+   * has no group, and a topic that matched its pattern has been deleted. Nothing ever unassigns
+   * that topic, so the consumer would be stalled for ever.
    */
   isLeaderExpected({ topic }: AssignedPartition): boolean {
     const { cluster: { view }, settings } = this.#context;

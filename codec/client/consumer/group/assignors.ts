@@ -84,8 +84,8 @@ export function assignRange(
 
 /**
  * Assigns the partitions of all topics to the members in turn, skipping members that do not
- * subscribe to a topic, as Kafka's `RoundRobinAssignor` does. The name of this protocol in JoinGroup
- * is `"roundrobin"`.
+ * subscribe to a topic, as Kafka's `RoundRobinAssignor` does. The name of this protocol in
+ * JoinGroup is `"roundrobin"`.
  *
  * @param countPartitions Returns the number of partitions of a topic, or 0 if it does not exist.
  * @returns One assignment for each member, in the order of `members`.
@@ -111,9 +111,12 @@ export function assignRoundRobin(
 }
 
 /**
- * Assigns the subscribed topics. `chooseOwners` receives them in the order of their names, and
- * returns the owner of each partition of each. Members are identified by rank, which is their
- * position in `ranked`.
+ * Does the work that all assignors share: it sorts the members and topics, lets `chooseOwners`
+ * decide, and turns the result into one assignment for each member.
+ *
+ * `chooseOwners` receives the topics sorted by name, and the sorted members as `ranked`. A member
+ * is identified by its rank, which is its index in `ranked`. The result has an array for each
+ * topic, with the rank of the owner of each partition.
  */
 export function assignTopics(
   members: readonly GroupMember[],
@@ -153,7 +156,10 @@ export function assignTopics(
   ));
 }
 
-/** Static members sort first and by instance ID, so that they keep their partitions on restart. */
+/**
+ * Sorts static members first, and by instance ID. Their member IDs change when they restart, so an
+ * order by member ID would give them other partitions.
+ */
 function compareMembers(a: GroupMember, b: GroupMember): number {
   const isDynamic = (member: GroupMember) => Number(typeof member.groupInstanceId !== "string");
   const [first, second] = [a.groupInstanceId ?? a.memberId, b.groupInstanceId ?? b.memberId];

@@ -25,18 +25,22 @@ import {
 } from "./group_leader.ts";
 import { Membership, type MembershipParts } from "./membership.ts";
 
-/** Added to the wait for a JoinGroup response, which can come just as a session expires. */
+/**
+ * Added to the timeout of JoinGroup. The coordinator waits for a crashed member until that member's
+ * session expires, so a normal response can take slightly longer than a session timeout.
+ */
 const JOIN_MARGIN_MS = 5_000;
 /** How often a member checks that the coordinator is alive while a rebalance goes on. */
 const PROBE_INTERVAL_MS = 5_000;
-/** How long a member that leaves waits for the response to its first JoinGroup. */
+/** How long a member that is leaving waits for a JoinGroup response to learn its member ID. */
 const MEMBER_ID_WAIT_MS = 1_000;
 /** The first version of JoinGroup with static members (KIP-345). */
 const FIRST_STATIC_VERSION = 5;
 
 /**
- * A member of a classic group, in which every change makes all members join again. An eager member
- * first releases all its partitions, and a cooperative one keeps working with them (KIP-429).
+ * A member of a group with the `classic` protocol, in which every change makes all members join
+ * again with JoinGroup and SyncGroup. An eager member first releases all its partitions, and a
+ * cooperative member keeps processing them (KIP-429).
  */
 export class ClassicMembership extends Membership {
   readonly #protocols: readonly Protocol[];
@@ -44,20 +48,28 @@ export class ClassicMembership extends Membership {
   readonly #config: ConfigFollower;
   #memberId = "";
   /**
-   * The generation of the last JoinGroup response. As in Java, heartbeats use it at once, because
-   * SyncGroup can take a whole session if the group's leader has stopped.
+   * The generation of the last JoinGroup response. As in Java, heartbeats use it at once. If the
+   * group's leader has stopped, SyncGroup can take a whole session, and heartbeats with the old
+   * generation would be rejected all that time.
    *
-   * Commits and the next JoinGroup use `identity`, which changes only when SyncGroup has succeeded.
-   * Kafka does not store a generation before then, so a new coordinator can use its number again.
+   * Commits and the next JoinGroup use the generation in `identity` instead, which changes only
+   * when SyncGroup has succeeded. Kafka does not store a generation before then, so after a
+   * failover the new coordinator would not know this number, and could use it again.
    */
   #generationId = -1;
   #needsJoin = true;
   #lastJoin: Promise<void> = Promise.resolve();
-  /** Whether the first join will return an assignment that was made for other topics or partitions. */
+  /**
+   * Whether this static member has restarted, and its first join will return an assignment that is
+   * out of date. The member then ignores that assignment and joins again, which starts a rebalance.
+   */
   #hasOldAssignment = false;
-  /** What the member last joined with. */
+  /** The topics and the session timeout of the last successful join. */
   #joined: { readonly topics: readonly string[]; readonly sessionTimeoutMs: number } | undefined;
-  /** For the leader, the partition counts that it has assigned from. */
+  /**
+   * If this member is the group's leader, the number of partitions that each topic had in the last
+   * rebalance. When a number changes, the leader starts another rebalance.
+   */
   #assignedCounts: ReadonlyMap<string, number> = new Map();
 
   constructor(parts: MembershipParts) {
@@ -89,8 +101,9 @@ export class ClassicMembership extends Membership {
   }
 
   /**
-   * The configured interval. Until a rebalance has applied a new session timeout, it is at most a
-   * third of the old one, because a new interval may suit only the new timeout.
+   * The configured interval, unless dynamic configuration has just changed the session timeout. The
+   * coordinator applies the old timeout until the member has joined again, and the new interval
+   * could be too long for it. So until then, the interval is at most a third of the old timeout.
    */
   protected override get heartbeatIntervalMs(): number {
     const { heartbeatIntervalMs, sessionTimeoutMs } = this.#config.values;
@@ -103,8 +116,9 @@ export class ClassicMembership extends Membership {
   }
 
   /**
-   * The coordinator keeps a member that is joining, so such a member sends heartbeats only to renew
-   * the lease of its partitions.
+   * A member needs no heartbeats to stay in the group while it is joining. It still sends them if
+   * it has kept partitions, because `Delivery` holds their records back once no heartbeat has
+   * succeeded for a session timeout.
    */
   protected override get canSendHeartbeat(): boolean {
     return this.identity !== undefined && (!this.isJoining || this.parts.assignment.size > 0);
@@ -116,7 +130,8 @@ export class ClassicMembership extends Membership {
   }
 
   /**
-   * Drops a dynamic member's ID, so that a late LeaveGroup cannot remove it after it has rejoined.
+   * Joins with a new member ID, unless the member is static. A delayed LeaveGroup with the old ID
+   * could otherwise remove the member after it has joined again.
    */
   override resume(): void {
     if (this.groupInstanceId === null) this.#memberId = "";
@@ -125,7 +140,8 @@ export class ClassicMembership extends Membership {
 
   override handleMetadata(): void {
     const { context, subscription, rebalancer } = this.parts;
-    // A topic that `subscribe` has removed stops at once, even if the member cannot join yet.
+    // Release a topic that `subscribe` has removed at once, even if the member cannot join yet.
+    // `setTarget` leaves that topic out, and an eager member releases everything anyway.
     const { target } = rebalancer;
     if (target.some(({ topic }) => !subscription.includes(topic))) {
       rebalancer.setTarget(this.#isEager ? [] : target);
@@ -138,7 +154,7 @@ export class ClassicMembership extends Membership {
     context.tasks.notify();
   }
 
-  /** Wakes a join that is due, which waits until the rebalancer has settled. */
+  /** Wakes `#joinWhenNeeded`, which does not join while `Rebalancer` is busy. */
   override handleSettled(): void {
     this.parts.context.tasks.notify();
   }
@@ -164,7 +180,8 @@ export class ClassicMembership extends Membership {
         return true;
       case ErrorCode.ILLEGAL_GENERATION:
       case ErrorCode.UNKNOWN_MEMBER_ID:
-        // While the member joins, the group reaches the next generation before it does.
+        // ILLEGAL_GENERATION is harmless during a join: the group has moved to the next generation,
+        // and the JoinGroup response that says so has not arrived yet.
         if (!this.isJoining || errorCode === ErrorCode.UNKNOWN_MEMBER_ID) {
           this.lose("the group has continued without it", createResponseError(errorCode));
         }
@@ -174,13 +191,17 @@ export class ClassicMembership extends Membership {
     }
   }
 
-  /** A static member does not leave, so that it finds its partitions again after a restart. */
+  /**
+   * Sends LeaveGroup. A static member sends none, so that it gets the same partitions back after a
+   * restart.
+   */
   protected override async sendLeave(timeoutMs: number): Promise<void> {
     this.#needsJoin = true;
     if (this.groupInstanceId !== null) return;
     const { context } = this.parts;
-    // Wait for a member ID that is on its way. Unless the member leaves with it, that ID holds up
-    // the group's next rebalance until it expires.
+    // If the first JoinGroup is in flight, wait briefly for the member ID in its response, because
+    // LeaveGroup needs it. An ID that is just abandoned holds up the group's next rebalance until
+    // it expires.
     const deadlineMs = context.clock.nowMs() + Math.min(timeoutMs, MEMBER_ID_WAIT_MS);
     if (this.#memberId === "") {
       await context.tasks.waitFor(this.#lastJoin, deadlineMs).catch(() => {});
@@ -217,7 +238,8 @@ export class ClassicMembership extends Membership {
         failures = 0;
       } catch (error) {
         if (term !== this.term) continue;
-        // Join again at once, because the new member ID could expire during a backoff.
+        // The first JoinGroup only assigns a member ID (KIP-394). Join with it at once, because it
+        // could expire during a backoff.
         if (hasErrorCode(error, ErrorCode.MEMBER_ID_REQUIRED) && !hadId && this.#memberId) continue;
         if (this.#handleJoinError(error)) {
           this.endWait();
@@ -228,14 +250,15 @@ export class ClassicMembership extends Membership {
   }
 
   /**
-   * Sends ApiVersions to the coordinator while a join is pending. A coordinator holds a JoinGroup
-   * until all members have sent theirs, which can take minutes, so only another request shows
-   * whether it is waiting or frozen.
+   * Sends ApiVersions to the coordinator while a join is pending, so that `status()` can tell a
+   * slow rebalance from a frozen coordinator. A healthy coordinator does not respond to JoinGroup
+   * until all members have joined, which can take minutes, but it responds to ApiVersions at once.
    */
   async #probeDuring(joining: Promise<void>): Promise<void> {
     const { context } = this.parts;
     const { tasks, clock } = context;
-    // The coordinator may never be found, so the wait starts with the join.
+    // Count the wait from the start of the join rather than from the first probe, because even
+    // finding the coordinator may never succeed.
     this.startWait(clock.nowMs());
     while (!await tasks.waitFor(joining, clock.nowMs() + PROBE_INTERVAL_MS)) {
       this.startWait(clock.nowMs());
@@ -246,7 +269,10 @@ export class ClassicMembership extends Membership {
     }
   }
 
-  /** Returns whether the error is a normal part of the protocol, which another attempt resolves. */
+  /**
+   * Handles an error of JoinGroup or SyncGroup. Returns whether it is a normal event in the
+   * protocol, after which the member just joins again.
+   */
   #handleJoinError(error: unknown): boolean {
     if (hasErrorCode(error, ErrorCode.UNKNOWN_MEMBER_ID, ErrorCode.ILLEGAL_GENERATION)) {
       if (error.errorCode === ErrorCode.UNKNOWN_MEMBER_ID) this.#memberId = "";
@@ -254,7 +280,8 @@ export class ClassicMembership extends Membership {
       return true;
     }
     if (hasErrorCode(error, ErrorCode.INVALID_SESSION_TIMEOUT)) {
-      // If the cluster has set that timeout, the previous one applies again.
+      // If the rejected timeout came from dynamic configuration, go back to the previous timeout
+      // and try again. If it is the application's setting, nothing changes, and the consumer fails.
       const rejectedMs = this.#config.values.sessionTimeoutMs;
       this.#config.joinRejected(ErrorCode.INVALID_SESSION_TIMEOUT);
       return this.#config.values.sessionTimeoutMs !== rejectedMs;
@@ -266,7 +293,9 @@ export class ClassicMembership extends Membership {
     const { context, subscription, assignment, rebalancer } = this.parts;
     const { groupId, groupInstanceId, coordinator, term } = this;
     const { maxPollIntervalMs, requestTimeoutMs, clientRack } = context.settings;
-    // Each attempt checks, because a new coordinator may know nothing of a rebalance that had begun.
+    // A static member checks its old assignment before every attempt at its first join. An earlier
+    // check may have passed only because a rebalance was under way, and a new coordinator may know
+    // nothing of that rebalance.
     this.#hasOldAssignment ||= !this.#joined && groupInstanceId !== null &&
       await this.#isOldAssignmentOutdated();
     if (term !== this.term) return;
@@ -274,9 +303,9 @@ export class ClassicMembership extends Membership {
     const { sessionTimeoutMs } = this.#config.values;
     const claimed = listPartitions(assignment);
     const oldGeneration = this.identity?.generationIdOrMemberEpoch ?? -1;
-    // A rebalance can take longer than this timeout. But a member that has an ID can repeat its
-    // request without harm, and would otherwise wait for minutes if the response is never going to
-    // come.
+    // A rebalance can take up to `maxPollIntervalMs`, but only a member without an ID waits that
+    // long. A member with an ID can repeat its JoinGroup without harm, so it times out sooner, and
+    // a lost response does not cost it minutes.
     const timeoutMs = JOIN_MARGIN_MS +
       Math.max(sessionTimeoutMs, requestTimeoutMs, this.#memberId === "" ? maxPollIntervalMs : 0);
     const group = { groupId, groupInstanceId, protocolType: "consumer" };
@@ -310,14 +339,15 @@ export class ClassicMembership extends Membership {
       throw new ClientError(problem, { reason: "ASSIGNOR_FAILED" });
     }
     const isOutdated = this.#hasOldAssignment;
-    // Topics outside the subscription are dropped: a kafkajs leader assigns its topics to every
-    // member.
+    // Drop the topics that this member has not subscribed to. If the group's leader is a kafkajs
+    // client, it assigns the topics of its own subscription to every member.
     const subscribed = new Set(isOutdated ? [] : topics);
     const target = assigned.filter(({ topic }) => subscribed.has(topic));
     this.#hasOldAssignment = false;
 
-    // The leader withholds a claimed partition from its next owner until the next rebalance, even if
-    // this member has lost it in the meantime.
+    // If a partition that we claimed in JoinGroup is not in our assignment, the leader has given it
+    // to nobody, and we must start another rebalance for it to get an owner (KIP-429). This
+    // compares with what we claimed, not with what we own now, as we may have lost it meanwhile.
     const kept = new Set(target.map(formatPartition));
     this.#needsJoin = isOutdated || claimed.some((it) => !kept.has(formatPartition(it)));
     this.isJoining = false;
@@ -330,20 +360,25 @@ export class ClassicMembership extends Membership {
   }
 
   /**
-   * Returns whether this static member has restarted with other topics, or some of their partitions
-   * have no owner: new ones, or those that it was releasing. The coordinator would return its old
-   * partitions without a rebalance, and the others would stay unassigned. Likewise, members would
-   * keep the partitions that a recreated topic no longer has.
+   * Returns whether the assignment from before this static member's restart is out of date. The
+   * coordinator returns that assignment without a rebalance, so the member checks for itself, with
+   * DescribeGroups. The assignment is out of date in these cases:
+   *
+   * - The member now subscribes to other topics.
+   * - A partition has no owner, because it is new, or because the member was releasing it.
+   * - Members own partitions that no longer exist, because a topic was recreated with fewer.
    */
   async #isOldAssignmentOutdated(): Promise<boolean> {
     const { context, subscription } = this.parts;
     const request = { groups: [this.groupId], includeAuthorizedOperations: false };
     const response = await context.call(DescribeGroups, request, this.coordinator)
       .then(throwOnError).catch((error) => {
-        // The group may be new, or the broker may lack this API. Other clients never check.
+        // Skip the check after a permanent error: the group may be new, or the broker may lack this
+        // API. Other clients join without any such check.
         if (isTransient(error)) throw error;
       });
-    // A group that is rebalancing does not report subscriptions, and will use the new one.
+    // During a rebalance, DescribeGroups reports no subscriptions, so `previous` is undefined.
+    // Nothing is out of date then, because that rebalance will use our new subscription.
     const members = response?.groups[0]?.members ?? [];
     const [previous] = decodeMembers(
       members
@@ -361,7 +396,10 @@ export class ClassicMembership extends Membership {
       owned.size > existing.length || existing.some((it) => !owned.has(formatPartition(it)));
   }
 
-  /** Returns the assignments of all members if this one is the leader, and otherwise none. */
+  /**
+   * Runs the assignor if this member is the group's leader, and returns the `assignments` for
+   * SyncGroup. They are empty for any other member.
+   */
   async #lead(joined: JoinGroupResponse): Promise<ReturnType<typeof assignPartitions>> {
     const { context, subscription } = this.parts;
     const reportInvalid = (memberId: string, cause: Error) => {
@@ -376,12 +414,15 @@ export class ClassicMembership extends Membership {
     const members = isLeader ? decodeMembers(joined.members, reportInvalid) : [];
     const topics = [...new Set(members.flatMap(({ topics }) => topics))].filter(aTopicName.test);
     subscription.watch("group", topics);
-    // A refresh can wait behind a long Fetch. If it changes a known count, another rebalance follows.
+    // Wait for new metadata only if a topic is unknown, because the request can be stuck behind a
+    // long Fetch. Otherwise assign from the cached metadata and refresh it in the background. If a
+    // partition count turns out to have changed, `handleMetadata` starts another rebalance.
     if (topics.some((topic) => this.#countPartitions(topic) === 0)) {
       await context.cluster.refreshMetadata();
     } else if (isLeader) context.cluster.refreshMetadata().catch(() => {});
     this.#assignedCounts = new Map(topics.map((topic) => [topic, this.#countPartitions(topic)]));
-    // A static leader that has restarted keeps the assignment of the group (KIP-814).
+    // The coordinator sets `skipAssignment` for a static leader that has restarted, because the
+    // group keeps its current assignment (KIP-814).
     if (!isLeader || joined.skipAssignment) return [];
     const protocol = this.#protocols.find(({ name }) => name === joined.protocolName);
     if (!protocol) throw createResponseError(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);

@@ -12,14 +12,23 @@ import {
 } from "./finished_offsets.ts";
 import { isIdentityError } from "./membership.ts";
 
-/** After this many failed requests in a row, the metadata may be what a broker cannot handle. */
+/**
+ * After this many failed requests in a row, commits leave out the finished offsets, in case they
+ * are the cause. A broker that cannot handle them may just never respond.
+ */
 const MAX_FAILURES = 3;
 
 /** The errors of an OffsetCommit response, by `formatPartition`. */
 type Errors = ReadonlyMap<string, ClientError>;
 type Send = (offsets: readonly (PartitionOffset & { metadata?: string })[]) => Promise<Errors>;
 
-/** Adds the finished offsets to a group's commits, and makes sure that no commit fails because of them. */
+/**
+ * Writes the list of finished offsets into the metadata field of each commit, and reads it back.
+ *
+ * The list only saves the next owner from repeating records, so a commit must never fail because of
+ * it. If a broker rejects a commit in a way that the list could explain, the commit is sent again
+ * without the list.
+ */
 export class CommitMetadata {
   readonly #groupId: string;
   #maxLength = MAX_METADATA_LENGTH;
@@ -34,8 +43,8 @@ export class CommitMetadata {
   }
 
   /**
-   * Makes one attempt to commit. If a broker may have rejected the metadata, the commit is repeated
-   * without it.
+   * Sends the commits with their lists, and returns the errors of the partitions. If the broker may
+   * have rejected a partition because of its list, a second request follows without that list.
    */
   async commit(commits: readonly PartitionCommit[], send: Send): Promise<Errors> {
     const maxLength = this.#failures < MAX_FAILURES ? this.#maxLength : 0;
@@ -51,12 +60,14 @@ export class CommitMetadata {
     const suspects = [...errors].filter(([, error]) => mayBeAboutMetadata(error));
     this.#failures = suspects.some(([, error]) => isTransient(error)) ? this.#failures + 1 : 0;
     const rejected = new Map(suspects.filter(([, error]) => !isTransient(error)));
-    // The application's own metadata is never dropped, so its commit fails.
+    // Metadata that the application has passed to `commitOffsets` is never dropped. If the broker
+    // rejects it, the commit fails.
     for (const it of commits) if (it.metadata !== undefined) rejected.delete(formatPartition(it));
     const longest = offsets.filter((it) => rejected.has(formatPartition(it)))
       .reduce((max, { metadata }) => Math.max(max, metadata.length), 0);
     if (longest === 0) return errors;
-    // A broker does not report its limit, which can be for one partition or for the whole request.
+    // A broker does not report its size limit, which can apply to one partition or to the whole
+    // request. So after each rejection for size, later lists are a quarter shorter.
     const { OFFSET_METADATA_TOO_LARGE, INVALID_COMMIT_OFFSET_SIZE } = ErrorCode;
     const isTooLarge = (error: ClientError) =>
       hasErrorCode(error, OFFSET_METADATA_TOO_LARGE, INVALID_COMMIT_OFFSET_SIZE);
@@ -67,7 +78,10 @@ export class CommitMetadata {
   }
 }
 
-/** Returns `false` for the errors that any commit would have met. */
+/**
+ * Returns whether a commit's metadata could be the cause of an error. It cannot be if the request
+ * was never sent, or if the error is about the member, the coordinator, the topic or an ACL.
+ */
 function mayBeAboutMetadata(error: ClientError): boolean {
   if (error.errorCode === undefined) return error.sent === "maybe";
   return !isIdentityError(error) && !hasErrorCode(

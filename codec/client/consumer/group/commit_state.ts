@@ -5,33 +5,36 @@ import { clipRanges, countOffsets, type FinishedRange } from "./finished_offsets
 /** What to commit for a partition: an offset, and the later records that are finished. */
 export interface PartitionCommit extends PartitionOffset {
   readonly finished: readonly FinishedRange[];
-  /** Set only if the application has chosen the offset. This metadata then replaces `finished`. */
+  /** Set only by `commitOffsets`. It is stored in place of the list of `finished` offsets. */
   readonly metadata?: string;
-  /** Set if the commit only removes the list of finished offsets, and leaves the offset as it is. */
+  /** Set if the commit only removes the list of finished offsets, and keeps the same offset. */
   readonly isWithdrawal?: boolean;
 }
 
-/** Consecutive records of a partition, in a transaction that has not ended. */
+/** Consecutive records of a partition that are the input of a transaction that is still open. */
 export interface OpenInput {
   readonly first: FetchedRecord;
-  /** All inputs of that transaction. */
+  /** All inputs of the same transaction. The array's identity tells transactions apart. */
   readonly inputs: readonly TransactionInput[];
   /** Whether the transaction has begun to send its offsets. */
   isCommitting: boolean;
 }
 
-/** The part of a commit that decides what the next owner receives. */
+/** The fields of a commit that decide which records the partition's next owner delivers. */
 type Extent = Pick<PartitionCommit, "offset" | "finished">;
 
 /**
- * What has been committed for one partition, and what the application has passed to `commit`.
+ * What the group has committed for one partition, and how far the application has asked to commit.
  *
- * Suppose that it passes record 5 while 3 is unfinished. The `target` becomes 6, and the commit has
- * offset 3 and lists 5 as finished. For the next owner, that list is `inherited`.
+ * A commit has an offset, and lists the finished records after that offset in its metadata. Suppose
+ * that the application commits records 4 and 5 while record 3 is unfinished. `requestedOffset`
+ * becomes 6, but the commit has offset 3, and lists 4 and 5. The partition's next owner starts at
+ * 3, and skips 4 and 5 because they are in `finishedByPreviousOwner`.
  *
- * If it then seeks back, record 5 comes again, and so does an older record with the same key. After
- * a crash between the two, the next owner would skip 5 and leave the key at its old value. So the
- * list is stale from the seek on, and the partition delivers nothing until a commit has replaced it.
+ * A seek back makes such a list dangerous. Suppose that 4 and 5 have the same key, and that the
+ * application seeks to 4, processes it again and crashes. The next owner would skip 5, and leave
+ * the key with the older value of 4. So the seek marks the list as stale, and the partition
+ * delivers nothing until `Committer` has withdrawn the list, by committing without it.
  */
 export class CommitState {
   /** The option `commitFinishedOffsets`. */
@@ -42,10 +45,13 @@ export class CommitState {
   #minOffsetToCommit = -1n;
   #requestedOffset = -1n;
   #finishedByPreviousOwner: readonly FinishedRange[] = [];
-  /** The first inherited range that the records have not passed. */
+  /** The index of the first range in `#finishedByPreviousOwner` that reading has not passed yet. */
   #nextIndex = 0;
   #needsLogEnd = false;
-  /** The highest offset that the group's commit may list as finished, if it may have a list. */
+  /**
+   * The highest finished offset that the coordinator may have stored in a list, or `undefined` if
+   * it has no list. A seek back to this offset or an earlier one makes the list stale.
+   */
   #lastListed: bigint | undefined;
   #hasStaleList = false;
 
@@ -58,12 +64,15 @@ export class CommitState {
     return this.#committed?.offset;
   }
 
-  /** What an application has stored with that offset. */
+  /** The metadata that an application has stored with the committed offset. */
   get metadata(): string | undefined {
     return this.#metadata;
   }
 
-  /** The offsets before this one need no commit, because that would go back. A seek back lowers it. */
+  /**
+   * A commit of a lower offset is skipped, because it would move the group's offset back. A seek
+   * back lowers this limit.
+   */
   get minOffsetToCommit(): bigint {
     return this.#minOffsetToCommit;
   }
@@ -74,24 +83,30 @@ export class CommitState {
   }
 
   /**
-   * The ranges that former owners have finished. They keep their leader epochs, as the log may have
-   * changed since.
+   * The records that the group's commit listed as finished when this consumer read it, and that are
+   * therefore skipped. Each range has its leader epoch, because the log may have been truncated
+   * since, and have other records at those offsets.
    */
   get finishedByPreviousOwner(): readonly FinishedRange[] {
     return this.#finishedByPreviousOwner;
   }
 
-  /** Whether the inherited ranges have yet to be compared with the end of the log. */
+  /** Whether `checkLogEnd` still has to be called. The partition is not fetched until then. */
   get needsLogEnd(): boolean {
     return this.#needsLogEnd && this.#finishedByPreviousOwner.length > 0;
   }
 
-  /** Whether the group's commit may list records that the partition is going to deliver. */
+  /**
+   * Whether the group's commit may list records as finished that are about to be delivered again.
+   */
   get hasStaleList(): boolean {
     return this.#hasStaleList;
   }
 
-  /** Returns the last commit without its list. If the group has none, `position` is committed. */
+  /**
+   * Returns the commit that withdraws a stale list: the last commit without its list. If no commit
+   * is known to have succeeded, it has the offset of `position`.
+   */
   selectWithdrawal(position: PartitionOffset): PartitionCommit {
     return { ...this.#committed ?? position, finished: [], isWithdrawal: true };
   }
@@ -101,7 +116,7 @@ export class CommitState {
     return this.#committed ? compareCommits(commit, this.#committed) : 1n;
   }
 
-  /** Takes the commit from which the consumer starts. */
+  /** Stores the group's commit as OffsetFetch has returned it. The consumer starts from there. */
   startFrom(commit: PartitionCommit, metadata: string): void {
     this.#finishedByPreviousOwner = commit.finished;
     this.#nextIndex = 0;
@@ -110,13 +125,19 @@ export class CommitState {
     this.#metadata = metadata;
   }
 
-  /** Returns whether the inherited ranges lie before the end of the log. */
+  /**
+   * Returns whether all of `finishedByPreviousOwner` lies before the end of the log. If not, the
+   * list names records that do not exist yet, and cannot be trusted.
+   */
   checkLogEnd(end: bigint): boolean {
     this.#needsLogEnd = false;
     return this.#finishedByPreviousOwner.at(-1)!.last < end;
   }
 
-  /** Returns whether a former owner has finished a record. Offsets must ascend, until a rewind. */
+  /**
+   * Returns whether a previous owner has finished a record, so that it can be skipped. Call it with
+   * ascending offsets, except after `handleRewind`.
+   */
   isFinishedByPreviousOwner(offset: bigint, leaderEpoch: number): boolean {
     const ranges = this.#finishedByPreviousOwner;
     while (this.#nextIndex < ranges.length && ranges[this.#nextIndex]!.last < offset) {
@@ -124,8 +145,9 @@ export class CommitState {
     }
     if (this.#nextIndex === ranges.length || offset < ranges[this.#nextIndex]!.first) return false;
     if (leaderEpoch === ranges[this.#nextIndex]!.leaderEpoch) return true;
-    // The log was truncated, and this is another record. If a commit has passed it already, the
-    // next has to go back.
+    // The epoch differs, so the log was truncated, and this is not the record that was finished.
+    // Forget the rest of the list. If we have already committed past this record on the strength of
+    // the list, the next commit must be allowed to move the offset back.
     if (offset < this.#minOffsetToCommit) this.#minOffsetToCommit = -1n;
     this.#forgetFrom(offset);
     return false;
@@ -135,42 +157,55 @@ export class CommitState {
     if (offset > this.#requestedOffset) this.#requestedOffset = offset;
   }
 
-  /** Notes the list of a commit that the group may have. Even one that seems to fail may be applied. */
+  /**
+   * Notes that the coordinator may have stored this commit's list of finished offsets. It is called
+   * before the request is sent, because even a request that times out may have been applied.
+   */
   noteList({ finished, topicId }: PartitionCommit): void {
     const last = finished.at(-1)?.last ?? -1n;
-    // Without a topic ID, the list is not written.
+    // If the broker has no topic IDs, `encodeFinishedOffsets` writes no list, so there is none to
+    // note.
     if (topicId !== undefined && last > (this.#lastListed ?? -1n)) this.#lastListed = last;
   }
 
-  /** @param isCurrent Whether the partition has not moved back since the offset was chosen. */
+  /**
+   * Notes that a commit has succeeded.
+   *
+   * @param isCurrent Whether the partition has not moved back since the commit's offset was chosen.
+   */
   handleCommit(commit: PartitionCommit, isCurrent: boolean): void {
     this.#committed = commit;
     this.#metadata = commit.metadata ?? "";
     if (isCurrent || commit.finished.length === 0) this.forgetList();
     this.noteList(commit);
-    // Any later commit may go back from an offset of the application's choice.
+    // `commitOffsets`, whose commits have `metadata`, can store an offset far ahead of the
+    // position. That must not block the later commits of lower offsets.
     if (commit.metadata !== undefined) this.#minOffsetToCommit = -1n;
     else if (isCurrent && !commit.isWithdrawal && commit.offset > this.#minOffsetToCommit) {
       this.#minOffsetToCommit = commit.offset;
     }
   }
 
-  /** Handles that something has replaced the group's commit, and so its list. */
+  /** Notes that the coordinator no longer has the list, because a commit has overwritten it. */
   forgetList(): void {
     this.#lastListed = undefined;
     this.#hasStaleList = false;
   }
 
-  /** Handles that the records from `offset` on will be delivered again. */
+  /** Notes that the partition has moved back, and will deliver the records from `offset` again. */
   handleRewind(offset: bigint): void {
     if (this.#lastListed !== undefined && offset <= this.#lastListed) this.#hasStaleList = true;
     if (offset < this.#requestedOffset) this.#requestedOffset = offset;
-    // The earlier records stay committed, perhaps by a transaction that no commit may undo.
+    // Lower the limit only as far as `offset`. A transaction may have committed the records before
+    // it, and a commit below `offset` would make the next owner process them a second time.
     if (offset < this.#minOffsetToCommit) this.#minOffsetToCommit = offset;
     this.#forgetFrom(offset);
   }
 
-  /** Forgets the inherited ranges, because a seek or a reset delivers everything from its target. */
+  /**
+   * Forgets `finishedByPreviousOwner` after a seek or an offset reset, which must deliver every
+   * record from the new position on.
+   */
   handleMove(): void {
     this.#forgetFrom(-1n);
   }
@@ -186,14 +221,21 @@ export class CommitState {
   }
 }
 
-/** Returns a number above 0 if `a` spares the next owner more than `b`, and 0 if neither does. */
+/**
+ * Returns a positive number if `a` is ahead of `b`, a negative number if it is behind, and
+ * otherwise 0. Of two commits with the same offset, the one that lists more finished offsets is
+ * ahead.
+ */
 export function compareCommits(a: Extent, b: Extent): bigint {
   return a.offset - b.offset || countOffsets(a.finished) - countOffsets(b.finished);
 }
 
 /**
- * Moves a commit's offset past the finished records that follow it directly. The consumer may not
- * have read them yet, but their leader epoch lets the next owner detect a truncation.
+ * Moves a commit's offset past the finished records that start right at it. For example, offset 3
+ * with the finished offsets 3, 4 and 7 becomes offset 5 with the finished offset 7.
+ *
+ * This consumer may not have read those records, if a previous owner finished them. That is safe
+ * because the commit takes their leader epoch, with which the next owner detects a truncation.
  */
 export function advancePastFinished(commit: PartitionCommit): PartitionCommit {
   let { offset, leaderEpoch } = commit;

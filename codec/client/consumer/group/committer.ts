@@ -33,25 +33,33 @@ import { createCommitError, getOwner } from "./stale_records.ts";
 /** The first version of OffsetFetch that can wait for open transactions (KIP-447). */
 const FIRST_STABLE_VERSION = 7;
 
-/** How old the knowledge that a topic has not been replaced may be at a commit. */
+/**
+ * How recently a partition's topic ID must have been confirmed for a commit to go ahead without
+ * refreshing the metadata. `confirmTopics` explains why that matters.
+ */
 const MAX_UNCONFIRMED_MS = 1_000;
 
 /**
- * How long a rebalance or `close` waits for the offset of a seek, after any Fetch that is ahead of
- * the lookup. A partition without a leader must not hold up the whole group.
+ * How long a rebalance or `close` waits for ListOffsets to find the target of a seek, so that the
+ * target can be committed. `fetchMaxWaitMs` is added, because the request may have to wait for a
+ * Fetch. The wait is limited so that a partition without a leader cannot hold up the whole group.
  */
 const SEEK_WAIT_MS = 5_000;
 
 const END_TRANSACTION =
   "A transaction with these offsets is open. Connect its producer first, which aborts it.";
 
-/** A commit that has not settled. */
+/** A commit that has been requested, and has neither succeeded nor failed yet. */
 interface Commit {
   /**
-   * Returns the offsets to commit. Each attempt calls it, as the consumer may have moved meanwhile.
+   * Returns the offsets to commit. It is called again for each attempt, because the consumer may
+   * have sought or lost a partition since the previous attempt.
    */
   select(): readonly PartitionCommit[];
-  /** Whether the application has named its offsets. Any other commit leaves out deleted topics. */
+  /**
+   * Whether the application has passed specific records or offsets. Such a commit fails if their
+   * topic has been deleted, whereas any other commit just leaves that topic out.
+   */
   readonly isNamed: boolean;
   readonly deadlineMs: number;
   resolve(): void;
@@ -59,11 +67,12 @@ interface Commit {
 }
 
 /**
- * Reads and writes the committed offsets of a group.
+ * Reads the committed offsets of newly assigned partitions, and sends the consumer's commits: the
+ * automatic commits, those that the application requests, and the last commit in a rebalance.
  *
- * One OffsetCommit request is in flight at a time, so that the retry of one commit cannot undo the
- * next. The request has the offsets of all pending commits, and each commit gets the result of its
- * own partitions.
+ * Only one OffsetCommit request is in flight at a time. Otherwise the retry of an earlier commit
+ * could arrive after a later commit, and move the offset back. All commits that are pending share
+ * the next request, and each succeeds or fails according to the results for its partitions.
  */
 export class Committer {
   readonly #context: ConsumerContext;
@@ -74,7 +83,7 @@ export class Committer {
   readonly #groupId: string;
   readonly #coordinator: Route;
   readonly #metadata: CommitMetadata;
-  /** The commits that have not settled, oldest first. */
+  /** The commits that have neither succeeded nor failed yet, oldest first. */
   readonly #pending = new Set<Commit>();
   /** How many commits wait for a seek or a transaction before they become pending. */
   #deferredCount = 0;
@@ -106,11 +115,15 @@ export class Committer {
     return this.#lastError;
   }
 
-  /** Commits the records that are finished now, and fails if a partition is lost meanwhile. */
+  /**
+   * Implements `commit()` without arguments: commits the records that are finished now. It fails if
+   * a partition is lost before its offset has been stored.
+   */
   async commitFinished(): Promise<void> {
     this.#positions.expectCommits(this.#assignment);
-    // A starting partition is left out unless the application has moved it. Otherwise
-    // `onPartitionsAssigned` could find an offset that only `autoOffsetReset` has chosen.
+    // Leave out the partitions whose `onPartitionsAssigned` has not returned, unless the
+    // application has sought in them. Their position may come from `autoOffsetReset`, and if it
+    // were committed, the listener could no longer see that the group has no offset.
     const started = [...this.#assignment]
       .filter(({ status, hasEverSought }) => status !== "starting" || hasEverSought);
     await waitForCommits([
@@ -119,7 +132,10 @@ export class Committer {
     ]);
   }
 
-  /** Commits each partition that is seeking as soon as its offset is known. */
+  /**
+   * A seek to the start, the end or a time has no offset until the leader has looked it up. This
+   * commits each partition with such a seek as soon as its offset is known.
+   */
   #commitSeeks(partitions: readonly AssignedPartition[], timeoutMs: number): Promise<void>[] {
     return partitions.filter(({ isSeeking }) => isSeeking).map((partition) => {
       const isSeeking = () => partition.isSeeking && !partition.error;
@@ -142,7 +158,9 @@ export class Committer {
       const partition = this.#assignment.find(it)!;
       return { ...it, owner: partition, seekEpoch: partition.seekEpoch };
     });
-    // An open transaction commits its partitions itself, and an older offset would undo that.
+    // Each attempt leaves out the offsets that have become outdated, because the partition has been
+    // removed, has moved, or has committed a later offset. It also leaves out the partitions with
+    // records in an open transaction, because our older offset could overwrite the transaction's.
     await this.#commit(() =>
       entries.filter(({ owner, seekEpoch, offset }) =>
         owner.status !== "removed" && owner.seekEpoch === seekEpoch &&
@@ -159,10 +177,15 @@ export class Committer {
   }
 
   /**
-   * Returns the commits of the finished records. As in Java's consumer, unchanged offsets are
-   * included: a request that has timed out can still arrive, and undo a later commit. The exception
-   * is a partition that has not been fetched yet, whose topic ID may be older than its offset. A
-   * deleted topic's offsets are gone with it.
+   * Returns what to commit for each partition, given the records that are finished now. Deleted
+   * topics are left out, because Kafka deletes their offsets too.
+   *
+   * As in Java's consumer, an offset is committed again even if it has not changed. An old request
+   * that timed out can still arrive and move the offset back, and the repetition repairs that.
+   *
+   * The exception is a partition that has not been fetched yet. If its topic was recreated and our
+   * metadata is stale, we hold the ID of the old topic and the group's offset in the new topic, and
+   * must not commit the two together.
    */
   #listFinished(partitions: readonly AssignedPartition[]): PartitionCommit[] {
     return partitions.filter((it) => it.position !== undefined && this.exists(it)).flatMap((it) => {
@@ -171,17 +194,23 @@ export class Committer {
     });
   }
 
+  /** Returns whether the partition is in the current metadata. */
   exists({ topic, partition }: TopicPartition): boolean {
     return partition < this.#context.cluster.view.partitionsOf(topic).length;
   }
 
-  /** Finishes records of one partition, and commits up to the last, or to an unfinished one. */
+  /**
+   * Implements `commit(records)` for one partition. It marks the records as finished, and commits
+   * the offset after the last of them. If an earlier record is unfinished, the offset stops there.
+   */
   async commitRecords(records: readonly FetchedRecord[]): Promise<void> {
     const last = records.reduce((a, b) => a.offset > b.offset ? a : b);
     this.#positions.expectCommits(this.#assignment);
     const partition = getOwner(this.#assignment, last);
     for (const record of records) partition.unfinished.commit(record);
-    // A later record may have been committed first, and have had to stop at this one.
+    // Records can be committed out of order, so `requestedOffset` only ever rises here. If record 7
+    // was committed while 5 was unfinished, that commit stopped at 5. When 5 is committed, the
+    // offset can move past both.
     partition.commits.raiseRequestedOffset(last.offset + 1n);
     this.#assignment.markChanged([partition]);
     await this.#commitNamed(partition, () => {
@@ -194,8 +223,8 @@ export class Committer {
   }
 
   /**
-   * Commits an offset of the application's choice, unless the consumer lacks the partition or loses
-   * it first.
+   * Implements `commitOffsets` for one partition. It fails if the consumer does not own the
+   * partition, or loses it before the request is sent.
    */
   async commitOffset(
     { metadata = "", ...chosen }: OffsetToCommit,
@@ -204,17 +233,22 @@ export class Committer {
     this.#positions.expectCommits(this.#assignment);
     const signal = owned?.signal;
     await this.#commitNamed(owned, () => {
-      // The broker would accept this commit, and overwrite the offset of the partition's owner.
+      // The coordinator does not check who owns a partition. It would accept this commit, and
+      // overwrite the offset of the real owner.
       if (!signal || signal.aborted) {
         throw createCommitError(chosen, "NOT_ASSIGNED", "this consumer does not own the partition");
       }
       const { topicId } = owned!;
-      // The consumer may not have read that far, and a wrong epoch would look like a truncation.
+      // Send no leader epoch. The consumer may never have read the record before this offset, and a
+      // wrong epoch would make the next owner think that the log was truncated.
       return [{ ...chosen, topicId, leaderEpoch: -1, finished: [], metadata }];
     });
   }
 
-  /** Commits offsets that the application has named, after a transaction that is sending its own. */
+  /**
+   * Commits records or offsets that the application has passed. If a transaction is sending an
+   * offset for the same partition, the commit waits for its outcome, so as not to overwrite it.
+   */
   #commitNamed(partition: AssignedPartition | undefined, select: Commit["select"]): Promise<void> {
     const commit = () => this.#commit(select, true);
     if (!partition) return commit();
@@ -229,9 +263,13 @@ export class Committer {
     );
   }
 
-  /** Waits for the commits that are pending now, which a transaction of `partition` has to follow. */
+  /**
+   * Waits for the commits that are pending now. A transaction calls this before it sends an offset
+   * for `partition`, because a commit that arrived later would overwrite that offset.
+   */
   async prepareTransaction(partition: AssignedPartition, deadlineMs: number): Promise<void> {
-    // If the consumer closes, the transaction learns that it has lost the partition.
+    // The wait rejects if the consumer closes. That can be ignored, because the transaction's next
+    // check finds that the partition is no longer assigned.
     if (await this.#waitForPending(deadlineMs).catch(() => true)) return;
     throw createTimeoutError(partition, "an earlier commit has not ended");
   }
@@ -242,7 +280,10 @@ export class Committer {
     return this.#context.tasks.waitUntil(isDone, deadlineMs);
   }
 
-  /** Commits the finished records if that is enabled, and waits for the application's commits. */
+  /**
+   * Prepares for giving up partitions: makes an automatic commit if `enableAutoCommit` is set, and
+   * waits for any commits that the application has requested.
+   */
   async flush(): Promise<void> {
     const { clock, tasks, settings } = this.#context;
     const waitMs = SEEK_WAIT_MS + settings.fetchMaxWaitMs;
@@ -261,7 +302,11 @@ export class Committer {
     return this.#report(this.#commit(() => this.#listFinished(listStarted())));
   }
 
-  /** Replaces the stale lists of finished offsets, whose partitions deliver nothing until then. */
+  /**
+   * Withdraws stale lists of finished offsets, by committing the same offset without the list. A
+   * list is stale if the partition has moved back to records that it names (see `CommitState`). The
+   * partition delivers nothing until this commit has succeeded.
+   */
   async #withdrawStaleLists(): Promise<never> {
     const { tasks, settings } = this.#context;
     const isDue = (it: AssignedPartition) =>
@@ -273,7 +318,8 @@ export class Committer {
     for (;;) {
       await tasks.waitUntil(this.#assignment.watch(isDue));
       if (await this.#report(this.#commit(select))) continue;
-      // A consumer outside the group could wait for ever, so its loop throws instead.
+      // A consumer with `partitions` cannot commit while its group has members, which may be for
+      // ever. Make the application's loop throw, rather than wait in silence.
       const error = this.#lastError;
       if (hasErrorCode(error, ErrorCode.NON_EMPTY_GROUP)) {
         for (const it of [...this.#assignment].filter(isDue)) {
@@ -286,7 +332,10 @@ export class Committer {
     }
   }
 
-  /** Returns whether a commit that the application has not requested succeeds, and reports if not. */
+  /**
+   * Waits for a background commit, and returns whether it has succeeded. No caller could catch its
+   * error, so a failure is reported as a `commitFailed` event.
+   */
   async #report(commit: Promise<void>): Promise<boolean> {
     const context = this.#context;
     try {
@@ -297,7 +346,8 @@ export class Committer {
       context.emit({ type: "commitFailed", level: "warn", error });
       if (error.errorCode === ErrorCode.GROUP_AUTHORIZATION_FAILED) context.tasks.fail(error);
       if (error.errorCode !== ErrorCode.TOPIC_AUTHORIZATION_FAILED) return false;
-      // The application can pause this partition, and continue with the others.
+      // A denied topic fails only its partition, not the consumer. The loop throws, and the
+      // application can pause the partition and continue with the others.
       const denied = this.#assignment.find(error as TopicPartition);
       denied?.setError(denied.error ?? error);
       this.#assignment.markChanged();
@@ -305,7 +355,10 @@ export class Committer {
     }
   }
 
-  /** Starts a commit as soon as `isHeld` is false. `problem` explains a timeout. */
+  /**
+   * Calls `commit` as soon as `isHeld` returns false. If that takes longer than `timeoutMs`, it
+   * throws an error with `problem` as its message.
+   */
   async #defer(
     partition: AssignedPartition,
     isHeld: () => boolean,
@@ -342,7 +395,8 @@ export class Committer {
   async #commitWhenNeeded(): Promise<void> {
     const context = this.#context;
     while (!context.tasks.isClosed || this.#pending.size > 0) {
-      // After `close`, the attempt fails at once, which rejects the commits.
+      // The wait rejects when the consumer closes. Go on anyway: the attempt below then fails at
+      // once, which rejects the commits that are still pending.
       await context.tasks.waitUntil(() => this.#pending.size > 0).catch(() => {});
       let attempted = this.#selectOffsets();
       const [oldest] = attempted.keys();
@@ -359,10 +413,12 @@ export class Committer {
           }
         }, oldest.deadlineMs);
       } catch (error) {
-        // `NonMember` has replaced the broker's error with one that names the group's members as the
-        // cause, and `close` should report that one.
+        // `#lastError` has the broker's error, such as UNKNOWN_MEMBER_ID. `NonMember` has turned it
+        // into a clearer error, which says that the group has members, and `close` should report
+        // the clearer error.
         if (hasErrorCode(error, ErrorCode.NON_EMPTY_GROUP)) this.#lastError = error;
-        // After a transient error only the oldest commits fail, because the others still have time.
+        // A transient error gets here when the retries have reached the deadline of the oldest
+        // commit. Commits with a later deadline stay pending, and are tried again.
         const expiryMs = oldest.deadlineMs + context.settings.retryBackoffMaxMs;
         for (const commit of attempted.keys()) {
           if (!isTransient(error) || commit.deadlineMs <= expiryMs) {
@@ -374,10 +430,13 @@ export class Committer {
   }
 
   /**
-   * Refreshes the metadata if the topic ID of a partition has not been confirmed recently. Before
-   * OffsetCommit version 10 and TxnOffsetCommit version 6, a commit has no topic IDs. The offset of
-   * a partition that is not being fetched could be stored for a new topic of that name, whose first
-   * records would be skipped.
+   * Refreshes the metadata before a commit, unless the topic IDs of its partitions have been
+   * confirmed recently, as every successful Fetch does.
+   *
+   * Before OffsetCommit version 10 and TxnOffsetCommit version 6, a commit identifies topics only
+   * by name. Suppose that a partition is paused, and its topic is deleted and created again.
+   * Without the refresh, we would store the old offset for the new topic, and the group would skip
+   * the new topic's first records.
    */
   async confirmTopics(offsets: readonly PartitionOffset[]): Promise<void> {
     const context = this.#context;
@@ -390,7 +449,10 @@ export class Committer {
     for (const partition of doubtful) partition.confirmTopic(context.clock.nowMs());
   }
 
-  /** Returns the offsets of each pending commit, and settles those that need no request. */
+  /**
+   * Returns the offsets that each pending commit wants to send now. A commit that has none left is
+   * resolved without a request, and a commit whose `select` throws is rejected.
+   */
   #selectOffsets(): Map<Commit, readonly PartitionCommit[]> {
     const selected = new Map<Commit, readonly PartitionCommit[]>();
     for (const commit of this.#pending) {
@@ -405,7 +467,10 @@ export class Committer {
     return selected;
   }
 
-  /** Makes one attempt. It throws if some commits have to try again. */
+  /**
+   * Sends one OffsetCommit request for all these commits, and settles each commit that has a final
+   * result. It throws if any commit has a retriable error, so that the caller tries again.
+   */
   async #send(
     commits: ReadonlyMap<Commit, readonly PartitionCommit[]>,
     member: MemberIdentity,
@@ -465,8 +530,9 @@ export class Committer {
   async #commitPeriodically(): Promise<never> {
     const context = this.#context;
     const { autoCommitIntervalMs, autoOffsetReset } = context.settings;
-    // With `"latest"`, a first position is committed at once. If this member failed before its
-    // first commit, the next owner would start at a later end.
+    // With `"latest"`, the starting position of a partition without a committed offset is committed
+    // at once. Otherwise, if this member crashed before its first commit, the next owner would
+    // start at a later end of the log, and skip the records in between.
     const hasFirstPosition = ({ status, commits: { committed }, position }: AssignedPartition) =>
       autoOffsetReset === "latest" && status === "active" && committed === undefined &&
       position !== undefined;
@@ -486,7 +552,8 @@ export class Committer {
     const isWaiting = ({ lookup, error }: AssignedPartition) =>
       lookup?.type === "committed" && !error;
     const listWaiting = () => [...this.#assignment].filter(isWaiting);
-    // With `partitions`, connecting waits for the first offsets, and so has to be able to fail.
+    // With `partitions`, `connectConsumer` waits for the first OffsetFetch. That request therefore
+    // has a deadline, or connecting could hang. Later requests are retried without a limit.
     const { partitions, retryConnect, defaultApiTimeoutMs } = context.settings;
     const connectMs = partitions && !retryConnect ? defaultApiTimeoutMs : Infinity;
     for (let deadlineMs = context.clock.nowMs() + connectMs;; deadlineMs = Infinity) {
@@ -503,7 +570,10 @@ export class Committer {
     }
   }
 
-  /** Moves the partitions to their committed offsets. It throws if some have to try again. */
+  /**
+   * Sends one OffsetFetch request, and moves the partitions to their committed offsets. It throws
+   * if any partition has a transient error, so that the caller tries again.
+   */
   async #fetch(partitions: readonly AssignedPartition[], timeoutMs: number): Promise<void> {
     const context = this.#context;
     if (partitions.length === 0) return;
@@ -543,16 +613,23 @@ export class Committer {
   }
 }
 
-/** Returns whether a request has `commit` instead of an earlier one of the same partition. */
+/**
+ * A request can have only one offset for each partition. If two pending commits have the same
+ * partition, this returns whether the later `commit` is sent instead of the `earlier` one.
+ */
 function replaces(commit: PartitionCommit, earlier: PartitionCommit): boolean {
-  // Any other commit replaces the stale list too.
+  // A withdrawal gives way to a normal commit, which overwrites the stale list just as well.
   if (commit.isWithdrawal || earlier.isWithdrawal) return !commit.isWithdrawal;
-  // An offset of the application's choice can go back, so there the last call decides.
+  // `commitOffsets`, whose commits have `metadata`, may move the offset back on purpose, so the
+  // later call wins. Otherwise the commit that is further ahead wins.
   return (commit.metadata ?? earlier.metadata) !== undefined ||
     compareCommits(commit, earlier) > 0n;
 }
 
-/** Waits for the commits of all partitions, so that none is still on its way when one has failed. */
+/**
+ * Like `Promise.all`, but throws the first error only after all commits have ended. So when the
+ * application sees the error, none of its commits is still in flight.
+ */
 export async function waitForCommits(commits: readonly Promise<void>[]): Promise<void> {
   for (const result of await Promise.allSettled(commits)) {
     if (result.status === "rejected") throw result.reason;

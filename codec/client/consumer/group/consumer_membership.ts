@@ -9,7 +9,10 @@ import { listPartitions } from "../assignment.ts";
 import { flattenPartitions } from "./group_leader.ts";
 import { isIdentityError, Membership, type MembershipParts } from "./membership.ts";
 
-/** The default of `group.consumer.session.timeout.ms`. The coordinator does not report its value. */
+/**
+ * The session timeout that the member assumes. With this protocol it is the broker's setting
+ * `group.consumer.session.timeout.ms`, which no response reports, so this is its default.
+ */
 const SESSION_TIMEOUT_MS = 45_000;
 
 /**
@@ -25,10 +28,13 @@ export class ConsumerMembership extends Membership {
   #heartbeatIntervalMs = 5_000;
   /** The coordinator's latest assignment. */
   #target: readonly { readonly topicId: string; readonly partitions: readonly number[] }[] = [];
-  /** The names of the assigned topics by ID. They outlast a gap in the metadata. */
+  /**
+   * The names of the assigned topics, by the IDs that the protocol uses. They are remembered so
+   * that the member keeps its partitions while a topic is briefly missing from the metadata.
+   */
   #topicNames: ReadonlyMap<string, string> = new Map();
   #sentTopics: readonly string[] = [];
-  /** Since when the coordinator has rejected the instance ID as taken. */
+  /** Since when the coordinator has been responding that another member has our instance ID. */
   #unreleasedSinceMs: number | undefined;
 
   /** @throws {ClientError} If the brokers do not have this protocol. */
@@ -59,7 +65,8 @@ export class ConsumerMembership extends Membership {
   }
 
   /**
-   * Takes a new member ID, so that a late request to leave cannot remove the member that rejoins.
+   * Joins with a new member ID. A delayed request to leave with the old ID could otherwise remove
+   * the member after it has joined again.
    */
   override resume(): void {
     this.#memberId = randomUuid();
@@ -72,8 +79,8 @@ export class ConsumerMembership extends Membership {
   }
 
   /**
-   * Confirms the assignment at once, because the coordinator waits for that before it passes a
-   * partition on.
+   * Sends a heartbeat at once to report the partitions that the member has released. The
+   * coordinator does not give them to their next owner before that.
    */
   override handleSettled(): void {
     this.requestHeartbeat();
@@ -84,9 +91,12 @@ export class ConsumerMembership extends Membership {
   }
 
   /**
-   * Also retries while the instance ID is taken: a member that has crashed keeps it until its
-   * session expires, and a new coordinator starts that session again. A member that is fenced while
-   * it joins just tries again.
+   * Besides transient errors, the member retries in two cases:
+   *
+   * - It was fenced while it was joining.
+   * - Its instance ID is taken, probably by its own previous process, which has crashed. The ID
+   *   becomes free when that session expires. The member tries for three session timeouts, because
+   *   a new coordinator starts the session's timer again.
    */
   protected override isRetriable(error: ClientError): boolean {
     if (isIdentityError(error)) return true;
@@ -150,8 +160,9 @@ export class ConsumerMembership extends Membership {
   }
 
   /**
-   * Returns the partitions that the member owns or is about to. The coordinator takes any other
-   * partition as released, and could pass it on while this member starts it.
+   * Returns the partitions to report as owned in a heartbeat. They include the partitions that are
+   * assigned but not added yet. The coordinator takes any partition that is missing here as
+   * released, and could give it to another member just as this member starts to read it.
    */
   #listClaims(): { topicId: string; partitions: number[] }[] {
     const claims = new Map(this.#target.map((it) => [it.topicId, new Set(it.partitions)]));
@@ -163,7 +174,10 @@ export class ConsumerMembership extends Membership {
     return Array.from(claims, ([topicId, indexes]) => ({ topicId, partitions: [...indexes] }));
   }
 
-  /** Passes the topics with known names to the rebalancer, and returns whether that is all of them. */
+  /**
+   * Passes the coordinator's assignment to `Rebalancer`, with topic names instead of IDs. Returns
+   * false if it had to leave out a topic whose ID does not match the metadata.
+   */
   #applyTarget(): boolean {
     const { context, assignment, rebalancer } = this.parts;
     const owned = new Set(Array.from(assignment, ({ topic }) => topic));
@@ -172,7 +186,8 @@ export class ConsumerMembership extends Membership {
       const topic = context.cluster.view.topicNameOf(topicId) ?? this.#topicNames.get(topicId);
       if (topic === undefined) return [];
       names.set(topicId, topic);
-      // The partitions of a new topic with that name may be assigned to other members.
+      // Leave the topic out if its name now has another ID. It has been recreated, and the
+      // coordinator may have assigned the new topic's partitions to other members.
       return (context.cluster.view.topicIdOf(topic) ?? topicId) === topicId
         ? { topic, partitions }
         : [];

@@ -1,15 +1,22 @@
-// The finished offsets in the metadata of a commit
+// The list of finished offsets in the metadata of a commit
+//
+// Records can finish out of order, but the committed offset cannot pass the oldest unfinished
+// record. So a commit's metadata lists the later records that are finished, and the partition's
+// next owner skips them. Metadata that is damaged, cut short or was written for another commit is
+// ignored, and the only harm is that those records are repeated. The format is:
 //
 //   kafka-wire/1 GROUP TOPIC_ID PARTITION OFFSET RANGES CHECKSUM
 //
-// A committed offset is that of the oldest unfinished record. The ranges list the later records that
-// are finished, so that the partition's next owner can skip them. Nothing else is ever skipped, so
-// metadata that is damaged, cut short or about something else only causes repetitions.
+// GROUP is the CRC-32C of the group ID, and CHECKSUM is the CRC-32C of all text before it. RANGES
+// has three numbers for each range of finished offsets:
 //
-// GROUP is the CRC-32C of the group ID, and CHECKSUM that of all text before it. RANGES has three
-// numbers for each range: the increase of the leader epoch, the offsets since the previous range, and
-// its further offsets. They are Exp-Golomb codes, in which 0 takes one bit, written with six bits to a
-// character. So 5,000 consecutive records fit, whichever of them are finished.
+// 1. Its leader epoch, minus the previous range's.
+// 2. The number of offsets between the previous range (or OFFSET) and this range.
+// 3. Its length minus one.
+//
+// The numbers are Exp-Golomb codes, in which small numbers are short and 0 takes one bit. Each
+// character holds six bits. That is compact enough for 5,000 consecutive records to fit, whichever
+// of them are finished.
 
 import { crc32c } from "../../../protocol/records/crc32.ts";
 import type { PartitionOffset } from "../../context/transaction_input.ts";
@@ -21,7 +28,7 @@ export interface FinishedRange {
   readonly leaderEpoch: number;
 }
 
-/** What the metadata is about. */
+/** The commit that a list belongs to. A list that was copied to another commit is ignored. */
 type Subject = Omit<PartitionOffset, "leaderEpoch" | "topic"> & { readonly groupId: string };
 
 /** The default of the broker's `offset.metadata.max.bytes`. */
@@ -30,15 +37,20 @@ export const MAX_METADATA_LENGTH = 4_096;
 const FORMAT = "kafka-wire/1";
 const DIGITS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 const DIGIT_BITS = 6;
-/** A space and eight hexadecimal digits. */
+/** The length of the checksum at the end of the metadata: a space and eight hexadecimal digits. */
 const CHECKSUM_LENGTH = 9;
-/** No offset needs more. After one wider number, each later range would take that much memory. */
+/**
+ * The widest number that is accepted, which is enough for any offset. Ranges are relative to each
+ * other, so one huge number in forged metadata would make every later range a huge bigint too.
+ */
 const MAX_NUMBER_BITS = 64;
 
 /**
- * Returns the metadata for ascending ranges, or `""` if there is nothing to skip. The metadata ends
- * before the first range that does not fit or has no usable epoch: without that one, a key's older
- * record would be repeated while a later range skips its newer one.
+ * Returns the metadata for ascending ranges, or `""` if there is nothing to skip.
+ *
+ * The list ends at the first range that does not fit or has no usable epoch, even if later ranges
+ * could be written. Otherwise the next owner might repeat a key's older record from the missing
+ * range, and then skip its newer record in a later range.
  */
 export function encodeFinishedOffsets(
   subject: Subject,
@@ -67,7 +79,10 @@ export function encodeFinishedOffsets(
   return `${text} ${hash(text)}`;
 }
 
-/** Returns the ranges in the metadata of a commit, or none unless it was written for this subject. */
+/**
+ * Returns the ranges in the metadata of a commit. It returns none if the metadata is invalid, or
+ * was written for another group, topic, partition or offset.
+ */
 export function decodeFinishedOffsets(subject: Subject, metadata: string | null): FinishedRange[] {
   if (!metadata || metadata.length > MAX_METADATA_LENGTH || subject.topicId === undefined) {
     return [];
@@ -92,12 +107,12 @@ export function decodeFinishedOffsets(subject: Subject, metadata: string | null)
   return ranges;
 }
 
-/** Returns the metadata that an application has committed, which a list of finished offsets is not. */
+/** Returns the metadata to show to the application. A list of finished offsets becomes `""`. */
 export function toApplicationMetadata(metadata: string | null): string {
   return metadata === null || metadata.startsWith(`${FORMAT} `) ? "" : metadata;
 }
 
-/** Returns the parts of ranges from `start` on, and before `end` if there is one. */
+/** Cuts the ranges down to the offsets from `start` on, and before `end` if that is given. */
 export function clipRanges(
   ranges: readonly FinishedRange[],
   start: bigint,
@@ -122,13 +137,19 @@ function hash(text: string): string {
   return (crc32c(new TextEncoder().encode(text)) >>> 0).toString(16).padStart(8, "0");
 }
 
-/** Returns the binary digits of `value + 1`, after a zero for each but the first. */
+/**
+ * Returns the Exp-Golomb code of a value: `value + 1` in binary, preceded by one zero for each
+ * digit after the first. So 0 is `1`, 1 is `010`, and 3 is `00100`.
+ */
 function toCode(value: bigint): string {
   const binary = (value + 1n).toString(2);
   return "0".repeat(binary.length - 1) + binary;
 }
 
-/** Returns the numbers before the padding, or `undefined` if one is incomplete or too wide. */
+/**
+ * Decodes a string of Exp-Golomb codes, and ignores the zeros that pad its end. Returns `undefined`
+ * if a code is incomplete or too wide.
+ */
 function readCodes(bits: string): bigint[] | undefined {
   const numbers: bigint[] = [];
   for (let start = 0, one; (one = bits.indexOf("1", start)) >= 0;) {

@@ -1,4 +1,6 @@
-// The assignors of a classic group, and the work of the member that the coordinator makes its leader.
+// The subscriptions and assignments in a classic group's JoinGroup and SyncGroup. Every member
+// encodes its subscription. The member that the coordinator chooses as the group's leader decodes
+// them all, runs the assignor, and encodes an assignment for each member.
 
 import {
   decodeAssignment,
@@ -52,7 +54,7 @@ export function toProtocol(strategy: Strategy): Protocol {
     : { name: strategy.name, assign: strategy, isCooperative: strategy.isCooperative === true };
 }
 
-/** Returns the `metadata` of a protocol in JoinGroup. */
+/** Returns the member's encoded subscription, which JoinGroup calls a protocol's `metadata`. */
 export function encodeMetadata(
   { name, assign }: Protocol,
   topics: readonly string[],
@@ -62,7 +64,8 @@ export function encodeMetadata(
 ): Uint8Array {
   let userData = assign.userData ?? null;
   if (name === "cooperative-sticky") {
-    // Java leaders before Kafka 3.4 read the generation only from here.
+    // If the group's leader is a Java client from before Kafka 3.4, it reads our generation only
+    // from the user data.
     userData = new Uint8Array(4);
     new DataView(userData.buffer).setInt32(0, generationId);
   }
@@ -75,8 +78,8 @@ export function encodeMetadata(
 }
 
 /**
- * Decodes the members. A member with a malformed subscription gets no partitions, so that the
- * others can work.
+ * Decodes the subscriptions in a JoinGroup response. A member whose subscription is malformed is
+ * treated as having no topics, so that it does not stop the rest of the group.
  */
 export function decodeMembers(
   members: JoinGroupResponse["members"],
@@ -144,8 +147,9 @@ function isAssignments(value: unknown): value is readonly MemberAssignment[] {
 }
 
 /**
- * Leaves out the partitions that another member still owns. That member releases them and joins
- * again, and the next rebalance assigns them (KIP-429).
+ * Leaves out of each member's assignment the partitions that another member still owns. The old
+ * owner releases them and joins again, and the next rebalance assigns them (KIP-429). If the new
+ * owner claims a partition too, with a higher generation, the other claim is outdated and ignored.
  */
 function withholdOwned(
   target: readonly MemberAssignment[],

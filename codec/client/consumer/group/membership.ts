@@ -15,7 +15,7 @@ import type { ConsumerContext } from "../options.ts";
 import type { Subscription } from "../shared/subscription.ts";
 import type { Rebalancer } from "./rebalancer.ts";
 
-/** The parts of a consumer that a group protocol uses. */
+/** The components of a consumer that a group protocol uses. */
 export interface MembershipParts {
   readonly context: ConsumerContext;
   readonly subscription: Subscription;
@@ -24,37 +24,48 @@ export interface MembershipParts {
   readonly rebalancer: Rebalancer;
 }
 
-/** A heartbeat gets at least this long, even if the session is about to expire. */
+/** The shortest timeout for a heartbeat request, even if the session is about to expire. */
 const MIN_HEARTBEAT_TIMEOUT_MS = 1_000;
 
 /**
- * What both group protocols share: heartbeats, the session, and the identity for commits.
+ * Keeps the consumer in its group. This base class has what both group protocols share: the
+ * heartbeat loop, and the identity (member ID and generation or epoch) that commits carry.
  *
- * The coordinator keeps a member for one session timeout after each heartbeat that it receives. So
- * until then, counted from when that heartbeat was sent, no other member can own the member's
- * partitions. After this lease, records are held back, and the partitions are lost as soon as a
- * heartbeat fails.
+ * It also works out how long the consumer can be sure that it still owns its partitions. We call
+ * that time the lease. The coordinator keeps a member for one session timeout after each heartbeat,
+ * so a successful heartbeat extends the lease to one session timeout after it was sent. Once the
+ * lease has ended, for example because the process was paused, `Delivery` holds all records back.
+ * The next heartbeat then either renews the lease, or fails, and the partitions are lost.
  *
- * The coordinator also removes a member that takes longer than `maxPollIntervalMs` to follow a
- * rebalance, whatever its heartbeats. So the lease ends that long after the last sign that no
- * rebalance had begun.
+ * Heartbeats alone are not enough during a rebalance, because the coordinator also removes a member
+ * that does not follow the rebalance within `maxPollIntervalMs`. So the lease ends at the latest
+ * that long after the last request which showed that no rebalance was waiting for this member.
  */
 export abstract class Membership implements CommitAuthority {
   protected readonly coordinator: Route;
   protected readonly parts: MembershipParts;
   protected readonly groupId: string;
   protected readonly groupInstanceId: string | null;
-  /** Changes when the member leaves, which makes the responses to earlier requests irrelevant. */
+  /**
+   * Counts how often the member has left the group. Code that awaits a response compares it before
+   * and after, and ignores the response if the member has left in between.
+   */
   protected term = 0;
-  /** Whether a rebalance is about to change the identity: from the first attempt to join until one has succeeded. */
+  /**
+   * Whether a classic member is joining, so that its identity is about to change. It is true from
+   * the first JoinGroup until a SyncGroup has succeeded, including any retries.
+   */
   protected isJoining = false;
   #isActive = false;
   #identity: MemberIdentity | undefined;
   #heartbeatDueMs = -Infinity;
-  /** A rebalance that still waits for this member cannot have begun before this time. */
+  /**
+   * When the last request was sent whose response showed that no rebalance was waiting for this
+   * member. The coordinator's rebalance timeout cannot have started before then.
+   */
   #stableMs = -Infinity;
   #sentCount = 0;
-  /** The number of the last heartbeat that the coordinator has responded to. */
+  /** The value of `#sentCount` for the last heartbeat that the coordinator has responded to. */
   #respondedCount = 0;
   /** Since when the member has been waiting for the coordinator to accept a request. */
   #wait: Wait | undefined;
@@ -80,10 +91,10 @@ export abstract class Membership implements CommitAuthority {
   protected abstract handleLoss(): void;
   /** Called when the subscription or the metadata has changed. */
   abstract handleMetadata(): void;
-  /** Called when the assignment has reached its target. */
+  /** Called when `Rebalancer` has finished releasing and adding partitions. */
   abstract handleSettled(): void;
 
-  /** Whether the consumer is a member, and has no part in a rebalance. */
+  /** Whether the consumer is a member, and is not in the middle of a rebalance. */
   get isSettled(): boolean {
     return this.#identity !== undefined && !this.isRebalancing && this.parts.rebalancer.isSettled;
   }
@@ -114,7 +125,10 @@ export abstract class Membership implements CommitAuthority {
     this.requestHeartbeat();
   }
 
-  /** Leaves the group. If the coordinator does not learn of that, the session expires instead. */
+  /**
+   * Leaves the group. A failure is ignored, because the coordinator then removes the member when
+   * its session expires.
+   */
   async leave(deadlineMs: number): Promise<void> {
     const { context } = this.parts;
     if (!this.#isActive) return;
@@ -176,6 +190,12 @@ export abstract class Membership implements CommitAuthority {
     this.parts.context.tasks.notify();
   }
 
+  /**
+   * Lets `Delivery` go on delivering, because the coordinator has accepted a request.
+   *
+   * @param sentMs When that request was sent.
+   * @param isStable Whether the response has shown that no rebalance is waiting for this member.
+   */
   protected renewLease(sentMs: number, isStable: boolean): void {
     const { context, delivery } = this.parts;
     if (isStable) this.#stableMs = sentMs;
@@ -183,7 +203,10 @@ export abstract class Membership implements CommitAuthority {
     delivery.renewLease(Math.min(sentMs + this.sessionTimeoutMs, rebalanceEndMs));
   }
 
-  /** Notes that a response is due from `sinceMs` on. If none ends the wait, the consumer is stalled. */
+  /**
+   * Notes that the member has been waiting for the coordinator since `sinceMs`. If `endWait` does
+   * not follow within about ten seconds, `status()` reports the consumer as stalled.
+   */
   protected startWait(sinceMs: number, error: ClientError | undefined = this.#wait?.error): void {
     this.#wait = { sinceMs: Math.min(sinceMs, this.#wait?.sinceMs ?? Infinity), error };
   }
@@ -216,14 +239,16 @@ export abstract class Membership implements CommitAuthority {
     for (let failures = 0;;) {
       const dueMs = this.#heartbeatDueMs;
       await context.tasks.waitUntil(() => this.#heartbeatDueMs < dueMs, dueMs);
-      // The member can leave before this task resumes, and a heartbeat would make it join again.
+      // Check again after the wait. The member may have left between the condition becoming true
+      // and this task resuming, and a heartbeat would then make it join again.
       const canSend = () => this.#isActive && this.canSendHeartbeat;
       do await context.tasks.waitUntil(canSend); while (!canSend());
       const sentMs = clock.nowMs();
       const number = ++this.#sentCount;
       const { term } = this;
       this.#heartbeatDueMs = Infinity;
-      // The timeout leaves time to find the successor of a frozen coordinator within the session.
+      // Wait for a third of the session at most. If the coordinator has frozen, that leaves time to
+      // find the new coordinator and send it a heartbeat before the session expires.
       const remainingMs = assignment.size > 0 ? delivery.leaseEndMs - sentMs : Infinity;
       const limitMs = Math.min(this.sessionTimeoutMs / 3, remainingMs, settings.requestTimeoutMs);
       this.startWait(sentMs);
@@ -250,7 +275,11 @@ export abstract class Membership implements CommitAuthority {
     }
   }
 
-  /** After a commit was rejected, finds out whether a rebalance has just overtaken it. */
+  /**
+   * Returns whether the member has a newer identity than `used`, which the coordinator has just
+   * rejected in a commit. If so, the commit has only raced with a rebalance, and can be repeated.
+   * To find out, this waits for a join that is under way, or for the response to a new heartbeat.
+   */
   async #hasNewIdentity(used: MemberIdentity | undefined, deadlineMs: number): Promise<boolean> {
     const sentCount = this.#sentCount;
     if (this.#identity === used) this.requestHeartbeat();
@@ -262,6 +291,9 @@ export abstract class Membership implements CommitAuthority {
   }
 }
 
+/**
+ * Returns whether the coordinator has rejected a request for its member ID, generation or epoch.
+ */
 export function isIdentityError(error: unknown): boolean {
   return hasErrorCode(
     error,

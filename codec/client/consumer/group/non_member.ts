@@ -5,9 +5,10 @@ import type { ConsumerContext } from "../options.ts";
 import { isIdentityError } from "./membership.ts";
 
 /**
- * Commits for a consumer that has `partitions`, and so does not join its group. As after Java's
- * `assign`, its commits have no member ID and no generation. A coordinator accepts those only while
- * the group is empty, except in a transaction.
+ * Takes the place of `Membership` in the commits of a consumer that has the `partitions` option,
+ * and so does not join its group. As after `assign` in Java, the commits have no member ID and no
+ * generation. A coordinator accepts such a commit only while the group has no members, unless the
+ * commit is part of a transaction.
  */
 export class NonMember implements CommitAuthority {
   readonly #context: ConsumerContext;

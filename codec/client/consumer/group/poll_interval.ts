@@ -7,7 +7,10 @@ import type { Committer } from "./committer.ts";
 import type { Membership } from "./membership.ts";
 import type { Rebalancer } from "./rebalancer.ts";
 
-/** How often the same work may exceed `maxPollIntervalMs` before the consumer fails. */
+/**
+ * The consumer fails instead of joining again when it has exceeded `maxPollIntervalMs` this many
+ * times at the same point, such as the same record.
+ */
 const MAX_POLL_TIMEOUTS = 3;
 
 interface Parts {
@@ -20,7 +23,11 @@ interface Parts {
   checkAcknowledgements(): void;
 }
 
-/** Leaves the group while the application is stuck, so that other members take its partitions. */
+/**
+ * Enforces `maxPollIntervalMs`. Heartbeats are sent in the background, so a member whose
+ * application is stuck would otherwise keep its partitions for ever. This task leaves the group, so
+ * that other members take the partitions, and joins again when the application has continued.
+ */
 export async function enforceMaxPollInterval(parts: Parts): Promise<void> {
   const { context, delivery, rebalancer, membership, committer } = parts;
   const { clock, settings: { maxPollIntervalMs } } = context;
@@ -32,11 +39,13 @@ export async function enforceMaxPollInterval(parts: Parts): Promise<void> {
     await context.tasks.sleep(getRemainingMs());
     if (delivery.isStopped) return;
     if (getRemainingMs() > 0) continue;
-    // A missing acknowledgement expires at the same time, and is the better explanation.
+    // A record that was never acknowledged reaches its time limit at the same moment. Check for
+    // that first, because its error tells the user more.
     parts.checkAcknowledgements();
     const isInListener = rebalancer.listenerSinceMs !== Infinity;
     const busy = isInListener ? undefined : delivery.findBusiest();
-    // A partition without a buffer has been lost already, or is being moved.
+    // Name the record only if its partition has a buffer. Otherwise the partition has been lost
+    // already, or is looking up a new position.
     const record = busy?.owner.buffer && `offset ${busy.offset} of ${busy.owner.key}`;
     const what = isInListener
       ? "a rebalance listener has not returned"
@@ -45,13 +54,14 @@ export async function enforceMaxPollInterval(parts: Parts): Promise<void> {
       : "the application has requested no record";
     const why = `${what} within ${maxPollIntervalMs} ms`;
     const advice = isInListener || busy ? ADVICE.pollTimeout : ADVICE.startLoop;
-    // Nothing is committed during a listener, which may not have stored the results of the finished
-    // records yet.
+    // Commit before leaving, unless a rebalance listener is what is stuck. The listener may still
+    // have to store the results of the finished records, and a commit would lose them.
     if (!isInListener) {
       await context.tasks.waitFor(committer.flush(), clock.nowMs() + LEAVE_TIMEOUT_MS);
     }
     membership.lose(why, undefined, { reason: "MAX_POLL_EXCEEDED", advice });
-    // Joining again would only repeat the same work, and hold up the group each time.
+    // Give up if the same record keeps timing out. The member would receive it again after each
+    // join, and hold up the group every time.
     const work = record ?? `${delivery.lastActiveMs}`;
     timeouts.set(work, (timeouts.get(work) ?? 0) + 1);
     if (timeouts.get(work) === MAX_POLL_TIMEOUTS) {
@@ -59,8 +69,8 @@ export async function enforceMaxPollInterval(parts: Parts): Promise<void> {
       throw new ClientError(problem, { reason: "MAX_POLL_EXCEEDED", action: "continue", advice });
     }
     await membership.leave(clock.nowMs() + LEAVE_TIMEOUT_MS);
-    // Report a stall, or a health check could not see that the application's loop has ended for
-    // good.
+    // Report the consumer as stalled while it is outside the group. Otherwise a health check could
+    // not notice an application whose loop has ended for good.
     const stall = new ClientError(why, {
       reason: "STALLED",
       action: "stay in the group",

@@ -7,26 +7,30 @@ import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";
 import type { Consumer } from "../types.ts";
 
-/** What the other parts of a consumer do when its assignment changes. */
+/** What the other components of a consumer do when its assignment changes. */
 interface RebalanceHooks {
   readonly consumer: Consumer;
   isSubscribed(topic: string): boolean;
   onAdded(partitions: readonly AssignedPartition[]): void;
-  /** Is called when the assignment has reached its target. */
+  /** Is called when there are no more partitions to release or add. */
   onSettled(): void;
-  /** Completes the commits that are due. It does not throw if they fail. */
+  /** Makes the last commit before partitions are released. It does not throw if that fails. */
   commit(): Promise<void>;
 }
 
 type Listener = "onPartitionsAssigned" | "onPartitionsRevoked" | "onPartitionsLost";
 
 /**
- * Moves the assignment to a target that the group protocol sets, one step at a time: it releases
- * partitions before it adds any, and never runs two of the application's listeners at once.
+ * Adds and releases partitions, and calls the application's rebalance listeners.
  *
- * An added partition is announced to the application once its committed offset is known: the listener
- * may seek where there is none, and a seek has to know which records that commit lists as finished. An
- * open transaction can delay that for a minute, so the wait is not a step, and holds up no rebalance.
+ * The group protocol sets a target: the partitions that the consumer should own. `Rebalancer` works
+ * towards the target one step at a time, so that two listeners never run at once, and it releases
+ * partitions before it adds any.
+ *
+ * An added partition is "announced" when it is passed to `onPartitionsAssigned`. That happens only
+ * once its committed offset is known, for two reasons. The listener may want to seek only if there
+ * is no offset, and a seek has to know whether the commit lists any records as finished. An open
+ * transaction can delay the offset for a minute, so other steps go ahead during that wait.
  */
 export class Rebalancer {
   readonly #context: ConsumerContext;
@@ -38,9 +42,12 @@ export class Rebalancer {
   readonly #lost: TopicPartition[] = [];
   /** The added partitions that `onPartitionsAssigned` has not been called with yet. */
   readonly #unannounced = new Set<AssignedPartition>();
-  /** The partitions that `onPartitionsRevoked` has been called with, until they are gone. */
+  /** The partitions that have been passed to `onPartitionsRevoked`, and are not removed yet. */
   #releasing: readonly AssignedPartition[] = [];
-  /** Aborts at the next loss, which always takes all partitions. */
+  /**
+   * Controls the `signal` that the listeners receive, which aborts when the partitions are lost.
+   * One controller is enough, because a member always loses all its partitions together.
+   */
   #controller = createSharedController();
   #isRunning = false;
   #isClosing = false;
@@ -71,7 +78,10 @@ export class Rebalancer {
     return this.#unannounced.size > 0;
   }
 
-  /** Returns whether a partition is the application's, which it is from `onPartitionsAssigned` on. */
+  /**
+   * Returns whether the application knows of a partition, which it does from the call of
+   * `onPartitionsAssigned` on.
+   */
   isAnnounced(partition: AssignedPartition): boolean {
     return !this.#unannounced.has(partition);
   }
@@ -91,15 +101,18 @@ export class Rebalancer {
   }
 
   /**
-   * Topics outside the subscription are left out, because the group learns of a change only later.
+   * Sets the partitions that the consumer should own, and starts to work towards them. Topics
+   * outside the subscription are left out, because the group can still assign a topic for a while
+   * after `subscribe` has removed it.
    */
   setTarget(partitions: readonly TopicPartition[]): void {
     if (this.#isClosing) return;
     const subscribed = partitions.filter(({ topic }) => this.#hooks.isSubscribed(topic));
     this.#target = new Map(subscribed.map((partition) => [formatPartition(partition), partition]));
     this.#removeUnwantedUnannounced();
-    // Delivery stops now, although an earlier step may take long. The coordinator does not wait for
-    // this member before it assigns the partitions of a recreated topic.
+    // Stop delivering the unwanted partitions now, rather than in the step that releases them,
+    // which may have to wait for a slow listener or handler. If a topic was recreated, the
+    // coordinator assigns its partitions to other members without waiting for this member.
     const unwanted = this.#listUnwanted();
     for (const partition of unwanted) {
       if (partition.status === "active") partition.revoke();
@@ -115,8 +128,8 @@ export class Rebalancer {
     const owned = [...this.#assignment];
     if (owned.length === 0) return;
     const partitions = listPartitions(owned);
-    // Without `onPartitionsLost`, the loss goes to `onPartitionsRevoked`, which must not receive the
-    // partitions again that it has just been called with.
+    // If the application has no `onPartitionsLost`, `onPartitionsRevoked` is called instead. Leave
+    // out the partitions that it has just been called with, or it would receive them twice.
     const reported = new Set(this.#context.settings.onPartitionsLost ? [] : this.#releasing);
     this.#lost.push(...listPartitions(owned.filter((it) => !reported.has(it))));
     this.#context.emit({ type: "lost", level: "warn", partitions, error });
@@ -171,8 +184,9 @@ export class Rebalancer {
 
   #add(partitions: readonly TopicPartition[]): Promise<void> {
     if (this.#controller.signal.aborted) this.#controller = createSharedController();
-    // Partitions are fetched and delivered in this order. If it always began with the same one,
-    // members that run only briefly would never reach the others.
+    // Partitions are fetched and delivered in the order in which they are added, so a member starts
+    // with a random partition. If it always started with the lowest, members that process a few
+    // records and then close would never reach the other partitions.
     const { settings, random } = this.#context;
     const first = settings.groupId === undefined
       ? 0
@@ -185,8 +199,9 @@ export class Rebalancer {
   }
 
   /**
-   * Returns the partitions to announce now. The listener receives them together once their offsets
-   * are known, except for those whose offset cannot be read.
+   * Returns the partitions to announce now, which are those whose committed offset is known. If the
+   * application has a listener, they wait for each other, so that it is called only once. They do
+   * not wait for a partition whose offset cannot be read because of an error.
    */
   #listAnnounceable(): AssignedPartition[] {
     const all = [...this.#unannounced];
@@ -234,7 +249,8 @@ export class Rebalancer {
     for (const partition of revoked) partition.revoke();
     await this.#delivery.waitForRecords(revoked, () => this.#isClosing || isLost());
     this.#releasing = revoked;
-    // The listener comes first, because it may still have to store the results of finished records.
+    // Call the listener before the commit, because it may still have to store the results of the
+    // records that the commit covers.
     if (!isLost()) await this.#call("onPartitionsRevoked", partitions);
     if (!isLost()) await this.#hooks.commit();
     this.#releasing = [];
@@ -258,8 +274,11 @@ export class Rebalancer {
   }
 
   /**
-   * Calls a listener. If it throws, the consumer fails and commits nothing more. That does not apply
-   * after a loss, which is the likely cause of the error, and which the consumer recovers from.
+   * Calls a listener. If it throws, the consumer fails and commits nothing more.
+   *
+   * The error is ignored if the partitions were lost before `onPartitionsAssigned` or
+   * `onPartitionsRevoked` threw it. The loss has probably caused the error, for example by making a
+   * commit fail, and the consumer recovers from a loss by joining again.
    */
   async #call(listener: Listener, partitions: readonly TopicPartition[]): Promise<void> {
     const { signal } = this.#controller;

@@ -7,7 +7,10 @@ import type { Assignment } from "../assignment.ts";
 import type { AssignedPartition } from "../partition.ts";
 import { FetchedRecord } from "../shared/record.ts";
 
-/** Returns the partition of a record, or throws if the record has been lost or will come again. */
+/**
+ * Returns the partition of a record that is about to be committed. It throws if the consumer has
+ * lost the partition since the record was delivered, or if a seek has invalidated the record.
+ */
 export function getOwner(assignment: Assignment, record: FetchedRecord): AssignedPartition {
   const partition = assignment.find(record);
   if (!partition || partition.signal !== record.signal) {

@@ -1,38 +1,50 @@
 // Sticky assignment, solved as a minimum-cost flow.
 //
-// Partitions that the same members may receive form a pool, so equal subscriptions make one pool.
-// The flow decides how many partitions each member receives from each pool. A partition that the
-// member already owns costs 0, and any other costs 1. The result is optimal, first in balance and
-// then in cost. A merely good result could revoke more partitions in the second round of a
-// cooperative rebalance, and so need a third.
+// Partitions are grouped into pools by the set of members that may receive them. If all members
+// subscribe to the same topics, there is only one pool. The flow decides how many partitions each
+// member receives from each pool, where a partition that the member already owns costs 0, and any
+// other costs 1. The result is as balanced as possible, and among the balanced results it moves the
+// fewest partitions.
+//
+// A heuristic would not be enough. A cooperative rebalance runs the assignor twice, and if the
+// second run found a better result, it would revoke more partitions and need a third round.
 
 import { groupBy } from "../../../protocol/group_by.ts";
 import { assignTopics, type GroupMember, type MemberAssignment } from "./assignors.ts";
 
-/** Some partitions of one topic, and the members that may receive them, by rank. */
+/**
+ * Some partitions of one topic, and the members that may receive them. A member is identified by
+ * its rank, which is its index in the sorted list of members.
+ */
 interface Candidates {
   readonly partitions: readonly number[];
   readonly ranks: readonly number[];
 }
 
-/** A partition, with the ranks of the members that claim it. */
+/** A partition. `claimants` has the ranks of the members that say that they own it. */
 interface Partition {
   readonly index: number;
   readonly claimants: number[];
   owner?: number;
 }
 
-/** A pool or a member. */
+/** A vertex of the flow graph, which is either a pool of partitions or a member. */
 interface Vertex {
   readonly shares: Share[];
   /** The number of unassigned partitions of a pool, or of assigned partitions of a member. */
   size: number;
-  /** The lowest cost of moving an unassigned partition here, directly or through exchanges. */
+  /**
+   * The lowest cost of bringing one more partition to this vertex. An unassigned partition can come
+   * directly, or can go to another member, which gives up one of its partitions in exchange.
+   */
   distance: number;
   isVisited: boolean;
 }
 
-/** The partitions that one member receives from one pool. */
+/**
+ * An edge of the flow graph: `member` receives `count` partitions from `pool`. `owned` has the
+ * pool's partitions that the member owns already, and so can receive at no cost.
+ */
 interface Share {
   readonly pool: Vertex;
   readonly member: Vertex;
@@ -51,8 +63,8 @@ interface Share {
  * none does. A member without a `generationId` may have its generation in `userData`, as older Java
  * and librdkafka consumers do.
  *
- * The result is the final assignment. In a cooperative rebalance (KIP-429), the leader must withhold
- * each partition that another member still owns. The next rebalance then revokes nothing.
+ * The result is the final assignment. In a cooperative rebalance (KIP-429), the leader must
+ * withhold each partition that another member still owns. The next rebalance then revokes nothing.
  *
  * @param countPartitions Returns the number of partitions of a topic, or 0 if it does not exist.
  * @returns One assignment for each member, in the order of `members`.
@@ -129,7 +141,8 @@ function chooseOwners(
       pool.shares.push(share);
       share.member.shares.push(share);
     }
-    // In this order, a member with too many partitions loses some of each topic.
+    // Sort by partition index across topics. A member with too many partitions keeps the first ones
+    // in `owned`, so it gives up some of each topic rather than all of one topic.
     for (const partition of [...partitions].sort((a, b) => a.index - b.index)) {
       const [first, second] = [...new Set(partition.claimants)].filter((rank) => shares.has(rank))
         .sort((a, b) => generations[b]! - generations[a]!);
@@ -146,7 +159,8 @@ function chooseOwners(
     for (const { rank, owned, count } of pool.shares) {
       for (const partition of owned.slice(0, count)) partition.owner = rank;
     }
-    // Members take turns, which spreads each topic over them.
+    // Deal the remaining partitions out one at a time to the members that need more, so that each
+    // topic is spread over them.
     const turns = pool.shares.flatMap(({ rank, owned, count }) =>
       Array.from({ length: count - owned.length }, (_, turn) => ({ rank, turn }))
     ).sort((a, b) => a.turn - b.turn);
@@ -155,7 +169,10 @@ function chooseOwners(
   }
 }
 
-/** Sets the count of each share, by adding partitions to the least loaded members, cheapest first. */
+/**
+ * Decides how many partitions each member receives from each pool, and stores that in the shares'
+ * `count`. Each round adds a partition to the members that have the fewest, cheapest first.
+ */
 function balance(pools: readonly Vertex[], members: readonly Vertex[]): void {
   while (pools.some(({ size }) => size > 0)) {
     for (const vertex of [...pools, ...members]) {
@@ -163,7 +180,8 @@ function balance(pools: readonly Vertex[], members: readonly Vertex[]): void {
       vertex.isVisited = false;
     }
     findDistances(pools.filter(({ size }) => size > 0));
-    // The pools and members that no unassigned partition can reach are final.
+    // If no unassigned partition can reach a pool or a member, even through exchanges, its counts
+    // are final, and later rounds can skip it.
     pools = pools.filter(({ distance }) => distance < Infinity);
     members = members.filter(({ distance }) => distance < Infinity);
     const { size, distance } = members.reduce((best, next) =>
@@ -176,7 +194,10 @@ function balance(pools: readonly Vertex[], members: readonly Vertex[]): void {
   }
 }
 
-/** Runs Bellman-Ford from the given pools, because returning a partition can have a negative cost. */
+/**
+ * Sets each vertex's `distance` from the pools that have unassigned partitions. It uses
+ * Bellman-Ford because a cost can be negative: returning a partition to its pool refunds its cost.
+ */
 function findDistances(sources: readonly Vertex[]): void {
   for (const pool of sources) pool.distance = 0;
   const queue = new Set(sources);
@@ -193,19 +214,19 @@ function findDistances(sources: readonly Vertex[]): void {
   }
 }
 
-/** Returns the distance of a share's member if it receives one more partition from the pool. */
+/** Returns the cost of reaching a share's member, by giving it one more partition of the pool. */
 function distanceToMember({ pool, count, owned }: Share): number {
   return pool.distance + Number(count >= owned.length);
 }
 
-/** Returns the distance of a share's pool if the member returns one partition to it. */
+/** Returns the cost of reaching a share's pool, by making the member give a partition back. */
 function distanceToPool({ member, count, owned }: Share): number {
   return count > 0 ? member.distance - Number(count > owned.length) : Infinity;
 }
 
 /**
- * Adds a partition to one of a member's shares along a cheapest path, and returns whether it found
- * one. The partition is unassigned, or comes from another member that receives a replacement.
+ * Gives a member one more partition along a cheapest path, and returns whether there was such a
+ * path. The partition is either unassigned, or taken from another member, which gets a replacement.
  */
 function addPartition(member: Vertex): boolean {
   if (member.isVisited) return false;
@@ -220,7 +241,10 @@ function addPartition(member: Vertex): boolean {
   return true;
 }
 
-/** Moves a partition from a member back to an empty pool, and returns whether that was possible. */
+/**
+ * Takes a partition back from a member into a pool that has no unassigned partitions, and gives
+ * that member a replacement from another pool. Returns whether that was possible.
+ */
 function refill(pool: Vertex): boolean {
   if (pool.isVisited) return false;
   pool.isVisited = true;

@@ -16,7 +16,14 @@ import type { OpenInput } from "./commit_state.ts";
 import type { Committer } from "./committer.ts";
 import { createCommitError, getOwner } from "./stale_records.ts";
 
-/** Lets a producer's transactions commit a consumer's records, and moves the consumer by their outcomes. */
+/**
+ * The consumer's side of a consume-transform-produce transaction.
+ *
+ * The application passes consumed records to a producer's transaction as its input, and the
+ * producer commits their offsets in that transaction. This class gives the producer a
+ * `TransactionInput` for those records, which checks that they may be committed, and moves the
+ * partition when the transaction ends: on after a commit, and back to the records after an abort.
+ */
 export class TransactionInputs {
   readonly #context: ConsumerContext;
   readonly #assignment: Assignment;
@@ -38,7 +45,10 @@ export class TransactionInputs {
     this.#committer = committer;
   }
 
-  /** Lets the records that a partition delivers from now on be the input of transactions. */
+  /**
+   * Lets transactions take this partition's records as input. The producer does not know the
+   * consumer, and finds the function that is registered here through a record's `signal`.
+   */
   register(partition: AssignedPartition): void {
     inputFactories.set(partition.signal, (given) => {
       const records = [...new Set(given as readonly FetchedRecord[])]
@@ -55,9 +65,10 @@ export class TransactionInputs {
   }
 
   /**
-   * Returns what a transaction needs to commit consecutive records, or to have them delivered again.
+   * Returns the `TransactionInput` for a run of consecutive records.
    *
-   * @param all The partition's records in that transaction.
+   * @param all All records of this partition in the same transaction, including those of other
+   *   runs.
    */
   #create(
     partition: AssignedPartition,
@@ -65,7 +76,8 @@ export class TransactionInputs {
     all: ReadonlySet<FetchedRecord | undefined>,
   ): TransactionInput {
     const [first, last] = [records[0]!, records.at(-1)!];
-    // The position is also past any transaction markers that follow the newest record.
+    // If no later record has left the buffer, commit the partition's position. Unlike
+    // `last.offset + 1`, it is also past any transaction markers that follow the record.
     const isNewest = partition.unfinished.takenOffset === last.offset;
     const nextOffset = (isNewest ? partition.position : undefined) ?? last.offset + 1n;
     const { seekEpoch } = partition;
@@ -81,8 +93,9 @@ export class TransactionInputs {
         openInputs.add(open);
         this.#positions.expectCommits(this.#assignment);
         if (!this.#context.settings.enableAutoCommit) return;
-        // With automatic commits the consumer fails, because a loop that continues after failed
-        // transactions would commit all input, and write nothing.
+        // Automatic commits cannot be combined with transactions, and failing only the transaction
+        // is not enough. A loop that catches the error and continues would have all its input
+        // committed automatically, with no output written. So the whole consumer fails.
         if (FetchedRecord.findOwner(first)) partition.rewind(start.offset);
         this.#context.tasks.fail(createAutoCommitError());
       },
@@ -97,7 +110,8 @@ export class TransactionInputs {
         if (first.offset < getOwner(this.#assignment, last).commits.minOffsetToCommit) {
           throw createCommitError(first, "STALE_RECORD", "it has been committed already");
         }
-        // If the other transaction aborted, this commit would skip its records.
+        // Refuse if an earlier record is in another open transaction. That transaction could still
+        // abort, and our offset would then have skipped its records.
         for (const { first: record, inputs } of openInputs) {
           const isEarlier = record.offset < first.offset &&
             FetchedRecord.findOwner(record) === partition;
@@ -115,8 +129,9 @@ export class TransactionInputs {
       end: (outcome) => {
         openInputs.delete(open!);
         if (outcome === "committed") { for (const it of records) partition.unfinished.finish(it); }
-        // The transaction has replaced the group's commit, and with it any list of finished
-        // offsets. Withdrawing that list would bring the older offset back.
+        // The transaction's offset has overwritten the group's commit, including any list of
+        // finished offsets. Forget the list, or `Committer` might withdraw it by committing the
+        // older offset again.
         if (outcome === "committed") partition.commits.forgetList();
         this.#assignment.markChanged([partition]);
         if (partition.status === "removed" || !FetchedRecord.findOwner(first)) return;
@@ -135,11 +150,12 @@ export class TransactionInputs {
         } else if (last.offset >= partition.commits.minOffsetToCommit) {
           const isWhole = start.offset >= partition.commits.minOffsetToCommit;
           const canKeep = isWhole && FetchedRecord.findOwner(last) && records.every(isIntact);
-          // After a truncation, the offsets of the markers can have records.
+          // `nextOffset` may be past transaction markers. If the partition has moved since, the log
+          // may have been truncated and have records in their place, so fetch them again.
           const resumeOffset = partition.seekEpoch === seekEpoch ? nextOffset : last.offset + 1n;
           partition.rewind(isWhole ? start.offset : partition.commits.minOffsetToCommit);
-          // Restoring the records, unlike fetching them again, counts their deliveries and lets
-          // `retry` delay them.
+          // If possible, put the aborted records back instead of fetching them again. That way
+          // their `deliveryCount` rises, and a delay that was passed to `retry` still applies.
           if (canKeep) {
             partition.refetch(resumeOffset);
             partition.unfinished.restore(records);
