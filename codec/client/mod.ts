@@ -1,7 +1,7 @@
 /**
- * Parts for configuring a client or building your own: dialers, the reader of Java's properties files,
- * the state machines, and helpers for partitions and groups. The ready-made clients are in
- * `kafka-wire`.
+ * Building blocks for configuring a client or writing your own: dialers, the reader of Java's
+ * properties files, the state machines, and helpers for partitions and groups. The ready-made
+ * clients are in `kafka-wire`.
  *
  * @module
  */

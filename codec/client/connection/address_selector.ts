@@ -17,9 +17,12 @@ import type { ConnectionSettings } from "./options.ts";
 
 /** What a cluster shares with its connections. */
 export interface ClusterInfo {
-  /** Returns the current values, which replace the connection's own. */
+  /** Returns the cluster's current values, which take precedence over the connection's options. */
   read(): Pick<RedirectInput, "clusterId" | "generation"> & Pick<ConnectionSettings, "redirector">;
-  /** Removes this connection's writes that the application has not polled, and returns how many. */
+  /**
+   * Removes this connection's `write` actions from the cluster's queue of effects, so that the
+   * driver never performs them. Returns how many there were.
+   */
   withdrawWrites(): number;
 }
 
@@ -102,7 +105,10 @@ export class AddressSelector {
     return (this.cluster?.read() ?? this.options).redirector;
   }
 
-  /** Starts an attempt. Returns the promise of an asynchronous redirector as it is. */
+  /**
+   * Asks the redirector where a new attempt should connect. If the redirector is asynchronous, this
+   * returns its promise, which the driver awaits.
+   */
   startAttempt(): Redirection | PendingDecision {
     this.dialled = null;
     return this.redirect(this.node);
@@ -120,7 +126,8 @@ export class AddressSelector {
     try {
       const decision = redirector(input);
       if (!isPending(decision)) return this.validateDecision(decision, input);
-      // Nothing may await the promise, and its rejection must not end the process.
+      // The promise may never be awaited, as in `wouldDialElsewhere`. Without a handler, its
+      // rejection would then end the process.
       decision.then(undefined, () => {});
       return decision;
     } catch (error) {
@@ -156,10 +163,12 @@ export class AddressSelector {
     };
   }
 
-  /** Returns whether `node` would get other candidates than the current attempt has. */
+  /**
+   * Returns whether redirecting `node` now would give different candidates from the current ones.
+   */
   wouldDialElsewhere(node: AdvertisedNode): boolean {
     const redirection = this.redirect(node);
-    // The decision is not known yet, so assume that it has changed.
+    // We cannot wait for an asynchronous redirector here, so assume that its decision has changed.
     if (isPending(redirection)) return true;
     return !this.hasCandidates(redirection.type === "dial" ? redirection.targets : []);
   }
@@ -168,7 +177,11 @@ export class AddressSelector {
     return JSON.stringify(candidates) === JSON.stringify(this.candidates);
   }
 
-  /** Sets the attempt's candidates, and returns its next step. A changed list starts over. */
+  /**
+   * Takes the candidates that the redirector has chosen, and returns what the attempt does next. If
+   * they are the same as in the last attempt, it keeps its place in the list. Otherwise it starts
+   * with the first candidate.
+   */
   useCandidates(candidates: readonly Candidate[]): "open" | "resolve" | "reject" {
     if (!this.hasCandidates(candidates)) {
       this.candidates = candidates;
@@ -184,7 +197,7 @@ export class AddressSelector {
     return "open";
   }
 
-  /** Sets the current candidate's addresses. Returns a failure if none of them can be used. */
+  /** Takes the result of the DNS lookup. Returns a failure if none of the addresses can be used. */
   useResolved(resolved: readonly string[]): Failure | undefined {
     const family = this.options.addressFamily;
     const wantsIpv6 = family === "first" ? resolved[0]?.includes(":") : family === 6;
@@ -262,7 +275,8 @@ export class AddressSelector {
     const excluded = excludedCount > 0
       ? ` (address.family=${addressFamily} excluded ${excludedCount} of the addresses)`
       : "";
-    // A broker, a dialer or a SASL mechanism may have written a sentence, and this is a clause.
+    // The message is embedded in a longer sentence, so drop the full stop that a broker, a dialer
+    // or a SASL mechanism may have put at its end.
     const clause = message.endsWith(".") ? message.slice(0, -1) : message;
     const connectionProblem = escapeControls(clause + excluded);
     return {

@@ -4,11 +4,16 @@ import type { Random } from "../machine/random.ts";
 import { isRoutine } from "./failure.ts";
 import type { ConnectionSettings } from "./options.ts";
 
-/** Counts attempts and failures, and derives the timeouts and the backoff that grow with them. */
+/**
+ * Counts a connection's attempts and failures. From these counts it computes the connect timeout,
+ * the setup timeout and the reconnect backoff, which can grow with each failure.
+ */
 export class AttemptHistory {
   /** The number of the current or last attempt, counted from 1. */
   attempt = 0;
+  /** The number of failures since the connection was last ready. The backoff grows with it. */
   failedAttempts = 0;
+  /** The number of consecutive failures during setup. The two timeouts grow with it. */
   setupFailures = 0;
   lastFailure: FailureReason | null = null;
   private readonly options: ConnectionSettings;

@@ -15,9 +15,12 @@ import { moveTopicNames, selectVersion } from "./topic_ids.ts";
 type Range = VersionTable[number];
 
 /**
- * Encodes a request as a `send` command, at the highest version that both sides support and that can
- * carry the request. That is a lower one if the request sets a field that later versions replaced,
- * such as the `groupId` of OffsetFetch, or if it lacks a topic ID that they need.
+ * Encodes a request as a `send` command, at the highest version that both the client and the broker
+ * support. It chooses a lower version in two cases:
+ *
+ * - The request sets a field that later versions have replaced, such as the `groupId` of
+ *   OffsetFetch.
+ * - The request names a topic without its ID, and later versions identify topics by ID.
  *
  * @param api An API constant, such as `Metadata` from `kafka-wire/messages/metadata`.
  * @param request `id` identifies the request in events, `versions` comes from the `ready` event,
@@ -67,6 +70,10 @@ export function createSendCommand<Req, Res>(api: Api<Req, Res>, request: {
   return command;
 }
 
+/**
+ * Encodes a request at `highest`, or at a lower version if the message needs that. If it needs a
+ * higher version instead, the error says whether the broker or `maxApiVersions` is in the way.
+ */
 function encodeRequest<Req>(
   api: Api<Req, unknown>,
   message: Req,
@@ -99,6 +106,7 @@ function encodeRequest<Req>(
     const field = parseVersions(error.fieldVersions);
     if (field.min > range.max) throw needsVersion(error.path, field.min);
     if (field.max >= apiVersion || field.max < lowest) throw error;
+    // The message sets a field that only earlier versions have, so use the last of those versions.
     return encodeRequest(api, message, range, field.max);
   }
 }
@@ -109,7 +117,10 @@ function parseVersions(versions: string): { min: number; max: number } {
   return { min: parseInt(first!), max: versions.endsWith("+") ? Infinity : Number(last) };
 }
 
-/** Explains why an API has no common version, to follow the name of the broker. */
+/**
+ * Explains why the client and the broker have no version of an API in common. The text continues a
+ * sentence that starts with the broker's name, as in "does not support Fetch".
+ */
 export function describeUnsupportedApi(
   { name, minVersion, maxVersion }: Pick<Api<never, unknown>, "name" | "minVersion" | "maxVersion">,
   range: Range | undefined,
@@ -118,7 +129,7 @@ export function describeUnsupportedApi(
     return `does not support ${name}. It is too old, or does not offer this API on this listener.` +
       suggestAlternative(name);
   }
-  // The `version` option of a call narrows the API to one version.
+  // If a call has the `version` option, `minVersion` and `maxVersion` are both that version.
   const wanted = minVersion === maxVersion
     ? `the request needs version ${minVersion}`
     : `this client supports ${minVersion} to ${maxVersion}`;
@@ -128,13 +139,18 @@ export function describeUnsupportedApi(
   return `supports ${name} versions ${min} to ${uncappedMax}, but ${obstacle}`;
 }
 
-/** Accepts what the Java client accepts in a response, because not every broker is Apache Kafka. */
+/**
+ * The options for decoding responses. They tolerate the same flaws as the Java client does, because
+ * not every broker is Apache Kafka.
+ */
 export const LENIENT_DECODING: DecodeOptions = {
   allowTrailingBytes: true,
   replaceInvalidUtf8: true,
 };
 
-/** Returns whether a broker responds to a request, which it does unless it is Produce with acks=0. */
+/**
+ * Returns whether a broker responds to a request, which it does unless it is Produce with acks=0.
+ */
 export function hasResponse(api: { readonly key: number }, message: unknown): boolean {
   return api.key !== ApiKey.Produce || Object(message).acks !== 0;
 }
@@ -151,8 +167,8 @@ export function findCommonVersion(
 }
 
 /**
- * Decodes the body of a `response` event, using the version of its request. Like the Java client, it
- * ignores trailing bytes and replaces invalid UTF-8.
+ * Decodes the body of a `response` event, using the version of its request. Like the Java client,
+ * it ignores trailing bytes and replaces invalid UTF-8.
  *
  * @throws {DecodeError} If the body is malformed, or the event belongs to another API.
  */

@@ -15,8 +15,8 @@
 // Each attempt has a number and at most one socket. Actions and reports carry that number, so a
 // late report about an earlier socket cannot affect the current one.
 //
-// `Connection` owns the state and performs every transition. Its parts own everything else and
-// return a `Failure` when the attempt must end:
+// `Connection` owns the state and performs every transition. It leaves the details to these
+// components, which return a `Failure` when the attempt must end:
 //
 //   AddressSelector    redirection, DNS results, and which address to try next
 //   AttemptHistory     failure counts, and the timeouts and backoff that grow with them
@@ -77,7 +77,9 @@ import { hideCredentials } from "./sasl_options.ts";
 import { SaslSession } from "./sasl_session.ts";
 import { type StepResult, VersionNegotiator } from "./version_negotiator.ts";
 
-/** The phase of each state in which an attempt is in progress. */
+/**
+ * The `phase` that events report for each state. A state without an attempt in progress has none.
+ */
 const PHASES: Partial<Record<ConnectionState, ConnectionPhase>> = {
   redirecting: "redirect",
   resolving: "resolve",
@@ -120,16 +122,19 @@ const REPORT_STATES: Record<ConnectionReport["type"], readonly ConnectionState[]
   peerClosed: SOCKET_STATES,
 };
 
-/** The `code` of a setup timeout in the states that wait for something other than the broker. */
+/**
+ * In these states, the connection waits for something other than the broker. A setup timeout names
+ * it in its `code`, so that the error's advice does not blame the broker.
+ */
 const AWAITED_SERVICES: Partial<Record<ConnectionState, string>> = {
   redirecting: "REDIRECTOR",
   resolving: "DNS",
 };
 
-/** The timers that end with an attempt. */
+/** The timers that are cleared when an attempt ends. */
 const ATTEMPT_TIMERS: readonly Timer[] = ["connectTimeout", "setupTimeout", "idleExpiry"];
 
-/** The timers that `postponeTimeouts` affects: those that give up on I/O. */
+/** The timers that give up waiting for I/O. The `postponeTimeouts` command delays only these. */
 const TIMEOUTS: readonly Timer[] = [
   "connectTimeout",
   "setupTimeout",
@@ -138,9 +143,10 @@ const TIMEOUTS: readonly Timer[] = [
 ];
 
 /**
- * A connection that has been idle for this long should be probed. Load balancers drop idle
- * connections without notice, and a frozen process misses the notice. A request on such a connection
- * would wait for its whole timeout, and nobody could tell whether the broker had received it.
+ * A connection that has been idle for this long should be probed with ApiVersions before it is
+ * used. Load balancers drop idle connections silently, and a process that was frozen may not have
+ * seen the socket close yet. A request on such a connection would wait for its whole timeout, and
+ * nobody could tell whether the broker had received it.
  */
 const PROBE_AFTER_MS = 10_000;
 
@@ -148,9 +154,12 @@ const PROBE_AFTER_MS = 10_000;
 export interface ConnectionLoad {
   /** The number of the application's requests in flight. */
   readonly inFlight: number;
-  /** The connection would accept a request of a supported version. */
+  /** Whether the connection would accept a request now, provided that its version is supported. */
   readonly isOpen: boolean;
-  /** Whether the connection is open but should be probed first, or is being probed. */
+  /**
+   * A probe is an ApiVersions request that checks whether an idle connection still works. It is
+   * `due` if the caller should send the `probe` command before the next request.
+   */
   readonly probe: "none" | "due" | "running";
 }
 
@@ -223,7 +232,9 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     this.session = new SaslSession(sasl, this.engine, this.requests);
   }
 
-  /** Applies one input at time `nowMs`, then fires the timers that are due. See {@linkcode Machine}. */
+  /**
+   * Applies one input at time `nowMs`, then fires the timers that are due. See {@linkcode Machine}.
+   */
   handle(input: ConnectionInput, nowMs: number): CommandResult {
     checkInput(input);
     return this.step(input, nowMs);
@@ -277,8 +288,8 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     const isOpen = state === "ready" && !isThrottled && !this.session.needsRenewal &&
       !this.isUnconfirmed(nowMs) && inFlight < options.maxInFlightRequestsPerConnection &&
       requests.isWritable;
-    // The idle time counts from the last write, because a response that is read after a pause may
-    // have arrived long ago.
+    // The idle time counts from the last write, not from the last response. If the process was
+    // paused, a response that we have only just read may have arrived long ago.
     const isDue = requests.isEmpty && nowMs - requests.lastWriteMs >= PROBE_AFTER_MS;
     const probe = this.isProbing ? "running" : isOpen && isDue ? "due" : "none";
     return { inFlight, isOpen, probe };
@@ -294,7 +305,10 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     return this.addresses.wouldDialElsewhere(node);
   }
 
-  /** @internal Sets the correlation ID of the next request. */
+  /**
+   * @internal Sets the correlation ID of the next request. The proxy uses it to keep the IDs of its
+   *   own login apart from those of the client whose requests it forwards.
+   */
   skipToCorrelationId(id: number): void {
     this.requests.nextCorrelationId = id;
   }
@@ -341,12 +355,13 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     return OK;
   }
 
-  /** Applies a report about the current attempt, and ignores one about an earlier attempt. */
+  /** Applies a report from the driver, unless it is about an attempt that has already ended. */
   private handleReport(report: ConnectionReport): void {
     const { state, addresses } = this;
     const { attempt } = report;
     if (attempt !== this.history.attempt || PHASES[state] === undefined) {
-      // The attempt is over. If its socket has opened after all, it must not leak.
+      // The report belongs to an attempt that is over. If it says that the socket has opened after
+      // all, tell the driver to destroy that socket, or it would leak.
       if (report.type === "opened" && state !== "closed") {
         this.engine.emit({ type: "abort", attempt });
       }
@@ -442,7 +457,9 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
         if (this.isConnectQueued) this.startAttempt();
         return;
       case "throttleEnd":
-        return; // This only wakes the driver.
+        // There is nothing to do. The timer exists so that the driver wakes up when requests can be
+        // sent again.
+        return;
     }
   }
 
@@ -502,7 +519,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     this.fail({ reason: "REDIRECT_REJECTED", message: `rejected by the redirector: ${message}` });
   }
 
-  /** Emits `redirectDecided` if a redirector took part. */
+  /** Emits `redirectDecided` if a redirector has made a decision for this attempt. */
   private emitDecision({ source }: Redirection, target: Candidate | undefined): void {
     if (!source) return;
     this.engine.emit({
@@ -555,8 +572,8 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
   // The Kafka handshake
 
   /**
-   * Starts SASL or version negotiation. With SASL, ApiVersions is sent twice, as in the Java client:
-   * first to learn the versions of the SASL requests, and again after authenticating.
+   * Starts SASL or version negotiation. With SASL, ApiVersions is sent twice, as in the Java
+   * client: first to learn the versions of the SASL requests, and again after authenticating.
    */
   private startHandshake(cause: string): void {
     if (!this.options.sasl) return this.negotiate(cause);
@@ -571,7 +588,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     this.enter("negotiating", cause);
   }
 
-  /** Passes an ApiVersions or SASL response to the part that sent the request. */
+  /** Passes an ApiVersions or SASL response to the component that sent the request. */
   private handleInternalResponse(response: InternalResponse): void {
     try {
       if (this.isProbing) {
@@ -642,7 +659,10 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     return { ok: true, correlationId };
   }
 
-  /** Sends ApiVersions. Like a TCP handshake it takes one round trip, so it has the same limit. */
+  /**
+   * Sends ApiVersions to check that an idle connection still works. That takes one round trip, like
+   * a TCP handshake, so it gets the connect timeout unless the request timeout is shorter.
+   */
   private probe(): void {
     const { connectTimeoutMs, requestTimeoutMs } = this.options;
     this.isProbing = true;
@@ -650,7 +670,11 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     this.restartIdleTimer();
   }
 
-  /** Whether the connection is in doubt, so that a request is better kept for the next one. */
+  /**
+   * Whether the connection may be dead, because a probe has no response yet or a request is past
+   * its deadline. New requests are rejected meanwhile. If the connection does turn out to be dead,
+   * they were never sent, and are safe to send after reconnecting.
+   */
   private isUnconfirmed(nowMs: number): boolean {
     return this.isProbing || this.requests.isOverdue(nowMs);
   }
@@ -697,7 +721,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     return !this.requests.isEmpty || this.session.renewal === "running";
   }
 
-  /** Records traffic. The idle timer runs only while the connection is ready. */
+  /** Restarts the `connectionsMaxIdleMs` timer, which runs only while the connection is ready. */
   private restartIdleTimer(): void {
     const idleMs = this.options.connectionsMaxIdleMs;
     if (this.state !== "ready" || idleMs < 0) return;
@@ -710,7 +734,9 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
   private handleRemoteClose(action: "close" | "none", code: string | undefined): void {
     const rejection = tlsAlertFailure(code);
     if (rejection && this.state !== "ready" && this.state !== "draining") {
-      // In TLS 1.3 the broker checks the client's certificate after the client's handshake is over.
+      // In TLS 1.3, the client finishes its handshake before the broker checks the client's
+      // certificate. So a rejected certificate can show up here, as a socket that closes with a TLS
+      // alert.
       this.fail({ ...rejection, action });
     } else if (this.state === "ready" && (!this.isBusy || this.isProbing)) {
       const message = "the broker closed an idle connection";
@@ -732,9 +758,11 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     const duringSetup = SETUP_STATES.includes(state);
 
     if (kind === "address" || kind === "socket" && duringSetup) {
-      if (state !== "redirecting") this.addresses.advance(); // Otherwise no address was tried.
+      // Try the next address next time. While redirecting, this attempt has not tried one yet.
+      if (state !== "redirecting") this.addresses.advance();
     } else if (!duringSetup || kind === "fatal") {
-      this.addresses.forgetAddresses(); // The address may belong to another server by now.
+      // Resolve the host name again, because the IP address may belong to another server by now.
+      this.addresses.forgetAddresses();
     }
     history.recordFailure(reason, duringSetup);
 
@@ -756,7 +784,9 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
       backoffUntilMs,
     });
     const mayHaveMoved = kind === "broker" || kind === "address" || kind === "socket";
-    // A broker that is no longer the leader can reject Produce with acks=0 only by disconnecting.
+    // `hint` asks for a metadata refresh. The close of an idle connection normally needs none. But
+    // Produce with acks=0 has no response, so a broker that is no longer the leader can reject it
+    // only by disconnecting.
     if (mayHaveMoved || reason === "PEER_IDLE_CLOSE" && this.requests.hasSentOneWay) {
       engine.emit({ type: "hint" });
     }
@@ -767,7 +797,8 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
   private reset(reason: string): void {
     if (this.state === "backoff") {
       this.cancelBackoff();
-      this.currentState = "idle"; // The application caused this, and no event is emitted.
+      // This bypasses `enter`, so no event is emitted. The application has asked for the change.
+      this.currentState = "idle";
     } else if (this.state !== "idle") {
       this.fail({ reason: "INVALIDATED", message: `reset: ${reason}` });
     }

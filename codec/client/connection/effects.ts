@@ -85,8 +85,8 @@ export type ConnectionAction =
   );
 
 /**
- * Which addresses of a host to try: all, only IPv4, only IPv6, or only those in the same family as
- * the first one, as the Java client does.
+ * Which addresses of a host to try: all (`"any"`), only IPv4 (`4`), only IPv6 (`6`), or only those
+ * in the same family as the first address (`"first"`), as the Java client does.
  */
 export type AddressFamily = "first" | "any" | 4 | 6;
 
@@ -120,7 +120,10 @@ export type ConnectionEvent =
         readonly versions: VersionTable;
         /** The remote address from the `opened` report. */
         readonly remote: string;
-        /** The expected IDs, and whether the broker confirmed both (KIP-1242). */
+        /**
+         * The node and cluster IDs from the options, and whether the broker has confirmed that they
+         * are its own (KIP-1242).
+         */
         readonly identity: {
           readonly nodeId: number | null;
           readonly clusterId: string | null;
@@ -209,8 +212,10 @@ export interface ResponseEvent {
 }
 
 /**
- * The versions that a broker supports, by API key. Both bounds are inclusive. If `maxApiVersions` has
- * lowered `max`, which can then be below `min`, `uncappedMax` is what the broker has reported.
+ * The versions that a broker supports, by API key. Both bounds are inclusive.
+ *
+ * The `maxApiVersions` option can lower `max`, even below `min`. `uncappedMax` is then the maximum
+ * that the broker has reported.
  */
 export type VersionTable = {
   readonly [apiKey: number]: {
@@ -230,7 +235,9 @@ export interface FailureDetail {
   readonly message: string;
   /** @internal The end of `message`: what has happened, without the addresses. */
   readonly connectionProblem: string;
-  /** What is wrong with the broker's certificate, or `"rejected"` if the broker sent a TLS alert. */
+  /**
+   * What is wrong with the broker's certificate, or `"rejected"` if the broker sent a TLS alert.
+   */
   readonly tlsProblem?: "wrongHost" | "expired" | "notYetValid" | "untrusted" | "rejected";
   /** The broker's address as it was configured or advertised. */
   readonly advertised: Endpoint;

@@ -15,5 +15,5 @@ export const TIMERS = [
 
 export type Timer = typeof TIMERS[number];
 
-/** The clock, timers and effect queue that the parts of a connection share. */
+/** The clock, timers and effect queue that a `Connection` shares with its components. */
 export type ConnectionEngine = Engine<ConnectionEffect, Timer>;

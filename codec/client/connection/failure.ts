@@ -12,21 +12,27 @@ export interface Failure {
   readonly code?: string | undefined;
   readonly errorCode?: number;
   readonly tlsProblem?: FailureDetail["tlsProblem"];
-  /** What the driver must do with the socket: `abort` by default, `none` if it is already closed. */
+  /**
+   * What the driver must do with the socket: `abort` by default, `none` if it is already closed.
+   */
   readonly action?: "abort" | "close" | "none";
   /** The correlation ID of the response that could not be decoded. */
   readonly undecodableId?: number;
 }
 
-/** What is at fault, which determines what follows a failure. */
+/** What is to blame for a failure. `Connection.fail` decides from this what happens next. */
 type FailureKind =
-  /** The metadata may be out of date. */
+  /** The broker has failed or moved, so the cluster's metadata should be refreshed. */
   | "broker"
-  /** Like `broker`, and the next attempt moves on to the next address. */
+  /** This address does not work. The metadata is refreshed, and the next address is tried. */
   | "address"
-  /** Like `address` during setup, and like `broker` afterwards. */
+  /**
+   * The peer has closed the socket. This counts as `address` during setup, and later as `broker`.
+   */
   | "socket"
-  /** A service of the client has failed, which says nothing about the broker. */
+  /**
+   * The redirector or the source of SASL tokens has failed, which says nothing about the broker.
+   */
   | "client"
   /** Another attempt cannot succeed without a change of configuration. */
   | "fatal"
@@ -80,7 +86,10 @@ const REFUSED_CODES = ["ECONNREFUSED", "ConnectionRefused"];
 const RESET_CODES = ["ECONNRESET", "ConnectionReset"];
 const NOT_TLS_CODES = ["ERR_SSL_WRONG_VERSION_NUMBER", "InvalidContentType"];
 
-/** A transport that connects by host name reports these when it opens the socket. */
+/**
+ * The codes of a failed DNS lookup. A transport that connects by host name has no separate
+ * `resolve` step, so it reports them when it opens the socket.
+ */
 const DNS_CODES = ["ENOTFOUND", "EAI_AGAIN"];
 
 export function dnsFailure(code: string, host: string): Failure {
@@ -134,7 +143,10 @@ const TLS_ALERT_CODE = /^ERR_SSL_(?:SSLV3|SSL\/TLS|TLSV13?)_(?:ALERT_)?(\w+)$/;
 /** The alerts that report a fault or a shutdown, not a rejection (RFC 8446, section 6). */
 const TRANSIENT_ALERTS = ["close_notify", "user_cancelled", "internal_error", "bad_record_mac"];
 
-/** Returns the failure for a code that stands for a TLS alert with which the broker rejects a client. */
+/**
+ * If a socket's error code means that the broker has rejected the client with a TLS alert, returns
+ * that failure. Otherwise returns `undefined`.
+ */
 export function tlsAlertFailure(code: string | undefined): Failure | undefined {
   const alert = TLS_ALERT_CODE.exec(code ?? "")?.[1]?.toLowerCase();
   if (alert === undefined || TRANSIENT_ALERTS.includes(alert)) return undefined;
@@ -159,7 +171,7 @@ export function protocolFailure(code: string, message: string): Failure {
   return { reason: "PROTOCOL_ERROR", code, message };
 }
 
-/** Returns the failure that the application has found in a response. */
+/** Returns the failure for a `fail` command, with which the application reports a bad response. */
 export function responseFailure({ id, detail, mismatch, errorCode }: InputOf<"fail">): Failure {
   if (mismatch) return { reason: "CLUSTER_MISMATCH", message: detail };
   if (errorCode !== undefined) return { reason: "AUTH_FAILED", errorCode, message: detail };

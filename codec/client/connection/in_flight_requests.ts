@@ -13,17 +13,29 @@ import type { SendCommand } from "./inputs.ts";
 import type { ConnectionSettings } from "./options.ts";
 
 const SIZE_BYTES = 4;
-/** The API key, its version and the correlation ID, which are all of a request header of version 0. */
+/**
+ * Every request header starts with the API key, the API version and the correlation ID. A header of
+ * version 0 has nothing else.
+ */
 const FIXED_HEADER_BYTES = 8;
 const CORRELATION_ID_BYTES = 4;
 /** Kafka's `SaslClientAuthenticator` reserves the correlation IDs from here to 2³¹ − 1. */
 const MIN_RESERVED_CORRELATION_ID = 2_147_483_640;
 const MIN_INT32 = -2_147_483_648;
-/** The frame limit until the first valid response, in case the peer is not a Kafka broker. */
+/**
+ * The largest frame that is accepted before the first valid response. If the server is not a Kafka
+ * broker, its first four bytes may look like a huge size, and we should fail instead of waiting for
+ * that much data.
+ */
 const MAX_FIRST_FRAME_BYTES = 524_288;
-/** The longest throttle that a broker can impose. */
+/**
+ * A longer throttle time is cut to this, so that a faulty broker cannot block the client for ever.
+ */
 const MAX_THROTTLE_MS = 300_000;
-/** A body of this size is not copied behind its header, which saves 6 % of sending 1 kB records. */
+/**
+ * A request body of at least this size is written separately, instead of being copied into one
+ * buffer with its header. That saves 6 % when producing 1 kB records.
+ */
 const MIN_SEPARATE_BODY_BYTES = 65_536;
 
 interface OutgoingRequest extends Omit<SendCommand, "type" | "id"> {
@@ -31,18 +43,22 @@ interface OutgoingRequest extends Omit<SendCommand, "type" | "id"> {
   readonly id: number | null;
 }
 
-/** A request that is waiting for its response, or for its write to be flushed if it has none. */
+/**
+ * A request that is waiting for its response. A request that gets no response (Produce with acks=0)
+ * waits only until its write has been flushed.
+ */
 export interface InFlightRequest extends Defined<Omit<OutgoingRequest, "body">> {
   readonly correlationId: number;
   /**
-   * The write that completes its frame. Without that write, a broker cannot process the request.
+   * The sequence number of the write that has the last bytes of this request. A large request takes
+   * two writes, and the broker cannot process it without the second.
    */
   readonly writeSeq: number;
   readonly sentMs: number;
   deadlineMs: number;
 }
 
-/** A response to one of the connection's own requests. */
+/** A response to an ApiVersions or SASL request that the connection has sent by itself. */
 export interface InternalResponse {
   readonly request: InFlightRequest;
   readonly body: Uint8Array;
@@ -50,12 +66,16 @@ export interface InternalResponse {
 
 /**
  * Writes requests, matches responses to them, and tracks their timeouts and the broker's throttle.
- * A broker responds in the order of the requests, so each response belongs to the oldest one.
+ * A broker responds in the order of the requests, so each response belongs to the oldest request
+ * that expects a response.
+ *
+ * Most requests come from the application, in a `send` command. The connection also sends
+ * ApiVersions and SASL requests by itself. These internal requests have the `id` `null`.
  */
 export class InFlightRequests {
-  /** The attempt whose socket is open, or was open last. */
+  /** The number of the connection attempt that opened a socket most recently. */
   attempt = 0;
-  /** Requests are rejected before this time. A throttle outlives the socket. */
+  /** When the broker's throttle ends. Requests are rejected until then, even after reconnecting. */
   throttledUntilMs: number = -Infinity;
   /** When the latest frame was written. */
   lastWriteMs = 0;
@@ -67,8 +87,8 @@ export class InFlightRequests {
   /** The correlation ID of this socket's latest request that expects no response. */
   private lastOneWayId: number | undefined = undefined;
   /**
-   * A request header of version 2 with the client ID. The headers of other versions are its
-   * prefixes.
+   * A request header of version 2, which is encoded once and reused. `send` overwrites its first
+   * eight bytes for each request. Headers of versions 0 and 1 are the same bytes, cut short.
    */
   private readonly header: Uint8Array;
   private readonly options: ConnectionSettings;
@@ -89,8 +109,8 @@ export class InFlightRequests {
   }
 
   /**
-   * The number of the application's requests. The connection's own requests are never in flight
-   * with them.
+   * The number of the application's requests in flight. They are never in flight together with an
+   * internal request, so it is enough to look at the first entry of the queue.
    */
   get count(): number {
     return this.queue[0]?.id === null ? 0 : this.queue.length;
@@ -101,7 +121,10 @@ export class InFlightRequests {
     return this.queue.length === 0 || this.flushedWriteSeq >= this.nextWriteSeq - 1;
   }
 
-  /** Whether a request has passed its deadline, and fails when timeouts are no longer postponed. */
+  /**
+   * Whether a request is past its deadline but has not failed yet. That happens after the process
+   * was paused, while `postponeTimeouts` gives the response time to be read.
+   */
   isOverdue(nowMs: number): boolean {
     return this.engine.timers.at("requestTimeout") < nowMs;
   }
@@ -115,7 +138,7 @@ export class InFlightRequests {
     return this.queue.some((request) => request.id === id);
   }
 
-  /** Starts on a newly opened socket. */
+  /** Resets the state that belongs to one socket. Called when a new socket has opened. */
   open(attempt: number): void {
     this.attempt = attempt;
     this.flushedWriteSeq = this.nextWriteSeq - 1;
@@ -138,8 +161,9 @@ export class InFlightRequests {
     setInt32(header, 4, correlationId);
     const writeSeq = this.write(header, body, id === null && apiKey === ApiKey.SaslAuthenticate);
     const timeoutMs = request.timeoutMs ?? options.requestTimeoutMs;
-    // A response cannot overtake an earlier one, such as that of a JoinGroup that takes minutes.
-    // Only a timeout that the application has shortened can expire before those ahead of it.
+    // Responses arrive in order. A request behind a JoinGroup that takes minutes has to wait that
+    // long too, so its deadline is extended to the latest deadline ahead of it. The exception is a
+    // request for which the application has chosen a timeout below `requestTimeoutMs`.
     let deadlineMs = nowMs + timeoutMs;
     if (timeoutMs >= options.requestTimeoutMs) {
       deadlineMs = this.queue.reduce((ms, ahead) => Math.max(ms, ahead.deadlineMs), deadlineMs);
@@ -164,7 +188,10 @@ export class InFlightRequests {
     return correlationId;
   }
 
-  /** Writes one of the connection's own requests. By default only the setup timeout limits it. */
+  /**
+   * Writes an ApiVersions or SASL request. Without `timeoutMs`, it has no request timeout, and only
+   * the connection's setup timeout limits the wait.
+   */
   sendInternal<Req, Res>(
     api: Api<Req, Res>,
     message: Req,
@@ -201,7 +228,10 @@ export class InFlightRequests {
     return writeSeq;
   }
 
-  /** Completes the flushed requests that expect no response. Returns `false` for an unknown write. */
+  /**
+   * Records that all writes up to `writeSeq` have been flushed, which completes the requests among
+   * them that expect no response. Returns `false` if there has been no such write.
+   */
   markFlushed(writeSeq: number): boolean {
     if (writeSeq >= this.nextWriteSeq) return false;
     this.flushedWriteSeq = Math.max(this.flushedWriteSeq, writeSeq);
@@ -235,8 +265,8 @@ export class InFlightRequests {
   }
 
   /**
-   * Matches a response to the oldest request. Emits it if the request is the application's, and
-   * returns it if the request is the connection's own.
+   * Matches a response to the oldest request that expects one. The response to an application's
+   * request is emitted as an event, and the response to an internal request is returned.
    */
   matchResponse(frame: Uint8Array): InternalResponse | Failure | undefined {
     const correlationId = frame[0]! << 24 | frame[1]! << 16 | frame[2]! << 8 | frame[3]!;
@@ -308,7 +338,10 @@ export class InFlightRequests {
     return { reason: "REQUEST_TIMEOUT", message: `request timed out after ${timeoutMs} ms` };
   }
 
-  /** Fails the application's requests in order, and withdraws writes that were never polled. */
+  /**
+   * Fails the application's requests, oldest first. Writes that the driver has not polled yet are
+   * taken back, so that their requests can be reported with `sent: "no"`.
+   */
   failAll({ reason: cause, undecodableId }: Pick<Failure, "reason" | "undecodableId">): void {
     this.nextWriteSeq -= this.engine.withdraw(({ type }) => type === "write");
     this.nextWriteSeq -= this.cluster?.withdrawWrites() ?? 0;
@@ -323,7 +356,8 @@ export class InFlightRequests {
       this.engine.emit({
         type: "requestFailed",
         id,
-        // Writes are polled in order, so the withdrawn ones are the most recent.
+        // The withdrawn writes are always the most recent ones, and `nextWriteSeq` has been lowered
+        // by their number. So every write below it has been polled.
         sent: writeSeq < this.nextWriteSeq ? "maybe" : "no",
         flushed: writeSeq <= this.flushedWriteSeq,
         reason,
@@ -344,8 +378,10 @@ export class InFlightRequests {
   private remove(request: InFlightRequest): void {
     if (this.queue[0] === request) this.queue.shift();
     else this.queue.splice(this.queue.indexOf(request), 1);
-    // `send` may have extended this deadline to wait for earlier requests, and none is left now.
-    // The broker reads nothing during a throttle, so the timeout counts from the end of that.
+    // `send` may have extended the next request's deadline to that of a slow request ahead of it,
+    // such as JoinGroup. Once a request is first in line, it gets no more than its own timeout, or
+    // a broker that hangs now would go unnoticed for minutes. A broker reads nothing while it
+    // throttles the client, so that timeout starts when the throttle ends.
     const next = this.queue[0];
     const startMs = Math.max(this.engine.nowMs, this.throttledUntilMs);
     if (next) next.deadlineMs = Math.min(next.deadlineMs, startMs + next.timeoutMs);
@@ -362,8 +398,8 @@ export class InFlightRequests {
 }
 
 /**
- * Writes a big-endian int32. Unlike a `DataView`, this leaves a small array on V8's heap, where it
- * is cheap to allocate.
+ * Writes a big-endian int32 without a `DataView`. V8 keeps a small `Uint8Array` on its heap, where
+ * it is cheap to allocate, but has to move it off the heap to create a `DataView` of it.
  */
 function setInt32(bytes: Uint8Array, offset: number, value: number): void {
   bytes[offset] = value >> 24;

@@ -22,9 +22,14 @@ export type ConnectionCommand =
   | SendCommand
   /** Check that the connection still works, before sending on one that has been idle for long. */
   | { readonly type: "probe" }
-  /** Keep timeouts from firing for `delayMs`, so that I/O can catch up after the process was paused. */
+  /**
+   * Keep timeouts from firing for `delayMs`, so that I/O can catch up after the process was paused.
+   */
   | { readonly type: "postponeTimeouts"; readonly delayMs: number }
-  /** Reject new requests, wait for those in flight, then close. The default is `requestTimeoutMs`. */
+  /**
+   * Reject new requests, wait for those in flight, then close. `timeoutMs` limits the wait, and
+   * defaults to `requestTimeoutMs`.
+   */
   | { readonly type: "drain"; readonly timeoutMs?: number | undefined }
   /** Close immediately and fail the requests in flight. */
   | { readonly type: "close" }
@@ -37,7 +42,7 @@ export type ConnectionCommand =
     readonly detail: string;
     /** Set if the response was valid but came from another cluster. */
     readonly mismatch?: boolean | undefined;
-    /** Set if the response was valid but denied access to the cluster. */
+    /** The Kafka error code, if the response was valid but denied access to the cluster. */
     readonly errorCode?: number | undefined;
   }
   /** Apply the `throttleTimeMs` of a response that the application has decoded (KIP-219). */
@@ -63,11 +68,17 @@ export interface SendCommand {
   readonly apiVersion: number;
   /** Whether that is a flexible version (KIP-482). This selects the header versions. */
   readonly flexible: boolean;
-  /** The encoded request, without its header. A large one is not copied, so do not reuse its buffer. */
+  /**
+   * The encoded request, without its header. A large body is not copied, so do not reuse its
+   * buffer.
+   */
   readonly body: Uint8Array;
   /** Set to `false` for Produce with `acks=0`, to which the broker sends no response. */
   readonly expectResponse?: boolean | undefined;
-  /** Overrides `requestTimeoutMs`. A longer one also covers the requests that wait behind this one. */
+  /**
+   * Overrides `requestTimeoutMs`. Responses arrive in order, so a longer timeout also extends the
+   * timeouts of the requests that are sent behind this request.
+   */
   readonly timeoutMs?: number | undefined;
 }
 
@@ -100,7 +111,10 @@ export type ConnectionReport =
       readonly code: string;
       readonly authentication?: boolean | undefined;
     }
-    /** The SASL mechanism produced a token. With `done`, it is complete and nothing is sent. */
+    /**
+     * The SASL mechanism produced a token. With `done`, the login is complete, and the token is not
+     * sent.
+     */
     | {
       readonly type: "saslToken";
       readonly round: number;
@@ -196,7 +210,7 @@ export function checkInput(input: ConnectionInput): void {
     const check = fields[name]!;
     const value = (input as unknown as Record<string, unknown>)[name];
     if (value === undefined ? !check.required : check.test(value)) continue;
-    // A misplaced SASL token must not end up in the message.
+    // A SASL token of the wrong type is still a secret, so the message must not quote it.
     const { message } = invalidOption(name, check.expected, value, name === "token");
     throw new TypeError(`Invalid ${name} in the "${input.type}" input: ${message}`);
   }

@@ -1,5 +1,8 @@
-// What a request needs from a broker that its schema does not tell, and what to use instead of the
-// APIs and fields that old brokers lack.
+// Keeps the client from sending requests that an old broker would misunderstand.
+//
+// A schema says which versions have a field, but not which versions understand each of its values.
+// This file lists the values that need a newer version than the encoder would demand. It also has
+// the alternatives that errors suggest when a broker lacks an API or a field.
 
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { CoordinatorType, IsolationLevel, OffsetSpec } from "../../protocol/enums.ts";
@@ -24,8 +27,8 @@ const OFFSET_SPEC_VERSIONS = /* @__PURE__ */ (() =>
   ]))();
 
 /**
- * The values that need a minimum version, by API key. An earlier version encodes them or drops
- * them, and the broker then misunderstands the request.
+ * The values that need a minimum version, by API key. At an earlier version, the encoder would
+ * write the value or drop it without an error, and the broker would misunderstand the request.
  */
 const RULES = /* @__PURE__ */ ((): Readonly<Record<number, readonly Rule[]>> => ({
   [ApiKey.Fetch]: [{
@@ -33,7 +36,8 @@ const RULES = /* @__PURE__ */ ((): Readonly<Record<number, readonly Rule[]>> => 
     field: "isolationLevel",
     getMinVersion: (level) => level === IsolationLevel.READ_COMMITTED ? 4 : 0,
   }],
-  // An old broker takes the constant for a time, and returns the first offset.
+  // Special timestamps such as MAX_TIMESTAMP are negative numbers. A broker that does not know one
+  // treats it as a real time, and returns the first offset.
   [ApiKey.ListOffsets]: [{
     lists: ["topics", "partitions"],
     field: "timestamp",
@@ -50,7 +54,8 @@ const RULES = /* @__PURE__ */ ((): Readonly<Record<number, readonly Rule[]>> => 
     field: "keyType",
     getMinVersion: (type) => type === CoordinatorType.SHARE ? 6 : 0,
   }],
-  // Without assignments, -1 stands for the broker's default (KIP-464).
+  // From version 4, -1 requests the broker's default (KIP-464). Earlier versions allow -1 only
+  // together with explicit replica assignments.
   [ApiKey.CreateTopics]: ["numPartitions", "replicationFactor"].map((field) => ({
     lists: ["topics"],
     field,
@@ -74,7 +79,7 @@ const ALTERNATIVES: Readonly<Record<string, string>> = {
   "OffsetFetch.groups": "groupId and topics",
 };
 
-/** Returns a sentence to append to an error about an API or its field, or `""`. */
+/** Returns " Use … instead." for an API or a field that a broker lacks, or `""` if nothing fits. */
 export function suggestAlternative(api: string, field?: string | number): string {
   const alternative = ALTERNATIVES[field === undefined ? api : `${api}.${field}`];
   return alternative ? ` Use ${alternative} instead.` : "";

@@ -56,9 +56,11 @@ export interface ConnectionOptions {
   /** The broker's pod (KIP-1095), for redirect rules. */
   readonly pod?: string | null | undefined;
   /**
-   * Rewrites the advertised address before each attempt (`broker.redirector`). It is a function,
-   * which may be asynchronous, the result of `parseRedirector`, or rules for that function, such as
-   * `"*.internal => localhost"` or `{ "b1:9092": "localhost" }`.
+   * Rewrites the advertised address before each attempt (`broker.redirector`). It can be:
+   *
+   * - redirect rules, such as `"*.internal => localhost"` or `{ "b1:9092": "localhost" }`
+   * - rules that `parseRedirector` has already parsed
+   * - a function, which may be asynchronous
    */
   readonly redirector?:
     | Redirector
@@ -67,8 +69,8 @@ export interface ConnectionOptions {
     | null
     | undefined;
   /**
-   * Whether to encrypt the connection. Default `false`, but it is required together with `sasl`, so
-   * that credentials are never sent unencrypted by accident.
+   * Whether to encrypt the connection. Default `false`. If you set `sasl`, you must set this too,
+   * even if to `false`, so that credentials are never sent unencrypted by accident.
    */
   readonly tls?: boolean | undefined;
   /**
@@ -80,7 +82,9 @@ export interface ConnectionOptions {
   readonly transport?: TransportCapabilities | undefined;
   /** The time allowed for opening the socket, or `null` for no separate limit. Default 5000. */
   readonly connectTimeoutMs?: number | null | undefined;
-  /** Lets the connect timeout double after each failure, up to this value. By default it is fixed. */
+  /**
+   * Lets the connect timeout double after each failure, up to this value. By default it is fixed.
+   */
   readonly connectTimeoutMaxMs?: number | undefined;
   /** The time allowed for redirection, DNS, TCP, TLS and SASL together (KIP-601). Default 10000. */
   readonly socketConnectionSetupTimeoutMs?: number | undefined;
@@ -104,10 +108,10 @@ export interface ConnectionOptions {
   /** Which of the resolved addresses to try. Default `"any"`. */
   readonly addressFamily?: AddressFamily | undefined;
   /**
-   * The highest version to use of each API, such as `{ JoinGroup: 5 }`, for a broker that advertises
-   * a version but cannot handle it. A cap that rules out a feature in use, such as `read_committed`,
-   * fails like a broker that is too old. In a properties file, write
-   * `max.api.versions=JoinGroup:5,Fetch:11`. Default `{}`.
+   * The highest version to use of each API, such as `{ JoinGroup: 5 }`, for a broker that
+   * advertises a version but cannot handle it. If a feature that you use, such as `read_committed`,
+   * needs a higher version, the client fails as it would with a broker that is too old. In a
+   * properties file, write `max.api.versions=JoinGroup:5,Fetch:11`. Default `{}`.
    */
   readonly maxApiVersions?:
     | { readonly [Api in keyof typeof ApiKey]?: number | undefined }
@@ -233,7 +237,11 @@ export const NODE_OPTIONS: OptionTable<Defined<NodeOptions>> = /* @__PURE__ */ (
 export const CONNECTION_OPTIONS: OptionTable<ConnectionSettings> =
   /* @__PURE__ */ (() => ({ ...NODE_OPTIONS, ...SHARED_OPTIONS }))();
 
-/** Also returns warnings about redirect rules that do not suit the transport. */
+/**
+ * Returns an issue for each combination of connection options that contradict each other. That
+ * includes redirect rules that do not suit the `tls` option or the transport, some of which are
+ * only warnings.
+ */
 export function findConnectionConflicts(
   { connectTimeoutMs, connectTimeoutMaxMs, tls, redirector, transport }: SharedSettings,
   options: { readonly sasl?: unknown; readonly tls?: unknown },

@@ -3,18 +3,25 @@ import { isRetriable } from "./failure.ts";
 
 export type Disconnected = Extract<ConnectionEvent, { readonly type: "disconnected" }>;
 
-/** The delays between a node's rejections. They are few, because failed logins can lock an account. */
+/**
+ * How long to wait after each rejection by a node before trying it again. There are only six
+ * retries, because repeated failed logins can lock an account.
+ */
 const DELAYS_MS = [500, 1_000, 2_000, 4_000, 8_000, 16_000];
 
 /**
  * Decides for one client whether a failed connection is worth another attempt.
  *
- * Credentials or a certificate that are rejected from the start are a mistake in the options. Once
- * they have worked, the cause is more often a broker that limits logins, has just started or is
- * getting a new certificate. Such a rejection is final only when it has outlasted `DELAYS_MS`.
+ * If credentials or a certificate have never worked, the options are probably wrong, so the first
+ * rejection is final. If they have worked before, the cause is more often temporary: the broker
+ * limits logins, has just started, or is getting a new certificate. The node is then tried again
+ * after each of `DELAYS_MS`, and the rejection is final only if all those attempts fail.
  */
 export class RejectedLogins {
-  /** For each node that has accepted or rejected a login, its rejections since it last accepted one. */
+  /**
+   * By node ID, the number of rejections since the node last accepted a login, and when to try it
+   * again. The map is empty until some node has accepted a login.
+   */
   readonly #nodes = new Map<number, { count: number; retryAtMs: number }>();
 
   /** Returns the earliest time for the next attempt. */
@@ -29,12 +36,15 @@ export class RejectedLogins {
   /** Returns whether the failure is final, so that the calls that wait for the node must fail. */
   recordFailure(nodeId: number, { reason, phase }: Disconnected, nowMs: number): boolean {
     if (isRetriable(reason)) return false;
-    // Credentials are valid for a whole cluster, but each node has its own certificate and listener.
+    // Credentials are valid for a whole cluster, so a login at any node shows that they have
+    // worked. Certificates and SASL mechanisms are configured per node, so they must have worked at
+    // this node.
     const hasWorked = reason === "AUTH_FAILED"
       ? this.#nodes.size > 0 && phase !== "ready"
       : this.#nodes.has(nodeId) && (reason === "TLS_IDENTITY" || reason === "SASL_UNSUPPORTED");
     if (!hasWorked) return true;
-    // A node can have several connections, whose attempts count as one.
+    // The client can have several connections to a node. If they are rejected during the same
+    // delay, that counts as one rejection.
     if (nowMs < this.getRetryAtMs(nodeId)) return false;
     const count = this.#nodes.get(nodeId)?.count ?? 0;
     if (count === DELAYS_MS.length) return true;

@@ -1,6 +1,6 @@
 /**
- * A SASL mechanism of your own, to pass as a client's `sasl` option. One authenticator can serve any
- * number of connections and clients.
+ * A SASL mechanism of your own, to pass as a client's `sasl` option. One authenticator can serve
+ * any number of connections and clients.
  */
 export interface SaslAuthenticator {
   /** The mechanism name that is sent in SaslHandshake, such as `GSSAPI`. */
@@ -16,9 +16,12 @@ export interface SaslAuthenticator {
 /** The state of one SASL authentication. */
 export interface SaslExchange {
   /**
-   * Returns the next token to send. A rejection fails the connection, and its message becomes part
-   * of that error. In the first round the reason is `TOKEN_UNAVAILABLE`, which is retried. It is
-   * `AUTH_FAILED` in later rounds, or if you reject with a `ClientError` that has that reason.
+   * Returns the next token to send.
+   *
+   * If the promise rejects, the connection fails with an error that includes the rejection's
+   * message. In the first round, the error's reason is `TOKEN_UNAVAILABLE`, and the client tries
+   * again. In later rounds it is `AUTH_FAILED`. To get `AUTH_FAILED` in the first round too, reject
+   * with a `ClientError` that has this reason.
    *
    * Return `done: true` once the broker's last token has been verified. The `token` of that result
    * is not sent.

@@ -38,19 +38,21 @@ export interface PasswordOptions {
 }
 
 /**
- * OAUTHBEARER with tokens from OAuth's client credentials flow (RFC 6749, KIP-768). The client requests
- * a token with the global `fetch`, shares it among its connections and renews it before it expires.
+ * OAUTHBEARER with tokens from OAuth's client credentials flow (RFC 6749, KIP-768). The client
+ * requests a token with the global `fetch`, shares it among its connections and renews it before it
+ * expires.
  *
  * If the endpoint cannot be reached or responds with status 408, 429 or 5xx, a login fails with
- * `TOKEN_UNAVAILABLE` and is retried. A redirect or another error status is `AUTH_FAILED`. While the
- * previous token is valid, the client uses that instead, and emits a `retrying` warning.
+ * `TOKEN_UNAVAILABLE` and is retried. After an HTTP redirect or any other error status, it fails
+ * with `AUTH_FAILED`. In both cases, if the previous token is still valid, the client logs in with
+ * that token instead and only emits a `retrying` warning.
  */
 export interface OAuthClientCredentialsOptions {
   /** The name of the mechanism. */
   readonly mechanism: "OAUTHBEARER";
   /**
-   * The `https:` or `http:` URL that issues the tokens (`sasl.oauthbearer.token.endpoint.url`). With
-   * `http:`, the secret is sent unencrypted. The `tls` option does not apply to it.
+   * The `https:` or `http:` URL that issues the tokens (`sasl.oauthbearer.token.endpoint.url`).
+   * With `http:`, the secret is sent unencrypted. The `tls` option does not apply to it.
    */
   readonly tokenEndpointUrl: string;
   /** The application's ID at the identity provider. It is unrelated to Kafka's `client.id`. */
@@ -60,9 +62,9 @@ export interface OAuthClientCredentialsOptions {
   /** The scopes to request, separated by spaces (`sasl.oauthbearer.scope`). */
   readonly scope?: string | undefined;
   /**
-   * Whether to URL-encode the ID, the secret and the scope (`sasl.oauthbearer.header.urlencode`). An
-   * endpoint that follows RFC 6749 needs that if they contain `+` or `%`, or the ID contains `:`.
-   * Default `false`, as in Java.
+   * Whether to URL-encode the client ID, the secret and the scope
+   * (`sasl.oauthbearer.header.urlencode`). An endpoint that follows RFC 6749 needs this if any of
+   * them contains `+` or `%`, or if the ID contains `:`. Default `false`, as in Java.
    */
   readonly headerUrlencode?: boolean | undefined;
   /** SASL extensions to send with the token (KIP-342), such as Confluent's `logicalCluster`. */
@@ -106,7 +108,7 @@ const anExtensionMap: Check = {
   secret: true,
 };
 
-/** `fetch` rejects a URL with credentials, in an error that quotes them. */
+/** A URL with credentials is rejected here, because `fetch` would quote them in its own error. */
 const anEndpointUrl: Check = {
   expected: "an https: or http: URL without a user name or password",
   test(value) {
@@ -145,17 +147,21 @@ const MECHANISMS = /* @__PURE__ */ (() => {
   ]);
 })();
 
-/** Returns whether `sasl` implements its mechanism itself. */
+/**
+ * Returns whether `sasl` is the application's own mechanism, and not the options of a built-in one.
+ */
 export function isAuthenticator(sasl: object): sasl is SaslAuthenticator {
   return aFunction.test((sasl as SaslAuthenticator).start);
 }
 
-/** Returns whether `sasl` leaves it to the client to get OAuth tokens. */
+/** Returns whether `sasl` has OAuth client credentials, with which the client requests tokens. */
 export function hasClientCredentials(sasl: SaslOptions): sasl is OAuthClientCredentialsOptions {
   return sasl.mechanism === "OAUTHBEARER" && !("token" in sasl) && !isAuthenticator(sasl);
 }
 
-/** Throws an `OptionsError` unless `sasl` has what its mechanism needs, and otherwise returns it. */
+/**
+ * Throws an `OptionsError` unless `sasl` has what its mechanism needs, and otherwise returns it.
+ */
 export function validateSasl(sasl: SaslOptions): SaslOptions {
   if (isAuthenticator(sasl)) return validateMechanismName(sasl);
   const checks = hasClientCredentials(sasl) ? CLIENT_CREDENTIALS : MECHANISMS.get(sasl.mechanism);
@@ -167,7 +173,10 @@ export function validateSasl(sasl: SaslOptions): SaslOptions {
   return sasl;
 }
 
-/** Like `validateSasl`, for a mechanism that the application or the driver implements. */
+/**
+ * Checks only the name of the mechanism. That is all a connection needs if the application or its
+ * driver implements the mechanism.
+ */
 export function validateMechanismName(sasl: SaslOptions): SaslOptions {
   if (anId.test(sasl.mechanism)) return sasl;
   throw new OptionsError([
@@ -178,11 +187,14 @@ export function validateMechanismName(sasl: SaslOptions): SaslOptions {
 /** What a connection keeps of the `sasl` option. */
 export interface HiddenSasl {
   readonly mechanism: string;
-  /** Returns the token, if the connection performs PLAIN itself. A function hides it from logs. */
+  /**
+   * Returns the PLAIN token. It is `undefined` unless the connection performs PLAIN itself. It is a
+   * function so that logging the connection does not print the password.
+   */
   readonly getPlainToken: (() => string) | undefined;
 }
 
-/** Returns a copy in which no property leads to the credentials. */
+/** Returns what a connection needs of the `sasl` option, in a form that is safe to log. */
 export function hideCredentials(sasl: { readonly mechanism: string }): HiddenSasl {
   const { mechanism, username, password } = sasl as PasswordOptions;
   const isPlain = mechanism === "PLAIN" && password !== undefined && !isAuthenticator(sasl);

@@ -18,8 +18,8 @@ const MAX_LIFETIME_MS = 2_147_483_647;
 /** Ends an exchange in which neither side ever finishes. Real mechanisms need fewer than 10. */
 const MAX_ROUNDS = 100;
 /**
- * The shortest token that is redacted from errors as a whole. A shorter one, such as an
- * acknowledgement, could match ordinary words.
+ * A token that we have sent is redacted from error messages only if it has at least this many
+ * bytes. A shorter token, such as a one-byte acknowledgement, could match ordinary words.
  */
 const MIN_SECRET_TOKEN_BYTES = 8;
 
@@ -31,27 +31,42 @@ interface Exchange {
   readonly version: number | undefined;
   /** The session lifetime that the broker returned, or 0 if the session does not expire. */
   lifetimeMs: number;
-  /** Returns the tokens that were sent. A function hides them from `console.log`. */
+  /**
+   * Returns the tokens that we have sent, so that they can be redacted from errors. It is a
+   * function so that logging the connection does not print them.
+   */
   getTokens?: () => readonly Uint8Array[];
   /** The broker's reason for rejecting an OAUTHBEARER token. */
   rejection?: string;
 }
 
-/** Authenticates with SASL, and tracks when the session must be renewed (KIP-368). */
+/**
+ * Logs in with SASL, and tracks when the session must be renewed (KIP-368).
+ *
+ * A login is a SaslHandshake request followed by rounds of tokens. This class creates the token for
+ * PLAIN itself. For other mechanisms it emits an `evaluateChallenge` action, and the driver reports
+ * the next token.
+ *
+ * A broker can limit the lifetime of a session. Shortly before the session expires, the connection
+ * stops accepting requests, waits for those in flight, and logs in again on the same socket.
+ */
 export class SaslSession {
   /**
-   * The progress of reauthentication. It is `due` while it waits for in-flight requests to finish,
-   * and `expired` if the session ended before they did.
+   * The progress of reauthentication. It is `due` while it waits for the requests in flight to
+   * finish, and becomes `expired` if the session ends during that wait.
    */
   renewal: "none" | "due" | "running" | "expired" = "none";
   private exchange: Exchange | undefined = undefined;
   /**
-   * Renewal starts at least this long before the session expires, so that requests arrive in time,
-   * and at least this long after it began, as Kafka requires. The test that explores a connection's
-   * states sets it to 0.
+   * A margin at both ends of a session. Renewal starts at least this long before the session
+   * expires, so that our last requests reach the broker in time. It also starts at least this long
+   * after the session began, because Kafka rejects more than one reauthentication per second. This
+   * is a field only so that the tests in test/client/explorer can set it to 0.
    */
   private marginMs = 1_000;
-  /** Whether the last login was due for renewal by the time it had finished. */
+  /**
+   * Whether the last login took so long that its session was already due for renewal at its end.
+   */
   private wasLate = false;
   private renewAtMs = Infinity;
   private expiresAtMs = Infinity;
@@ -78,7 +93,10 @@ export class SaslSession {
     return this.exchange?.waitingFor === "mechanism";
   }
 
-  /** Whether requests have to wait. After a pause of the process, the timer has not fired yet. */
+  /**
+   * Whether new requests have to wait for a reauthentication. This also compares the time, because
+   * right after a pause of the process, renewal can be due although its timer has not fired yet.
+   */
   get needsRenewal(): boolean {
     return this.renewal !== "none" || this.engine.nowMs > this.renewAtMs;
   }
@@ -92,7 +110,7 @@ export class SaslSession {
     this.exchange = {
       waitingFor: "handshake",
       round: 0,
-      // SaslHandshake v0 means that raw tokens follow.
+      // After SaslHandshake v0, tokens are sent as bare frames, without SaslAuthenticate.
       version: handshakeVersion === 0 ? undefined : version,
       lifetimeMs: 0,
     };
@@ -107,7 +125,8 @@ export class SaslSession {
         ? this.handleHandshake(body, apiVersion)
         : this.handleAuthenticate(body, apiVersion);
     } catch (error) {
-      // Both responses start with the error code, and a rejection counts whatever follows it.
+      // SaslHandshake and SaslAuthenticate responses both start with the error code. If that is
+      // set, report the rejection even though the rest of the response is malformed.
       const errorCode = body.length < 2 ? ErrorCode.NONE : readInt16(new Reader(body), "errorCode");
       if (!(error instanceof DecodeError) || errorCode === ErrorCode.NONE) throw error;
       return this.toFailure(errorCode, null);
@@ -147,12 +166,18 @@ export class SaslSession {
     if (this.options!.mechanism !== "OAUTHBEARER" || token.length === 0) {
       return this.evaluateChallenge(token);
     }
-    // This is an error challenge, which the client acknowledges (RFC 7628, section 3.2.3).
+    // With OAUTHBEARER, a broker's token that is not empty describes an error. The client has to
+    // acknowledge it with the byte 1, and the broker then fails the login (RFC 7628, section
+    // 3.2.3).
     exchange.rejection = `the broker rejected the token: ${new TextDecoder().decode(token)}`;
     return this.sendToken(Uint8Array.of(1));
   }
 
-  /** Returns the broker's rejection if that is why it has disconnected or stopped responding. */
+  /**
+   * Returns the failure to report when an attempt ends. A broker that has rejected our OAUTHBEARER
+   * token may go on to disconnect or to stop responding. The rejection is then the real cause, so
+   * it replaces `failure`.
+   */
   explain(failure: Failure): Failure {
     const isConsequence = this.exchange?.rejection !== undefined &&
       failure.reason !== "AUTH_FAILED" && failure.reason !== "INVALIDATED";
@@ -170,8 +195,10 @@ export class SaslSession {
     text = text.slice(0, MAX_BROKER_MESSAGE_LENGTH);
     const isUnsupported = errorCode === ErrorCode.UNSUPPORTED_SASL_MECHANISM;
     const fatalReason = isUnsupported ? "SASL_UNSUPPORTED" : "AUTH_FAILED";
-    // A broker rejects a renewal as another principal, such as a cloud role with a new session name,
-    // although it accepts a new login. So only the next connection can tell whether this is fatal.
+    // A rejected reauthentication need not be fatal. A broker rejects it if the principal has
+    // changed, as when a cloud role gets a new session name, but would accept the same credentials
+    // on a new connection. So we report INVALIDATED, and let the login on the next connection
+    // decide.
     const reason = this.renewal === "running" ? "INVALIDATED" : fatalReason;
     if (errorCode === undefined) return { reason, code: "MECHANISM", message: text };
     // Amazon MSK reports its limit on new connections as a failed login.
@@ -224,8 +251,10 @@ export class SaslSession {
       // Like the Java client, renew after 85 to 95 % of the lifetime.
       const delayMs = Math.trunc(clampedMs * (0.85 + 0.1 * random.draw()));
       const renewAfterMs = Math.min(delayMs, clampedMs - this.marginMs);
-      // The session began when the broker got the last token. After a pause, that was long ago. But
-      // if every login is that slow, requests must get their turn between two of them.
+      // The session began when the broker received our last token, so count from that write. If the
+      // process was paused since then, renewal may be due already. But if every login were that
+      // slow, we would do nothing but log in. So from the second late login in a row, count from
+      // now, which leaves time for requests.
       const isLate = this.requests.lastWriteMs + renewAfterMs <= nowMs;
       const startMs = isLate && this.wasLate ? nowMs : this.requests.lastWriteMs;
       this.wasLate = isLate;
@@ -266,8 +295,9 @@ export class SaslSession {
 }
 
 /**
- * Lists the ways in which a broker could quote a token: whole, in base64, or only its PLAIN password,
- * bearer token or SCRAM proof. A proof allows an offline search for the password.
+ * Returns the strings to redact from a broker's error message, in case it quotes this token: the
+ * whole token as text and in base64, and the PLAIN password, bearer token or SCRAM proof inside it.
+ * A SCRAM proof is secret too, because it lets an attacker test password guesses offline.
  */
 export function listSecrets(token: Uint8Array): string[] {
   const text = new TextDecoder().decode(token);
@@ -276,7 +306,10 @@ export function listSecrets(token: Uint8Array): string[] {
   return part ? [...whole, part] : whole;
 }
 
-/** Returns a SaslAuthenticate response with empty `authBytes` in place of null, which is invalid. */
+/**
+ * Replaces a null `authBytes` in a SaslAuthenticate response with empty bytes. The schema does not
+ * allow null there, so the decoder would otherwise reject the response.
+ */
 function replaceNullToken(body: Uint8Array, version: number): Uint8Array {
   const isCompact = version >= SaslAuthenticate.flexibleFrom!;
   const reader = new Reader(body, LENIENT_DECODING, "SaslAuthenticateResponse");

@@ -1,9 +1,10 @@
 // Lets callers name topics although newer versions of some APIs identify them by ID (KIP-516).
 //
-// Kafka's schemas mark both the name and the ID as ignorable, so an encoder drops the one that the
-// version lacks and writes the default of the other. These functions make sure that a request has
-// the one that its version needs. They run before the encoder, and leave malformed messages for it
-// to reject.
+// In these APIs, each version has either the topic's name or its ID. Kafka's schemas mark both
+// fields as ignorable, so the encoder does not complain if a request has the wrong one. Given only
+// a name, a version that uses IDs would silently send the zero UUID. These functions make sure that
+// a request has the field that its version needs. They run before the encoder, and leave malformed
+// messages for it to reject.
 
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import type { Path } from "../../protocol/wire/errors.ts";
@@ -32,13 +33,13 @@ interface Topics {
   /** The first topic that has no ID, and the first that has no name. */
   withoutId: Topic | undefined;
   withoutName: Topic | undefined;
-  /** Whether one of the lists is `null`. */
+  /** Whether a list of topics is `null`, which requests all topics. */
   selectsAll: boolean;
 }
 
 /**
- * Returns the version in which to send a request: `highest`, unless that needs a topic ID that the
- * request lacks.
+ * Returns the version in which to send a request. That is `highest`, unless it identifies topics by
+ * ID and the request lacks an ID. In that case it is the last version that uses names.
  *
  * @throws {EncodeError} If no version from `lowest` to `highest` can identify all of its topics.
  */
@@ -58,7 +59,8 @@ export function selectVersion(
   if (!api.topicIds) return highest;
   const { from, request } = api.topicIds;
   const { withoutId, withoutName, selectsAll } = findTopics(message, request);
-  // The response to a request for all topics would have IDs that the client has never seen.
+  // Fall back to names if an ID is missing. Also do so for a request for all topics, because its
+  // response could have IDs for which the client knows no name.
   if ((withoutId || selectsAll) && !withoutName && lowest < from) {
     return Math.min(highest, from - 1);
   }
@@ -74,7 +76,10 @@ export function selectVersion(
   throw new EncodeError(`${api.name}Request`, path, problem);
 }
 
-/** Moves the `topics` of DeleteTopics to `topicNames` if the version needs that and none has an ID. */
+/**
+ * Rewrites a DeleteTopics request for versions up to 5, which have a `topicNames` field instead of
+ * `topics`. It returns the message unchanged if a topic is given by ID, or for any other API.
+ */
 export function moveTopicNames<Req>(api: TopicApi, message: Req, version: number): Req {
   if (api.key !== ApiKey.DeleteTopics || version > LAST_VERSION_WITH_TOPIC_NAMES) return message;
   const { topics } = findTopics(message, [{ path: ["topics"], nameField: "name" }]);
@@ -84,12 +89,17 @@ export function moveTopicNames<Req>(api: TopicApi, message: Req, version: number
   return isMovable ? { ...rest, topicNames: names } : message;
 }
 
-/** Returns whether a request has a topic without an ID, which some versions of its API would need. */
+/**
+ * Returns whether a request has a topic without an ID, which some versions of its API would need.
+ */
 export function lacksTopicId(api: TopicApi, message: unknown): boolean {
   return !!api.topicIds && findTopics(message, api.topicIds.request).withoutId !== undefined;
 }
 
-/** Returns the names of the topics whose IDs must be looked up before a request can be sent. */
+/**
+ * Returns the names of the topics whose IDs must be looked up before a request can be sent. There
+ * are none if the request can be sent in a version that uses names.
+ */
 export function listRequiredLookups(
   api: TopicApi,
   message: unknown,
@@ -105,8 +115,8 @@ export function listRequiredLookups(
 }
 
 /**
- * Returns a copy of a request with the topic IDs that it lacks and `findId` knows, or the request
- * itself if there are none.
+ * Fills in the missing topic IDs of a request, as far as `findId` knows them. It returns a copy, or
+ * the request itself if there is nothing to add.
  */
 export function addTopicIds(
   api: TopicApi,
@@ -132,7 +142,10 @@ export function addTopicIds(
   return copies.get(message) ?? message;
 }
 
-/** Sets the missing topic names of a decoded response, from its request or else with `findName`. */
+/**
+ * Fills in the topic names of a decoded response that has only IDs. It takes each name from the
+ * request if that has it, and otherwise from `findName`.
+ */
 export function addTopicNames(
   api: TopicApi,
   request: unknown,
@@ -170,7 +183,10 @@ function findTopics(message: unknown, lists: readonly TopicList[]): Topics {
   return found;
 }
 
-/** Visits the structs in the nested lists that `keys` name. Returns whether a list is `null`. */
+/**
+ * Calls `visit` for each struct in a message's nested lists. For example, the keys `["topics",
+ * "partitions"]` visit every partition of every topic. Returns whether one of the lists is `null`.
+ */
 export function visitStructs(
   value: unknown,
   keys: readonly string[],
@@ -178,7 +194,8 @@ export function visitStructs(
   path: Path = [],
 ): boolean {
   if (typeof value !== "object" || value === null) return false;
-  const key = keys[path.length / 2]; // The path has a key and an index for each list.
+  // A path such as ["topics", 0, "partitions", 3] has two entries for each level of nesting.
+  const key = keys[path.length / 2];
   if (key === undefined) visit(value as Struct, path);
   const list = key && (value as Struct)[key];
   let hasNull = list === null;

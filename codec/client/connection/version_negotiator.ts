@@ -15,8 +15,9 @@ export const SOFTWARE = {
 /** The first version of ApiVersions that carries the cluster and node IDs (KIP-1242). */
 export const FIRST_VERSION_WITH_IDS = 5;
 /**
- * The version to use without IDs, since later ones add nothing else that the client reads. It saves
- * older brokers a round trip, and some other servers disconnect on a version that they do not know.
+ * The version of ApiVersions to send if there are no cluster and node IDs to verify. Later versions
+ * add nothing else that the client reads, and they have a cost: an older broker rejects them, which
+ * takes another round trip, and some other servers disconnect.
  */
 const DEFAULT_VERSION = 3;
 
@@ -37,7 +38,9 @@ export class VersionNegotiator {
     this.requests = requests;
   }
 
-  /** The expected IDs, and whether the broker has confirmed them. */
+  /**
+   * The node and cluster IDs that we expect, and whether the broker has confirmed them (KIP-1242).
+   */
   get identity(): { nodeId: number | null; clusterId: string | null; verified: boolean } {
     const { nodeId, clusterId } = this.options;
     return { nodeId, clusterId, verified: this.version >= FIRST_VERSION_WITH_IDS };
@@ -65,8 +68,8 @@ export class VersionNegotiator {
   }
 
   /**
-   * Decodes a response. Like the Java client, it falls back to version 0, in which some brokers
-   * always respond.
+   * Decodes a response. If that fails, it tries version 0, as the Java client does, because some
+   * brokers respond in version 0 whatever the version of the request.
    */
   private decode(body: Uint8Array, version: number): ApiVersionsResponse & { version: number } {
     try {
@@ -94,7 +97,8 @@ export class VersionNegotiator {
       body,
       isUnsupported ? 0 : request.apiVersion,
     );
-    // Before version 2, the broker delays the response instead (KIP-219).
+    // From version 2, the client has to wait out a throttle itself. With earlier versions, the
+    // broker has already delayed the response (KIP-219).
     if (version >= 2) this.requests.throttle(throttleTimeMs);
     if (errorCode === ErrorCode.REBOOTSTRAP_REQUIRED) {
       const message = "the address belongs to a different cluster or node than expected";
@@ -123,7 +127,10 @@ export function createVersionTable(
   }));
 }
 
-/** Returns the highest version of ApiVersions that a rejection lists, or 0 if it does not say. */
+/**
+ * Returns the highest version of ApiVersions that the broker supports, according to its
+ * UNSUPPORTED_VERSION response, or 0 if the response does not say.
+ */
 function readMaxVersion(body: Uint8Array): number {
   try {
     const { apiKeys } = ApiVersions.decodeResponse(body, 0, LENIENT_DECODING);

@@ -10,8 +10,9 @@ export interface DialTarget {
   /** The port, after redirect rules have been applied. */
   readonly port: number;
   /**
-   * Present if the dialer must use TLS as it connects, because it has no `secure` method. If the
-   * dialer never reads it, the connection fails with `DIALER_UNSUPPORTED`.
+   * Present if the dialer must start TLS as it connects, which is the case if the client uses TLS
+   * and the dialer has no `secure` method. If the dialer never reads this property, the connection
+   * fails with `DIALER_UNSUPPORTED`, so that nothing is sent unencrypted by mistake.
    */
   readonly tls?: TlsNames;
 }
@@ -24,8 +25,8 @@ export interface Duplex {
    */
   readonly readable: ReadableStream<Uint8Array>;
   /**
-   * The bytes to the broker. A write completes when the runtime has accepted them. A retry may write
-   * the same chunk again, so the stream must not modify or transfer it.
+   * The bytes to the broker. A write completes when the runtime has accepted them. A retry may
+   * write the same chunk again, so the stream must not modify or transfer it.
    */
   readonly writable: WritableStream<Uint8Array>;
   /** Releases the underlying socket immediately. Called once, after the last use of the streams. */
@@ -35,20 +36,26 @@ export interface Duplex {
 /**
  * The simplest dialer: a function that opens a connection, with TLS if `target.tls` is present.
  *
- * If it rejects, the error's `code`, or else its `name`, becomes the `code` of the `ClientError`.
- * Reject with a `ClientError` whose reason is `DIALER_UNSUPPORTED` if retrying cannot help; only
- * that error's message is passed on.
+ * If it rejects, the client's `ClientError` takes its `code` from the error's `code`, or else from
+ * its `name`. The error's message is not passed on, because it could contain a secret. If retrying
+ * cannot help, reject with a `ClientError` whose reason is `DIALER_UNSUPPORTED`. In that case the
+ * message is passed on too.
  *
- * `signal` aborts when the client no longer needs the connection. If the function still returns
- * one, the client closes it.
+ * `signal` aborts when the client no longer needs the connection. If the function returns a
+ * connection after that, the client closes it.
  */
 export type Dial = (target: DialTarget, signal: AbortSignal) => Promise<Duplex>;
 
 /** Opens connections in separate steps, so that DNS, TCP and TLS failures can be distinguished. */
 export interface Dialer {
-  /** Limitations of the connections, other than a missing `resolve` or `secure` method. */
+  /**
+   * What the dialer cannot do. A missing `resolve` or `secure` method need not be declared here.
+   */
   readonly capabilities?: TransportCapabilities | undefined;
-  /** Set if the dialer has TLS settings, so that a client without `tls: true` is rejected. */
+  /**
+   * Set this if the dialer has TLS settings. A client that uses it without `tls: true` is then
+   * rejected, instead of connecting unencrypted.
+   */
   readonly requiresTls?: boolean | undefined;
   /** Returns the IP addresses of a host. Without this method, `open` receives the host name. */
   resolve?(host: string, family: AddressFamily, signal: AbortSignal): Promise<readonly string[]>;
@@ -56,8 +63,8 @@ export interface Dialer {
   open(target: DialTarget, signal: AbortSignal): Promise<Duplex>;
   /**
    * Starts TLS on a connection that `open` returned and that has not been used yet. To report an
-   * untrusted certificate, reject with a `ClientError` whose reason is `TLS_IDENTITY`. That is
-   * retried only if a certificate has been accepted before.
+   * untrusted certificate, reject with a `ClientError` whose reason is `TLS_IDENTITY`. The client
+   * retries that failure only if it has accepted this broker's certificate before.
    */
   secure?(duplex: Duplex, names: TlsNames, signal: AbortSignal): Promise<Duplex>;
 }

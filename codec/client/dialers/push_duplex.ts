@@ -1,3 +1,6 @@
+// Adapts a socket that pushes its data through events, such as a Node socket or a WebSocket, to the
+// pair of web streams that a dialer returns (a `Duplex`).
+
 import { isInReadBuffer } from "../../protocol/frame/read_buffer.ts";
 import type { Duplex } from "./dialer.ts";
 
@@ -14,11 +17,16 @@ export interface PushEvents {
   fail(error: unknown): void;
 }
 
-/** The operations of an event-based socket. Each `done` is called once, with an error or nothing. */
+/**
+ * The operations of an event-based socket. Each `done` is called once, with an error or nothing.
+ */
 export interface PushSocket {
   /** Starts or resumes reading. */
   resume?(): unknown;
-  /** Writes bytes in order, and calls `done` when it is ready for more, but not before it returns. */
+  /**
+   * Writes bytes in order, and calls `done` when the socket is ready for more. It must not call
+   * `done` synchronously.
+   */
   write(bytes: Uint8Array, done: (error?: unknown) => void): unknown;
   /** Closes gracefully, and calls `done` when everything has been flushed. */
   end(done: (error?: unknown) => void): unknown;
@@ -29,21 +37,28 @@ export interface PushSocket {
 /** Writes bytes like the writer of a stream, but calls `done` instead of returning a promise. */
 export type DirectWrite = (bytes: Uint8Array, done: (error?: unknown) => void) => unknown;
 
-// On Node, passing through the web streams adds 9 % to the CPU time of an awaited send, so the
-// clients bypass them. The keys are the streams rather than the duplex, because a dialer that wraps
-// another one may replace either stream, and must then see all of its bytes.
+// On Node, passing bytes through web streams adds 9 % to the CPU time of an awaited send. So
+// `Transport` bypasses the streams of `pushDuplex`, with the functions in these maps. The maps are
+// keyed by stream and not by duplex, because a dialer that wraps another dialer may replace just
+// one of the streams. The replacement is not in the map, so it is never bypassed.
 const directWrites = /* @__PURE__ */ new WeakMap<WritableStream, DirectWrite>();
 const directReads = /* @__PURE__ */ new WeakMap<ReadableStream, (bytes: Uint8Array) => void>();
 
-/** Returns the function that writes to the socket behind a stream of `pushDuplex`, if it is one. */
+/**
+ * Returns a function that writes straight to the socket behind `writable`, or `undefined` if
+ * `pushDuplex` has not created that stream.
+ */
 export function findDirectWrite(writable: WritableStream): DirectWrite | undefined {
   return directWrites.get(writable);
 }
 
 /**
- * Lets a stream of `pushDuplex` pass its chunks to `onChunk` while a read is pending. That read then
- * settles only when the stream ends. It has no effect on other streams. A chunk that `isInReadBuffer`
- * is valid only until `onChunk` returns.
+ * Makes a stream that `pushDuplex` has created pass its chunks straight to `onChunk`. It has no
+ * effect on other streams.
+ *
+ * The caller must still read from the stream. The bypass starts with the first read that has to
+ * wait, and that read settles only when the stream ends. A chunk may be a view of the buffer that
+ * all sockets read into (see `isInReadBuffer`), and is then valid only until `onChunk` returns.
  */
 export function readDirectly(readable: ReadableStream, onChunk: (bytes: Uint8Array) => void): void {
   directReads.set(readable, onChunk);
@@ -69,12 +84,14 @@ export function pushDuplex(attach: (events: PushEvents) => PushSocket): Duplex {
       source = controller;
     },
     pull() {
-      // A read is pending, so all earlier chunks have been delivered and none can be overtaken.
+      // `pull` is called only when a read is waiting and the stream's queue is empty. So we can
+      // start to bypass the queue now, and no chunk overtakes an earlier one.
       onChunk = directReads.get(readable);
       socket.resume?.();
       onDrained?.();
     },
-    // Keep draining: closing a socket with unread bytes resets it and can lose pending writes.
+    // Keep reading and discard the bytes. Closing a socket that has unread bytes resets the
+    // connection, which can lose our pending writes.
     cancel: () => stopReading(() => socket.resume?.()),
   }, { highWaterMark: 0, size });
   const writable = new WritableStream<Uint8Array>({
@@ -97,7 +114,7 @@ export function pushDuplex(attach: (events: PushEvents) => PushSocket): Duplex {
     },
     end: () => stopReading(() => source.close()),
     fail(error) {
-      // An error empties the stream's queue, so it waits until the queued chunks have been read.
+      // Failing a stream discards the chunks in its queue, so wait until they have been read.
       stopReading(() => {
         onDrained = () => source.error(error);
         if (source.desiredSize === 0) onDrained();

@@ -17,9 +17,9 @@ import { pushDuplex } from "./push_duplex.ts";
 import { TLS_CHECKS, type TlsOptions, toText, untrustedCertificate } from "./tls.ts";
 
 /**
- * The TCP keepalive delay. It is shorter than the idle limits of cloud load balancers, which start
- * at four minutes. Without it they would drop a connection that waits for a slow response, such as
- * that of JoinGroup.
+ * How long a socket is silent before TCP keepalives start. Cloud load balancers drop a connection
+ * after as little as four minutes of silence. Without keepalives, they would drop a connection that
+ * is waiting for a slow response, such as that of JoinGroup.
  */
 const KEEPALIVE_MS = 60_000;
 
@@ -29,13 +29,13 @@ const NO_SOCKETS = "this runtime has no sockets that the library can find. " +
   "Node needs version 20.16, 22.3 or later";
 
 /**
- * Returns the dialer that the clients use by default on Node, Deno and Bun. You need it only to build
- * a dialer of your own. Its `secure` method works on any streams, so a dialer for a proxy can replace
- * `open` and keep TLS. The client then needs `tls: true`.
+ * Returns the dialer that the clients use by default on Node, Deno and Bun. You need it only to
+ * build a dialer of your own. Its `secure` method works on any streams, so a dialer for a proxy can
+ * replace `open` and keep TLS. The client then needs `tls: true`.
  *
- * It resolves host names with the system resolver and keeps the resolver's order. On Deno it connects
- * by host name instead, so that `--allow-net` can list host names. There, `addressFamily` has no
- * effect.
+ * It resolves host names with the system resolver and keeps the resolver's order. On Deno it
+ * connects by host name instead, so that `--allow-net` can list host names. There, `addressFamily`
+ * has no effect.
  *
  * @throws {OptionsError} If the runtime has no sockets, a TLS option is unknown or invalid, or the
  *   key cannot be used.
@@ -73,8 +73,11 @@ export function socketDialer(tls: TlsOptions = {}): Dialer & Required<Pick<Diale
         keepAlive: true,
         keepAliveInitialDelay: KEEPALIVE_MS,
         allowHalfOpen: true,
-        autoSelectFamily: address === null, // Otherwise the connection tries each address itself.
-        // This replaces the socket's own data events. It has no effect once TLS has been started.
+        // Let the runtime try the host's addresses only if `Connection` has not chosen one.
+        autoSelectFamily: address === null,
+        // Read into a reused buffer, instead of allocating a chunk for each read. With `onread`,
+        // the socket emits no "data" events, so the callback does. It has no effect once TLS has
+        // started.
         onread: !canShareReadBuffer() ? undefined : {
           buffer: getReadBuffer(),
           callback(length: number, buffer: Uint8Array) {
@@ -92,7 +95,7 @@ export function socketDialer(tls: TlsOptions = {}): Dialer & Required<Pick<Diale
       const tcpSocket = findSocket(duplex) ??
         getSocketModule("node:stream").Duplex.fromWeb({ readable, writable });
       if (tcpSocket.destroyed) {
-        // Node uses the same code for a disconnect during the handshake.
+        // ECONNRESET is also what Node reports if the socket closes during the handshake.
         const error = new Error("The connection closed before the TLS handshake.");
         throw Object.assign(error, { code: "ECONNRESET" });
       }
@@ -120,7 +123,10 @@ function permissionError(host: string, port: number, cause: unknown): ClientErro
   return new ClientError(message, { reason: "DIALER_UNSUPPORTED", code: "NotCapable", cause });
 }
 
-/** Decrypts and checks the key now, because a handshake would fail without naming the cause. */
+/**
+ * Returns the client's certificate and its decrypted key. It checks both before connecting, because
+ * a TLS handshake with a bad key would fail without naming the cause.
+ */
 function loadClientCertificate(
   { cert, key, passphrase }: TlsOptions,
 ): { cert?: string; key?: string } {
@@ -162,7 +168,10 @@ function tlsError(option: keyof TlsOptions, message: string): OptionsError {
 /** The socket behind each stream that `open` has returned. */
 const sockets = /* @__PURE__ */ new WeakMap<ReadableStream | WritableStream, Socket>();
 
-/** Returns the socket of a duplex, unless another dialer has made it or has replaced a stream. */
+/**
+ * Returns the Node socket behind a duplex. Returns `undefined` if the duplex comes from another
+ * dialer, or if a wrapper has replaced one of its streams.
+ */
 export function findSocket({ readable, writable }: Duplex): Socket | undefined {
   const socket = sockets.get(readable);
   return socket === sockets.get(writable) ? socket : undefined;
@@ -173,7 +182,8 @@ export function toDuplex(socket: Socket): Duplex {
   return pushDuplex(({ receive, end, fail }) => {
     socket.on("error", fail).on("end", end).on("close", end);
     return socket.pause().on("data", ({ buffer, byteOffset, length }: Uint8Array) => {
-      // Decoded byte fields are views of this chunk. They should be plain arrays on every runtime.
+      // The chunk is a Node `Buffer`, and decoded byte fields are views of it. Convert it, so that
+      // those fields are a plain `Uint8Array` on every runtime.
       if (!receive(new Uint8Array(buffer, byteOffset, length))) socket.pause();
     });
   });

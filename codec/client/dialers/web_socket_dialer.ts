@@ -20,7 +20,9 @@ export interface WebSocketLike {
   onerror: ((event: never) => unknown) | null;
   /** Called when the socket has closed. */
   onclose: ((event: never) => unknown) | null;
-  /** Sends a `Uint8Array`. The parameter is `never` because each runtime declares it differently. */
+  /**
+   * Sends a `Uint8Array`. The parameter is `never` because each runtime declares it differently.
+   */
   send(bytes: never): void;
   /** Closes the socket. */
   close(): void;
@@ -43,7 +45,8 @@ const DRAIN_POLL_MS = 5;
  * broker's. WebSockets have no backpressure for reading, so received data is buffered without limit
  * until the client reads it.
  *
- * Failures have the code `NOT_ENCRYPTED`, `INVALID_URL`, `TEXT_FRAME`, or the close code, such as `CLOSE_1006`.
+ * Failures have the code `NOT_ENCRYPTED`, `INVALID_URL`, `TEXT_FRAME`, or the close code, such as
+ * `CLOSE_1006`.
  *
  * @param WebSocket The runtime's `WebSocket` class, or a compatible one.
  * @param getUrl Returns the URL of the tunnel to a broker. An IPv6 `host` is in brackets.
@@ -104,7 +107,8 @@ export function webSocketDialer(
 
 function toDuplex(socket: WebSocketLike, closed: Promise<number>): Duplex {
   socket.binaryType = "arraybuffer";
-  socket.onerror = () => {}; // A close event always follows.
+  // An error is always followed by a close event, which is where we report it.
+  socket.onerror = () => {};
   return pushDuplex(({ receive, end, fail }) => {
     socket.onmessage = ({ data }: { data: ArrayBuffer | string }) => {
       if (typeof data !== "string") return receive(new Uint8Array(data));

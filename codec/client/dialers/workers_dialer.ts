@@ -62,8 +62,9 @@ export function workersDialer(
           { reason: "DIALER_UNSUPPORTED", code: "TLS_NAMES_DIFFER" },
         );
       }
-      // The runtime verifies the socket's host by default. It logs an error for this option, and
-      // Cloudflare may reject it.
+      // By default, the runtime verifies the certificate against the host that the socket connected
+      // to. Pass `expectedServerHostname` only if we need another name, because the runtime logs an
+      // error for that option, and Cloudflare may reject it.
       const options = hosts.get(duplex) === verifyName.toLowerCase()
         ? undefined
         : { expectedServerHostname: verifyName };

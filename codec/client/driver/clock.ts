@@ -24,9 +24,12 @@ export const systemClock: Clock = {
 };
 
 /**
- * Returns a clock for one client, which survives a test that turns fake timers on or off. That
- * makes `performance.now()` jump, and pending timers may never fire. When the clock next notices,
- * it continues from the time that it had, and sets those timers again.
+ * Returns the default clock for one client. Unlike `systemClock`, it keeps working if an
+ * application's test turns fake timers on or off while the client is open.
+ *
+ * Such a switch replaces `setTimeout` and `performance`, so the time jumps, and pending timers may
+ * never fire. This clock notices the new globals when it is next used. It then continues from its
+ * previous time, and schedules its pending timers again.
  */
 export function createClientClock(): Clock {
   const timers = new Set<{ readonly atMs: number; readonly fire: () => void; cancel(): void }>();
@@ -45,8 +48,9 @@ export function createClientClock(): Clock {
     return globals.performance.now() + offsetMs;
   };
   const schedule: Clock["schedule"] = (delayMs, callback) => {
-    // A test may fake `performance` alone. `nowMs` does not check for that, because Node's global
-    // `performance` is a slow getter, and a consumer reads the clock for every record.
+    // A test may replace `performance` without `setTimeout`. We check for that here and not in
+    // `nowMs`, because Node's global `performance` is a slow getter, and a consumer calls `nowMs`
+    // for every record.
     if (globals.performance !== performance) adoptGlobals();
     const fire = () => {
       if (timers.delete(timer)) callback();
@@ -78,16 +82,25 @@ export function sleep(clock: Clock, delayMs: number, signal?: AbortSignal): Prom
   });
 }
 
-/** The grace period for a deadline is as long as the deadline was missed by, within these limits. */
+/**
+ * The limits of a grace period (see `DeadlineTimer.startGraceIfLate`). Between them, a deadline
+ * that was missed by 200 ms gets a grace period of 200 ms.
+ */
 const MIN_GRACE_MS = 5;
 const MAX_GRACE_MS = 1000;
 /**
- * How often a grace period starts again. Without a limit, nothing would ever time out in a process
- * that is always busy.
+ * How many times in a row a grace period is renewed because the process was paused again. Without a
+ * limit, nothing would ever time out in a process that is always busy.
  */
 const MAX_GRACE_RENEWALS = 3;
 
-/** A timer for a deadline that changes often. It may fire early, but never late. */
+/**
+ * A timer for a deadline that changes often. When the deadline is postponed, the timer is not set
+ * again, so the callback may run early. Its owner must then call `set` again.
+ *
+ * It also notices when a deadline was missed because the process was paused. It then grants a grace
+ * period, during which the owner should not let anything time out.
+ */
 export class DeadlineTimer {
   readonly #clock: Clock;
   readonly #callback: () => void;
@@ -102,7 +115,7 @@ export class DeadlineTimer {
     this.#callback = callback;
   }
 
-  /** Until when the owner of this timer should not act on its timeouts. */
+  /** When the latest grace period ends. The owner should let nothing time out before then. */
   get graceEndMs(): number {
     return this.#graceEndMs;
   }
@@ -111,9 +124,12 @@ export class DeadlineTimer {
    * Starts a grace period if the deadline was missed, and returns whether it has.
    *
    * A missed deadline means that the process was not running: it was busy, stopped in a debugger or
-   * frozen by its platform. Runtimes fire timers before they read sockets, so what a timeout waits
-   * for may have happened long ago. Each deadline gets one grace period to find out, unless the
-   * process is paused again before that has ended, as a short serverless invocation is.
+   * frozen by its platform. When it resumes, the runtime fires timers before it reads sockets. A
+   * request would then time out although its response arrived long ago. The grace period gives the
+   * runtime time to read that response.
+   *
+   * A deadline normally gets one grace period. It gets another if the process is paused again
+   * during the first, as happens when a short serverless invocation ends.
    */
   startGraceIfLate(nowMs: number): boolean {
     if (nowMs <= this.#deadlineMs) return false;
@@ -128,7 +144,8 @@ export class DeadlineTimer {
   /** Sets the deadline. `Infinity` cancels the timer. */
   set(deadlineMs: number): void {
     this.#deadlineMs = deadlineMs;
-    // Most changes postpone the deadline. Keeping the earlier timer saves 8 % of an awaited send.
+    // Most changes postpone the deadline. We then keep the runtime's timer and let it fire early,
+    // instead of replacing it. That saves 8 % of the cost of an awaited send.
     if (deadlineMs >= this.#armedForMs && deadlineMs !== Infinity) return;
     this.#cancel();
     this.#armedForMs = deadlineMs;

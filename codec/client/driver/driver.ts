@@ -19,17 +19,20 @@ export interface MachineEvent {
   readonly reason?: string;
 }
 
-/** A machine whose `step` is `handle` without validation. The driver's inputs must be valid. */
+/**
+ * A state machine as the driver uses it. `step` does the same as `handle` but does not validate the
+ * input, so the driver must pass only valid inputs.
+ */
 type DrivenMachine<Input, Effect> = Omit<Machine<Input, Effect>, "handle"> & {
   step(input: Input, nowMs: number): CommandResult;
 };
 
-/** What a driver performs I/O with. */
+/** What a driver needs to open sockets, set timers and log in. */
 export interface DriverConfig {
   readonly dialer: Dialer;
   readonly clock: Clock;
   readonly sasl?: SaslOptions | undefined;
-  /** Receives a failure to renew an OAuth token that is still valid. */
+  /** Called if an OAuth token could not be renewed, while the old token is still valid. */
   readonly onRenewalFailed?: (error: ClientError) => void;
 }
 
@@ -40,7 +43,13 @@ const LINGER_MS = 1000;
 
 const STATES_WITHOUT_TRANSPORT: readonly ConnectionState[] = ["idle", "backoff", "closed"];
 
-/** Performs the I/O of a `Connection` or `Cluster` machine and runs its timer. */
+/**
+ * Connects a `Connection` or `Cluster` state machine to real sockets and timers.
+ *
+ * After each input, the driver polls the machine's effects. It performs the actions, such as
+ * opening a socket or writing to it, and passes their results back to the machine as reports.
+ * Events go to `onEvent`. It also keeps one timer set for the machine's next deadline.
+ */
 export class Driver<Input, Event extends MachineEvent> {
   readonly #machine: DrivenMachine<Input, Event | Action>;
   readonly #config: DriverConfig;
@@ -74,7 +83,10 @@ export class Driver<Input, Event extends MachineEvent> {
     this.#afterInput = afterInput;
   }
 
-  /** Whether the machine is running, which application code can observe from its callbacks. */
+  /**
+   * Whether the machine is in the middle of handling an input. Application code can run at that
+   * time, in an encoder, a decoder or a redirector, and must not pass the machine another input.
+   */
   get isBusy(): boolean {
     return this.#isBusy;
   }
@@ -124,7 +136,9 @@ export class Driver<Input, Event extends MachineEvent> {
   }
 
   #handleEvent(event: Event): void {
-    // The machine emits no `abort` for a DNS lookup or for a socket that the peer has closed.
+    // The machine emits no `abort` action if an attempt ends during the DNS lookup, or if the peer
+    // has closed the socket. So release the transport whenever a state change shows that the
+    // attempt is over.
     if (event.type === "stateChanged" && STATES_WITHOUT_TRANSPORT.includes(event.to!)) {
       this.#endTransport(event.connection, "abort");
     }
@@ -133,7 +147,9 @@ export class Driver<Input, Event extends MachineEvent> {
     this.#onEvent(event);
   }
 
-  /** Performs an action. Any other effect is an event. */
+  /**
+   * Performs an action. An effect that is not an action is an event, and goes to `#handleEvent`.
+   */
   #perform(action: Action): void {
     switch (action.type) {
       case "redirect":
@@ -163,7 +179,7 @@ export class Driver<Input, Event extends MachineEvent> {
   }
 
   #report({ connection, attempt }: Action, report: Report): void {
-    // Every report is a new object, so it needs no copy.
+    // Each report is a new object, so we can add the two fields to it without making a copy.
     const input = report as { attempt?: number; connection?: string | undefined };
     input.attempt = attempt;
     input.connection = connection;
@@ -193,10 +209,13 @@ export class Driver<Input, Event extends MachineEvent> {
       }
       report = { type: "saslToken", round, token, ...(done && { done: true }) };
     } catch (error) {
-      // Before the first token, the broker has no part in the failure, and retrying locks no account.
+      // A failure in round 0 is worth retrying, unless the mechanism says that it is final. No
+      // credentials have been sent yet, so the broker has rejected nothing, and a retry cannot lock
+      // an account.
       const isFinal = error instanceof ClientError && error.reason === "AUTH_FAILED";
       const retriable = round === 0 && !isFinal;
-      // The text continues a sentence, so a bare problem fits better than its message.
+      // The text is embedded in the connection's error. So prefer a `ClientError`'s `problem`,
+      // which is a clause, to its message, which is a whole sentence.
       const message = error instanceof ClientError && !error.action
         ? error.problem
         : getMessage(error);

@@ -22,23 +22,35 @@ import { endpointError, type IssuedToken, requestToken } from "../sasl/token_end
 import { type Clock, sleep } from "./clock.ts";
 
 /**
- * The part of its lifetime after which a token is due for renewal. Java's 0.8 is too close to 0.85:
- * if the broker's clock were a little ahead, a connection would log in again with the same token.
+ * A token is due for renewal after this fraction of its lifetime. It must be well below 0.85, which
+ * is the earliest that a connection logs in again. Java's 0.8 is too close: if the broker's clock
+ * were a little ahead, that login would come before the token was due, and would use the old token
+ * again.
  */
 const RENEWAL_FACTOR = 0.5;
-/** A token is not used this close to its expiry: `exp` is rounded, and a session needs 2 seconds. */
+/**
+ * A token is no longer used this close to its expiry. Its `exp` claim is rounded to seconds, and
+ * `SaslSession` assumes that a session lasts at least 2 seconds.
+ */
 const EXPIRY_MARGIN_MS = 3_000;
 /** The lifetime that is assumed for a token if neither the endpoint nor the token states one. */
 const DEFAULT_LIFETIME_MS = 60_000;
-/** How long a request may hold up logins that could use the old token. Calls wait meanwhile. */
+/**
+ * How long a login waits for a new token before it falls back to the old token, if that is still
+ * valid. It is short because the connection sends no requests during a login.
+ */
 const RENEWAL_WAIT_MS = 1_000;
 /**
- * Logins share one request, so a request that hangs blocks all others for this long. From 8 seconds
- * on, a connection's setup timeout or the first stall warning can come first, and neither names the
- * endpoint. With 5 seconds or less, one lost DNS query would fail the request.
+ * The timeout of a request to the token endpoint. All logins share one request, so a request that
+ * hangs blocks them for this long. With 8 seconds or more, a connection's setup timeout or the
+ * first stall warning could come first, and neither names the endpoint as the cause. With 5 seconds
+ * or less, one lost DNS query would fail the request.
  */
 const REQUEST_TIMEOUT_MS = 7_000;
-/** The pause after a failed request, which doubles. Each connection would otherwise retry by itself. */
+/**
+ * The pause after a failed request to the endpoint, which doubles up to `MAX_BACKOFF_MS`. All
+ * connections share it. Otherwise each of their retries would send another request.
+ */
 const BACKOFF_MS = 100;
 const MAX_BACKOFF_MS = 5_000;
 
@@ -46,7 +58,8 @@ const MAX_BACKOFF_MS = 5_000;
  * Replaces OAuth's client credentials by a `TokenCache`, and returns other options as they are. The
  * result is a valid `sasl` option, with which several clients share one token.
  *
- * @param onRenewalFailed Receives the failures that no login reports, because the old token is valid.
+ * @param onRenewalFailed Called if a renewal fails while the old token is still valid. Logins then
+ *   succeed with the old token, so the failure would otherwise go unnoticed.
  */
 export function shareToken(
   sasl: SaslOptions,
@@ -71,7 +84,10 @@ export class TokenCache implements SaslAuthenticator {
   readonly #onRenewalFailed: (error: ClientError) => void;
   #token: CachedToken | undefined;
   #request: TokenRequest | undefined;
-  /** The failure of the last request. Until `retryAtMs`, it stands in for another request. */
+  /**
+   * The failure of the last request. Until `retryAtMs`, no new request is sent, and a login that
+   * has no usable token fails with this error.
+   */
   #failure: { error: ClientError; backoffMs: number; retryAtMs: number } | undefined;
 
   constructor(
@@ -88,7 +104,11 @@ export class TokenCache implements SaslAuthenticator {
     return startOAuthBearer(() => this.#getToken(signal), this.#options.extensions);
   }
 
-  /** Makes the next login request a new token. The issuer may have replaced its signing key. */
+  /**
+   * Drops the cached token after a broker has rejected a login, so that the next login gets a new
+   * token. Even a token that has not expired can be invalid, if the issuer has replaced its signing
+   * key.
+   */
   handleRejectedLogin(): void {
     this.#token = undefined;
   }
@@ -107,7 +127,8 @@ export class TokenCache implements SaslAuthenticator {
     const outcome = await request.outcome;
     if (outcome === "abandoned") throw signal.reason;
     if (outcome instanceof Error) throw outcome;
-    return outcome.text; // However short its life is, there is no better token.
+    // Use the new token even if it is about to expire, because there is no better one.
+    return outcome.text;
   }
 
   get #hasUsableToken(): boolean {
@@ -155,7 +176,10 @@ class TokenRequest {
   readonly #cancelTimeout: () => void;
   #resolve!: (outcome: Outcome) => void;
 
-  /** @param onEnd Is called before the promises resolve, so that no login joins an ended request. */
+  /**
+   * @param onEnd Called before `outcome` resolves. The cache forgets the request there, so that no
+   *   later login waits for a request that has already ended.
+   */
   constructor(
     options: OAuthClientCredentialsOptions,
     clock: Clock,
@@ -191,7 +215,11 @@ class TokenRequest {
   };
 }
 
-/** A monotonic clock may stand still while its host is suspended, so the time of day counts too. */
+/**
+ * Returns a function that measures the time since this call. A monotonic clock may stand still
+ * while its host is suspended, but a token keeps ageing. So it also measures with `Date.now()`, and
+ * returns the longer time.
+ */
 function startStopwatch(clock: Clock): () => number {
   const startMs = clock.nowMs();
   const startDateMs = Date.now();

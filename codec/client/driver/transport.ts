@@ -23,8 +23,12 @@ const TLS_IGNORED =
   "Start TLS with those names, or give the dialer the secure method of socketDialer()";
 
 /**
- * The socket of one connection attempt. It reports nothing after `close` or `abort`, and tolerates a
- * dialer that throws or returns anything.
+ * The socket of one connection attempt. It performs the machine's `resolve`, `open`, `secure` and
+ * `write` actions with the dialer, and reports their results and the bytes that arrive. It reports
+ * nothing after `close` or `abort`.
+ *
+ * The dialer may be the application's code, so an exception or an invalid result from it is
+ * reported as a failure too.
  */
 export class Transport {
   readonly attempt: number;
@@ -64,7 +68,8 @@ export class Transport {
 
   async open({ host, address, port, tls }: ActionOf<"open">): Promise<void> {
     const remote = `${address ?? host}:${port}`;
-    // A dialer that never looks at `tls` would send credentials unencrypted, and nobody would notice.
+    // A dialer that ignores `target.tls` would send credentials unencrypted, and nobody would
+    // notice. So `tls` is a getter, which records whether the dialer has read it.
     let hasIgnoredTls = tls !== undefined;
     const target = !tls ? { host, address, port } : {
       host,
@@ -87,7 +92,8 @@ export class Transport {
       ({ code }) => ({ type: "openFailed", code }),
     );
     this.#report(report);
-    // Reporting may have called `secure`, which needs the streams untouched.
+    // The machine may have reacted to "opened" by starting TLS. The handshake needs streams that
+    // nobody has read from, so in that case `secure` starts reading afterwards.
     if (report.type === "opened" && !this.#usesTlsUpgrade) this.#read();
   }
 
@@ -190,7 +196,8 @@ export class Transport {
     try {
       this.#report({ type: "received", bytes });
     } catch (error) {
-      this.#reportClosed(error); // An error in a socket's event listener would end the process.
+      // This can run in a socket's event listener, where an exception would end the process.
+      this.#reportClosed(error);
     }
   }
 
@@ -212,7 +219,10 @@ function notADuplex(method: string): Report {
 
 const released = /* @__PURE__ */ new WeakSet<Duplex>();
 
-/** Closes a duplex at most once. A locked stream has to be closed through its reader or writer. */
+/**
+ * Closes a duplex, at most once. This cannot close a stream that is locked, so `Transport.abort`
+ * also closes the reader and the writer that it holds.
+ */
 async function release(duplex: Duplex): Promise<void> {
   if (Object(duplex) !== duplex || released.has(duplex)) return;
   released.add(duplex);
@@ -238,7 +248,11 @@ interface ErrorInfo {
   readonly unsupported?: string | undefined;
 }
 
-/** Reads any thrown value without throwing. It skips foreign messages, which could contain a secret. */
+/**
+ * Extracts the code from whatever a dialer or a socket has thrown, without throwing itself. It
+ * ignores the error's message, which could contain a secret, unless the reason is
+ * `DIALER_UNSUPPORTED`.
+ */
 function inspectError(error: unknown): ErrorInfo {
   try {
     const { code, name, reason, message } = Object(error);

@@ -1,13 +1,14 @@
 // What a user can do about a failure.
 //
-// The problem of an error has to be true for a program and for a shell user alike, so it names no
-// option or method. Advice does. If the CLI can print it, it is declared here, so that the CLI can
-// look up its own wording.
+// Both the library and the CLI show these errors, but a shell user has flags and properties instead
+// of options and methods. So an error's `problem` never names an option or a method, and only its
+// `advice` may. If the CLI can print such advice, it must be declared in `ADVICE`. The CLI has its
+// own wording for each entry, in tools/cli/client/errors.ts.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import type { ClientErrorReason, ErrorDetails } from "./client_error.ts";
 
-/** The advice that names an option or a method, and that the CLI can print. */
+/** Advice that names an option or a method, which the CLI replaces with its own wording. */
 export const ADVICE = {
   checkRedirector: "Check the redirector option.",
   checkHost: "Check the host name, or add a redirect rule.",
@@ -80,7 +81,10 @@ const CHECK_ACLS = "Check the ACLs of this client's principal.";
 const CHECK_REPLICAS =
   "The partition has fewer in-sync replicas than the topic's min.insync.replicas. Bring back the brokers whose replicas are out of sync, or lower that setting.";
 
-/** The advice for Kafka error codes. A longer timeout helps against none of them. */
+/**
+ * The advice for Kafka error codes. It takes precedence over the advice for the error's reason. For
+ * example, if a call times out because its topic does not exist, a longer timeout would not help.
+ */
 const BY_ERROR_CODE: { readonly [code: number]: string } = /* @__PURE__ */ (() => ({
   [ErrorCode.UNKNOWN_TOPIC_OR_PARTITION]: "Check that the topic and the partition exist.",
   [ErrorCode.INVALID_TOPIC_EXCEPTION]: "Check the name of the topic.",
@@ -100,7 +104,10 @@ const BY_ERROR_CODE: { readonly [code: number]: string } = /* @__PURE__ */ (() =
     "A member with the same instance ID has not left the group. If it has crashed, the ID is free when its session expires, by default after 45 s. If it is still running, give each consumer its own ID.",
 }))();
 
-/** These reasons are only the consequence of another failure, whose advice is more useful. */
+/**
+ * These reasons usually result from another failure, such as a refused connection. If the error has
+ * that failure in `lastFailure`, we give the advice for it instead.
+ */
 const CONSEQUENCES: readonly ClientErrorReason[] = [
   "CALL_TIMEOUT",
   "DELIVERY_TIMEOUT",
@@ -123,7 +130,8 @@ export function findAdvice(failure: ErrorDetails): string | undefined {
     return "Check the state of the cluster.";
   }
   const root = isConsequence && lastFailure ? lastFailure : reason;
-  // A code such as TypeError is the name of an exception, and not a condition of the network.
+  // If a dialer throws an error without a code, the error's name is used as the code. A name such
+  // as TypeError points to a bug in the dialer, and not to the network.
   if (/^(Type|Reference|Range|Syntax)Error$/.test(code)) {
     return "The dialer threw this error. Check its code.";
   }
@@ -141,7 +149,9 @@ export function findAdvice(failure: ErrorDetails): string | undefined {
     if (code === "REDIRECTOR") return BY_REASON.REDIRECT_FAILED;
     if (code === "MECHANISM") return BY_REASON.TOKEN_UNAVAILABLE;
   }
-  // The limit for the first response is fixed, and only another protocol exceeds it.
+  // TOO_LARGE means that a response has exceeded the frame limit. While connecting, raising that
+  // option would not help. The first response has a fixed limit, which only a server with another
+  // protocol exceeds.
   if (code === "TOO_LARGE" && action !== "connect") return ADVICE.frameSize;
   // A listener that requires SASL disconnects when the first request arrives without a login.
   if (reason === "ALL_NODES_DOWN" && (root === "PEER_CLOSED" || root === "PEER_RESET")) {

@@ -1,4 +1,5 @@
-// Turns a failed connection or call, an exception or the error of a step into a `ClientError`.
+// Creates a `ClientError` from its cause: a failed connection or call, an exception, or the
+// `ClientError` of one step in a larger action.
 
 import { DecodeError, EncodeError } from "../../protocol/wire/mod.ts";
 import type { FailureDetail } from "../connection/effects.ts";
@@ -6,7 +7,7 @@ import type { FailureReason } from "../machine/failure.ts";
 import { findAdvice, findErrorAdvice } from "./advice.ts";
 import { ClientError, type ErrorDetails } from "./client_error.ts";
 
-/** A failure that has not been attributed to an action yet. */
+/** The fields of a `ClientError`, before it is known which action has failed. */
 export type Failure = ErrorDetails & Pick<ClientError, "problem">;
 
 /** Returns the error for an action, such as `call Metadata`, with the advice for its failure. */
@@ -15,7 +16,11 @@ export function createFailureError(action: string, failure: Failure): ClientErro
   return new ClientError(failure.problem, { advice: findAdvice(details), ...details });
 }
 
-/** Converts what a call throws. Our requests are valid, so only an old broker makes encoding fail. */
+/**
+ * Converts what a call has thrown to a `ClientError`, and rethrows an unexpected exception. It is
+ * meant for requests that the library builds itself. Those are valid, so an `EncodeError` can only
+ * mean that the broker is too old for them.
+ */
 export function toClientError(error: unknown): ClientError {
   if (error instanceof ClientError) return error;
   if (error instanceof EncodeError) {
@@ -26,20 +31,25 @@ export function toClientError(error: unknown): ClientError {
 }
 
 /**
- * Returns the error for an action that has failed because one of its steps has. It has the
- * properties of the step's error, except for its outcome and for those in `details`.
+ * Returns the error for an action that has failed because one of its steps has failed. For example,
+ * "Cannot find its coordinator: …" becomes "Cannot describe group …: cannot find its coordinator:
+ * …".
+ *
+ * The new error copies the properties of the step's error, and `details` overrides them. It does
+ * not copy `outcome`, which describes only the step.
  */
 export function addContext(
   action: string,
   error: ClientError,
   details?: Partial<ErrorDetails>,
 ): ClientError {
-  const advice = error.advice ?? findErrorAdvice(error.errorCode); // `throwOnError` gives none.
+  // An error from `throwOnError` has an error code but no advice, so look that up here.
+  const advice = error.advice ?? findErrorAdvice(error.errorCode);
   const inherited = { ...error, cause: error.cause, outcome: undefined, advice };
   return new ClientError(describeCause(error), { ...inherited, action, ...details });
 }
 
-/** Describes an error as a part of another's problem. */
+/** Returns an error as a clause, for use in the `problem` of another error. */
 export function describeCause({ action, problem }: ClientError): string {
   return action ? `cannot ${action}: ${problem}` : problem;
 }

@@ -27,7 +27,7 @@ import type { Endpoint } from "../redirect/decision.ts";
  * | `FRAME_TOO_LARGE` | The request, or a consumer's response, is larger than `receiveMaxFrameBytes`. |
  * | `ERROR_RESPONSE` | The lookup of a topic or coordinator was rejected, or `throwOnError` found an error code. |
  * | `OTHER_REQUEST` | In a Cloudflare Worker, the client belongs to another request. |
- * | `ABORTED` | The signal was aborted. The error's `cause` is the signal's reason. For a record of `sendAll`, an earlier one has failed. |
+ * | `ABORTED` | The signal was aborted. The error's `cause` is the signal's reason. A record of `sendAll` also gets this reason if it was not sent because an earlier record has failed. |
  * | `CLOSED` | The client is closed. |
  * | `STALLED` | Work has made no progress for ten seconds. It is reported by `status()` and `onEvent`, and never thrown. |
  * | `THROTTLED` | A quota has made a broker empty its response to a consumer. It is the `cause` of a stall, and never thrown. |
@@ -40,12 +40,12 @@ import type { Endpoint } from "../redirect/decision.ts";
  * | `TRANSACTION_ABORTED` | The transaction has failed or timed out. |
  * | `TRANSACTION_REQUIRED` | A producer with a `transactionalId` was used outside a transaction, or a record was sent after the transaction's callback had finished. |
  * | `UNFINISHED_INPUT` | Committing the `input` of a transaction would skip an earlier record that is not finished. |
- * | `PRODUCER_FENCED` | The transactional producer is no longer usable, usually because another has its ID. |
+ * | `PRODUCER_FENCED` | The transactional producer is no longer usable, usually because another producer has its transactional ID. |
  * | `NOT_ASSIGNED` | The consumer does not own the partition, or no longer does. For the commit of a record, `cause` is the error with which it lost the partition. |
- * | `STALE_RECORD` | The consumer owns the record's partition, but has moved back to before the record, has sought a time or an end, or has committed it as the input of a transaction. |
+ * | `STALE_RECORD` | The record can no longer be committed, although the consumer owns its partition. The consumer has moved back to before the record, has called `seek` with a time or an end of the log, or has already committed the record as the input of a transaction. |
  * | `UNSAFE_SEEK` | A seek could skip records by accident, because of the kind of loop or an open transaction. The partition has not moved. |
  * | `MEMBERSHIP_LOST` | The group has removed the consumer, usually because its session has expired. The `lost` event and `record.signal` report it. A commit that the coordinator rejects fails with `ERROR_RESPONSE`. |
- * | `MAX_POLL_EXCEEDED` | The consumer has left its group, because the application took longer than `maxPollIntervalMs`. The `lost` event and `record.signal` report it, and the loop throws it at the third time for the same record. |
+ * | `MAX_POLL_EXCEEDED` | The consumer has left its group, because the application took longer than `maxPollIntervalMs`. The `lost` event and `record.signal` report it, and the loop throws it when it happens for the third time with the same record. |
  * | `ASSIGNOR_FAILED` | An assignor has thrown the error's `cause` or returned an invalid result, in this consumer or in its group's leader. |
  * | `LISTENER_FAILED` | A rebalance listener has thrown the error's `cause`. The `lost` event and `record.signal` report it, and the loop throws that cause. |
  * | `NOT_ACKNOWLEDGED` | In explicit mode, a record was not acknowledged within `maxPollIntervalMs`. |
@@ -101,10 +101,12 @@ export type ClientErrorReason =
  * Its message consists of `action`, `problem`, `outcome` and `advice`. Their wording can change, so
  * branch on `reason` and `errorCode`.
  *
- * It contains names, addresses and codes but no credentials or message contents, and control
- * characters in its message are escaped, so it is safe to log. `client.call` does not throw the
- * error codes inside a response, but `throwOnError` does. That error, and those of a producer or a
- * consumer, also quote the broker's explanation, which can repeat a value from the request.
+ * The error is safe to log. It contains names, addresses and codes, but no credentials or message
+ * contents, and control characters in its message are escaped. There is one exception: the errors
+ * of `throwOnError`, a producer or a consumer quote the broker's error message, which can repeat a
+ * value from the request.
+ *
+ * `client.call` does not throw for the error codes inside a response. Use `throwOnError` for that.
  *
  * @example
  * ```ts
@@ -125,7 +127,10 @@ export class ClientError extends Error {
   override readonly name: string = "ClientError";
   /** The kind of failure, for programs to branch on. */
   declare readonly reason: ClientErrorReason;
-  /** What failed, such as `call Metadata`. It is absent if that is evident, as in some events. */
+  /**
+   * What failed, such as `call Metadata`. It is absent where the context already says so, as in
+   * some events.
+   */
   declare readonly action?: string | undefined;
   /** Why it failed, such as `node 1 has not responded`. */
   declare readonly problem: string;
@@ -138,16 +143,18 @@ export class ClientError extends Error {
   /** If connecting failed, what the connection was doing, such as `"tcp"` or `"sasl"`. */
   declare readonly phase?: ConnectionPhase | undefined;
   /**
-   * A more specific code from the runtime or this library, such as `ECONNREFUSED`. It is `THROTTLED`
-   * if a quota has caused a stall or a timeout.
+   * A more specific code from the runtime or this library, such as `ECONNREFUSED`. It is
+   * `THROTTLED` if a quota has caused a stall or a timeout.
    */
   declare readonly code?: string | undefined;
-  /** @internal If connecting failed, what happened to the last connection, without its addresses. */
+  /**
+   * @internal If connecting failed, what happened to the last connection, without its addresses.
+   */
   declare readonly connectionProblem?: string | undefined;
   /**
    * If a connection has failed because of TLS, what is wrong with the broker's certificate, or
-   * `"rejected"` if the broker has rejected the client. Unlike `code`, it is the same on every runtime
-   * that distinguishes the causes.
+   * `"rejected"` if the broker has rejected the client. Unlike `code`, it is the same on every
+   * runtime that distinguishes the causes.
    */
   declare readonly tlsProblem?: FailureDetail["tlsProblem"];
   /** The broker's address as it was configured or advertised. */
@@ -181,7 +188,8 @@ export class ClientError extends Error {
       & Partial<Omit<ClientError, "name" | "message" | "stack" | "problem">>,
   ) {
     const { cause, action, ...others } = details;
-    // Only these two contain text from a broker or from the application.
+    // Only `action` and `problem` can contain text from a broker or from the application, so only
+    // they need their control characters escaped.
     const text = { action: action && escapeControls(action), problem: escapeControls(problem) };
     const properties = { ...others, ...text };
     super(formatMessage(properties), cause === undefined ? {} : { cause });
@@ -194,13 +202,16 @@ export class ClientError extends Error {
 /** The second argument of the {@linkcode ClientError} constructor. */
 export type ErrorDetails = ConstructorParameters<typeof ClientError>[1];
 
-/** Returns "Cannot `action` (`reason`): `problem`. `outcome` `advice`", without the absent parts. */
+/**
+ * Returns "Cannot `action` (`reason`): `problem`. `outcome` `advice`", without the absent parts.
+ */
 export function formatMessage(
   error: Pick<ClientError, "reason" | "action" | "problem" | "outcome" | "advice">,
 ): string {
   const { reason, action, problem, outcome, advice } = error;
-  // Two reasons are left out: for ERROR_RESPONSE the problem names the error code, and after
-  // RETRIES_EXHAUSTED a producer or a consumer still retries by itself.
+  // The message leaves out two reasons. ERROR_RESPONSE would add nothing, because the problem names
+  // the error code. RETRIES_EXHAUSTED would mislead, because it refers to a single call, which a
+  // producer or a consumer goes on to retry by itself.
   const label = reason === "ERROR_RESPONSE" || reason === "RETRIES_EXHAUSTED" ? "" : ` (${reason})`;
   const start = action
     ? `Cannot ${action}${label}: ${problem}`
@@ -208,7 +219,7 @@ export function formatMessage(
   return [start.endsWith(".") ? start : `${start}.`, outcome, advice].filter(Boolean).join(" ");
 }
 
-/** The reasons of a failed call that do not rule out success later. */
+/** If a call fails for one of these reasons, the same request may still succeed later. */
 const TRANSIENT_REASONS: readonly ClientErrorReason[] = [
   "CALL_TIMEOUT",
   "OUTCOME_UNKNOWN",

@@ -1,18 +1,19 @@
 // What a client reports when a quota holds it up (KIP-219).
 //
-// A broker enforces a quota by reading no request for a while, which looks just like a frozen broker
-// or a broken network. It also empties the response to a Fetch that exceeds the quota.
+// A broker enforces a quota by reading no request for a while, which looks just like a frozen
+// broker or a broken network. It also empties the response to a Fetch that exceeds the quota.
 
 import { ClientError } from "./client_error.ts";
 
 /**
- * For how long a quota still explains a wait after the throttle has ended, because the next response
- * takes a while. It is half the time until a client is stalled. So if a broker freezes after a short
- * throttle, the first warning already says that it has not responded.
+ * For this long after a throttle has ended, a stall or a timeout is still blamed on the quota,
+ * because the next response takes a while to arrive. It is half of the ten seconds after which a
+ * client reports a stall. So if a broker freezes after a short throttle, the first warning blames
+ * the broker and not the quota.
  */
 export const THROTTLE_GRACE_MS = 5_000;
 
-/** The parts of an error that blame a quota. */
+/** The fields that a stall or a timeout gets if a quota has caused it. */
 export type QuotaDetails = Pick<ClientError, "problem" | "code" | "advice">;
 
 /** Describes a wait for the end of a throttle. */
@@ -25,14 +26,17 @@ export function describeThrottle(nodeId: number | undefined): QuotaDetails {
   };
 }
 
-/** Returns whether a broker has withheld the whole response to a Fetch. */
+/** Returns whether a Fetch response is empty because the client has exceeded a quota. */
 export function isEmptiedByQuota(
   response: { readonly throttleTimeMs: number; readonly responses: readonly unknown[] },
 ): boolean {
   return response.throttleTimeMs > 0 && response.responses.length === 0;
 }
 
-/** Returns the `error` of a wait for records whose last response was emptied. */
+/**
+ * Returns the error that explains why a consumer gets no records from a node: a quota has emptied
+ * the node's last response.
+ */
 export function createEmptiedError(nodeId: number): ClientError {
   const problem = `node ${nodeId} returns empty responses, because the client has exceeded a quota`;
   const advice = "Raise the quota of this client's user or client ID. " +

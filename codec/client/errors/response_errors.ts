@@ -41,7 +41,11 @@ export function throwOnError<Response extends object>(response: Response): Respo
   throw new ClientError(`the broker returned ${listed.join("; ")}`, { ...details, errors });
 }
 
-/** Returns the errors of a response that mean that a part of the request failed. */
+/**
+ * Returns the errors in a response, except for the `topicConfigErrorCode` of CreateTopics. That
+ * code does not mean that the request has failed, only that the topic's configs could not be
+ * returned.
+ */
 export function findFailures(response: object): ResponseError[] {
   return findErrors(response).filter(({ path }) => path.at(-1) !== "topicConfigErrorCode");
 }

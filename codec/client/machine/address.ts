@@ -9,15 +9,17 @@ export function formatAddress(address: { readonly host: string; readonly port: n
 }
 
 /**
- * Returns whether text that should be an address may have a secret: the `user:password@` of a URL,
- * or the `Key=value` of a connection string. `=>` belongs to a redirect rule.
+ * Returns whether text that was given as an address may contain a secret, and so must not be quoted
+ * in an error. It looks for the `user:password@` of a URL and the `Key=value` of a connection
+ * string. It ignores `=>`, which is the arrow of a redirect rule.
  */
 export function mayHaveCredentials(text: string): boolean {
   return /@|=(?! *>)/.test(text);
 }
 
-/** Returns the part of an invalid address that an error can quote. */
+/** Replaces the credentials in an invalid address with "…", so that an error can quote it. */
 export function maskAddress(text: string): string {
-  // A connection string can have its key anywhere, and a key in base64 can end in "=".
+  // In a URL, it is enough to hide everything before the "@". Text with a "=" is hidden completely,
+  // because it may be a connection string, whose secret can be anywhere, or a secret in base64.
   return mayHaveCredentials(text.replaceAll("@", "")) ? "…" : text.replace(/^.*@/s, "…@");
 }

@@ -2,17 +2,21 @@ import type { CommandResult } from "./machine.ts";
 import { Random } from "./random.ts";
 import { Timers } from "./timers.ts";
 
-/** The result of every input that is accepted and has nothing more to return. */
+/** What `handle` returns when it accepts an input and has no correlation ID to report. */
 export const OK: CommandResult = /* @__PURE__ */ Object.freeze({ ok: true });
 
-/** An effect before the engine has assigned its `seq`. */
+/** An effect without its sequence number, `seq`, which `Engine.emit` adds. */
 export type Unnumbered<Effect> = Effect extends unknown ? Omit<Effect, "seq"> : never;
 
 /**
- * What every state machine needs: the current time, timers, random numbers and a queue of effects.
+ * What every state machine needs: the current time, timers, random numbers, and the queue of
+ * effects (actions and events) that `poll` returns. A machine shares its engine with its
+ * components.
  *
- * Tests copy a `Connection` structurally in order to explore its states. The classes that make up
- * one therefore use `private` rather than `#private` fields, and store no closures over state.
+ * The tests in test/client/explorer visit every state of a `Connection`, and for that they copy it
+ * property by property. They could not copy a `#private` field or a variable in a closure. So this
+ * class and the others inside a `Connection` use `private` fields, and keep no changing state in
+ * closures.
  */
 export class Engine<Effect extends { readonly seq: number }, Timer extends string> {
   /** The time of the latest input. It never decreases. */
@@ -24,7 +28,7 @@ export class Engine<Effect extends { readonly seq: number }, Timer extends strin
   private head = 0;
   private nextSeq = 0;
 
-  /** @param timers The names of the timers. Those with equal deadlines fire in this order. */
+  /** @param timers The names of the timers. Timers with equal deadlines fire in this order. */
   constructor(timers: readonly Timer[], seed: number) {
     this.timers = new Timers(timers);
     this.random = new Random(seed);
@@ -45,7 +49,7 @@ export class Engine<Effect extends { readonly seq: number }, Timer extends strin
     this.nowMs = Math.max(this.nowMs, nowMs);
   }
 
-  /** Queues an effect. The engine takes over the object and adds `seq` to it. */
+  /** Queues an effect. It adds `seq` to the given object, so pass a new object each time. */
   emit(effect: Unnumbered<Effect>): void {
     const numbered = effect as Unnumbered<Effect> & { seq: number };
     numbered.seq = this.nextSeq++;

@@ -15,7 +15,7 @@
  * | `TLS_IDENTITY` | The broker's certificate is untrusted or is for another host. |
  * | `SASL_UNSUPPORTED` | The broker has not enabled the SASL mechanism. |
  * | `TOKEN_UNAVAILABLE` | The token endpoint, token provider or SASL mechanism failed before anything was sent. |
- * | `AUTH_FAILED` | The broker rejected the login or the client certificate, or denied access to the cluster. Or the token endpoint rejected the request. |
+ * | `AUTH_FAILED` | The broker rejected the login or the client certificate, or denied access to the cluster, or the OAuth token endpoint rejected the request. |
  * | `NEGOTIATION_FAILED` | The broker returned an error for ApiVersions. |
  * | `CLUSTER_MISMATCH` | The address leads to another cluster or node (KIP-1242). |
  * | `REQUEST_TIMEOUT` | A request received no response in time. |
@@ -55,8 +55,9 @@ export type FailureReason =
   | "INVALIDATED";
 
 /**
- * The failures that only a change of configuration can resolve. A client retries them only a few
- * times, and only where a login or a certificate has worked before.
+ * The failures that usually only a change of configuration can resolve, so a client does not retry
+ * them. The exception is a login or a certificate that has worked for this client before: if that
+ * is rejected later, the client tries a few more times.
  */
 export type FatalReason = Extract<
   FailureReason,

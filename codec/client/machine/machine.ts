@@ -79,7 +79,7 @@ export type RejectionReason =
   | "BACKOFF"
   | "WRONG_STATE";
 
-/** `setTimeout` treats a longer delay as 1 ms. */
+/** The longest delay that `setTimeout` supports. With a longer delay, it fires almost at once. */
 export const MAX_TIMEOUT_MS = 2_147_483_647;
 
 /**

@@ -1,6 +1,9 @@
-// Each machine and client declares its options in one table. A row has the option's check, and its
-// Java property name and default if it has them. `resolveOptions` turns the options that a user has
-// passed into settings, which are valid and complete.
+// Validates the options that a user passes, and fills in their defaults.
+//
+// Each state machine and each client declares its options in a table, such as `PRODUCER_OPTIONS`. A
+// row has the check for one option and, if there are any, its Java property name and its default.
+// `resolveOptions` applies a table to the user's options. We call the result "settings": they are
+// valid and complete, so no other code has to check them or to know a default.
 
 import { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";
 import {
@@ -15,13 +18,19 @@ import { isWellFormed } from "../../protocol/wire/writer.ts";
 /** A row of a table of options. */
 export interface Option extends Check {
   readonly property?: string;
-  /** A value, or a function of the settings in the rows above and of the options as passed. */
+  /**
+   * The default, or a function that computes it. The function receives the settings of the earlier
+   * rows of the table, and the options as the user passed them.
+   */
   readonly defaultValue?: unknown;
-  /** Returns the setting for a value that has passed the check. It may throw an `OptionsError`. */
+  /**
+   * Converts a value that has passed the check to the form in which it is kept, for example by
+   * parsing it. It may throw an `OptionsError`.
+   */
   readonly convert?: ((value: never, name: string) => unknown) | undefined;
 }
 
-/** The options with their defaults filled in. Those named in `Unset` have no default. */
+/** The options with their defaults filled in. `Unset` names the options that have no default. */
 export type Resolved<Options, Unset extends keyof Options = never> =
   & Defined<Omit<Options, Unset>>
   & Pick<Options, Unset>;
@@ -41,7 +50,7 @@ type Default<Value> = Value | ((settings: never, options: never) => Value);
 export type AnyTable = { readonly [name: string]: Option };
 export type Values = { [name: string]: unknown };
 
-/** Declares an option that a Java property sets too. */
+/** Returns the row for an option that can also be set in a properties file, under `name`. */
 export function property<const Value = undefined>(
   name: string,
   check: Check & Pick<Option, "convert">,
@@ -50,7 +59,7 @@ export function property<const Value = undefined>(
   return { ...check, property: name, defaultValue: defaultValue as Value };
 }
 
-/** Declares an option that has a default but no Java property. */
+/** Returns the row for an option that has a default, and cannot be set in a properties file. */
 export function withDefault<const Value>(
   check: Check & Pick<Option, "convert">,
   defaultValue: Value,
@@ -58,29 +67,36 @@ export function withDefault<const Value>(
   return { ...check, defaultValue };
 }
 
-/** Returns the issues of options that contradict each other. */
+/** Returns an issue for each combination of options that contradict each other. */
 export type FindConflicts<Settings, Options> = (
   settings: Settings,
   options: Options,
 ) => OptionIssue[];
 
 /**
- * One properties file can configure every kind of client, but a client rejects the options that it
- * does not know. So a file's options carry this function, under a symbol that a spread copies too.
- * It deletes those that `table` lacks, adds those that only this client takes from a file, and
- * returns the file's issues that concern this client.
+ * Adapts the options from a properties file to the client that they are passed to.
+ *
+ * One file can configure every kind of client, so `readClientProperties` may return `lingerMs` as
+ * well as `groupId`. But a consumer would reject `lingerMs` as an unknown option. So the returned
+ * object also carries this function, under a symbol, which survives a spread. `resolveOptions`
+ * calls it with the client's table, and the function then:
+ *
+ * - deletes the file's options that are not in `table`
+ * - adds any option that the file sets for this kind of client only
+ * - returns the problems of the properties that concern this client
  */
 export type FileFilter = (options: Values, table: AnyTable) => OptionIssue[];
 
 /**
- * The description of a `FileFilter`'s symbol. Each file has its own symbol, so that files can be
- * combined.
+ * The description of the symbol under which options carry a `FileFilter`. Each file gets a new
+ * symbol with this description. If the options of two files are spread into one object, both
+ * filters are therefore kept.
  */
 export const FILE_FILTER = "kafka-wire properties file";
 
 /**
- * Validates options, and returns a value for each row of `table`. An invalid option is replaced with
- * its default until the end, so that one error can list the problems of all the others too.
+ * Validates options, and returns a value for each row of `table`. It does not stop at an invalid
+ * option, but continues with that option's default, so that one error can list every problem.
  *
  * @throws {OptionsError} If an option is unknown, missing or invalid, or conflicts with another.
  */
@@ -118,15 +134,17 @@ export function resolveOptions<Settings, Options>(
 }
 
 /**
- * Returns the options as a plain object, including inherited ones and the getters of a class. A
- * spread would drop those, and a client that loses `tls` connects without encryption.
+ * Copies options to a plain object, including properties from the prototype chain and the getters
+ * of a class. A spread would drop both, and a client that lost its `tls` option in that way would
+ * connect without encryption.
  */
 export function copyOptions<Options extends object>(options: Options): Options {
   const entries: [PropertyKey, unknown][] = [];
   for (let it = options; it && it !== Object.prototype; it = Object.getPrototypeOf(it)) {
     for (const name of Reflect.ownKeys(it)) {
       const { enumerable, get } = Object.getOwnPropertyDescriptor(it, name)!;
-      // The Object.prototype of another realm has a getter for __proto__.
+      // An object from another realm, such as a `vm` context, has a different Object.prototype, at
+      // which the loop does not stop. Its __proto__ getter is not an option.
       if (enumerable || get && name !== "__proto__") entries.push([name, Object(options)[name]]);
     }
   }
@@ -149,7 +167,7 @@ export function catchIssues(action: () => void): readonly OptionIssue[] {
   }
 }
 
-/** Returns an error-level issue, for problems that no single check can describe. */
+/** Returns an issue of the level "error" with a custom message, for an `OptionsError`. */
 export function settingError(code: string, setting: string, message: string): OptionIssue {
   return { level: "error", code, setting, message };
 }

@@ -1,4 +1,8 @@
-/** A fixed set of named timers. Those with equal deadlines fire in the order of their names. */
+/**
+ * The timers of a state machine. They are only named deadlines: the machine calls `due` after each
+ * input to find out which have passed. Timers with equal deadlines fire in the order in which their
+ * names were passed to the constructor.
+ */
 export class Timers<Name extends string> {
   /** When the next timer fires, or `Infinity` if none is set. Only this class changes it. */
   deadlineMs: number = Infinity;
@@ -31,7 +35,10 @@ export class Timers<Name extends string> {
     return this.deadlines[this.names.indexOf(name)]!;
   }
 
-  /** Keeps these timers from firing before `untilMs`. */
+  /**
+   * Keeps the named timers from firing before `untilMs`, without changing their deadlines. It
+   * replaces any earlier hold. The `postponeTimeouts` command uses it after the process was paused.
+   */
   hold(names: readonly Name[], untilMs: number): void {
     this.held = names;
     this.heldUntilMs = untilMs;
@@ -41,7 +48,7 @@ export class Timers<Name extends string> {
   /** Clears and returns the next timer, if it is due at `nowMs`. */
   due(nowMs: number): Name | undefined {
     if (this.deadlineMs > nowMs) return undefined;
-    // Held timers keep the order of their deadlines.
+    // When a hold ends, several timers become due at once. The earliest deadline then goes first.
     let next = -1;
     for (let i = 0; i < this.deadlines.length; i++) {
       if (this.firesAt(i) !== this.deadlineMs) continue;

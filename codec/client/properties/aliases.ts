@@ -1,5 +1,6 @@
-// librdkafka's names for properties that mean the same as one of Java's. If they were ignored like
-// other unknown properties, a default would take their place. Those for security are in security.ts.
+// librdkafka's names for some of Java's properties. Unknown properties are ignored, so without this
+// table, a file written for librdkafka would silently get the defaults. librdkafka's security
+// properties are handled in security.ts.
 
 import type { Properties } from "./properties.ts";
 
@@ -15,12 +16,15 @@ const ALIASES: { readonly [javaName: string]: string } = {
   "retries": "message.send.max.retries",
 };
 
-/** Returns all names of the property that has this name, with Java's first. */
+/** Returns Java's and librdkafka's names for a property, in that order, given either of them. */
 export function listNames(name: string): readonly string[] {
   return Object.entries(ALIASES).find((names) => names.includes(name)) ?? [name];
 }
 
-/** Returns `base` with the values of `overrides`, whichever name each has for a property. */
+/**
+ * Merges `overrides` into `base`. An override also replaces the same property under its other name,
+ * so that `linger.ms` replaces `queue.buffering.max.ms`.
+ */
 export function overrideProperties(base: Properties, overrides: Properties): Properties {
   const replaced = new Set(Object.keys(overrides).flatMap(listNames));
   const kept = Object.entries(base).filter(([name]) => !replaced.has(name));

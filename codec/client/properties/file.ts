@@ -17,7 +17,8 @@ const BYTE_ORDER_MARK = /^\xEF\xBB\xBF/;
  */
 export function parsePropertiesFile(text: string): Properties {
   if (text.includes("\0")) throw fileError("the file is binary or UTF-16; save it as ASCII text");
-  // Java would make the mark part of the first name, and so ignore that property.
+  // Remove a byte order mark. Java would treat it as part of the first property's name, and so
+  // silently ignore that property.
   const lines = text.replace(BYTE_ORDER_MARK, "").split(/\r\n?|\n/)
     .map((line) => line.replace(/^[ \t\f]+/, ""));
   const properties = new Map<string, string>();
@@ -60,13 +61,14 @@ export function readFile(path: string | URL): string {
     if (bytes.length > MAX_FILE_BYTES) throw new Error("it is larger than 4 MiB");
   } catch (error) {
     const { code, message } = Object(error);
-    // A path of several lines is probably a key or the contents of the file, and one with "=" a
-    // property or a connection string.
+    // Do not quote a path that may be a secret passed by mistake: several lines or "-----" suggest
+    // a key or the contents of a file, "=" a property or a connection string, and "://…@" a URL
+    // with a password.
     const name = /\n|-----|=|:\/\/[^/]*@/.test(String(path))
       ? "the file"
       : JSON.stringify(String(path));
     throw new Error(`cannot read ${name}: ${code ?? message}`);
   }
-  // TextDecoder's "latin1" is Windows-1252.
+  // `TextDecoder` cannot do this, because its "latin1" is really Windows-1252.
   return Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
 }

@@ -1,11 +1,12 @@
-// The properties that name Java classes. Those of the built-in assignors and partitioner are accepted.
+// Handles the properties whose values are Java classes. We cannot load a class, so we accept only
+// the assignors and the partitioner that have a built-in equivalent.
 
 import { aString, throwOnErrors } from "../../protocol/options/validate.ts";
 import { type Option, property, settingError } from "../machine/options.ts";
 import type { Problem } from "./parse.ts";
 import { getProperty, type Properties } from "./properties.ts";
 
-/** The Java classes of the built-in assignors, by the name that librdkafka has for them too. */
+/** The Java class for each built-in assignor. The keys are our names, and also librdkafka's. */
 const ASSIGNOR_CLASSES = {
   "range": "org.apache.kafka.clients.consumer.RangeAssignor",
   "roundrobin": "org.apache.kafka.clients.consumer.RoundRobinAssignor",
@@ -19,7 +20,10 @@ const PARTITIONER_PROPERTIES = {
   "partitioner": "murmur2_random", // librdkafka
 };
 
-/** Replaces the consumer's row, because a file has text where the option has an array. */
+/**
+ * Parses `partition.assignment.strategy`. When a file is read, it replaces the row for that option
+ * in `CONSUMER_OPTIONS`, because the option is an array and the property is a comma-separated list.
+ */
 export const ASSIGNORS_PROPERTY: Option = /* @__PURE__ */ (() => {
   const convert = (list: string, name: string) => {
     const assignors = list.split(",").map((text) =>
@@ -33,7 +37,10 @@ export const ASSIGNORS_PROPERTY: Option = /* @__PURE__ */ (() => {
   return property("partition.assignment.strategy", { ...aString, convert });
 })();
 
-/** Returns the properties that would change the results of a client, but cannot be applied. */
+/**
+ * Returns a problem for each property that asks for a custom partitioner or for interceptors. We
+ * cannot apply them, and ignoring them could change the records or the partitions that they go to.
+ */
 export function findUnsupportedClasses(properties: Properties): Problem[] {
   const problems: Problem[] = [];
   for (const [name, builtIn] of Object.entries(PARTITIONER_PROPERTIES)) {

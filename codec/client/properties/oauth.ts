@@ -15,7 +15,11 @@ export const ENDPOINT = "sasl.oauthbearer.token.endpoint.url";
 const EXTENSIONS = "sasl.oauthbearer.extensions";
 const URLENCODE = "sasl.oauthbearer.header.urlencode";
 
-/** The properties that choose how to get a token, with the values that mean the built-in flow. */
+/**
+ * The properties that select how a client gets its token. Each is listed with the values that mean
+ * the client credentials flow, which is the only flow that is built in. Any other value is
+ * rejected.
+ */
 const FLOW_PROPERTIES = /* @__PURE__ */ (() => ({
   "sasl.login.callback.handler.class": [
     `${PACKAGE}.OAuthBearerLoginCallbackHandler`,
@@ -43,7 +47,8 @@ const USE_FUNCTION = "pass a token function to readClientProperties(path, { sasl
 
 /** Returns the `sasl` option for OAUTHBEARER, or adds the issues that prevent it. */
 export function parseOAuth(reader: SecurityProperties): OAuthClientCredentialsOptions | undefined {
-  // The properties of another flow would only add confusing issues.
+  // Check the flow first, and stop if it is not supported. Errors about its other properties would
+  // only be confusing.
   for (const [name, values] of Object.entries<readonly string[]>(FLOW_PROPERTIES)) {
     const text = reader.take(name)?.toLowerCase();
     if (text === undefined || values.some((value) => value.toLowerCase() === text)) continue;
@@ -59,12 +64,14 @@ export function parseOAuth(reader: SecurityProperties): OAuthClientCredentialsOp
   if (!jaas) return undefined;
   rejectEndpointTls(reader, jaas);
 
-  // The property that each option came from, or should have, for the errors.
+  // For each option, the property to name in an error: the property that has set the option or, if
+  // it is missing, the property that should have set it.
   const sources: { [option: string]: string } = { tokenEndpointUrl: ENDPOINT };
   // As in Java, a property has priority over the JAAS option.
   const take = (option: string, ...names: readonly string[]) => {
     const [name] = names.filter((name) => reader.take(name) !== undefined);
-    // Java needs a JAAS config, so a file without one is for librdkafka, whose name is last.
+    // If the option is missing, guess which property the user would set. A file for Java always has
+    // a JAAS config. A file without one is for librdkafka, whose property is the last of `names`.
     sources[option] = name ?? (reader.take(JAAS) ? JAAS : names.at(-1)!);
     return name ? reader.take(name) : jaas.get(option)?.trim() || undefined;
   };
@@ -111,7 +118,10 @@ function readJaasOptions(reader: SecurityProperties): ReadonlyMap<string, string
   );
 }
 
-/** `fetch` has no portable way to take a certificate or an authority. */
+/**
+ * Rejects TLS settings for the token endpoint. The token is requested with `fetch`, which has no
+ * portable way to accept a client certificate or a certificate authority.
+ */
 function rejectEndpointTls(reader: SecurityProperties, jaas: ReadonlyMap<string, string>): void {
   const names = reader.listUnused(/^https\.ca\./);
   if ([...jaas.keys()].some((name) => name.startsWith("ssl."))) names.push(JAAS);
@@ -123,7 +133,10 @@ function rejectEndpointTls(reader: SecurityProperties, jaas: ReadonlyMap<string,
   }
 }
 
-/** Java has options such as `extension_name="value"`, and librdkafka a list of `name=value`. */
+/**
+ * Returns the SASL extensions (KIP-342). Java has them as JAAS options such as
+ * `extension_name="value"`, and librdkafka as one property with a list of `name=value`.
+ */
 function readExtensions(
   reader: SecurityProperties,
   jaas: ReadonlyMap<string, string>,

@@ -1,4 +1,5 @@
-// Converts Kafka properties to options, by the property names in the tables of options.
+// Converts Kafka properties to options. The table of a client's options, such as
+// `PRODUCER_OPTIONS`, says which property sets each option.
 
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
 import { invalidOption } from "../../protocol/options/validate.ts";
@@ -6,7 +7,10 @@ import { type AnyTable, catchIssues, settingError, type Values } from "../machin
 import { listNames } from "./aliases.ts";
 import { getProperty, hasPlaceholder, NO_CONFIG_PROVIDERS, type Properties } from "./properties.ts";
 
-/** Why a property cannot be applied, and the option that can replace it, if there is one. */
+/**
+ * Why a property cannot be applied. If `option` is present, the application can avoid the problem
+ * by setting that option in code.
+ */
 export interface Problem {
   readonly option?: string;
   readonly issue: OptionIssue;
@@ -44,14 +48,18 @@ export function parseProperties(
   return { options, problems };
 }
 
-/** Lists the values that a property's text can stand for. As in Kafka, keywords ignore case. */
+/**
+ * Lists the values that a property's text can stand for, such as the number 1 and the string "1".
+ * The caller takes the first that the option accepts. As in Kafka, keywords ignore case.
+ */
 function listInterpretations(text: string): unknown[] {
   const lowerCase = text.toLowerCase();
   const values: unknown[] = [text, lowerCase, text.toUpperCase()];
   if (text === "null") values.push(null);
   if (lowerCase === "true" || lowerCase === "false") values.unshift(lowerCase === "true");
   if (/^-?\d+$/.test(text)) values.unshift(Number(text));
-  // Some durations are a long in Java, and its maximum is a common way to say "never".
+  // Some durations are a long in Java, where Long.MAX_VALUE is a common way to say "never". If an
+  // option does not accept such a large number, use the largest int32 instead.
   if (/^[1-9]\d{10,}$/.test(text)) values.push(2_147_483_647);
   return values;
 }

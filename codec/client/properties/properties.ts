@@ -1,4 +1,13 @@
-// Reads single properties, and keeps a security setting from getting lost in another property's value.
+// Reads single properties, and detects lines of a file that were joined by mistake.
+//
+// If a line ends in a backslash or lacks its line break, the next setting becomes part of its
+// value:
+//
+//   client.id=orders\
+//   security.protocol=SASL_SSL
+//
+// The client would then connect without TLS. If the second line had a password, the client would
+// send it to the broker as part of its ID.
 
 import { anObject, invalidOption, throwOnErrors } from "../../protocol/options/validate.ts";
 import { escapeControls } from "../../protocol/wire/escape.ts";
@@ -7,18 +16,24 @@ import { settingError } from "../machine/options.ts";
 /** Kafka properties by name, such as `{ "request.timeout.ms": "5000" }`. */
 export type Properties = { readonly [name: string]: string };
 
-/** The start of a setting with credentials. */
+/** Matches the start of a SASL or SSL setting with credentials, such as `ssl.key.password=`. */
 const CREDENTIALS_SETTING =
   /(?:sasl|ssl)\.[a-z.]*(?:config|password|secret|key|pem)(?:\s*=|[:\s])/i;
 const PROTOCOL_SETTING = /security\.protocol\s*[=:\s]\s*(?:SSL|SASL_)/i;
-/** The start of any other secret, such as a schema registry's. `=>` belongs to a redirect rule. */
+/**
+ * Matches the start of any other setting with a secret, such as a schema registry's password. It
+ * ignores `=>`, which is the arrow of a redirect rule.
+ */
 const OTHER_SECRET = /(?:password|secret|token|user\.info)\s*=(?!>)/i;
-/** The properties whose values no error quotes. */
+/**
+ * Matches the properties whose values are secrets. Such a value may contain text like `password=`,
+ * and errors never quote it.
+ */
 const SECRET_PROPERTY = /jaas\.config$|password$|secret$|user\.info$/;
 
 /**
- * Throws an `OptionsError` unless `properties` is an object in which no value has swallowed a
- * security setting on the next line. The client would connect without that setting.
+ * Throws an `OptionsError` if `properties` is not an object, or if a value contains a security
+ * setting because two lines were joined. The client would otherwise connect without that setting.
  */
 export function validateProperties(properties: Properties): void {
   if (!anObject().test(properties)) {
@@ -33,7 +48,10 @@ export function validateProperties(properties: Properties): void {
 export const NO_CONFIG_PROVIDERS =
   "config providers are not supported. Replace ${...} with its value";
 
-/** Returns whether Java would replace a part of this text, such as `${env:GROUP}` (KIP-421). */
+/**
+ * Returns whether the text has a placeholder such as `${env:GROUP}`, which Java would replace with
+ * a value from a config provider (KIP-421).
+ */
 export function hasPlaceholder(properties: Properties, text: string): boolean {
   return Boolean(getProperty(properties, "config.providers")) && /\$\{[^:}]*:/.test(text);
 }
@@ -45,7 +63,7 @@ function rejectJoinedLines(name: string): void {
 }
 
 /**
- * Returns the trimmed text of a property. Inherited properties are ignored.
+ * Returns the trimmed text of a property. It ignores the object's prototype.
  *
  * @throws {OptionsError} If the text contains another setting, whose password could then appear in
  *   an error or, as part of `client.id`, at the broker.

@@ -28,19 +28,23 @@ export interface ClientProperties extends ProducerOptions, Omit<ConsumerOptions,
 
 /**
  * Reads a Kafka `client.properties` file, and returns options to spread into `connectProducer`,
- * `connectConsumer`, `connectCluster` or `connectBroker`. Each ignores what the file sets for other
- * kinds of client. A producer or a consumer fails to connect if a property of its own is invalid, or
- * would change its results but cannot be applied, such as `partitioner.class`.
+ * `connectConsumer`, `connectCluster` or `connectBroker`.
  *
- * It reads the credentials for PLAIN, SCRAM and OAuth's client credentials flow, and PEM trust stores
- * and key stores, either inline or by location (KIP-651). As in Kafka, the file is ISO 8859-1, and
- * locations are relative to the working directory.
+ * Each client ignores the properties that are meant for other kinds of client. So an invalid
+ * producer property is not reported here, but makes `connectProducer` fail, and likewise for a
+ * consumer. The same goes for a property that cannot be applied and is not safe to ignore, such as
+ * `partitioner.class`.
+ *
+ * It reads the credentials for PLAIN, SCRAM and OAuth's client credentials flow, and PEM trust
+ * stores and key stores, either inline or by location (KIP-651). As in Kafka, the file is ISO
+ * 8859-1, and locations are relative to the working directory.
  *
  * It is synchronous on purpose: spreading a promise by mistake would drop every security setting.
  *
  * @param options `sasl` replaces the file's `sasl.*` properties, for a mechanism that needs code.
  * @throws {OptionsError} If a file cannot be read, a connection setting is invalid, or a security
- *   setting cannot be applied. For a JKS or PKCS12 store, the message has the commands that convert it.
+ *   setting cannot be applied. For a JKS or PKCS12 store, the message has the commands that convert
+ *   it.
  * @example
  * ```ts ignore
  * import { connectProducer } from "kafka-wire";
@@ -89,10 +93,12 @@ export function toClientOptions(
   for (const { option, issue } of problems) if (option! in CLUSTER_OPTIONS) issues.push(issue);
   throwOnErrors(issues);
 
-  // As in Kafka, a client is not affected by the properties of another kind of client.
+  // The remaining problems concern only producers or only consumers. As in Kafka, they must not
+  // affect another kind of client, so `filter` reports them once it knows the client.
   problems.push(...findUnsupportedClasses(properties));
-  // Both consumers have this option, but its property is only for the share consumer. So it cannot
-  // be one of the returned options, and the filter adds it.
+  // The consumer and the share consumer both have an `acknowledgementMode` option, but the property
+  // `share.acknowledgement.mode` is only for the share consumer. If it were among the returned
+  // options, it would affect both. So `filter` adds it for a share consumer only.
   const { acknowledgementMode } = SHARE_CONSUMER_OPTIONS;
   const share = parseProperties({ acknowledgementMode }, properties);
   const filter: FileFilter = (given, table) => {
@@ -107,6 +113,7 @@ export function toClientOptions(
       .map(({ issue }) => issue)
       .concat(findUnsupportedFeatures(properties, given));
   };
-  // If `bootstrapServers` were optional, the result could not be passed to a client as it is.
+  // The cast claims that `bootstrapServers` is set, although the file may lack it. If its type were
+  // optional, the compiler would not let users pass the result straight to a client.
   return { ...options, ...security, [Symbol(FILE_FILTER)]: filter } as ClientProperties;
 }

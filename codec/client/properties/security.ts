@@ -33,7 +33,9 @@ export function parseSecurityProperties(
   const text = reader.takeRaw("security.protocol");
   const protocol = text?.toUpperCase();
   if (protocol === undefined) {
-    // librdkafka's `sasl.oauthbearer.config` is free text for the application's own callback.
+    // Security settings without `security.protocol` would have no effect, so report that. The
+    // exception is librdkafka's `sasl.oauthbearer.config`, which is free text for the application's
+    // own callback.
     const [name] = reader.listUnused(/^(security|sasl|ssl)\.(?!oauthbearer\.config$)/);
     if (name) reader.reject("security.protocol", `it is required because ${name} is set`);
     return context.sasl ? { sasl: context.sasl } : {};
@@ -48,7 +50,8 @@ export function parseSecurityProperties(
     reader.reject("security.protocol", problem);
     return {};
   }
-  // As in the Java client, the settings of a layer that the protocol excludes are ignored.
+  // As in the Java client, `ssl.*` is ignored if the protocol has no TLS, and `sasl.*` if it has no
+  // SASL.
   const tls = protocol.endsWith("SSL") && parseTls(reader);
   const sasl = context.sasl ?? (protocol.startsWith("SASL") ? parseSasl(reader) : undefined);
   if (protocol !== "PLAINTEXT") reader.rejectUnused(/^security\./);

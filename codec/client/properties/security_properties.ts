@@ -32,13 +32,19 @@ const WITHOUT_EFFECT = [
   /^sasl\.oauthbearer\.(jwks|expected|allow\.unverified|clock\.skew|(scope|sub)\.claim)\./,
 ];
 
-/** Reads properties and tracks which ones were read, so that the others can be reported. */
+/**
+ * Reads the security properties, and remembers which have been read ("taken"). Afterwards,
+ * `rejectUnused` reports the rest, so that no security setting is silently ignored.
+ */
 export class SecurityProperties {
   readonly #properties: Properties;
   readonly #issues: OptionIssue[];
   readonly #context: SecurityContext;
   readonly #used = new Set<string>();
-  /** The PEM text for each location property, because a key store is used twice. */
+  /**
+   * The PEM text of the file that each `*.location` property names. It is cached because a key
+   * store is needed twice, for the certificate and for the key.
+   */
   readonly #files = new Map<string, string | undefined>();
 
   constructor(properties: Properties, issues: OptionIssue[], context: SecurityContext) {
@@ -60,7 +66,10 @@ export class SecurityProperties {
     return this.takeRaw(name) || undefined;
   }
 
-  /** Returns the PEM blocks with this label from the one of `names` that is set. */
+  /**
+   * Returns the certificates or the private key, as PEM. `names` are the alternative properties
+   * that can supply them, inline or as a file. At most one of these properties may be set.
+   */
   takePem(label: "CERTIFICATE" | "PRIVATE KEY", names: readonly string[]): string | undefined {
     const [name, other] = names.filter((name) => this.take(name) !== undefined);
     if (name === undefined) return undefined;
@@ -116,14 +125,19 @@ export class SecurityProperties {
   }
 }
 
-/** Returns the blocks with this label, with the line breaks that a properties file removes. */
+/**
+ * Returns the PEM blocks with this label. PEM that is written inline in a properties file loses its
+ * line breaks, so this puts them back.
+ */
 function extractPem(text: string, label: string): string {
   const block = new RegExp(
     `-----BEGIN ([A-Z ]*${label})-----([^-]*|\\s*Proc-Type[^]*?)-----END`,
     "g",
   );
   return [...text.matchAll(block)].map(([, type, body]) => {
-    // OpenSSL's traditional encrypted keys have headers, which Java cannot read inline either.
+    // An encrypted key in OpenSSL's traditional format has headers such as "Proc-Type:", so its
+    // lines are left as they are. Such a key works only from a file, and Java cannot read it inline
+    // either.
     const lines = body!.includes(":") ? [body!.trim()] : body!.replace(/\s/g, "").match(/.{1,64}/g);
     return [`-----BEGIN ${type}-----`, ...lines ?? [], `-----END ${type}-----\n`].join("\n");
   }).join("");

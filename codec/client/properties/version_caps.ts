@@ -7,7 +7,10 @@ import {
 import { SHARED_OPTIONS } from "../connection/options.ts";
 import { type Option, property } from "../machine/options.ts";
 
-/** Replaces the row of `maxApiVersions`, because a file has text where the option has an object. */
+/**
+ * Parses `max.api.versions`. When a file is read, it replaces the row for `maxApiVersions` in the
+ * table of options, because the option is an object and the property is a comma-separated list.
+ */
 export const VERSION_CAPS_PROPERTY: Option = /* @__PURE__ */ (() => {
   const convert = (list: string, name: string) => {
     const entries = (list === "" ? [] : list.split(",")).map((entry) => {

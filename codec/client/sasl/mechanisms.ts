@@ -7,7 +7,10 @@ import {
 import { callTokenFunction, startOAuthBearer } from "./oauth_bearer.ts";
 import { startScram } from "./scram.ts";
 
-/** The `sasl` option, with a `TokenCache` in place of OAuth's client credentials. */
+/**
+ * The `sasl` option as the driver uses it. OAuth's client credentials are not among the cases,
+ * because `shareToken` has replaced them with a `TokenCache`, which is a `SaslAuthenticator`.
+ */
 export type SaslLogin = PasswordOptions | OAuthBearerOptions | SaslAuthenticator;
 
 /** Starts an exchange for any mechanism but PLAIN, which `Connection` implements itself. */

@@ -3,7 +3,11 @@ import type { OAuthBearerOptions } from "../connection/sasl_options.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { getMessage } from "../machine/failure.ts";
 
-/** Sends a token as in RFC 7628, section 3.1. `SaslSession` handles an error challenge. */
+/**
+ * Starts an OAUTHBEARER exchange, which sends the token in a single message (RFC 7628, section
+ * 3.1). If the broker rejects the token, `SaslSession` handles its reply, so any challenge that
+ * arrives here means success.
+ */
 export function startOAuthBearer(
   getToken: () => Promise<string>,
   extensions: OAuthBearerOptions["extensions"],
@@ -18,7 +22,10 @@ export function startOAuthBearer(
   };
 }
 
-/** RFC 6750 allows fewer characters, but validating the token is left to the broker. */
+/**
+ * Returns whether a token is printable ASCII without spaces. RFC 6750 is stricter, but we leave the
+ * rest of the validation to the broker.
+ */
 export function isBearerToken(token: unknown): token is string {
   return typeof token === "string" && /^[!-~]+$/.test(token);
 }

@@ -18,7 +18,8 @@ export function startScram(credentials: PasswordOptions, nonce: string): SaslExc
   return {
     async respond(challenge) {
       const { value, done = false } = await rounds.next(challenge);
-      // A generator that has returned or thrown yields nothing, which must never count as success.
+      // If `respond` is called after the exchange has ended or failed, the generator reports `done`
+      // without a value. That must not be mistaken for a successful login.
       if (value === undefined) {
         throw scramError("FINISHED", "The SCRAM exchange has already ended.");
       }
@@ -58,7 +59,8 @@ function decodeServerMessage(challenge: Uint8Array | null): string {
     throw scramError("EXTENSION", "The broker requires a SCRAM extension that is not supported.");
   }
   if (text.startsWith("e=")) {
-    // The reasons of RFC 5802 are lower-case words with hyphens. Other text may quote the exchange.
+    // Show the server's reason only if it looks like those of RFC 5802, such as "invalid-proof".
+    // Any other text might quote our messages, which must not end up in a log.
     const reason = /^e=([a-z8-]{1,64})(,|$)/.exec(text)?.[1] ?? "unknown reason";
     throw scramError("SERVER_ERROR", `The broker reported a SCRAM error: ${reason}.`);
   }
@@ -88,7 +90,7 @@ function parseServerFirst(
   return { nonce, salt, iterations };
 }
 
-/** The message must not quote the exchange, because errors end up in logs. */
+/** Creates an error. `message` must not quote a SCRAM message, because errors end up in logs. */
 function scramError(code: string, message: string): ClientError {
   return new ClientError(message, { reason: "AUTH_FAILED", code: `SCRAM_${code}` });
 }

@@ -17,8 +17,9 @@ interface ScramProofs {
 }
 
 /**
- * The computations in progress. They take real time, so `VirtualClock` waits for them. Otherwise it
- * would see no activity and skip ahead to the connection's timeout.
+ * The SCRAM computations in progress, which a test's `VirtualClock` waits for. Web Crypto takes
+ * real time, so the clock would otherwise see no activity and skip ahead to the connection's
+ * timeout.
  */
 export const pendingScramProofs: Set<Promise<unknown>> = /* @__PURE__ */ new Set();
 

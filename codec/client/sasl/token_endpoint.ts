@@ -1,7 +1,8 @@
 // Requests an access token with OAuth's client credentials flow (RFC 6749, section 4.4).
 //
-// An endpoint may echo the secret, and the errors of `fetch` and `JSON.parse` quote URLs and bodies.
-// So the errors here have no `cause`, and take only short codes from what others have written.
+// The client secret must not end up in an error. But an endpoint may echo it in its response, and
+// the errors of `fetch` and `JSON.parse` quote URLs and bodies. So the errors in this file have no
+// `cause`, and copy nothing from a response or another error but a short code.
 
 import { formatBase64, parseBase64 } from "../../protocol/wire/base64.ts";
 import type { OAuthClientCredentialsOptions } from "../connection/sasl_options.ts";
@@ -18,16 +19,22 @@ export interface IssuedToken {
 
 type Json = { readonly [name: string]: unknown };
 
-/** Twice the largest login that a broker accepts by default (`sasl.server.max.receive.size`). */
+/**
+ * The largest response that is read. It is twice the size of the largest SASL message that a broker
+ * accepts by default (`sasl.server.max.receive.size`), so any usable token fits.
+ */
 const MAX_RESPONSE_BYTES = 1 << 20;
 
-/** The causes that Deno reports without a code, and Node's for a port that `fetch` blocks. */
+/**
+ * Recognises the failures of `fetch` that have no error code, by their message. The first three are
+ * Deno's. "bad port" is Node's, for a port that `fetch` refuses to connect to.
+ */
 const NETWORK_PROBLEM = /connection refused|dns error|invalid peer certificate|bad port/i;
 
 /**
  * Sends the same request as the Java client, and returns the token.
  *
- * @throws {ClientError} With `AUTH_FAILED` if the request cannot succeed as it is, and otherwise with
+ * @throws {ClientError} With `AUTH_FAILED` if repeating the request cannot help, and otherwise with
  *   `TOKEN_UNAVAILABLE`.
  */
 export async function requestToken(
@@ -48,7 +55,8 @@ export async function requestToken(
   if (!isBearerToken(text)) {
     throw endpointError(options, `responded with HTTP status ${status}, but without a valid token`);
   }
-  // Some endpoints send a string. Unlike `exp`, the value does not depend on this host's clock.
+  // Prefer `expires_in`, which some endpoints send as a string. The token's `exp` claim is only the
+  // fallback, because it is an absolute time and this host's clock may be wrong.
   const lifetimesMs = [1000 * Number(body["expires_in"]), readExpiryMs(text) - Date.now()];
   return { text, lifetimeMs: lifetimesMs.find((ms) => ms > 0 && ms < Infinity) };
 }
@@ -78,7 +86,9 @@ function formatRequest(options: OAuthClientCredentialsOptions): RequestInit {
       "content-type": "application/x-www-form-urlencoded",
     },
     body: `grant_type=client_credentials${scope && `&scope=${scope}`}`,
-    redirect: "manual", // Workers do not support "error".
+    // Following a redirect could send the secret to another server. "error" would prevent that too,
+    // but Cloudflare Workers do not support it.
+    redirect: "manual",
   };
 }
 
@@ -122,7 +132,8 @@ function toStatusError(
       "followed, so that the secret goes nowhere else. Use the final URL";
     return endpointError(options, problem, "AUTH_FAILED");
   }
-  // The codes of RFC 6749, section 5.2, are lower-case words. Okta has them in `errorCode`.
+  // Show the endpoint's error code only if it looks like those of RFC 6749, section 5.2, such as
+  // "invalid_client", and does not overlap with the secret. Okta calls the field `errorCode`.
   const code = body["error"] ?? body["errorCode"];
   const secret = options.clientSecret.trim().toLowerCase();
   const isCode = typeof code === "string" && /^[a-z_]{1,40}$/.test(code) &&
