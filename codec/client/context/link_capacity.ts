@@ -1,36 +1,50 @@
-// How much the link to a broker carries
+// How much the network link to a broker carries
 //
-// A distant broker needs large requests to fill the link, and a narrow link needs small ones, or they
-// outlast `requestTimeoutMs`. Each response shows a rate that the link has at least: the bytes divided
-// by the time, which includes the round trip. So the limit is what that rate carries in a few seconds.
-// It can grow tenfold in one round trip of 400 ms, and yet never exceeds what has been measured.
+// A distant broker needs large requests, or the link is idle for most of each round trip. A slow
+// link needs small requests, or they outlast `requestTimeoutMs`. No fixed size suits both, so the
+// producer's `Sender` and the consumer's `Fetcher` keep a `LinkCapacity` for each broker. It
+// measures their requests, and limits the bytes that they have in transit.
 //
-// A broker can also be slow whatever the size of a request. The limit then shrinks until a request is
-// so small that its duration is all latency, and the few seconds count from there.
+// Each response proves a rate: the bytes divided by the duration of the request. The link is at
+// least that fast, because the duration includes the round trip. The limit is what that rate
+// carries in the target time, which is normally 5 seconds. If 100 kB take 400 ms, for example, the
+// limit becomes 1.25 MB. So the limit can grow tenfold in one round trip, and yet never assumes a
+// higher rate than has been measured.
+//
+// A broker can also be slow whatever the size of a request. Suppose that it takes 8 seconds for
+// every request. Each response then lowers the limit, until the requests are so small that their
+// whole duration counts as latency. The latency is added to the target time, which becomes 13
+// seconds, and the limit grows again.
 
 import type { ClientError } from "../errors/client_error.ts";
 
 // The limit
 
 /**
- * How long a transfer should take at most. A seek and the records of other partitions wait for it,
- * and after 10 seconds a client counts as stalled.
+ * How long the bytes in transit should take at most, not counting the latency. With a longer time,
+ * a seek and the records of other partitions would wait longer behind a large transfer, and after
+ * 10 seconds the client would count as stalled. With a shorter time, the limit would need more
+ * round trips to grow to the speed of a distant link.
  */
 const MAX_TRANSFER_MS = 5_000;
 /**
- * A short `requestTimeoutMs` must leave time for this many transfers. With one, requests time out,
- * because a producer exceeds the limit by up to a batch.
+ * If `requestTimeoutMs` is short, the target time shrinks so that this many transfers fit into the
+ * timeout. The margin is needed because a producer can exceed the limit by up to one batch. With 1,
+ * requests on a slow link time out.
  */
 const TRANSFERS_PER_TIMEOUT = 3;
 /**
- * The lowest limit, which is the Java producer's default `batch.size`. Without it, a producer would
- * send nothing more after a timeout.
+ * The limit never falls below this size, which is the Java producer's default `batch.size`. A
+ * timeout resets the measured limit to 0, so without a minimum a producer would never send again.
  */
 const MIN_BYTES = 16_384;
 /**
- * The duration of a request up to this size counts as latency. It is the lowest limit plus one small
- * batch, so that a producer at that limit measures the latency. Otherwise it would stay there, and
- * its records would expire. If large requests counted too, those on a narrow link would grow until
+ * A request up to this size is small: its whole duration counts as latency, and none as transfer.
+ *
+ * A producer at the lowest limit can have `MIN_BYTES` and one more small batch in flight, and that
+ * must count as small. Otherwise the producer would never learn the latency of a slow broker, would
+ * stay at the lowest limit, and its records would expire. If large requests counted too, the
+ * transfer time on a slow link would be taken for latency, and requests would keep growing until
  * the client is stalled.
  */
 const MAX_SMALL_REQUEST_BYTES = 2 * MIN_BYTES;
@@ -38,32 +52,37 @@ const MAX_SMALL_REQUEST_BYTES = 2 * MIN_BYTES;
 // The efficient size of a Fetch
 
 /**
- * A transfer that lasts this many round trips uses more than 90 % of the link. With 3, a backlog of
- * 20 MB at 400 ms takes about twice as many requests. Without a limit, a Fetch from a near broker
- * takes seconds, and so does a seek.
+ * A Fetch response is large enough once its transfer lasts this many round trips. The link is idle
+ * for one round trip between two responses, so it is then in use for more than 90 % of the time.
+ * With 3, a backlog of 20 MB at a round trip of 400 ms takes about twice as many requests. Without
+ * this bound, a Fetch from a nearby broker takes seconds, and a seek has to wait for it.
  */
 const EFFICIENT_ROUND_TRIPS = 12;
 /**
- * About what one thread can handle. Without this limit, a consumer on loopback needed twice the
- * memory, and was no faster.
+ * Roughly how fast one thread can process fetched records. `efficientBytes` is at most what it can
+ * process in one round trip. Without this bound, a consumer on loopback fetched larger responses,
+ * needed twice the memory, and was no faster.
  */
 const MAX_HANDLED_BYTES_PER_MS = 250_000;
 
 // The extended timeout
 
 /**
- * The timeout as a multiple of the longest recent request. With 1, it would not grow after a timeout,
- * and a batch that needs longer would never arrive.
+ * `extendedTimeoutMs` as a multiple of the duration of the longest recent request, including one
+ * that timed out. With 1, the timeout would not grow after a request has timed out, and a batch
+ * that needs longer would never arrive.
  */
 const TIMEOUT_GROWTH = 2;
 /**
- * The longest timeout as a multiple of `requestTimeoutMs`. Without it, each request that a broker
- * leaves unanswered would double the time that it takes to notice the next.
+ * The upper bound of `extendedTimeoutMs`, as a multiple of `requestTimeoutMs`. Without a bound,
+ * every request that a frozen broker leaves unanswered would double the timeout, and the client
+ * would take ever longer to notice a failure.
  */
 const MAX_TIMEOUT_FACTOR = 4;
 /**
- * How much of the longest duration remains after each response. With 0, a small batch between two
- * large ones makes the second time out again. With 1, the timeout never returns to normal.
+ * Each response multiplies the remembered duration of the longest request by this factor. With 0,
+ * one small batch between two large batches would reset `extendedTimeoutMs`, and the second large
+ * batch would time out again. With 1, the timeout would never return to normal.
  */
 const DURATION_DECAY = 0.9;
 
@@ -74,13 +93,17 @@ export class LinkCapacity {
   /** The limit, or `undefined` until a measurement has replaced `#initialBytes`. */
   #maxBytes: number | undefined;
   /**
-   * How long the last small request has taken, unless a later one was faster. Without that exception,
-   * one slow response would allow long transfers for as long as a backlog lasts.
+   * The broker's latency: the duration of the last small request. A later request of any size
+   * lowers it if that request is faster. During a backlog there are no small requests, so one slow
+   * response would otherwise allow long transfers until the backlog has gone.
    */
   #latencyMs = 0;
   /** The shortest that any request has taken, which stands for the round trip. */
   #shortestMs = Infinity;
-  /** The longest that a recent request has taken, without its wait for records. */
+  /**
+   * The duration of the longest recent request, without the time for which a Fetch may have waited
+   * at the broker for new records.
+   */
   #longestMs = 0;
 
   /** @param assumedKbps The rate of the client's own link until it is measured, in kbit/s. */
@@ -90,8 +113,9 @@ export class LinkCapacity {
   }
 
   /**
-   * The timeout for a batch that exceeds the limit and cannot be divided. It is longer after a request
-   * that took long, or each attempt would end shortly before the batch has arrived.
+   * The timeout for a request that is larger than the limit, because it has a batch that cannot be
+   * divided. It grows beyond `requestTimeoutMs` after a request has taken long. Otherwise every
+   * attempt to send such a batch over a slow link would time out before the batch has arrived.
    */
   get extendedTimeoutMs(): number {
     const timeoutMs = this.#requestTimeoutMs;
@@ -100,8 +124,8 @@ export class LinkCapacity {
   }
 
   /**
-   * The size beyond which a single request in flight would hardly be faster, or 0 if it is unknown.
-   * It can exceed `getMaxBytes`.
+   * The size of a Fetch response beyond which a consumer would hardly get faster, or 0 before the
+   * link has been measured. It can exceed `getMaxBytes`, so the caller has to apply that limit too.
    */
   get efficientBytes(): number {
     if (!this.#maxBytes) return 0;
@@ -111,27 +135,31 @@ export class LinkCapacity {
   }
 
   /**
-   * Returns the limit while the client uses this many brokers. They divide the assumed rate, or their
-   * first requests together would time out on a narrow link.
+   * Returns how many bytes may be in transit to or from this broker. Until the link has been
+   * measured, the assumed rate is divided among the `brokerCount` brokers that the client uses.
+   * Their first requests share the client's own link, and would otherwise time out if that is slow.
    */
   getMaxBytes(brokerCount: number): number {
     return Math.max(Math.floor(this.#maxBytes ?? this.#initialBytes / brokerCount), MIN_BYTES);
   }
 
   /**
-   * Returns how long some bytes within the limit are expected to take. Without that time, a follower
-   * would count as silent while it sends a large response.
+   * Returns how long a transfer of `bytes` is expected to take. The consumer allows a Fetch this
+   * much extra time. Otherwise it would take a follower for unresponsive while that is still
+   * sending a large response.
    */
   estimateMs(bytes: number, brokerCount: number): number {
     return Math.floor(this.#targetMs * bytes / this.getMaxBytes(brokerCount));
   }
 
   /**
-   * Takes the measurement of a request that has succeeded.
+   * Updates the limit from a request that has succeeded.
    *
-   * @param bytes All that was transferred while it was in flight.
-   * @param waitMs How much of the duration the broker may have waited for records. That is no sign of a
-   *   slow link or broker, so a long poll neither lowers the limit nor extends the timeout.
+   * @param bytes The bytes that were transferred while the request was in flight. They include
+   *   those of earlier requests that were still in flight when it was sent.
+   * @param waitMs How long the broker may have held a Fetch while it waited for new records. That
+   *   time is no sign of a slow link or broker, so it neither lowers the limit nor extends the
+   *   timeout.
    */
   handleResponse(bytes: number, durationMs: number, waitMs: number = 0): void {
     durationMs = Math.max(durationMs, 1); // A coarse clock can show no time at all.
@@ -141,8 +169,9 @@ export class LinkCapacity {
     this.#shortestMs = Math.min(this.#shortestMs, durationMs);
     this.#longestMs = Math.max(busyMs, this.#longestMs * DURATION_DECAY);
     const measuredBytes = bytes * this.#targetMs / durationMs;
-    // Only a slow request lowers the limit, before the next one times out. A small request that was
-    // fast does not show that a larger one would be slow.
+    // Any request can raise the limit, but only one that took longer than the target time lowers
+    // it. A small, fast request measures a low rate too, but that does not show that a larger
+    // request would be slow.
     const isSlow = busyMs > this.#targetMs;
     if (isSlow || measuredBytes > (this.#maxBytes ?? this.#initialBytes)) {
       this.#maxBytes = measuredBytes;
@@ -150,9 +179,10 @@ export class LinkCapacity {
   }
 
   /**
-   * Starts again with the lowest limit if a request has failed after a long time in flight, because
-   * the next would time out too. Any other failure says nothing about the link, and starting again
-   * would cost a distant client several round trips.
+   * Falls back to the lowest limit if a request has failed after being in flight for the target
+   * time or longer, because another request of that size would probably time out too. Any other
+   * failure says nothing about the link. It keeps the limit, which would take a distant client
+   * several round trips to regain.
    */
   handleFailure({ sent }: ClientError, durationMs: number, waitMs: number = 0): void {
     const busyMs = durationMs - waitMs;
@@ -161,7 +191,7 @@ export class LinkCapacity {
     this.#maxBytes = 0;
   }
 
-  /** How long the bytes in transit should take at most. */
+  /** The target time: how long the bytes in transit should take at most, including the latency. */
   get #targetMs(): number {
     const remainingMs = this.#requestTimeoutMs - this.#latencyMs;
     return this.#latencyMs + Math.min(remainingMs / TRANSFERS_PER_TIMEOUT, MAX_TRANSFER_MS);

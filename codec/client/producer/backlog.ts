@@ -1,21 +1,31 @@
 // How many records can be delivered in time
 //
-// `bufferMemory` can hold far more than a slow link, a distant broker or a quota lets through within
-// `deliveryTimeoutMs`. So `ready` and `sendAll` also follow these rules:
+// The buffer can hold far more than a slow link, a distant broker or a quota lets through before
+// the records expire. At 1 Mbit/s, a full buffer of 32 MiB takes more than four minutes to send,
+// but the delivery timeout is two. So `Backpressure` makes `ready` and `sendAll` wait before the
+// buffer is full, whenever `Backlog` finds that more records might expire.
 //
-// 1. A partition may buffer as much as it has had acknowledged in about the last period. That is its
-//    allowance. All partitions share a small excess, which lets them start.
-// 2. A quick acknowledgement adds a short-lived bonus, which fills a distant link sooner.
-// 3. Nothing is added while a record is older than the period. Partitions take turns, so a busy one
-//    can wait much longer than the average, and it then has the link to itself.
-// 4. While the producer keeps up, a partition that is stuck does not count. Waiting would not help
-//    its records, and would hold up all others. If the producer does not keep up, the partition
-//    counts, or each fault would fill the buffer with more than the link could carry afterwards.
-// 5. If only stuck partitions are in the way, a single record is admitted now and again. Its
-//    acknowledgement can show that the producer keeps up again. Without that probe, one slow
-//    response would block the callers until the stuck records have expired.
+// The idea is that what a partition has just delivered, it can probably deliver again in the same
+// time. That time is called the period, and is 30 seconds. (All times in this file assume the
+// default `deliveryTimeoutMs`, and scale with that option.) The rules:
 //
-// The times in the comments are those for the default `deliveryTimeoutMs` of two minutes.
+// 1. Each partition has an allowance: it may buffer about as many bytes as the broker has
+//    acknowledged for it in the last period. Together, the partitions may exceed their allowances
+//    by a small amount. Without that excess, a new partition could never start.
+// 2. A quick acknowledgement adds a short-lived bonus to the allowance, so that the producer
+//    reaches the full speed of a distant link in fewer round trips.
+// 3. Callers wait while any record is older than the period, whatever the allowances are.
+//    Partitions take turns to send, so the records of a busy partition can wait much longer than
+//    the average. A pause lets the other partitions finish, and leaves the link to the busy
+//    partition.
+// 4. A partition is stuck if it has made no progress for 3 seconds, for example because it has no
+//    leader. While the producer otherwise keeps up, rules 1 and 3 ignore stuck partitions: waiting
+//    would not help their records, and would hold up all other partitions. If the producer does not
+//    keep up, stuck partitions do count. Otherwise each outage would fill the buffer with more than
+//    the slow link could carry afterwards.
+// 5. If the callers wait only because of stuck partitions, one record is admitted every 3 seconds
+//    as a probe. Its acknowledgement can show that the producer keeps up again. Without the probe,
+//    one slow response would block the callers until the stuck records have expired.
 
 import type { Accumulator } from "./accumulator.ts";
 import { type ProducerBatch, sumMemory } from "./batch.ts";
@@ -23,42 +33,57 @@ import { ASSUMED_UPLOAD_KBPS } from "./options.ts";
 import type { PartitionQueue } from "./partition_queue.ts";
 
 /**
- * The period is 30 seconds. With twice that, records expire when a narrow link loses half of its
- * speed. With a quarter of it, an outage of 20 seconds holds up a caller that sends little.
+ * Makes the period, in which a buffered record should be delivered, a quarter of the delivery
+ * timeout: 30 seconds. With a period twice as long, records expire when a slow link loses half of
+ * its speed. With a period a quarter as long, an outage of 20 seconds holds up even a caller that
+ * sends little.
  */
 const PERIODS_PER_TIMEOUT = 4;
 /**
- * A request is quick if it takes less than 1.5 seconds, and its bonus lasts about as long. If the
- * requests on a narrow link counted as quick, their bonus would let records wait until shortly before
- * they expire. With a tenth of that time, a broker that is 400 ms away would earn no bonus.
+ * A request counts as quick if it takes less than a twentieth of the period: 1.5 seconds. It then
+ * earns its partition a bonus (rule 2), which lasts about as long. With a much longer time, the
+ * requests on a slow link would earn bonuses too, and records would wait until shortly before they
+ * expire. With a tenth of the time, a broker that is 400 ms away would never earn a bonus.
  */
 const QUICK_REQUESTS_PER_PERIOD = 20;
 /**
- * A partition is stuck after 3 seconds without progress, and a batch that takes as long shows that
- * the producer does not keep up. A partition that has lost its leader can hold up the callers for
- * this time. With 0, rule 5 would admit records without a pause, and they would expire under a quota.
+ * A partition counts as stuck after twice the time of a quick request without progress: 3 seconds.
+ * A batch that waits as long for its acknowledgement shows that the producer does not keep up.
+ *
+ * A partition that has lost its leader can hold up all callers until it counts as stuck, so the
+ * time should be short. But it is also the pause between the probes of rule 5. With 0, that rule
+ * would admit every record, and records would expire under a quota.
  */
 const QUICK_REQUESTS_UNTIL_STUCK = 2;
 /**
- * The bonus as a multiple of what was acknowledged. Without it, the first 10 MB to a distant broker
- * take six round trips instead of five. With 10, records expire under a small quota, because its
- * first requests are quick too.
+ * The bonus of rule 2, as a multiple of the bytes that a quick request has delivered. Without a
+ * bonus, the first 10 MB to a distant broker take six round trips instead of five. With 10, records
+ * expire under a small quota: the first requests are quick, because the broker has not begun to
+ * throttle, and their bonus admits more than the quota will let through.
  */
 const BONUS_FACTOR = 3;
 /**
- * A batch adds at most what its request would have carried in this part of the period. A broker
- * acknowledges a batch of any size before it throttles the producer for it. If such a batch counted
- * in full, the records behind it would wait up to 25 seconds longer, and some would expire.
+ * If a request and its throttle time take longer than this fraction of the period (15 seconds), its
+ * batches add proportionally less to their allowances. After 60 seconds, for example, a batch adds
+ * a quarter of its size.
+ *
+ * A broker acknowledges a batch of any size first, and throttles the producer for it afterwards. If
+ * such a batch counted in full, the records behind it would wait up to 25 seconds longer, and some
+ * would expire.
  */
 const MAX_COUNTED_PERIODS = 0.5;
 /**
- * The backlog is checked again when this part of the shared excess has been added. A check for each
- * record made a producer with 100 partitions need at least five times the CPU. With four times the
- * excess between the checks, records expire under a small quota.
+ * After a check has passed, records are admitted without another check until they add up to this
+ * fraction of `#maxExcess`. A check visits every partition with records, and checking for each
+ * record made a producer with 100 partitions need at least five times the CPU. With 4 instead of
+ * 0.25, so much goes unchecked that records expire under a small quota.
  */
 const UNCHECKED_EXCESS = 0.25;
 
-/** How many bytes a partition may buffer. Both parts have decayed until `atMs`. */
+/**
+ * How many bytes a partition may buffer: the sum of `acknowledged` (rule 1) and `bonus` (rule 2).
+ * Both shrink exponentially with time, and these are their values at `atMs`.
+ */
 interface Allowance {
   readonly acknowledged: number;
   readonly bonus: number;
@@ -74,22 +99,30 @@ export class Backlog {
   readonly #quickMs: number;
   readonly #stuckMs: number;
   /**
-   * By how many bytes all partitions together may exceed their allowances: what the assumed link
-   * carries in a period. With four times as much, records expire under a small quota. With much less,
-   * a distant link takes more round trips to fill.
+   * By how many bytes all partitions together may exceed their allowances (rule 1). It is what a
+   * link with `ASSUMED_UPLOAD_KBPS` carries in a period: 480 kB. With four times as much, records
+   * expire under a small quota. With much less, the producer needs more round trips to reach the
+   * full speed of a distant link.
    */
   readonly #maxExcess: number;
   readonly #allowances = new WeakMap<PartitionQueue, Allowance>();
   /**
-   * When a batch was last acknowledged. Allowances decay and records age only up to this time, so
-   * that a short outage holds up no caller.
+   * When a batch of any partition was last acknowledged. This stands in for the current time when
+   * allowances decay and when the age of a record is measured. Both therefore stop while the whole
+   * cluster is unreachable, so that a short outage makes no caller wait.
    */
   #acknowledgedMs = -Infinity;
-  /** Whether the last batch was acknowledged soon after it was due. */
+  /**
+   * Whether the producer keeps up (rule 4): the last acknowledged batch had a quick request, and
+   * had not waited long in its queue.
+   */
   #isKeepingUp = false;
-  /** When rule 5 last admitted a record, or when the last throttle ends. */
+  /**
+   * When the pause before the next probe of rule 5 began: at the last probe, or at the end of a
+   * broker's throttle time.
+   */
   #probedMs = -Infinity;
-  /** The `addedMemory` at which to check again. */
+  /** `isTooLong` skips its check until the accumulator's `addedMemory` has reached this value. */
   #nextCheck = 0;
 
   constructor(accumulator: Accumulator) {
@@ -101,19 +134,21 @@ export class Backlog {
   }
 
   /**
-   * Returns whether further records should wait. The result can change just because time passes.
+   * Returns whether further records should wait. The result can change without any event, because a
+   * partition becomes stuck or a probe becomes due as time passes.
    */
   isTooLong(): boolean {
     const { addedMemory, context: { clock } } = this.#accumulator;
     if (addedMemory < this.#nextCheck) return false;
     const nowMs = clock.nowMs();
     const stuckSinceMs = nowMs - this.#stuckMs;
-    // Rule 4
+    // Rule 4: stuck partitions are ignored only while the producer keeps up.
     if (!this.#isAtRisk(this.#isKeepingUp ? stuckSinceMs : -Infinity)) {
       this.#nextCheck = addedMemory + this.#maxExcess * UNCHECKED_EXCESS;
       return false;
     }
-    // Rule 5. If it also applied to partitions that move, large records would overrun a narrow link.
+    // Rule 5: admit a probe, but only if the partitions that are not stuck are within their limits.
+    // Otherwise, with large records, the probes alone would be more than a slow link can carry.
     const isProbeDue = !this.#isKeepingUp && this.#probedMs <= stuckSinceMs;
     if (!isProbeDue || this.#isAtRisk(stuckSinceMs)) return true;
     this.#probedMs = nowMs;
@@ -121,14 +156,20 @@ export class Backlog {
     return false;
   }
 
-  /** @param durationMs How long the request took, including the throttle time that it has caused. */
+  /**
+   * Adds an acknowledged batch to the allowance of its partition, and notes whether the producer
+   * keeps up.
+   *
+   * @param durationMs How long the request took, plus the throttle time in its response.
+   */
   handleAcknowledged(queue: PartitionQueue, batch: ProducerBatch, durationMs: number): void {
     const { clock, settings: { lingerMs = 0 } } = this.#accumulator.context;
     const nowMs = clock.nowMs();
     this.#acknowledgedMs = nowMs;
 
-    // Both conditions are needed. Under a quota, a young batch causes a long throttle. And with a
-    // small `batchSize`, requests are quick although the batches wait long.
+    // To keep up, the request must be quick and the batch must not have waited long. Neither is
+    // enough alone. Under a quota, a batch that has hardly waited can cause a long throttle. With a
+    // small `batchSize`, each request is quick although the batches wait long in their queue.
     const isQuick = durationMs < this.#quickMs;
     const dueMs = batch.createdMs + lingerMs;
     this.#isKeepingUp = isQuick && nowMs - dueMs < this.#stuckMs;
@@ -137,13 +178,17 @@ export class Backlog {
     const countedPart = Math.min(this.#periodMs * MAX_COUNTED_PERIODS / Math.max(durationMs, 1), 1);
     this.#allowances.set(queue, {
       acknowledged: acknowledged + countedPart * batch.memory,
-      // A slow request ends the bonus at once. Otherwise it would last through the first throttle.
+      // A slow request ends the bonus at once. Otherwise the bonus from before a quota took effect
+      // would keep admitting records while the broker throttles the producer.
       bonus: isQuick ? bonus + BONUS_FACTOR * batch.memory : 0,
       atMs: nowMs,
     });
   }
 
-  /** Suspends rule 5. Large records would otherwise pile up behind the throttle, and expire. */
+  /**
+   * Admits no probes (rule 5) until a broker's throttle time has ended. A throttled partition looks
+   * stuck, so it would get another record every 3 seconds. Large records would pile up, and expire.
+   */
   handleThrottle(untilMs: number): void {
     this.#probedMs = Math.max(this.#probedMs, untilMs);
   }
@@ -161,18 +206,21 @@ export class Backlog {
   }
 
   /**
-   * Returns whether the buffered records may expire, by rules 1 to 3. It leaves out the partitions
-   * and topics that have been stuck since `stuckSinceMs`.
+   * Returns whether the buffered records break rule 1 or rule 3, and so may expire. It ignores the
+   * partitions that have made no progress since `stuckSinceMs`, and the topics that have been
+   * waiting for metadata since before then.
    */
   #isAtRisk(stuckSinceMs: number): boolean {
     let excess = 0;
     for (const queue of this.#listMovingQueues(stuckSinceMs)) {
       if (queue.batches[0]!.createdMs < this.#acknowledgedMs - this.#periodMs) return true;
       const { acknowledged, bonus } = this.#getAllowance(queue);
-      // What a partition on a fast broker does not use is no help to one on a slow broker.
+      // An unused allowance is not subtracted from the excess. Spare capacity at a fast broker does
+      // not help a partition whose broker is slow.
       excess += Math.max(sumMemory(queue.batches) - acknowledged - bonus, 0);
     }
-    // These records count too, or a new topic would fill the buffer before its metadata arrives.
+    // Records that wait for metadata count too. Otherwise the records for a new topic would fill
+    // the buffer before its metadata arrives.
     for (const { lookupMs, waiting } of this.#accumulator.lookups) {
       if (lookupMs >= stuckSinceMs) excess += sumMemory(waiting);
     }
@@ -180,10 +228,11 @@ export class Backlog {
   }
 
   /**
-   * Returns the partitions with records that have not been stuck since `stuckSinceMs`.
+   * Returns the partitions that have records and are not stuck. A partition is not stuck if it has
+   * made progress since `stuckSinceMs`.
    *
-   * A request in flight may only be slow, because the link has narrowed. So until they have had an
-   * error, neither its partitions nor those that wait behind it are stuck.
+   * Nor is it stuck while its leader has a request in flight, unless there have been errors. That
+   * request may just be slow because the link has become slower, and the callers should then wait.
    */
   #listMovingQueues(stuckSinceMs: number): PartitionQueue[] {
     const queues = [...this.#accumulator.activeQueues];

@@ -2,8 +2,8 @@ import type { Accumulator } from "./accumulator.ts";
 import type { Backlog } from "./backlog.ts";
 
 /**
- * How often a waiting caller checks again, because no event reports that a partition has been stuck
- * for long enough not to count.
+ * How often a waiting caller checks for space although nothing has happened. `Backlog` can stop
+ * counting a partition once that has been stuck for a few seconds, and no event marks that moment.
  */
 const RECHECK_MS = 1_000;
 
@@ -11,28 +11,34 @@ const RECHECK_MS = 1_000;
 export interface BulkCall {
   /** How much of the buffer its records take. */
   readonly memory: number;
-  /** Whether it takes no more records. */
+  /** Whether the call has failed or been stopped, and so takes no more records from its source. */
   readonly isStopped: boolean;
 }
 
 /**
  * Decides when the callers of `ready` and `sendAll` may add a record to the buffer. They wait while
- * the buffer is full, and while `Backlog` finds that it would take too long to empty.
+ * the buffer is full, and while `Backlog` finds that the buffered records would take too long to
+ * send. A plain `send` never waits here: it fails if the buffer is full.
  *
- * 1. They continue one at a time, in the order of their arrival. Each has therefore added its record
- *    before the next is checked.
- * 2. The records of all calls of `sendAll` take at most half of the buffer. Otherwise a long call
- *    would keep it full, and every `send` in the process would fail. They wait for that half in a
- *    queue of their own, where they do not hold up `ready`.
- * 3. A call first waits until it holds less than what is left of that half. A call whose partition
- *    is stuck then leaves room for the others, and does not wait in front of them.
- * 4. The calls of `sendAll` may always have one record in the buffer, so that a stream of sends
- *    cannot starve them.
+ * 1. Waiting callers continue one at a time, in the order of their arrival. Each caller adds its
+ *    record before the space is checked for the next. If all continued together, they would
+ *    overfill the buffer.
+ * 2. The records of all calls of `sendAll` together take at most half of the buffer. Otherwise a
+ *    long call would keep the buffer full, and every `send` in the process would fail. The calls
+ *    wait for room in that half in a separate queue, so that they do not hold up `ready`.
+ * 3. One call of `sendAll` may add a record only while its records take less memory than is still
+ *    free in that half. A single call therefore stops at a quarter of the buffer. If its partition
+ *    is stuck, a second call can still use an eighth, and so on. A call waits for this before it
+ *    joins any queue, so that it does not block the calls behind it.
+ * 4. If the buffer has no record of any `sendAll`, a call may add one record even without space.
+ *    Otherwise a stream of sends that keeps the buffer full could starve `sendAll`.
  */
 export class Backpressure {
   readonly #accumulator: Accumulator;
   readonly #backlog: Backlog;
+  /** The callers of `ready` and `sendAll` that wait for space in the buffer (rule 1). */
   readonly #queue: CallerQueue;
+  /** The calls of `sendAll` that wait for room in their half of the buffer (rule 2). */
   readonly #bulkQueue: CallerQueue;
   /** How much of the buffer the records of `sendAll` take. */
   #bulkMemory = 0;
@@ -57,14 +63,18 @@ export class Backpressure {
     this.#bulkMemory += bytes;
   }
 
-  /** Resolves when a `send` would find space, or rejects with what `checkOpen` throws then. */
+  /**
+   * Resolves when a `send` would find space. At that moment it calls `checkOpen`, and rejects if
+   * that throws.
+   */
   waitToSend(checkOpen: () => void): Promise<void> {
     return this.#queue.add(() => this.#hasSpace, checkOpen);
   }
 
-  /** Calls `add` when a call of `sendAll` may add a record or has stopped. */
+  /** Waits until a call of `sendAll` may add a record or has been stopped, and then calls `add`. */
   async waitToSendBulk(call: BulkCall, add: () => void): Promise<void> {
-    // A call that holds nothing waits only in the queues, where many such calls cost little.
+    // Rule 3. A call with no records in the buffer skips this wait and goes straight to the queues.
+    // There only the first caller's condition is checked, so many waiting calls cost little.
     const isWithinShare = () =>
       call.isStopped || call.memory === 0 || call.memory < this.#freeBulkMemory;
     while (!isWithinShare()) await waitForChange(this.#accumulator, isWithinShare);
@@ -73,7 +83,8 @@ export class Backpressure {
       () => call.isStopped || this.#freeBulkMemory > 0,
       waitForSpace,
     );
-    // The caller must have left the queues, or its next record would have to wait too.
+    // `turn` resolves before this call has been removed from the queues. Wait for the removal too,
+    // or `admitsBulk` would find the queues occupied and make the next record wait as well.
     await this.#bulkQueue.drained;
     await turn;
   }
@@ -111,13 +122,15 @@ class CallerQueue {
     return this.#drained;
   }
 
+  /** Waits for the earlier callers and then for `mayContinue`, and calls `onTurn`. */
   add(mayContinue: () => boolean, onTurn: () => Promise<void> | void): Promise<void> {
     this.#length++;
     const turn = this.#drained.then(async () => {
       while (!mayContinue()) await waitForChange(this.#accumulator, mayContinue);
       return onTurn();
     });
-    // `#drained` resolves later than `turn`, so a caller that awaits `turn` sends first.
+    // The next caller waits for `#drained`, which resolves later than `turn`. So a caller that
+    // awaits `turn` can send its record before the next caller's condition is checked.
     this.#drained = turn.catch(() => {}).then(() => {
       this.#length--;
     });
@@ -125,7 +138,10 @@ class CallerQueue {
   }
 }
 
-/** Sends the lingering records to make space, and waits until a condition may hold. */
+/**
+ * Sends the lingering records to make space. Then waits until `condition` holds, but for at most
+ * `RECHECK_MS`, so the caller has to check the condition again.
+ */
 function waitForChange(accumulator: Accumulator, condition: () => boolean): Promise<unknown> {
   const { clock, tasks } = accumulator.context;
   accumulator.endLinger();

@@ -23,7 +23,10 @@ export interface Acknowledgement {
   readonly logAppendTimeMs: bigint;
 }
 
-/** Roughly what a record's promise and receipt take, so that tiny records are bounded too. */
+/**
+ * Roughly the memory of a record's promise and `Receipt`. It counts against `bufferMemory`, or a
+ * buffer full of tiny records would take many times that limit.
+ */
 export const RECEIPT_BYTES = 200;
 
 const SEQUENCE_MODULUS = 2 ** 31;
@@ -35,11 +38,19 @@ export class ProducerBatch {
   state: "queued" | "inFlight" | "acknowledged" | "done" = "queued";
   /** The producer ID, epoch and sequence number, which are set when the batch is first sent. */
   producer: ProducerFields | undefined;
-  /** Whether an attempt that has ended may have written the batch. */
+  /**
+   * Whether the batch may be in the log: an earlier attempt to send it has succeeded, or has ended
+   * with an unknown outcome. An attempt that is still in flight does not count.
+   */
   mayBeWritten = false;
-  /** Whether that attempt had a larger batch, so that a broker would not recognize this one. */
+  /**
+   * Whether this batch was split from a larger batch that may be in the log. A broker recognises a
+   * duplicate only as a whole batch, so it would not recognise this one.
+   */
   isFragment = false;
-  /** Whether the batch is what remains of one with invalid records. */
+  /**
+   * Whether this batch holds the valid records of a batch that was rejected for invalid records.
+   */
   hadInvalidRecords = false;
   attempts = 0;
   /** How many of its first records have failed at their deadline. */
@@ -92,7 +103,10 @@ export class ProducerBatch {
     this.#isSealed = true;
   }
 
-  /** Takes over the records of as many of the following batches as fit, and returns how many. */
+  /**
+   * Moves the records of as many `following` batches as fit within `maxSize` into this batch, and
+   * returns the number of those batches.
+   */
   merge(following: readonly ProducerBatch[], maxSize: number): number {
     const count = this.#builder.merge(following.map((it) => it.#builder), maxSize);
     for (const batch of following.slice(0, count)) {
@@ -102,7 +116,10 @@ export class ProducerBatch {
     return count;
   }
 
-  /** Frees the buffer for another batch. No pending request may still have to copy from it. */
+  /**
+   * Returns the batch's buffer to the pool, where another batch will overwrite it. Call this only
+   * when no request that contains the batch is still waiting to be encoded.
+   */
   release(): void {
     this.#builder.release();
   }
@@ -125,10 +142,11 @@ export class ProducerBatch {
   }
 
   /**
-   * Returns parts that take over the batch's records, and its range of sequence numbers. If an
-   * earlier attempt has written the whole batch, the broker therefore rejects them.
+   * Divides the records among new, smaller batches, which together keep this batch's range of
+   * sequence numbers. If an earlier attempt has written the whole batch, the broker therefore
+   * rejects the new batches as out of order, and does not write their records twice.
    *
-   * @param groups The indexes of each part's records. An empty group gets no part.
+   * @param groups For each new batch, the indexes of its records. Empty groups are skipped.
    */
   split(groups: readonly (readonly number[])[]): ProducerBatch[] {
     const [plain] = readBatches(this.#builder.build(), { crc: "skip" });

@@ -1,46 +1,53 @@
 // How large a partition's batches get
 //
-// Small batches suit their readers. A share consumer downloads a whole batch for any of its records,
-// and a consumer cannot get past a batch that exceeds its quota. But a partition sends only a few
-// batches in each round trip, so small ones leave the link to a distant broker idle. Without a
-// `batchSize`, a batch therefore stays at 16 KiB unless the partition's backlog would then take too
-// many round trips.
+// Small batches are better for consumers. A share consumer downloads a whole batch to get any of
+// its records, and a consumer cannot get past a batch that exceeds its quota. But a partition can
+// have only five batches in flight, so small batches limit its throughput: five of 16 KiB in a
+// round trip of 400 ms are about 200 kB/s, however fast the link is.
 //
-// That is known only when a batch is about to be sent. So records are appended to small batches,
-// and each is then merged with the batches behind it.
+// Unless `batchSize` is set, batches therefore stay at 16 KiB, and grow only if the partition's
+// backlog would otherwise take too long to send. How long the backlog is by then is not known when
+// a record is appended. So records are appended to small batches, and just before a batch is sent,
+// `PartitionQueue` merges it with the batches behind it, up to the size that is needed.
 
 import { BUFFER_SIZES } from "../../protocol/records/buffer_pool.ts";
 import { MAX_IN_FLIGHT_BATCHES, type ProducerSettings } from "./options.ts";
 
 /**
- * The Java producer's default `batch.size`. Hardly any topic rejects it as too large, so a batch
- * of this size needs no precautions. Smaller batches would need more requests, and compress worse.
+ * The usual size of a batch, which is the Java producer's default `batch.size`. Hardly any topic
+ * rejects such a batch as too large, so it needs none of the precautions for large batches. Smaller
+ * batches would need more requests, and compress worse.
  */
 export const SMALL_BATCH_SIZE = 16_384;
 
 /**
- * librdkafka's default `batch.size`. With more, a topic with Kafka's default `max.message.bytes`
- * could reject the batch. With less, one partition could not fill a distant link.
+ * The size up to which batches grow, which is librdkafka's default `batch.size`. With more, a topic
+ * with Kafka's default `max.message.bytes` could reject the batch. With less, one partition could
+ * not use the full speed of a distant link.
  */
 const LARGE_BATCH_SIZE = 1_000_000;
 
 /**
- * Batches grow once a backlog would take longer than this to send. With much more, a local producer
- * at full speed stays at small batches, which cost more CPU time. With much less, ordinary bursts
- * become large batches.
+ * Batches grow once a partition's backlog would take longer than this to send. With a much longer
+ * time, a producer that sends at full speed to a nearby broker stays at small batches, which cost
+ * more CPU time. With a much shorter time, ordinary bursts become large batches, which share groups
+ * and small quotas handle badly.
  */
 const MAX_DRAIN_MS = 20;
 
 /**
- * A batch is sent without others behind it if it is this many times as large as any recent one. The
- * link may have narrowed since it last carried such batches, and five of them would then time out.
- * With a factor of 1, every slightly larger batch would leave a distant link idle for a round trip.
+ * If a batch is more than this many times as large as any that the partition has recently had
+ * accepted, no further batch is sent until its response arrives. The link may have become slower
+ * since it last carried such batches, and five of them in flight would then time out. With a factor
+ * of 1, every slightly larger batch would leave a distant link idle for a round trip.
  */
 const SUDDEN_GROWTH_FACTOR = 2;
 
 /**
- * A single record that was accepted vouches for records up to this many times its size. With 1,
- * records that keep growing by a few bytes would take a round trip each, and expire on a distant link.
+ * A record that is larger than any recently accepted batch is sent alone, in case the topic rejects
+ * it. Once the broker has accepted such a record, records up to this many times its size count as
+ * safe too. With 1, records that each are a few bytes larger than the last would all be sent alone.
+ * They would take a round trip each, and expire on a distant link.
  */
 const ACCEPTED_RECORD_FACTOR = 1.1;
 
@@ -69,12 +76,18 @@ export class BatchSizeLimit {
       : 1;
   }
 
-  /** The size that the topic is expected to accept. */
+  /**
+   * The largest batch that the topic is expected to accept, judging by the last rejection for size.
+   * It is `Infinity` if there has been none.
+   */
   get topicLimit(): number {
     return this.#topicLimit;
   }
 
-  /** About the largest batch that the partition has recently accepted, and at least 16 KiB. */
+  /**
+   * Roughly the size of the largest batch that the broker has recently accepted for this partition,
+   * and at least 16 KiB.
+   */
   get acceptedSize(): number {
     return this.#acceptedSize;
   }
@@ -89,33 +102,44 @@ export class BatchSizeLimit {
   }
 
   /**
-   * Returns the size up to which batches are merged.
+   * Returns the size up to which batches are merged. By default, that is roughly the size at which
+   * the whole backlog could be sent within `MAX_DRAIN_MS`.
    *
    * @param backlogSize The size of all the partition's batches, including those in flight.
    */
   getForMerging(backlogSize: number, { maxBatchSize, roundTripMs }: LinkEstimate): number {
     const neededSize = backlogSize / this.#batchesPerRoundTrip * roundTripMs / MAX_DRAIN_MS;
-    // This rounds to the nearest size whose buffers are reused. Each is about four times the last.
+    // Round to the nearest of the sizes that `BufferPool` reuses, because other sizes more than
+    // doubled the allocations. Each of those sizes is about four times the previous size.
     const roundedSize = Math.max(...BUFFER_SIZES.filter((size) => size <= 2 * neededSize));
     const size = Math.min(roundedSize, maxBatchSize, LARGE_BATCH_SIZE);
     return this.#get(Math.max(size, SMALL_BATCH_SIZE));
   }
 
   /**
-   * Lets records be appended to batches of the size that the link has just needed, because merging
-   * copies them, which costs a tenth more CPU time. A batch cannot shrink again, so on a narrow link
-   * they are still appended to small ones.
+   * Called when a batch is sent. From now on, records are appended to batches of the size to which
+   * that batch could be merged. That saves merging them later, which copies the records and costs a
+   * tenth more CPU time.
+   *
+   * On a slow link, records are still appended to small batches. A batch cannot shrink again, and
+   * might be more than the link can carry by the time that it is sent.
    */
   handleStart(mergeSize: number, { maxBatchSize }: LinkEstimate): void {
     this.#appendSize = maxBatchSize >= LARGE_BATCH_SIZE ? mergeSize : SMALL_BATCH_SIZE;
   }
 
-  /** Returns to small batches, because the next burst may be smaller, or find another link. */
+  /**
+   * Returns to small batches when the queue is empty. The next burst of records may be smaller, or
+   * the link may have changed by then.
+   */
   handleEmpty(): void {
     this.#appendSize = SMALL_BATCH_SIZE;
   }
 
-  /** Forgets the accepted sizes after a pause, in which the link or the topic may have changed. */
+  /**
+   * Forgets which sizes the broker has accepted, after the partition has been idle. The link may
+   * have become slower meanwhile, or the topic's size limit lower.
+   */
   handleIdle(): void {
     this.#acceptedSize = SMALL_BATCH_SIZE;
   }
@@ -126,9 +150,13 @@ export class BatchSizeLimit {
   }
 
   /**
-   * Adjusts the limits after a rejection. Halving finds the topic's limit within a few requests. But
-   * a single record shows only that less than its size fits, and it undoes the halving that it has
-   * caused, or one large record would keep the partition's batches small for good.
+   * Lowers `topicLimit` after the broker has rejected a batch as too large. The broker does not say
+   * what its limit is, so the estimate becomes half of the batch, which finds the limit within a
+   * few requests.
+   *
+   * If the batch had a single record, the estimate becomes just less than its size, even if that is
+   * an increase. This undoes the halving that was needed to isolate the record. Otherwise one
+   * oversized record would keep the partition's batches small for good.
    */
   handleTooLarge(size: number, recordCount: number): void {
     this.#topicLimit = recordCount === 1 ? size - 1 : size >> 1;
@@ -136,7 +164,10 @@ export class BatchSizeLimit {
     this.#acceptedSize = SMALL_BATCH_SIZE;
   }
 
-  /** Applies the limits that hold on any link. A batch has to fit into a request. */
+  /**
+   * Returns the `batchSize` option, or `defaultSize` if that is not set, but no more than fits into
+   * a request or than the topic accepts.
+   */
   #get(defaultSize: number): number {
     const { batchSize = defaultSize, maxRequestSize } = this.#settings;
     return Math.min(batchSize, maxRequestSize, this.#topicLimit);

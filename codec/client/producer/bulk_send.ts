@@ -33,15 +33,18 @@ type WrittenRange = { -readonly [Key in keyof WrittenPartition]: WrittenPartitio
 const MAX_BUSY_MS = 20;
 
 /**
- * One call of `sendAll`. It keeps a record only until that is acknowledged, and stops at the first
- * failure, so the length of the source does not affect its memory.
+ * One call of `sendAll`. It reads the source one record at a time, waits in `Backpressure` for
+ * space, and adds the record to the buffer. It keeps a record only until the broker has
+ * acknowledged it, and stops at the first failure, so its memory does not grow with the length of
+ * the source.
  *
- * The loop that reads the source can wait for it without limit. So `run` does not wait for that
- * loop, but for the end of the source or a failure.
+ * An async source can take for ever to deliver its next record, and a failure must be reported
+ * meanwhile. So `run` does not await `#read`, the loop that reads the source. It waits until either
+ * the source has ended and all records are acknowledged, or something has failed.
  */
 export class BulkSend implements BulkCall {
   readonly #owner: BulkOwner;
-  /** The written ranges by topic, and then by partition. */
+  /** The offsets of the acknowledged records so far, by topic and then by partition. */
   readonly #written = new Map<string, Map<number, WrittenRange>>();
   readonly #failures: FailedRecord[] = [];
   #takenCount = 0;
@@ -52,9 +55,9 @@ export class BulkSend implements BulkCall {
    * closing.
    */
   #iterator: Iterator<ProducerRecord> | AsyncIterator<ProducerRecord> | undefined;
-  /** The result that an async source has yet to deliver. */
+  /** The pending `next()` of an async source, while `#read` is waiting for it. */
   #reading: Promise<IteratorResult<ProducerRecord>> | undefined;
-  /** The record that waits for space. */
+  /** The record that has been taken from the source, and waits for space in the buffer. */
   #held: TakenRecord | undefined;
   /** Why `sendAll` takes no more records. */
   #failure: ClientError | undefined;
@@ -75,7 +78,8 @@ export class BulkSend implements BulkCall {
 
   /** @throws {SendAllError} */
   async run(records: ProducerRecords): Promise<SendAllResult> {
-    // A caller that collects records in an array may empty it before all of them have found space.
+    // Copy an array, because the caller may empty or reuse it before all its records have been
+    // read.
     const source = Array.isArray(records) ? records.slice() : records;
     this.#read(source).catch((error) => this.#fail(toRecordError(error)));
     await this.#waitUntil(() => !!this.#failure || !this.#iterator && this.#pendingCount === 0);
@@ -87,7 +91,8 @@ export class BulkSend implements BulkCall {
     }
     this.#owner.onFailure?.(failure);
     this.#sendHeld();
-    this.#owner.accumulator.context.tasks.notify(); // Others may be waiting behind that record.
+    // Other callers may be waiting in `Backpressure` behind this call, which has now stopped.
+    this.#owner.accumulator.context.tasks.notify();
     const nextRecord = this.#reading?.then((it) => it.done ? undefined : it.value, () => undefined);
     await this.#closeSource();
     await this.#waitUntil(() => this.#pendingCount === 0);
@@ -95,7 +100,10 @@ export class BulkSend implements BulkCall {
     throw new SendAllError(failure, { takenCount: this.#takenCount, failures, nextRecord });
   }
 
-  /** Takes no more records. If the source has ended, the outcomes of its records decide. */
+  /**
+   * Makes the call fail with `error`, and take no more records. It does nothing if the source has
+   * already ended: the call then succeeds or fails with the records that it has sent.
+   */
   stop(error: ClientError): void {
     if (this.#iterator) this.#fail(error);
   }
@@ -119,7 +127,8 @@ export class BulkSend implements BulkCall {
     this.#owner.checkOpen();
     for (let busySinceMs = clock.nowMs(); !this.#failure;) {
       try {
-        // The records of an array enter the buffer in one step, so that they share batches.
+        // Await only an async source. The records of an array then enter the buffer before `Sender`
+        // runs, and so share batches.
         let step = this.#iterator.next() as IteratorResult<ProducerRecord>;
         if (isAsync) {
           const reading = Promise.resolve(step);
@@ -147,17 +156,21 @@ export class BulkSend implements BulkCall {
     this.#wake();
   }
 
-  /** As in a `for` loop, an error from closing the source does not replace the first one. */
+  /**
+   * Closes the source's iterator. As in a `for` loop, an error from closing it is ignored, so that
+   * the caller gets the original error.
+   */
   async #closeSource(): Promise<void> {
     const closing = (async () => await this.#iterator?.return?.())().catch(() => {});
-    // A generator closes only after it has delivered the record that it is waiting for.
+    // An async generator does not close until its pending `next()` has finished, which may never
+    // happen. So do not wait for it.
     if (this.#reading) return;
     await this.#owner.accumulator.context.tasks.waitFor(closing).catch(() => {});
   }
 
   /**
-   * Adds the held record to the buffer. After a failure the record is rejected, and is still traced
-   * and counted like any other.
+   * Adds the record in `#held` to the buffer. If the call has already failed, `#checkOpen` rejects
+   * the record. It still goes through the accumulator then, so that tracing and metrics include it.
    */
   #sendHeld(): void {
     const taken = this.#held;
@@ -167,7 +180,7 @@ export class BulkSend implements BulkCall {
     let memory = 0;
     let isSettled = false;
     const settle = (outcome: RecordMetadata | ClientError) => {
-      // A record that has expired is still acknowledged with the rest of its batch.
+      // A record can be settled twice: it expires, and then its batch is acknowledged after all.
       if (isSettled) return;
       isSettled = true;
       this.#addMemory(-memory);
@@ -221,8 +234,9 @@ export class BulkSend implements BulkCall {
   }
 
   /**
-   * Notes the first failure. This is called while a queue changes, so only `run` may go on to call
-   * the application's code.
+   * Notes the first failure, and leaves the rest to `run`. A `PartitionQueue` can call this in the
+   * middle of changing its state, when it is not safe to run application code, such as closing the
+   * source.
    */
   #fail(error: ClientError): void {
     this.#failure ??= error;
@@ -230,8 +244,9 @@ export class BulkSend implements BulkCall {
   }
 
   /**
-   * Waits for a condition of this call alone. `Tasks.waitUntil` would check every call of `sendAll`
-   * whenever one of them changes.
+   * Waits until `condition` holds, and checks it after each `#wake`. `Tasks.waitUntil` would be
+   * slow with many calls of `sendAll`, because a change in one call would check the conditions of
+   * all.
    */
   async #waitUntil(condition: () => boolean): Promise<void> {
     while (!condition()) await new Promise<void>((resolve) => this.#wake = resolve);

@@ -1,9 +1,15 @@
 // The requests of a transactional producer to its coordinator
 //
-// In version 1 of the protocol, the producer registers each partition before it writes to it, and
-// keeps its epoch from one transaction to the next. In version 2 (KIP-890), a write registers its
-// partition, and each transaction ends with a new epoch. The version of a request determines
-// which protocol the broker applies.
+// Kafka has two versions of the transaction protocol:
+//
+// - In version 1, the producer registers each partition with the coordinator before it writes to
+//   it, and keeps its epoch from one transaction to the next. A broker therefore cannot tell a
+//   delayed request of one transaction from a request of the next.
+// - In version 2 (KIP-890), a Produce request registers its partitions, and each transaction ends
+//   with a new epoch, so that brokers reject delayed requests.
+//
+// A broker infers the protocol from the API version of each request. So the producer chooses a
+// protocol in `init`, and then keeps all its requests within the matching API versions.
 
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { AddOffsetsToTxn } from "../../protocol/messages/add-offsets-to-txn.ts";
@@ -26,22 +32,28 @@ import { createPartitionError, findFailures, throwOnError } from "../errors/resp
 import type { ProducerContext } from "./options.ts";
 import { NO_PRODUCER_ID, type ProducerId, readProducerId } from "./producer_id.ts";
 
-/** The first version of each API that means version 2 of the protocol. */
+/** For each API, the first version with which a broker applies version 2 of the protocol. */
 const FIRST_V2_VERSIONS: { readonly [apiKey: number]: number } = /* @__PURE__ */ (() => ({
   [ApiKey.Produce]: 12,
   [ApiKey.EndTxn]: 5,
   [ApiKey.TxnOffsetCommit]: 5,
 }))();
-/** The first version of InitProducerId that raises an epoch without fencing a successor (KIP-360). */
+/**
+ * The first version of InitProducerId in which a producer can state its current ID and epoch
+ * (KIP-360). The coordinator then refuses a new epoch to a producer that has been replaced. With an
+ * earlier version, that producer would get the epoch, and fence the producer that has replaced it.
+ */
 export const FIRST_RENEWAL_VERSION = 3;
 /** The first version of TxnOffsetCommit that identifies the group member (KIP-447). */
 const FIRST_MEMBER_VERSION = 3;
-/** Later versions of AddPartitionsToTxn are for brokers. */
+/** The last version of AddPartitionsToTxn that clients use. Only brokers send later versions. */
 const LAST_CLIENT_VERSION = 3;
 
 /** Sends the requests of one transactional ID, and keeps its producer ID and epoch. */
 export class TransactionCoordinator {
-  /** Describes the coordinator's requests if they stall. */
+  /**
+   * What a stall error says that the producer is waiting for, if the coordinator's requests hang.
+   */
   readonly work: Work;
   readonly #context: ProducerContext;
   readonly #transactionalId: string;
@@ -68,12 +80,18 @@ export class TransactionCoordinator {
     return this.#version;
   }
 
-  /** Whether `init` can be called again. */
+  /**
+   * Whether the coordinator supports KIP-360, so that `init` can safely be called again to get a
+   * new epoch.
+   */
   get canRenewEpoch(): boolean {
     return this.#canRenewEpoch;
   }
 
-  /** Whether a request of the current epoch has an unknown outcome, and so may still arrive. */
+  /**
+   * Whether a request of the current epoch has ended with an unknown outcome, such as a timeout. It
+   * may still reach the broker, and would then affect whichever transaction is open in this epoch.
+   */
   get mayHaveLateRequests(): boolean {
     return this.#mayHaveLateRequests;
   }
@@ -82,7 +100,11 @@ export class TransactionCoordinator {
     return this.#limit(Produce);
   }
 
-  /** Requests a new epoch. The coordinator first ends the transaction of any earlier one. */
+  /**
+   * Chooses the version of the transaction protocol from what the coordinator supports, and
+   * requests a new epoch. If an earlier epoch has left a transaction open, the coordinator ends it
+   * first.
+   */
   async init(deadlineMs: number): Promise<void> {
     const context = this.#context;
     const { transactionTimeoutMs, maxApiVersions } = context.settings;
@@ -105,7 +127,10 @@ export class TransactionCoordinator {
     );
   }
 
-  /** Registers partitions in version 1. It makes one attempt. */
+  /**
+   * Adds partitions to the transaction, as version 1 of the protocol requires before they are
+   * written to. It makes one attempt.
+   */
   async addPartitions(partitions: readonly TopicPartition[], timeoutMs: number): Promise<void> {
     const api = { ...AddPartitionsToTxn, maxVersion: LAST_CLIENT_VERSION };
     const response = await this.#send(
@@ -123,7 +148,7 @@ export class TransactionCoordinator {
       this.#route,
       timeoutMs,
     );
-    // If one partition fails, the others have OPERATION_NOT_ATTEMPTED.
+    // If one partition fails, the others have OPERATION_NOT_ATTEMPTED. Report the real cause.
     const failures = findFailures(response);
     const cause = failures.find(({ code }) => code !== ErrorCode.OPERATION_NOT_ATTEMPTED);
     if (failures.length > 0) throw createPartitionError(cause ?? failures[0]!);
@@ -154,10 +179,10 @@ export class TransactionCoordinator {
   }
 
   /**
-   * Commits or aborts, for as long as that takes.
+   * Commits or aborts the transaction. It retries transient errors without a time limit.
    *
-   * @throws {ClientError} If the coordinator rejects it. `sent` is whether an earlier attempt may
-   *   have succeeded.
+   * @throws {ClientError} If the coordinator rejects the request. `sent` is `"maybe"` if an earlier
+   *   attempt had an unknown outcome, and so may have ended the transaction.
    */
   async end(committed: boolean): Promise<void> {
     const request = { ...this.#fields, committed };
@@ -188,6 +213,7 @@ export class TransactionCoordinator {
     return { transactionalId: this.#transactionalId, ...this.#id };
   }
 
+  /** Restricts an API to the versions that belong to the chosen transaction protocol. */
   #limit<Req, Res>(api: Api<Req, Res>): Api<Req, Res> {
     const first = FIRST_V2_VERSIONS[api.key]!;
     return this.#version === 2 ? { ...api, minVersion: first } : { ...api, maxVersion: first - 1 };

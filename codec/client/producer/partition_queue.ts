@@ -1,27 +1,38 @@
 // How a partition's records are written once and in order
 //
-// A broker accepts a batch only if its sequence number follows that of the previous one, and
-// recognizes the last five batches as duplicates. So the producer may resend any of its five oldest
-// batches, as long as it keeps their producer ID, epoch and sequence number. The rules:
+// An idempotent producer numbers the records of each partition (KIP-98). A broker accepts a batch
+// only if its sequence number follows that of the previous batch, and it recognises a repeat of any
+// of the last five batches as a duplicate. So the producer may resend any of its five oldest
+// batches, as long as it keeps their producer ID, epoch and sequence number. A new epoch starts
+// again at sequence number 0, and makes the broker forget those five batches. The rules:
 //
-// 1. Only the oldest batch completes. A later one that is acknowledged waits for it.
+// 1. Only the oldest batch completes. If a later batch is acknowledged first, it stays in the queue
+//    and waits, so that the promises of `send` settle in order.
 // 2. After any failure, the queue waits for its requests in flight, and then sends the oldest batch
-//    alone until that succeeds. It starts in the same way, because a broker that does not know the
-//    producer accepts any sequence number, and would let the second batch overtake the first.
-// 3. A batch that fails for good leaves a gap, or may still arrive late. Its epoch is abandoned, and
-//    the queue starts again at sequence number 0 in a new one, which makes the broker reject the old.
-// 4. The queue moves to a new epoch only when none of its batches may be in the log, because the
-//    broker would not recognize them there. Such batches are resent in their own epoch, where they
-//    succeed, fail with `sent: "maybe"`, or prove to be behind a gap that nothing can fill.
-// 5. The records that a broker names as invalid fail, and the rest of their batch is sent again as
-//    one. If it names none, or an earlier attempt may have been written, the batch is halved instead
-//    until the records at fault are alone. A rejection says nothing about earlier attempts: the broker
-//    checks for duplicates only afterwards, and the topic's configuration may have changed.
-// 6. Batches are merged only before their first attempt.
-// 7. A record above 16 KiB that is larger than any batch the partition has recently accepted gets a
-//    batch of its own, and nothing follows until its response. Otherwise, if the topic rejected it
-//    after a lost response, the records with it and behind it would have to fail as possibly written.
-// 8. Nothing follows a batch that is much larger than the recent ones, because the link may be slow.
+//    alone until that succeeds. The queue also starts with one batch at a time. A broker that does
+//    not know the producer accepts any sequence number, so it would write the second batch even if
+//    the first had been lost.
+// 3. When a batch fails for good, its epoch is abandoned (KIP-360). The batch has either left a gap
+//    in the sequence numbers, behind which the broker accepts nothing, or is still on its way. A
+//    new epoch solves both problems, because once the broker has seen it, it rejects the old epoch.
+// 4. The queue moves to the new epoch only when none of its batches may already be in the log. In
+//    the new epoch, the broker would not recognise such a batch as a duplicate, and would write it
+//    twice. So the batch is resent in its old epoch, until it succeeds, or fails with
+//    `sent: "maybe"`, or the broker's error proves that a gap has kept it out of the log.
+// 5. If a broker rejects a batch and names its invalid records, those records fail, and the others
+//    are sent again as one batch in a new epoch. If it names none, the batch is halved until the
+//    records at fault are alone. The batch is also halved if an earlier attempt may have written
+//    it, because the halves can stay in the old epoch (rule 4). A rejection does not prove that the
+//    earlier attempt failed too: the broker validates a batch before it checks for duplicates, and
+//    the topic's configuration may have changed between the attempts.
+// 6. Batches are merged only before their first attempt. After that, the broker could not recognise
+//    the merged batch as a duplicate.
+// 7. A record above 16 KiB that is larger than any recently accepted batch may be too large for the
+//    topic. It gets a batch of its own, and no later batch is sent until its response arrives.
+//    Otherwise, if that response were lost and the retry rejected, the valid records in the same
+//    batch and behind it would all have to fail as possibly written.
+// 8. A batch that is much larger than the recent batches also holds back later batches until its
+//    response arrives. The link may have become slow, and several such batches would time out.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { estimateBatchSize, type SerializedRecord } from "../../protocol/records/batch_builder.ts";
@@ -46,23 +57,36 @@ export interface QueueOwner {
   adjustMemory(bytes: number): void;
 }
 
-/** The errors of the records that a broker has named as invalid (KIP-467), by index in the batch. */
+/**
+ * The errors of the records that a broker has named as invalid (KIP-467), by index in the batch.
+ */
 export type RecordErrors = ReadonlyMap<number, ClientError>;
 
-/** A broker can forget an idle producer, so rule 2 applies again after this long. */
+/**
+ * After this long without a success, the queue sends one batch at a time again (rule 2), because a
+ * broker can forget an idle producer. After as long without records, it also forgets which batch
+ * sizes the broker has accepted (rules 7 and 8).
+ */
 const MAX_IDLE_MS = 10_000;
 
-/** The batches of one partition, oldest first, and their sequence numbers. */
+/**
+ * The unacknowledged batches of one partition, oldest first, and their sequence numbers.
+ * `Accumulator` calls `append`. `Sender` calls `peek` and `start` to take a batch, and reports the
+ * result with `handleSuccess` or `handleFailure`.
+ */
 export class PartitionQueue {
   readonly topic: string;
   readonly partition: number;
   readonly #owner: QueueOwner;
   readonly #sizeLimit: BatchSizeLimit;
   readonly #batches: ProducerBatch[] = [];
-  /** The sum of their sizes. */
+  /** The total size of `#batches`, in bytes before compression. */
   #backlogSize = 0;
   #progressMs = 0;
   #leaderId = -1;
+  /**
+   * The producer ID and epoch that this queue uses. It can be older than the producer's (rule 4).
+   */
   #producerId: ProducerId | undefined;
   #nextSequence = 0;
   /**
@@ -70,11 +94,18 @@ export class PartitionQueue {
    * in flight.
    */
   #inFlightCount = 0;
-  /** Until when more than one batch may be in flight. Each success extends it. */
+  /**
+   * Until when more than one batch may be in flight. A success extends this time, and a failure, a
+   * new leader or a new epoch resets it (rule 2).
+   */
   #pipelineUntilMs = -Infinity;
   /** Whether the oldest batch has been the only one in flight since it was sent. */
   #isAlone = false;
-  /** Whether the batch before the oldest has left a gap that no late request can fill. */
+  /**
+   * Whether the batch before the oldest has failed for good, and no copy of it that is still on its
+   * way could be written. If that batch is not in the log, its sequence numbers stay missing, and
+   * the broker accepts no later batch of the same epoch.
+   */
   #isGapFinal = false;
   #failures = 0;
   #retryAtMs = -Infinity;
@@ -96,7 +127,10 @@ export class PartitionQueue {
     return this.#batches;
   }
 
-  /** When the queue was last seen not to be stuck, or last stopped being empty. */
+  /**
+   * When the queue last made progress: a batch was acknowledged, the first record entered the empty
+   * queue, or `handleLeaderProgress` counted a response. Stalls are measured from this time.
+   */
   get progressMs(): number {
     return this.#progressMs;
   }
@@ -116,13 +150,18 @@ export class PartitionQueue {
   }
 
   /**
-   * Prepares an empty queue to be dropped with its sequence numbers, and returns whether it can be.
-   * Its successor would start again at 0, so their epoch has to be over.
+   * Prepares an empty queue to be dropped, and returns whether that is safe now. A later queue for
+   * the same partition would start again at sequence number 0. In the same epoch, the broker could
+   * take its first batch for a duplicate, so this queue's epoch has to end first.
    */
   tryRetire(): boolean {
     return !this.isInFlight && this.#owner.epochs.tryEnd(this.#producerId);
   }
 
+  /**
+   * Sets the leader. With a new leader, the backoff ends, and the queue starts again with one batch
+   * at a time (rule 2).
+   */
   setLeader(leaderId: number): void {
     if (leaderId === this.#leaderId) return;
     this.#leaderId = leaderId;
@@ -130,7 +169,8 @@ export class PartitionQueue {
   }
 
   /**
-   * Counts a response of the leader as progress: a queue without an error only waits for its turn.
+   * Counts any response from the partition's leader as progress, unless this queue has an error.
+   * The leader is working, and the queue is only waiting behind the batches of other partitions.
    */
   handleLeaderProgress(atMs: number): void {
     if (!this.#lastError) this.#progressMs = Math.max(this.#progressMs, atMs);
@@ -162,12 +202,19 @@ export class PartitionQueue {
     this.#owner.adjustMemory(size + recordCount * RECEIPT_BYTES);
   }
 
-  /** Returns whether rule 7 applies to a batch. */
+  /**
+   * Returns whether a batch is a single record that is larger than any recently accepted batch, and
+   * so has to be sent alone (rule 7).
+   */
   #hasUntriedSize({ size, receipts }: ProducerBatch): boolean {
     return receipts.length === 1 && size > this.#sizeLimit.acceptedSize;
   }
 
-  /** Keeps expired records from being sent, unless the broker needs them to detect a duplicate. */
+  /**
+   * If the first records of the oldest batch have expired, splits them off so that they are not
+   * sent. A batch that may already be in the log stays whole, because the broker recognises a
+   * duplicate only if it has the same range of sequence numbers.
+   */
   separateExpired(): void {
     const { expiredCount, state, mayBeWritten } = this.#batches[0]!;
     if (expiredCount > 0 && state === "queued" && !mayBeWritten) {
@@ -191,8 +238,8 @@ export class PartitionQueue {
   }
 
   /**
-   * Returns roughly the size with which the batch from `peek` would start, and whether it would be
-   * pointless to wait for more records.
+   * Predicts what `start` would make of the batch from `peek`. `size` is roughly its size after
+   * merging, and `isFull` is whether it could take no more records, so that lingering is pointless.
    */
   preview(batch: ProducerBatch, link: LinkEstimate): { size: number; isFull: boolean } {
     const maxSize = this.#sizeLimit.getForMerging(this.#backlogSize, link);
@@ -203,12 +250,16 @@ export class PartitionQueue {
     return { size: Math.max(Math.min(size, maxSize), batch.size), isFull };
   }
 
-  /** Marks the batch from `peek` as in flight, and assigns its sequence number if it has none. */
+  /**
+   * Merges the batch from `peek` with the batches behind it, gives it a sequence number if it has
+   * none, and marks it as in flight.
+   */
   start(batch: ProducerBatch, link: LinkEstimate): void {
     const maxSize = this.#sizeLimit.getForMerging(this.#backlogSize, link);
     this.#merge(batch, maxSize);
     this.#sizeLimit.handleStart(maxSize, link);
     const { current, mode } = this.#owner.epochs;
+    // Rule 4: move to the producer's current epoch, unless a batch may be in the log already.
     if (this.#producerId !== current && !this.#batches.some(({ mayBeWritten }) => mayBeWritten)) {
       this.#producerId = current;
       this.#nextSequence = 0;
@@ -234,7 +285,10 @@ export class PartitionQueue {
     return batch !== undefined && !batch.isSealed && !this.#hasUntriedSize(batch);
   }
 
-  /** Returns the batches behind this one that it may take over, up to the one that exceeds `maxSize`. */
+  /**
+   * Returns the batches behind `batch` that may be merged into it. The last of them can take the
+   * total above `maxSize`.
+   */
   #listMergeable(batch: ProducerBatch, maxSize: number): ProducerBatch[] {
     if (!this.#isMergeable(batch)) return [];
     const batches = this.#batches;
@@ -259,21 +313,23 @@ export class PartitionQueue {
     this.#inFlightCount--;
     if (batch.state === "done") return;
     const { baseOffset, logAppendTimeMs } = acknowledgement;
-    // For a duplicate, Kafka reports the batch's highest timestamp as if it were the append time.
+    // For a duplicate, Kafka reports the batch's highest timestamp as if it were the log append
+    // time. Ignore such a time, or it would replace the timestamps of all the batch's records.
     const isOwnTime = batch.mayBeWritten && Number(logAppendTimeMs) ===
         batch.receipts.reduce((max, { timestamp }) => Math.max(max, timestamp), -1);
     batch.acknowledgement = { baseOffset, logAppendTimeMs: isOwnTime ? -1n : logAppendTimeMs };
     if (batch.isFragment && this.#owner.epochs.mode !== "plain") {
-      // The fragment's sequence numbers were free, so the batch that it was split from is not in
-      // the log.
+      // This batch was split from a larger batch that might have been written. The broker has just
+      // accepted its sequence numbers as new, so the larger batch is not in the log, and nor are
+      // its other fragments.
       for (const it of this.#batches) if (it.isFragment) it.isFragment = it.mayBeWritten = false;
     }
     batch.state = "acknowledged";
     batch.mayBeWritten = true;
     batch.release();
     this.#sizeLimit.handleAccepted(batch.size, batch.receipts.length);
-    // After invalid records, the next batch probably has some too. All batches in flight behind it
-    // would then have to be sent again.
+    // After a batch with invalid records, keep sending one batch at a time. The next batch probably
+    // has some too, and all batches in flight behind it would have to be sent again.
     const canPipeline = this.#inFlightCount === 0 && !batch.hadInvalidRecords ||
       nowMs < this.#pipelineUntilMs;
     // Without sequence numbers, only one batch at a time keeps the order.
@@ -298,13 +354,16 @@ export class PartitionQueue {
     if (batch.state === "done") return;
     batch.state = "queued";
     batch.mayBeWritten ||= error.sent === "maybe";
-    // The error of a later batch may only be a consequence. It gets its turn as the oldest.
+    // A later batch may have failed only because an earlier batch did, so this attempt does not
+    // count. If the batch has a problem of its own, it fails again once it is the oldest.
     if (batch !== this.#batches[0]) {
       batch.attempts--;
       return;
     }
     if (isTooLarge(error)) this.#sizeLimit.handleTooLarge(batch.size, batch.receipts.length);
     if (isSequenceError(error)) {
+      // With other batches in flight, a sequence error may only be the result of their failures.
+      // Send this batch alone before drawing conclusions.
       if (!this.#isAlone) {
         batch.attempts--;
         return;
@@ -321,15 +380,18 @@ export class PartitionQueue {
   }
 
   /**
-   * Returns whether the batches can be resent in a new epoch after a sequence error. Such an error
-   * means that the broker has lost the end of the log, has forgotten the producer, or has seen a
-   * gap.
+   * Abandons the epoch after a sequence error, and returns whether the batches can safely be resent
+   * in a new epoch (rule 4). Such an error means that the broker has lost the end of the log, has
+   * forgotten the producer, or has seen a gap. Only an idempotent producer without transactions can
+   * change its epoch and carry on.
    */
   #tryNewEpoch(error: ClientError): boolean {
     if (this.#owner.epochs.mode !== "idempotent") return false;
     this.#owner.epochs.abandon(this.#producerId);
-    // The broker knows the producer and not the oldest batch, so the gap has kept all batches out
-    // of the log.
+    // OUT_OF_ORDER_SEQUENCE_NUMBER shows that the broker knows the producer, but does not have the
+    // oldest batch. If the batch before has left a gap for good, that gap has kept all later
+    // batches out of the log, even those whose responses were lost. A fragment proves nothing,
+    // because the broker would not recognise it even if it had the records.
     const isBehindGap = this.#isGapFinal &&
       error.errorCode === ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER &&
       !this.#batches.some(({ isFragment, state }) => isFragment || state === "acknowledged");
@@ -338,9 +400,10 @@ export class PartitionQueue {
   }
 
   /**
-   * Returns whether the invalid records can be taken out of the oldest batch. The others then move to
-   * a new epoch, which would duplicate them if an earlier attempt has been written. Without
-   * idempotence, any retry has that risk.
+   * Returns whether the invalid records that the broker has named can fail at once, without halving
+   * the oldest batch (rule 5). The valid records are then resent in a new epoch, which would
+   * duplicate them if an earlier attempt has written the batch. That does not matter if there are
+   * no valid records, or without idempotence, where any retry has that risk.
    */
   #canFailTogether({ size: invalidCount }: RecordErrors): boolean {
     const { receipts, mayBeWritten } = this.#batches[0]!;
@@ -348,11 +411,12 @@ export class PartitionQueue {
       (!mayBeWritten || invalidCount === receipts.length || this.#owner.epochs.mode === "plain");
   }
 
-  /** Fails the invalid records of the oldest batch, and leaves the others in its place. */
+  /** Fails the invalid records of the oldest batch. Its valid records become the oldest batch. */
   #failInvalid(recordErrors: RecordErrors): void {
     const batch = this.#batches[0]!;
     const validIndexes = [...batch.receipts.keys()].filter((i) => !recordErrors.has(i));
-    // Each invalid record gets a batch in front of the rest, so that `failOldest` can give it its error.
+    // `failOldest` gives all records of a batch the same error. So each invalid record becomes a
+    // batch of its own, in front of the batch with the valid records.
     const groups = [...Array.from(recordErrors.keys(), (i) => [i]), validIndexes];
     const rest = this.#split(0, groups)[recordErrors.size];
     if (rest) rest.hadInvalidRecords = true;
@@ -361,12 +425,17 @@ export class PartitionQueue {
     for (const error of recordErrors.values()) this.failOldest(error);
   }
 
-  /** Halves the oldest batch, and the queued ones that the topic would reject as too large. */
+  /**
+   * Halves the oldest batch, which the broker has rejected. It also halves the queued batches that
+   * exceed the topic's estimated size limit, which would otherwise each be sent only to be
+   * rejected.
+   */
   #splitRejected(): void {
     const { topicLimit } = this.#sizeLimit;
     for (let i = this.#batches.length - 1; i > 0; i--) {
       const { state, size, receipts, mayBeWritten } = this.#batches[i]!;
-      if (mayBeWritten) continue; // The broker recognizes it only as a whole.
+      // The broker recognises a duplicate only if the batch is still whole.
+      if (mayBeWritten) continue;
       if (state === "queued" && size > topicLimit && receipts.length > 1) this.#halve(i);
     }
     this.#halve(0);
@@ -389,7 +458,11 @@ export class PartitionQueue {
     return parts;
   }
 
-  /** Rejects the records of the oldest batch whose deadline is not after `expiryMs`. */
+  /**
+   * Rejects the records of the oldest batch whose deadline is at or before `expiryMs`, which by
+   * default is all of them. Once all its records have failed, the batch leaves the queue, and its
+   * epoch is abandoned if it had a sequence number (rule 3).
+   */
   failOldest(cause: ClientError, expiryMs: number = Infinity): void {
     const { topic, partition } = this;
     const batch = this.#batches[0]!;
@@ -408,6 +481,8 @@ export class PartitionQueue {
       batch.first.reject(error);
     }
     if (producer) this.#owner.epochs.abandon(this.#producerId);
+    // No delayed request can fill this batch's gap if no attempt can have written the batch, if the
+    // broker rejects its content, or if the batch is itself behind such a gap.
     this.#isGapFinal = producer !== undefined &&
       (sent === "no" || isContentError(cause) || this.#isGapFinal && isSequenceError(cause));
     this.#removeOldest();

@@ -11,8 +11,8 @@ export const NO_PRODUCER_ID: ProducerId = { producerId: -1n, producerEpoch: -1 }
 const MAX_EPOCH = 32_767;
 
 /**
- * Returns the ID in a response. A broker would not detect duplicates with a negative ID, so that is
- * an error.
+ * Returns the producer ID and epoch from a response. It throws if either is negative, because a
+ * broker would not detect the duplicates of batches that were sent with such a value.
  */
 export function readProducerId({ producerId, producerEpoch }: ProducerId): ProducerId {
   if (producerId >= 0n && producerEpoch >= 0) return { producerId, producerEpoch };
@@ -20,7 +20,11 @@ export function readProducerId({ producerId, producerEpoch }: ProducerId): Produ
   throw new ClientError(problem, { reason: "PROTOCOL_ERROR", sent: "maybe" });
 }
 
-/** The producer ID and epoch for new batches. */
+/**
+ * Holds the producer ID and epoch for new batches, which all partitions share. When one partition
+ * needs a new epoch, every `PartitionQueue` moves to it as soon as that is safe. A producer in the
+ * mode `plain` has no idempotence, and so no ID.
+ */
 export class ProducerEpochs {
   readonly mode: "plain" | "idempotent" | "transactional";
   #current: ProducerId | undefined;
@@ -31,7 +35,8 @@ export class ProducerEpochs {
   }
 
   /**
-   * The current ID, or `undefined` while a new one has to be requested. Nothing is sent meanwhile.
+   * The current ID and epoch, or `undefined` while the producer needs new ones from a broker. No
+   * batch is sent meanwhile.
    */
   get current(): ProducerId | undefined {
     return this.#current;
@@ -43,8 +48,12 @@ export class ProducerEpochs {
   }
 
   /**
-   * Stops using an epoch in which a partition's sequence has a gap. An idempotent producer chooses
-   * the next one itself (KIP-360). A transactional one must abort, and get it from its coordinator.
+   * Stops using an epoch, usually because a failed batch has left a gap in a partition's sequence
+   * numbers. It does nothing if `id` has been replaced already.
+   *
+   * An idempotent producer increments the epoch itself (KIP-360), and needs a new producer ID only
+   * after the highest epoch. A transactional producer must abort its transaction, and get the next
+   * epoch from its coordinator.
    */
   abandon(id: ProducerId | undefined): void {
     if (id !== this.#current || id === undefined || this.mode === "plain") return;
@@ -53,8 +62,9 @@ export class ProducerEpochs {
   }
 
   /**
-   * Makes sure that an epoch is never used again, and returns whether that was possible. A
-   * transactional producer has to wait until its coordinator has issued the next one.
+   * Tries to make sure that the epoch of `id` is never used again, and returns whether it is over.
+   * An idempotent producer abandons it at once. A transactional producer cannot choose its epoch,
+   * so the result is `false` until its coordinator has issued the next epoch.
    */
   tryEnd(id: ProducerId | undefined): boolean {
     if (this.mode === "transactional") return this.#current !== undefined && id !== this.#current;

@@ -14,7 +14,7 @@ import { toRecordError } from "./record.ts";
 import type { Sender, SendPolicy } from "./sender.ts";
 import type { ProducerRecords, SendAllResult, Transaction } from "./types.ts";
 
-/** The parts of a producer that a transaction uses. */
+/** The components of a producer that a transaction uses. */
 export interface TransactionParts {
   readonly context: ProducerContext;
   readonly accumulator: Accumulator;
@@ -24,8 +24,9 @@ export interface TransactionParts {
 }
 
 /**
- * The errors that fence a producer. The last means that the transactional ID has expired, perhaps
- * after a successor had it.
+ * The errors after which a producer must stop using its transactional ID.
+ * INVALID_PRODUCER_ID_MAPPING means that the ID has expired. Another producer may have used the ID
+ * in the meantime, so it is not safe to continue then either.
  */
 const FENCING_ERRORS: readonly number[] = /* @__PURE__ */ (() => [
   ErrorCode.PRODUCER_FENCED,
@@ -33,15 +34,23 @@ const FENCING_ERRORS: readonly number[] = /* @__PURE__ */ (() => [
   ErrorCode.INVALID_PRODUCER_ID_MAPPING,
 ])();
 
-/** How long an abort waits for the requests in flight when its time has run out. */
+/**
+ * An abort first waits for the transaction's requests in flight. If the transaction has timed out
+ * or the producer is closing, it still waits this long, which lets a healthy broker respond. It
+ * must not wait much longer: a frozen leader would keep the transaction open until the
+ * coordinator's own timeout fences the producer.
+ */
 const MIN_DRAIN_MS = 200;
 
 /**
- * Runs a producer's transactions one after another.
+ * Runs a producer's transactions one after another. For each, an `OpenTransaction` runs the
+ * callback and writes the records and offsets. This class then commits or aborts, and makes sure
+ * that the epoch is safe for the next transaction.
  *
- * Ending a transaction continues in the background if its caller has stopped waiting, because the
- * consumers of its partitions are blocked until then. The next transaction waits for that. If the
- * producer is denied access meanwhile, the next transaction repeats the step that has failed.
+ * The caller waits at most `maxBlockMs` for the commit or abort. After that, the attempts continue
+ * in the background, because an open transaction blocks the `read_committed` consumers of its
+ * partitions. The next transaction waits until they have finished. If a step of this cleanup is
+ * denied, for example because an ACL was removed, the next transaction first repeats that step.
  */
 export class TransactionManager {
   readonly #parts: TransactionParts;
@@ -51,6 +60,7 @@ export class TransactionManager {
   #cleanup: Promise<unknown> = Promise.resolve();
   /** The transaction that has started, and has not returned to its caller. */
   #current: OpenTransaction | undefined;
+  /** The step of the last cleanup that has failed, and that the next transaction must repeat. */
   #failedStep: (() => Promise<void>) | undefined;
   /** Why no more transactions start. */
   #failure: ClientError | undefined;
@@ -63,7 +73,8 @@ export class TransactionManager {
     callback: (transaction: Transaction) => Result | Promise<Result>,
     inputs: readonly TransactionInput[],
   ): Promise<Result> {
-    // After the callback's first `await`, a nested call looks like that of any other caller.
+    // Notice if the running transaction's callback is itself making this call. That can be seen
+    // only before the callback's first `await`. Afterwards, a nested call looks like any other.
     const outer = this.#current?.callbackState === "onStack" ? this.#current : undefined;
     const result = this.#queue.then(() => this.#run(callback, inputs, outer));
     for (const input of inputs) input.begin(inputs);
@@ -77,13 +88,21 @@ export class TransactionManager {
     await this.#cleanup.catch(() => {});
   }
 
-  /** Aborts the running transaction unless its commit has begun, and fails those that wait. */
+  /**
+   * Aborts the running transaction unless its commit has begun. The transactions that are waiting
+   * to start fail with `error`.
+   */
   cancel(error: ClientError): void {
     this.#failure ??= error;
     this.#current?.cancel(error);
   }
 
-  /** @param outer The transaction whose callback has requested this one. */
+  /**
+   * Runs one transaction, from waiting for the cleanup of the previous transaction to reporting the
+   * outcome to the consumers of its inputs.
+   *
+   * @param outer The transaction whose callback has made this call, if the call is nested.
+   */
   async #run<Result>(
     callback: (transaction: Transaction) => Result | Promise<Result>,
     inputs: readonly TransactionInput[],
@@ -113,7 +132,9 @@ export class TransactionManager {
         result = await transaction.prepare(callback, inputs);
       } catch (error) {
         this.#setCleanup(this.#abort(transaction));
-        // The caller's own error comes first, even if the producer is fenced.
+        // If the abort shows that the producer is unusable, report that in place of a
+        // `ClientError`. Any other error comes from the application's callback, and is never
+        // replaced.
         await this.#waitFor(this.#cleanup).catch((fatal) => {
           if (error instanceof ClientError && isFatal(fatal) && !context.tasks.isClosed) {
             throw fatal;
@@ -141,8 +162,9 @@ export class TransactionManager {
     if (!transaction.hasStarted) return;
     const commit = coordinator.end(true);
     this.#setCleanup(commit.then(
-      // In version 1, a late request could start the next transaction, add old offsets to it, or
-      // commit it half-way.
+      // In version 1 of the protocol, the next transaction has the same epoch. A delayed request of
+      // this transaction could start the next, add old offsets to it, or commit it half-way. If
+      // there may be such a request, a new epoch makes the brokers reject it.
       () => this.#renewEpoch(coordinator.mayHaveLateRequests),
       () => this.#abort(transaction),
     ));
@@ -168,16 +190,19 @@ export class TransactionManager {
     const { coordinator, accumulator: { epochs } } = this.#parts;
     const cause = await transaction.discard();
     if (!transaction.hasStarted) return;
-    // In version 1, late requests of this transaction could become part of the next.
+    // In version 1 of the protocol, an abort keeps the epoch. A delayed record of this transaction
+    // could then become part of the next, and be committed with it. A new epoch prevents that.
     let needsEpoch = coordinator.version === 1;
     try {
       await coordinator.end(false);
     } catch (error) {
-      // A request for a new epoch would make Kafka abort the open transaction of the successor.
+      // If the producer is fenced or denied, stop here. A fenced producer must not request a new
+      // epoch: Kafka would abort the open transaction of the producer that has replaced it.
       const isDenied = (error as ClientError).reason !== "ERROR_RESPONSE" ||
         hasErrorCode(error, ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, ...FENCING_ERRORS);
       if (isDenied) this.#failStep(error, () => this.#abort(transaction));
-      // The coordinator may never have seen the transaction start.
+      // Any other error can mean that the coordinator never saw the transaction start. Requesting a
+      // new epoch ends the transaction if it did start, and does no harm otherwise.
       needsEpoch = true;
     }
     if (epochs.current === undefined && !coordinator.canRenewEpoch) {
@@ -187,7 +212,11 @@ export class TransactionManager {
     await this.#renewEpoch(needsEpoch);
   }
 
-  /** Makes the coordinator's epoch the current one, after requesting a new one if `isNeeded`. */
+  /**
+   * Requests a new epoch if `isNeeded` and the coordinator supports that. In any case, new batches
+   * then use the last epoch that the coordinator has issued, which in version 2 of the protocol
+   * came with the EndTxn response.
+   */
   async #renewEpoch(isNeeded: boolean): Promise<void> {
     const { coordinator, accumulator: { epochs } } = this.#parts;
     if (isNeeded && coordinator.canRenewEpoch) {
@@ -198,6 +227,10 @@ export class TransactionManager {
     epochs.adopt(coordinator.id);
   }
 
+  /**
+   * Throws the error of a cleanup step. Unless the producer is fenced, it keeps `step` for the next
+   * transaction to repeat.
+   */
   #failStep(error: unknown, step: () => Promise<void>): never {
     if (hasErrorCode(error, ...FENCING_ERRORS)) {
       const why = "Another producer may have that ID, or a transaction has timed out.";
@@ -239,11 +272,15 @@ class OpenTransaction implements SendPolicy {
   readonly produceApi: SendPolicy["produceApi"];
   readonly #parts: TransactionParts;
   /**
-   * When the transaction times out. This leaves time to abort before the coordinator's timeout
-   * fences the producer.
+   * When the producer gives up on the transaction. It is a little earlier than
+   * `transactionTimeoutMs`, to leave time for an abort. If the coordinator's own timeout came
+   * first, the coordinator would fence the producer.
    */
   readonly #deadlineMs: number;
-  /** For version 1: the partitions that have records, and whether the coordinator knows them. */
+  /**
+   * The partitions that have records in this transaction, and whether AddPartitionsToTxn has
+   * registered them. Only version 1 of the protocol needs this.
+   */
   readonly #partitions = new Map<PartitionQueue, "new" | "added">();
   /** The running calls of `sendAll`. */
   readonly #bulkSends = new Set<BulkSend>();
@@ -280,7 +317,10 @@ class OpenTransaction implements SendPolicy {
     this.#parts.context.tasks.notify();
   }
 
-  /** Runs the callback, and writes the records and the offsets. Throws if it has to abort. */
+  /**
+   * Runs the callback, waits until its records are acknowledged, and adds the offsets of the
+   * inputs. It throws if the transaction has to abort.
+   */
   async prepare<Result>(
     callback: (transaction: Transaction) => Result | Promise<Result>,
     inputs: readonly TransactionInput[],
@@ -318,7 +358,10 @@ class OpenTransaction implements SendPolicy {
     return result;
   }
 
-  /** Stops sending, waits for the requests in flight, fails the other records and returns the cause. */
+  /**
+   * Prepares the abort: stops sending, waits for the requests in flight, and fails the records that
+   * are left. Returns the error that has caused the abort.
+   */
   async discard(): Promise<ClientError> {
     const { context, accumulator, sender } = this.#parts;
     this.#state = "ended";
@@ -332,6 +375,10 @@ class OpenTransaction implements SendPolicy {
     return this.#failure;
   }
 
+  /**
+   * Tells `Sender` whether it may send a partition's batches. In version 1 of the protocol, a
+   * partition has to be added to the transaction first, and this call starts that.
+   */
   maySend(queue: PartitionQueue): boolean {
     const { coordinator, context } = this.#parts;
     if (this.#state === "ended" || this.#failure) return false;
@@ -354,7 +401,8 @@ class OpenTransaction implements SendPolicy {
   readonly #checkOpen = (): void => {
     if (this.#failure) throw this.#createAbortError();
     if (this.#state === "open") return;
-    // Not `TRANSACTION_ABORTED`, which would invite a repeat of a transaction that has committed.
+    // The reason is not `TRANSACTION_ABORTED`, because the transaction may have committed. An
+    // application that repeats aborted transactions would then write its records twice.
     throw new ClientError("the transaction's callback has already finished", {
       reason: "TRANSACTION_REQUIRED",
       action: "send",
@@ -363,8 +411,8 @@ class OpenTransaction implements SendPolicy {
   };
 
   /**
-   * Implements `sendAll`. A call goes on after the callback has returned, and the commit waits for
-   * it.
+   * Implements `Transaction.sendAll`. It keeps reading its source after the transaction's callback
+   * has returned, and the commit waits until it has finished.
    */
   async #sendAll(records: ProducerRecords): Promise<SendAllResult> {
     this.#checkOpen();
@@ -384,7 +432,8 @@ class OpenTransaction implements SendPolicy {
     try {
       return await bulkSend.run(records);
     } catch {
-      // A `SendAllError` would invite the caller to skip the acknowledged records, which are aborted.
+      // Do not pass on the `SendAllError`. It would suggest resuming after the acknowledged
+      // records, but the abort undoes those records too.
       const outcome = "The transaction is aborted.";
       throw addContext("send all records", this.#failure!, { sent: "no", outcome });
     } finally {
@@ -396,9 +445,13 @@ class OpenTransaction implements SendPolicy {
     for (const bulkSend of this.#bulkSends) bulkSend.stop(this.#createAbortError());
   }
 
-  /** Makes the commit wait for a call, and its failure abort the transaction. */
+  /**
+   * Makes the commit wait for a `send` or `sendAll`, and aborts the transaction if that fails. The
+   * application may therefore ignore the promise.
+   */
   #track<Result>(sending: Promise<Result>): Promise<Result> {
-    // Once the commit has begun, a record cannot abort it, so its failure must not be hidden.
+    // Once the commit has begun, a failed send can no longer abort it. Leave the promise without a
+    // handler, so that an application that ignores it at least gets an unhandled rejection.
     if (this.#state === "ended" && !this.#failure) return sending;
     this.#pendingCount++;
     sending.catch((error) => this.#fail(error)).then(() => {
@@ -408,8 +461,8 @@ class OpenTransaction implements SendPolicy {
   }
 
   /**
-   * Makes the transaction abort. It ends the other sends too, because the callback may be waiting
-   * for them.
+   * Makes the transaction abort. It also fails the transaction's other sends, because the callback
+   * may be waiting for them, and the abort begins only when the callback has finished.
    */
   #fail(error: unknown): void {
     if (this.#failure) return;
@@ -426,7 +479,8 @@ class OpenTransaction implements SendPolicy {
   async #addPartitions(): Promise<void> {
     const { context, coordinator, sender } = this.#parts;
     this.#isAddingPartitions = true;
-    await undefined; // The sender may find more partitions in this turn.
+    // Let `Sender` finish its pass over the partitions, so that one request adds all the new ones.
+    await undefined;
     const queues = [...this.#partitions].filter(([, state]) => state === "new").map(([it]) => it);
     try {
       await context.retry(coordinator.work, async (timeoutMs) => {
