@@ -15,11 +15,15 @@ import type { Tasks } from "./tasks.ts";
 
 const MAX_REMEMBERED_FAILURES = 100;
 /**
- * A client connects to at most this many brokers before it knows which of them it needs. That covers
- * the most common cluster, and a connection that stays unused closes after `connectionsMaxIdleMs`.
+ * If a client might need at most this many brokers, it connects to all of them before it knows
+ * which it does need, to save round trips later. Three brokers are the most common cluster. A
+ * connection that stays unused closes after `connectionsMaxIdleMs`.
  */
 const MAX_SPECULATIVE_CONNECTIONS = 3;
-/** The advice for a group without a coordinator. Usually the offsets topic cannot be created. */
+/**
+ * The advice when a group has no coordinator. The usual cause is that the cluster has too few
+ * brokers to create the `__consumer_offsets` topic.
+ */
 const CHECK_OFFSETS_TOPIC =
   "Check the brokers, and that there are at least offsets.topic.replication.factor of them.";
 
@@ -43,7 +47,10 @@ export class ClusterWatcher {
     return this.#view;
   }
 
-  /** Calls `listener` when `view` has changed, with the topics that have new partitions, leaders or errors. */
+  /**
+   * Calls `listener` whenever `view` has changed. It receives the names of the topics whose
+   * partitions, leaders or errors have changed.
+   */
   observe(listener: (topics: readonly string[]) => void): void {
     this.#listeners.push(listener);
   }
@@ -64,28 +71,33 @@ export class ClusterWatcher {
     for (const node of nodeIds) this.#client.connectAhead({ node });
   }
 
-  /** Starts to connect to brokers of which the client will need some, unless they are many. */
+  /** Starts to connect to brokers that the client may need, but only if there are few of them. */
   connectSpeculatively(nodeIds: readonly number[]): void {
     if (nodeIds.length <= MAX_SPECULATIVE_CONNECTIONS) this.connectAhead(nodeIds);
   }
 
   /**
-   * Returns the latest connection failure since `sinceMs`, of one node or of any. It is the usual
-   * reason for a timeout, and a call that is still waiting for a connection has not reported it.
+   * Returns the latest connection failure since `sinceMs`, for one node or for any. Callers add it
+   * to a timeout error. A failed connection is the usual cause of a timeout, but a call that is
+   * still waiting for a connection has had no error that says so.
    */
   findConnectionFailure(
     sinceMs: number,
     nodeId?: number,
   ): FailureDetail & { reason: FailureReason } | undefined {
     const node = this.#view.nodes.find((node) => node.nodeId === nodeId);
-    // After a rebootstrap, the client tries the bootstrap servers instead of the node.
+    // After a rebootstrap, the client connects to the bootstrap servers and not to the node, so
+    // their failures count for any node.
     const isAny = nodeId === undefined || this.#client.view().nodes.length === 0;
     return this.#failures.filter(({ atMs, advertised: { host, port } }) =>
       atMs >= sinceMs && (isAny || host === node?.host && port === node.port)
     ).at(-1);
   }
 
-  /** Returns the error that says which broker some work is waiting for, and why. */
+  /**
+   * Returns the `STALLED` error for work that has waited too long. It names the broker that the
+   * work is waiting for, and the likely cause: a quota, an error response or a connection failure.
+   */
   explainStall({ action, route, sinceMs, error }: Work & Wait, nowMs: number): ClientError {
     const isToLeader = typeof route === "object" && "node" in route;
     const wantedId = isToLeader ? route.node : this.#client.machine.findNodeId(route);
@@ -122,7 +134,8 @@ export class ClusterWatcher {
       const failure = { ...event.detail, reason: event.reason, atMs: nowMs };
       if (this.#failures.push(failure) > MAX_REMEMBERED_FAILURES) this.#failures.shift();
     } else if (event.type === "clusterReplaced" && !this.#tasks.isClosed) {
-      // Offsets and producer IDs mean nothing in another cluster.
+      // The client cannot carry on, because its offsets and producer ID mean nothing in another
+      // cluster.
       const problem = `the cluster has been replaced: ${event.detail}`;
       const reason = "CLUSTER_MISMATCH";
       this.#tasks.fail(new ClientError(problem, { reason, advice: findAdvice({ reason }) }));

@@ -1,7 +1,11 @@
-/** Returns a function that runs `task` in a microtask, once for all calls until then. */
+/**
+ * Returns a function that schedules `task` to run in a microtask. However often the function is
+ * called before then, `task` runs once.
+ */
 export function coalesce(task: () => void): () => void {
   let isScheduled = false;
-  // Fake timers can drop the callbacks of `queueMicrotask`, but not those of a promise.
+  // Use a promise and not `queueMicrotask`, whose callbacks the fake timers of an application's
+  // tests can drop.
   const resolved = Promise.resolve();
   const run = () => {
     isScheduled = false;

@@ -17,12 +17,20 @@ import type { ContextSettings } from "./options.ts";
 import type { ClientStatus, Wait, Work } from "./status.ts";
 import { Tasks } from "./tasks.ts";
 
-/** A coordinator needs only a few milliseconds to finish the previous transaction (KAFKA-5477). */
+/**
+ * The first backoff after CONCURRENT_TRANSACTIONS, which means that the coordinator is still
+ * finishing the previous transaction. That takes only a few milliseconds. With the usual 100 ms,
+ * each of a series of transactions would take at least that long (KAFKA-5477).
+ */
 const CONCURRENT_TRANSACTIONS_BACKOFF_MS = 20;
 
 type ResultListener = (api: { readonly name: string }, route: Route, error?: ClientError) => void;
 
-/** Holds what the parts of one producer, consumer or admin client share, and makes their requests. */
+/**
+ * What the components of one producer, consumer or admin client share: the settings, the cluster
+ * client, the clock, the background tasks and the metadata. They also make requests through it,
+ * with `call` for one attempt and `retry` to repeat it.
+ */
 export class Context<Settings extends ContextSettings> {
   readonly settings: Settings;
   readonly client: ClusterClientImpl;
@@ -30,7 +38,7 @@ export class Context<Settings extends ContextSettings> {
   readonly random: Random;
   readonly tasks: Tasks;
   readonly cluster: ClusterWatcher;
-  /** What the parts count for `metrics()`. Each client reports those that apply to it. */
+  /** The counters behind `metrics()`. Each kind of client reports only those that apply to it. */
   readonly counters = {
     recordsSent: 0,
     recordErrors: 0,
@@ -52,9 +60,10 @@ export class Context<Settings extends ContextSettings> {
 
   /**
    * Connects to the cluster and passes the context to `start`, which creates the client. Closes the
-   * context if that fails or the signal is aborted meanwhile.
+   * context if that fails, or if the `signal` option is aborted meanwhile.
    *
-   * @param prepare Starts what need not wait for the first metadata, as in `connectClusterClient`.
+   * @param prepare Called before the first metadata has arrived. It can start other requests, such
+   *   as FindCoordinator, which then share a round trip with the first Metadata request.
    */
   static async open<
     Settings extends ContextSettings & { readonly groupId?: string | undefined },
@@ -106,8 +115,9 @@ export class Context<Settings extends ContextSettings> {
   }
 
   /**
-   * Throws if the caller is in another request of a Cloudflare Worker than the one that has
-   * connected, because only that request can use the timers and sockets.
+   * In a Cloudflare Worker, throws if the caller is handling a different incoming request from the
+   * one in which the client connected. The client's timers and sockets work only within that
+   * request.
    */
   checkRequest(action: string): void {
     if (this.#isOtherRequest()) throw createFailureError(action, OTHER_REQUEST);
@@ -118,8 +128,9 @@ export class Context<Settings extends ContextSettings> {
   }
 
   /**
-   * Makes the client count as stalled while `listWaiting` includes work that has waited too long.
-   * Returns a function that ends this.
+   * Registers work with the stall monitor, which calls `listWaiting` once a second. The client
+   * counts as stalled while any work in that list has waited for about ten seconds. Returns a
+   * function that removes the registration.
    */
   watch(listWaiting: () => Iterable<Work & Wait>): () => void {
     return this.client.stalls.watch((overdueMs) => {
@@ -129,7 +140,10 @@ export class Context<Settings extends ContextSettings> {
     });
   }
 
-  /** Returns the status of a client that is in `state` unless it is stalled. */
+  /**
+   * Builds the result of `status()`. If the client is stalled and not closed, `"stalled"` replaces
+   * the given `state`.
+   */
   getStatus(state: ClientStatus["state"], oldestRecordMs: number, failure?: unknown): ClientStatus {
     const oldestRecordAgeMs = Math.max(this.clock.nowMs() - oldestRecordMs, 0);
     const error = state === "closed" ? failure : this.client.stalls.error;
@@ -147,8 +161,8 @@ export class Context<Settings extends ContextSettings> {
   }
 
   /**
-   * Calls `listener` when a call has ended. The listener can throw another error in place of the
-   * call's.
+   * Calls `listener` after each `call`, with the error if it has failed. If the listener throws,
+   * the call rejects with that error instead.
    */
   observeResults(listener: ResultListener): void {
     this.#resultListeners.push(listener);
@@ -175,8 +189,8 @@ export class Context<Settings extends ContextSettings> {
 
   /**
    * Repeats `attempt` with backoff while it fails with a transient error, and throws the last error
-   * at the deadline. `attempt` receives the timeout for its call. If this takes long, the client is
-   * stalled, and `work` describes that.
+   * at the deadline. `attempt` receives the timeout to use for its call. If the attempts go on for
+   * about ten seconds, the client counts as stalled, and `work` says what it is waiting for.
    */
   async retry<Result>(
     work: Work,
@@ -196,7 +210,8 @@ export class Context<Settings extends ContextSettings> {
           if (!shouldRetry(error)) throw error;
           const delayMs = this.getBackoffMs(failures, error.errorCode);
           if (this.clock.nowMs() + delayMs >= deadlineMs) {
-            // The last attempt may have timed out only because it had so little time.
+            // The last attempt may have timed out only because the deadline was near. The error of
+            // the attempt before it is then more useful.
             const isCutShort = error.reason === "CALL_TIMEOUT" && lastError?.sent === "maybe";
             throw isCutShort ? lastError : error;
           }
@@ -210,13 +225,17 @@ export class Context<Settings extends ContextSettings> {
     }
   }
 
-  /** Runs a step of connecting. With `retryConnect`, it is repeated while it fails in a transient way. */
+  /**
+   * Runs a step of connecting. If the `retryConnect` option is set, it repeats the step after
+   * transient errors, without a time limit.
+   */
   retryConnect<Result>(step: () => Promise<Result>): Promise<Result> {
     if (!this.settings.retryConnect) return step();
     const work = { action: "connect", route: "any" as const };
     return this.retry(work, () =>
       step().catch((error) => {
-        // Only the step's own action names what is missing, such as a topic.
+        // Let a stall report the action of the step's error, which names what is missing, such as a
+        // topic. "connect" alone would not.
         work.action = error.action ?? work.action;
         throw error;
       }));
@@ -228,7 +247,9 @@ export class Context<Settings extends ContextSettings> {
     await this.client.close().finally(this.#removeFromOpenClients);
   }
 
-  /** Stands in for the admin client, which has no `metrics` or `status`. */
+  /**
+   * Returns what telemetry reads for an admin client, which has no `metrics` or `status` method.
+   */
   #toMetricsSource(): MetricsSource {
     return {
       metrics: () => this.client.requestMetrics,

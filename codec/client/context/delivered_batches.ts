@@ -1,8 +1,13 @@
-// The consumers and the producer both need this module, and neither imports the other.
+// Remembers which arrays a consumer has delivered as batches, to notice when an application passes
+// one back after emptying it. It is in this folder because the producer's `transaction` needs the
+// check too, and the producer does not import the consumers.
 
 const batches = /* @__PURE__ */ new WeakSet<object>();
 
-/** Returns an array for the application, which may sort or empty it. */
+/**
+ * Returns the array in which a batch is delivered. It is a copy, because the application may sort
+ * or empty it.
+ */
 export function createBatch<Item>(records: readonly Item[]): Item[] {
   const batch = records.slice();
   batches.add(batch);
@@ -10,10 +15,11 @@ export function createBatch<Item>(records: readonly Item[]): Item[] {
 }
 
 /**
- * Rejects a delivered batch that has been emptied. An application that has moved the records out of
- * a batch may still mean all of them, and doing nothing could lose them.
+ * Throws if the application passes back a delivered batch that it has emptied, for example with
+ * `splice`. It probably means the records that the batch used to have, and treating the batch as an
+ * empty list could lose them.
  *
- * @throws {TypeError} If `given` is a batch that is empty now.
+ * @throws {TypeError} If `given` is a delivered batch that is empty now.
  */
 export function rejectEmptiedBatch(action: string, given: unknown): void {
   if (!Array.isArray(given) || given.length > 0 || !batches.has(given)) return;

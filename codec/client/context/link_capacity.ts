@@ -18,7 +18,7 @@
 
 import type { ClientError } from "../errors/client_error.ts";
 
-// The limit
+// Constants for the limit on the bytes in transit
 
 /**
  * How long the bytes in transit should take at most, not counting the latency. With a longer time,
@@ -49,7 +49,7 @@ const MIN_BYTES = 16_384;
  */
 const MAX_SMALL_REQUEST_BYTES = 2 * MIN_BYTES;
 
-// The efficient size of a Fetch
+// Constants for `efficientBytes`, the size of a Fetch response that keeps the link busy
 
 /**
  * A Fetch response is large enough once its transfer lasts this many round trips. The link is idle
@@ -65,7 +65,7 @@ const EFFICIENT_ROUND_TRIPS = 12;
  */
 const MAX_HANDLED_BYTES_PER_MS = 250_000;
 
-// The extended timeout
+// Constants for `extendedTimeoutMs`, the timeout of a batch that exceeds the limit
 
 /**
  * `extendedTimeoutMs` as a multiple of the duration of the longest recent request, including one

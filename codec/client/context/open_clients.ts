@@ -4,7 +4,10 @@ import type { ClientStatus } from "./status.ts";
 
 export type ClientKind = "producer" | "consumer" | "share_consumer" | "admin";
 
-/** What the list has of a client. Another version of the library may read it, so only add to it. */
+/**
+ * An entry in the list of open clients. Another version of the library in the same process may read
+ * it, so fields may be added, but never changed or removed.
+ */
 export interface OpenClient {
   readonly kind: ClientKind;
   readonly clientId: string | null;
@@ -20,14 +23,17 @@ export interface MetricsSource {
 
 interface SharedState {
   /**
-   * The open clients. The references are weak, because a client can end without being closed, as
-   * with the request of a Worker.
+   * The open clients. The references are weak, so that the list does not keep alive a client that
+   * is never closed, such as one whose request in a Cloudflare Worker has ended.
    */
   readonly references: Set<WeakRef<OpenClient>>;
   readonly closeListeners: ((client: OpenClient) => void)[];
 }
 
-/** The state is global, because a dependency can bring its own copy of the library. */
+/**
+ * The key of the list in `globalThis`. A dependency can bring its own copy of the library, and
+ * telemetry has to find the clients of that copy too.
+ */
 const KEY = /* @__PURE__ */ Symbol.for("kafka-wire.openClients");
 
 function getState(): SharedState {
@@ -35,7 +41,10 @@ function getState(): SharedState {
   return globals[KEY] ??= { references: new Set(), closeListeners: [] };
 }
 
-/** Lists a client while the returned function exists. Call that when the client has closed. */
+/**
+ * Adds a client to the list, and returns the function to call when it has closed. The caller must
+ * keep that function: it holds the only strong reference to the entry.
+ */
 export function addOpenClient(client: OpenClient): () => void {
   // Workers with an older compatibility date lack `WeakRef`.
   if (typeof WeakRef === "undefined") return () => {};

@@ -1,4 +1,4 @@
-// The bytes and the headers of a record, as the producer and the consumer share them.
+// Helpers for the bytes and the headers of a record, which the producer and the consumers share.
 
 import { formatBase64 } from "../../protocol/wire/base64.ts";
 
@@ -6,8 +6,9 @@ import { formatBase64 } from "../../protocol/wire/base64.ts";
 const decoder = /* @__PURE__ */ new TextDecoder("utf-8", { ignoreBOM: true });
 
 /**
- * The bytes of a key, a value or a header value. It is a `Uint8Array` that converts to its text, like a Node.js
- * `Buffer`, and not to a list of numbers. It has no other method of `Buffer`.
+ * The bytes of a key, a value or a header value. It is a `Uint8Array` whose `toString` returns the
+ * text, as that of a Node.js `Buffer` does, and not a list of numbers. It has none of the other
+ * methods of `Buffer`.
  */
 export class RecordBytes extends Uint8Array {
   /** Returns a copy that shares no memory with other records. */
@@ -44,8 +45,8 @@ export class RecordBytes extends Uint8Array {
 }
 
 /**
- * Returns a list in which each of `changes` replaces the headers that have its key. A change whose
- * value is `undefined` only removes them.
+ * Returns a copy of `headers` in which each entry of `changes` replaces all headers with the same
+ * key. An entry whose value is `undefined` removes those headers and adds none.
  */
 export function replaceHeaders<Value>(
   headers: readonly { readonly key: string; readonly value: Value }[],

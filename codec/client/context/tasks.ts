@@ -3,14 +3,15 @@ import { ClientError } from "../errors/client_error.ts";
 import { timerDelayMs } from "../machine/machine.ts";
 
 /**
- * The background tasks of one producer or consumer, and the one way in which they wait.
+ * Runs the background tasks of one producer or consumer, and lets them wait for each other.
  *
- * A part that waits for another passes a condition to `waitUntil`, and a part that changes its state
- * calls `notify`. After `close`, every wait throws, which ends all tasks.
+ * It works like a condition variable. Code that has to wait passes a condition to `waitUntil`, and
+ * code that changes any state calls `notify`, which checks all those conditions. After `close`,
+ * every wait throws, so all tasks end without having to check for that themselves.
  */
 export class Tasks {
   readonly #clock: Clock;
-  /** Each checks the condition of one `waitUntil`. */
+  /** One function for each pending `waitUntil`, which checks its condition and its deadline. */
   readonly #waiters = new Set<(nowMs: number) => void>();
   readonly #cleanups: (() => void)[] = [];
   readonly #failureListeners: ((error: unknown) => void)[] = [];
@@ -40,7 +41,7 @@ export class Tasks {
     this.#failureListeners.push(listener);
   }
 
-  /** Checks the conditions that others wait for. */
+  /** Checks the condition of every pending `waitUntil`. Call it after a change of state. */
   notify(): void {
     const nowMs = this.#clock.nowMs();
     for (const check of this.#waiters) check(nowMs);
@@ -62,7 +63,7 @@ export class Tasks {
         else resolve(holds);
         return true;
       };
-      // Timers can fire slightly early.
+      // A timer can fire slightly early, and is then set again for the remaining time.
       const checkOrSetTimer = () => {
         const nowMs = this.#clock.nowMs();
         if (check(nowMs) || deadlineMs === Infinity) return;
@@ -83,7 +84,10 @@ export class Tasks {
     await this.waitUntil(() => false, this.#clock.nowMs() + Math.max(delayMs, 1));
   }
 
-  /** Like `promise`, but rejects on `close`, and resolves to `false` at the deadline. */
+  /**
+   * Waits for `promise`, and resolves to `true` when it is fulfilled, or to `false` at the
+   * deadline. It rejects if `promise` rejects, or on `close`.
+   */
   async waitFor(promise: PromiseLike<unknown>, deadlineMs: number = Infinity): Promise<boolean> {
     let isSettled = false;
     const settle = () => {

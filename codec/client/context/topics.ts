@@ -14,7 +14,7 @@ export function nestByTopic<Item extends TopicPartition, Partition, Topic>(
   );
 }
 
-/** Returns the partitions of a response by `formatPartition`. */
+/** Returns a map of the partitions in a response, with the result of `formatPartition` as key. */
 export function indexPartitions<Entry extends { readonly partitionIndex: number }>(
   topics: readonly { readonly name: string; readonly partitions: readonly Entry[] }[],
 ): Map<string, Entry> {

@@ -1,5 +1,6 @@
-// What a transaction needs from the consumer of its input. Neither client imports the other, so that
-// a bundle can contain only one of them.
+// The interface between a producer's transaction and the consumer whose records are its `input`.
+// The consumer implements it, and the producer calls it. Neither client imports the other, so an
+// application that uses only one of them does not bundle both.
 
 import type { TopicPartition } from "../cluster/partitions.ts";
 
@@ -14,17 +15,23 @@ export interface MemberIdentity {
 /** The offset to commit for a partition: that of the next record to read. */
 export interface PartitionOffset extends TopicPartition {
   readonly offset: bigint;
-  /** The leader epoch of the previous record, or -1. With it, the next reader detects truncation. */
+  /**
+   * The leader epoch of the record before `offset`, or -1. The consumer that resumes from this
+   * offset uses it to detect that the log has been truncated.
+   */
   readonly leaderEpoch: number;
-  /** The topic that was read. The name may belong to another by the time that a request is sent. */
+  /**
+   * The ID of the topic from which the records were read. By the time of the commit, the topic may
+   * have been deleted and created again with the same name.
+   */
   readonly topicId?: string | undefined;
 }
 
-/** Commits in the name of a consumer, which is usually a member of its group. */
+/** Lets a transaction commit offsets with the identity that a consumer has in its group. */
 export interface CommitAuthority {
   /**
-   * Calls `commit` until it succeeds, with the member's current identity and a timeout for its call.
-   * It is repeated after a transient error, and if a rebalance has changed the identity meanwhile.
+   * Calls `commit` with the member's current identity and a timeout for its request. It calls
+   * `commit` again after a transient error, or if a rebalance has changed the identity meanwhile.
    */
   commitAsMember(
     commit: (member: MemberIdentity, timeoutMs: number) => Promise<unknown>,
@@ -38,11 +45,18 @@ export type TransactionOutcome = "committed" | "aborted" | "unknown";
 export interface TransactionInput {
   readonly group: CommitAuthority;
   readonly offset: PartitionOffset;
-  /** Until `end`, only the transaction that has these inputs can commit later records. */
+  /**
+   * Called when the application requests the transaction. From now until `end`, nothing but this
+   * transaction may commit past these records, because it may still abort.
+   *
+   * @param inputs All inputs of the transaction, including this one.
+   */
   begin(inputs: readonly TransactionInput[]): void;
   /**
-   * Waits for the consumer's own commits of the partition, and holds back further ones until `end`.
-   * Kafka keeps the offset that was written last, even if the transaction commits after that.
+   * Called before the transaction writes its offsets. It waits for the consumer's own commits of
+   * the partition, and holds back further commits until `end`. Kafka keeps whichever offset was
+   * written last, so a plain commit in between would replace the transaction's offset, even though
+   * the transaction commits later.
    *
    * @throws {ClientError} At the deadline.
    */
@@ -53,22 +67,28 @@ export interface TransactionInput {
    */
   confirmTopics(offsets: readonly PartitionOffset[]): Promise<void>;
   /**
-   * @throws {ClientError} If the partition is no longer assigned, the records will be delivered again,
-   *   or an earlier one is in another transaction.
+   * Checks that the transaction may still commit these records.
+   *
+   * @throws {ClientError} If the partition is no longer assigned, if the records will be delivered
+   *   again, or if an earlier record is unfinished or is the input of another open transaction.
    */
   checkCurrent(): void;
   /**
-   * Reports the transaction's outcome. After a commit, the partition moves on. After an abort, it
-   * goes back to the first record. If the outcome is unknown, it fetches the committed offset.
+   * Tells the consumer the transaction's outcome. After a commit, the records are finished. After
+   * an abort, the consumer delivers them again, starting with the first. If the outcome is unknown,
+   * the consumer fetches the group's committed offset to find out where to continue.
    */
   end(outcome: TransactionOutcome): void;
 }
 
-/** Turns records of one partition into the inputs of one transaction, in the order of their offsets. */
+/**
+ * Turns records of one partition into the inputs of one transaction, in the order of their offsets.
+ */
 export type InputFactory = (records: readonly object[]) => TransactionInput[];
 
 /**
- * The input factory of each partition, by the `signal` that its records share. Only a consumer with
- * a group adds one.
+ * How the producer finds the consumer of a record. The records of an assigned partition share one
+ * `signal`, which is the key of that partition's factory here. Only a consumer with a `groupId`
+ * registers its partitions.
  */
 export const inputFactories: WeakMap<AbortSignal, InputFactory> = /* @__PURE__ */ new WeakMap();

@@ -27,22 +27,32 @@ import {
 import { StringEncoder } from "./string_encoder.ts";
 import type { ProducerRecord, RecordMetadata, SendTrace } from "./types.ts";
 
-/** The size of the shared buffer for strings. Only unusually large records need more. */
+/**
+ * The size of the buffer into which `StringEncoder` encodes each record's strings. A string that
+ * does not fit needs an allocation, which only unusually large records pay for.
+ */
 const STRING_BUFFER_BYTES = 64 << 10;
 
 /**
- * A topic or partition that was known, or that the producer may not create, counts as deleted after
- * this long. A shorter absence could be a broker's lag.
+ * How long a topic or partition may be missing from the metadata before its records fail as if it
+ * had been deleted. This applies if the producer has seen the topic before, or may not create it.
+ * With a much shorter time, one broker whose metadata lags behind could make records fail. Without
+ * the limit, the records for a deleted topic would wait for the whole delivery timeout.
  */
 const MAX_MISSING_MS = 10_000;
 
-/** A broker creates a request's topics together, and rejects more than 10,000 partitions at once. */
+/**
+ * The most topics in one Metadata request of the producer. A broker creates all the missing topics
+ * of a request together, and refuses to create more than 10,000 partitions at once.
+ */
 const MAX_TOPICS_PER_LOOKUP = 100;
 
 /**
- * How many unused topics are remembered, at about 1 kB for each partition. Forgetting them takes a
- * new epoch, which briefly holds up every partition. With a much lower limit, a producer that merely
- * has some rare topics would pay that again and again.
+ * How many unused topics keep their queues and sequence numbers, at about 1 kB for each partition.
+ * Beyond this number they are all forgotten, or a producer that writes to ever new topics would
+ * leak memory. Forgetting them takes a new epoch, which briefly holds up every partition. With a
+ * much lower limit, a producer that merely has some rarely used topics would pay that again and
+ * again.
  */
 const MAX_UNUSED_TOPICS = 100;
 
@@ -58,8 +68,9 @@ interface Topic {
   readonly name: string;
   readonly partitioner: TopicPartitioner;
   /**
-   * Every queue that the topic has had. They keep their sequence numbers while the topic is not in
-   * use.
+   * The queue of every partition that the topic has ever had, by partition. Unlike `queues`, this
+   * list is kept while the topic is unused or missing, because the queues hold the sequence
+   * numbers.
    */
   readonly allQueues: PartitionQueue[];
   /** One queue for each partition. It is empty while the producer has no metadata for the topic. */
@@ -71,15 +82,24 @@ interface Topic {
    */
   waiting: WaitingRecord[];
   lastUsedMs: number;
-  /** When the topic's current lookup began. */
+  /** When the producer began its current attempt to get the topic's metadata. */
   lookupMs: number;
-  /** Since when that lookup has reported the topic as deleted, or `Infinity`. */
+  /**
+   * Since when the current lookup has been finding the topic or a partition missing, or `Infinity`.
+   */
   missingSinceMs: number;
   /** Why the topic's current lookup has not succeeded. */
   lastError?: ClientError;
 }
 
-/** Holds the records that have not been acknowledged, by topic and partition. */
+/**
+ * The producer's buffer. It holds every record from `send` until the record is acknowledged or
+ * fails.
+ *
+ * Usually the topic's metadata is known, and a record goes straight into the `PartitionQueue` of
+ * its partition, from which `Sender` takes the batches. Otherwise the record waits in a list, while
+ * a lookup sends Metadata requests for the topic until it succeeds or no record is left waiting.
+ */
 export class Accumulator implements QueueOwner {
   readonly context: ProducerContext;
   readonly epochs: ProducerEpochs;
@@ -96,7 +116,7 @@ export class Accumulator implements QueueOwner {
   readonly #topicsToLookUp: Topic[] = [];
   #addedMemory = 0;
   #lastId = 0;
-  /** Records up to this ID do not linger. */
+  /** The ID of the last record before the latest flush. Records up to this ID do not linger. */
   #flushedId = 0;
 
   /** @param onBatch Called when a batch may have become ready to send. */
@@ -104,7 +124,8 @@ export class Accumulator implements QueueOwner {
     this.context = context;
     this.epochs = epochs;
     this.#onBatch = onBatch;
-    // A partitioner may keep the key and the value, or call `send`, so it cannot share a buffer.
+    // With a custom partitioner, strings do not share a buffer. The partitioner may keep the key
+    // and the value, or call `send`, and the next record would overwrite them.
     this.#strings = new StringEncoder(context.settings.partitioner ? 0 : STRING_BUFFER_BYTES);
     context.watch(() => this.#listWaiting());
   }
@@ -121,7 +142,10 @@ export class Accumulator implements QueueOwner {
     return this.#usedMemory >= this.context.settings.bufferMemory;
   }
 
-  /** Roughly the memory of all the records that the accumulator has ever accepted. */
+  /**
+   * A running total of roughly the memory of every record so far. Unlike `usedMemory`, it never
+   * decreases.
+   */
   get addedMemory(): number {
     return this.#addedMemory;
   }
@@ -135,7 +159,7 @@ export class Accumulator implements QueueOwner {
     return this.#flushedId;
   }
 
-  /** When `append` received the oldest record that has not settled, or `Infinity`. */
+  /** When `append` received the oldest record that is still in the buffer, or `Infinity`. */
   get oldestRecordMs(): number {
     const receipts = [
       ...Array.from(this.activeQueues, ({ batches }) => batches[0]!.first),
@@ -155,8 +179,9 @@ export class Accumulator implements QueueOwner {
   }
 
   /**
-   * Like `append`, for a record that `Backpressure` has admitted, even if the buffer is full. An
-   * invalid record is rejected before this returns.
+   * Like `append`, but for a record of `sendAll` that `Backpressure` has admitted. It accepts the
+   * record even if the buffer is full. If the record is invalid, `reject` is called before this
+   * returns.
    */
   appendAdmitted(
     input: ProducerRecord,
@@ -173,7 +198,10 @@ export class Accumulator implements QueueOwner {
     this.#onBatch();
   }
 
-  /** Sends the records so far without lingering, and resolves when all of them have settled. */
+  /**
+   * Sends the buffered records without lingering, and resolves when each of them has been
+   * acknowledged or has failed. It does not wait for later records.
+   */
   async flush(): Promise<void> {
     const id = this.#lastId;
     this.endLinger();
@@ -191,7 +219,10 @@ export class Accumulator implements QueueOwner {
     return this.#topics.get(topic)?.allQueues ?? [];
   }
 
-  /** Returns a destination that has unacknowledged records, and its last error. */
+  /**
+   * Returns any topic or partition that still has records, with its last error. A transaction that
+   * times out names it as the cause.
+   */
   findPending():
     | { topic: string; partition?: number; leaderId?: number; lastError?: ClientError | undefined }
     | undefined {
@@ -215,7 +246,10 @@ export class Accumulator implements QueueOwner {
     this.#onBatch();
   }
 
-  /** Stops refreshing the topics that have no records and are idle or missing. */
+  /**
+   * Tells the cluster client to stop refreshing the metadata of the topics that have no records,
+   * and that are missing or have not been used for `metadataMaxIdleMs`. Their queues are kept.
+   */
   releaseUnusedTopics(candidates: Iterable<Topic> = this.#topicsInUse): void {
     const { cluster: { view }, clock, settings, client } = this.context;
     const idleSinceMs = clock.nowMs() - settings.metadataMaxIdleMs;
@@ -232,7 +266,10 @@ export class Accumulator implements QueueOwner {
     }
   }
 
-  /** Forgets the topics that have been released, once there are many of them. */
+  /**
+   * Drops the queues of the topics that `releaseUnusedTopics` has released, if there are more than
+   * `MAX_UNUSED_TOPICS`. A topic stays until the epoch of its sequence numbers is over.
+   */
   forgetUnusedTopics(): void {
     const unused = [...this.#topics.values()]
       .filter((topic) => !this.#topicsInUse.has(topic) && !this.#topicsBeingLookedUp.has(topic));
@@ -256,7 +293,8 @@ export class Accumulator implements QueueOwner {
     }
     const { clientId } = this.context.settings;
     const trace: SendTrace = { record: Object(input), clientId, headers: {} };
-    // The caller does not get the promise of `tracePromise`, which could settle after `flush`.
+    // The promise of `tracePromise` settles a little later than the record, possibly after a
+    // `flush` has resolved. So the caller keeps its own promise, and both are settled together.
     const run = () =>
       new Promise<RecordMetadata>((resolveTrace, rejectTrace) => {
         const resolveBoth = (result: RecordMetadata) => {
@@ -297,7 +335,8 @@ export class Accumulator implements QueueOwner {
       };
       const topic = this.#topics.get(record.topic) ?? this.#addTopic(record.topic);
       topic.lastUsedMs = nowMs;
-      // A partition that seems not to exist may have been added since the last refresh.
+      // A record for a partition that the metadata does not list waits for a lookup too, because
+      // the partition may have been added since the last refresh.
       if (topic.waiting.length === 0 && (record.partition ?? 0) < topic.queues.length) {
         return this.#enqueue(topic, record, receipt, nowMs);
       }
@@ -315,7 +354,9 @@ export class Accumulator implements QueueOwner {
     }
   }
 
-  /** Lists the topics that wait for metadata, and the partitions that wait for an acknowledgement. */
+  /**
+   * Lists the topics that wait for metadata, and the partitions that wait for an acknowledgement.
+   */
   *#listWaiting(): Iterable<Work & Wait> {
     for (const topic of this.#topicsBeingLookedUp) {
       if (!needsMetadata(topic)) continue;
@@ -371,11 +412,14 @@ export class Accumulator implements QueueOwner {
     const { name, allQueues } = topic;
     const partitions = view.partitionsOf(name);
     if (partitions.length > 0) {
-      // A topic never loses partitions. A broker that lags behind must not move keys back.
+      // A topic never loses partitions, so a lower count for the same topic ID comes from a broker
+      // that lags behind. Keep the higher count, or keys would be hashed to other partitions.
       const topicId = view.topicIdOf(name);
       const minCount = topicId === topic.topicId && topicId !== ZERO_UUID ? topic.queues.length : 0;
       const count = Math.max(partitions.length, minCount);
-      // A new topic accepts any sequence number, as a new leader may. Its leader is set below.
+      // A recreated topic does not know this producer, and accepts any sequence number, so a later
+      // batch could overtake an earlier one. Clearing the leader makes each queue start again with
+      // one batch at a time. The real leader is set below.
       if (topicId !== topic.topicId) { for (const queue of allQueues) queue.setLeader(-1); }
       while (allQueues.length < count) {
         allQueues.push(new PartitionQueue(name, allQueues.length, this));
@@ -387,7 +431,8 @@ export class Accumulator implements QueueOwner {
     for (const queue of allQueues) queue.setLeader(leaderIds.get(queue.partition) ?? -1);
     const errorCode = view.errorCodeOf(name);
     if (errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
-      // It is missing or has been deleted. The lookup lets the broker create it.
+      // The topic does not exist, or has been deleted. Without queues, its records need a lookup,
+      // whose Metadata request can make the broker create it.
       topic.queues = [];
     } else if (errorCode !== undefined && isFatalLookupError(errorCode)) {
       for (const queue of allQueues) queue.failAll(createResponseError(errorCode));
@@ -405,7 +450,10 @@ export class Accumulator implements QueueOwner {
     this.#startLookUps();
   }
 
-  /** Starts the lookups once the current code has finished, so that its topics share requests. */
+  /**
+   * Starts the pending lookups in a microtask, so that the new topics of consecutive calls of
+   * `send` share their Metadata requests.
+   */
   readonly #startLookUps = coalesce(() => {
     const { client, tasks } = this.context;
     const topics = this.#topicsToLookUp;
@@ -417,11 +465,15 @@ export class Accumulator implements QueueOwner {
   });
   #usedMemory = 0;
 
-  /** Fetches the metadata of each topic for as long as records need it. */
+  /**
+   * Requests the metadata of these topics, and repeats that with backoff for as long as any of
+   * their records need it. Meanwhile, it fails the waiting records that reach their deadline.
+   */
   async #lookUp(topics: readonly Topic[]): Promise<void> {
     const { context } = this;
     const { clock, settings } = context;
-    // A record that arrives during a wait has at least this long until its deadline.
+    // While a topic has no waiting record, check again after this long. A record that arrives
+    // meanwhile cannot expire any sooner.
     const maxWaitMs = Math.min(settings.maxBlockMs, settings.deliveryTimeoutMs);
     const getDeadlineMs = () =>
       Math.min(...topics.map(({ waiting }) => waiting[0]?.deadlineMs ?? clock.nowMs() + maxWaitMs));
@@ -430,11 +482,13 @@ export class Accumulator implements QueueOwner {
     });
     for (const topic of topics) topic.lastError = timeout;
     let failedAtMs = clock.nowMs();
-    // A request outlasts the records that expire, or a steady stream of them would end each
-    // request.
+    // Waits for a promise, and meanwhile fails the records that expire. The request itself does not
+    // end at their deadlines. With a steady stream of records, the oldest is always about to
+    // expire, so no request would have the time to succeed.
     const expireDuring = async (promise: Promise<unknown>) => {
       while (!await context.tasks.waitFor(promise, getDeadlineMs())) {
-        // The previous error may be out of date, such as that of a topic that was being created.
+        // If a connection has failed since the last attempt, that attempt's error is out of date.
+        // For example, do not blame a topic that was being created if the brokers are now down.
         const isOutOfDate = context.cluster.findConnectionFailure(failedAtMs) !== undefined;
         for (const topic of topics) {
           if (isOutOfDate) topic.lastError = timeout;
@@ -446,11 +500,13 @@ export class Accumulator implements QueueOwner {
       const loading = this.#loadMetadata(topics).catch((thrown) => () => toClientError(thrown));
       await expireDuring(loading);
       const findProblem = await loading;
-      // The refresh can reach a broker that lags behind, so the next attempt must follow soon.
+      // A topic is "behind" until the cluster client's own refresh has found its partitions. That
+      // refresh can reach a broker that lags behind, so wait only briefly before trying again.
       const deadlineMs = clock.nowMs() + settings.retryBackoffMaxMs;
       const isDecided = ({ name }: Topic) =>
         findProblem(name) !== "behind" || clock.nowMs() >= deadlineMs;
-      // Each topic goes on as soon as it can, so that a topic that is behind holds up no other.
+      // Handle each topic as soon as its result is known, so that a topic that is "behind" does not
+      // hold up the other topics of the request.
       for (let open = topics; open.length > 0;) {
         await expireDuring(context.tasks.waitUntil(() => open.some(isDecided), deadlineMs));
         failedAtMs = clock.nowMs();
@@ -479,9 +535,11 @@ export class Accumulator implements QueueOwner {
   }
 
   /**
-   * The cluster client never creates a topic, so the producer sends its own Metadata request. The
-   * result is a function that finds the error of a topic, or `"behind"` until the cluster client
-   * has the same partitions.
+   * Sends a Metadata request for these topics. The producer needs this request in addition to the
+   * cluster client's refreshes, because those never ask the broker to create a topic.
+   *
+   * Returns a function that gives the result for a topic: an error, or `undefined` if the topic is
+   * ready, or `"behind"` while the cluster client's metadata still lacks some of its partitions.
    */
   async #loadMetadata(
     topics: readonly Topic[],
@@ -505,12 +563,16 @@ export class Accumulator implements QueueOwner {
     };
   }
 
-  /** Moves a topic's waiting records to their partitions. Returns why it still needs metadata. */
+  /**
+   * Moves a topic's waiting records to the queues of their partitions. Returns an error if the
+   * topic still needs metadata afterwards.
+   */
   #enqueueWaiting(topic: Topic): ClientError | undefined {
     this.#updateTopic(topic);
     if (topic.queues.length === 0) return createResponseError(ErrorCode.LEADER_NOT_AVAILABLE);
     const nowMs = this.context.clock.nowMs();
-    // If the partitioner sends a record, that record joins the end of the list.
+    // If a custom partitioner calls `send`, that record joins the end of `waiting`, and this loop
+    // reaches it too.
     for (const { record, receipt, memory } of topic.waiting) {
       this.#usedMemory -= memory;
       try {
@@ -536,7 +598,7 @@ export class Accumulator implements QueueOwner {
     this.#failWaiting(topic, error, isTransient(error) && !isDeleted ? nowMs : Infinity);
   }
 
-  /** Rejects the waiting records whose deadline is not after `expiryMs`. */
+  /** Rejects the waiting records whose deadline is at or before `expiryMs`. */
   #failWaiting(topic: Topic, cause: ClientError, expiryMs: number): void {
     const count = topic.waiting.findIndex(({ deadlineMs }) => deadlineMs > expiryMs);
     const sinceMs = (topic.waiting[0]?.receipt.deadlineMs ?? Infinity) -

@@ -47,12 +47,13 @@ const PERIODS_PER_TIMEOUT = 4;
  */
 const QUICK_REQUESTS_PER_PERIOD = 20;
 /**
- * A partition counts as stuck after twice the time of a quick request without progress: 3 seconds.
- * A batch that waits as long for its acknowledgement shows that the producer does not keep up.
+ * A partition counts as stuck once it has made no progress for twice the time of a quick request: 3
+ * seconds. A batch that waits as long for its acknowledgement shows that the producer does not keep
+ * up.
  *
  * A partition that has lost its leader can hold up all callers until it counts as stuck, so the
- * time should be short. But it is also the pause between the probes of rule 5. With 0, that rule
- * would admit every record, and records would expire under a quota.
+ * time should be short. But it is also the pause between the records that rule 5 admits as probes.
+ * With 0, that rule would admit every record, and records would expire under a quota.
  */
 const QUICK_REQUESTS_UNTIL_STUCK = 2;
 /**
@@ -118,8 +119,8 @@ export class Backlog {
    */
   #isKeepingUp = false;
   /**
-   * When the pause before the next probe of rule 5 began: at the last probe, or at the end of a
-   * broker's throttle time.
+   * When a record was last admitted as a probe (rule 5), or when a broker's throttle time ends if
+   * that is later. The next probe is due `#stuckMs` after this time.
    */
   #probedMs = -Infinity;
   /** `isTooLong` skips its check until the accumulator's `addedMemory` has reached this value. */
@@ -147,8 +148,9 @@ export class Backlog {
       this.#nextCheck = addedMemory + this.#maxExcess * UNCHECKED_EXCESS;
       return false;
     }
-    // Rule 5: admit a probe, but only if the partitions that are not stuck are within their limits.
-    // Otherwise, with large records, the probes alone would be more than a slow link can carry.
+    // Rule 5: now and again, admit one record as a probe, whose acknowledgement can show that the
+    // producer keeps up again. Do so only if the partitions that are not stuck are within their
+    // limits. Otherwise, with large records, the probes alone would be too much for a slow link.
     const isProbeDue = !this.#isKeepingUp && this.#probedMs <= stuckSinceMs;
     if (!isProbeDue || this.#isAtRisk(stuckSinceMs)) return true;
     this.#probedMs = nowMs;
@@ -206,9 +208,10 @@ export class Backlog {
   }
 
   /**
-   * Returns whether the buffered records break rule 1 or rule 3, and so may expire. It ignores the
-   * partitions that have made no progress since `stuckSinceMs`, and the topics that have been
-   * waiting for metadata since before then.
+   * Returns whether the buffered records may expire, because the partitions are too far above their
+   * allowances (rule 1) or a record is older than the period (rule 3). It ignores the partitions
+   * that have made no progress since `stuckSinceMs`, and the topics that have been waiting for
+   * metadata since before then.
    */
   #isAtRisk(stuckSinceMs: number): boolean {
     let excess = 0;

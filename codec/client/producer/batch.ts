@@ -17,7 +17,7 @@ export interface Compression {
   readonly compress: Compress;
 }
 
-/** What a broker reports about a batch that it has written. Either value can be -1. */
+/** What a broker reports about a batch that it has written. A value that is not reported is -1. */
 export interface Acknowledgement {
   readonly baseOffset: bigint;
   readonly logAppendTimeMs: bigint;

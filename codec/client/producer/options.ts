@@ -16,39 +16,48 @@ import type { Partitioner } from "./partitioner.ts";
 /** The options of `connectProducer`: the Java producer's properties in camel case. */
 export interface ProducerOptions extends CommonOptions {
   /**
-   * When a record counts as written: `"all"` (or -1, the default) once all in-sync replicas have it,
-   * 1 once the leader has it, and 0 once the socket has it. The last two can lose records, and turn
-   * idempotence off.
+   * When a record counts as written: `"all"` (or -1, the default) once all in-sync replicas have
+   * it, 1 once the leader has it, and 0 once the socket has it. The last two can lose records, and
+   * turn idempotence off.
    */
   readonly acks?: "all" | -1 | 0 | 1 | undefined;
-  /** Keeps retries from duplicating records. Default `true`, unless `acks` or `retries` rule it out. */
+  /**
+   * Keeps retries from duplicating records. Default `true`, unless `acks` is 0 or 1, or `retries`
+   * is 0.
+   */
   readonly enableIdempotence?: boolean | undefined;
   /**
    * How long a batch waits for more records, in milliseconds. By default it waits only while its
-   * broker has not responded to an earlier request, and for at most 5 ms. With `acks: 0` it is 5 ms.
+   * broker has not responded to an earlier request, and for at most 5 ms. With `acks: 0` it is
+   * 5 ms.
    */
   readonly lingerMs?: number | undefined;
   /**
-   * The size at which a batch is full, in bytes before compression. By default it is 16 KiB, unless
-   * that would leave the link to the broker idle: a backlog then leaves in batches of up to 1 MB.
-   * With `acks: 0` batches do not grow.
+   * The size at which a batch is full, in bytes before compression. By default it is 16 KiB, but
+   * batches grow to as much as 1 MB while a partition has a backlog that small batches would be too
+   * slow to send. With `acks: 0` batches do not grow.
    */
   readonly batchSize?: number | undefined;
   /** How batches are compressed. Default `"none"`. */
   readonly compressionType?: CompressionCodec | "none" | undefined;
-  /** Adds to or replaces the default compressors. zstd has one only if the runtime does. */
+  /**
+   * Compression functions that add to or replace the built-in ones. There is a built-in function
+   * for zstd only if the runtime supports zstd.
+   */
   readonly compressors?: { readonly [codec in CompressionCodec]?: Compress } | undefined;
   /**
    * The time from `send` until a record fails, including retries, in milliseconds. Default 120000.
-   * With idempotence, a request gets at most half of this, or one second, unless you set a shorter
-   * `requestTimeoutMs`.
+   * With idempotence, the request timeout is lowered to half of this time, but not below one
+   * second, to leave time for a retry. A `requestTimeoutMs` that you set is kept if it is less than
+   * this time.
    */
   readonly deliveryTimeoutMs?: number | undefined;
   /** How often a batch is sent again within `deliveryTimeoutMs`. Default 2147483647. */
   readonly retries?: number | undefined;
   /**
-   * The bytes of unacknowledged records at which `send` fails and `ready` waits. One call of
-   * `sendAll` uses up to a quarter, and all calls together up to half. Default 32 MiB.
+   * The size of the buffer for unacknowledged records, in bytes. While it is full, `send` fails and
+   * `ready` waits. One call of `sendAll` uses up to a quarter of it, and all calls together up to
+   * half. Default 32 MiB.
    */
   readonly bufferMemory?: number | undefined;
   /**
@@ -63,7 +72,7 @@ export interface ProducerOptions extends CommonOptions {
    * `false`, its records fail after about 10 seconds. Default `true`.
    */
   readonly allowAutoCreateTopics?: boolean | undefined;
-  /** Chooses the partition of records that have none. By default it depends on the key. */
+  /** Chooses the partition of records that do not specify one. By default it depends on the key. */
   readonly partitioner?: Partitioner | undefined;
   /** Enables transactions. Connecting fences any other producer that has the same ID. */
   readonly transactionalId?: string | undefined;
@@ -83,7 +92,11 @@ export type ProducerContext = Context<ProducerSettings>;
 /** A broker remembers this many batches of each producer and partition, to detect duplicates. */
 export const MAX_IN_FLIGHT_BATCHES = 5;
 
-/** The speed in kbit/s that a producer expects of its link until it has been acknowledged more. */
+/**
+ * The upload speed that a producer assumes until acknowledgements have shown the real speed, in
+ * kbit/s. With a higher value, the first requests and the first buffered records could time out on
+ * a slow link. With a lower value, the producer needs more round trips to reach full speed.
+ */
 export const ASSUMED_UPLOAD_KBPS = 128;
 
 export const PRODUCER_OPTIONS: OptionTable<ProducerSettings> = /* @__PURE__ */ (() => ({
@@ -114,15 +127,18 @@ export const PRODUCER_OPTIONS: OptionTable<ProducerSettings> = /* @__PURE__ */ (
 }))();
 
 /**
- * The lowest request timeout that `fitRequestTimeout` sets. Less could keep the producer from
- * connecting to a distant cluster.
+ * The lowest request timeout that `fitRequestTimeout` sets. A shorter timeout could keep the
+ * producer from connecting to a distant cluster.
  */
 const MIN_REQUEST_TIMEOUT_MS = 1_000;
 
 /**
- * Shortens the request timeout of an idempotent producer to leave time for a retry, because only
- * that timeout reveals a frozen leader. Without idempotence, that retry would duplicate the records
- * if the leader is only slow.
+ * Shortens the request timeout of an idempotent producer to half of the delivery timeout, or of the
+ * transaction timeout if that is shorter. A frozen leader is noticed only when a request times out,
+ * and there must be time left then to retry at a new leader.
+ *
+ * Without idempotence the timeout is left alone, because the retry would duplicate the records if
+ * the leader was only slow.
  */
 export function fitRequestTimeout(
   settings: ProducerSettings,

@@ -12,9 +12,10 @@
 //    alone until that succeeds. The queue also starts with one batch at a time. A broker that does
 //    not know the producer accepts any sequence number, so it would write the second batch even if
 //    the first had been lost.
-// 3. When a batch fails for good, its epoch is abandoned (KIP-360). The batch has either left a gap
-//    in the sequence numbers, behind which the broker accepts nothing, or is still on its way. A
-//    new epoch solves both problems, because once the broker has seen it, it rejects the old epoch.
+// 3. When a batch fails for good, its epoch is abandoned (KIP-360). The batch may have left a gap
+//    in the sequence numbers, behind which the broker accepts nothing, or may still be on its way.
+//    A new epoch solves both problems, because once the broker has seen it, it rejects the old
+//    epoch.
 // 4. The queue moves to the new epoch only when none of its batches may already be in the log. In
 //    the new epoch, the broker would not recognise such a batch as a duplicate, and would write it
 //    twice. So the batch is resent in its old epoch, until it succeeds, or fails with
@@ -118,7 +119,7 @@ export class PartitionQueue {
     this.#sizeLimit = new BatchSizeLimit(owner.context.settings);
   }
 
-  /** The error that was last retried, unless a batch has succeeded since. */
+  /** The error that caused the latest retry, or `undefined` if a batch has succeeded since. */
   get lastError(): ClientError | undefined {
     return this.#lastError;
   }
@@ -332,7 +333,8 @@ export class PartitionQueue {
     // has some too, and all batches in flight behind it would have to be sent again.
     const canPipeline = this.#inFlightCount === 0 && !batch.hadInvalidRecords ||
       nowMs < this.#pipelineUntilMs;
-    // Without sequence numbers, only one batch at a time keeps the order.
+    // Without idempotence there are no sequence numbers, and a retry could land behind a later
+    // batch. Such a producer never has more than one batch of a partition in flight.
     if (canPipeline && this.#owner.epochs.mode !== "plain") {
       this.#pipelineUntilMs = nowMs + MAX_IDLE_MS;
     }

@@ -1,8 +1,9 @@
 import { isBytes } from "../../protocol/wire/mod.ts";
 
 /**
- * Chooses the partition of a record from its serialized key and value. It returns a partition, or a
- * list if any of several will do. The producer then applies sticky partitioning among those.
+ * Chooses the partition of a record from its serialised key and value. It returns a partition, or a
+ * list of partitions if any of them will do. The producer then chooses from the list as it does for
+ * records without a key: it stays with one partition for about a batch.
  *
  * The `toString()` of the key and the value returns their text. `partitionCount` includes the
  * topic's partitions that have no leader.
@@ -22,7 +23,7 @@ export type Partitioner = (
  *
  * librdkafka hashes keys differently unless it has the setting `partitioner=murmur2_random`.
  *
- * @param key The serialized key.
+ * @param key The serialised key.
  * @param partitionCount The number of partitions of the topic, including those without a leader.
  * @throws {TypeError} If `key` is not a `Uint8Array`.
  * @throws {RangeError} If `partitionCount` is not a positive integer.

@@ -1,17 +1,17 @@
 // How the producer works
 //
 //   BulkSend             reads the source of one `sendAll`, and collects the outcomes
-//   Backpressure         makes it and `ready` wait for space in the buffer
-//   Backlog              decides how much of that space can be delivered in time
+//   Backpressure         makes `sendAll` and `ready` wait for space in the buffer
+//   Backlog              decides how much of the buffer can be delivered before it expires
 //   Accumulator          takes a record from `send` to a batch of its partition
 //   TopicPartitioner     chooses that partition
 //   PartitionQueue       orders a partition's batches, and decides what happens after a failure
-//   BatchSizeLimit       decides how large its batches get
+//   BatchSizeLimit       decides how large a partition's batches get
 //   Sender               builds the requests for each broker, and enforces the delivery timeout
 //   TransactionManager   runs a transaction's callback, and commits or aborts
 //
-// The producer alone owns order and retries. It sends each request to a node, with the retries of
-// the cluster client turned off.
+// The producer does its own retries, and sends each request to a particular broker. The cluster
+// client would retry each call separately, so a later batch could overtake an earlier one.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import {
@@ -66,8 +66,12 @@ import type {
 } from "./types.ts";
 import { checkProducerCaps } from "./version_caps.ts";
 
+/** How often the producer looks for topics that it no longer uses. */
 const TOPIC_CHECK_INTERVAL_MS = 10_000;
-/** The most that `close` reserves of its time limit to abort a transaction. */
+/**
+ * `close` aborts a running transaction this long before its time limit, so that the abort has time
+ * to finish. With a short limit, it does so after half of the time.
+ */
 const MAX_ABORT_MS = 1_000;
 const PRODUCER_ID_REQUEST = { transactionalId: null, transactionTimeoutMs: 0 };
 
@@ -83,7 +87,7 @@ const PRODUCER_ID_REQUEST = { transactionalId: null, transactionTimeoutMs: 0 };
  * import { connectProducer } from "kafka-wire";
  * import { FakeCluster, memoryDial } from "kafka-wire/testing";
  *
- * const { brokers, bootstrapServers } = new FakeCluster({ brokers: 3, topics: [{ name: "orders" }] });
+ * const { brokers, bootstrapServers } = new FakeCluster({ topics: [{ name: "orders" }] });
  * const producer = await connectProducer({ dialer: memoryDial(brokers), bootstrapServers });
  * const { offset } = await producer.send({ topic: "orders", key: "42", value: "paid" });
  * assert.equal(offset, 0n);
@@ -106,7 +110,7 @@ export async function connectProducer(options: ProducerOptions): Promise<Produce
       const timeoutMs = Math.min(requestTimeoutMs, maxBlockMs);
       earlyInitCall = client.callOnce(InitProducerId, PRODUCER_ID_REQUEST, "any", timeoutMs)
         .catch((error) => Promise.reject(toClientError(error)));
-      // Nothing awaits this call if the client cannot connect.
+      // Avoid an unhandled rejection: if the client cannot connect, nothing awaits this call.
       earlyInitCall.catch(() => {});
     }
   };
@@ -139,7 +143,10 @@ class ProducerImpl {
   #transactions: TransactionManager | undefined;
   /** Why the producer accepts no more records. */
   #failure: ClientError | undefined;
-  /** The InitProducerId call that went with the first Metadata request, until its result is used. */
+  /**
+   * The InitProducerId call that was sent along with the first Metadata request, to save a round
+   * trip. `#requestProducerId` uses it as its first attempt, and clears this field.
+   */
   #earlyInitCall: Promise<InitProducerIdResponse> | undefined;
 
   constructor(
@@ -189,6 +196,7 @@ class ProducerImpl {
     } catch (thrown) {
       if (!(thrown instanceof ClientError)) throw thrown;
       // After a rebootstrap, the cluster client no longer knows why it could not reach the brokers.
+      // Its timeout then has no cause, so add the last connection failure that has been seen.
       const hasNoCause = thrown.reason === "CALL_TIMEOUT" && thrown.sent === "no" &&
         !thrown.lastFailure && !thrown.errorCode;
       const failure = hasNoCause ? context.cluster.findConnectionFailure(-Infinity) : undefined;
@@ -233,7 +241,8 @@ class ProducerImpl {
   }
 
   ready(): Promise<void> {
-    // This function is not async, because that would delay the caller until after the next one.
+    // This function must not be async, which would make its promise resolve a few microtasks later.
+    // `Backpressure` would then admit the next caller before this caller has sent its record.
     try {
       this.#context.checkRequest("send");
     } catch (error) {
@@ -256,7 +265,8 @@ class ProducerImpl {
 
   async flush(): Promise<void> {
     this.#context.checkRequest("flush");
-    // Closing settles all records too.
+    // The wait throws if the producer closes. Ignore that, because closing fails all buffered
+    // records, so none is left to wait for.
     await this.#accumulator.flush().catch(() => {});
   }
 
@@ -329,7 +339,8 @@ class ProducerImpl {
     const id = await context.retry(work, async (timeoutMs) => {
       if (this.#earlyInitCall) await context.client.waitForReachableBroker(timeoutMs);
       const call = () => context.call(InitProducerId, PRODUCER_ID_REQUEST, "any", timeoutMs);
-      // The early call may have used up its time while the client was connecting.
+      // The early call may have timed out unsent while the client was still connecting. In that
+      // case, make a new call at once.
       const attempt = this.#earlyInitCall?.catch((error) =>
         error.sent === "no" ? call() : Promise.reject(error)
       ) ?? call();
@@ -340,13 +351,15 @@ class ProducerImpl {
     this.#sender.wake();
   }
 
+  /** Requests a new producer ID whenever the epochs of the old ID are used up and records wait. */
   async #replaceExhaustedIds(): Promise<never> {
     const accumulator = this.#accumulator;
     for (;;) {
       await this.#context.tasks.waitUntil(() =>
         !this.#epochs.current && accumulator.activeQueues.size > 0
       );
-      // An ACL can be restored, so the next record tries again.
+      // If the request is denied, fail the buffered records but not the producer. The ACL may be
+      // restored, so the next record causes another attempt.
       await this.#requestProducerId(Infinity).catch((it) => accumulator.failAll(toClientError(it)));
     }
   }

@@ -1,5 +1,6 @@
-// Validates and encodes the argument of `send`. The option validator would add a fifth to the CPU
-// time of a small record. Errors name types and never values, which may be sensitive.
+// Validates and encodes the argument of `send`. The checks are written by hand, because the
+// validator that checks options would add a fifth to the CPU time of a small record. Errors name
+// the type of an invalid value and never the value itself, which may be sensitive.
 
 import type { SerializedRecord } from "../../protocol/records/batch_builder.ts";
 import { quote } from "../../protocol/wire/escape.ts";
@@ -11,17 +12,19 @@ import { replaceHeaders } from "../context/record_data.ts";
 import type { StringEncoder } from "./string_encoder.ts";
 import type { ProducerRecord, RecordMetadata, SendTrace } from "./types.ts";
 
-/** A record between `send` and its batch. */
+/** A record that has been validated and encoded, but is not in a batch yet. */
 export interface OutgoingRecord extends SerializedRecord {
   readonly topic: string;
   readonly partition: number | undefined;
 }
 
-/** The promise that `send` has returned for a record. */
+/** What the producer keeps of a record to settle the promise that `send` has returned. */
 export interface Receipt {
-  /** Counts the calls of `send`. */
+  /**
+   * The record's position among all records of this producer. `flush` uses it to skip later ones.
+   */
   readonly id: number;
-  /** When the record fails, on the client's clock. */
+  /** When the record's delivery timeout expires, on the client's clock. */
   readonly deadlineMs: number;
   readonly timestamp: number;
   resolve(metadata: RecordMetadata): void;
@@ -33,6 +36,9 @@ const FIELDS: readonly string[] = ["topic", "key", "value", "headers", "partitio
 const MAX_TOPIC_LENGTH = 249;
 
 /**
+ * Validates a record, and encodes its strings as UTF-8. The result shares memory with the caller's
+ * record and with `strings`, so it must be copied before the next record is serialised.
+ *
  * @param traceHeaders The headers that a subscriber of the tracing channel has added.
  * @throws {ClientError} With the reason `INVALID_RECORD`.
  */
@@ -66,8 +72,9 @@ export function serializeRecord(
       "timestamp must be an integer in epoch milliseconds, from 0 on",
     );
   }
-  // No getter runs after the headers are listed. A getter could transfer bytes that have been
-  // validated, or call `send`.
+  // Read all of the caller's properties before any bytes are validated or encoded. A property can
+  // be a getter, which could detach a buffer that has been validated, or call `send` and so
+  // overwrite the encoded strings.
   let list = headers === undefined ? undefined : listHeaders(record, headers);
   if (traceHeaders) list = replaceHeaders(list ?? [], traceHeaders);
   strings.reset();
@@ -113,7 +120,10 @@ export function createRecordError(
   });
 }
 
-/** Converts what `send` rejects with. A getter of the record can throw anything. */
+/**
+ * Turns an error of `send` into a `ClientError`. It can be any value, because the application's
+ * record can have a getter that throws.
+ */
 export function toRecordError(error: unknown): ClientError {
   if (error instanceof ClientError) return error;
   const problem = "reading a record threw an exception (see error.cause)";
@@ -121,7 +131,8 @@ export function toRecordError(error: unknown): ClientError {
 }
 
 function listHeaders(record: ProducerRecord, headers: unknown): { key: string; value: unknown }[] {
-  // A Map or a Headers object has no entries as properties, so its headers would be dropped.
+  // Reject a `Map` or a `Headers` object. Its entries are not properties, so it would look empty,
+  // and its headers would be lost silently.
   const isObject = typeof headers === "object" && headers && !(Symbol.iterator in headers);
   if (!isObject && !Array.isArray(headers)) {
     throw createRecordError(
@@ -133,7 +144,8 @@ function listHeaders(record: ProducerRecord, headers: unknown): { key: string; v
   return Array.from(headers, (header) => {
     const { key, value } = Object(header);
     if (typeof key !== "string") throw createRecordError(record, "a header's key must be a string");
-    // Without the field, the value probably has another name, and would be lost.
+    // A header without a `value` field probably has its value under another name, and would be lost
+    // silently. An explicit `value: undefined` is allowed, and leaves the header out.
     if (!("value" in header)) throw createRecordError(record, `header ${quote(key)} has no value`);
     return { key, value };
   }).filter(({ value }) => value !== undefined);

@@ -6,7 +6,7 @@ import type { ProducerRecord } from "./types.ts";
 export interface FailedRecord {
   /** The record's position in the source, counted from 0. */
   readonly index: number;
-  /** The source's own object, and not a copy. */
+  /** The same object that the source has yielded, and not a copy. */
   readonly record: ProducerRecord;
   /**
    * Why the record has failed. `sent` is `"no"` if it is certainly not in the log, and else
@@ -16,11 +16,12 @@ export interface FailedRecord {
 }
 
 /**
- * Thrown when `producer.sendAll` stops early. Of the first `takenCount` records of the source, all
- * are written except for the `failures`. No later record has been sent.
+ * Thrown when `producer.sendAll` stops early. The first `takenCount` records of the source have
+ * been written, except for those in `failures`. No later record has been sent.
  *
- * `reason` and the other inherited properties describe what has stopped it. `sent` is `"no"` only if
- * none of the records is in the log. Logging the error does not print records.
+ * `reason` and the other properties of `ClientError` describe the failure that has stopped the
+ * call. `sent` is `"no"` only if none of the records is in the log. Logging the error does not
+ * print records.
  *
  * @example
  * ```ts
@@ -44,11 +45,14 @@ export class SendAllError extends ClientError {
   override readonly name: string = "SendAllError";
   /** How many records `sendAll` has taken from the source. The next record has this index. */
   readonly takenCount: number;
-  // Loggers print an error's own properties, and these two have the contents of records.
+  // These two fields are private, with getters, because they contain records, which may be
+  // sensitive. A logger would print them if they were ordinary properties.
   readonly #failures: readonly FailedRecord[];
   readonly #nextRecord: Promise<ProducerRecord | undefined> | undefined;
 
-  /** Creates the error from what has stopped `sendAll`, and from how far that has come. */
+  /**
+   * Creates the error from the failure that has stopped `sendAll`, and from its progress so far.
+   */
   constructor(
     failure: ClientError,
     progress: Pick<SendAllError, "takenCount" | "failures" | "nextRecord">,
@@ -69,15 +73,19 @@ export class SendAllError extends ClientError {
     this.#nextRecord = nextRecord;
   }
 
-  /** The records that are not or may not be written, by index. `bufferMemory` limits their number. */
+  /**
+   * The records that were not written, or may not have been, in the order of the source. The list
+   * is no longer than the number of records that fit into `bufferMemory`.
+   */
   get failures(): readonly FailedRecord[] {
     return this.#failures;
   }
 
   /**
-   * Set if an async source had yet to deliver the record at `takenCount`. It resolves to that record,
-   * which is not sent, or to `undefined` if the source ends or throws. Only a source that cannot be
-   * read again needs this.
+   * Set if `sendAll` stopped while it was waiting for an async source to deliver the record with
+   * the index `takenCount`. It resolves to that record, which is not sent, or to `undefined` if the
+   * source ends or throws. You need it only to avoid losing that record from a source that cannot
+   * be read again.
    */
   get nextRecord(): Promise<ProducerRecord | undefined> | undefined {
     return this.#nextRecord;

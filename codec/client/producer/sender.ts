@@ -17,9 +17,9 @@ import { type LinkEstimate, SMALL_BATCH_SIZE } from "./batch_size.ts";
 import { ASSUMED_UPLOAD_KBPS, type ProducerContext } from "./options.ts";
 import type { PartitionQueue, RecordErrors } from "./partition_queue.ts";
 
-/** The limits that a transaction puts on the sender. Without a transaction, there are none. */
+/** How a transaction restricts what `Sender` may send. The default policy allows everything. */
 export interface SendPolicy {
-  /** The API, limited to the versions that the transaction protocol allows. */
+  /** The Produce API, limited to the versions that match the transaction protocol in use. */
   readonly produceApi: typeof Produce;
   /** Returns whether a partition may be written to now. */
   maySend(queue: PartitionQueue): boolean;
@@ -28,7 +28,9 @@ export interface SendPolicy {
 /** A batch in a request. */
 interface Entry {
   /**
-   * The topic ID when the queue allowed the batch. A recreated topic would accept it out of order.
+   * The topic's ID at the moment when the batch left its queue. If the ID were read after
+   * compression, the batch could get the ID of a topic that has been recreated meanwhile. That
+   * topic would accept it ahead of the earlier batches, which are rejected for their old ID.
    */
   readonly topicId: string;
   readonly queue: PartitionQueue;
@@ -38,15 +40,15 @@ interface Entry {
 /** What the sender is doing for one broker. */
 interface Broker {
   readonly nodeId: number;
-  /** Whether a task is waiting for its connection, or is building a request. */
+  /** Whether `#send` is waiting for this broker's connection, or is building a request for it. */
   isBusy: boolean;
   requestsInFlight: number;
   /** The size of the batches in flight before compression. */
   bytesInFlight: number;
   readonly link: LinkCapacity;
   /**
-   * How long its last two responses have taken, without their throttle times. The shorter counts as
-   * the round trip, so that one slow response does not turn a burst into large batches.
+   * How long the last two requests to this broker took, without their throttle times. The shorter
+   * time counts as the round trip, so that one slow response does not make batches grow.
    */
   roundTripsMs: readonly [number, number];
   /** When the broker has last responded to a Produce request, even with an error. */
@@ -57,8 +59,10 @@ type PartitionData = { readonly index: number; readonly records: Uint8Array };
 type PartitionResponse = ProduceResponse["responses"][number]["partitionResponses"][number];
 
 /**
- * The errors that a broker returns only before it appends a batch. After any other, including
- * NOT_LEADER_OR_FOLLOWER, the batch may be in the log.
+ * The errors that a broker returns only before it appends a batch, which prove that the attempt has
+ * written nothing. After any other error, the batch may be in the log. That includes
+ * NOT_LEADER_OR_FOLLOWER, because a leader can append a batch and lose its leadership while it
+ * waits for the replicas.
  */
 const REJECTIONS: readonly number[] = /* @__PURE__ */ (() => [
   ErrorCode.CORRUPT_MESSAGE,
@@ -89,19 +93,22 @@ const REJECTIONS: readonly number[] = /* @__PURE__ */ (() => [
 export const FIRST_ZSTD_VERSION = 7;
 const NO_OFFSET: Acknowledgement = { baseOffset: -1n, logAppendTimeMs: -1n };
 /**
- * Without `lingerMs`, a batch waits only for a response from its broker, as in Nagle's algorithm. So
- * concurrent records share requests, and a loop that awaits each record is not delayed: on loopback
- * it is 13 times as fast as with Java's 5 ms. The limit keeps a distant broker from adding a whole
- * round trip.
+ * The longest that a batch lingers if `lingerMs` is not set. It then lingers only while its broker
+ * has a request in flight, as in Nagle's algorithm. Concurrent records still share requests, but a
+ * loop that awaits each record is not delayed: on loopback, such a loop is 13 times as fast as with
+ * Java's fixed 5 ms. Without this limit, a batch for a distant broker could wait for a whole round
+ * trip.
  */
 const MAX_DEFAULT_LINGER_MS = 5;
 
 /**
- * Takes batches from the accumulator to their leaders, and expires those that take too long.
+ * Sends the accumulator's batches to their leaders, and fails the records that reach their delivery
+ * timeout.
  *
- * Each broker with ready batches has a task that waits until its connection can take a request, and
- * only then builds one. Until that moment batches keep growing, and can still follow a new leader.
- * The requests in flight to a broker hold at most one batch more than `LinkCapacity` allows.
+ * When a broker has a batch that is due, a task waits until the broker's connection can take a
+ * request, and only then builds the request. Until that moment, batches keep growing, and can still
+ * go to another broker if the leader changes. The bytes in flight to a broker can exceed the limit
+ * of its `LinkCapacity` by at most one batch.
  */
 export class Sender {
   #policy: SendPolicy = { produceApi: Produce, maySend: () => true };
@@ -139,7 +146,10 @@ export class Sender {
     return [...this.#brokers.values()].every(({ requestsInFlight }) => requestsInFlight === 0);
   }
 
-  /** Looks for work once the current code has finished, so that its records share batches. */
+  /**
+   * Looks for batches to send. It does so in a microtask, so that the records of consecutive calls
+   * of `send` share batches.
+   */
   readonly wake: () => void = coalesce(() => this.#run());
 
   #run(): void {
@@ -149,7 +159,8 @@ export class Sender {
     this.#timer.startGraceIfLate(nowMs);
     const { graceEndMs } = this.#timer;
     const due: Broker[] = [];
-    // With `Infinity`, each record at a low rate would set a timer and cancel it.
+    // Start with a time far ahead, because `Infinity` would cancel the timer whenever the queues
+    // are empty. A producer with few records would then set and cancel a timer for each of them.
     let wakeMs = nowMs + MAX_TIMEOUT_MS;
     for (const queue of this.#accumulator.activeQueues) {
       const { batches } = queue;
@@ -195,8 +206,9 @@ export class Sender {
   }
 
   /**
-   * Returns what decides the size of a broker's batches. With `acks: 0` they stay small, because a
-   * batch that is too large for its topic would be lost without an error.
+   * Returns what `BatchSizeLimit` needs to know about the link to a broker. With `acks: 0`, batches
+   * must stay small, because a batch that is too large for its topic would be lost without an
+   * error.
    */
   #estimateLink(broker: Broker): LinkEstimate {
     return {
@@ -210,7 +222,8 @@ export class Sender {
     const batch = this.#findSendable(queue, nowMs);
     if (!batch || this.#getFreeBytes(broker) <= 0) return Infinity;
     const { isFull, flushedId } = this.#accumulator;
-    // With `acks: 0` a send waits for no I/O, so a loop that awaits each would block the event loop.
+    // With `acks: 0`, always linger. Such a send waits for no response, so a loop that awaits each
+    // send would otherwise never return to the event loop.
     const shouldWait = broker.requestsInFlight > 0 || this.#getAcks() === 0;
     const lingerMs = this.#context.settings.lingerMs ?? (shouldWait ? MAX_DEFAULT_LINGER_MS : 0);
     const lingerEndMs = batch.createdMs + lingerMs;
@@ -220,8 +233,9 @@ export class Sender {
   }
 
   /**
-   * Returns the batch that a queue may send now. An overdue batch stays in its queue for a moment
-   * after a pause, but is not sent any more.
+   * Returns the batch that a queue may send now, if any. A batch whose deadline has passed is never
+   * sent. It can still be in the queue after the process was paused, because `#run` then allows a
+   * grace period for reading responses before it fails records.
    */
   #findSendable(queue: PartitionQueue, nowMs: number): ProducerBatch | undefined {
     const batch = queue.peek(nowMs);
@@ -229,7 +243,9 @@ export class Sender {
     return this.#policy.maySend(queue) ? batch : undefined;
   }
 
-  /** Returns the error for the records of a queue's oldest batch that have reached their deadline. */
+  /**
+   * Returns the error for the records of a queue's oldest batch that have reached their deadline.
+   */
   #createTimeout(queue: PartitionQueue): ClientError {
     const { client, clock, cluster, settings } = this.#context;
     const { leaderId } = queue;
@@ -252,7 +268,9 @@ export class Sender {
     return addLastFailure(new ClientError(problem, details), failure);
   }
 
-  /** Sends one request to a broker, as soon as its connection can take it, and applies the result. */
+  /**
+   * Sends one request to a broker, as soon as its connection can take it, and applies the result.
+   */
   async #send(broker: Broker): Promise<void> {
     const { client, clock } = this.#context;
     const { nodeId } = broker;
@@ -280,7 +298,8 @@ export class Sender {
     const size = entries.reduce((sum, { batch }) => sum + batch.size, 0);
     const isOversized = size > link.getMaxBytes(this.#brokers.size);
     const timeoutMs = isOversized ? link.extendedTimeoutMs : settings.requestTimeoutMs;
-    // The response comes after those of the earlier requests, so it measures their bytes too.
+    // A broker responds in order, so this request's duration includes the transfer of the earlier
+    // requests in flight. Their bytes therefore count in its measurement too.
     broker.bytesInFlight += size;
     const measuredBytes = broker.bytesInFlight;
     const sentMs = clock.nowMs();
@@ -297,7 +316,8 @@ export class Sender {
     const durationMs = clock.nowMs() - sentMs + (response?.throttleTimeMs ?? 0);
     if (response) {
       const { throttleTimeMs } = response;
-      // Larger batches would not get more through a quota.
+      // Leave the throttle time out of the round trip. A long round trip makes batches grow, and
+      // larger batches would not get more through a quota.
       const roundTripMs = Math.max(broker.respondedMs - sentMs - throttleTimeMs, 0);
       broker.roundTripsMs = [broker.roundTripsMs[1], roundTripMs];
       if (throttleTimeMs > 0) this.#backlog.handleThrottle(broker.respondedMs + throttleTimeMs);
@@ -308,9 +328,12 @@ export class Sender {
   }
 
   /**
-   * Returns a broker's API versions once it can take a request, or `undefined` after a failure. Node
-   * -1 stands for the partitions without a leader. Nothing is sent for those, but their records fail
-   * if no broker accepts the login, because no new metadata can arrive then.
+   * Waits until a broker can take a request and returns its API versions, or returns `undefined`
+   * after a failure.
+   *
+   * Node -1 stands for the partitions without a leader, for which the result is always `undefined`.
+   * It only checks that some broker can be used. If none accepts the login, for example, no
+   * metadata will ever name a leader, so those partitions' records fail at once.
    */
   async #waitForNode(nodeId: number): Promise<VersionTable | undefined> {
     const context = this.#context;
@@ -349,7 +372,10 @@ export class Sender {
     }
   }
 
-  /** Starts the next batch of each partition that the broker leads, including those that linger. */
+  /**
+   * Takes the batches for one request: the next batch of each partition that the broker leads, as
+   * far as they fit. Batches that are still lingering go too, since a request is being sent anyway.
+   */
   #drain(broker: Broker): Entry[] {
     const { clock, settings, cluster: { view } } = this.#context;
     const { activeQueues } = this.#accumulator;
@@ -364,7 +390,8 @@ export class Sender {
       const batch = this.#findSendable(queue, nowMs);
       if (!batch) continue;
       if (size + queue.preview(batch, link).size > maxSize && entries.length > 0) {
-        // The partitions that do not fit come first next time.
+        // The request is full. Move its partitions to the end of the set, so that the partitions
+        // that did not fit come first next time.
         for (const { queue } of entries) {
           activeQueues.delete(queue);
           activeQueues.add(queue);
@@ -398,7 +425,8 @@ export class Sender {
       context.clock.nowMs() + context.settings.requestTimeoutMs,
     );
     return entries.filter(({ queue, batch }) => {
-      // The batch may have failed meanwhile, and must not follow the abort of its transaction.
+      // Do not send a batch that has failed during compression. If its transaction has been
+      // aborted, the batch would arrive after the abort.
       const result = (batch.state === "done" ? undefined : results.get(batch)) ??
         new ClientError(`${subject} has not finished within the request timeout`, {
           reason: "CALL_TIMEOUT",
@@ -446,7 +474,8 @@ export class Sender {
   #createRequest(entries: readonly Entry[]) {
     const { settings, counters } = this.#context;
     const { compressionType, transactionalId = null, requestTimeoutMs: timeoutMs } = settings;
-    // The cluster can switch to `acks: 0` (KIP-649) after a batch has been merged.
+    // Dynamic configuration (KIP-649) can switch to `acks: 0` after a batch has grown beyond the
+    // usual size. Send such a batch with `acks: 1`, or the topic could reject it unnoticed.
     const isMerged = ({ batch }: Entry) =>
       batch.receipts.length > 1 && batch.size > (settings.batchSize ?? SMALL_BATCH_SIZE);
     const acks = this.#getAcks() || (entries.some(isMerged) ? 1 : 0);
@@ -457,7 +486,8 @@ export class Sender {
       if (!partitionData) {
         partitionData = [];
         byTopic.set(name, partitionData);
-        // Without a response, a stale ID would go unnoticed.
+        // With `acks: 0`, leave out the ID, so that the topic is identified by name if the broker
+        // allows that. No response would report that the ID is out of date.
         topicData.push({ name, topicId: acks === 0 ? ZERO_UUID : topicId, partitionData });
       }
       const records = batch.encode(compressionType);
@@ -486,9 +516,10 @@ function readResult(result: PartitionResponse | undefined): Acknowledgement | Cl
 }
 
 /**
- * Returns an error for each record that the response names. A response has only one error code, and
- * its records can be invalid for different reasons. So if it names several, they get INVALID_RECORD
- * with their own explanations, as in the Java producer.
+ * Returns an error for each record that the response names as invalid (KIP-467). A response has
+ * only one error code for the partition, although its records can be invalid for different reasons.
+ * So if it names several records, each gets INVALID_RECORD with the broker's message for that
+ * record, as in the Java producer.
  */
 function readRecordErrors(
   result: PartitionResponse | undefined,

@@ -1,19 +1,24 @@
 /**
  * Encodes the strings of one record at a time as UTF-8, in a buffer that the next record reuses.
- * `TextEncoder.encode` allocates a buffer for each string, with which sending takes 1.6 times the CPU
- * time.
+ * `TextEncoder.encode` would allocate a buffer for each string, and sending would then take 1.6
+ * times the CPU time.
  */
 export class StringEncoder {
   readonly #encoder = new TextEncoder();
   readonly #buffer: ArrayBuffer;
   #size = 0;
 
-  /** @param capacity The size of the buffer in bytes. A string that does not fit gets its own. */
+  /**
+   * @param capacity The size of the buffer in bytes. A string that may not fit is encoded into a
+   *   newly allocated array.
+   */
   constructor(capacity: number) {
     this.#buffer = new ArrayBuffer(capacity);
   }
 
-  /** Allows the results so far to be overwritten. */
+  /**
+   * Starts the next record. Later strings overwrite the arrays that `encode` has returned so far.
+   */
   reset(): void {
     this.#size = 0;
   }

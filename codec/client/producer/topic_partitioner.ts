@@ -9,15 +9,22 @@ import type { ProducerSettings } from "./options.ts";
 import type { PartitionQueue } from "./partition_queue.ts";
 import { createRecordError, type OutgoingRecord } from "./record.ts";
 
-/** Records without a key avoid a partition whose oldest batch has been due for this long. */
+/**
+ * Records without a key avoid a partition whose oldest batch is still unacknowledged this long
+ * after it was due to be sent, because its leader is probably slow or down.
+ */
 const STALLED_MS = 1_000;
-/** The bytes that a record takes in a batch besides its key, value and headers, at least. */
+/**
+ * The least that a record takes in a batch besides its key, value and headers. Counting it makes
+ * even records without a value move on to another partition in the end.
+ */
 const MIN_RECORD_SIZE = 7;
 
 /**
- * Chooses the partitions of one topic's records. A key decides alone, whatever the state of its
- * partition. Other records stick to one partition for `batchSize` bytes, and then move to a random
- * one, preferring those with short queues (KIP-794).
+ * Chooses the partitions of one topic's records. A record with a key goes to the partition that the
+ * key hashes to, even if that partition is unavailable. Records without a key stick to one
+ * partition for `batchSize` bytes, so that they fill a batch. They then move to a random partition,
+ * preferring those with short queues (KIP-794).
  */
 export class TopicPartitioner {
   readonly #settings: ProducerSettings;
@@ -52,7 +59,10 @@ export class TopicPartitioner {
     return sticky;
   }
 
-  /** Returns a partition, a list of them, or `null` for any. */
+  /**
+   * Applies the `partitioner` option, or else hashes the key. Returns a partition, a list of
+   * partitions to choose from, or `null` if any partition will do.
+   */
   #callPartitioner(record: OutgoingRecord, count: number): number | readonly number[] | null {
     const { partitioner } = this.#settings;
     const { topic, key, value } = record;
@@ -63,7 +73,8 @@ export class TopicPartitioner {
     } catch (cause) {
       throw createPartitionerError(record, "threw an exception (see error.cause)", cause);
     }
-    // Copying a transferred key or value would fail half-way, and damage the batch of other
+    // The partitioner may have transferred the buffer of the key or the value, for example to a
+    // worker. Copying the record would then fail half-way, and damage a batch that has other
     // records.
     if ((key && !isBytes(key)) || (value && !isBytes(value))) {
       throw createPartitionerError(record, "has transferred the key or the value");
@@ -76,8 +87,14 @@ export class TopicPartitioner {
     return leaderId >= 0 && nowMs < dueMs + STALLED_MS;
   }
 
+  /**
+   * Chooses a random partition, among the available ones if there are any. The fewer batches a
+   * partition has in its queue, the higher its weight.
+   */
   #draw(queues: readonly PartitionQueue[], nowMs: number): PartitionQueue {
-    // Rejection sampling, so that the usual case needs no other queue: none outweighs an empty one.
+    // This is rejection sampling: pick any partition, and keep it with a probability in proportion
+    // to its weight. An empty queue has the highest weight and is always kept, so the usual case
+    // does not have to look at the other queues.
     const first = queues[Math.floor(this.#random.draw() * queues.length)]!;
     if (first.batches.length === 0 && first.leaderId >= 0) return first;
     const candidates = [

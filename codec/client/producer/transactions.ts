@@ -36,8 +36,8 @@ const FENCING_ERRORS: readonly number[] = /* @__PURE__ */ (() => [
 
 /**
  * An abort first waits for the transaction's requests in flight. If the transaction has timed out
- * or the producer is closing, it still waits this long, which lets a healthy broker respond. It
- * must not wait much longer: a frozen leader would keep the transaction open until the
+ * or the producer is closing, it still waits this long, to give a healthy broker a chance to
+ * respond. It must not wait much longer: a frozen leader would keep the transaction open until the
  * coordinator's own timeout fences the producer.
  */
 const MIN_DRAIN_MS = 200;
@@ -302,7 +302,7 @@ class OpenTransaction implements SendPolicy {
     parts.sender.setPolicy(this);
   }
 
-  /** Whether a broker may know of the transaction. */
+  /** Whether any request of this transaction may have been sent. If not, it needs no EndTxn. */
   get hasStarted(): boolean {
     return this.#hasStarted;
   }

@@ -45,11 +45,14 @@ export type ProducerRecords = Iterable<ProducerRecord> | AsyncIterable<ProducerR
 export interface SendAllResult {
   /** The number of records. */
   readonly count: number;
-  /** One entry for each partition that has received any. */
+  /** One entry for each partition that has received records. */
   readonly partitions: readonly WrittenPartition[];
 }
 
-/** The records that `sendAll` has written to one partition. Others can lie between them. */
+/**
+ * The records that `sendAll` has written to one partition. Their offsets need not be consecutive,
+ * because other calls and other producers can write to the partition meanwhile.
+ */
 export interface WrittenPartition {
   /** The name of the topic. */
   readonly topic: string;
@@ -69,7 +72,10 @@ export interface SendTrace {
   readonly record: ProducerRecord;
   /** The producer's `clientId`. */
   readonly clientId: string | null;
-  /** A subscriber to `start` can add headers here. They replace the record's with the same key. */
+  /**
+   * A subscriber to the `start` event can add headers here. Each replaces any header of the record
+   * that has the same key.
+   */
   readonly headers: { [key: string]: RecordData | undefined };
   /** Where the record was written, from the `asyncStart` event on. */
   readonly result?: RecordMetadata;
@@ -111,10 +117,13 @@ export interface Transaction {
 /** The options of `Producer.transaction`. */
 export interface TransactionOptions {
   /**
-   * The consumed records whose offsets are committed with the transaction, from any partitions. If
-   * it does not commit, their consumer delivers them again. It must have a `groupId` and
-   * `enableAutoCommit: false`. The transaction fails if that would commit an earlier record that is
-   * unfinished, so pass a whole batch, even if some of its records have no output.
+   * The consumed records whose offsets are committed with the transaction. They can be from any
+   * partitions. If the transaction does not commit, their consumer delivers them again. That
+   * consumer must have a `groupId` and `enableAutoCommit: false`.
+   *
+   * Committing an offset also commits all earlier records of its partition, so the transaction
+   * fails if one of those is unfinished and missing here. Pass a whole batch, even if some of its
+   * records have produced no output.
    */
   readonly input?: ConsumerRecord | readonly ConsumerRecord[] | undefined;
 }
@@ -126,27 +135,29 @@ export interface Producer extends AsyncDisposal {
    * partition are written in the order of the calls. The producer retries by itself until
    * `deliveryTimeoutMs`.
    *
-   * @throws {ClientError} With the `topic` and, once it is chosen, the `partition`. `sent` is `"no"`
-   *   only if the record is certainly not in the log. The `reason` is `QUEUE_FULL` if `bufferMemory`
-   *   is used up; see {@linkcode Producer.sendAll}.
+   * @throws {ClientError} With the `topic` and, once it is chosen, the `partition`. `sent` is
+   *   `"no"` only if the record is certainly not in the log. The `reason` is `QUEUE_FULL` if
+   *   `bufferMemory` is used up; see {@linkcode Producer.sendAll}.
    */
   send(record: ProducerRecord): Promise<RecordMetadata>;
   /**
    * Sends every record of a source of any length, and resolves when all are acknowledged. Records
-   * for one partition are written in the order of the source. Those of other calls can come between
-   * them. It waits like `ready`, and uses at most a quarter of the buffer. An array can be
-   * reused as soon as the call returns, but do not change its records until the promise has settled.
+   * for one partition are written in the order of the source, but records of other calls can come
+   * between them. It waits for space as `ready` does, and uses at most a quarter of the buffer. An
+   * array can be reused as soon as the call returns, but do not change its records until the
+   * promise has settled.
    *
    * If a record fails, the source throws or the producer closes, it takes no more records, closes
    * the iterator, and waits for the records that it has taken.
    *
-   * @throws {SendAllError} Which lists the records that are not or may not be written.
+   * @throws {SendAllError} Which lists the records that were not written, or may not have been.
    */
   sendAll(records: ProducerRecords): Promise<SendAllResult>;
   /**
-   * Resolves when the buffer has space for another record, and holds no more than the brokers can be
-   * expected to acknowledge well within `deliveryTimeoutMs`. Await it before each `send` that you do
-   * not await. Unless you need the outcome of each record, `sendAll` is simpler.
+   * Resolves when the buffer has space for another record, and holds no more than the brokers can
+   * be expected to acknowledge well within `deliveryTimeoutMs`. If you call `send` in a loop
+   * without awaiting it, await `ready` before each call. Unless you need the outcome of each
+   * record, `sendAll` is simpler.
    *
    * @throws {ClientError} If the producer is closed or has failed.
    */
@@ -173,13 +184,17 @@ export interface Producer extends AsyncDisposal {
   ): Promise<Result>;
   /** Returns the current counters and gauges. */
   metrics(): ProducerMetrics;
-  /** Returns whether the producer is making progress, as a health check needs. It sends no request. */
+  /**
+   * Returns whether the producer is making progress, as a health check needs. It sends no request.
+   */
   status(): ClientStatus;
   /**
-   * Rejects new records, including the rest of a `sendAll`, waits for the buffered ones and for
-   * running transactions, and closes the connections. What is unfinished after `timeoutMs` fails
-   * with `CLOSED`. That limit defaults to `deliveryTimeoutMs`. Up to a second of it is reserved to
-   * abort a running transaction. It can be called again with a shorter limit.
+   * Closes the producer. It rejects new records, including the rest of a `sendAll`, waits for the
+   * buffered records and for running transactions, and then closes the connections.
+   *
+   * Whatever has not completed after `timeoutMs`, which defaults to `deliveryTimeoutMs`, fails with
+   * `CLOSED`. Up to a second of that time is reserved to abort a running transaction. To stop
+   * waiting sooner, call `close` again with a shorter `timeoutMs`.
    */
   close(options?: CloseOptions): Promise<void>;
 }

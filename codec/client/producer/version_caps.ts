@@ -3,7 +3,11 @@ import { FIRST_RENEWAL_VERSION } from "./coordinator.ts";
 import type { ProducerSettings } from "./options.ts";
 import { FIRST_ZSTD_VERSION } from "./sender.ts";
 
-/** @throws {ClientError} If `maxApiVersions` rules out what the other options promise. */
+/**
+ * Checks that `maxApiVersions` allows the API versions that the producer's other options need.
+ *
+ * @throws {ClientError} If a cap is too low, for example for zstd or for transactions.
+ */
 export function checkProducerCaps(settings: ProducerSettings): void {
   checkVersionCaps(settings, "write record batches, which idempotence needs too", { Produce: 3 });
   if (settings.compressionType === "zstd") {
