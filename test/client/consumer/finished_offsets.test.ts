@@ -166,8 +166,8 @@ describe("The metadata of finished offsets", () => {
   });
 });
 
-describe("Inherited offsets", () => {
-  const inherit = () => {
+describe("The finished offsets of a previous owner", () => {
+  const takeOver = () => {
     const commits = new CommitState(true);
     const finished = [toRange(1), toRange(3, 5), toRange(7, 8, 1)];
     commits.startFrom({ ...P0, offset: 0n, leaderEpoch: 0, finished }, "");
@@ -175,7 +175,7 @@ describe("Inherited offsets", () => {
   };
 
   it("end at the first record that has another epoch, although later ones match", () => {
-    const commits = inherit();
+    const commits = takeOver();
     expect(
       range(0, 9).filter((it) => commits.isFinishedByPreviousOwner(BigInt(it), it < 5 ? 0 : 1)),
     )
@@ -184,7 +184,7 @@ describe("Inherited offsets", () => {
   });
 
   it("end where the records will be delivered again", () => {
-    const commits = inherit();
+    const commits = takeOver();
     commits.handleRewind(4n);
     expect(commits.finishedByPreviousOwner).toEqual([toRange(1), toRange(3)]);
   });
@@ -486,7 +486,7 @@ describe("commit(records)", () => {
     expect((await runMember(t)).sort()).toEqual([0, 1, 2]);
   });
 
-  test("is sent although compaction has removed inherited finished records", async (t) => {
+  test("is sent although compaction has removed what a previous owner finished", async (t) => {
     const removed = appendCompactable(t, "xyzaaaa");
     await runMember(t, [0, 1, 2]);
     for (const offset of [3, 4, 5]) removed.add(offset);

@@ -167,7 +167,7 @@ describeGroups("a member", (group) => {
     expect([a.offsets(), b.offsets()]).toEqual([range(0, 11), range(0, 100)]);
   });
 
-  scenario("stops within a partition's turn when its session may have expired", async (t) => {
+  scenario("stops amid buffered records when its session may have expired", async (t) => {
     t.cluster.appendRecords("orders", range(0, 500).map(() => ({ partition: 0 })));
     const reader = await t.connect({ ...group, maxPollIntervalMs: 100_000 });
     await t.sleep(2_000);

@@ -91,7 +91,7 @@ for (const [size, batchSize] of Object.entries(BATCH_SIZES)) {
       });
     }
 
-    test("delay a live record in a slow loop by two turns at most", async (t) => {
+    test("delay a live record in a slow loop by two other records at most", async (t) => {
       fill(t, "mail", 200, batchSize);
       const reader = await t.start(BOTH, () => t.sleep(1_000));
       for (const count of range(1, 4)) {
@@ -125,7 +125,7 @@ for (const [size, batchSize] of Object.entries(BATCH_SIZES)) {
 
 describe("Backlogs", () => {
   for (const isPaused of [true, false]) {
-    const name = `of large batches get a turn beside one of small batches (paused: ${isPaused})`;
+    const name = `of large batches are served beside one of small batches (paused: ${isPaused})`;
     scenario(name, async (t) => {
       const add = (partition: number, count: number, batchSize: number) => {
         const value = new Uint8Array(2_000);
@@ -502,14 +502,14 @@ describe("MemoryBudget", () => {
 });
 
 describe("RoundRobin", () => {
-  it("gives every other turn to a live partition", () => {
-    const turns = new RoundRobin<{ name: string }>();
-    for (const name of "ab") turns.add({ name });
-    for (const name of "XYZ") turns.addLive({ name });
+  it("alternates between live partitions and backlogs", () => {
+    const roundRobin = new RoundRobin<{ name: string }>();
+    for (const name of "ab") roundRobin.add({ name });
+    for (const name of "XYZ") roundRobin.addLive({ name });
     const order = range(0, 6).map(() => {
-      const next = turns.filter(() => true).next().value!;
-      turns.rotate([next]);
-      if (next.name < "a") turns.delete(next);
+      const next = roundRobin.filter(() => true).next().value!;
+      roundRobin.rotate([next]);
+      if (next.name < "a") roundRobin.delete(next);
       return next.name;
     });
     expect(order.join("")).toBe("XaYbZa");

@@ -873,7 +873,7 @@ describe("a transaction", () => {
 
 describe("a rebalance in explicit mode with an ordering", () => {
   scenario(
-    "keeps waiting for an acknowledgement between the turns of other partitions",
+    "keeps waiting for an acknowledgement while it serves other partitions",
     async (t) => {
       t.append(1, 0);
       t.append(1, 1);
