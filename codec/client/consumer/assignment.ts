@@ -22,10 +22,13 @@ export class Assignment implements Iterable<AssignedPartition> {
   readonly #listsFinished: boolean;
   readonly #hooks: AssignmentHooks;
   readonly #partitions = new Map<string, AssignedPartition>();
-  /** The partitions that may need a request, until the fetcher has seen them. */
+  /** The partitions that have been passed to `markChanged` since the `Fetcher` last ran. */
   readonly #changed = new Set<AssignedPartition>();
   #isAllPaused = false;
-  /** Overrides `#isAllPaused` for a topic (`"all"`), which its partitions can override in turn. */
+  /**
+   * Whether a partition, or under `"all"` a whole topic, is paused. The most specific setting
+   * applies: first the partition's, then the topic's, and then `#isAllPaused`.
+   */
   readonly #pauses = new Map<string, Map<number | "all", boolean>>();
 
   constructor(budget: MemoryBudget, listsFinished: boolean, hooks: AssignmentHooks) {
@@ -46,13 +49,20 @@ export class Assignment implements Iterable<AssignedPartition> {
     return this.#partitions.get(formatPartition(partition));
   }
 
-  /** Reports a change that may call for a request, by default of all partitions. */
+  /**
+   * Wakes the `Fetcher`, and makes it check whether these partitions (by default, all) need a
+   * request. It looks only at marked partitions, so call this after a change such as a seek or a
+   * pause.
+   */
   markChanged(partitions: Iterable<AssignedPartition> = this): void {
     for (const partition of partitions) this.#changed.add(partition);
     this.#hooks.onChange();
   }
 
-  /** Like `markChanged`, but does not wake the fetcher, which calls this while it is running. */
+  /**
+   * Like `markChanged`, but does not wake the `Fetcher`. Use it where the `Fetcher` is running
+   * already, or is about to.
+   */
   markChangedSilently(partition: AssignedPartition): void {
     this.#changed.add(partition);
   }
@@ -64,9 +74,10 @@ export class Assignment implements Iterable<AssignedPartition> {
   }
 
   /**
-   * Returns a condition for `waitUntil` that holds if `predicate` does for some partition.
-   * Conditions are checked after every turn, so after the first time the condition checks only the
-   * partitions that have changed.
+   * Returns a condition for `waitUntil` that holds if `predicate` is true for some partition.
+   * Conditions are checked at every `notify`, which is too often to visit all partitions. So only
+   * the first check does that, and later checks visit the partitions that were passed to
+   * `markChanged`.
    */
   watch(predicate: (partition: AssignedPartition) => boolean): () => boolean {
     let isFirst = true;
@@ -103,7 +114,10 @@ export class Assignment implements Iterable<AssignedPartition> {
     return pauses?.get(partition) ?? pauses?.get("all") ?? this.#isAllPaused;
   }
 
-  /** Pauses or resumes these partitions and topics, assigned or not, or else all. */
+  /**
+   * Pauses or resumes partitions and topics, even ones that are not assigned at the moment. Without
+   * `targets`, it applies to everything.
+   */
   setPaused(targets: readonly PauseTarget[] | undefined, isPaused: boolean): void {
     if (targets === undefined) {
       this.#isAllPaused = isPaused;

@@ -1,21 +1,22 @@
-// How the consumer works
+// The consumer's public methods, and the wiring of its components
 //
 //   AssignedPartition     the position in one partition
 //   group/
-//     Membership          joins the group and sends heartbeats, with one subclass for each protocol
-//     NonMember           commits in its place if the application has chosen the partitions
+//     Membership          joins the group and sends heartbeats, with a subclass for each protocol
+//     NonMember           takes its place in commits if the application has chosen the partitions
 //     Rebalancer          adds and releases partitions, and calls the application's listeners
-//     Committer           reads and writes the group's offsets, with the finished ones after them
+//     Committer           reads and writes the group's offsets
 //   fetching/
-//     Positions           decides where a partition starts, and where it continues after a gap
+//     Positions           decides where a partition starts, or continues if its offset is gone
 //     Fetcher             fills the buffers, through a FetchSession with each leader or follower
 //   delivery/
-//     Delivery            gives the partitions turns at the application's loops
-//     selectPartitions    chooses the partitions of a batch, and findDueMs when it starts
-//     UnfinishedRecords   a partition's records in progress, and which of them can start
-//   shared/               the records, the loops, the memory budget and closing, as in a share consumer
+//     Delivery            hands the buffered records to the application's loops
+//     selectPartitions    chooses the partitions of a batch
+//     UnfinishedRecords   tracks a partition's records in progress, and which of them can start
+//   shared/               what the share consumer uses too: records, loops, memory and closing
 //
-// Each part that talks to a broker runs its own task, so a slow handler delays none of them.
+// Heartbeats, fetching and commits run in the background, so a slow handler delays none of them.
+// docs/design/consumer.md follows a record through these classes.
 
 import { groupBy } from "../../protocol/group_by.ts";
 import { OptionsError } from "../../protocol/options/options_error.ts";
@@ -150,7 +151,7 @@ export async function connectWithLimits(
   }, (client) => prepareConsumer(client, settings));
 }
 
-/** The parts that only a consumer with a `groupId` has. */
+/** The components that only a consumer with a `groupId` has. */
 interface Group {
   readonly membership: Membership | undefined;
   readonly committer: Committer;
@@ -181,7 +182,8 @@ class ConsumerImpl {
     this.#positions = positions;
     const applyMetadata = (partitions: Iterable<AssignedPartition>) => {
       positions.applyMetadata(partitions);
-      // A partition has a new signal if its topic has been replaced.
+      // A transaction finds the partition of a record through the record's signal. A partition gets
+      // a new signal if its topic has been created again, so it is registered after every update.
       for (const partition of partitions) this.#group?.inputs.register(partition);
       assignment.markChanged(partitions);
     };
@@ -210,7 +212,7 @@ class ConsumerImpl {
         watchAssignment();
         if (!this.#group) { for (const partition of partitions) positions.start(partition); }
         applyMetadata(partitions);
-        // The connections open while the committed offsets are fetched.
+        // Connect to the leaders now, while the committed offsets are still being fetched.
         context.cluster.connectAhead(context.cluster.listLeaders(partitions));
       },
       onSettled: () => {
@@ -249,21 +251,23 @@ class ConsumerImpl {
     subscription.follow(() => {
       applyMetadata(assignment);
       if (membership) membership.handleMetadata();
-      // A topic that vanishes from the metadata may return, so its positions are kept.
+      // Without group membership, a partition stays assigned even if its topic is missing from the
+      // metadata. The topic may return, and should then continue at its old positions.
       else if (!until) rebalancer.setTarget([...assignment, ...subscription.listPartitions()]);
     });
   }
 
   /**
-   * Waits until `assignment()` has the partitions, because Java's users seek right after `assign`.
-   * It is static, so that it is not one of the consumer's methods.
+   * Waits until a consumer with `partitions` and a `groupId` has read the group's offsets. Until
+   * then `assignment()` is empty and `seek` throws, and code that is ported from Java calls those
+   * right after `assign`. The method is static so that applications do not see it on the consumer.
    */
   static async waitForOffsets(consumer: ConsumerImpl): Promise<void> {
     const isDone = () =>
       !consumer.#rebalancer.hasUnannouncedPartitions ||
       [...consumer.#assignment].some(({ awaitsOffset, error }) => awaitsOffset && error);
     await consumer.#context.tasks.waitUntil(isDone).catch(() => {});
-    // This throws the error that has stopped the consumer.
+    // If the consumer has failed meanwhile, `close` throws that error.
     if (consumer.#shutdown.hasBegun) await consumer.close();
   }
 
@@ -295,7 +299,8 @@ class ConsumerImpl {
   }
 
   acknowledge(finished: Records, type: unknown = "accept"): void {
-    // Code that was written for a share consumer must not finish what it means to release.
+    // A share consumer also takes "release" and "reject". Ignoring such an argument here would
+    // finish a record that the caller wants to have delivered again.
     if (type !== "accept") {
       throw new TypeError(
         "Cannot acknowledge with a type: only a share consumer has those. To deliver a record again, call retry().",
@@ -425,8 +430,9 @@ class ConsumerImpl {
   assignment(): PartitionProgress[] {
     const { clock, settings } = this.#context;
     const announced = [...this.#assignment].filter((it) => this.#rebalancer.isAnnounced(it));
-    // Without a loop, the records in progress will come again. And `onPartitionsRevoked` may store
-    // the positions for a next owner.
+    // The position normally lies after the records in progress. In two cases it is that of the
+    // oldest unfinished record instead: without a loop, because the next loop receives that record
+    // again, and in `onPartitionsRevoked`, which may store the position for the next owner.
     const willRepeat = !this.#delivery.hasLoop || this.#rebalancer.isInRevokedListener;
     return listPartitions(announced).map((it) => {
       const assigned = this.#assignment.find(it)!;
@@ -449,6 +455,10 @@ class ConsumerImpl {
     return this.#shutdown.close(options);
   }
 
+  /**
+   * Is called when a partition is removed during `close`. If automatic commits have failed to store
+   * its finished records or its seek, this makes `close` throw.
+   */
   #checkCommitted(partition: AssignedPartition, reason: ClientError): void {
     const committer = this.#context.settings.enableAutoCommit && this.#group?.committer;
     if (!committer || !committer.exists(partition)) return;
@@ -498,7 +508,10 @@ class ConsumerImpl {
     return this.#group.committer;
   }
 
-  /** Returns the partition of a record, or `undefined` if the record's assignment has ended. */
+  /**
+   * Returns the partition of a record, or `undefined` if the partition has been revoked or lost, or
+   * its topic replaced, since the record was delivered.
+   */
   #findPartition(action: string, record: FetchedRecord): AssignedPartition | undefined {
     if (record.signal.aborted) return undefined;
     const partition = this.#assignment.find(record);
@@ -541,8 +554,8 @@ function toPauseTargets(
 ): PauseTarget[] | undefined {
   return targets === undefined ? undefined : [targets].flat().map((target) => {
     if (typeof target !== "object" || "partition" in Object(target)) return toPartition(target);
-    // Any other field, such as the `partitions` of kafkajs, is rejected, because the caller then
-    // does not mean the whole topic.
+    // Reject any other field. A caller who passes `{ topic, partitions }`, as in kafkajs, does not
+    // mean to pause the whole topic.
     validateOptions(target, { topic: required(aTopicName) });
     return target;
   });

@@ -2,8 +2,11 @@
 //
 //   finishedOffset <= loopPosition <= position <= buffer.fetchOffset <= end.offset
 //
-// `finishedOffset` is that of the oldest unfinished record, or else `position`, so it never passes a
-// record that the application has not finished.
+//   finishedOffset       the oldest unfinished record, or else `position`; this is what is committed
+//   loopPosition         the lowest offset that is still to be delivered, perhaps for a retry
+//   position             the next record in the buffer
+//   buffer.fetchOffset   where the next Fetch starts
+//   end.offset           the end of the log, as a broker last reported it
 
 import { createSharedController } from "../../platform/signals.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
@@ -20,17 +23,33 @@ import type { MemoryAccount } from "./shared/memory_budget.ts";
 import type { RecordOwnership } from "./shared/record.ts";
 import type { Position } from "./types.ts";
 
-/** What has to be requested before a partition has a position. */
+/**
+ * The request that a partition without a position needs, to find out at which offset to continue.
+ */
 export type Lookup =
-  /** The group's offset. After a transaction with an unknown outcome, it shows that outcome. */
+  /**
+   * OffsetFetch, for the group's committed offset. This is also how the consumer finds out whether
+   * a transaction with an unknown outcome has committed.
+   */
   | {
     readonly type: "committed";
-    /** The first offset of that transaction's input, and the offset that it would commit. */
+    /**
+     * For such a transaction, the offset of its first input record, and the offset that it tried to
+     * commit. If the group has `end`, it has committed. Otherwise the partition goes back to
+     * `start`.
+     */
     readonly input?: { readonly start: EpochOffset; readonly end: bigint };
-    /** Set if the offset has failed to show the outcome, so that the application has to seek. */
+    /**
+     * Set if the group may have had the offset `end` even before the transaction. The outcome then
+     * stays unknown, and the application has to seek.
+     */
     readonly isInconclusive?: boolean;
   }
-  /** An offset from the leader. A time needs `end` first, in case no record is that recent. */
+  /**
+   * ListOffsets, for the start of the log, its end, or the first record from a time on. A lookup by
+   * time requests the end first and keeps it in `end`, to continue there if no record is that
+   * recent.
+   */
   | {
     readonly type: "start" | "end" | "time";
     readonly timestamp?: bigint;
@@ -43,7 +62,10 @@ export type Lookup =
     readonly isSeek?: boolean;
   };
 
-/** The state of a partition that a request is based on. */
+/**
+ * The state of a partition when a request was sent. If the partition has moved or changed leaders
+ * by the time of the response, the response is ignored.
+ */
 export interface Snapshot {
   readonly partition: AssignedPartition;
   readonly lookup: Lookup | undefined;
@@ -51,10 +73,17 @@ export interface Snapshot {
   readonly leaderEpoch: number;
 }
 
-/** Only an `active` partition delivers records. `starting` waits for `onPartitionsAssigned`. */
+/**
+ * A partition is `starting` until `onPartitionsAssigned` has returned, and `revoking` while it is
+ * being released. It delivers records while it is `active`.
+ */
 type Status = "starting" | "active" | "revoking" | "removed";
 
-/** Owns the position in one partition, and keeps the parts that depend on it in step when it moves. */
+/**
+ * A partition that the consumer owns, with its buffer, its unfinished records and its commit state.
+ * All of these depend on the position, so every seek, reset or rewind goes through a method of this
+ * class, which updates them together.
+ */
 export class AssignedPartition implements TopicPartition {
   readonly topic: string;
   readonly partition: number;
@@ -135,14 +164,15 @@ export class AssignedPartition implements TopicPartition {
     return this.#topicId;
   }
 
-  /** When the topic last had this ID for certain. */
+  /** When the metadata or a Fetch response last confirmed that the topic still has `topicId`. */
   get confirmedMs(): number {
     return this.#confirmedMs;
   }
 
   /**
-   * Whether the partition has been fetched or committed. Until then, `topicId` may be older than
-   * its offset.
+   * Whether the partition has been fetched or committed. Until then, `topicId` may come from
+   * outdated metadata: the topic may have been created again, and the group's offset may be for the
+   * new topic.
    */
   get hasUsedOffset(): boolean {
     return this.#hasUsedOffset;
@@ -153,7 +183,10 @@ export class AssignedPartition implements TopicPartition {
     this.#confirmedMs = nowMs;
   }
 
-  /** Aborts the records of a topic that has been replaced, and forgets its committed offset. */
+  /**
+   * Handles that the topic was deleted and created again. Drops the old topic's unfinished records,
+   * aborts their signal, and forgets the committed offset.
+   */
   forgetTopic(reason: ClientError): void {
     const old = this.#controller;
     this.#controller = createSharedController();
@@ -170,7 +203,9 @@ export class AssignedPartition implements TopicPartition {
     return this.#lookup;
   }
 
-  /** Whether it is not known yet if the group has an offset for the partition. */
+  /**
+   * Whether the consumer has yet to find out if the group has a committed offset for the partition.
+   */
   get awaitsOffset(): boolean {
     return this.#lookup?.type === "committed" && this.#error?.reason !== "NO_OFFSET";
   }
@@ -180,7 +215,10 @@ export class AssignedPartition implements TopicPartition {
     return this.#lookup?.type !== "committed" && !!this.#lookup?.isSeek;
   }
 
-  /** Whether a transaction is sending an offset of the partition, or may have committed one. */
+  /**
+   * Whether a transaction is committing an offset of this partition, or has ended with an unknown
+   * outcome that the consumer is still looking up.
+   */
   get awaitsTransaction(): boolean {
     const lookup = this.#lookup;
     return [...this.commits.openInputs].some(({ isCommitting }) => isCommitting) ||
@@ -199,7 +237,9 @@ export class AssignedPartition implements TopicPartition {
     return this.#seekEpoch;
   }
 
-  /** Whether the application chose the offset, and no Fetch has succeeded there yet. */
+  /**
+   * Whether the position comes from a `seek` to an offset, and no Fetch has succeeded there yet.
+   */
   get isSought(): boolean {
     return this.#isSought;
   }
@@ -219,7 +259,7 @@ export class AssignedPartition implements TopicPartition {
     return this.#buffer?.position;
   }
 
-  /** The lowest offset that is still to be delivered. */
+  /** The lowest offset that is still to be delivered, either for the first time or again. */
   get loopPosition(): bigint | undefined {
     return this.#buffer && (this.unfinished.position ?? this.#buffer.position);
   }
@@ -237,7 +277,7 @@ export class AssignedPartition implements TopicPartition {
     return this.#stopOffset !== undefined && (this.#buffer?.fetchOffset ?? -1n) >= this.#stopOffset;
   }
 
-  /** Whether the last response has shown records that have not been fetched. */
+  /** Whether the partition has a backlog: the log has records that have not been fetched. */
   get isBehind(): boolean {
     return this.#buffer !== undefined && this.#buffer.fetchOffset < (this.end.offset ?? 0n);
   }
@@ -249,8 +289,8 @@ export class AssignedPartition implements TopicPartition {
   }
 
   /**
-   * Returns the offsets from the oldest unfinished record to `end`, if the partition has a
-   * position.
+   * Returns the number of offsets from the oldest unfinished record to `end`, or `undefined` if the
+   * partition has no position.
    */
   getLag(end: bigint): bigint | undefined {
     return this.#buffer && max(end - this.finishedOffset!, 0n);
@@ -282,7 +322,8 @@ export class AssignedPartition implements TopicPartition {
   // Committing
 
   /**
-   * Returns the commit of all records that are finished now. The partition must have a position.
+   * Returns what to commit so that all finished records are covered. The partition must have a
+   * position.
    */
   selectFinished(): PartitionCommit {
     const offset = this.finishedOffset!;
@@ -292,8 +333,11 @@ export class AssignedPartition implements TopicPartition {
   }
 
   /**
-   * Returns the commit of the records that the application has passed to `commit`. It includes the
-   * transaction markers and gaps after them, but no later record that a loop has passed.
+   * Returns what to commit for the records that the application has passed to `commit`.
+   *
+   * Suppose that it has passed record 5. If offset 6 is a transaction marker, the commit goes past
+   * it to 7, so that no lag remains. If 6 is a record that the loop has finished meanwhile, the
+   * commit stays at 6, because the application has not asked to commit that record.
    */
   selectRequested(): PartitionCommit {
     const { commits: { requestedOffset, finishedByPreviousOwner }, unfinished, finishedOffset } =
@@ -301,7 +345,8 @@ export class AssignedPartition implements TopicPartition {
     if (finishedOffset !== undefined && unfinished.passedOffset < requestedOffset) {
       return this.#describeCommit(finishedOffset);
     }
-    // The records from `target` on have to come again, so only those of former owners can be listed.
+    // The application has not asked to commit the records from `requestedOffset` on. So the commit
+    // stops there, and lists only the offsets that a previous owner has finished.
     const offset = min(requestedOffset, unfinished.oldestOffset);
     return {
       ...this.describeOffset(offset),
@@ -309,7 +354,10 @@ export class AssignedPartition implements TopicPartition {
     };
   }
 
-  /** Returns whether the next owner would repeat finished records or miss a seek without this commit. */
+  /**
+   * Returns whether the next owner would repeat finished records or miss a seek without this
+   * commit.
+   */
   needsCommit(commit: PartitionCommit): boolean {
     if (this.#hasEverSought && commit.offset !== this.commits.committed) return true;
     const { firstOffset } = this.unfinished;
@@ -318,13 +366,14 @@ export class AssignedPartition implements TopicPartition {
     return hasFinished && this.commits.compare(commit) > 0n;
   }
 
-  /** Notes that a commit is being sent. Call the result if it succeeds. */
+  /** Notes that a commit is being sent. Returns a function to call if it succeeds. */
   beginCommit(commit: PartitionCommit): () => void {
     const seekEpoch = this.#seekEpoch;
     this.#hasUsedOffset = true;
     this.commits.noteList(commit);
     return () => {
-      // If the topic has been replaced meanwhile, the commit says nothing about the new one.
+      // A new signal means that the topic has been created again meanwhile. The commit was for the
+      // old topic, so it is ignored.
       if (seekEpoch.signal === this.signal) {
         this.commits.handleCommit(commit, seekEpoch === this.#seekEpoch);
       }
@@ -345,12 +394,12 @@ export class AssignedPartition implements TopicPartition {
 
   // Moving
 
-  /** Makes the partition complete at this offset, unless it stops at an earlier one already. */
+  /** For `until: "end"`, sets the offset at which to stop, unless an earlier one is set already. */
   stopAt(offset: bigint): void {
     if (this.#stopOffset === undefined || offset < this.#stopOffset) this.#stopOffset = offset;
   }
 
-  /** Continues at the application's choice, and drops all unfinished records. */
+  /** Implements `seek`: drops all unfinished records, and continues at `target`. */
   seek(target: Position): void {
     this.#hasEverSought = true;
     if (typeof target === "string") return this.restart({ type: target, isSeek: true });
@@ -361,11 +410,15 @@ export class AssignedPartition implements TopicPartition {
     this.unfinished.dropFrom(-1n);
     this.restart({ offset: target, leaderEpoch: -1 }, target);
     this.#isSought = true;
-    // The epochs of the records that have been read still show whether a new leader has lost them.
+    // After a seek to an offset that has been read before, keep the known leader epochs. Without
+    // them, the consumer could not detect that a new leader has truncated the log (KIP-320).
     if (epochs.handleSeek(position, target)) this.#epochs = epochs;
   }
 
-  /** Continues elsewhere. Delivered records from `validBefore` on can no longer be committed. */
+  /**
+   * Moves the partition to an offset, or starts a lookup for one. Delivered records from
+   * `validBefore` on (by default, all) are dropped, and can no longer be committed.
+   */
   restart(target: EpochOffset | Lookup, validBefore: bigint = -1n): void {
     this.#endSeekEpoch(validBefore);
     this.unfinished.dropFrom(validBefore);
@@ -380,7 +433,10 @@ export class AssignedPartition implements TopicPartition {
     this.refetch(min(offset, this.position));
   }
 
-  /** Continues at an offset, or with a lookup that finds one. */
+  /**
+   * Discards the buffer, and continues at an offset or with a lookup that finds one. Unlike
+   * `restart`, it keeps the unfinished records.
+   */
   continueWith(target: EpochOffset | Lookup): void {
     const isLookup = "type" in target;
     this.#lookup = isLookup ? target : undefined;
@@ -411,6 +467,7 @@ export class AssignedPartition implements TopicPartition {
     this.#buffer = this.#buffer?.trim(maxBytes, this.#seekEpoch);
   }
 
+  /** Starts a new `seekEpoch`, which makes the delivered records from `offset` on invalid. */
   #endSeekEpoch(offset: bigint): void {
     const next = { owner: this, signal: this.#controller.signal };
     this.#seekEpoch.end = { offset, next };

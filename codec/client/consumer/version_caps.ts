@@ -1,4 +1,6 @@
-// The versions that a consumer's guarantees need. Each is the first that has the necessary fields.
+// Checks that the option `maxApiVersions` does not rule out an API version that the consumer needs.
+// An older version would silently leave out fields, such as the isolation level of a Fetch. Each
+// number below is the first version that has the necessary fields.
 
 import { checkVersionCaps } from "../cluster_client/version_caps.ts";
 import type { ConsumerSettings } from "./options.ts";
@@ -15,7 +17,8 @@ export function checkConsumerCaps(settings: ConsumerSettings): void {
   checkVersionCaps(settings, "read committed offsets", { OffsetFetch: 1 });
   if (settings.partitions) return;
   if (settings.groupProtocol === "consumer") {
-    // This protocol's assignments have topic IDs, and its commits a member epoch (KIP-848).
+    // The `consumer` protocol (KIP-848) assigns partitions by topic ID, which Metadata must return.
+    // Its commits carry a member epoch instead of a generation.
     checkVersionCaps(settings, 'use the group protocol "consumer"', {
       Metadata: 10,
       OffsetCommit: 9,
@@ -32,10 +35,11 @@ export function checkConsumerCaps(settings: ConsumerSettings): void {
 }
 
 /**
- * Checks that OffsetFetch can wait for transactions. A consumer that does not wait for the offsets
- * in open transactions would process their input again.
+ * Checks that OffsetFetch can wait for offsets that an open transaction is committing (KIP-447).
+ * Without that wait, a partition's new owner would start at the older offset, and process the
+ * transaction's input again.
  *
- * @throws {ClientError} If `maxApiVersions` rules out that wait (KIP-447).
+ * @throws {ClientError} If `maxApiVersions` rules out that version of OffsetFetch.
  */
 export function checkTransactionInputCaps(settings: ConsumerSettings): void {
   checkVersionCaps(settings, "use the consumer's records as the input of a transaction", {

@@ -1,8 +1,9 @@
-// Which partitions make up a loop's next batch, and when it starts
+// Which partitions make up a loop's next batch, and when that batch starts
 //
-// The records of a batch that is still filling stay in their buffers, and the partitions are selected
-// again whenever something has changed. So a seek, a pause or a lost partition has nothing to undo.
-// A loop over single records requests batches of one.
+// While a batch waits to fill, its records stay in their partitions' buffers, and `Delivery`
+// selects the partitions again whenever something has changed. So nothing has to be undone if a
+// partition is moved, paused or lost meanwhile. A loop over single records uses the same code, with
+// batches of one record.
 
 import type { AssignedPartition } from "../partition.ts";
 import type { MemoryBudget } from "../shared/memory_budget.ts";
@@ -11,13 +12,14 @@ import type { RecordRequest } from "../shared/record_source.ts";
 type Request = Pick<RecordRequest<never, unknown>, "maxRecords" | "maxWaitMs" | "countFreeSlots">;
 
 /**
- * Yields partitions until they have enough records, each with the number that is still missing. The
- * caller can decode more of a partition's records before it continues.
+ * Yields partitions until they have `maxRecords` records together. Each comes with the number of
+ * records that the batch still needs, so that the caller can decode that many before it continues.
  *
- * A partition is in one batch at a time, so a batch leaves the other free handlers their share of
- * the partitions. With `maxWaitMs`, the application prefers full batches, and only backlogs are
- * shared. A retry that is due joins the batch, so that the retry does not wait for the batch to
- * fill.
+ * A partition can be in only one batch at a time, so a batch that took all partitions would leave
+ * the other handlers idle. It therefore takes only its share: with 6 partitions and 3 free
+ * handlers, it takes 2. An application that sets `maxWaitMs` prefers full batches, so then only the
+ * partitions with a backlog are shared out. A partition whose retry is due is not shared out
+ * either, because the retry could end up waiting for another batch to fill.
  */
 export function* selectPartitions(
   listReadable: () => Iterable<AssignedPartition>,
@@ -41,10 +43,11 @@ export function* selectPartitions(
 }
 
 /**
- * Returns when a batch of these partitions starts at the latest: `maxWaitMs` after its oldest record
- * has arrived, or at once if waiting cannot help.
+ * Returns the time at which a batch of these partitions must start, even if it is not full. That is
+ * normally `maxWaitMs` after its oldest record arrived, and `-Infinity` if waiting cannot help.
  *
- * @param getFreeMs Returns since when a partition has been out of its last batch, with a free handler.
+ * @param getFreeMs Returns the time from which a partition could have been in a new batch: its
+ *   previous batch had ended, and a handler was free.
  */
 export function findDueMs(
   partitions: readonly AssignedPartition[],
@@ -59,7 +62,8 @@ export function findDueMs(
   let hasBacklog = false;
   for (const partition of partitions) {
     const { buffer, error, unfinished, isBehind } = partition;
-    // A trimmed buffer is fetched again only once it is empty.
+    // An error or a retry that is due should not wait. A trimmed buffer cannot grow, because its
+    // partition is fetched again only once the buffer is empty.
     if (error || buffer!.error || buffer!.isTrimmed || unfinished.nextReady) return -Infinity;
     count += buffer!.decodedCount;
     bytes += buffer!.size;
@@ -67,11 +71,14 @@ export function findDueMs(
     startableMs = Math.min(startableMs, Math.max(buffer!.arrivedMs, getFreeMs(partition)));
     hasBacklog ||= isBehind;
   }
-  // If paused or busy partitions have the memory, live records still arrive in the others.
+  // Without memory to fetch into, a backlog cannot fill the batch. Partitions that have caught up
+  // are still fetched, so they keep waiting unless this batch itself holds much of the memory.
   const isOutOfMemory = budget.fetchableBytes <= 0 &&
     (hasBacklog || bytes >= budget.sharedBufferBytes / 2);
   if (count >= maxRecords || isOutOfMemory) return -Infinity;
-  // Little is fetched ahead of a busy loop, so the rest of a backlog needs time to arrive.
+  // With a backlog, the wait counts from when the batch could have started. Its first records may
+  // have arrived long ago, while the handlers were busy, but only a few are fetched ahead. Counting
+  // from their arrival would leave no time to fetch the rest.
   return (hasBacklog ? startableMs : arrivedMs) + maxWaitMs;
 }
 

@@ -3,13 +3,17 @@ import { type ConsumerSettings, DEFAULT_PARTITION_BYTES } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";
 import { getBatchOptions } from "../shared/batch_limits.ts";
 
-/** Decodes the buffered batches as far as memory allows, as decompression can multiply their size. */
+/**
+ * Decodes a partition's buffered batches when a loop needs records. Decompression can multiply the
+ * size of a batch, so it decodes only as many as the `MemoryBudget` allows.
+ */
 export class Decoder {
   readonly #settings: ConsumerSettings;
   readonly #options: OpenBatchOptions;
   /**
-   * The decoding in progress. Loops decode one at a time, because a batch's size is known only
-   * afterwards.
+   * The decoding in progress. Only one runs at a time, because the decoded size of a batch is known
+   * only afterwards. Several at once could each pass the memory check, and together exceed the
+   * limit.
    */
   #decoding: Promise<void> | undefined;
 
@@ -27,7 +31,8 @@ export class Decoder {
   }
 
   /**
-   * Decodes some more batches, unless `canDecode` no longer holds after the wait for other loops.
+   * Waits until no other loop is decoding, and then decodes more batches if `canDecode` still
+   * holds.
    */
   async decode(partition: AssignedPartition, count: number): Promise<void> {
     while (this.#decoding) await this.#decoding;

@@ -13,61 +13,93 @@ import { findRetryStall } from "./limits.ts";
 import type { SeekHazard } from "./seek_hazards.ts";
 
 /**
- * How long a rebalance waits for acknowledgements that no record waits for. An application that
- * collects records may send them only in `onPartitionsRevoked`.
+ * In explicit mode, how long a rebalance waits for acknowledgements, unless the ordering is `"key"`
+ * or `"partition"`. The wait is limited because an application that collects records may
+ * acknowledge them only in `onPartitionsRevoked`, which is called after this wait. With a shorter
+ * wait, more records would be acknowledged too late, and be repeated by the next owner.
  */
 const ACKNOWLEDGE_WAIT_MS = 5_000;
 
 type Request = RecordRequest<Work, unknown>;
 
-/** The time during which a loop, or one handler at a time, has records. Only a batch has several parts. */
+/**
+ * The records that one iterator or one handler is processing, by partition. Only a batch can have
+ * more than one partition. For single records, `continueWork` reuses the same `Work` for one record
+ * of its partition after another.
+ */
 export type Work = readonly PartitionWork[];
 
-/** The records that a turn has of one partition. */
+/** The records of one partition in a `Work`. */
 interface PartitionWork {
   readonly partition: AssignedPartition;
-  /** The signal of these records. The partition gets another if its topic is replaced. */
+  /**
+   * The partition's signal when these records started. If the topic is deleted and created again,
+   * this signal aborts and the partition gets a new one.
+   */
   readonly signal: AbortSignal;
   readonly entries: Entry[];
   /**
-   * Whether a rebalance waits for this part without a time limit. It does not for an iterator in
-   * explicit mode, because a stream that reads ahead may be stuck.
+   * Whether a rebalance waits for this work to end, however long that takes. It is `false` for an
+   * iterator in explicit mode. That work ends only when the next record is requested, which a
+   * stream that has read ahead may never do.
    */
   readonly isAwaited: boolean;
-  /** Whether its records are copied, because each running turn would otherwise keep a whole batch in memory. */
+  /**
+   * Whether the records get their own copy of their bytes. A record otherwise keeps its whole
+   * record batch in memory, which is too much if handlers are running for many partitions with
+   * large batches.
+   */
   readonly isCopied: boolean;
 }
 
 interface DeliveryHooks {
-  /** Is called when a buffer has grown or shrunk, or may be fetched again. */
+  /** Is called when a buffer has grown or shrunk, or when its partition may be fetched again. */
   onBufferChange(): void;
-  /** Is called when a loop has found no record. */
+  /** Is called when a loop has to wait, because there are no records or too few for its batch. */
   onIdleLoop(): void;
-  /** Is called while a loop waits. Returns whether the consumer has read all it should, and is closing. */
+  /**
+   * Is called while a loop waits. With `until: "end"`, it starts to close the consumer once all
+   * records are finished, and returns whether it has.
+   */
   closeIfComplete(): boolean;
 }
 
-/** Hands the buffered records to the application's loops, and gives the partitions turns. */
+/**
+ * Hands the buffered records to the application's loops, and decides which partition is next.
+ *
+ * A loop calls `startWork`, which goes through these steps:
+ *
+ * 1. `RoundRobin` lists the partitions in order, and `selectPartitions` picks as many as are
+ *    needed.
+ * 2. `Decoder` decodes some of their batches.
+ * 3. If the loop wants a fuller batch, it waits and starts again at step 1.
+ * 4. Each partition's `UnfinishedRecords` starts its next records, and the loop receives them.
+ *
+ * A rebalance and `close` also ask this class which records are still in progress.
+ */
 export class Delivery extends RecordSource<Work> {
   readonly #hooks: DeliveryHooks;
   readonly #context: ConsumerContext;
   readonly #assignment: Assignment;
   readonly #decoder: Decoder;
   /**
-   * The parts of the running turns. They are stored by partition key, so that a partition that is
-   * lost and assigned again waits for its old handlers.
+   * The work in progress for each partition. The key is the partition's name and not its object, so
+   * that a partition that is lost and then assigned again still waits for its old handlers.
    */
   readonly #running = new Map<string, Set<PartitionWork>>();
   /**
    * The partitions of each batch that is waiting to fill. A rebalance or `close` starts such a
-   * batch first.
+   * batch early and waits for it. Otherwise a consumer that keeps its partitions for less than
+   * `maxWaitMs` would never process anything.
    */
   readonly #filling = new Map<Request, readonly AssignedPartition[]>();
-  /** Since when each loop has had a free handler without a break. */
+  /** Since when each loop has continuously had a free handler. `findDueMs` needs that. */
   readonly #freeSinceMs = new WeakMap<Request, number>();
-  /** When the last turn of each partition has ended. */
+  /** When each partition's last work ended. `findDueMs` needs that too. */
   readonly #endedMs = new WeakMap<AssignedPartition, number>();
-  /** The partitions for which a handler of the last loop has thrown. */
+  /**
+   * The partitions in which a handler has thrown since the last loop started, for `findSeekHazard`.
+   */
   #failed = new WeakSet<AssignedPartition>();
   #leaseEndMs = Infinity;
 
@@ -80,7 +112,11 @@ export class Delivery extends RecordSource<Work> {
     context.client.stalls.watch((overdueMs) => findRetryStall(assignment, overdueMs));
   }
 
-  /** When the application received the oldest record that a loop has, or last waited for one. */
+  /**
+   * The time from which `maxPollIntervalMs` counts. That is when the oldest record in progress was
+   * delivered, or now if the loop is waiting for records. Without a loop, it is when the last loop
+   * was active.
+   */
   get busySinceMs(): number {
     if (this.hasLoop) return this.findBusiest()?.sinceMs ?? this.#context.clock.nowMs();
     return this.lastActiveMs;
@@ -90,7 +126,11 @@ export class Delivery extends RecordSource<Work> {
     return this.#running.size === 0;
   }
 
-  /** Until when the consumer is certainly a member of its group. Later, records are held back. */
+  /**
+   * Until when the consumer is certain to be a member of its group. Each successful heartbeat
+   * extends this lease. After it, no record is delivered, because another member may own the
+   * partition.
+   */
   get leaseEndMs(): number {
     return this.#leaseEndMs;
   }
@@ -111,8 +151,12 @@ export class Delivery extends RecordSource<Work> {
   }
 
   /**
-   * Sets the ordering of a new loop. Loops that share the work start together, so a loop that
-   * starts later is rejected: it may be nested in another.
+   * Sets the ordering of a new loop, and gives it the records that earlier loops have left
+   * unfinished.
+   *
+   * Several loops may share a consumer if they have the same ordering and all start before any of
+   * them has a record. A loop that starts later is rejected, because it may be nested in the body
+   * of another, and then each would wait for the other.
    */
   protected prepareLoop(ordering?: ForEachOptions["ordering"]): void {
     if (this.isStopped) return;
@@ -134,17 +178,22 @@ export class Delivery extends RecordSource<Work> {
     this.#assignment.markChanged();
   }
 
-  /** Whether a loop is waiting, and the partitions can give it no record, or too few for its batch. */
+  /**
+   * Whether a loop is waiting, and the partitions can give it no record, or too few for its batch.
+   */
   get hasIdleHandler(): boolean {
     return this.#filling.size > 0 || this.isWaiting && !this.#hasReadable();
   }
 
-  /** Returns whether the next record of a partition could start now, if it were in its buffer. */
+  /** Returns whether a partition could deliver a record now, supposing that its buffer had one. */
   mayStart(partition: AssignedPartition): boolean {
     return this.#mayDeliver(partition, this.#context.clock.nowMs()) && !this.#isBlocked(partition);
   }
 
-  /** Returns whether a partition is waiting for something other than a handler, such as a retry. */
+  /**
+   * Returns whether a partition is paused, or is blocked although none of its handlers is running,
+   * as during the delay of a retry. Its buffer is then unlikely to be needed soon.
+   */
   isSuspended(partition: AssignedPartition): boolean {
     return this.#assignment.isPaused(partition) ||
       !this.#running.has(partition.key) && partition.unfinished.isBlocked;
@@ -154,7 +203,7 @@ export class Delivery extends RecordSource<Work> {
   findSeekHazard(partition: AssignedPartition): SeekHazard | undefined {
     if (partition.commits.openInputs.size > 0) return "transaction";
     if (partition.awaitsTransaction) return "unknownOutcome";
-    // The partition has delivered nothing yet, and the seek comes from `onPartitionsAssigned`.
+    // A seek from `onPartitionsAssigned` is safe, because the partition has delivered nothing yet.
     if (partition.status === "starting") return undefined;
     if (this.hasLoop && this.#isConcurrent) return "ordering";
     if (this.hasLoop && this.isExplicit) return "explicitMode";
@@ -163,14 +212,21 @@ export class Delivery extends RecordSource<Work> {
     return partitionWork?.signal.aborted ? "lostRecord" : undefined;
   }
 
-  /** Whether any record is in progress. The handlers of lost partitions count too. */
+  /**
+   * Whether `close` has anything to wait for: a batch that is filling, a record that is being
+   * processed (even if its partition has been lost), or a missing acknowledgement.
+   */
   get hasWorkInProgress(): boolean {
     return this.#filling.size > 0 ||
       [...this.#running.keys()].some((key) => this.#isRunning(key)) ||
       this.isExplicit && [...this.#assignment].some((it) => it.unfinished.findStarted());
   }
 
-  /** Waits for the records in progress of partitions that are about to be released. */
+  /**
+   * Waits for the records in progress of partitions that are about to be released. It waits for
+   * running handlers without a time limit, and for acknowledgements usually for
+   * `ACKNOWLEDGE_WAIT_MS`.
+   */
   async waitForRecords(
     partitions: readonly AssignedPartition[],
     isCancelled: () => boolean,
@@ -183,8 +239,9 @@ export class Delivery extends RecordSource<Work> {
       isCancelled() || !isFilling() && !partitions.some(({ key }) => this.#isRunning(key));
     const isSettled = () =>
       isCancelled() || isDone() && !partitions.some((it) => it.unfinished.findStarted());
-    // With an ordering, the next owner must not start a key that is still in progress here. And a
-    // rebalance must not shorten the wait of `close`.
+    // In two cases, the wait for acknowledgements has no time limit here. During `close`, the limit
+    // of `close` applies instead. And with an ordering, the next owner must not start a record
+    // while an earlier one with the same key or partition is still in progress in this consumer.
     const isPatient = () =>
       this.isStopped ||
       this.hasLoop && (schedule.ordering === "key" || schedule.ordering === "partition");
@@ -212,7 +269,8 @@ export class Delivery extends RecordSource<Work> {
           selected.push(choice);
         }
         if (request.isCancelled() || this.mustYield(clock.nowMs())) continue;
-        // Anything can have changed during an `await`.
+        // Select again, because a seek, a pause or a rebalance can have happened during the
+        // decoding.
         if (hasDecoded) selected = [...this.#select(request)];
         const isInterrupted = this.#isInterrupted(request);
         const partitions = isInterrupted
@@ -220,7 +278,8 @@ export class Delivery extends RecordSource<Work> {
           : selected.map(([it]) => it).filter((it) => countRecords(it) > 0 || hasFailed(it));
         const dueMs = isInterrupted ? -Infinity : this.#findDueMs(request, partitions);
         if (clock.nowMs() < dueMs) {
-          // More records can have arrived while others were being decompressed.
+          // Before waiting, decode any batches that have arrived while others were being
+          // decompressed.
           if (selected.some((it) => this.#decoder.canDecode(...it))) continue;
           await this.#waitForMore(request, partitions, dueMs);
           continue;
@@ -265,7 +324,8 @@ export class Delivery extends RecordSource<Work> {
     }
     entries[0] = entry;
     this.#context.counters.recordsConsumed++;
-    // If the oldest record has just finished, many more may be able to start.
+    // Wake the free handlers. If the record that has just finished was the oldest, the partition
+    // may be below its limit again, and many more records can start.
     if (this.#isConcurrent && this.isWaiting) {
       this.#assignment.roundRobin.add(partition);
       this.notify();
@@ -305,13 +365,18 @@ export class Delivery extends RecordSource<Work> {
     return findDueMs(partitions, request, this.#assignment.budget, getFreeMs);
   }
 
-  /** Returns whether a rebalance or `close` has ended the wait for a batch. */
+  /**
+   * Returns whether a batch that is filling has to start now, because of a rebalance or `close`.
+   */
   #isInterrupted(request: Request): boolean {
     const partitions = this.#filling.get(request);
     return !!partitions && (this.isStopped || partitions.some(({ status }) => status !== "active"));
   }
 
-  /** Waits until the selection may have changed, or until a turn with `partitions` has to start. */
+  /**
+   * Waits until there may be more records. If a batch is filling with the records of `partitions`,
+   * it waits no longer than until `dueMs`.
+   */
   async #waitForMore(
     request: Request,
     partitions: readonly AssignedPartition[],
@@ -321,8 +386,9 @@ export class Delivery extends RecordSource<Work> {
     this.#hooks.onIdleLoop();
     if (partitions.length > 0) {
       this.#filling.set(request, partitions);
-      // A condition would visit all these partitions at each `notify`, and a commit or an
-      // acknowledgement of another batch can make thousands in a row.
+      // Wake at the next `notify`, and let the caller select again. A condition for `waitUntil`
+      // would be checked against all these partitions at every `notify`, and committing or
+      // acknowledging another batch can call `notify` thousands of times in a row.
       return await tasks.waitForNotify(dueMs).catch(() => {});
     }
     this.#stopFilling(request);
@@ -350,16 +416,22 @@ export class Delivery extends RecordSource<Work> {
     if (buffer?.releaseDecoded()) this.#hooks.onBufferChange();
   }
 
-  /** Returns whether the group and the application allow a partition's next record or error. */
+  /**
+   * Returns whether a partition may deliver a record or an error now. It may not while it is
+   * paused, while it is being added or revoked, or once the consumer is closing.
+   */
   #mayDeliver(partition: AssignedPartition, nowMs: number): boolean {
     const isOpen = partition.status === "active" ||
-      // A partition stays `starting` until its committed offset can be read, and must still be able
-      // to report why that fails.
+      // A partition stays `starting` until its committed offset has been read. If reading it fails,
+      // the loop must still receive that error.
       partition.status === "starting" && partition.error !== undefined && partition.awaitsOffset;
     return isOpen && !this.isStopped && this.#mayTakeFrom(partition, nowMs);
   }
 
-  /** The conditions of `#mayDeliver` that also apply to a batch which a rebalance or `close` starts. */
+  /**
+   * Like `#mayDeliver`, but also `true` while the partition is being revoked or the consumer is
+   * closing, because a batch that was filling still starts then.
+   */
   #mayTakeFrom(partition: AssignedPartition, nowMs: number): boolean {
     const { buffer, commits, error } = partition;
     return nowMs < this.#leaseEndMs &&
@@ -367,7 +439,11 @@ export class Delivery extends RecordSource<Work> {
       !this.#assignment.isPaused(partition);
   }
 
-  /** Returns whether a partition's records have to wait for the application. */
+  /**
+   * Returns whether a partition has to wait for a running handler, a retry, an acknowledgement or a
+   * limit. Only the orderings `"key"` and `"unordered"` let a partition have several handlers at
+   * once.
+   */
   #isBlocked(partition: AssignedPartition): boolean {
     const [partitionWork] = this.#running.get(partition.key) ?? [];
     const isShared = this.#isConcurrent && partitionWork?.partition === partition &&
@@ -380,7 +456,8 @@ export class Delivery extends RecordSource<Work> {
     const { error, buffer, unfinished } = partition;
     if (this.#isBlocked(partition)) return false;
     if (error || unfinished.nextReady || buffer?.isEmpty === false) return true;
-    // The application may seek past a damaged batch, so the records before it are finished first.
+    // The error of a damaged batch is held back until all earlier records are finished. The
+    // application may respond with a seek past that batch, which would drop them.
     return buffer?.error !== undefined && unfinished.isEmpty;
   }
 
@@ -388,7 +465,7 @@ export class Delivery extends RecordSource<Work> {
     return !this.#listReadable().next().done;
   }
 
-  /** Yields the partitions that have something for a loop, in the order of their turns. */
+  /** Yields the partitions that can deliver a record or an error now, in round-robin order. */
   #listReadable(): Generator<AssignedPartition, undefined> {
     const { roundRobin } = this.#assignment;
     const nowMs = this.#context.clock.nowMs();
@@ -400,16 +477,20 @@ export class Delivery extends RecordSource<Work> {
         return this.#mayDeliver(partition, nowMs) &&
           !(needsDecoding && memory.decodableBytes === 0);
       }
-      // A partition that cannot deliver would slow this search down, and is added again when it has
-      // records or is resumed. A partition that waits for memory stays, because any other partition
-      // can free memory.
+      // Remove a partition that has nothing to deliver, so that idle partitions do not slow this
+      // search down. It is added again when it gets records or is resumed. A partition that waits
+      // for memory has to stay, because nothing would add it again when another partition frees
+      // some.
       if (memory.mayTake) roundRobin.delete(partition);
       if (buffer?.isTrimmed && buffer.isEmpty && memory.mayTake) this.#hooks.onBufferChange();
       return false;
     });
   }
 
-  /** Takes the decoded records of these partitions, unless none of them can start. */
+  /**
+   * Starts a `Work` with the decoded records of these partitions, or returns `undefined` if no
+   * record can start. If a partition with an error comes before any record, it throws that error.
+   */
   #tryStartWork(partitions: readonly AssignedPartition[], request: Request): Work | undefined {
     const { roundRobin } = this.#assignment;
     const nowMs = this.#context.clock.nowMs();
@@ -420,7 +501,9 @@ export class Delivery extends RecordSource<Work> {
       if (count === request.maxRecords) break;
       if (!this.#mayTakeFrom(partition, nowMs) || !this.#hasWork(partition)) continue;
       if (hasFailed(partition)) {
-        // The records come first. The error keeps its place in the order of turns.
+        // Throwing now would lose the records that this batch has taken, or the batch that a
+        // rebalance is waiting for. The partition keeps its place, so a later call throws its
+        // error.
         if (count > 0 || this.#isInterrupted(request)) continue;
         roundRobin.rotate([partition]);
         throw this.#takeError(partition);
@@ -450,8 +533,9 @@ export class Delivery extends RecordSource<Work> {
     const { key, unfinished, memory } = partition;
     const isCopied = this.#running.size * memory.batchBytes > memory.budget.sharedBufferBytes;
     const entries: Entry[] = [];
-    // At the memory limit, only ready entries are added. A batch that is retried could otherwise
-    // keep growing, into the memory of the other partitions.
+    // At the memory limit, take nothing more from the buffer, and only add records that have left
+    // it already. Otherwise a batch that keeps being retried would grow each time, until it had
+    // taken the memory of the other partitions.
     while (entries.length < maxRecords && (memory.mayTake || unfinished.nextReady)) {
       const entry = unfinished.start(nowMs, isCopied);
       if (!entry) break;
@@ -477,7 +561,10 @@ export class Delivery extends RecordSource<Work> {
     return partitionWork;
   }
 
-  /** Returns why a partition cannot continue. The next loop tries again. */
+  /**
+   * Returns a partition's error for the loop to throw, and clears it so that the next loop tries
+   * again.
+   */
   #takeError(partition: AssignedPartition): ClientError {
     const { buffer } = partition;
     let { error } = partition;
@@ -491,7 +578,10 @@ export class Delivery extends RecordSource<Work> {
   }
 }
 
-/** Returns whether a partition that has work has an error, and no record before that. */
+/**
+ * For a partition that passes `#hasWork`, returns whether it delivers an error next, and not a
+ * record.
+ */
 function hasFailed({ error, unfinished, buffer }: AssignedPartition): boolean {
   return error !== undefined || !unfinished.nextReady && buffer!.isEmpty;
 }

@@ -1,11 +1,15 @@
-// What a consumer reports when a partition has stopped at a limit of its `MemoryBudget`.
+// The errors for a partition that delivers nothing more because it has reached a limit of the
+// `MemoryBudget`. That happens behind a record that keeps failing, or is never acknowledged.
 
 import { describePartition } from "../../cluster/partitions.ts";
 import { ClientError } from "../../errors/client_error.ts";
 import type { Assignment } from "../assignment.ts";
 import type { AssignedPartition } from "../partition.ts";
 
-/** Returns which limit keeps a partition from delivering its next record, if any does. */
+/**
+ * If a limit keeps a partition from delivering its next record, returns a phrase that names the
+ * limit, for an error message.
+ */
 export function describeLimit(partition: AssignedPartition): string | undefined {
   const { unfinished: { limit }, buffer, memory: { budget } } = partition;
   if (!limit || !buffer || buffer.isEmpty && !partition.isBehind) return undefined;
@@ -14,7 +18,10 @@ export function describeLimit(partition: AssignedPartition): string | undefined 
     : `the limit of ${budget.sharedUnfinishedBytes} bytes for unfinished records`;
 }
 
-/** Returns the error for a partition that has stopped behind a record retried since `overdueMs`. */
+/**
+ * Returns a `STALLED` error if a partition has reached a limit because of a record that has been
+ * failing since `overdueMs` or earlier.
+ */
 export function findRetryStall(assignment: Assignment, overdueMs: number): ClientError | undefined {
   const stopped = [...assignment].filter((it) => describeStop(it) && !assignment.isPaused(it));
   for (const partition of stopped) {
@@ -22,7 +29,8 @@ export function findRetryStall(assignment: Assignment, overdueMs: number): Clien
     const isCause = offset !== undefined && offset === partition.unfinished.oldestOffset;
     if (isCause) return createStall(partition, partition, offset);
   }
-  // Memory can be taken by any record of any partition.
+  // The limit in bytes is shared, so the record that uses up the memory can be in another partition
+  // than the one that has stopped.
   const starved = stopped.find(({ unfinished }) => unfinished.limit === "bytes");
   for (const partition of starved ? assignment : []) {
     const offset = partition.unfinished.findRetried(overdueMs);
@@ -31,7 +39,11 @@ export function findRetryStall(assignment: Assignment, overdueMs: number): Clien
   return undefined;
 }
 
-/** Like `describeLimit`, but also counts the buffer if the ordering keeps all records in it. */
+/**
+ * Like `describeLimit`, but also covers a partition whose ordering makes all later records wait for
+ * a retry. Those records stay in the buffer, and so never reach a limit for unfinished records.
+ * Such a partition counts as stopped once its backlog is large, or no longer fits into its buffer.
+ */
 function describeStop(partition: AssignedPartition): string | undefined {
   const { unfinished, buffer, memory: { budget: { maxRecordsAhead } } } = partition;
   if (unfinished.limit || !unfinished.isBlocked || !buffer) return describeLimit(partition);

@@ -1,12 +1,15 @@
 /**
- * The partitions that may have records or an error to deliver, in the order of their turns.
+ * The order in which the partitions that may have records, or an error, are served to the loops.
  *
- * They take turns, but every other turn goes to a partition that had been waiting for new records. So
- * a live record does not wait for a whole round of backlogs, and cannot hold those up either.
+ * Partitions take turns: after one has been served, it moves to the end. A partition is called live
+ * if it had caught up and has just received new records. Live partitions get every second place, so
+ * with backlogs in a and b, and new records in X and Y, the order is X, a, Y, b. A new record thus
+ * does not wait for a whole round of backlogs, and live partitions cannot starve the backlogs
+ * either.
  */
 export class RoundRobin<Partition extends object> {
   readonly #partitions = new Set<Partition>();
-  /** The partitions that have had no turn since their new records arrived. */
+  /** The live partitions, until they are next served. */
   readonly #live = new Set<Partition>();
   readonly #lastServed = new WeakMap<Partition, number>();
   #servedCount = 0;
@@ -26,7 +29,9 @@ export class RoundRobin<Partition extends object> {
     this.#live.delete(partition);
   }
 
-  /** Yields the partitions that pass a test, which may delete them. */
+  /**
+   * Yields the partitions that pass `test`, in the order to serve them. `test` may call `delete`.
+   */
   *filter(test: (partition: Partition) => boolean): Generator<Partition, undefined> {
     const prefersLive = this.#prefersLive;
     if (prefersLive) { for (const it of this.#live) if (test(it)) yield it; }
@@ -35,12 +40,12 @@ export class RoundRobin<Partition extends object> {
     }
   }
 
-  /** Returns a number that is lower the longer ago a partition has had a turn. */
+  /** Returns a sequence number, which is lowest for the partition that was served longest ago. */
   getLastServed(partition: Partition): number {
     return this.#lastServed.get(partition) ?? 0;
   }
 
-  /** Moves the partitions that have shared a turn to the end. */
+  /** Moves the partitions that have just been served to the end. A batch can have several. */
   rotate(partitions: readonly Partition[]): void {
     this.#prefersLive = !(this.#prefersLive && this.#live.has(partitions[0]!));
     for (const partition of partitions) {

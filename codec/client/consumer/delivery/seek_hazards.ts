@@ -1,9 +1,12 @@
 // When `seek` throws
 //
-// A seek drops the unfinished records of its partition. In Java, one thread seeks between two polls,
-// and knows which records those are. These are the cases in which a caller here cannot know. Where
-// possible, they depend on how the consumer is used and not on timing, so that a mistake shows at the
-// first try.
+// A seek drops the unfinished records of its partition. With Java's consumer, a single thread seeks
+// between two polls, so it knows which records it gives up. Here, other handlers or a transaction
+// may have records that the caller knows nothing about. This file has the error for each such case,
+// and `Delivery.findSeekHazard` detects them.
+//
+// Where possible, a case depends on how the consumer is used, and not on what happens to be in
+// progress. An unsafe seek then throws the first time that it is tried, and not only under load.
 
 const RETRY_OR_END =
   "Call retry() to repeat a record. To move the partition, end the loop first, or seek in onPartitionsAssigned.";

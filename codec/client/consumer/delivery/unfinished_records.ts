@@ -5,12 +5,20 @@
 //                            │  ├── due <── delayed    after `retry`
 //                            └──┴── returned           after its loop has ended
 //
-// They stay in the order of their offsets, whatever order they finish in, and the oldest is the
-// offset to commit. A record that a former owner has finished goes straight to `finished`. A seek
-// or the loss of the partition makes any of them `dropped`.
+//   waiting   not delivered yet, usually because an earlier record has the same key
+//   started   delivered to the application
+//   delayed   passed to `retry`, and its delay is running
+//   due       its delay is over, so it can be delivered again
+//   returned  left unfinished by `break` or an exception, so it will be delivered again
+//   dropped   given up, from any state, because of a seek or the loss of the partition
 //
-// Whether a handler is running is separate from all this. A record can be acknowledged, retried or
-// dropped while its handler runs, and it holds up its key until that handler has returned too.
+// Records can finish in any order, but the list stays in offset order, and the oldest unfinished
+// record has the offset to commit. A record that the partition's previous owner has finished goes
+// straight to `finished`, without being delivered.
+//
+// Whether a record's handler is running is tracked separately, in `isRunning`. A record can be
+// acknowledged, retried or dropped while its handler still runs. The next record with the same key
+// then has to wait until that handler has returned too.
 
 import { crc32c } from "../../../protocol/records/crc32.ts";
 import type { FetchBuffer } from "../fetching/fetch_buffer.ts";
@@ -23,14 +31,18 @@ import type { ForEachOptions } from "../types.ts";
 /** Starts the delay of a retry, and returns a function that cancels it. */
 type SetTimer = (callback: () => void) => () => void;
 
-/** The deliveries that `retry` has ended, in case a transaction that aborts restores them. */
+/**
+ * The records that were passed to `retry`, each with the function that starts its delay. If such a
+ * record is the input of a transaction that aborts, `restore` uses this to delay it again.
+ */
 const retries = /* @__PURE__ */ new WeakMap<FetchedRecord, SetTimer>();
 
-/** What the partitions of one consumer share. */
+/** The ordering that applies to all partitions of a consumer. They share one such object. */
 export interface Schedule {
   /**
-   * The ordering of the current loop. Without one, records are delivered in order, but none waits
-   * for an acknowledgement.
+   * The `ordering` option of the current loop. It is `undefined` for iterators, for batches, and by
+   * default. Records are then delivered in offset order and wait for an earlier record's retry, but
+   * not for its acknowledgement.
    */
   ordering: ForEachOptions["ordering"];
 }
@@ -47,18 +59,27 @@ interface Source {
 export class UnfinishedRecords {
   readonly #partition: Source;
   readonly #schedule: Schedule;
-  /** Called when a record may be able to start, other than because a handler has returned. */
+  /**
+   * Is called when a record may have become able to start. `stop` does not call it, because
+   * `Delivery` looks at the partition again anyway when a handler returns.
+   */
   readonly #onChange: () => void;
   /**
-   * A linked list from the oldest unfinished record on. It includes later finished records, which
-   * count towards `maxRecordsAhead`.
+   * The head of a linked list in offset order, which is the oldest unfinished record. Later records
+   * stay in the list even when they are finished, and count towards `maxRecordsAhead`.
    */
   #oldest: Entry | undefined;
   #newest: Entry | undefined;
   #count = 0;
-  /** The entries that start before any further record is taken from the buffer, by offset. */
+  /**
+   * The entries that can start now, by offset. They go before the records that are still in the
+   * buffer.
+   */
   #ready: Entry[] = [];
-  /** The entries with the same hash of their key. Only the first can start. */
+  /**
+   * For the ordering `"key"`, a queue for each key's hash. Only the first entry of a queue can
+   * start.
+   */
   readonly #keys = new Map<number, Entry[]>();
   /** The delayed entries, and how to cancel their timers. */
   readonly #timers = new Map<Entry, () => void>();
@@ -86,7 +107,7 @@ export class UnfinishedRecords {
     return this.#oldest?.offset;
   }
 
-  /** The offset after the newest record, unless all are finished. */
+  /** The offset after the newest record in the list, or `undefined` if all records are finished. */
   get endOffset(): bigint | undefined {
     return this.#newest && this.#newest.offset + 1n;
   }
@@ -97,24 +118,30 @@ export class UnfinishedRecords {
   }
 
   /**
-   * The highest offset that the partition has left behind, although the application has not
-   * committed it.
+   * The highest offset that the partition has moved past although the application has not asked to
+   * commit it: a loop has finished that record, or a seek has skipped it. `commit(record)` checks
+   * this, so that it does not commit such later records as well.
    */
   get passedOffset(): bigint {
     return this.#passedOffset;
   }
 
-  /** The offset of the last record that has left the buffer, or -1 if the partition has moved since. */
+  /**
+   * The offset of the last record that has left the buffer, or -1 if the partition has moved since.
+   */
   get takenOffset(): bigint {
     return this.#takenOffset;
   }
 
-  /** The lowest offset that is still to be delivered, if that record has left the buffer. */
+  /**
+   * The offset of the first record in the list that is waiting to be delivered, for the first time
+   * or again.
+   */
   get position(): bigint | undefined {
     return [...this].find(({ state }) => state !== "started" && state !== "finished")?.offset;
   }
 
-  /** The entry that starts next, unless the next record comes from the buffer. */
+  /** The entry that starts next, or `undefined` if the next record has to come from the buffer. */
   get nextReady(): Entry | undefined {
     while (this.#ready.length > 0 && !isPending(this.#ready[0]!)) this.#ready.shift();
     return this.#ready[0];
@@ -125,7 +152,9 @@ export class UnfinishedRecords {
     return this.nextReady ? this.#ready.length : 0;
   }
 
-  /** Whether the ordering or the limit keeps the next record from starting. */
+  /**
+   * Whether the next record cannot start, because of the ordering or because `limit` is reached.
+   */
   get isBlocked(): boolean {
     const { ordering } = this.#schedule;
     const next = this.nextReady;
@@ -148,7 +177,9 @@ export class UnfinishedRecords {
       ?.offset;
   }
 
-  /** Returns the first record that the application has received, and has not settled. */
+  /**
+   * Returns the first record that has been delivered, and has been neither finished nor retried.
+   */
   findStarted(): Entry | undefined {
     let entry = this.#oldest;
     while (entry && entry.state !== "started") entry = entry.next;
@@ -160,11 +191,17 @@ export class UnfinishedRecords {
   }
 
   /**
-   * Returns the offsets that a commit may name as finished. The next owner must not repeat a key's
-   * older record, and then skip its newer one. So they include the gaps, in which another replica can
-   * still have records that compaction has removed here.
+   * Returns the offsets after the oldest unfinished record that a commit may list as finished.
    *
-   * @param hasMore Whether the commit names later offsets too.
+   * The next owner skips the listed records and repeats the others. It must not repeat an older
+   * record of a key and then skip a newer one, which would leave the key at its old value. So:
+   *
+   * - A finished record is left out if an earlier record with the same key is not listed.
+   * - The gaps between records are listed. Compaction may have removed a key's older record from
+   *   this replica, while the replica that the next owner reads still has it.
+   *
+   * @param hasMore Whether the caller adds later ranges. If not, the gaps after the last listed
+   *   record are not needed.
    */
   listCommittable(hasMore: boolean): FinishedRange[] {
     const ranges: { first: bigint; last: bigint; leaderEpoch: number }[] = [];
@@ -179,35 +216,41 @@ export class UnfinishedRecords {
       else if (first <= last) ranges.push({ first, last, leaderEpoch });
       first = offset + 1n;
       if (isListed) neededCount = ranges.length;
-      // A batch is in order too, even if the application commits only its last record.
+      // An unfinished record of a batch has no `keyHash` yet, but its key counts too. The
+      // application processes a batch in order, and may commit only its last record.
       const hash = batch ? hashKey(record!) : keyHash;
       if (!isListed && hash !== undefined) repeatedKeys.add(hash);
     }
     return hasMore ? ranges : ranges.slice(0, neededCount);
   }
 
-  /** Lets commits name all records that are finished now. */
+  /** Allows commits to include all records that are finished now. */
   markCommittable(): void {
     for (const entry of this) entry.isCommittable = entry.state === "finished";
   }
 
-  /** Finishes a record unless that delivery of it has ended, and lets commits name it. */
+  /**
+   * Handles `commit(record)`: finishes the record as `finish` does, and allows commits to include
+   * it.
+   */
   commit(record: FetchedRecord): void {
     const entry = FetchedRecord.getEntry(record);
     if (entry?.state === "finished" || findOpenEntry(record)) entry!.isCommittable = true;
     this.finish(record);
   }
 
-  /** Notes that the partition continues at an offset, without the records before it. */
+  /** Notes that the partition has moved to `offset`, and so skips any records before it. */
   handleMove(offset: bigint): void {
     if (this.isEmpty) this.#passedOffset = offset - 1n;
     this.#takenOffset = -1n;
   }
 
   /**
-   * Starts the next record, if there is one. Unless it continues a batch, check `isBlocked` first.
+   * Starts the next record, if there is one. It does not check `isBlocked`, so the caller must,
+   * except for the second and later records of a batch.
    *
-   * @param isCopied Whether a record from the buffer must not keep its batch in memory.
+   * @param isCopied Whether to copy the bytes of a record from the buffer, so that it does not keep
+   *   its whole record batch in memory.
    */
   start(nowMs: number, isCopied: boolean): Entry | undefined {
     const entry = this.nextReady ? this.#ready.shift() : this.#takeFromBuffer(isCopied);
@@ -221,13 +264,19 @@ export class UnfinishedRecords {
     return entry;
   }
 
-  /** Notes that a handler has returned. `outcome` applies if it has not settled its record. */
+  /**
+   * Notes that the handler or the loop body of a record has ended. The record gets the state
+   * `outcome`, unless it has been acknowledged, retried or dropped meanwhile.
+   */
   stop(entry: Entry, outcome: "finished" | "started" | "returned"): void {
     entry.isRunning = false;
     this.#update(entry, entry.state === "started" ? outcome : entry.state);
   }
 
-  /** Finishes a record, unless that delivery of it has ended. */
+  /**
+   * Finishes a record. It does nothing if the record has been finished, retried or dropped, or has
+   * been delivered again as another object.
+   */
   finish(record: FetchedRecord): void {
     const entry = findOpenEntry(record);
     if (!entry) return;
@@ -235,7 +284,10 @@ export class UnfinishedRecords {
     this.#onChange();
   }
 
-  /** Delivers a record again when `setTimer` calls back, unless that delivery of it has ended. */
+  /**
+   * Delays a record, and delivers it again when `setTimer` calls back. It does nothing in the same
+   * cases as `finish`.
+   */
   retry(record: FetchedRecord, setTimer: SetTimer): void {
     const entry = findOpenEntry(record);
     if (!entry) return;
@@ -253,8 +305,9 @@ export class UnfinishedRecords {
   }
 
   /**
-   * Adds records that were dropped, as if their loop had ended. They must be the newest. The delay
-   * of a record that was retried starts again.
+   * Puts back the input records of a transaction that has aborted, so that they are delivered
+   * again. Their offsets must be higher than all in the list. If a record was passed to `retry`,
+   * its delay starts again.
    */
   restore(records: readonly FetchedRecord[]): void {
     for (const record of records) {
@@ -266,8 +319,8 @@ export class UnfinishedRecords {
   }
 
   /**
-   * Prepares for a new loop, which has its own ordering and receives the unacknowledged records
-   * again. No handler may be running.
+   * Prepares for a new loop, which may have another ordering. Records that the previous loop has
+   * left unacknowledged will be delivered again. No handler may be running.
    */
   reset(): void {
     this.#keys.clear();
@@ -279,7 +332,10 @@ export class UnfinishedRecords {
     this.#onChange();
   }
 
-  /** Returns the offset of the first record whose bytes the application has transferred elsewhere. */
+  /**
+   * Returns the offset of the first record whose bytes are gone, because the application has
+   * transferred their `ArrayBuffer`. That record has to be fetched again.
+   */
   findTransferred(): bigint | undefined {
     return [...this].find(({ record }) => record && !isIntact(record))?.offset;
   }
@@ -302,7 +358,10 @@ export class UnfinishedRecords {
     this.#onChange();
   }
 
-  /** Takes records until one is unfinished, and does not have to wait for its key. */
+  /**
+   * Moves records from the buffer to the list, until it finds one that can start. It goes past
+   * records that the previous owner has finished, and past records that have to wait for their key.
+   */
   #takeFromBuffer(isCopied: boolean): Entry | undefined {
     const { buffer, commits, seekEpoch } = this.#partition;
     while (buffer?.canTake()) {
@@ -337,7 +396,8 @@ export class UnfinishedRecords {
   }
 
   #unlink(entry: Entry): void {
-    // The application may keep its record, which must not keep all later ones in memory.
+    // The application may keep a reference to this record. Through `next`, that would keep all
+    // later entries in memory.
     entry.next = undefined;
     this.#count--;
   }
@@ -347,7 +407,10 @@ export class UnfinishedRecords {
     this.#markReady(entry);
   }
 
-  /** Puts an entry in the queue of its key, and returns whether it is the first there. */
+  /**
+   * With the ordering `"key"`, puts an entry in the queue of its key. Returns `false` if it has to
+   * wait there for an earlier entry.
+   */
   #claimKey(entry: Entry): boolean {
     entry.keyHash = this.#schedule.ordering === "key" ? hashKey(entry.record!) : undefined;
     if (entry.keyHash === undefined) return true;
@@ -361,7 +424,8 @@ export class UnfinishedRecords {
   #update(entry: Entry, state: Entry["state"]): void {
     entry.state = state;
     if (entry.record && (state === "finished" || state === "dropped")) {
-      // A commit can name this record while an older one is unfinished, and needs its key's hash.
+      // This record has finished before an older one, so `listCommittable` will need the hash of
+      // its key. Compute that now, before the record is released.
       if (entry !== this.#oldest && this.#schedule.ordering !== "unordered") {
         entry.keyHash ??= hashKey(entry.record);
       }
@@ -379,7 +443,8 @@ export class UnfinishedRecords {
   }
 
   /**
-   * Makes an entry ready if it can start. If it is done, the next entry with its key is made ready.
+   * Adds an entry to `#ready` if it can start. If the entry is finished or dropped and its handler
+   * has returned, the next entry with the same key is added instead.
    */
   #markReady(entry: Entry): void {
     const queue = entry.keyHash === undefined ? undefined : this.#keys.get(entry.keyHash);
@@ -404,7 +469,10 @@ function isPending({ state, isRunning }: Entry): boolean {
   return !isRunning && (state === "waiting" || state === "due" || state === "returned");
 }
 
-/** Returns a record's entry, unless it is finished, retried, dropped or delivered again. */
+/**
+ * Returns a record's entry if the application can still acknowledge or retry this object. It cannot
+ * once the record has been finished, retried or dropped, or delivered again as another object.
+ */
 export function findOpenEntry(record: FetchedRecord): Entry | undefined {
   const entry = FetchedRecord.getEntry(record);
   return entry?.record === record ? entry : undefined;

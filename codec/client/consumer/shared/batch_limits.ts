@@ -1,4 +1,4 @@
-// How both consumers decode a batch, and what they report if they cannot.
+// How the consumer and the share consumer decode a record batch, and the errors if they cannot.
 
 import type { OpenBatchOptions } from "../../../protocol/records/options.ts";
 import { DecodeError } from "../../../protocol/wire/mod.ts";
@@ -19,7 +19,11 @@ export function getBatchOptions(settings: DecodeSettings): OpenBatchOptions {
   };
 }
 
-/** Distinguishes a damaged batch from one that this consumer is not set up to read. */
+/**
+ * Converts an error from decoding a batch. The reason is `CORRUPT_BATCH` if the batch is damaged,
+ * and `UNSUPPORTED_BATCH` if this consumer cannot read it, as when it is too large or its
+ * compression has no decompressor.
+ */
 export function toBatchError(cause: Error, settings: DecodeSettings): ClientError {
   const details = { reason: "UNSUPPORTED_BATCH", cause } as const;
   if (!(cause instanceof DecodeError) || cause.reason === "missing-decompressor") {
@@ -29,7 +33,8 @@ export function toBatchError(cause: Error, settings: DecodeSettings): ClientErro
     const advice = ADVICE.skipRecords;
     return new ClientError(cause.message, { reason: "CORRUPT_BATCH", advice, cause });
   }
-  // `expected` is empty for a limit that cannot be configured, so there is no advice to give.
+  // The decoder leaves `expected` empty if no option can raise the limit that was exceeded. The
+  // advice below to raise `fetchMaxBytes` would not help then.
   if (cause.expected === "") return new ClientError(cause.message, details);
   const maxBytes = getMaxBatchBytes(settings.fetchMaxBytes);
   const problem = `decoding its next batch takes more than ${maxBytes} bytes`;

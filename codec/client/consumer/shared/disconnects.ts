@@ -11,8 +11,13 @@ const CAUSES: readonly (ClientErrorReason | undefined)[] = [
 const MIN_ATTEMPTS = 10;
 
 /**
- * Ends the retries of a request that is itself what breaks its connection: the broker cannot parse
- * it, or the consumer cannot read the response. Unlike in an outage, metadata keeps arriving then.
+ * Makes the consumer fail if one kind of request breaks its connection every time, because the
+ * broker cannot parse the request or the consumer cannot read the response. A lost connection is
+ * normally retried, so the consumer would otherwise repeat that request for ever.
+ *
+ * An outage breaks connections too, but then no metadata arrives either. So a failure counts only
+ * if new metadata has arrived since the previous one. The consumer fails after `MIN_ATTEMPTS` such
+ * failures of the same API on the same broker, if they have gone on for `defaultApiTimeoutMs`.
  */
 export function limitDisconnects(context: Context<ContextSettings>): void {
   const series = new Map<string, { sinceMs: number; generation: number; count: number }>();
@@ -21,8 +26,9 @@ export function limitDisconnects(context: Context<ContextSettings>): void {
     if (!error && series.size === 0) return;
     const key = `${api.name} ${Object(route).node}`;
     const nowMs = context.clock.nowMs();
-    // One oversized frame can be a proxy's error page, so only a second is fatal. It need not be the
-    // next response, because a Fetch for other partitions can succeed in between.
+    // A single frame that seems too large can be stray text, such as a proxy's error page. So only
+    // a second one within `defaultApiTimeoutMs` is fatal. A success in between does not reset that,
+    // because a Fetch for other partitions can succeed while one batch is always too large.
     if (error?.code === "TOO_LARGE") {
       if (nowMs < (tooLargeMs.get(key) ?? -Infinity) + context.settings.defaultApiTimeoutMs) {
         throw new ClientError(error.problem, { ...error, reason: "FRAME_TOO_LARGE" });

@@ -1,4 +1,10 @@
-// The ways to read records: with an iterator or with handlers, and one by one or in batches.
+// The loops through which an application reads records, from a consumer or a share consumer
+//
+//                   one record at a time     batches
+//   with iterators  for await (… consumer)   for await (… consumer.batches())   `Loop`
+//   with handlers   forEach                  forEachBatch                       `runHandlers`
+//
+// All four get their records from a `RecordSource`, which also explains `Work`.
 
 import {
   aFunction,
@@ -23,13 +29,16 @@ const DONE = { done: true, value: undefined } as const;
 
 export const aConcurrency: Check = /* @__PURE__ */ anInteger(1, 10_000);
 
-/** What an application receives at a time. */
+/** What a loop passes to the application at a time: a single record, or a batch. */
 export interface Unit<Item> {
   readonly maxRecords: number;
   readonly maxWaitMs: number;
-  /** Returns the item for these records, of which there is at least one. */
+  /** Converts one or more records to what the application receives. */
   toItem(records: readonly FetchedRecord[]): Item;
-  /** Ends the work on a turn's item, and returns the next item if that needs no new turn. */
+  /**
+   * Notes that the current item has been processed, and returns the next if the same `Work` can
+   * continue with it. Each batch needs a new `Work`, so for batches this does nothing.
+   */
   continueWork<Work>(source: RecordSource<Work>, work: Work): Item | undefined;
 }
 
@@ -76,8 +85,12 @@ function createBatchUnit(settings: BatchSettings, options: BatchOptions): Unit<F
 }
 
 /**
- * An iterator that is done with its current item at `next`, and puts it back at `return`. It is not a
- * generator, because a generator's `return` could not end a `next` that is waiting.
+ * The iterator behind `for await`. Calling `next` finishes the previous record or batch. Calling
+ * `return` leaves it unfinished for the next loop, because `for await` calls `return` in the same
+ * way after `break` and after an exception. In explicit mode, only `acknowledge` finishes a record.
+ *
+ * This is a class and not an async generator, because a generator queues `return` behind a `next`
+ * that is still waiting for records, and so could not be cancelled while the topic is idle.
  */
 export class Loop<Work, Item> implements AsyncIterableIterator<Item, undefined> {
   readonly #source: RecordSource<Work>;
@@ -127,7 +140,8 @@ export class Loop<Work, Item> implements AsyncIterableIterator<Item, undefined> 
   return(): Promise<IteratorResult<Item, undefined>> {
     if (this.#state !== "ended") this.#source.handleLoopEnd();
     this.#state = "ended";
-    // In explicit mode, the acknowledgement can follow the end of the loop.
+    // In implicit mode, the current record goes back to be delivered again. In explicit mode it
+    // stays in progress, because the application may still acknowledge it after the loop.
     this.#endWork(!this.#source.isExplicit);
     this.#source.notify();
     return Promise.resolve(DONE);
@@ -145,7 +159,8 @@ export class Loop<Work, Item> implements AsyncIterableIterator<Item, undefined> 
     this.#state = "waiting";
     let records: FetchedRecord[] | undefined;
     try {
-      // The records can be lost between the start of their turn and the end of the await.
+      // The consumer can lose the records' partition after `startWork` has taken them, and before
+      // this `await` resumes. Such records are left out. If none remains, the loop waits again.
       do {
         this.#endWork(false);
         records = (await source.startWork(this.#request))?.filter((it) => !source.isLost(it));
@@ -166,9 +181,11 @@ export class Loop<Work, Item> implements AsyncIterableIterator<Item, undefined> 
 }
 
 /**
- * Starts a turn whenever fewer than `concurrency` are running, and calls the handler for its records.
- * After the first failure, or when the signal has aborted, no record starts. Once the consumer has
- * closed, it no longer waits for handlers.
+ * Implements `forEach` and `forEachBatch`. Whenever fewer than `concurrency` handlers are running,
+ * it requests records from `source` and calls the handler with them.
+ *
+ * When a handler throws or the signal aborts, no further record starts, and this function waits for
+ * the handlers that are running. It stops waiting for them once the consumer has closed.
  */
 export async function runHandlers<Work, Item>(
   source: RecordSource<Work>,
@@ -192,7 +209,8 @@ export async function runHandlers<Work, Item>(
     } catch (error) {
       hasFailed = true;
       const failed = Array.isArray(item) ? records : [item as FetchedRecord];
-      // The handler may have stopped because of a signal. The new owner gets that record.
+      // If the record has been lost, the handler may have thrown only because `record.signal` has
+      // aborted. The new owner receives that record, so the error does not end the loop.
       const isLost = failed.some((it) => source.isLost(it));
       source.reportHandlerFailure(failed, error, isLost);
       if (!isLost) errors.push(error);

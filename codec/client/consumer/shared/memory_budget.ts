@@ -3,48 +3,59 @@
 //   Fetch ──> fetched batches ──> decoded records ──> unfinished records ──> finished
 //             └─────── buffered: fetchMaxBytes ─┘     └─ maxUnfinishedBytes ─┘
 //
-// Both limits are divided in the same way. Any partition can use the first half. The third quarter is
-// for moving on: for decoding what has been fetched, or for a partition's only unfinished record. The
-// last quarter is reserved in equal shares, so that partitions which wait for a retry, a key or
-// `resume` cannot take what the others need.
+// A partition that waits for a retry, a busy key or `resume` can hold its memory for a long time.
+// So that it cannot starve the others, each of the two limits is divided in the same way:
+//
+// - The first half is shared. Any partition can fill it.
+// - The third quarter is kept for making progress: for decoding batches that have been fetched, or
+//   for starting a record in a partition that has no other unfinished record.
+// - The last quarter is reserved, with an equal share for each partition.
 //
 // The size of a batch or a record is known only once it is in memory. So it is estimated from the
-// partition's previous one, and a limit can be exceeded by one batch or record.
+// partition's previous batch or record, and a limit can be exceeded by one of them.
 
 /** The limits that have no option. Tests lower them, so that short runs reach them. */
 export interface Limits {
-  /** How many records a partition gets ahead of its oldest unfinished one. */
+  /**
+   * How many records a partition may take from its buffer, counted from its oldest unfinished one.
+   */
   readonly maxRecordsAhead: number;
   /** The memory for the records that have left their buffers, and are not finished. */
   readonly maxUnfinishedBytes: number;
 }
 
 /**
- * A partition keeps track of every record after its oldest unfinished one. Without this limit, that
- * would grow for as long as one record is stuck, and no stall would be reported.
+ * A partition keeps an entry for every record after its oldest unfinished one, even for finished
+ * records. Without this limit, that list would grow for as long as one record is stuck, and no
+ * stall would be reported. A lower limit would let one slow record stop its partition sooner.
  */
 const MAX_RECORDS_AHEAD = 5_000;
 /**
- * What a batch may take after decoding, unless `fetchMaxBytes` is more. With that option alone, a
- * consumer that has lowered it could not read a well-compressed batch at all.
+ * The most memory that one batch may take after decoding, unless `fetchMaxBytes` is higher. If
+ * `fetchMaxBytes` alone were the limit, a consumer with a low value could never read a batch that
+ * compresses well.
  */
 const DEFAULT_MAX_BATCH_BYTES = 64 << 20;
 
 /**
- * The part of a limit that any partition can fill. If it were all of it, the first partitions that
- * are stuck would take everything, and the handlers for the others would stay idle.
+ * The fraction of a limit that any partition can fill. If the whole limit were shared, the first
+ * partitions to get stuck would take all of it, and the others could deliver nothing.
  */
 const SHARED_PART = 1 / 2;
 /**
- * The part of a limit that is kept for decoding fetched batches, and for a partition's only unfinished
- * record. Without it, fetched batches could leave no memory to decode any of them, and a record that
- * exceeds its partition's reserve could not start beside a stuck partition. If it included the
- * reserve, decoded batches would exceed the limit, and be dropped and fetched again.
+ * The fraction of a limit that is kept for making progress.
+ *
+ * - In the buffers, it is for decoding. Without it, fetched batches could fill the memory and leave
+ *   none to decode them. If decoding could use the reserved quarter as well, the buffers would
+ *   exceed their limit, and batches would be dropped and fetched again.
+ * - For unfinished records, it is for a partition that has none yet. Without it, a record that is
+ *   larger than its partition's reserve could not start while a stuck partition fills the shared
+ *   half.
  */
 const PROGRESS_PART = 1 / 4;
 /**
- * The part of a limit that is reserved in equal shares. Without it, a new record would wait until the
- * backlogs of other partitions have made room.
+ * The fraction of a limit that is reserved, with an equal share for each partition. Without it, a
+ * new record in a quiet partition would have to wait until the backlogs of others have made room.
  */
 const RESERVED_PART = 1 / 4;
 const UNRESERVED_PART = SHARED_PART + PROGRESS_PART;
@@ -56,18 +67,23 @@ interface Totals {
   decodedBytes: number;
   unfinishedBytes: number;
   /**
-   * By how much decoding has last multiplied a batch. It applies to the accounts that have decoded
-   * no batch. Otherwise each would decode one that seems to fit into its reserve, and be trimmed.
+   * The decoded size of the last batch of any partition, divided by its fetched size. It is the
+   * estimate for partitions that have not decoded a batch yet. Without it, each of them would
+   * decode a compressed batch that only seems to fit into its reserve, and then have to drop it
+   * again.
    */
   expansion: number;
 }
 
-/** Returns the most that one batch may take after decoding. */
+/** Returns the most bytes that one batch may take after decoding. */
 export function getMaxBatchBytes(fetchMaxBytes: number): number {
   return Math.max(fetchMaxBytes, DEFAULT_MAX_BATCH_BYTES);
 }
 
-/** Counts the memory of a consumer or a share consumer, and decides what may take more. */
+/**
+ * Counts the memory of a consumer or a share consumer, and decides whether a partition may fetch,
+ * decode or start more records. Each partition reports its use through a `MemoryAccount`.
+ */
 export class MemoryBudget implements Limits {
   readonly maxBufferedBytes: number;
   readonly maxRecordsAhead: number;
@@ -83,7 +99,7 @@ export class MemoryBudget implements Limits {
   constructor(fetchMaxBytes: number, limits: Partial<Limits> = {}) {
     this.maxBufferedBytes = fetchMaxBytes;
     this.maxRecordsAhead = limits.maxRecordsAhead ?? MAX_RECORDS_AHEAD;
-    // The shared part holds the records of the largest batch.
+    // The limit is chosen so that all records of the largest batch fit into its shared half.
     this.maxUnfinishedBytes = limits.maxUnfinishedBytes ??
       getMaxBatchBytes(fetchMaxBytes) / SHARED_PART;
   }
@@ -106,12 +122,16 @@ export class MemoryBudget implements Limits {
     return Math.ceil(this.maxUnfinishedBytes * SHARED_PART);
   }
 
-  /** How much any partition may still fetch. It is 0 or less if only the reserve is left. */
+  /** The bytes that are free in the shared half of the buffers. At 0 or less, that half is full. */
   get fetchableBytes(): number {
     return this.sharedBufferBytes - this.bufferedBytes;
   }
 
-  /** Whether any partition may decode a batch. Fetched batches alone cannot prevent that. */
+  /**
+   * Whether a partition may decode a batch without using its reserve. That is always so while
+   * little is decoded, however much has been fetched, because fetched batches must be decoded
+   * before their memory can be freed.
+   */
   get mayDecode(): boolean {
     return this.bufferedBytes < this.maxBufferedBytes * UNRESERVED_PART ||
       this.#totals.decodedBytes < this.maxBufferedBytes * PROGRESS_PART;
@@ -138,7 +158,7 @@ export class MemoryAccount {
   #lastRecordBytes = 0;
   /** The size of the partition's next or last batch before decompression. */
   #batchBytes = 0;
-  /** By how much decoding has multiplied the size of its last batch. */
+  /** The decoded size of the partition's last batch, divided by its fetched size. */
   #expansion: number | undefined;
 
   constructor(budget: MemoryBudget, totals: Totals) {
@@ -157,18 +177,23 @@ export class MemoryAccount {
     const { mayDecode, maxBufferedBytes, bufferedBytes, reservedBytes } = this.budget;
     const unreservedBytes = maxBufferedBytes * UNRESERVED_PART - bufferedBytes;
     if (mayDecode) return Math.max(unreservedBytes, reservedBytes);
-    // A batch that exceeds the reserve would be trimmed, and have to be fetched again.
+    // Only the partition's reserve is left. Decoding a larger batch would be wasted, because
+    // `BufferSpace` would drop its records, and they would have to be fetched again.
     const fitsReserve = this.batchBytes <= reservedBytes && this.#decodedBytes < reservedBytes;
     return fitsReserve ? reservedBytes : 0;
   }
 
-  /** Whether another record may leave its buffer. */
+  /**
+   * Whether the memory for unfinished records allows another record to leave the partition's
+   * buffer.
+   */
   get mayTake(): boolean {
     const { accounts, unfinishedBytes: total } = this.#totals;
     const limit = this.budget.maxUnfinishedBytes;
     if (total < this.budget.sharedUnfinishedBytes) return true;
     const reservedBytes = limit * RESERVED_PART / accounts;
-    // The next record counts too, or large records would take the reserves of other partitions.
+    // The next record must fit into the reserve too, and is assumed to be as large as the last.
+    // Otherwise partitions with large records would overshoot into the reserves of the others.
     if (this.#unfinishedBytes + this.#lastRecordBytes <= reservedBytes) return total < limit;
     return this.#unfinishedBytes === 0 && total < limit * UNRESERVED_PART;
   }
@@ -181,12 +206,16 @@ export class MemoryAccount {
     this.#decodedBytes = decodedBytes;
   }
 
-  /** Takes the size of the next batch before decompression. */
+  /** Notes the size of the partition's next batch before decompression. */
   expectBatch(bytes: number): void {
     this.#batchBytes = bytes;
   }
 
-  /** Takes the sizes of a batch. After a seek only its end is decoded, but the next is no smaller. */
+  /**
+   * Notes the size of a batch before and after decoding. Their ratio counts as at least 1. After a
+   * seek into the middle of a batch only its last records are kept, which would make the estimate
+   * for the next batch too low.
+   */
   measureBatch(bytes: number, decodedBytes: number): void {
     this.#batchBytes = bytes;
     this.#expansion = this.#totals.expansion = Math.max(decodedBytes / bytes, 1);
@@ -203,7 +232,7 @@ export class MemoryAccount {
     this.#unfinishedBytes -= bytes;
   }
 
-  /** Leaves the account's share of the reserve to the others. The account must be empty. */
+  /** Closes the account, which must be empty. The other partitions get its share of the reserve. */
   close(): void {
     this.#totals.accounts--;
   }

@@ -10,9 +10,12 @@ const MAX_HEADERS = 10;
 const MAX_HEADER_KEY_LENGTH = 50;
 
 /**
- * Returns a record's short form for logs. It has no `key`, `value` or `headers`. Code that takes it
- * for a copy thus fails for every record, and not only for a long one. It has no header values,
- * which often are credentials.
+ * Returns the short form of a record that `console.log` and `JSON.stringify` show.
+ *
+ * Long keys and values are cut, so the fields are deliberately not named `key`, `value` and
+ * `headers`. Code that mistakes this object for a copy of the record then fails for every record,
+ * and not only for the first long one. Header values are left out, because they are often
+ * credentials.
  */
 export function previewRecord(record: ConsumerRecord): object {
   const { topic, partition, offset, timestamp, deliveryCount, headers } = record;
@@ -33,7 +36,8 @@ export function previewRecord(record: ConsumerRecord): object {
 }
 
 function previewBytes(bytes: Uint8Array | null): unknown {
-  // A logger that redacts a field puts its own text there, or removes it.
+  // This may not be bytes at all: a logger that redacts a field replaces it with its own text, or
+  // removes it.
   if (!ArrayBuffer.isView(bytes)) return bytes;
   if (!isBytes(bytes as unknown)) return "(transferred)";
   const isCut = bytes.length > MAX_TEXT_BYTES;
@@ -44,7 +48,10 @@ function previewBytes(bytes: Uint8Array | null): unknown {
   return `0x${hex}${start.length < bytes.length ? "…" : ""} (${bytes.length} bytes)`;
 }
 
-/** Returns `undefined` unless the bytes are printable UTF-8. A cut can be inside a character. */
+/**
+ * Returns the bytes as text, or `undefined` if they are not printable UTF-8. With `isCut`, they may
+ * end in the middle of a character.
+ */
 function decodeText(bytes: Uint8Array, isCut: boolean): string | undefined {
   const text = createUtf8Decoder(false).decode(bytes, { stream: isCut });
   return /(?![\t\n\r])[\p{Cc}\ufffd]/u.test(text) ? undefined : text;

@@ -8,38 +8,63 @@ import type { ConsumerRecord } from "../types.ts";
 import { previewRecord } from "./preview.ts";
 
 /**
- * Where records come from: a partition, between two seeks. A record that was delivered before a seek
- * can no longer be committed if the seek went back to it, or to somewhere unknown.
+ * Links delivered records to their partition, and shows whether they can still be committed.
+ *
+ * In a consumer, all records that a partition decodes between two seeks share one of these objects,
+ * which is the partition's `seekEpoch`. A seek sets `end`, which links to the next object. Suppose
+ * that record 7 has been delivered. After a seek to 5 it can no longer be committed, because it
+ * will be delivered again, but after a seek to 9 it can. A seek to the start, the end or a time has
+ * no known offset yet, so it makes all earlier deliveries invalid.
+ *
+ * In a share consumer, each record has its own object, which is its `Lock`.
  */
 export interface RecordOwnership {
   readonly owner: TopicPartition;
   readonly signal: AbortSignal;
-  /** Set by the seek that ended it. The records before `offset` remain valid. */
+  /**
+   * Set when the partition moves. Of the records delivered so far, those before `offset` stay
+   * valid.
+   */
   end?: { readonly offset: bigint; readonly next: RecordOwnership };
 }
 
-/** What `UnfinishedRecords` knows about a record. Each delivery passes it on to the next. */
+/**
+ * What `UnfinishedRecords` knows about a record. Each delivery of the record is a new
+ * `FetchedRecord`, but the entry stays the same. `unfinished_records.ts` explains the states.
+ */
 export interface Entry {
   readonly offset: bigint;
-  /** The offset of the record before it, or -1 if the partition has moved in between. */
+  /**
+   * The offset of the record that left the buffer before this one, or -1 if the partition has moved
+   * in between.
+   */
   readonly previousOffset: bigint;
   readonly leaderEpoch: number;
   readonly size: number;
   state: "waiting" | "started" | "delayed" | "due" | "returned" | "finished" | "dropped";
   /** Whether a handler or the body of a loop has the record. */
   isRunning: boolean;
-  /** Whether the record is finished, and a commit may say so. */
+  /**
+   * Whether a commit may count the record as finished. Being finished is not enough: with manual
+   * commits, the application must also have asked to commit the record.
+   */
   isCommittable: boolean;
-  /** The record's current delivery, or its next if the record is waiting, delayed or due. */
+  /**
+   * The object that the application has received for this record, or will receive next. It is
+   * `undefined` once the record is finished or dropped, which frees its bytes.
+   */
   record: FetchedRecord | undefined;
-  /** The records of the same partition in the batch of that delivery. */
+  /** If the record was delivered in a batch, all records of its partition in that batch. */
   batch: readonly FetchedRecord[] | undefined;
   deliveredMs: number;
   keyHash: number | undefined;
   next: Entry | undefined;
 }
 
-/** Roughly what a decoded record or header takes. Compression can fit millions into one response. */
+/**
+ * Roughly how many bytes the objects of one decoded record or header take. They have to be counted,
+ * because a small compressed response can hold millions of empty records.
+ */
 const OBJECT_OVERHEAD = 200;
 
 const int64 = /* @__PURE__ */ (() => new DataView(new ArrayBuffer(8)))();
@@ -51,6 +76,10 @@ type Content = Pick<LogRecord, "offset" | "key" | "value" | "headers"> & {
   readonly timestamp: bigint | number;
 };
 
+/**
+ * The `ConsumerRecord` that the application receives. The methods that only the consumer needs are
+ * static, so that they do not appear on the record.
+ */
 export class FetchedRecord implements ConsumerRecord {
   readonly topic: string;
   readonly partition: number;
@@ -62,8 +91,8 @@ export class FetchedRecord implements ConsumerRecord {
   readonly deliveryCount: number;
   readonly #ownership: RecordOwnership;
   /**
-   * The leader epoch of the record's batch, or -1. With the offset, it identifies the record across
-   * truncations.
+   * The leader epoch of the record's batch, or -1. After a log has been truncated, another record
+   * can have the same offset, but not the same offset and epoch.
    */
   readonly #leaderEpoch: number;
   #entry: Entry | undefined;
@@ -87,7 +116,11 @@ export class FetchedRecord implements ConsumerRecord {
     this.#leaderEpoch = leaderEpoch;
   }
 
-  /** Replaces a delivery with one that shares no memory with other records. */
+  /**
+   * Returns a copy of a record that has its own bytes, and so does not keep a whole Fetch response
+   * in memory. The entry moves to the copy, so acknowledging or retrying the original has no
+   * effect.
+   */
   static copy(
     record: FetchedRecord,
     ownership: RecordOwnership,
@@ -121,7 +154,10 @@ export class FetchedRecord implements ConsumerRecord {
     return record.#entry;
   }
 
-  /** Returns the entry of a record that has left its buffer, until `copy` replaces the record. */
+  /**
+   * Returns a record's entry. It has none while it is in its buffer, or after `copy` has replaced
+   * it.
+   */
   static getEntry(record: FetchedRecord): Entry | undefined {
     return record.#entry;
   }
@@ -134,7 +170,10 @@ export class FetchedRecord implements ConsumerRecord {
     return record.#ownership.owner;
   }
 
-  /** Returns whether neither another record nor a seek lies between two deliveries of a partition. */
+  /**
+   * Returns whether `second` directly follows `first` in their partition, with no other record and
+   * no seek in between. Their offsets can still have a gap, as after compaction.
+   */
   static areConsecutive(first: FetchedRecord, second: FetchedRecord): boolean {
     return first.#ownership === second.#ownership && second.#entry?.previousOffset === first.offset;
   }
@@ -176,14 +215,15 @@ export class FetchedRecord implements ConsumerRecord {
   }
 
   static {
-    // `console.log` calls this in Node, Deno and Bun. `isolatedDeclarations` rejects it as a method.
+    // `console.log` calls this in Node, Deno and Bun. `isolatedDeclarations` rejects it as a
+    // method.
     Reflect.set(this.prototype, Symbol.for("nodejs.util.inspect.custom"), this.prototype.toJSON);
   }
 }
 
 /**
- * Converts a 64-bit timestamp as `Number` does. For a bigint, `Number` calls into V8's runtime, which
- * added 3 to 9 % to the CPU time of consuming small records.
+ * Converts a 64-bit timestamp as `Number` does. For a bigint, `Number` calls into V8's runtime,
+ * which added 3 to 9 % to the CPU time of consuming small records.
  */
 function toNumber(timestamp: bigint | number): number {
   if (typeof timestamp === "number") return timestamp;
@@ -191,7 +231,10 @@ function toNumber(timestamp: bigint | number): number {
   return int64.getInt32(0) * 2 ** 32 + int64.getUint32(4);
 }
 
-/** Returns `false` if the application has transferred the memory of a record elsewhere. */
+/**
+ * Returns `false` if the application has transferred the `ArrayBuffer` behind a record's bytes, for
+ * example to a worker. Records share their buffers, so that empties other records too.
+ */
 export function isIntact({ key, value, headers }: FetchedRecord): boolean {
   return isAttached(key) && isAttached(value) &&
     (headers.length === 0 || headers.every(({ value }) => isAttached(value)));
@@ -207,7 +250,7 @@ function isAttached(bytes: Uint8Array | null): boolean {
 
 export function getSize({ key, value, headers }: Content): number {
   let size = (key?.length ?? 0) + (value?.length ?? 0) + (1 + headers.length) * OBJECT_OVERHEAD;
-  // An empty list is frozen, which makes its iterator slow.
+  // Records without headers have a frozen empty array, and iterating over a frozen array is slow.
   if (headers.length === 0) return size;
   for (const header of headers) size += header.key.length + (header.value?.length ?? 0);
   return size;

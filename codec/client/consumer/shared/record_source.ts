@@ -7,8 +7,10 @@ import type { FetchedRecord } from "./record.ts";
 import type { ForEachOptions } from "../types.ts";
 
 /**
- * How long the application may be busy before all turns end. Then the event loop runs too, because a
- * loop over buffered records never waits for I/O, and would hold up the heartbeats.
+ * How long the application may process records before the consumer pauses the loops and lets the
+ * event loop run. A loop over buffered records never waits for I/O, so without the pause no socket
+ * would be read and no heartbeat sent. A higher value delays those, and keeps a loop on one
+ * partition for longer. A lower value wastes more time, because each pause takes two timers.
  */
 const MAX_BUSY_MS = 100;
 
@@ -24,24 +26,35 @@ export interface Progress extends TopicPartition {
 
 /** What a loop requests from a `RecordSource`. */
 export interface RecordRequest<Work, Result> {
-  /** The most records of a turn. */
+  /** The most records that the loop takes at a time. It is 1 unless the loop takes batches. */
   readonly maxRecords: number;
-  /** How long the first record of a turn may wait for the others. */
+  /** How long a batch that is not full may wait for more records. */
   readonly maxWaitMs: number;
-  /** Whether the loop calls a handler, and so knows when the work on a record has ended. */
+  /**
+   * Whether the loop calls a handler, as `forEach` does. The consumer knows when a handler has
+   * returned. With an iterator, it only knows when the next record is requested.
+   */
   readonly hasHandler: boolean;
-  /** How many turns the loop can have at a time. */
+  /** How many handlers the loop can run at a time. It is 1 for an iterator. */
   readonly concurrency: number;
-  /** How many turns the loop could start now. */
+  /** Returns how many more handlers the loop could start now. */
   countFreeSlots(): number;
   isCancelled(): boolean;
-  /** Receives the turn as soon as it starts, so that its records cannot be lost in between. */
+  /**
+   * Receives the `Work` in the same synchronous step in which it starts. If it were passed through
+   * a promise, the loop could end in between, and nobody would process or return the records.
+   */
   onWork(work: Work): Result;
 }
 
 /**
- * Hands records to the application's loops, for a consumer or a share consumer. A turn is the time
- * during which a loop, or one handler at a time, has a record or a batch.
+ * Hands records to the application's loops. The subclasses are the consumer's `Delivery` and the
+ * share consumer's queue, and the callers are in `loops.ts`.
+ *
+ * A `Work` stands for the records that one iterator or one handler is processing: a single record
+ * or a batch. A loop calls `startWork` to wait for records, `continueWork` to swap a processed
+ * record for the next, and `endWork` when it is done. So `forEach` with a concurrency of 10 has up
+ * to 10 `Work` objects at a time. Each subclass chooses its own type for them.
  */
 export abstract class RecordSource<Work> {
   /** When a loop last received or finished a record. */
@@ -49,18 +62,18 @@ export abstract class RecordSource<Work> {
   readonly isExplicit: boolean;
   protected readonly waiting: Set<RecordRequest<Work, unknown>> = new Set();
   readonly #context: SourceContext;
-  /** For how long there have been turns since the event loop has last run for certain. */
+  /** For how long records have been in progress since the last `yieldToEventLoop`. */
   #busyMs = 0;
   #countedMs = 0;
   #handlerLoopCount = 0;
   /**
-   * The pause that lets the event loop run, which all loops share. With a timer each, they would
-   * take turns at blocking the sockets.
+   * The current pause of `yieldToEventLoop`. All loops share one pause. If each had its own, one
+   * loop could keep the thread busy while another paused, and the sockets would never be read.
    */
   #yielding: Promise<void> | undefined;
-  /** Set when the consumer stops. The loops end with it. */
+  /** Set by `stop`. It settles when the consumer has closed, and the loops then end or throw. */
   #end: Promise<void> | undefined;
-  /** How and when the last loop has ended, if the consumer was still open. */
+  /** How and when the last loop has ended. It is reported as a stall until another loop starts. */
   #exit:
     | { readonly error: ClientError; readonly hasFailed: boolean; readonly atMs: number }
     | undefined;
@@ -76,36 +89,46 @@ export abstract class RecordSource<Work> {
     });
   }
 
-  /** Whether the application has received the result of `stop`. */
+  /**
+   * Whether a loop or `close` has told the application that the consumer has ended, and with what
+   * error.
+   */
   get hasReportedEnd(): boolean {
     return this.#hasReportedEnd;
   }
 
-  /** Whether there is no turn. */
+  /** Whether no iterator or handler has a record at the moment. */
   abstract get isIdle(): boolean;
-  /** Returns the oldest record that a loop or a handler has. */
+  /** Returns the record that an iterator or a handler has been processing for longest. */
   abstract findBusiest(): Progress | undefined;
   /** In explicit mode, returns the record that has waited longest for its acknowledgement. */
   abstract findUnacknowledged(): Progress | undefined;
-  /** Is called before a loop's first turn. It throws if the loop cannot start. */
+  /** Is called before a new loop requests records. It throws if the loop cannot start. */
   protected abstract prepareLoop(ordering?: ForEachOptions["ordering"]): void;
   /**
-   * Waits for records, and starts a turn with some. Returns `undefined` when the consumer has closed,
-   * or when the loop is cancelled.
+   * Waits for records, starts a `Work` with them, and returns the result of `request.onWork`.
+   * Returns `undefined` when the consumer has closed, or when the loop is cancelled.
    *
    * @throws {ClientError} If the consumer or a partition has failed.
    */
   abstract startWork<Result>(request: RecordRequest<Work, Result>): Promise<Result | undefined>;
-  /** Returns the records of a turn that has just started, in a new array. */
+  /** Returns the records of a `Work` that has just started, in a new array. */
   abstract getRecords(work: Work): FetchedRecord[];
   /** Returns whether another consumer may have a record by now. */
   abstract isLost(record: FetchedRecord): boolean;
   /**
-   * Ends the work on the only record of a turn, and returns the next record if that needs no
-   * waiting. Most records take this path. A turn for each would take four times the CPU time.
+   * Notes that the application has processed the record of a single-record `Work`. If another
+   * record can start without waiting, it becomes the record of that `Work`, and is returned.
+   * Otherwise the caller must call `endWork`.
+   *
+   * This is the fast path, which most records take. Calling `startWork` and `endWork` for each
+   * record would take four times the CPU time.
    */
   abstract continueWork(work: Work): FetchedRecord | undefined;
-  /** Ends a turn. If it has failed, its unsettled records are delivered again. */
+  /**
+   * Ends a `Work`. With `hasFailed`, the records that the application has neither finished nor
+   * retried are delivered again.
+   */
   abstract endWork(work: Work, hasFailed: boolean): void;
 
   get isWaiting(): boolean {
@@ -133,7 +156,10 @@ export abstract class RecordSource<Work> {
     return Math.min(...oldest.map((it) => it?.sinceMs ?? Infinity));
   }
 
-  /** Throws if an acknowledgement is overdue. Otherwise, returns for how many ms none can be. */
+  /**
+   * Throws if a record has waited for its acknowledgement for `maxPollIntervalMs`. Otherwise,
+   * returns after how many ms to check again.
+   */
   checkAcknowledgements(advice: string): number {
     const { clock, settings: { maxPollIntervalMs } } = this.#context;
     const oldest = this.findUnacknowledged();
@@ -154,8 +180,10 @@ export abstract class RecordSource<Work> {
   }
 
   /**
-   * Makes `hasLoop` true while `run` is running. Between two turns, a handler loop neither waits
-   * nor has a record.
+   * Runs the loop of `forEach` or `forEachBatch`, and keeps `hasLoop` true until it ends. Just
+   * after its handlers have returned, such a loop has no record and is not yet waiting for one. If
+   * it seemed to have ended at that moment, a rebalance would stop waiting for its
+   * acknowledgements.
    */
   async runHandlerLoop(run: () => Promise<void>): Promise<void> {
     this.#handlerLoopCount++;
@@ -164,8 +192,8 @@ export abstract class RecordSource<Work> {
   }
 
   /**
-   * Names the first record of a handler that has thrown. The error stays out of the message, as it
-   * may quote a record.
+   * Emits the `handlerFailed` event, which names the first of the handler's records. The text of
+   * the error is left out of the event's message, because it may quote the contents of a record.
    */
   reportHandlerFailure(records: readonly FetchedRecord[], cause: unknown, isLost: boolean): void {
     const { topic, partition, offset } = records[0]!;
@@ -178,8 +206,11 @@ export abstract class RecordSource<Work> {
   }
 
   /**
-   * Makes the consumer count as stalled until the next loop. Without a `failure`, the loop has been
-   * ended by its signal, `break` or an exception, which only a member of a group has reason to report.
+   * Notes that a loop has ended, so that the consumer reports a stall unless another loop starts.
+   *
+   * Without a `failure`, the application has ended the loop itself: with its signal, with `break`,
+   * or with an exception in the body of `for await`. That is reported only for a consumer with a
+   * `groupId`, because a group relies on its consumers to keep reading their partitions.
    */
   handleLoopEnd(failure?: { readonly cause: unknown }): void {
     const { clock, settings } = this.#context;
@@ -206,18 +237,23 @@ export abstract class RecordSource<Work> {
     this.#context.tasks.notify();
   }
 
-  /** Stops delivering. Each loop ends, or throws, when `end` does. */
+  /**
+   * Stops delivering records. The loops end when `end` resolves, or throw its error if it rejects.
+   */
   stop(end: Promise<void>): void {
     end.catch(() => {});
     this.#end ??= end;
   }
 
-  /** Waits for a condition, or ends as a loop does if the consumer closes first. */
+  /**
+   * Waits for a condition. If the consumer closes first, it returns, or throws the error that has
+   * stopped the consumer.
+   */
   async waitUntil(condition: () => boolean): Promise<void> {
     await this.#context.tasks.waitUntil(condition).catch(() => this.reportEnd());
   }
 
-  /** Records that the application has received the result of `stop` from `close`. */
+  /** Notes that `close`, and not a loop, has told the application how the consumer has ended. */
   markEndReported(): void {
     this.#hasReportedEnd = true;
   }
@@ -228,7 +264,8 @@ export abstract class RecordSource<Work> {
   }
 
   /**
-   * Adds the time since the last call to `#busyMs`. A call has to precede each change of `isIdle`.
+   * Adds the time since the last call to `#busyMs`, if records were in progress. Call it before
+   * each change of `isIdle`, or that time is counted for the wrong state.
    */
   protected countBusyTime(nowMs: number): void {
     if (!this.isIdle) this.#busyMs += nowMs - this.#countedMs;
@@ -241,9 +278,11 @@ export abstract class RecordSource<Work> {
   }
 
   /**
-   * Lets the event loop read the sockets. That takes two timers: if other loops block until the first
-   * is overdue, it fires before any I/O. `context.tasks.sleep` does not work here, because once it is
-   * overdue, any `notify` ends it.
+   * Pauses until the event loop has had a chance to read the sockets.
+   *
+   * That takes two timers in a row. If other code keeps the thread busy until the first timer is
+   * overdue, it fires before any I/O is handled. `context.tasks.sleep` cannot be used either: once
+   * its time has passed, any `notify` ends it, even if the event loop has not run.
    */
   protected yieldToEventLoop(): Promise<void> {
     return this.#yielding ??= (async () => {

@@ -5,28 +5,39 @@ import type { ClientStatus } from "../../context/status.ts";
 import type { RecordSource } from "./record_source.ts";
 
 const DEFAULT_TIMEOUT_MS = 10_000;
-/** The time that committing and leaving get, after the wait for the records in progress. */
+/**
+ * How much of the time limit of `close` is kept for committing and leaving the group, however long
+ * the records in progress take. If the limit is less than twice this, half of it is kept.
+ */
 export const LEAVE_TIMEOUT_MS = 5_000;
 
-/** The parts of `close`: the records in progress, listeners and commits, and leaving the group. */
+/**
+ * The stages of `close`, in order: waiting for the records in progress, calling the listeners and
+ * committing, and leaving the group. Each stage has its own deadline.
+ */
 type Stage = "work" | "commit" | "leave";
 
-/** Waits for a condition until the time for a stage of `close` is up. Returns whether it holds. */
+/** Waits for a condition until the deadline of a stage. Returns whether the condition holds. */
 export type WaitInStage = (stage: Stage, condition: () => boolean) => Promise<boolean>;
 
 /** What a consumer does to close. */
 interface Steps {
-  /** Waits for the records in progress, saves their results, and leaves the group by `deadlineMs`. */
+  /**
+   * Waits for the records in progress, commits or acknowledges the finished ones, and leaves the
+   * group by `deadlineMs`.
+   */
   finish(waitUntil: WaitInStage, deadlineMs: number): Promise<void>;
-  /** Gives up whatever is left, just before the connections are closed. */
+  /** Drops the partitions or records that are left, just before the connections are closed. */
   abandon(): void;
 }
 
 /**
- * Closes a consumer or a share consumer once, on request or after a failure, and ends its loops.
+ * Closes a consumer or a share consumer, when the application calls `close` or a background task
+ * fails, and ends its loops. The steps run only once.
  *
- * A later call can shorten the time limit. That brings the end of every stage forward, so that the
- * consumer still commits and leaves its group.
+ * A later call of `close` can shorten the time limit. That moves the deadline of every stage
+ * forward, instead of just cutting the connections sooner, so that the consumer still has time to
+ * commit and to leave its group.
  */
 export class Shutdown {
   readonly #context: Context<ContextSettings>;
@@ -51,7 +62,12 @@ export class Shutdown {
     return this.#closed !== undefined;
   }
 
-  /** @param listenerSinceMs When a running listener was called. It counts as a record in progress. */
+  /**
+   * Implements the public `status`.
+   *
+   * @param listenerSinceMs When the rebalance listener that is running was called. A slow listener
+   *   is reported like a slow record.
+   */
   getStatus(isJoining: boolean, listenerSinceMs: number = Infinity): ClientStatus {
     const state = this.hasBegun ? "closed" : isJoining ? "joining" : "running";
     const { oldestDeliveryMs, loopFailure } = this.#source;
@@ -65,7 +81,7 @@ export class Shutdown {
     this.#failure ??= { error };
   }
 
-  /** Implements the public method. */
+  /** Implements the public `close`. */
   close(options: CloseOptions = {}): Promise<void> {
     const source = this.#source;
     const isReported = source.hasReportedEnd && this.#context.tasks.isClosed;
@@ -79,19 +95,21 @@ export class Shutdown {
       if (!hasLoop) source.markEndReported();
       if (this.#failure && !isReported) throw this.#failure.error;
     });
-    // The loop throws the same error, so a signal handler can ignore this promise.
+    // A loop throws the same error, so the caller may ignore this promise, as a SIGTERM handler
+    // would. That must not cause an unhandled rejection.
     if (hasLoop) closing.catch(() => {});
     return closing;
   }
 
   /**
-   * Starts to close. Without `timeoutMs`, it keeps the limit of an earlier call, which the
-   * application has chosen.
+   * Starts to close, unless that has begun already. A later call without `timeoutMs` leaves the
+   * time limit as it is, so that the default cannot override a limit that the application has
+   * chosen.
    */
   begin(timeoutMs?: number): Promise<void> {
     if (timeoutMs !== undefined || !this.hasBegun) this.#limit(timeoutMs ?? DEFAULT_TIMEOUT_MS);
     if (this.#closed) return this.#closed;
-    // The steps have to start after `stop` below.
+    // `#run` is deferred, so that `stop` below has ended the deliveries before it begins.
     const closed = Promise.resolve().then(() => this.#run());
     this.#closed = closed;
     this.#source.stop(closed.then(() => this.#failure && Promise.reject(this.#failure.error)));
@@ -103,7 +121,8 @@ export class Shutdown {
     const deadlineMs = this.#context.clock.nowMs() + timeoutMs;
     const afterWorkMs = Math.min(timeoutMs / 2, LEAVE_TIMEOUT_MS);
     ends.work = Math.min(ends.work, deadlineMs - afterWorkMs);
-    // A listener or a commit that is stuck must not keep the partitions from the other members.
+    // A fifth of `afterWorkMs` is kept for leaving the group. Otherwise a listener or a commit that
+    // is stuck would keep the partitions from the other members until the session expires.
     ends.commit = Math.min(ends.commit, deadlineMs - afterWorkMs / 5);
     ends.leave = Math.min(ends.leave, deadlineMs);
     this.#context.tasks.notify();

@@ -14,7 +14,7 @@ import { aSubscription, type ConsumerSettings } from "../options.ts";
 
 type SubscriberSettings = Pick<ConsumerSettings, "groupId" | "topics" | "partitions" | "until">;
 type SubscriberContext = Context<ContextSettings & SubscriberSettings>;
-/** Is called with the partitions of the added topics, before they become part of the subscription. */
+/** Is called with the partitions of added topics, before those topics join the subscription. */
 type Prepare = (added: readonly TopicPartition[]) => Promise<void>;
 
 /** As in the Java consumer, patterns do not match these. */
@@ -22,10 +22,14 @@ const INTERNAL_TOPICS = ["__consumer_offsets", "__transaction_state", "__share_g
 /** A topic that has just been created can take a moment to reach the metadata of every broker. */
 const MISSING_TOPIC_WAIT_MS = 2_000;
 
-/** Requests a consumer's topics and its coordinator together with the first metadata. */
+/**
+ * Makes the client's first Metadata request name the consumer's topics, and starts to look for the
+ * group's coordinator at the same time. That saves round trips while connecting.
+ */
 export function prepareConsumer(client: ClusterClientImpl, settings: SubscriberSettings): void {
   const { groupId } = settings;
-  // A request for all topics leaves out those that are denied, so the names come first.
+  // Topics are requested by name before any pattern is matched. A Metadata request for all
+  // topics silently leaves out those that are denied, so they would seem not to exist.
   client.useTopics(new TopicFilter(settings).names);
   if (groupId !== undefined) client.connectAhead({ coordinator: "group", key: groupId });
 }
@@ -59,12 +63,16 @@ class TopicFilter {
   }
 }
 
-/** The topics that a consumer reads, and those whose metadata it needs. */
+/**
+ * Tracks which topics a consumer reads, by matching its names and patterns against the metadata. It
+ * also tells the cluster client which topics to request metadata for, and fails the consumer if a
+ * named topic is denied or all its topics are gone.
+ */
 export class Subscription {
   readonly #context: SubscriberContext;
   #filter: TopicFilter;
   #topics: readonly string[] = [];
-  /** The named topics that were missing at the last update, and since when. */
+  /** The topics that the application has named and the metadata lacks, and since when. */
   #missing: ReadonlyMap<string, number> = new Map();
   readonly #watched: Record<"group" | "assignment", readonly string[]> = {
     group: [],
@@ -81,12 +89,15 @@ export class Subscription {
     this.#filter = new TopicFilter(context.settings);
   }
 
-  /** The sorted names of the topics. It is the same array as long as they do not change. */
+  /**
+   * The sorted names of the topics. The same array is returned until they change, so `===` detects
+   * a change.
+   */
   get topics(): readonly string[] {
     return this.#topics;
   }
 
-  /** Returns whether a name or a pattern covers a topic, whether or not that exists. */
+  /** Returns whether a name or a pattern covers a topic, even if the topic does not exist. */
   includes(topic: string): boolean {
     return this.#filter.includes(topic);
   }
@@ -97,8 +108,11 @@ export class Subscription {
   }
 
   /**
-   * Also keeps the metadata of other topics up to date. The leader of a group needs those of all
-   * members. And a topic that has been removed must not look deleted before its last commit.
+   * Keeps the metadata of more topics up to date, besides the subscribed ones:
+   *
+   * - `"group"`: the leader of a classic group assigns the topics of all members.
+   * - `"assignment"`: a topic that `subscribe` has removed still needs its last commit, and commits
+   *   leave out the topics that are missing from the metadata.
    */
   watch(purpose: "group" | "assignment", topics: readonly string[]): void {
     this.#watched[purpose] = topics;
@@ -116,7 +130,7 @@ export class Subscription {
   }
 
   /**
-   * Completes the first metadata, and connects to a broker.
+   * Waits for the metadata of the consumer's topics, and for a connection to a broker.
    *
    * @throws {ClientError} If a topic or partition that is listed by name is missing or denied, or
    *   the client can reach no broker at its advertised address.
@@ -165,7 +179,8 @@ export class Subscription {
     };
     checkOpen();
     try {
-      // A request for all topics leaves out those that are denied, so the names come first.
+      // Topics are requested by name before any pattern is matched. A Metadata request for all
+      // topics silently leaves out those that are denied, so they would seem not to exist.
       const current = new Set(this.#topics);
       const names = filter.names.filter((topic) => !current.has(topic));
       if (names.length > 0) await this.#refresh(names, startMs);
@@ -186,7 +201,10 @@ export class Subscription {
     tasks.notify();
   }
 
-  /** Fetches the current metadata of more topics, as the cache may remember an old error. */
+  /**
+   * Fetches fresh metadata for the topics that `subscribe` is adding, or with `null` for all
+   * topics. The cached metadata may still have an old error for them.
+   */
   async #refresh(candidates: readonly string[] | null, startMs: number): Promise<void> {
     const { cluster, settings, tasks } = this.#context;
     this.#candidates = candidates;
@@ -235,21 +253,24 @@ export class Subscription {
   async #connect(): Promise<void> {
     const { client, clock, cluster, settings } = this.#context;
     const startMs = clock.nowMs();
-    // If the leaders came first, metadata would always have to share a connection with long polls.
+    // The connection for metadata is chosen before those to the leaders are opened. Otherwise it
+    // would always be a leader's, where Metadata requests wait behind the long polls of Fetch.
     const connecting = client.waitForReachableBroker(settings.defaultApiTimeoutMs);
     const leaders = cluster.listLeaders(this.listPartitions());
     if (settings.groupId === undefined || settings.partitions) cluster.connectAhead(leaders);
     else cluster.connectSpeculatively(leaders);
     await connecting.catch((error) => {
-      // After a rebootstrap, the cluster client no longer knows why it could not reach the brokers.
+      // A rebootstrap makes the cluster client forget why it could not reach the brokers. If the
+      // timeout has no cause for that reason, add the last connection failure.
       const hasNoCause = error.reason === "CALL_TIMEOUT" && !error.lastFailure;
       throw addLastFailure(error, hasNoCause ? cluster.findConnectionFailure(startMs) : undefined);
     });
   }
 
   /**
-   * Fails the consumer when all its topics have been missing for `defaultApiTimeoutMs`. While one
-   * topic is left the consumer has work, and a deleted topic may soon be created again.
+   * Fails the consumer when all its topics have been missing for `defaultApiTimeoutMs`. One missing
+   * topic among several is not fatal, because the consumer can read the others, and the topic may
+   * soon be created again.
    */
   async #failIfAllDeleted(): Promise<never> {
     const context = this.#context;
@@ -259,7 +280,8 @@ export class Subscription {
       await context.tasks.waitUntil(() => !hasTopic());
       const deadlineMs = context.clock.nowMs() + context.settings.defaultApiTimeoutMs;
       if (await context.tasks.waitUntil(hasTopic, deadlineMs)) continue;
-      // During an outage, the metadata is too old to tell.
+      // Fail only on fresh metadata. During an outage, the topics may have been created again
+      // without the consumer seeing it.
       const isCurrent = await context.cluster.refreshMetadata().then(() => true, () => false);
       if (isCurrent && !hasTopic()) throw this.#createError(this.#filter.names[0]!);
     }

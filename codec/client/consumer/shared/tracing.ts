@@ -2,8 +2,8 @@ import { findTracingChannel, hasSubscribers } from "../../../platform/tracing.ts
 import type { ConsumerRecord, ProcessTrace } from "../types.ts";
 
 /**
- * Returns a handler that publishes its calls on `kafka-wire:process` while that has subscribers. It
- * takes what `handler` takes: one record, or the records of a batch.
+ * Wraps a handler, so that each call is published on the tracing channel `kafka-wire:process` while
+ * that channel has subscribers. It works for handlers of single records and of batches.
  */
 export function traceHandler<Input extends ConsumerRecord | readonly ConsumerRecord[]>(
   handler: (input: Input) => unknown,
@@ -22,7 +22,8 @@ export function traceHandler<Input extends ConsumerRecord | readonly ConsumerRec
       groupId,
       handler: () => handler(input),
     };
-    // With an async function, every call ends with `asyncEnd`, even if the handler throws at once.
+    // The async wrapper turns a synchronous exception into a rejection, so that subscribers receive
+    // an `asyncEnd` event for every call.
     return channel.tracePromise(async () => await trace.handler(), trace);
   };
 }
