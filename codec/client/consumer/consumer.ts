@@ -343,8 +343,8 @@ class ConsumerImpl {
     const committer = this.#getCommitter();
     if (finished === undefined) return await committer.commitFinished();
     let records = toRecords("commit", finished);
-    // A single record also covers the earlier records of its partition in its batch, except in
-    // explicit mode, where they may still be in progress.
+    // Committing one record of a batch also commits the records of its partition that come before
+    // it in that batch. That does not apply in explicit mode, where they may still be in progress.
     if (finished instanceof FetchedRecord && !this.#delivery.isExplicit) {
       const batch = FetchedRecord.getEntry(finished)?.batch;
       if (batch?.includes(finished)) records = batch.slice(0, batch.indexOf(finished) + 1);

@@ -30,10 +30,11 @@ import type { Assignor } from "./group/assignors.ts";
 import type { Consumer, Position } from "./types.ts";
 
 /**
- * Is called when the assignment changes, and is awaited. If it throws, so does the loop.
+ * A function that the consumer calls and awaits when its assignment changes. If it throws, the
+ * consumer closes and its loop throws that error.
  *
- * `signal` aborts when the partitions are lost, after which other consumers may own them. An error
- * from then on is ignored, unless it comes from `onPartitionsLost`.
+ * `signal` aborts when the partitions are lost, after which other consumers may own them. If the
+ * listener throws after that, the error is ignored, unless the listener is `onPartitionsLost`.
  */
 export type RebalanceListener = (
   partitions: readonly TopicPartition[],
@@ -41,21 +42,26 @@ export type RebalanceListener = (
   options: { readonly signal: AbortSignal },
 ) => unknown;
 
-/** The options of `connectConsumer`: the Java consumer's properties in camel case, and a few more. */
+/**
+ * The options of `connectConsumer`: the Java consumer's properties in camel case, and a few more.
+ */
 export interface ConsumerOptions extends CommonOptions {
   /** The topics to read, by name or by pattern. A pattern also matches topics that appear later. */
   readonly topics?: readonly (string | RegExp)[] | undefined;
   /**
-   * The partitions to read instead of `topics`, like Java's `assign`. With a `groupId`, the consumer
-   * starts at the group's offsets and commits to it, but does not join it. Without one, each
-   * partition can have its own `from`.
+   * The partitions to read instead of `topics`, like Java's `assign`. With a `groupId`, the
+   * consumer starts at the group's offsets and commits to the group, but does not join it. Without
+   * a `groupId`, each partition can have its own `from`.
    */
   readonly partitions?:
     | readonly (TopicPartition & { readonly from?: Position | undefined })[]
     | undefined;
   /** Without a group: where to start. By default, `autoOffsetReset` decides. */
   readonly from?: Position | undefined;
-  /** Without a group: closes the consumer at the end that the partitions had when it connected. */
+  /**
+   * Without a group: closes the consumer once it has read each partition up to the end that the
+   * partition had when the consumer connected.
+   */
   readonly until?: "end" | undefined;
   /** The consumer group. Without one, the consumer reads all partitions and commits nothing. */
   readonly groupId?: string | undefined;
@@ -67,8 +73,9 @@ export interface ConsumerOptions extends CommonOptions {
   readonly groupRemoteAssignor?: string | undefined;
   /**
    * With the classic protocol, the assignors in order of preference. The default is
-   * `["range", "cooperative-sticky"]`. Rebalances are cooperative if all of them are (KIP-429).
-   * `"RoundRobinAssigner"` is the name that kafkajs uses.
+   * `["range", "cooperative-sticky"]`. Rebalances are cooperative only if every assignor in the
+   * list is cooperative (KIP-429). `"RoundRobinAssigner"` is kafkajs's name for its round-robin
+   * assignor.
    */
   readonly partitionAssignmentStrategy?:
     | readonly (
@@ -79,18 +86,24 @@ export interface ConsumerOptions extends CommonOptions {
       | Assignor
     )[]
     | undefined;
-  /** With the classic protocol, how long a silent member keeps its partitions. Default 45000 ms. */
+  /**
+   * With the classic protocol, how long the coordinator waits for a heartbeat before it removes the
+   * member from the group. Default 45000 ms.
+   */
   readonly sessionTimeoutMs?: number | undefined;
   /** With the classic protocol, the time between heartbeats. Default 3000 ms. */
   readonly heartbeatIntervalMs?: number | undefined;
-  /** How long a record, batch or listener may take before partitions are lost. Default 300000 ms. */
+  /**
+   * How long the application may take for one record, batch or rebalance listener. After that, the
+   * consumer leaves its group and loses its partitions. Default 300000 ms.
+   */
   readonly maxPollIntervalMs?: number | undefined;
   /** The default for the `maxRecords` of a batch. Default 500. */
   readonly maxPollRecords?: number | undefined;
   /**
    * When a record is finished: when its handler resolves or the loop requests the next one
-   * (`"implicit"`, the default), or only at `acknowledge` (`"explicit"`). Code that reads ahead, such
-   * as a stream, needs `"explicit"`.
+   * (`"implicit"`, the default), or only at `acknowledge` (`"explicit"`). Code that reads ahead,
+   * such as a stream, needs `"explicit"`.
    */
   readonly acknowledgementMode?: "implicit" | "explicit" | undefined;
   /** Commits finished records periodically, at a rebalance and in `close()`. Default `true`. */
@@ -98,15 +111,16 @@ export interface ConsumerOptions extends CommonOptions {
   /** The time between automatic commits. Default 5000 ms. */
   readonly autoCommitIntervalMs?: number | undefined;
   /**
-   * Whether a commit lists the records after its offset that are finished, and the consumer skips
-   * those that the group's commit lists. Default `true`. Set it to `false` for as long as the group
-   * has members of other clients, which process records without updating that list.
+   * Whether commits also list the finished records after the committed offset, in their metadata,
+   * so that a partition's next owner skips those records. Default `true`. Set it to `false` for as
+   * long as the group has members that use other clients, because those process records without
+   * updating the list.
    */
   readonly commitFinishedOffsets?: boolean | undefined;
   /**
    * Where to read a partition that has no valid offset: from its start (`"earliest"`, the default,
-   * unlike Java's), from the end that it had when the consumer connected or subscribed (`"latest"`), or
-   * not at all (`"none"`), which makes the loop throw.
+   * unlike Java's), from the end that it had when the consumer connected or subscribed
+   * (`"latest"`), or not at all (`"none"`), which makes the loop throw.
    */
   readonly autoOffsetReset?: "earliest" | "latest" | "none" | undefined;
   /** `"read_committed"` (the default, unlike Java's) hides open and aborted transactions. */
@@ -122,15 +136,16 @@ export interface ConsumerOptions extends CommonOptions {
   /** How long a broker waits for `fetchMinBytes`. Default 500 ms. */
   readonly fetchMaxWaitMs?: number | undefined;
   /**
-   * The memory for records that have been fetched and not delivered, which one batch can exceed. It
-   * also limits a response. Default 50 MiB. Above 64 MiB, it also raises the limits for one batch after
-   * decompression, and for the records in progress.
+   * The memory for records that have been fetched and not yet delivered. It can be exceeded by one
+   * record batch. It also limits the size of a Fetch response. Default 50 MiB. A value above 64 MiB
+   * also raises two other limits: the size of one batch after decompression, and the memory for the
+   * records in progress.
    */
   readonly fetchMaxBytes?: number | undefined;
   /**
-   * The most that the consumer fetches of one partition at a time. A larger batch is still
-   * returned. By default it is 1 MiB, and the partitions that are behind divide half of
-   * `fetchMaxBytes` if that is more.
+   * The most bytes that the consumer fetches of one partition at a time. A larger batch is still
+   * returned. If this is not set, the partitions that have a backlog share half of `fetchMaxBytes`
+   * equally, and each partition gets at least 1 MiB.
    */
   readonly maxPartitionFetchBytes?: number | undefined;
   /**
@@ -138,14 +153,20 @@ export interface ConsumerOptions extends CommonOptions {
    * damaged on a disk or on the network can be delivered.
    */
   readonly checkCrcs?: boolean | undefined;
-  /** Adds to or replaces the default decompressors. zstd has one only if the runtime does. */
+  /**
+   * Adds to or replaces the default decompressors. There is a default for zstd only if the runtime
+   * supports zstd.
+   */
   readonly decompressors?: { readonly [codec in CompressionCodec]?: Decompress } | undefined;
   /**
-   * Is called with new partitions, before any of their records is delivered. `assignment()` then has
-   * their committed offsets.
+   * Is called with new partitions, before any of their records is delivered. `assignment()` then
+   * has their committed offsets.
    */
   readonly onPartitionsAssigned?: RebalanceListener | undefined;
-  /** Is called before partitions are released, after their last record and before the commit. */
+  /**
+   * Is called before partitions are released: after their records in progress have ended, and
+   * before their offsets are committed.
+   */
   readonly onPartitionsRevoked?: RebalanceListener | undefined;
   /**
    * Is called after partitions were lost. Other consumers may own them already. As in Java, it
@@ -258,8 +279,8 @@ export const CONSUMER_OPTIONS: OptionTable<ConsumerSettings> = /* @__PURE__ */ (
 })();
 
 /**
- * Returns the conflicts between options. An option that would have no effect is an error, because
- * its user expects that effect.
+ * Returns the conflicts between options. An option that would have no effect is an error too,
+ * because ignoring it would mislead whoever has set it.
  */
 export function findConsumerConflicts(
   settings: ConsumerSettings,
@@ -277,7 +298,8 @@ export function findConsumerConflicts(
     issues.push(settingError("REQUIRED", "topics", "list at least one topic or pattern"));
   }
   if (groupId === undefined) {
-    // An environment variable that is not set would make every instance read all records.
+    // Reject an explicit `groupId: undefined`, which is usually an environment variable that is not
+    // set. Without a group, every instance of the application would read all records.
     if ("groupId" in options) {
       issues.push(invalidOption("groupId", "a name, or left out to read without a group", groupId));
     }

@@ -2,7 +2,7 @@
 //
 //   finishedOffset <= loopPosition <= position <= buffer.fetchOffset <= end.offset
 //
-//   finishedOffset       the oldest unfinished record, or else `position`; this is what is committed
+//   finishedOffset       the offset to commit: the oldest unfinished record, or else `position`
 //   loopPosition         the lowest offset that is still to be delivered, perhaps for a retry
 //   position             the next record in the buffer
 //   buffer.fetchOffset   where the next Fetch starts
@@ -56,7 +56,7 @@ export type Lookup =
     readonly end?: EpochOffset;
     /** The position that has turned out to be out of range. */
     readonly invalidOffset?: bigint | undefined;
-    /** Whether the application chose `invalidOffset`. */
+    /** Whether `invalidOffset` was the target of a `seek`. */
     readonly isSought?: boolean;
     /** Whether `seek` has started the lookup. */
     readonly isSeek?: boolean;
@@ -210,7 +210,7 @@ export class AssignedPartition implements TopicPartition {
     return this.#lookup?.type === "committed" && this.#error?.reason !== "NO_OFFSET";
   }
 
-  /** Whether the offset of a seek to the start, the end or a time is not known yet. */
+  /** Whether a seek to the start, the end or a time is still waiting for its offset. */
   get isSeeking(): boolean {
     return this.#lookup?.type !== "committed" && !!this.#lookup?.isSeek;
   }
@@ -244,7 +244,7 @@ export class AssignedPartition implements TopicPartition {
     return this.#isSought;
   }
 
-  /** Whether the application has ever moved the partition. */
+  /** Whether `seek` has ever been called on the partition. */
   get hasEverSought(): boolean {
     return this.#hasEverSought;
   }
@@ -307,7 +307,10 @@ export class AssignedPartition implements TopicPartition {
       leaderEpoch === this.replicas.leaderEpoch;
   }
 
-  /** Returns an offset with the leader epoch of the record before it. */
+  /**
+   * Returns an offset in the form that a commit needs, with the leader epoch of the record before
+   * it.
+   */
   describeOffset(offset: bigint): PartitionOffset {
     const { topic, topicId, partition } = this;
     return { topic, topicId, partition, offset, leaderEpoch: this.#epochs.findBefore(offset) };
@@ -449,7 +452,7 @@ export class AssignedPartition implements TopicPartition {
     if (!isLookup) this.unfinished.handleMove(target.offset);
   }
 
-  /** Makes the partition repeat the request that has failed. */
+  /** Clears the error, so that the request that has failed is sent again. */
   clearError(): void {
     this.#error = undefined;
     if (this.#buffer) this.refetch(this.#buffer.position);

@@ -6,38 +6,43 @@ import type { RecordBytes } from "../context/record_data.ts";
 import type { ClientStatus } from "../context/status.ts";
 
 /**
- * A consumed record. Its bytes are views of a whole response, so copy those that you keep.
+ * A consumed record. Its key, value and header values are views of a whole Fetch response, and keep
+ * that response in memory. Copy them if you keep them for long.
  *
- * `JSON.stringify` and `console.log` give a short form for logs, from which it cannot be restored.
+ * `JSON.stringify` and `console.log` show a short form for logs, from which the record cannot be
+ * restored.
  */
 export interface ConsumerRecord extends TopicPartition {
   /** The offset in the partition. */
   readonly offset: bigint;
   /** The time in epoch milliseconds, or -1. */
   readonly timestamp: number;
-  /** The key. Its `toString()` returns the text, like those of the value and the header values. */
+  /**
+   * The key, or `null`. Its `toString()` returns the text, as it does for the value and the
+   * headers.
+   */
   readonly key: RecordBytes | null;
   /**
    * The value, or `null` for a tombstone. Like the key and the headers, it shares its `buffer` with
-   * other records, so transferring that makes the loop fail. To transfer it to a worker, or to keep
-   * it for long, copy it with `slice()`.
+   * other records, so transferring that buffer to a worker makes the loop fail. To transfer the
+   * value, or to keep it for long, copy it with `slice()`.
    */
   readonly value: RecordBytes | null;
   /** The headers, in order. A key can occur more than once. */
   readonly headers: readonly { readonly key: string; readonly value: RecordBytes | null }[];
   /**
-   * 1 for the first delivery, and more after `retry` or after a loop has ended without finishing it.
-   * It starts again after a `seek`, and with each assignment of the partition. In a share group, it
-   * is the broker's count for the whole group.
+   * How often the record has been delivered, starting at 1. It goes up after `retry`, and after a
+   * loop has ended without finishing the record. It starts again after a `seek`, and with each
+   * assignment of the partition. In a share group, it is the broker's count for the whole group.
    */
   readonly deliveryCount: number;
   /**
    * Aborts when this consumer no longer owns the partition, and another may get the record. It also
-   * aborts if the topic turns out to have been deleted and created again. In a share group, it aborts
-   * when the record's lock is lost.
+   * aborts if the topic turns out to have been deleted and created again. In a share group, it
+   * aborts when the record's lock is lost.
    */
   readonly signal: AbortSignal;
-  /** Returns the value as UTF-8 text. As on a `Response`, a missing value is `""`. */
+  /** Returns the value as UTF-8 text, or `""` for a tombstone. */
   text(): string;
   /**
    * Parses the value as JSON, or returns `null` for a tombstone.
@@ -52,7 +57,8 @@ export interface ConsumerRecord extends TopicPartition {
    * Returns a record for `producer.send` that has this key, value and headers. It has no partition
    * or timestamp, so the producer chooses new ones.
    *
-   * @param headers Each replaces the headers that have its key. `undefined` only removes them.
+   * @param headers Headers to set. Each replaces the record's headers with the same key, or removes
+   *   them if its value is `undefined`.
    * @throws {OptionsError} If `topic` is not a name, or `headers` is not a plain object.
    */
   toProducerRecord(
@@ -73,7 +79,10 @@ export interface ProcessTrace {
   readonly clientId: string | null;
   /** The consumer's group, if it has one. */
   readonly groupId: string | undefined;
-  /** Calls the handler. A subscriber to `start` can wrap it, to run it in another context. */
+  /**
+   * Calls the handler. A subscriber to the `start` event can replace this with a wrapper, for
+   * example to run the handler in the context of a span.
+   */
   handler: () => unknown;
   /** What the handler has thrown, from the `error` event on. */
   readonly error?: unknown;
@@ -83,11 +92,11 @@ export interface ProcessTrace {
 export interface ConsumerMetrics extends RequestMetrics {
   /** The deliveries to the application. A record that is delivered again counts again. */
   readonly recordsConsumed: number;
-  /** How often `retry` has put off a record. */
+  /** How often a record has been passed to `retry`. */
   readonly recordRetries: number;
   /** The size of the fetched batches, before decompression. */
   readonly bytesReceived: number;
-  /** Roughly the memory that the fetched records take until they are delivered. */
+  /** Roughly how many bytes of memory the fetched records take that are still to be delivered. */
   readonly bufferedBytes: number;
   /** How often the group has given this member an assignment. */
   readonly rebalances: number;
@@ -105,8 +114,9 @@ export interface BatchOptions {
   /** The most records in a batch. It defaults to `maxPollRecords`. */
   readonly maxRecords?: number | undefined;
   /**
-   * How long a batch that is not full waits for more records, from the arrival of its first. It
-   * starts sooner at a rebalance, at `close`, and when the consumer's buffer is full. Default 0 ms.
+   * How long a batch that is not full waits for more records, counted from when its first record
+   * arrived. The batch starts sooner at a rebalance, at `close`, and when the consumer's buffer is
+   * full. Default 0 ms.
    */
   readonly maxWaitMs?: number | undefined;
 }
@@ -120,8 +130,8 @@ export interface OffsetToCommit extends TopicPartition {
   /** The offset of the next record to read, which is 1 more than that of the last finished one. */
   readonly offset: bigint;
   /**
-   * A note that is stored with the offset, until the next commit. `assignment()` and `describeGroup`
-   * return it. By default, brokers accept 4,096 characters. Default `""`.
+   * A note that is stored with the offset, until the next commit. `assignment()` and
+   * `describeGroup` return it. By default, brokers accept 4,096 characters. Default `""`.
    */
   readonly metadata?: string | undefined;
 }
@@ -132,16 +142,16 @@ export interface ForEachOptions {
   readonly concurrency?: number | undefined;
   /**
    * Which earlier records of its partition must be finished before a record starts: all
-   * (`"partition"`), those with the same key (`"key"`), or none (`"unordered"`). With `"key"`, records
-   * without a key are unordered.
+   * (`"partition"`), those with the same key (`"key"`), or none (`"unordered"`). With `"key"`,
+   * records without a key are unordered.
    *
-   * The default is `"partition"`, except that in explicit mode it waits only for the previous handler
-   * and not for its acknowledgement, so that a handler can collect records.
+   * The default is `"partition"`, except that in explicit mode it waits only for the previous
+   * handler and not for its acknowledgement, so that a handler can collect records.
    */
   readonly ordering?: "partition" | "key" | "unordered" | undefined;
   /**
-   * Ends the loop, and leaves the consumer open. When it aborts, no more records start, and the call
-   * resolves once the running handlers have returned.
+   * Ends the loop, and leaves the consumer open. When it aborts, no more records start, and the
+   * call resolves once the running handlers have returned.
    */
   readonly signal?: AbortSignal | undefined;
 }
@@ -152,21 +162,26 @@ export type Position = "start" | "end" | bigint | Date;
 /** The progress in an assigned partition. A value that is not known yet is `undefined`. */
 export interface PartitionProgress extends TopicPartition {
   /**
-   * The lowest offset that is still to be delivered. It passes the records in progress, but not one
-   * that awaits a retry. During `onPartitionsRevoked`, and while no loop is running, it is the offset
-   * of the oldest unfinished record, and so is safe to store.
+   * The lowest offset that is still to be delivered. That is after the records in progress, but not
+   * after a record that awaits a retry. During `onPartitionsRevoked`, and while no loop is running,
+   * it is the offset of the oldest unfinished record instead, and so is safe to store as the place
+   * to continue.
    */
   readonly position: bigint | undefined;
-  /** The group's committed offset as this consumer has last read or written it, if the group has one. */
+  /**
+   * The group's committed offset as this consumer has last read or written it, if the group has
+   * one.
+   */
   readonly committed: bigint | undefined;
   /**
-   * The metadata that `commitOffsets` or another client has stored with that offset. It is `""` after
-   * any other commit.
+   * The metadata that `commitOffsets` or another client has stored with that offset. It is `""`
+   * after any other commit.
    */
   readonly metadata: string | undefined;
   /**
-   * The offsets from the oldest unfinished record to the readable end. It is known only if a leader
-   * has reported that end in the last 10 s.
+   * The number of offsets from the oldest unfinished record to the end of the partition, which with
+   * `"read_committed"` is the last stable offset. It is known only if a leader has reported that
+   * end in the last 10 s.
    */
   readonly lag: bigint | undefined;
   /** Whether `pause` applies to the partition. */
@@ -176,15 +191,17 @@ export interface PartitionProgress extends TopicPartition {
 /**
  * Reads records from Kafka. Create one with `connectConsumer`, and iterate over it.
  *
- * A record is finished when the loop requests the next one, and only finished records are committed.
- * So code that reads ahead, such as a stream, needs `acknowledgementMode: "explicit"`. After `break` or
- * an exception, the current record is unfinished and will be delivered again. The loop ends when the
- * consumer is closed, and throws if it cannot continue. A loop cannot start while another has a record.
+ * A record is finished when the loop requests the next one, and only finished records are
+ * committed. So code that reads ahead, such as a stream, needs `acknowledgementMode: "explicit"`.
+ * After `break` or an exception, the current record is unfinished and will be delivered again. The
+ * loop ends when the consumer is closed, and throws if it cannot continue. A loop cannot start
+ * while another has a record.
  */
 export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   /**
-   * Returns the records in batches. A batch is an array of at least one record, from any partitions,
-   * and has those of each partition in order. It is finished when the loop requests the next one.
+   * Returns the records in batches. A batch is an array of at least one record. It can mix
+   * partitions, and has the records of each partition in order. It is finished when the loop
+   * requests the next batch.
    */
   batches(options?: BatchOptions): AsyncIterable<ConsumerRecord[]>;
   /**
@@ -192,8 +209,8 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    * one batch at a time, and the partitions are spread over the free handlers. With `maxWaitMs`,
    * only the partitions that have a backlog are spread.
    *
-   * If a handler throws, its unfinished records are delivered again. `forEachBatch` then continues if the
-   * `signal` of any of them has aborted, and rejects otherwise.
+   * If a handler throws, its unfinished records are delivered again, and `forEachBatch` rejects. It
+   * continues instead if the `signal` of any record in that batch has aborted.
    */
   forEachBatch(
     handler: (records: ConsumerRecord[]) => unknown,
@@ -201,28 +218,32 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   ): Promise<void>;
   /**
    * Calls `handler` for each record, until the consumer is closed or `signal` aborts. A record is
-   * finished when its handler resolves. If one throws, no more start, and `forEach` waits for the others and rejects with
-   * that error, unless the partition was lost meanwhile. Each such record is a `handlerFailed` event.
-   * It does not wait for handlers that outlast `close`.
+   * finished when its handler resolves.
    *
-   * The committed offset is that of a partition's oldest unfinished record, and the partition gets at
-   * most 5,000 records ahead of that. The commit's metadata lets the next owner skip those that are
-   * finished.
+   * If a handler throws, no further record starts, and `forEach` waits for the running handlers and
+   * rejects with that error. It continues instead if the record's partition was lost meanwhile.
+   * Either way, the consumer emits a `handlerFailed` event. `forEach` does not wait for handlers
+   * that outlast `close`.
+   *
+   * The committed offset is that of a partition's oldest unfinished record, and the partition gets
+   * at most 5,000 records ahead of that record. The commit's metadata lists the later records that
+   * are finished, so that the next owner skips them.
    */
   forEach(handler: (record: ConsumerRecord) => unknown, options?: ForEachOptions): Promise<void>;
   /**
-   * Finishes records, in any order, if `acknowledgementMode` is `"explicit"`. It does nothing for a
-   * delivery that `retry`, a `seek` or a rebalance has ended. If a record is not acknowledged within
-   * `maxPollIntervalMs`, the consumer closes and its loop throws.
+   * Finishes records, in any order, if `acknowledgementMode` is `"explicit"`. It ignores a record
+   * that has since been passed to `retry`, or been dropped by a `seek` or a rebalance. If a record
+   * is not acknowledged within `maxPollIntervalMs`, the consumer closes and its loop throws.
    *
    * @throws {OptionsError} In implicit mode.
    * @throws {TypeError} If it is called with a share consumer's `"release"` or `"reject"`.
    */
   acknowledge(finished: ConsumerRecord | readonly ConsumerRecord[]): void;
   /**
-   * Leaves records unfinished, and delivers them again after a delay. The records that must follow
-   * them wait, and the others continue. The delay holds up neither a rebalance nor `close`, after which
-   * the next owner starts with them at once. It does nothing for a delivery that has ended, as above.
+   * Leaves records unfinished, and delivers them again after a delay. Records that the ordering
+   * puts after them wait, and all others continue. Neither a rebalance nor `close` waits for the
+   * delay, and the partition's next owner then receives the records at once. Like `acknowledge`, it
+   * ignores a record that has been retried already, or been dropped by a `seek` or a rebalance.
    *
    * @param options `delayMs` defaults to 1000.
    * @throws {TypeError} If a record is finished already.
@@ -232,53 +253,60 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
     options?: { readonly delayMs?: number | undefined },
   ): void;
   /**
-   * Finishes records, and commits their partitions up to them. The committed offset stays at an
-   * earlier record that is unfinished. In implicit mode, a single record also stands for the earlier
-   * ones of its partition in its batch.
+   * Finishes records, and commits their partitions up to them. If an earlier record is unfinished,
+   * the committed offset stays at that record. In implicit mode, passing one record of a batch also
+   * finishes the records of its partition that come before it in that batch.
    *
-   * Without an argument, it commits the finished records of all partitions. Inside the loop,
-   * that leaves out the current record or batch, so pass it. It also leaves out a partition whose
-   * records are in an open transaction. After a `seek`, it commits the new position, and waits if that
-   * has to be looked up. Concurrent calls share a request.
+   * Without an argument, it commits the finished records of all partitions. Inside the loop, the
+   * current record or batch is not finished yet, so pass it to include it. A partition whose
+   * records are in an open transaction is left out. After a `seek`, it commits the new position,
+   * and waits if that has to be looked up. Concurrent calls share a request.
    *
    * @throws {ClientError} If the broker rejects the commit or does not respond within
-   *   `defaultApiTimeoutMs`, or if a partition is no longer assigned. The others are committed first.
+   *   `defaultApiTimeoutMs`, or if a partition is no longer assigned. The other partitions are
+   *   committed before it throws.
    */
   commit(finished?: ConsumerRecord | readonly ConsumerRecord[]): Promise<void>;
   /**
    * Commits exactly these offsets, whether they are ahead of the loop or behind it. It finishes no
-   * record and moves no position, so only a partition's next owner starts there. Unlike `commit`, it
-   * stores no leader epoch, so that owner cannot detect a truncation before the offset.
+   * record, and this consumer continues where it is, so the offsets only affect a partition's next
+   * owner. Unlike `commit`, it stores no leader epoch, so that owner cannot detect whether the log
+   * was truncated before the offset.
    *
    * @throws {OptionsError} Unless `enableAutoCommit` is `false`.
-   * @throws {ClientError} As `commit` does. It never overwrites the offset of another member's partition.
+   * @throws {ClientError} As `commit` does. It never overwrites the offset of another member's
+   *   partition.
    */
   commitOffsets(offsets: readonly OffsetToCommit[]): Promise<void>;
   /**
-   * Replaces the topics, as in Java. It resolves when it has found the new ones, and does not wait for
-   * the rebalance, so a handler can await it. A removed topic is then handed over as in any rebalance:
-   * its records in progress are finished, and no others start. With `enableAutoCommit: false`, commit
-   * before this call or in `onPartitionsRevoked`. For an added topic, `"latest"` includes all that is
-   * written after this call has resolved.
+   * Replaces the topics, as in Java. It resolves when it has found the new topics, and does not
+   * wait for the rebalance, so a handler can await it.
+   *
+   * A removed topic is then handed over as in any rebalance: its records in progress are finished,
+   * and no others start. With `enableAutoCommit: false`, commit before this call or in
+   * `onPartitionsRevoked`. With `autoOffsetReset: "latest"`, the consumer receives every record
+   * that is written to an added topic after this call has resolved.
    *
    * @param topics At least one name or pattern, as in the option `topics`.
    * @throws {OptionsError} If `topics` is invalid, or the consumer has `partitions` or `until`.
-   * @throws {ClientError} If a new name is missing or may not be described, or no broker responds within
-   *   `defaultApiTimeoutMs`. The consumer then continues with its old topics.
+   * @throws {ClientError} If a new topic does not exist or the client may not describe it, or no
+   *   broker responds within `defaultApiTimeoutMs`. The consumer then continues with its old
+   *   topics.
    */
   subscribe(topics: readonly (string | RegExp)[]): Promise<void>;
   /**
-   * Stops delivering the records of these partitions or topics, or of all, until `resume`. That
-   * outlasts a rebalance, and includes partitions that are assigned later. A record stands for its
-   * partition, and `{ topic }` for a whole topic.
+   * Stops delivering the records of these partitions or topics until `resume`, or without an
+   * argument, all records. A pause outlasts a rebalance, and also applies to partitions that are
+   * assigned later. Pass a record to pause its partition, or `{ topic }` to pause a whole topic.
    */
   pause(targets?: PauseTarget | readonly PauseTarget[]): void;
   /** Undoes `pause` for these partitions or topics, or for all. */
   resume(targets?: PauseTarget | readonly PauseTarget[]): void;
   /**
-   * Moves a partition, as in Java: its next record is the first at or after `position`, and the last
-   * seek wins. Its unfinished records before that are dropped, and those from there on come again. The
-   * next commit has the new position. In a group, seek in `onPartitionsAssigned` or in the loop.
+   * Moves a partition, as in Java: its next record is the first at or after `position`, and the
+   * last seek wins. Unfinished records before `position` are dropped, and those from there on are
+   * delivered again. The next commit has the new position. In a group, seek in
+   * `onPartitionsAssigned` or in the loop.
    *
    * To repeat a single record, call `retry` instead.
    *
@@ -286,9 +314,10 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    * @throws {ClientError} With the reason `NOT_ASSIGNED` if `assignment()` lacks the partition, and
    *   `UNSAFE_SEEK` where a seek could skip records by accident:
    *
-   *   - While a loop is running with the ordering `"key"` or `"unordered"`, or in explicit mode. A
-   *     partition's `onPartitionsAssigned` may still seek in it.
-   *   - After a handler with such an ordering has thrown for the partition, until the next loop starts.
+   *   - While a loop is running with the ordering `"key"` or `"unordered"`, or in explicit mode.
+   *     Even then, `onPartitionsAssigned` may seek in the partitions that it receives.
+   *   - After a handler with such an ordering has thrown for the partition, until the next loop
+   *     starts.
    *   - While records of the partition are the input of a transaction, or its outcome is unknown.
    *   - While the partition's record in progress has an aborted `signal`.
    */
@@ -300,19 +329,24 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   assignment(): PartitionProgress[];
   /** Returns the current counters and gauges. The lag is in `assignment`. */
   metrics(): ConsumerMetrics;
-  /** Returns whether the consumer is making progress, as a health check needs. It sends no request. */
+  /**
+   * Returns whether the consumer is making progress, as a health check needs. It sends no request.
+   */
   status(): ClientStatus;
   /**
    * Ends the loop, commits the finished records, leaves the group and closes the connections, all
-   * within `timeoutMs` (default 10000). It first waits for the records in progress, for half of that
-   * time or until 5 seconds are left, whichever is longer.
-   * So inside the loop or a listener, call it without `await`: the
-   * loop then ends as soon as its current record is finished and committed. In explicit mode, a record
-   * is in progress until it is acknowledged. A second call with `timeoutMs` can shorten the limit.
+   * within `timeoutMs` (default 10000). A second call with `timeoutMs` can shorten that limit.
    *
-   * @throws {ClientError} If the last automatic commit fails, and finished records will be repeated.
-   * @throws The error that has stopped the consumer, unless a loop has thrown it before this call. A
-   *   loop that is still running throws these errors too, so that the promise can then be ignored.
+   * It first waits for the records in progress, for half of the time or until 5 seconds are left,
+   * whichever is longer. In explicit mode, a record is in progress until it is acknowledged. Inside
+   * the loop or a listener, call `close` without `await`, or it would wait for its own caller. The
+   * loop then ends as soon as its current record is finished and committed.
+   *
+   * @throws {ClientError} If the last automatic commit fails, and finished records will be
+   *   repeated.
+   * @throws The error that has stopped the consumer, unless a loop has thrown it before this call.
+   *   A loop that is still running throws these errors too, so that the promise can then be
+   *   ignored.
    */
   close(options?: CloseOptions): Promise<void>;
 }

@@ -124,7 +124,8 @@ export class Loop<Work, Item> implements AsyncIterableIterator<Item, undefined> 
 
   next(): Promise<IteratorResult<Item, undefined>> {
     if (!this.#source.isExplicit) return this.#next();
-    // A library such as p-map requests several items at once, so the calls are queued.
+    // A library such as p-map calls `next` several times without waiting. Explicit mode allows
+    // reading ahead, so queue the calls and answer them in order.
     const next = () => this.#next();
     this.#lastNext = this.#lastNext.then(next, next);
     return this.#lastNext;

@@ -241,8 +241,9 @@ export function isIntact({ key, value, headers }: FetchedRecord): boolean {
 }
 
 /**
- * Returns whether bytes have not been transferred. Reading a byte is much faster than `isBytes`,
- * and is enough for all but empty arrays.
+ * Returns whether bytes have not been transferred. A transferred array has no elements, so reading
+ * the first byte is enough, and is much faster than `isBytes`. Only an array that is empty needs
+ * that slower check.
  */
 function isAttached(bytes: Uint8Array | null): boolean {
   return bytes === null || bytes[0] !== undefined || isBytes(bytes);

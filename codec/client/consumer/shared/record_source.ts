@@ -114,7 +114,9 @@ export abstract class RecordSource<Work> {
   abstract startWork<Result>(request: RecordRequest<Work, Result>): Promise<Result | undefined>;
   /** Returns the records of a `Work` that has just started, in a new array. */
   abstract getRecords(work: Work): FetchedRecord[];
-  /** Returns whether another consumer may have a record by now. */
+  /**
+   * Returns whether this consumer has lost a record, so that another consumer may have it by now.
+   */
   abstract isLost(record: FetchedRecord): boolean;
   /**
    * Notes that the application has processed the record of a single-record `Work`. If another

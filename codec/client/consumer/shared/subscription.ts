@@ -19,7 +19,10 @@ type Prepare = (added: readonly TopicPartition[]) => Promise<void>;
 
 /** As in the Java consumer, patterns do not match these. */
 const INTERNAL_TOPICS = ["__consumer_offsets", "__transaction_state", "__share_group_state"];
-/** A topic that has just been created can take a moment to reach the metadata of every broker. */
+/**
+ * How long to wait for a topic that the metadata reports as unknown. A topic that has just been
+ * created can take a moment to reach every broker. A longer wait delays the error for a typo.
+ */
 const MISSING_TOPIC_WAIT_MS = 2_000;
 
 /**
@@ -52,7 +55,8 @@ class TopicFilter {
   }
 
   includes(topic: string): boolean {
-    // Unlike `test`, `search` ignores the position that a global pattern remembers.
+    // `RegExp.test` would start at the `lastIndex` that a pattern with the `g` flag keeps from its
+    // previous match. `search` always starts at the beginning.
     return this.#names.has(topic) ||
       !INTERNAL_TOPICS.includes(topic) && this.#patterns.some((it) => topic.search(it) >= 0);
   }
