@@ -231,9 +231,9 @@ class ConsumerImpl {
     });
 
     if (delivery.isExplicit) context.tasks.spawn(() => this.#enforceAcknowledgements());
-    const parts = { context, subscription, assignment, delivery, rebalancer };
+    const components = { context, subscription, assignment, delivery, rebalancer };
     const isMember = groupId !== undefined && !partitions;
-    const membership = isMember ? new MEMBERSHIPS[groupProtocol](parts) : undefined;
+    const membership = isMember ? new MEMBERSHIPS[groupProtocol](components) : undefined;
     membership?.start();
     if (groupId !== undefined) {
       const authority = membership ?? new NonMember(context);
@@ -245,7 +245,7 @@ class ConsumerImpl {
       const { committer } = this.#group!;
       const checkAcknowledgements = () => this.#checkAcknowledgements();
       context.tasks.spawn(() =>
-        enforceMaxPollInterval({ ...parts, membership, committer, checkAcknowledgements })
+        enforceMaxPollInterval({ ...components, membership, committer, checkAcknowledgements })
       );
     } else rebalancer.setTarget(firstPartitions);
     subscription.follow(() => {

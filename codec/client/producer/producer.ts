@@ -181,14 +181,14 @@ class ProducerImpl {
         const coordinator = new TransactionCoordinator(context, transactionalId);
         await coordinator.init(deadlineMs);
         this.#epochs.adopt(coordinator.id);
-        const parts = {
+        const components = {
           context,
           coordinator,
           accumulator: this.#accumulator,
           backpressure: this.#backpressure,
           sender: this.#sender,
         };
-        this.#transactions = new TransactionManager(parts);
+        this.#transactions = new TransactionManager(components);
       } else if (this.#epochs.mode === "idempotent") {
         await this.#requestProducerId(deadlineMs);
         context.tasks.spawn(() => this.#replaceExhaustedIds());

@@ -15,7 +15,7 @@ import type { Sender, SendPolicy } from "./sender.ts";
 import type { ProducerRecords, SendAllResult, Transaction } from "./types.ts";
 
 /** The components of a producer that a transaction uses. */
-export interface TransactionParts {
+export interface TransactionComponents {
   readonly context: ProducerContext;
   readonly accumulator: Accumulator;
   readonly backpressure: Backpressure;
@@ -53,7 +53,7 @@ const MIN_DRAIN_MS = 200;
  * denied, for example because an ACL was removed, the next transaction first repeats that step.
  */
 export class TransactionManager {
-  readonly #parts: TransactionParts;
+  readonly #components: TransactionComponents;
   /** Settles when the last transaction so far has returned to its caller. */
   #queue: Promise<unknown> = Promise.resolve();
   /** Resolves when the last transaction has ended, and the epoch is ready for the next. */
@@ -65,8 +65,8 @@ export class TransactionManager {
   /** Why no more transactions start. */
   #failure: ClientError | undefined;
 
-  constructor(parts: TransactionParts) {
-    this.#parts = parts;
+  constructor(components: TransactionComponents) {
+    this.#components = components;
   }
 
   run<Result>(
@@ -108,7 +108,7 @@ export class TransactionManager {
     inputs: readonly TransactionInput[],
     outer: OpenTransaction | undefined,
   ): Promise<Result> {
-    const { context } = this.#parts;
+    const { context } = this.#components;
     let outcome: TransactionOutcome = "aborted";
     const action = "start a transaction";
     try {
@@ -125,7 +125,7 @@ export class TransactionManager {
         throw new ClientError(problem, { reason: "CALL_TIMEOUT", action });
       }
       for (const input of inputs) input.checkCurrent();
-      const transaction = new OpenTransaction(this.#parts);
+      const transaction = new OpenTransaction(this.#components);
       this.#current = transaction;
       let result: Result;
       try {
@@ -158,7 +158,7 @@ export class TransactionManager {
   }
 
   async #commit(transaction: OpenTransaction): Promise<void> {
-    const { context, coordinator } = this.#parts;
+    const { context, coordinator } = this.#components;
     if (!transaction.hasStarted) return;
     const commit = coordinator.end(true);
     this.#setCleanup(commit.then(
@@ -187,7 +187,7 @@ export class TransactionManager {
   }
 
   async #abort(transaction: OpenTransaction): Promise<void> {
-    const { coordinator, accumulator: { epochs } } = this.#parts;
+    const { coordinator, accumulator: { epochs } } = this.#components;
     const cause = await transaction.discard();
     if (!transaction.hasStarted) return;
     // In version 1 of the protocol, an abort keeps the epoch. A delayed record of this transaction
@@ -218,7 +218,7 @@ export class TransactionManager {
    * came with the EndTxn response.
    */
   async #renewEpoch(isNeeded: boolean): Promise<void> {
-    const { coordinator, accumulator: { epochs } } = this.#parts;
+    const { coordinator, accumulator: { epochs } } = this.#components;
     if (isNeeded && coordinator.canRenewEpoch) {
       await coordinator.init(Infinity).catch((error) =>
         this.#failStep(error, () => this.#renewEpoch(true))
@@ -241,7 +241,7 @@ export class TransactionManager {
   }
 
   #createFatalError(cause: ClientError, reason: ClientError["reason"], why: string): ClientError {
-    const { settings, tasks: { isClosed } } = this.#parts.context;
+    const { settings, tasks: { isClosed } } = this.#components.context;
     if (isClosed) return cause;
     return addContext(
       `use the transactional ID ${JSON.stringify(settings.transactionalId)} any longer`,
@@ -253,11 +253,13 @@ export class TransactionManager {
   #setCleanup(cleanup: Promise<void>): void {
     this.#cleanup = cleanup;
     this.#failedStep = undefined;
-    this.#parts.context.tasks.spawn(() => cleanup.catch((it) => isFatal(it) && Promise.reject(it)));
+    this.#components.context.tasks.spawn(() =>
+      cleanup.catch((it) => isFatal(it) && Promise.reject(it))
+    );
   }
 
   #waitFor(promise: Promise<unknown>): Promise<boolean> {
-    const { context } = this.#parts;
+    const { context } = this.#components;
     return context.tasks.waitFor(promise, context.clock.nowMs() + context.settings.maxBlockMs);
   }
 }
@@ -270,7 +272,7 @@ function isFatal(error: unknown): boolean {
 /** One transaction, from its callback until it is ready to commit or to abort. */
 class OpenTransaction implements SendPolicy {
   readonly produceApi: SendPolicy["produceApi"];
-  readonly #parts: TransactionParts;
+  readonly #components: TransactionComponents;
   /**
    * When the producer gives up on the transaction. It is a little earlier than
    * `transactionTimeoutMs`, to leave time for an abort. If the coordinator's own timeout came
@@ -293,13 +295,13 @@ class OpenTransaction implements SendPolicy {
   /** Why the transaction aborts, usually the first failure of a send. */
   #failure: ClientError | undefined;
 
-  constructor(parts: TransactionParts) {
-    const { clock, settings } = parts.context;
-    this.#parts = parts;
+  constructor(components: TransactionComponents) {
+    const { clock, settings } = components.context;
+    this.#components = components;
     const marginMs = Math.min(2 * MIN_DRAIN_MS, settings.transactionTimeoutMs / 10);
     this.#deadlineMs = clock.nowMs() + settings.transactionTimeoutMs - marginMs;
-    this.produceApi = parts.coordinator.produceApi;
-    parts.sender.setPolicy(this);
+    this.produceApi = components.coordinator.produceApi;
+    components.sender.setPolicy(this);
   }
 
   /** Whether any request of this transaction may have been sent. If not, it needs no EndTxn. */
@@ -314,7 +316,7 @@ class OpenTransaction implements SendPolicy {
   cancel(error: ClientError): void {
     if (this.#state !== "ended") this.#fail(error);
     this.#isCancelled = true;
-    this.#parts.context.tasks.notify();
+    this.#components.context.tasks.notify();
   }
 
   /**
@@ -325,7 +327,7 @@ class OpenTransaction implements SendPolicy {
     callback: (transaction: Transaction) => Result | Promise<Result>,
     inputs: readonly TransactionInput[],
   ): Promise<Result> {
-    const { context, accumulator } = this.#parts;
+    const { context, accumulator } = this.#components;
     const transaction: Transaction = {
       send: (record) => this.#track(accumulator.append(record, this.#checkOpen)),
       sendAll: (records) => this.#track(this.#sendAll(records)),
@@ -363,7 +365,7 @@ class OpenTransaction implements SendPolicy {
    * are left. Returns the error that has caused the abort.
    */
   async discard(): Promise<ClientError> {
-    const { context, accumulator, sender } = this.#parts;
+    const { context, accumulator, sender } = this.#components;
     this.#state = "ended";
     const problem = "its callback or its commit has failed";
     this.#failure ??= new ClientError(problem, { reason: "TRANSACTION_ABORTED" });
@@ -380,7 +382,7 @@ class OpenTransaction implements SendPolicy {
    * partition has to be added to the transaction first, and this call starts that.
    */
   maySend(queue: PartitionQueue): boolean {
-    const { coordinator, context } = this.#parts;
+    const { coordinator, context } = this.#components;
     if (this.#state === "ended" || this.#failure) return false;
     this.#hasStarted = true;
     if (coordinator.version === 2) return true;
@@ -391,7 +393,7 @@ class OpenTransaction implements SendPolicy {
   }
 
   async #waitUntil(condition: () => boolean): Promise<boolean> {
-    await this.#parts.context.tasks.waitUntil(
+    await this.#components.context.tasks.waitUntil(
       () => condition() || this.#isCancelled,
       this.#deadlineMs,
     );
@@ -416,7 +418,7 @@ class OpenTransaction implements SendPolicy {
    */
   async #sendAll(records: ProducerRecords): Promise<SendAllResult> {
     this.#checkOpen();
-    const { accumulator, backpressure } = this.#parts;
+    const { accumulator, backpressure } = this.#components;
     const bulkSend = new BulkSend({
       accumulator,
       backpressure,
@@ -455,7 +457,7 @@ class OpenTransaction implements SendPolicy {
     if (this.#state === "ended" && !this.#failure) return sending;
     this.#pendingCount++;
     sending.catch((error) => this.#fail(error)).then(() => {
-      if (--this.#pendingCount === 0) this.#parts.context.tasks.notify();
+      if (--this.#pendingCount === 0) this.#components.context.tasks.notify();
     });
     return sending;
   }
@@ -468,7 +470,7 @@ class OpenTransaction implements SendPolicy {
     if (this.#failure) return;
     this.#failure = toRecordError(error);
     this.#stopBulkSends();
-    const { context, sender, accumulator } = this.#parts;
+    const { context, sender, accumulator } = this.#components;
     context.tasks.notify();
     context.tasks.spawn(async () => {
       await context.tasks.waitUntil(() => sender.isIdle);
@@ -477,7 +479,7 @@ class OpenTransaction implements SendPolicy {
   }
 
   async #addPartitions(): Promise<void> {
-    const { context, coordinator, sender } = this.#parts;
+    const { context, coordinator, sender } = this.#components;
     this.#isAddingPartitions = true;
     // Let `Sender` finish its pass over the partitions, so that one request adds all the new ones.
     await undefined;
@@ -505,7 +507,7 @@ class OpenTransaction implements SendPolicy {
         await ofGroup[0]!.confirmTopics(offsets);
         for (const input of inputs) input.checkCurrent();
         this.#hasStarted = true;
-        return this.#parts.coordinator.commitOffsets(member, offsets, timeoutMs);
+        return this.#components.coordinator.commitOffsets(member, offsets, timeoutMs);
       }, this.#deadlineMs);
     }
     for (const input of inputs) input.checkCurrent();
@@ -518,7 +520,7 @@ class OpenTransaction implements SendPolicy {
   }
 
   #createTimeoutError(): ClientError {
-    const { context: { settings, client }, accumulator } = this.#parts;
+    const { context: { settings, client }, accumulator } = this.#components;
     const pending = accumulator.findPending();
     const { topic, partition, leaderId = -1, lastError: cause } = pending ?? {};
     const throttle = leaderId >= 0 && cause?.errorCode === undefined

@@ -901,7 +901,7 @@ export const BUGS: readonly Bug[] = [
     name: "leaves a timer behind when it closes a share session",
     file: "share_consumer/session.ts",
     correct: "this.#isClosing = true",
-    wrong: "(this.#parts.context.clock.schedule(60_000, () => {}), this.#isClosing = true)",
+    wrong: "(this.#components.context.clock.schedule(60_000, () => {}), this.#isClosing = true)",
     kinds: ["has left"],
     isRelevant: isShare,
   },

@@ -14,7 +14,7 @@ import { Followers } from "./followers.ts";
 import { fetchRecords } from "./leader_requests.ts";
 import { Lookups } from "./lookups.ts";
 import type { Positions } from "./positions.ts";
-import { type FetchParts, Responses } from "./responses.ts";
+import { type FetchComponents, Responses } from "./responses.ts";
 import { Waits } from "./waits.ts";
 
 /**
@@ -65,7 +65,7 @@ interface Broker {
  * the cost of a Fetch does not grow with the number of idle partitions.
  */
 export class Fetcher {
-  readonly #parts: FetchParts;
+  readonly #components: FetchComponents;
   readonly #space: BufferSpace;
   readonly #responses: Responses;
   readonly #lookups: Lookups;
@@ -91,10 +91,10 @@ export class Fetcher {
     delivery: Delivery,
   ) {
     const waits = new Waits(context, assignment);
-    this.#parts = { context, assignment, positions, followers: new Followers(context), waits };
+    this.#components = { context, assignment, positions, followers: new Followers(context), waits };
     this.#space = new BufferSpace(context, assignment, delivery);
-    this.#responses = new Responses(this.#parts);
-    this.#lookups = new Lookups(this.#parts, this.#responses);
+    this.#responses = new Responses(this.#components);
+    this.#lookups = new Lookups(this.#components, this.#responses);
     this.#timer = new DeadlineTimer(context.clock, () => this.#run());
     context.tasks.onClose(() => this.#timer.set(Infinity));
     context.watch(() => this.#isStopped ? [] : waits.list((it) => this.#getBroker(it)));
@@ -105,7 +105,7 @@ export class Fetcher {
    * slots for them. It does not wait for the responses, which could be stuck behind a long poll.
    */
   async stop(): Promise<void> {
-    const { context } = this.#parts;
+    const { context } = this.#components;
     this.#isStopped = true;
     this.#space.stop();
     const options = { maxWaitMs: 0, maxBytes: 0, rackId: "" };
@@ -137,7 +137,7 @@ export class Fetcher {
   }
 
   #run(): void {
-    const { context: { clock, tasks }, assignment } = this.#parts;
+    const { context: { clock, tasks }, assignment } = this.#components;
     if (tasks.isClosed) return;
     const nowMs = clock.nowMs();
     if (nowMs >= this.#sweepMs) this.#sweep(nowMs);
@@ -162,7 +162,7 @@ export class Fetcher {
    * the partitions whose end offset is getting old.
    */
   #sweep(nowMs: number): void {
-    const { assignment, followers } = this.#parts;
+    const { assignment, followers } = this.#components;
     this.#sweepMs = nowMs + SWEEP_INTERVAL_MS;
     for (const broker of this.#brokers.values()) {
       if (broker.dueMs < nowMs) broker.silentMs += SWEEP_INTERVAL_MS;
@@ -186,7 +186,7 @@ export class Fetcher {
    * read from.
    */
   #distribute(partition: AssignedPartition): void {
-    const { context: { settings: { groupId } }, assignment, positions } = this.#parts;
+    const { context: { settings: { groupId } }, assignment, positions } = this.#components;
     // Without a group there is no `Committer` to look up a committed offset, so apply
     // `autoOffsetReset` instead. A partition gets here after it has failed with `NO_OFFSET` for
     // lack of a position, and the application's loop has thrown that error.
@@ -205,7 +205,7 @@ export class Fetcher {
   #getBroker(nodeId: number): Broker {
     let broker = this.#brokers.get(nodeId);
     if (!broker) {
-      const { until, requestTimeoutMs } = this.#parts.context.settings;
+      const { until, requestTimeoutMs } = this.#components.context.settings;
       broker = {
         nodeId,
         // A consumer with `until` reads to the end once and closes, so it requests no fetch
@@ -256,7 +256,7 @@ export class Fetcher {
       else if (buffer && end.scheduleRefresh(nowMs) <= nowMs) outdated.push(partition);
     }
     if (nodeId < 0) {
-      const expected = ready.filter((it) => this.#parts.waits.isLeaderExpected(it));
+      const expected = ready.filter((it) => this.#components.waits.isLeaderExpected(it));
       if (expected.length > 0) this.#occupy(broker, nowMs, lookups.findLeaders(expected));
     } else if (unknown.length > 0) {
       this.#occupy(broker, nowMs, lookups.findPositions(nodeId, unknown));
@@ -274,7 +274,7 @@ export class Fetcher {
    * Returns the time at which to check again, or `Infinity`.
    */
   #maybeFetch(broker: Broker, partitions: AssignedPartition[], nowMs: number): number {
-    const { context: { settings: { fetchMaxWaitMs } }, assignment } = this.#parts;
+    const { context: { settings: { fetchMaxWaitMs } }, assignment } = this.#components;
     const { nodeId, session, link, pending } = broker;
     const open: AssignedPartition[] = [];
     let hasFull = false;
@@ -314,7 +314,7 @@ export class Fetcher {
 
   #getResponseBytes(link: LinkCapacity, brokerCount: number, partitionCount: number): number {
     const { fetchMinBytes, maxPartitionFetchBytes = DEFAULT_PARTITION_BYTES } =
-      this.#parts.context.settings;
+      this.#components.context.settings;
     // Ask for no more than it takes to use the link well, or to give each partition its usual
     // amount. While a large response is in transit, a seek and any newer records have to wait.
     const usefulBytes = Math.max(
@@ -332,7 +332,7 @@ export class Fetcher {
     { maxWaitMs, maxBytes }: { maxWaitMs: number; maxBytes: number },
     sentMs: number,
   ): Promise<number> {
-    const { context, followers } = this.#parts;
+    const { context, followers } = this.#components;
     const { nodeId, session, link, pending } = broker;
     for (const partition of partitions) {
       partition.replicas.confirmPosition();
@@ -363,7 +363,7 @@ export class Fetcher {
    */
   #occupy(broker: Broker, dueMs: number, request: Promise<number | void>): void {
     broker.dueMs = dueMs;
-    this.#parts.context.tasks.spawn(async () => {
+    this.#components.context.tasks.spawn(async () => {
       const throttleTimeMs = await request ?? 0;
       broker.dueMs = Infinity;
       broker.silentMs = -throttleTimeMs;

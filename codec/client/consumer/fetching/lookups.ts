@@ -12,7 +12,7 @@ import {
   listOffsets,
   type Results,
 } from "./leader_requests.ts";
-import type { FetchParts, Responses } from "./responses.ts";
+import type { FetchComponents, Responses } from "./responses.ts";
 
 /**
  * How many times to refresh the metadata if its leader epoch is lower than that of the committed
@@ -34,11 +34,11 @@ type Partitions = readonly AssignedPartition[];
  * response.
  */
 export class Lookups {
-  readonly #parts: FetchParts;
+  readonly #components: FetchComponents;
   readonly #responses: Responses;
 
-  constructor(parts: FetchParts, responses: Responses) {
-    this.#parts = parts;
+  constructor(components: FetchComponents, responses: Responses) {
+    this.#components = components;
     this.#responses = responses;
   }
 
@@ -47,7 +47,7 @@ export class Lookups {
    * of their new leader only after `metadataMaxAgeMs`.
    */
   async findLeaders(partitions: Partitions): Promise<void> {
-    const { context, assignment, waits } = this.#parts;
+    const { context, assignment, waits } = this.#components;
     const nowMs = context.clock.nowMs();
     for (const partition of partitions) waits.add(partition, nowMs);
     const error = await context.cluster.refreshMetadata().catch(toClientError);
@@ -60,7 +60,7 @@ export class Lookups {
 
   /** Looks up the offset that each partition is waiting for: its start, its end, or a time. */
   findPositions(nodeId: number, partitions: Partitions): Promise<void> {
-    const { context, positions } = this.#parts;
+    const { context, positions } = this.#components;
     const queries = partitions.map(({ topic, partition, replicas: { leaderEpoch }, lookup }) => (
       { topic, partition, leaderEpoch, timestamp: positions.getTimestamp(lookup!) }
     ));
@@ -70,7 +70,7 @@ export class Lookups {
 
   /** Checks that a new leader has the records up to each position (KIP-320). */
   validatePositions(nodeId: number, partitions: Partitions): Promise<void> {
-    const { context, positions } = this.#parts;
+    const { context, positions } = this.#components;
     const sending = findEpochEnds(context, { node: nodeId }, partitions);
     return this.#apply(partitions, sending, (partition, { endOffset, leaderEpoch }) => {
       const { epochs, buffer, replicas } = partition;
@@ -95,7 +95,7 @@ export class Lookups {
     partitions: Partitions,
     isFull: (partition: AssignedPartition) => boolean,
   ): Promise<void> {
-    const { context, positions, waits } = this.#parts;
+    const { context, positions, waits } = this.#components;
     // Cancel the refresh now rather than on success. A refresh that is due comes before any Fetch,
     // so one that kept failing would stop the fetching.
     for (const { end } of partitions) end.cancelRefresh();
@@ -116,7 +116,7 @@ export class Lookups {
    * consumer cannot do without it: the `partitions` option lists it, or `until` waits for its end.
    */
   #checkExists(partition: AssignedPartition): void {
-    const { cluster: { view }, settings } = this.#parts.context;
+    const { cluster: { view }, settings } = this.#components.context;
     const count = view.partitionsOf(partition.topic).length;
     const isNeeded = settings.until ? !partition.isFetched : settings.partitions && count > 0;
     const isMissing = partition.partition >= count &&
@@ -133,7 +133,7 @@ export class Lookups {
     onResult: (partition: AssignedPartition, result: Result) => void,
     isProgress?: (partition: AssignedPartition) => boolean,
   ): Promise<void> {
-    const { context, assignment } = this.#parts;
+    const { context, assignment } = this.#components;
     const sentMs = context.clock.nowMs();
     const snapshots = partitions.map((it) => it.takeSnapshot());
     const results = await sending.catch(toClientError);

@@ -17,7 +17,7 @@ import type { Waits } from "./waits.ts";
 const USUAL_EMPTIED_MS = 15_000;
 
 /** The components that `Fetcher`, `Lookups` and `Responses` all use. */
-export interface FetchParts {
+export interface FetchComponents {
   readonly context: ConsumerContext;
   readonly assignment: Assignment;
   readonly positions: Positions;
@@ -30,10 +30,10 @@ export interface FetchParts {
  * retries, goes back to its leader, resets its offset or fails.
  */
 export class Responses {
-  readonly #parts: FetchParts;
+  readonly #components: FetchComponents;
 
-  constructor(parts: FetchParts) {
-    this.#parts = parts;
+  constructor(components: FetchComponents) {
+    this.#components = components;
   }
 
   /**
@@ -50,7 +50,7 @@ export class Responses {
     onResult: (partition: AssignedPartition, result: Result) => ClientError | void,
     isProgress?: (partition: AssignedPartition, result: Result) => boolean,
   ): void {
-    const { context, assignment, followers, waits } = this.#parts;
+    const { context, assignment, followers, waits } = this.#components;
     const nowMs = context.clock.nowMs();
     let retriedError: ClientError | undefined;
     for (const [snapshot, result] of outcomes) {
@@ -82,7 +82,7 @@ export class Responses {
 
   /** Applies a Fetch response. `maxWaitMs` is the value that the request had. */
   applyFetch(outcomes: readonly Outcome<FetchResult>[], dueMs: number, maxWaitMs: number): void {
-    const nowMs = this.#parts.context.clock.nowMs();
+    const nowMs = this.#components.context.clock.nowMs();
     const isEmptyPoll = maxWaitMs === 0 && !outcomes.some(([, it]) => Object(it).records?.length);
     this.apply(
       outcomes,
@@ -94,7 +94,7 @@ export class Responses {
 
   /** Delays the next request of a partition. */
   backOff(partition: AssignedPartition): void {
-    const { context, assignment } = this.#parts;
+    const { context, assignment } = this.#components;
     const { replicas } = partition;
     replicas.handleFailure(context.clock.nowMs() + context.getBackoffMs(replicas.failures));
     assignment.markChangedSilently(partition);
@@ -107,7 +107,7 @@ export class Responses {
     isEmptyPoll: boolean,
     nowMs: number,
   ): ClientError | void {
-    const { context: { counters, settings }, assignment, followers } = this.#parts;
+    const { context: { counters, settings }, assignment, followers } = this.#components;
     const { highWatermark, lastStableOffset, preferredReadReplica, records } = result;
     const isCommittedOnly = settings.isolationLevel === "read_committed";
     const end = isCommittedOnly && lastStableOffset >= 0n ? lastStableOffset : highWatermark;
@@ -166,7 +166,7 @@ export class Responses {
     // Reset the offset only once the buffer is empty, because a reset drops the buffered records.
     // Until then, the Fetch is retried below.
     if (isOutOfRange && buffer.isEmpty) {
-      this.#parts.positions.handleOutOfRange(partition);
+      this.#components.positions.handleOutOfRange(partition);
       this.backOff(partition);
       return false;
     }

@@ -23,7 +23,7 @@ import {
   type Protocol,
   toProtocol,
 } from "./group_leader.ts";
-import { Membership, type MembershipParts } from "./membership.ts";
+import { Membership, type MembershipComponents } from "./membership.ts";
 
 /**
  * Added to the timeout of JoinGroup. The coordinator waits for a crashed member until that member's
@@ -72,20 +72,20 @@ export class ClassicMembership extends Membership {
    */
   #assignedCounts: ReadonlyMap<string, number> = new Map();
 
-  constructor(parts: MembershipParts) {
-    super(parts);
+  constructor(components: MembershipComponents) {
+    super(components);
     const { partitionAssignmentStrategy, sessionTimeoutMs, heartbeatIntervalMs } =
-      parts.context.settings;
+      components.context.settings;
     this.#protocols = partitionAssignmentStrategy.map(toProtocol);
     this.#isEager = this.#protocols.some(({ isCooperative }) => !isCooperative);
-    this.#config = followDynamicConfig(parts.context, {
+    this.#config = followDynamicConfig(components.context, {
       role: "consumer",
       config: { sessionTimeoutMs, heartbeatIntervalMs },
     }, () => this.handleMetadata());
   }
 
   /** @throws {ClientError} If the member is static, and the brokers do not support that. */
-  static async checkSupport({ client, settings }: MembershipParts["context"]): Promise<void> {
+  static async checkSupport({ client, settings }: MembershipComponents["context"]): Promise<void> {
     if (settings.groupInstanceId === undefined) return;
     const { versions } = await client.ready("any");
     if ((versions[ApiKey.JoinGroup]?.max ?? 0) >= FIRST_STATIC_VERSION) return;
@@ -121,12 +121,12 @@ export class ClassicMembership extends Membership {
    * succeeded for a session timeout.
    */
   protected override get canSendHeartbeat(): boolean {
-    return this.identity !== undefined && (!this.isJoining || this.parts.assignment.size > 0);
+    return this.identity !== undefined && (!this.isJoining || this.components.assignment.size > 0);
   }
 
   override start(): void {
     super.start();
-    this.parts.context.tasks.spawn(() => this.#joinWhenNeeded());
+    this.components.context.tasks.spawn(() => this.#joinWhenNeeded());
   }
 
   /**
@@ -139,7 +139,7 @@ export class ClassicMembership extends Membership {
   }
 
   override handleMetadata(): void {
-    const { context, subscription, rebalancer } = this.parts;
+    const { context, subscription, rebalancer } = this.components;
     // Release a topic that `subscribe` has removed at once, even if the member cannot join yet.
     // `setTarget` leaves that topic out, and an eager member releases everything anyway.
     const { target } = rebalancer;
@@ -156,7 +156,7 @@ export class ClassicMembership extends Membership {
 
   /** Wakes `#joinWhenNeeded`, which does not join while `Rebalancer` is busy. */
   override handleSettled(): void {
-    this.parts.context.tasks.notify();
+    this.components.context.tasks.notify();
   }
 
   protected override handleLoss(): void {
@@ -170,7 +170,12 @@ export class ClassicMembership extends Membership {
     const { groupId, groupInstanceId, memberId } = identity;
     const generationId = this.#generationId;
     const request = { groupId, groupInstanceId, memberId, generationId };
-    const { errorCode } = await this.parts.context.call(Heartbeat, request, coordinator, timeoutMs);
+    const { errorCode } = await this.components.context.call(
+      Heartbeat,
+      request,
+      coordinator,
+      timeoutMs,
+    );
     if (identity !== this.identity) return false;
     switch (errorCode) {
       case ErrorCode.NONE:
@@ -198,7 +203,7 @@ export class ClassicMembership extends Membership {
   protected override async sendLeave(timeoutMs: number): Promise<void> {
     this.#needsJoin = true;
     if (this.groupInstanceId !== null) return;
-    const { context } = this.parts;
+    const { context } = this.components;
     // If the first JoinGroup is in flight, wait briefly for the member ID in its response, because
     // LeaveGroup needs it. An ID that is just abandoned holds up the group's next rebalance until
     // it expires.
@@ -212,7 +217,7 @@ export class ClassicMembership extends Membership {
   }
 
   async #joinWhenNeeded(): Promise<never> {
-    const { context, rebalancer, assignment } = this.parts;
+    const { context, rebalancer, assignment } = this.components;
     await context.tasks.waitFor(this.#config.gate);
     for (let failures = 0;;) {
       // A member normally joins only after its listeners have returned and its commits have ended.
@@ -255,7 +260,7 @@ export class ClassicMembership extends Membership {
    * until all members have joined, which can take minutes, but it responds to ApiVersions at once.
    */
   async #probeDuring(joining: Promise<void>): Promise<void> {
-    const { context } = this.parts;
+    const { context } = this.components;
     const { tasks, clock } = context;
     // Count the wait from the start of the join rather than from the first probe, because even
     // finding the coordinator may never succeed.
@@ -290,7 +295,7 @@ export class ClassicMembership extends Membership {
   }
 
   async #join(): Promise<void> {
-    const { context, subscription, assignment, rebalancer } = this.parts;
+    const { context, subscription, assignment, rebalancer } = this.components;
     const { groupId, groupInstanceId, coordinator, term } = this;
     const { maxPollIntervalMs, requestTimeoutMs, clientRack } = context.settings;
     // A static member checks its old assignment before every attempt at its first join. An earlier
@@ -354,7 +359,7 @@ export class ClassicMembership extends Membership {
     this.#joined = { topics, sessionTimeoutMs };
     this.setIdentity({ memberId, generation: generationId });
     this.renewLease(sentMs, true);
-    this.parts.context.counters.rebalances++;
+    this.components.context.counters.rebalances++;
     rebalancer.setTarget(target);
     this.handleMetadata();
   }
@@ -369,7 +374,7 @@ export class ClassicMembership extends Membership {
    * - Members own partitions that no longer exist, because a topic was recreated with fewer.
    */
   async #isOldAssignmentOutdated(): Promise<boolean> {
-    const { context, subscription } = this.parts;
+    const { context, subscription } = this.components;
     const request = { groups: [this.groupId], includeAuthorizedOperations: false };
     const response = await context.call(DescribeGroups, request, this.coordinator)
       .then(throwOnError).catch((error) => {
@@ -401,7 +406,7 @@ export class ClassicMembership extends Membership {
    * SyncGroup. They are empty for any other member.
    */
   async #lead(joined: JoinGroupResponse): Promise<ReturnType<typeof assignPartitions>> {
-    const { context, subscription } = this.parts;
+    const { context, subscription } = this.components;
     const reportInvalid = (memberId: string, cause: Error) => {
       const error = new ClientError(`its subscription is malformed. ${cause.message}`, {
         reason: "PROTOCOL_ERROR",
@@ -430,6 +435,6 @@ export class ClassicMembership extends Membership {
   }
 
   #countPartitions(topic: string): number {
-    return this.parts.context.cluster.view.partitionsOf(topic).length;
+    return this.components.context.cluster.view.partitionsOf(topic).length;
   }
 }

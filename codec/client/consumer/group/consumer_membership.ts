@@ -7,7 +7,7 @@ import { ClientError } from "../../errors/client_error.ts";
 import { createResponseError, throwOnError } from "../../errors/response_errors.ts";
 import { listPartitions } from "../assignment.ts";
 import { flattenPartitions } from "./group_leader.ts";
-import { isIdentityError, Membership, type MembershipParts } from "./membership.ts";
+import { isIdentityError, Membership, type MembershipComponents } from "./membership.ts";
 
 /**
  * The session timeout that the member assumes. With this protocol it is the broker's setting
@@ -38,7 +38,7 @@ export class ConsumerMembership extends Membership {
   #unreleasedSinceMs: number | undefined;
 
   /** @throws {ClientError} If the brokers do not have this protocol. */
-  static async checkSupport({ client }: MembershipParts["context"]): Promise<void> {
+  static async checkSupport({ client }: MembershipComponents["context"]): Promise<void> {
     const { versions } = await client.ready("any");
     if (versions[ApiKey.ConsumerGroupHeartbeat]) return;
     throw new ClientError("the broker does not support it (KIP-848)", {
@@ -57,7 +57,7 @@ export class ConsumerMembership extends Membership {
   }
 
   protected override get isRebalancing(): boolean {
-    return this.parts.rebalancer.hasPartitionsToRelease;
+    return this.components.rebalancer.hasPartitionsToRelease;
   }
 
   protected override get canSendHeartbeat(): boolean {
@@ -75,7 +75,7 @@ export class ConsumerMembership extends Membership {
 
   override handleMetadata(): void {
     this.#applyTarget();
-    if (this.#sentTopics !== this.parts.subscription.topics) this.requestHeartbeat();
+    if (this.#sentTopics !== this.components.subscription.topics) this.requestHeartbeat();
   }
 
   /**
@@ -101,13 +101,13 @@ export class ConsumerMembership extends Membership {
   protected override isRetriable(error: ClientError): boolean {
     if (isIdentityError(error)) return true;
     if (error.errorCode !== ErrorCode.UNRELEASED_INSTANCE_ID) return super.isRetriable(error);
-    const nowMs = this.parts.context.clock.nowMs();
+    const nowMs = this.components.context.clock.nowMs();
     this.#unreleasedSinceMs ??= nowMs;
     return nowMs < this.#unreleasedSinceMs + 3 * this.sessionTimeoutMs;
   }
 
   protected override async sendHeartbeat(timeoutMs: number): Promise<boolean> {
-    const { context, subscription } = this.parts;
+    const { context, subscription } = this.components;
     const { maxPollIntervalMs, groupRemoteAssignor = null, clientRack } = context.settings;
     const { term, coordinator } = this;
     const isMember = this.#memberEpoch !== MemberEpoch.JOIN_GROUP;
@@ -150,7 +150,7 @@ export class ConsumerMembership extends Membership {
     this.#memberEpoch = MemberEpoch.JOIN_GROUP;
     this.#target = [];
     const request = this.#describeMember(epoch);
-    const { context } = this.parts;
+    const { context } = this.components;
     throwOnError(await context.call(ConsumerGroupHeartbeat, request, this.coordinator, timeoutMs));
   }
 
@@ -167,7 +167,7 @@ export class ConsumerMembership extends Membership {
   #listClaims(): { topicId: string; partitions: number[] }[] {
     const claims = new Map(this.#target.map((it) => [it.topicId, new Set(it.partitions)]));
     const topicIds = new Map([...this.#topicNames].map(([topicId, name]) => [name, topicId]));
-    for (const { topic, partition } of listPartitions(this.parts.assignment)) {
+    for (const { topic, partition } of listPartitions(this.components.assignment)) {
       const topicId = topicIds.get(topic)!;
       claims.set(topicId, (claims.get(topicId) ?? new Set<number>()).add(partition));
     }
@@ -179,7 +179,7 @@ export class ConsumerMembership extends Membership {
    * false if it had to leave out a topic whose ID does not match the metadata.
    */
   #applyTarget(): boolean {
-    const { context, assignment, rebalancer } = this.parts;
+    const { context, assignment, rebalancer } = this.components;
     const owned = new Set(Array.from(assignment, ({ topic }) => topic));
     const names = new Map([...this.#topicNames].filter(([, name]) => owned.has(name)));
     const topics = this.#target.flatMap(({ topicId, partitions }) => {

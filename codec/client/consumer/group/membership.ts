@@ -16,7 +16,7 @@ import type { Subscription } from "../shared/subscription.ts";
 import type { Rebalancer } from "./rebalancer.ts";
 
 /** The components of a consumer that a group protocol uses. */
-export interface MembershipParts {
+export interface MembershipComponents {
   readonly context: ConsumerContext;
   readonly subscription: Subscription;
   readonly assignment: Assignment;
@@ -43,7 +43,7 @@ const MIN_HEARTBEAT_TIMEOUT_MS = 1_000;
  */
 export abstract class Membership implements CommitAuthority {
   protected readonly coordinator: Route;
-  protected readonly parts: MembershipParts;
+  protected readonly components: MembershipComponents;
   protected readonly groupId: string;
   protected readonly groupInstanceId: string | null;
   /**
@@ -70,9 +70,9 @@ export abstract class Membership implements CommitAuthority {
   /** Since when the member has been waiting for the coordinator to accept a request. */
   #wait: Wait | undefined;
 
-  constructor(parts: MembershipParts) {
-    const { groupId, groupInstanceId = null } = parts.context.settings;
-    this.parts = parts;
+  constructor(components: MembershipComponents) {
+    const { groupId, groupInstanceId = null } = components.context.settings;
+    this.components = components;
     this.groupId = groupId!;
     this.groupInstanceId = groupInstanceId;
     this.coordinator = { coordinator: "group", key: groupId! };
@@ -96,7 +96,8 @@ export abstract class Membership implements CommitAuthority {
 
   /** Whether the consumer is a member, and is not in the middle of a rebalance. */
   get isSettled(): boolean {
-    return this.#identity !== undefined && !this.isRebalancing && this.parts.rebalancer.isSettled;
+    return this.#identity !== undefined && !this.isRebalancing &&
+      this.components.rebalancer.isSettled;
   }
 
   /** Whether the consumer is, or is trying to become, a member. */
@@ -110,9 +111,9 @@ export abstract class Membership implements CommitAuthority {
 
   /** Starts the background tasks, and joins the group. */
   start(): void {
-    this.parts.context.tasks.spawn(() => this.#sendHeartbeats());
+    this.components.context.tasks.spawn(() => this.#sendHeartbeats());
     const work = this.#describeWork("consume in");
-    this.parts.context.watch(() =>
+    this.components.context.watch(() =>
       this.#isActive && this.#wait ? [{ ...work, ...this.#wait }] : []
     );
     this.resume();
@@ -130,7 +131,7 @@ export abstract class Membership implements CommitAuthority {
    * its session expires.
    */
   async leave(deadlineMs: number): Promise<void> {
-    const { context } = this.parts;
+    const { context } = this.components;
     if (!this.#isActive) return;
     this.#isActive = false;
     this.term++;
@@ -151,7 +152,7 @@ export abstract class Membership implements CommitAuthority {
     const { advice, errorCode } = cause ?? {};
     const details = { reason: "MEMBERSHIP_LOST", advice, errorCode, cause, ...overrides } as const;
     this.handleLoss();
-    this.parts.rebalancer.lose(new ClientError(problem, details));
+    this.components.rebalancer.lose(new ClientError(problem, details));
   }
 
   async commitAsMember(
@@ -162,7 +163,7 @@ export abstract class Membership implements CommitAuthority {
     for (;;) {
       let used: MemberIdentity | undefined;
       try {
-        await this.parts.context.retry(work, (timeoutMs) => {
+        await this.components.context.retry(work, (timeoutMs) => {
           used = this.#identity;
           if (used) return commit(used, timeoutMs);
           const problem = "the consumer is no longer a member of its group";
@@ -177,7 +178,7 @@ export abstract class Membership implements CommitAuthority {
 
   protected requestHeartbeat(): void {
     this.#heartbeatDueMs = -Infinity;
-    this.parts.context.tasks.notify();
+    this.components.context.tasks.notify();
   }
 
   protected setIdentity(member: { memberId: string; generation: number } | undefined): void {
@@ -187,7 +188,7 @@ export abstract class Membership implements CommitAuthority {
     const { groupId, groupInstanceId } = this;
     this.#identity = member &&
       { groupId, groupInstanceId, memberId: memberId!, generationIdOrMemberEpoch: generation! };
-    this.parts.context.tasks.notify();
+    this.components.context.tasks.notify();
   }
 
   /**
@@ -197,7 +198,7 @@ export abstract class Membership implements CommitAuthority {
    * @param isStable Whether the response has shown that no rebalance is waiting for this member.
    */
   protected renewLease(sentMs: number, isStable: boolean): void {
-    const { context, delivery } = this.parts;
+    const { context, delivery } = this.components;
     if (isStable) this.#stableMs = sentMs;
     const rebalanceEndMs = this.#stableMs + context.settings.maxPollIntervalMs;
     delivery.renewLease(Math.min(sentMs + this.sessionTimeoutMs, rebalanceEndMs));
@@ -217,7 +218,7 @@ export abstract class Membership implements CommitAuthority {
 
   /** Reports a failed request and waits before the next. It throws if a retry cannot help. */
   protected async backOff(thrown: unknown, failures: number): Promise<void> {
-    const { context } = this.parts;
+    const { context } = this.components;
     const error = addContext(this.#describeWork("consume in").action, toClientError(thrown));
     if (!this.isRetriable(error)) throw error;
     this.startWait(context.clock.nowMs(), error);
@@ -234,7 +235,7 @@ export abstract class Membership implements CommitAuthority {
   }
 
   async #sendHeartbeats(): Promise<never> {
-    const { context, delivery, assignment } = this.parts;
+    const { context, delivery, assignment } = this.components;
     const { clock, settings } = context;
     for (let failures = 0;;) {
       const dueMs = this.#heartbeatDueMs;
@@ -283,7 +284,7 @@ export abstract class Membership implements CommitAuthority {
   async #hasNewIdentity(used: MemberIdentity | undefined, deadlineMs: number): Promise<boolean> {
     const sentCount = this.#sentCount;
     if (this.#identity === used) this.requestHeartbeat();
-    await this.parts.context.tasks.waitUntil(
+    await this.components.context.tasks.waitUntil(
       () => this.#identity !== used || !this.isJoining && this.#respondedCount > sentCount,
       deadlineMs,
     );

@@ -13,7 +13,7 @@ import type { Rebalancer } from "./rebalancer.ts";
  */
 const MAX_POLL_TIMEOUTS = 3;
 
-interface Parts {
+interface Components {
   readonly context: ConsumerContext;
   readonly delivery: Delivery;
   readonly rebalancer: Rebalancer;
@@ -28,8 +28,8 @@ interface Parts {
  * application is stuck would otherwise keep its partitions for ever. This task leaves the group, so
  * that other members take the partitions, and joins again when the application has continued.
  */
-export async function enforceMaxPollInterval(parts: Parts): Promise<void> {
-  const { context, delivery, rebalancer, membership, committer } = parts;
+export async function enforceMaxPollInterval(components: Components): Promise<void> {
+  const { context, delivery, rebalancer, membership, committer } = components;
   const { clock, settings: { maxPollIntervalMs } } = context;
   const getRemainingMs = () =>
     Math.min(delivery.busySinceMs, rebalancer.listenerSinceMs) + maxPollIntervalMs -
@@ -41,7 +41,7 @@ export async function enforceMaxPollInterval(parts: Parts): Promise<void> {
     if (getRemainingMs() > 0) continue;
     // A record that was never acknowledged reaches its time limit at the same moment. Check for
     // that first, because its error tells the user more.
-    parts.checkAcknowledgements();
+    components.checkAcknowledgements();
     const isInListener = rebalancer.listenerSinceMs !== Infinity;
     const busy = isInListener ? undefined : delivery.findBusiest();
     // Name the record only if its partition has a buffer. Otherwise the partition has been lost
