@@ -3,7 +3,7 @@ import { ErrorCode } from "kafka-wire";
 import { ProduceServer } from "kafka-wire/messages/produce";
 import { scenario } from "../support/kit.ts";
 import { describeGroups, MANUAL, RARE_COMMITS } from "./consumer/fixtures.ts";
-import { NO_CREATION, ORDER, withProducer } from "./producer/fixtures.ts";
+import { NO_CREATION, ORDER, placeOn, withProducer } from "./producer/fixtures.ts";
 
 describe("producer.metrics", () => {
   it("counts a record once when it is acknowledged, and its retries and bytes separately", () =>
@@ -45,6 +45,19 @@ describe("producer.metrics", () => {
       expect(await first).toEqual(["DELIVERY_TIMEOUT maybe"]);
       t.network.release();
       expect(await second).toEqual([2]);
+      expect(t.producer.metrics()).toMatchObject({ recordsSent: 2, recordErrors: 1 });
+    }));
+
+  it("counts an expired record once if its batch is split afterwards", () =>
+    withProducer({ cluster: placeOn(1), lingerMs: 4_000, deliveryTimeoutMs: 5_000 }, async (t) => {
+      await t.send("a");
+      const recover = t.fail("Produce", "NOT_ENOUGH_REPLICAS", { times: Infinity, applied: false });
+      const first = t.send("b");
+      await t.sleep(3_000);
+      const second = t.send("c");
+      expect(await first).toEqual(["DELIVERY_TIMEOUT no"]);
+      recover();
+      expect(await second).toEqual([1]);
       expect(t.producer.metrics()).toMatchObject({ recordsSent: 2, recordErrors: 1 });
     }));
 

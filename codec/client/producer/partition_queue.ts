@@ -478,9 +478,12 @@ export class PartitionQueue {
     const error = addContext(`send to ${describePartition(this)}`, cause, details);
     batch.seal();
     for (; batch.expiredCount < receipts.length; batch.expiredCount++) {
-      if (batch.first.deadlineMs > expiryMs) return;
+      const receipt = batch.first;
+      if (receipt.deadlineMs > expiryMs) return;
+      if (receipt.hasFailed) continue;
+      receipt.hasFailed = true;
       this.#owner.context.counters.recordErrors++;
-      batch.first.reject(error);
+      receipt.reject(error);
     }
     if (producer) this.#owner.epochs.abandon(this.#producerId);
     // No delayed request can fill this batch's gap if no attempt can have written the batch, if the

@@ -27,6 +27,11 @@ export interface Receipt {
   /** When the record's delivery timeout expires, on the client's clock. */
   readonly deadlineMs: number;
   readonly timestamp: number;
+  /**
+   * Whether the record has failed in its batch. An expired record stays in that batch, and fails
+   * again if the batch is split, but the metrics must count it only once.
+   */
+  hasFailed?: boolean;
   resolve(metadata: RecordMetadata): void;
   reject(error: unknown): void;
 }

@@ -256,7 +256,7 @@ export const BUGS: readonly Bug[] = [
   {
     name: "fails a whole batch at the deadline of its first record",
     file: "producer/partition_queue.ts",
-    correct: "batch.first.deadlineMs > expiryMs",
+    correct: "receipt.deadlineMs > expiryMs",
     wrong: "false",
     kinds: ["wrongCause"],
     isRelevant: (plan) => has(plan, "uncertainWrites"),
