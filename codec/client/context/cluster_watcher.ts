@@ -10,7 +10,7 @@ import { addLastFailure, createFailureError } from "../errors/causes.ts";
 import { ClientError, type ErrorDetails } from "../errors/client_error.ts";
 import { formatAddress } from "../machine/address.ts";
 import type { FailureReason } from "../machine/failure.ts";
-import type { Wait, Work } from "./status.ts";
+import type { BrokerTask, Wait } from "./status.ts";
 import type { Tasks } from "./tasks.ts";
 
 const MAX_REMEMBERED_FAILURES = 100;
@@ -98,7 +98,7 @@ export class ClusterWatcher {
    * Returns the `STALLED` error for work that has waited too long. It names the broker that the
    * work is waiting for, and the likely cause: a quota, an error response or a connection failure.
    */
-  explainStall({ action, route, sinceMs, error }: Work & Wait, nowMs: number): ClientError {
+  explainStall({ action, route, sinceMs, error }: BrokerTask & Wait, nowMs: number): ClientError {
     const isToLeader = typeof route === "object" && "node" in route;
     const wantedId = isToLeader ? route.node : this.#client.machine.findNodeId(route);
     const node = this.#view.nodes.find(({ nodeId }) => nodeId === wantedId);

@@ -14,7 +14,7 @@ import { Random } from "../machine/random.ts";
 import { ClusterWatcher } from "./cluster_watcher.ts";
 import { addOpenClient, type ClientKind, type MetricsSource } from "./open_clients.ts";
 import type { ContextSettings } from "./options.ts";
-import type { ClientStatus, Wait, Work } from "./status.ts";
+import type { BrokerTask, ClientStatus, Wait } from "./status.ts";
 import { Tasks } from "./tasks.ts";
 
 /**
@@ -132,7 +132,7 @@ export class Context<Settings extends ContextSettings> {
    * counts as stalled while any work in that list has waited for about ten seconds. Returns a
    * function that removes the registration.
    */
-  watch(listWaiting: () => Iterable<Work & Wait>): () => void {
+  watch(listWaiting: () => Iterable<BrokerTask & Wait>): () => void {
     return this.client.stalls.watch((overdueMs) => {
       for (const work of listWaiting()) {
         if (work.sinceMs <= overdueMs) return this.cluster.explainStall(work, this.clock.nowMs());
@@ -193,7 +193,7 @@ export class Context<Settings extends ContextSettings> {
    * about ten seconds, the client counts as stalled, and `work` says what it is waiting for.
    */
   async retry<Result>(
-    work: Work,
+    work: BrokerTask,
     attempt: (timeoutMs: number) => Promise<Result>,
     deadlineMs: number = Infinity,
     shouldRetry: typeof isTransient = isTransient,

@@ -24,7 +24,7 @@ export interface ClientStatus {
 }
 
 /** Describes something that a client needs a broker for, so that a stall can name it. */
-export interface Work {
+export interface BrokerTask {
   /** What the work does, as a phrase that can follow "Cannot", such as "get a producer ID". */
   readonly action: string;
   /** Where the work's requests go. Node -1 stands for a partition whose leader is unknown. */

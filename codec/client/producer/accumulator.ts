@@ -10,7 +10,7 @@ import { ClientError, isTransient } from "../errors/client_error.ts";
 import { isFatalLookupError } from "../cluster/error_codes.ts";
 import { addContext, addLastFailure, toClientError } from "../errors/causes.ts";
 import { coalesce } from "../context/coalesce.ts";
-import type { Wait, Work } from "../context/status.ts";
+import type { BrokerTask, Wait } from "../context/status.ts";
 import { createResponseError } from "../errors/response_errors.ts";
 import { RECEIPT_BYTES } from "./batch.ts";
 import type { ProducerContext } from "./options.ts";
@@ -357,7 +357,7 @@ export class Accumulator implements QueueOwner {
   /**
    * Lists the topics that wait for metadata, and the partitions that wait for an acknowledgement.
    */
-  *#listWaiting(): Iterable<Work & Wait> {
+  *#listWaiting(): Iterable<BrokerTask & Wait> {
     for (const topic of this.#topicsBeingLookedUp) {
       if (!needsMetadata(topic)) continue;
       const action = `send to ${describePartition({ topic: topic.name })}`;

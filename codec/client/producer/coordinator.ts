@@ -23,7 +23,7 @@ import type { Api } from "../../protocol/wire/mod.ts";
 import { ClientError, isTransient } from "../errors/client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
 import { checkVersionCaps } from "../cluster_client/version_caps.ts";
-import type { Work } from "../context/status.ts";
+import type { BrokerTask } from "../context/status.ts";
 import { nestByTopic, toCommitTopics } from "../context/topics.ts";
 import type { MemberIdentity, PartitionOffset } from "../context/transaction_input.ts";
 import { createVersionTable, SOFTWARE } from "../connection/version_negotiator.ts";
@@ -54,7 +54,7 @@ export class TransactionCoordinator {
   /**
    * What a stall error says that the producer is waiting for, if the coordinator's requests hang.
    */
-  readonly work: Work;
+  readonly work: BrokerTask;
   readonly #context: ProducerContext;
   readonly #transactionalId: string;
   readonly #route: Route;

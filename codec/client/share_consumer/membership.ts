@@ -4,7 +4,7 @@ import { ShareGroupHeartbeat } from "../../protocol/messages/share-group-heartbe
 import { randomUuid } from "../../protocol/uuids.ts";
 import { checkVersionCaps } from "../cluster_client/version_caps.ts";
 import type { Subscription } from "../consumer/shared/subscription.ts";
-import type { Work } from "../context/status.ts";
+import type { BrokerTask } from "../context/status.ts";
 import { ADVICE } from "../errors/advice.ts";
 import { addContext, toClientError } from "../errors/causes.ts";
 import { ClientError, hasErrorCode, isTransient } from "../errors/client_error.ts";
@@ -33,7 +33,7 @@ export class ShareMembership {
   readonly #onAssignment: () => void;
   readonly #context: ShareContext;
   readonly #subscription: Subscription;
-  readonly #work: Work;
+  readonly #work: BrokerTask;
   #epoch: number = MemberEpoch.JOIN_GROUP;
   #isClosed = false;
   #assignment: readonly { readonly topicId: string; readonly partitions: readonly number[] }[] = [];

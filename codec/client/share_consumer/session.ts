@@ -10,7 +10,7 @@ import type { Api } from "../../protocol/wire/mod.ts";
 import { isStaleMetadataError } from "../cluster/error_codes.ts";
 import { describePartition } from "../cluster/partitions.ts";
 import { groupBy } from "../../protocol/group_by.ts";
-import type { Wait, Work } from "../context/status.ts";
+import type { BrokerTask, Wait } from "../context/status.ts";
 import { addContext, toClientError } from "../errors/causes.ts";
 import { type ClientError, hasErrorCode, isTransient } from "../errors/client_error.ts";
 import { createEmptiedError } from "../errors/quota.ts";
@@ -100,7 +100,7 @@ export class ShareSession {
     });
   }
 
-  get waiting(): (Work & Wait)[] {
+  get waiting(): (BrokerTask & Wait)[] {
     const work = { action: "fetch or acknowledge records", route: { node: this.nodeId } };
     const wait = this.#isPaused ? this.#outlook.pause : this.#wait;
     return wait ? [{ ...work, ...wait }] : [];

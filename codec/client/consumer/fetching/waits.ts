@@ -1,5 +1,5 @@
 import { describePartition } from "../../cluster/partitions.ts";
-import type { Wait, Work } from "../../context/status.ts";
+import type { BrokerTask, Wait } from "../../context/status.ts";
 import type { ClientError } from "../../errors/client_error.ts";
 import { THROTTLE_GRACE_MS } from "../../errors/quota.ts";
 import type { Assignment } from "../assignment.ts";
@@ -42,7 +42,9 @@ export class Waits {
   }
 
   /** Lists the waiting partitions, including those whose broker is overdue with a response. */
-  *list(getBroker: (nodeId: number) => { dueMs: number; silentMs: number }): Iterable<Work & Wait> {
+  *list(
+    getBroker: (nodeId: number) => { dueMs: number; silentMs: number },
+  ): Iterable<BrokerTask & Wait> {
     const nowMs = this.#context.clock.nowMs();
     for (const partition of this.#assignment) {
       const { status, replicas: { sourceId }, lookup } = partition;

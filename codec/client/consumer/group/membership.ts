@@ -1,6 +1,6 @@
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
 import type { Route } from "../../cluster/inputs.ts";
-import type { Wait, Work } from "../../context/status.ts";
+import type { BrokerTask, Wait } from "../../context/status.ts";
 import type { CommitAuthority, MemberIdentity } from "../../context/transaction_input.ts";
 import { addContext, describeCause, toClientError } from "../../errors/causes.ts";
 import {
@@ -230,7 +230,7 @@ export abstract class Membership implements CommitAuthority {
     return isTransient(error);
   }
 
-  #describeWork(verb: string): Work {
+  #describeWork(verb: string): BrokerTask {
     return { action: `${verb} group ${JSON.stringify(this.groupId)}`, route: this.coordinator };
   }
 

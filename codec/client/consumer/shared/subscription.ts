@@ -5,7 +5,7 @@ import { describePartition, type TopicPartition } from "../../cluster/partitions
 import type { ClusterClientImpl } from "../../cluster_client/cluster_client.ts";
 import type { Context } from "../../context/context.ts";
 import type { ContextSettings } from "../../context/options.ts";
-import type { Wait, Work } from "../../context/status.ts";
+import type { BrokerTask, Wait } from "../../context/status.ts";
 import { ADVICE } from "../../errors/advice.ts";
 import { addContext, addLastFailure, toClientError } from "../../errors/causes.ts";
 import { ClientError, type ErrorDetails } from "../../errors/client_error.ts";
@@ -325,7 +325,7 @@ export class Subscription {
     );
   }
 
-  *#listWaiting(): Iterable<Work & Wait> {
+  *#listWaiting(): Iterable<BrokerTask & Wait> {
     for (const [topic, sinceMs] of this.#missing) {
       const error = this.#createError(topic);
       yield { action: error.action!, route: "any", sinceMs, error };
