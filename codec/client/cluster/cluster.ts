@@ -142,9 +142,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     const selector = new NodeSelector(engine, pool, health);
     const drops = new DropMonitor(engine);
     this.#drops = drops;
-    const parts = { settings, engine, queue, cache, schedule, pool, health, selector, drops };
-    this.#dispatcher = new Dispatcher(parts);
-    this.#updater = new MetadataUpdater(parts, redirects, this.#dispatcher);
+    const components = { settings, engine, queue, cache, schedule, pool, health, selector, drops };
+    this.#dispatcher = new Dispatcher(components);
+    this.#updater = new MetadataUpdater(components, redirects, this.#dispatcher);
   }
 
   /**

@@ -11,6 +11,7 @@ import { addTopicIds, lacksTopicId, listRequiredLookups } from "../connection/to
 import { type FatalReason, getMessage } from "../machine/failure.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import { Call, type Command, type RequestCall } from "./call.ts";
+import { ClusterComponents } from "./components.ts";
 import type { CallFailedEvent } from "./effects.ts";
 import {
   formatErrorCode,
@@ -21,7 +22,6 @@ import {
 import type { CallCommand, CoordinatorRoute } from "./inputs.ts";
 import type { NodeConnection } from "./node_connection.ts";
 import type { PartitionResult } from "./partition_results.ts";
-import { ClusterParts } from "./parts.ts";
 import type { Backlog } from "./request_queue.ts";
 import { describeRoute, isRoleRoute, listGroupNodes, resolveRoute } from "./routes.ts";
 import { aTopicName } from "./validate_input.ts";
@@ -32,7 +32,7 @@ const BACKLOG_CHECK_INTERVAL_MS = 1_000;
 const BATCHED_LOOKUP_VERSION = 4;
 
 /** Takes each call from start to end: routes it, sends it, retries it and emits its result. */
-export class Dispatcher extends ClusterParts {
+export class Dispatcher extends ClusterComponents {
   #nextLookupId = -1;
 
   // Routing
@@ -390,14 +390,14 @@ export class Dispatcher extends ClusterParts {
   ): void {
     const { usesControllers, onlyNode } = this.settings;
     if (!onlyNode && isRetriableResponse(call, errorCodes, usesControllers)) {
-      return this.#retryAfterError(call, errorCodes[0]!, this.#isRedirected(call, results));
+      return this.#retryAfterError(call, errorCodes[0]!, this.#hasNewLeader(call, results));
     }
     if (call.lookup) return this.#handleLookupResult(call, response as FindCoordinatorResponse);
     this.#complete(call, response);
   }
 
   /** Returns whether a response names another leader for the call's route, and the cache agrees. */
-  #isRedirected({ route, nodeId }: Call, results: readonly PartitionResult[]): boolean {
+  #hasNewLeader({ route, nodeId }: Call, results: readonly PartitionResult[]): boolean {
     if (typeof route !== "object" || !("leader" in route)) return false;
     const leaderId = this.cache.findPartition(route.leader, route.partition)?.leaderId ?? -1;
     return leaderId >= 0 && leaderId !== nodeId &&
@@ -465,7 +465,7 @@ export class Dispatcher extends ClusterParts {
     else this.fail(call, "OUTCOME_UNKNOWN");
   }
 
-  #retryAfterError(call: RequestCall, errorCode: number, isRedirected = false): void {
+  #retryAfterError(call: RequestCall, errorCode: number, hasNewLeader = false): void {
     this.queue.reroute(call);
     call.sent = "maybe";
     call.lastFailure = undefined;
@@ -477,7 +477,7 @@ export class Dispatcher extends ClusterParts {
       this.cache.invalidateCoordinator(call.route);
     }
     if (errorCode === ErrorCode.NOT_CONTROLLER) this.cache.invalidateController();
-    if (isRedirected && call.retryCount !== call.command.retries) call.retryCount++;
+    if (hasNewLeader && call.retryCount !== call.command.retries) call.retryCount++;
     else this.#retry(call);
   }
 

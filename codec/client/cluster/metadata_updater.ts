@@ -5,6 +5,7 @@ import type { RequestFailureReason, ResponseEvent } from "../connection/effects.
 import type { Disconnected } from "../connection/rejected_logins.ts";
 import { exponentialBackoff } from "../machine/backoff.ts";
 import type { FailureReason } from "../machine/failure.ts";
+import { ClusterComponents } from "./components.ts";
 import type { Dispatcher } from "./dispatcher.ts";
 import { formatErrorCode, getThrottleMs } from "./error_codes.ts";
 import {
@@ -17,7 +18,6 @@ import {
 import type { NodeConnection } from "./node_connection.ts";
 import type { Selection } from "./node_selector.ts";
 import { listStructs, type PartitionResult } from "./partition_results.ts";
-import { ClusterParts } from "./parts.ts";
 import type { RedirectMonitor } from "./redirect_monitor.ts";
 
 /** The delay between two rebootstraps, which doubles while they do not lead to metadata. */
@@ -42,7 +42,7 @@ export interface RefreshFailure {
 }
 
 /** Sends metadata requests, applies their responses, and rebootstraps when they keep failing. */
-export class MetadataUpdater extends ClusterParts {
+export class MetadataUpdater extends ClusterComponents {
   readonly #redirects: RedirectMonitor;
   readonly #dispatcher: Dispatcher;
   readonly #api: MetadataApi;
@@ -51,11 +51,11 @@ export class MetadataUpdater extends ClusterParts {
   #triggerHeldUntilMs = -Infinity;
   #failure: RefreshFailure | undefined;
 
-  constructor(parts: ClusterParts, redirects: RedirectMonitor, dispatcher: Dispatcher) {
-    super(parts);
+  constructor(components: ClusterComponents, redirects: RedirectMonitor, dispatcher: Dispatcher) {
+    super(components);
     this.#redirects = redirects;
     this.#dispatcher = dispatcher;
-    this.#api = parts.settings.usesControllers ? CONTROLLER_METADATA : BROKER_METADATA;
+    this.#api = components.settings.usesControllers ? CONTROLLER_METADATA : BROKER_METADATA;
   }
 
   /** Why the last refresh failed, if it did. */

@@ -1,11 +1,11 @@
 // Maps a route to nodes using the cached metadata, and describes why a route is unavailable.
 
+import type { ClusterComponents } from "./components.ts";
 import type { ConnectionPool } from "./connection_pool.ts";
 import type { CoordinatorRoute, Route } from "./inputs.ts";
 import type { MetadataCache } from "./metadata_cache.ts";
 import type { Node } from "./node.ts";
 import type { ConnectionKind } from "./node_connection.ts";
-import type { ClusterParts } from "./parts.ts";
 import type { GroupRoute } from "./request_queue.ts";
 
 /** Where a call goes, according to the current metadata. */
@@ -72,8 +72,8 @@ export function isRoleRoute(route: Route): boolean {
 }
 
 /** Describes the state of a route's destination, for the `detail` of a failed call. */
-export function describeRoute(route: Route, parts: ClusterParts): string {
-  const { cache, pool, health, settings: { usesControllers } } = parts;
+export function describeRoute(route: Route, components: ClusterComponents): string {
+  const { cache, pool, health, settings: { usesControllers } } = components;
   const describeFailures = (nodes: readonly Node[]) =>
     nodes.flatMap(({ id }) => health.findFailure(id)?.detail.message ?? []).join("; ") ||
     "no node is ready";

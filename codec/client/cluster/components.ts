@@ -9,7 +9,7 @@ import type { RefreshSchedule } from "./refresh_schedule.ts";
 import type { RequestQueue } from "./request_queue.ts";
 
 /** The base of `Dispatcher` and `MetadataUpdater`: the parts of a cluster that both operate on. */
-export abstract class ClusterParts {
+export abstract class ClusterComponents {
   declare readonly settings: ClusterSettings;
   declare readonly engine: ClusterEngine;
   declare readonly cache: MetadataCache;
@@ -20,7 +20,7 @@ export abstract class ClusterParts {
   declare readonly drops: DropMonitor;
   declare readonly queue: RequestQueue;
 
-  constructor(parts: ClusterParts) {
-    Object.assign(this, parts);
+  constructor(components: ClusterComponents) {
+    Object.assign(this, components);
   }
 }
