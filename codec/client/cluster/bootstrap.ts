@@ -18,10 +18,11 @@ export const aBootstrapList: Option = /* @__PURE__ */ (() => ({
  * Parses `bootstrap.servers` or `bootstrap.controllers`. An entry is `host:port` or `[IPv6]:port`.
  * As in Kafka, a scheme such as `SSL://` is ignored. Empty and duplicate entries are skipped.
  *
- * An issue has the position of an invalid entry, and never its text. That could be a pasted secret,
- * or the part of one before a comma, which nothing distinguishes from a host without a port.
+ * An invalid entry is reported by its position in the list, and never by its text, which could be a
+ * secret that was pasted by mistake. Masking is not enough: once a password has been split at a
+ * comma, its first half looks just like a host without a port.
  *
- * @param setting The name of the option or property, for the issues.
+ * @param setting The name of the option or property, which the reported issues mention.
  */
 export function parseBootstrapList(
   list: string | readonly string[],

@@ -10,13 +10,20 @@ const BLOCKING_APIS: readonly number[] = /* @__PURE__ */ (() => [
   ApiKey.SyncGroup,
 ])();
 
-/** A FindCoordinator request that the cluster makes for the calls that are routed to a coordinator. */
+/**
+ * A FindCoordinator request. `Dispatcher` starts one when a call is routed to a coordinator that is
+ * not in the cache.
+ */
 export interface LookupCommand extends Omit<CallCommand, "type" | "message"> {
   readonly type: "lookup";
   readonly coordinator: CoordinatorRoute;
 }
 
-/** What a call does when its turn comes: it sends a request, or it only reports that moment. */
+/**
+ * The commands that become a `Call`. `call` and `lookup` send a request. The other two send nothing
+ * themselves: `awaitRoute` ends as soon as a request could be sent, and `refreshMetadata` when new
+ * metadata has arrived.
+ */
 export type Command =
   | CallCommand
   | LookupCommand
@@ -30,25 +37,30 @@ export type Command =
 
 /** A command that has started and not yet ended, with the state of its attempts. */
 export class Call<Kind extends Command = Command> {
-  /** The cluster's own commands have negative IDs. */
+  /** The command that started the call. Its ID is negative for a coordinator lookup. */
   readonly command: Kind;
   readonly startMs: number;
   readonly deadlineMs: number;
-  /** The metadata generation when the call started. */
+  /**
+   * `MetadataCache.generation` when the call started. It shows whether metadata has arrived since.
+   */
   readonly startGeneration: number;
 
   // What the next attempt waits for
   retryCount = 0;
   backoffUntilMs: number = -Infinity;
-  /** The call is not routed until this many metadata refreshes have ended. */
+  /**
+   * The call is not routed until `RefreshSchedule.endedCount` has reached this value. That is how a
+   * call waits for the next metadata refresh.
+   */
   minRefreshCount = 0;
-  /** The metadata generation when the call began to wait for topic IDs, or `undefined`. */
+  /** `MetadataCache.generation` when the call began to wait for topic IDs, if it has had to. */
   topicLookupGeneration: number | undefined;
 
   // The latest attempt
   /** Whether an earlier attempt may have reached a broker. */
   sent: "no" | "maybe" = "no";
-  /** A copy of the command's message if topic IDs were added. */
+  /** The request as it was encoded: `command.message`, or a copy of it with topic IDs added. */
   sentMessage: unknown;
   sentVersion = -1;
   sentSize = 0;
@@ -56,8 +68,11 @@ export class Call<Kind extends Command = Command> {
   lastFailure: RequestFailureReason | undefined;
   errorCode: number | undefined;
 
-  // Only `RequestQueue` changes these.
-  /** The state of a pending call, or the set in which it waits. */
+  // Only `RequestQueue` changes the following fields.
+  /**
+   * Where the call is: a named state, or the set of waiting calls in `RequestQueue` that contains
+   * it. It is `undefined` once the call has ended.
+   */
   location: "inFlight" | "backingOff" | "awaitingMetadata" | Set<Call> | undefined;
   /** The connection that the call waits for or is in flight on. */
   connection: NodeConnection | undefined;
@@ -75,12 +90,15 @@ export class Call<Kind extends Command = Command> {
     return this.command.route;
   }
 
-  /** For the cluster's own call, the coordinator to find. */
+  /** If this call is a FindCoordinator lookup, the coordinator that it is looking for. */
   get lookup(): CoordinatorRoute | undefined {
     return this.command.type === "lookup" ? this.command.coordinator : undefined;
   }
 
-  /** Whether a broker may hold the request until records arrive, or until other members are ready. */
+  /**
+   * Whether the broker may delay its response: to a Fetch until records arrive, or to a JoinGroup
+   * or SyncGroup until the other members are ready. Later requests on the connection wait too.
+   */
   get isBlocking(): boolean {
     return this.command.type === "call" && BLOCKING_APIS.includes(this.command.api.key);
   }

@@ -1,7 +1,7 @@
 // How a cluster works
 //
-// `Cluster` is a state machine without sockets or a clock. It owns these parts, each of which keeps
-// its own state and uses only parts listed before it:
+// `Cluster` is a state machine without sockets or a clock. It is made of the following components.
+// Each keeps its own state, and uses only the components listed before it:
 //
 //   MetadataCache     the known nodes, partition leaders and coordinators
 //   NodeHealth        recent connection attempts and failures
@@ -14,10 +14,15 @@
 //   Dispatcher        routes, sends, retries and ends calls
 //   MetadataUpdater   sends metadata requests, applies the responses, and rebootstraps
 //
-// After each input, `#run` repeats four steps until nothing changes: it reads the new effects of
-// the connections and passes them to the parts, fires one due timer, routes calls, and sends
-// metadata requests and calls. No part reacts to a connection's effects directly, so no part is
-// ever re-entered.
+// After each input, `#run` repeats these steps until nothing changes:
+//
+//   1. Read the new effects of the connections, and pass them to the components.
+//   2. If a timer is due, fire it and go back to step 1.
+//   3. Route the calls that have no destination yet.
+//   4. Send a metadata request if one is due, and then the calls that can be sent.
+//
+// A connection never calls a component. Its effects wait in a queue until step 1, so a component
+// that uses a connection is never called back in the middle of its own work.
 //
 // Every call ends exactly once, by its deadline at the latest. It is sent again only if it is
 // idempotent, if the previous attempt was never written, or if the broker's error code proves that
@@ -67,7 +72,7 @@ import { resolveRoute } from "./routes.ts";
 import { validateInput } from "./validate_input.ts";
 import type { ClusterView } from "./view.ts";
 
-/** The timers that `postponeTimeouts` affects, besides those of the connections. */
+/** The cluster's timers that `postponeTimeouts` delays. Each connection delays its own too. */
 const TIMEOUTS: readonly Timer[] = ["callDeadline", "drainTimeout"];
 
 /**
@@ -112,7 +117,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   #state: "open" | "draining" | "closed" = "open";
   /** Whether `allNodesDown` has been emitted since a connection last became ready. */
   #hasReportedOutage = false;
-  /** Whether a broker has closed an idle connection since a connection last became ready. */
+  /** Whether a broker has closed an idle connection, and no connection has become ready since. */
   #wasDropped = false;
   #polledCount = 0;
 
@@ -122,7 +127,10 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
    * @throws {OptionsError} If any option is unknown or invalid. The error lists all of them.
    */
   constructor(options: ClusterOptions | WithBootstrapControllers<ClusterOptions>);
-  /** @internal Takes the settings of a client. With `onlyNode`, it needs no bootstrap list. */
+  /**
+   * @internal The constructor that the clients use. `onlyNode` is the broker of `connectBroker`,
+   *   and replaces the bootstrap list.
+   */
   constructor(options: AnyClusterOptions, onlyNode: NodeOptions | undefined);
   constructor(options: AnyClusterOptions, onlyNode?: NodeOptions) {
     const queue = this.#queue;
@@ -160,12 +168,13 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
    */
   handle(input: ClusterInput, nowMs: number): CommandResult {
     validateInput(input);
-    // A call keeps its command, which the application may go on to reuse.
+    // A call holds on to its command until it ends. Copy the command, because the application may
+    // change the object and use it for another call.
     const isKept = input.type === "call" || input.type === "awaitRoute";
     return this.step(isKept ? { ...input } : input, nowMs);
   }
 
-  /** @internal Like `handle`, for the inputs that the library creates, which need no validation. */
+  /** @internal Like `handle`, but without validation, for the inputs that the library creates. */
   step(input: ClusterInput, nowMs: number): CommandResult {
     if (input.type === "setRedirector") {
       throwOnErrors(
@@ -185,7 +194,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   poll(): ClusterEffect | undefined {
     const effect = this.#engine.poll();
     if (!effect) return undefined;
-    // The engine's own numbers have gaps where writes were withdrawn.
+    // Number the effects again, so that `seq` has no gaps. The engine's numbers do have gaps,
+    // because a connection that fails removes its unpolled writes from the queue.
     (effect as { seq: number }).seq = this.#polledCount++;
     if (effect.type === "closed" && effect.connection) this.#pool.delete(effect.connection);
     return effect;
@@ -202,16 +212,23 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     return this.#cache.createView();
   }
 
-  /** @internal Returns the API versions of a node, if a call to it would be written at `nowMs`. */
+  /**
+   * @internal Returns the API versions of a node if a call to it would be written immediately, and
+   *   otherwise `undefined`.
+   */
   findVersionsIfReady(nodeId: number, nowMs: number): VersionTable | undefined {
-    // The last input may be so long ago that the connection needs a probe by now.
+    // Bring the machine's time up to date. Since the last input, the connection may have been idle
+    // for so long that it must be probed with ApiVersions before it takes a request.
     this.#engine.advance(nowMs, "call");
-    // The negative IDs of bootstrap addresses also stand for "no leader".
+    // The caller may pass -1 for "no leader", which is also the ID of the first bootstrap address.
     const connection = this.#state === "open" && nodeId >= 0 ? this.#pool.find(nodeId) : undefined;
     return connection && this.#dispatcher.isReady(connection) ? connection.versions : undefined;
   }
 
-  /** @internal Returns the node that a route leads to, or that a call with that route has chosen. */
+  /**
+   * @internal Returns the ID of the node that a route leads to. If the metadata does not name a
+   *   single node, it returns the node that was chosen for a pending call with this route.
+   */
   findNodeId(route: Route): number | undefined {
     const destination = resolveRoute(route, this.#cache, this.#settings.usesControllers);
     if (destination.type === "node") return destination.node.id;
@@ -220,8 +237,10 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   }
 
   /**
-   * @internal Returns until when a quota holds up the requests with this route, or has held them
-   * up. It is `-Infinity` if they have no connection, because they then wait for something else.
+   * @internal Returns when the latest throttle ends on the connection that this route uses. The
+   *   time may be in the past. If several connections could be used, it is the earliest of their
+   *   times. If none is ready, it is `-Infinity`, because the requests are then waiting for a
+   *   connection and not for a quota.
    */
   findThrottleEndMs(route: Route, nodeId: number | undefined): number {
     const { coordinator, leader, node } = Object(route);
@@ -229,14 +248,17 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     if (nodeId !== undefined) {
       connections = [this.#pool.find(nodeId, coordinator ? "coordinator" : "main")];
     } else if (leader === undefined && node === undefined) {
-      // Any broker can take the request, or find its coordinator.
+      // No node has been chosen yet, so the request or its FindCoordinator could go to any broker.
       connections = [...this.#pool.all()].filter(({ kind }) => kind === "main");
     }
     const endsMs = connections.flatMap((it) => it?.state === "ready" ? it.throttledUntilMs : []);
     return endsMs.length > 0 ? Math.min(...endsMs) : -Infinity;
   }
 
-  /** @internal Whether the bootstrap connection is still in use, because a node advertises its address. */
+  /**
+   * @internal Whether the bootstrap connection is still in use after the first metadata. It is kept
+   *   for a while if a broker advertises the same address. See `ConnectionPool.endBootstrap`.
+   */
   get hasKeptBootstrap(): boolean {
     return this.#pool.keptBootstrap !== undefined;
   }
@@ -339,8 +361,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         this.#fireNextTimer();
         continue;
       }
-      // The steps below set these timers again if they are still needed, so an idle cluster stays
-      // asleep.
+      // Clear the timers that may no longer be needed, so that they do not wake an idle cluster.
+      // The steps below set them again if something is still waiting.
       timers.clear("slowConnect");
       timers.clear("rebootstrap");
       if (this.#queue.isEmpty) {
@@ -359,7 +381,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   #fireNextTimer(): void {
     const { nowMs, timers } = this.#engine;
     if (this.#pool.deadlineMs <= timers.deadlineMs) return this.#pool.tickNext();
-    // The timers not named here only make the main loop run again.
+    // The other timers need no handler. They only wake the main loop, which finds what is due.
     const timer = timers.due(nowMs);
     if (timer === "callDeadline") this.#dispatcher.expireCalls();
     else if (timer === "retry") this.#dispatcher.endBackoffs();
@@ -407,7 +429,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     }
     switch (effect.type) {
       case "ready":
-        // The broker may have shut down, and another cluster may have its address by now.
+        // An idle connection was closed earlier, so its broker may have shut down, and another
+        // cluster may have taken over the address. This broker has not confirmed its cluster ID
+        // (KIP-1242), so fetch metadata, which has that ID.
         if (this.#wasDropped && !effect.identity.verified) this.#schedule.requestRefresh();
         return this.#handleReady(connection);
       case "disconnected":
@@ -415,7 +439,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case "redirectDecided":
         return this.#redirects.recordTarget(connection, effect.target);
       case "stateChanged": {
-        // Requests fail before `disconnected` is emitted, and their errors need its details.
+        // A connection that fails emits `stateChanged`, then `requestFailed` for each request, and
+        // only then `disconnected`. The errors of those requests need the details in
+        // `disconnected`, so look ahead and record the failure now.
         const disconnect = connection.peekDisconnect();
         if (disconnect && !connection.isRetired && !isRoutine(disconnect.reason)) {
           this.#health.recordFailure(connection.nodeId, disconnect, this.#engine.nowMs);
@@ -426,7 +452,10 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     }
   }
 
-  /** Applies a response. Its throttle time and error codes count even if its call has timed out. */
+  /**
+   * Decodes a response, and passes it to the dispatcher. Even if the call has already timed out,
+   * the client still obeys the throttle time, and still acts on errors that show stale metadata.
+   */
   #handleResponse(connection: NodeConnection, call: RequestCall, event: ResponseEvent): void {
     if (connection.invalidatedBy) {
       const failure = { sent: "maybe", reason: connection.invalidatedBy } as const;
@@ -446,7 +475,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     this.#drops.recordResponse(connection, api.key);
     if (throttleMs > 0) connection.handle({ type: "throttle", throttleMs });
     const isStale = errorCodes.some(isStaleMetadataError);
-    // Most responses have no errors, and nothing needs their partitions.
+    // Listing the partitions takes time, so do it only for the rare response in which they matter.
     const results = isStale || this.#redirects.hasDoubts(connection)
       ? listPartitionResults(call.sentMessage, response)
       : [];
@@ -498,7 +527,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     this.#pool.retireKeptBootstrap();
     this.#wasDropped ||= reason === "PEER_IDLE_CLOSE";
     if (reason === "PEER_IDLE_CLOSE" && detail.code === "NO_RESPONSE") {
-      // The other idle connections were probably dropped too. Find out now, not one after another.
+      // An idle connection did not respond to its probe, so the network has probably dropped the
+      // other idle connections too. Probe them all now, instead of waiting for each timeout in
+      // turn.
       for (const other of this.#pool.all()) other.prepareToSend();
     }
     if (isRoutine(reason)) return;

@@ -8,7 +8,10 @@ import type { ClusterSettings } from "./options.ts";
 import type { RefreshSchedule } from "./refresh_schedule.ts";
 import type { RequestQueue } from "./request_queue.ts";
 
-/** The base of `Dispatcher` and `MetadataUpdater`: the parts of a cluster that both operate on. */
+/**
+ * The base class of `Dispatcher` and `MetadataUpdater`. Both use nearly every other component of a
+ * `Cluster`, so the fields that refer to those components are declared once, here.
+ */
 export abstract class ClusterComponents {
   declare readonly settings: ClusterSettings;
   declare readonly engine: ClusterEngine;

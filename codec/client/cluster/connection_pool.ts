@@ -12,19 +12,30 @@ import type { Node } from "./node.ts";
 import { type ConnectionKind, NodeConnection } from "./node_connection.ts";
 import type { NodeHealth } from "./node_health.ts";
 
-/** The newest connection of one kind to one node, and how many there have been. */
+/**
+ * The ID of a node's newest connection of one kind, and how many of that kind the node has had. The
+ * count gives each replacement a new ID.
+ */
 type Slot = { readonly id: string; readonly count: number };
 
-/** An odd number near 2³² divided by the golden ratio, to spread the seeds of connections. */
+/**
+ * The difference between the random seeds of consecutive connections. It is an odd number near 2³²
+ * divided by the golden ratio, which spreads the seeds evenly.
+ */
 const SEED_STEP = 0x9e3779b1;
 /**
- * A spare connection closes after this long without traffic. That outlasts the pauses between the
- * heartbeats of a rebalance. With minutes, the next rebalance could find that a firewall has dropped
- * the connection.
+ * A spare connection (see `ConnectionKind`) closes after this long without traffic. A much shorter
+ * time would close it between two heartbeats of the same rebalance. If it stayed open for minutes,
+ * a firewall might silently drop it before the next rebalance needs it.
  */
 const SPARE_MAX_IDLE_MS = 30_000;
 
-/** Creates the connections of a cluster on demand, and retires them when their node moves. */
+/**
+ * Holds the connections of a cluster, and creates each one when it is first needed.
+ *
+ * When a node moves or leaves the cluster, its connections are retired: they take no new requests,
+ * finish those in flight, and close. The next call to that node gets a new connection.
+ */
 export class ConnectionPool {
   readonly #engine: ClusterEngine;
   readonly #cache: MetadataCache;
@@ -36,11 +47,18 @@ export class ConnectionPool {
     coordinator: new Map(),
     spare: new Map(),
   };
-  /** The connection of each input whose effects the cluster has yet to read. */
+  /**
+   * The connections that may have effects that `Cluster` has not read yet. A connection adds itself
+   * to this list whenever it handles an input, so it can appear more than once.
+   */
   readonly #unread: NodeConnection[] = [];
   #deadlineMs = Infinity;
   #redirector: Redirector | null;
-  /** Whether any node so far can confirm its IDs (KIP-1242). */
+  /**
+   * Whether any node has reported a version of ApiVersions that checks the cluster ID and node ID
+   * (KIP-1242). Until then, the IDs are not sent, because trying that version would cost an older
+   * broker an extra round trip.
+   */
   #canVerifyIdentity = false;
   #createdCount = 0;
   #nextRequestId = 0;
@@ -53,7 +71,9 @@ export class ConnectionPool {
     this.#redirector = engine.settings.redirector;
   }
 
-  /** The connection that `endBootstrap` has kept. */
+  /**
+   * The bootstrap connection, if it is still in use after the first metadata. See `endBootstrap`.
+   */
   get keptBootstrap(): NodeConnection | undefined {
     return this.#keptBootstrap;
   }
@@ -66,12 +86,18 @@ export class ConnectionPool {
     return this.#unread.length > 0;
   }
 
-  /** When the next timer of a connection fires, provided that no connection is unread. */
+  /**
+   * The earliest timer deadline of all the connections. `takeUnread` updates it, so it can be out
+   * of date while `hasUnread` is true.
+   */
   get deadlineMs(): number {
     return this.#deadlineMs;
   }
 
-  /** If `hasUnread`, returns the next such connection. The caller must read its new effects. */
+  /**
+   * Returns the next connection that may have new effects, which the caller must then poll. Call it
+   * only if `hasUnread` is true.
+   */
   takeUnread(): NodeConnection {
     const connection = this.#unread.shift()!;
     const wasNext = connection.deadlineMs === this.#deadlineMs;
@@ -141,8 +167,10 @@ export class ConnectionPool {
     let purpose: RedirectInput["purpose"] = kind === "main" ? "broker" : "coordinator";
     if (isBootstrap && !settings.onlyNode) purpose = "bootstrap";
     else if (settings.usesControllers) purpose = "controller";
-    // Brokers reject a wrong ID with REBOOTSTRAP_REQUIRED (KIP-1242), so only send the IDs if the
-    // client can act on that. A cluster ID that is not short ASCII text is never sent back.
+    // ApiVersions can carry the cluster ID and node ID that the client expects (KIP-1242). A broker
+    // with other IDs responds with REBOOTSTRAP_REQUIRED, so send them only if the client is allowed
+    // to rebootstrap. The cluster ID comes from a broker and is not trusted, so it is sent only if
+    // it is short, printable ASCII.
     const verifiesIdentity = !isBootstrap && settings.metadataClusterCheckEnable &&
       settings.metadataRecoveryStrategy !== "none" && this.#canVerifyIdentity &&
       /^[ -~]{1,255}$/.test(cache.clusterId ?? "");
@@ -166,7 +194,7 @@ export class ConnectionPool {
     });
   }
 
-  /** Starts an attempt on an idle connection. */
+  /** Tells a connection in the `idle` state to connect. */
   connect(connection: NodeConnection): void {
     this.#health.recordAttempt(connection.nodeId, this.#engine.nowMs);
     connection.handle({ type: "connect" });
@@ -179,7 +207,7 @@ export class ConnectionPool {
     this.#canVerifyIdentity ||= version >= FIRST_VERSION_WITH_IDS;
   }
 
-  /** Returns the `send` command for a request on this connection. Throws what the encoder throws. */
+  /** Encodes a request for this connection, as a `send` command. Throws if the encoder throws. */
   encode<Request>(
     { versions }: NodeConnection,
     api: Api<Request, unknown>,
@@ -189,7 +217,10 @@ export class ConnectionPool {
     return createSendCommand(api, { id: this.#nextRequestId++, message, versions, timeoutMs });
   }
 
-  /** Updates the connections after a metadata update. The caller must reroute the waiting calls. */
+  /**
+   * Retires the connections to nodes that have moved or left, after a metadata update. The caller
+   * must then reroute the calls that were waiting for those connections.
+   */
   applyNodeChanges({ moved, removed }: NodeChanges): void {
     for (const connection of removed.flatMap((id) => this.list(id))) this.retire(connection);
     for (const connection of this.#connections.values()) {
@@ -201,13 +232,16 @@ export class ConnectionPool {
   }
 
   /**
-   * Retires the bootstrap connections, now that `source` has returned the nodes.
+   * Retires the bootstrap connections, now that one of them, `source`, has returned metadata.
    *
-   * If a node advertises the address of `source`, that connection is kept for metadata and for
-   * idempotent calls to any node, until a node's main connection is ready or any connection is
-   * lost. It never stands for that node, because a load balancer may have chosen another. With
-   * another address, or with a redirector, its responses would hide that the client cannot reach
-   * the nodes.
+   * As an exception, `source` is kept if a node advertises the same address. It serves metadata
+   * requests and idempotent calls to any node, which would otherwise wait for a new connection. It
+   * is retired as soon as any node's main connection is ready, or any connection is lost.
+   *
+   * It is never used as the connection to the node with that address, because a load balancer may
+   * have led it to a different broker. And it is not kept if no node advertises its address, or if
+   * there is a redirector. It could then work although the nodes are unreachable, which would hide
+   * a wrong advertised listener or redirect rule.
    */
   endBootstrap(source: NodeConnection): void {
     const { host, port } = source.advertised;
@@ -225,7 +259,10 @@ export class ConnectionPool {
     if (this.#keptBootstrap) this.retire(this.#keptBootstrap, MAX_TIMEOUT_MS);
   }
 
-  /** Sets the redirector, and retires and returns the connections that it would send elsewhere. */
+  /**
+   * Sets the redirector. Retires and returns the connections that are no longer connected to the
+   * address that it would choose.
+   */
   applyRedirector(redirector: Redirector | null): NodeConnection[] {
     this.#redirector = redirector;
     this.retireKeptBootstrap();
@@ -251,7 +288,10 @@ export class ConnectionPool {
     connection.handle({ type: "drain", timeoutMs });
   }
 
-  /** Closes every connection for a rebootstrap, and rejects responses that are already buffered. */
+  /**
+   * Closes every connection for a rebootstrap. Responses that have arrived but have not been
+   * handled yet are discarded, because they may come from another cluster.
+   */
   invalidateAll(): void {
     this.#keptBootstrap = undefined;
     for (const connection of this.#connections.values()) {

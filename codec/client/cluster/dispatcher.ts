@@ -31,7 +31,15 @@ const BACKLOG_CHECK_INTERVAL_MS = 1_000;
 /** The first version of FindCoordinator that takes a list of keys (KIP-699). */
 const BATCHED_LOOKUP_VERSION = 4;
 
-/** Takes each call from start to end: routes it, sends it, retries it and emits its result. */
+/**
+ * Takes each call from start to end. `Cluster` calls these methods from its main loop:
+ *
+ * - `start` adds a call to `RequestQueue`.
+ * - `routeCalls` finds the call's destination in the cached metadata. If the destination is not
+ *   known yet, the call waits for a metadata refresh or a coordinator lookup.
+ * - `sendCalls` encodes and sends the request as soon as the connection can take it.
+ * - `handleResponse` and `handleRequestFailure` end the call, or have it routed again for a retry.
+ */
 export class Dispatcher extends ClusterComponents {
   #nextLookupId = -1;
 
@@ -39,7 +47,8 @@ export class Dispatcher extends ClusterComponents {
 
   start(command: Command): void {
     const { defaultApiTimeoutMs, onlyNode } = this.settings;
-    // The only node of a broker client is its first bootstrap address, whose node ID is -1.
+    // A client from `connectBroker` sends every call to its one broker. That broker is stored as
+    // the first bootstrap address, whose node ID is -1.
     const call = new Call(
       onlyNode ? { ...command, route: { node: -1 } } : command,
       this.engine.nowMs,
@@ -47,6 +56,8 @@ export class Dispatcher extends ClusterComponents {
       this.cache.generation,
     );
     if (command.type === "refreshMetadata") call.minRefreshCount = this.schedule.nextEndedCount;
+    // The second argument keeps calls to the same node in order. That applies to every call of a
+    // broker client, to `awaitRoute`, and to calls that are never retried, such as the producer's.
     this.queue.add(call, !!onlyNode || command.type !== "call" || command.retries === 0);
     this.engine.wakeBy("callDeadline", call.deadlineMs);
   }
@@ -90,7 +101,8 @@ export class Dispatcher extends ClusterComponents {
         this.queue.awaitMetadata(call);
         return this.schedule.requestTopic(topic);
       case "unlisted": {
-        // The node may have joined recently, so only metadata newer than the call is conclusive.
+        // The node may have joined the cluster since the last refresh. So the call fails only if
+        // the node is also missing from metadata that arrived after the call started.
         const isGone = this.cache.generation > call.startGeneration &&
           !this.cache.isBootstrapping;
         return isGone ? this.fail(call, "NODE_GONE") : this.#awaitRefresh(call);
@@ -100,7 +112,10 @@ export class Dispatcher extends ClusterComponents {
     }
   }
 
-  /** Fails a call if metadata that is newer than it has a permanent error for its topic. */
+  /**
+   * Fails a call if Metadata has returned a permanent error for its topic since the call started,
+   * such as TOPIC_AUTHORIZATION_FAILED. Returns whether the call has failed.
+   */
   #failIfUnavailable(call: Call, topic: string): boolean {
     const code = this.cache.findTopicError(topic, call.startGeneration);
     if (code === undefined || !isFatalLookupError(code)) return false;
@@ -131,12 +146,15 @@ export class Dispatcher extends ClusterComponents {
       this.#holdUntilMs <= this.engine.nowMs;
   }
 
-  /** Until when no call is sent. */
+  /** The time until which calls are held back for a metadata refresh, or `-Infinity`. */
   get #holdUntilMs(): number {
-    // Until new metadata arrives, a call could be executed by another cluster.
+    // After a rebootstrap, or after a node has reported another cluster ID, the addresses may lead
+    // to the wrong cluster. Send nothing until metadata has confirmed the cluster ID.
     const hasRebootstrapped = this.cache.isBootstrapping && this.cache.clusterId !== null;
     if (hasRebootstrapped || this.health.hasForeignNode) return Infinity;
-    // A metadata refresh that is due goes first, so that busy connections cannot starve it.
+    // A refresh that is due is sent before any call. Otherwise a steady stream of calls could keep
+    // every connection full, and the refresh would never be sent. Calls wait for at most
+    // `requestTimeoutMs`.
     const { dueSinceMs } = this.schedule;
     const isDue = dueSinceMs !== undefined && this.schedule.isDue;
     return isDue ? dueSinceMs + this.settings.requestTimeoutMs : -Infinity;
@@ -148,7 +166,9 @@ export class Dispatcher extends ClusterComponents {
     if (holdUntilMs <= this.engine.nowMs) this.#sendWaitingCalls();
     else if (holdUntilMs < Infinity) {
       this.engine.wakeBy("retry", holdUntilMs);
-      // The refresh may be waiting for a Fetch to end, and only competes for main connections.
+      // A refresh uses only main connections, so there is no need to hold back the calls on the
+      // others. They include heartbeats, which must not wait while the refresh waits for a long
+      // Fetch.
       this.queue.forEachBacklog((connection, backlog) => {
         if (connection.kind !== "main") this.#sendBacklog(connection, backlog);
       });
@@ -174,8 +194,12 @@ export class Dispatcher extends ClusterComponents {
   }
 
   /**
-   * Sends the calls to any node that would otherwise wait for the first connection. They must be
-   * idempotent, because a rebootstrap ends them if that connection fails.
+   * Sends calls with the route `"any"` on the bootstrap connection, so that they need not wait for
+   * the first connection to a broker.
+   *
+   * Only idempotent calls are sent this way. If the brokers turn out to be unreachable, a
+   * rebootstrap closes the bootstrap connection, and any other call would fail with an unknown
+   * outcome.
    */
   #sendToBootstrap(): void {
     for (const call of this.queue.listAwaitingGroup("any")) {
@@ -187,7 +211,9 @@ export class Dispatcher extends ClusterComponents {
   }
 
   #sendBacklog(connection: NodeConnection, backlog: Backlog): void {
-    // A call that was rerouted is behind later ones, which can follow it in another pass.
+    // Repeat until a pass sends nothing. A call that was rerouted has gone to the back of the
+    // backlog, behind newer calls that must not overtake it. The first pass skips those newer calls
+    // and sends the old one, and the next pass sends them.
     for (let size = Infinity; backlog.calls.size < size;) {
       size = backlog.calls.size;
       for (const call of backlog.calls) {
@@ -211,7 +237,10 @@ export class Dispatcher extends ClusterComponents {
     this.#startWait(connection, backlog);
   }
 
-  /** Moves a call from a blocked connection to the spare connection of the same node. */
+  /**
+   * Moves a call to the node's spare connection, because its usual connection is blocked by a
+   * Fetch, JoinGroup or SyncGroup that the broker has not responded to yet.
+   */
   #sendOnSpare(call: Call, blocked: NodeConnection): void {
     const spare = this.pool.findOrCreate(this.cache.findNode(blocked.nodeId)!, "spare");
     call.nodeId = spare.nodeId;
@@ -221,11 +250,12 @@ export class Dispatcher extends ClusterComponents {
   #send(call: Call, connection: NodeConnection): void {
     const { lookup } = call;
     if (lookup && this.queue.listAwaitingCoordinator(lookup).length === 0) {
-      return this.fail(call, "ABORTED"); // The calls that needed it have ended.
+      return this.fail(call, "ABORTED"); // No call needs this coordinator any more.
     }
     call.nodeId = connection.nodeId;
-    // The call's timeout was postponed after a pause. Sending the call now would only make the
-    // outcome unknown.
+    // A call can still be pending after its deadline, because timeouts are postponed when the
+    // process has been paused. It is about to time out, so fail it while it is certainly unsent. If
+    // it were sent now, the caller could not know whether it had taken effect.
     if (call.deadlineMs < this.engine.nowMs) return this.fail(call, "CALL_TIMEOUT");
     if (!call.hasRequest()) {
       this.queue.remove(call);
@@ -243,7 +273,8 @@ export class Dispatcher extends ClusterComponents {
     }
     let timeoutMs = this.settings.requestTimeoutMs;
     if (command.type === "call" && (command.timeoutMs ?? 0) > timeoutMs) {
-      // One extra millisecond lets the call fail as CALL_TIMEOUT before the connection is closed.
+      // Wait for the response for as long as the call allows. The extra millisecond makes the call
+      // fail with CALL_TIMEOUT just before the request times out and closes the connection.
       const remainingMs = Math.ceil(call.deadlineMs - this.engine.nowMs) + 1;
       timeoutMs = Math.min(Math.max(timeoutMs, remainingMs), MAX_TIMEOUT_MS);
     }
@@ -268,9 +299,13 @@ export class Dispatcher extends ClusterComponents {
     this.queue.markInFlight(call, connection, request.id);
   }
 
-  /** Sets `sentMessage`. Returns `false` if the call has failed, or must wait for its topic IDs. */
+  /**
+   * Sets `call.sentMessage` to the request with topic IDs from the cache. Returns `false` if the
+   * request cannot be sent now, because the call has failed or must wait for a missing ID.
+   */
   #addTopicIds(call: Call, { api, message }: CallCommand, { versions }: NodeConnection): boolean {
-    // Without a response, a stale ID would go unnoticed, so such a request prefers names.
+    // Produce with `acks: 0` has no response, so the client would never learn that a cached ID is
+    // stale. It therefore uses topic names, unless the broker supports only versions with IDs.
     const usesIds = hasResponse(api, message) ||
       listRequiredLookups(api, message, versions).length > 0;
     call.sentMessage = usesIds
@@ -280,7 +315,8 @@ export class Dispatcher extends ClusterComponents {
     const { usesControllers, onlyNode } = this.settings;
     if (missing.length === 0 || usesControllers || onlyNode) return true;
     if (missing.some((topic) => this.#failIfUnavailable(call, topic))) return false;
-    // If newer metadata still lacks a topic, encoding fails and names it.
+    // Wait for one metadata update, or for longer if a topic is being created. If an ID is still
+    // missing then, let the encoder fail, because its error names the topic.
     call.topicLookupGeneration ??= this.cache.generation;
     const isBeingCreated = missing.some((topic) =>
       this.cache.findTopicError(topic) === ErrorCode.LEADER_NOT_AVAILABLE
@@ -307,8 +343,12 @@ export class Dispatcher extends ClusterComponents {
   }
 
   /**
-   * Handles calls whose connection is slow to become ready. A frozen broker accepts connections but
-   * never responds, and the cluster elects a new leader long before such a connection times out.
+   * Checks on the calls whose connection is slow to become ready. A frozen broker accepts
+   * connections but never responds, and the cluster elects a new leader long before such a
+   * connection times out.
+   *
+   * So while calls wait, this requests a metadata refresh every second. After `requestTimeoutMs`,
+   * it routes them again, which also looks up their coordinator again.
    */
   checkBacklogs(): void {
     const { nowMs } = this.engine;
@@ -334,8 +374,12 @@ export class Dispatcher extends ClusterComponents {
   }
 
   /**
-   * After a retriable connection failure, finds out whether the roles of the waiting calls have
-   * moved. A coordinator is found without new metadata, which could wait behind a Fetch.
+   * After a retriable connection failure, reroutes the waiting calls whose leader, controller or
+   * coordinator may now be another node.
+   *
+   * Calls to a leader or the controller wait for a metadata refresh first. Calls to a coordinator
+   * need only a new FindCoordinator. They do not wait for the refresh, which a long Fetch can
+   * delay.
    */
   handleRetriableFailure(connection: NodeConnection): void {
     this.cache.invalidateCoordinatorsAt(connection.nodeId);
@@ -349,8 +393,9 @@ export class Dispatcher extends ClusterComponents {
   }
 
   /**
-   * After a failure such as a wrong password, fails the calls that wait for the connection. If
-   * every node has failed in such a way, it fails all calls that are not in flight.
+   * After a failure that a retry cannot cure, such as a wrong password, fails the calls that wait
+   * for the connection. If every node has failed like that, it fails all calls that are not in
+   * flight.
    */
   handleFatalFailure(connection: NodeConnection, reason: FatalReason, detail: FailureDetail): void {
     const backlog = this.queue.backlogs.get(connection);
@@ -396,7 +441,10 @@ export class Dispatcher extends ClusterComponents {
     this.#complete(call, response);
   }
 
-  /** Returns whether a response names another leader for the call's route, and the cache agrees. */
+  /**
+   * Returns whether the response names a new leader for the call's partition (KIP-951), and the
+   * cache has accepted that leader. The retry then needs neither a backoff nor a metadata refresh.
+   */
   #hasNewLeader({ route, nodeId }: Call, results: readonly PartitionResult[]): boolean {
     if (typeof route !== "object" || !("leader" in route)) return false;
     const leaderId = this.cache.findPartition(route.leader, route.partition)?.leaderId ?? -1;
@@ -406,7 +454,7 @@ export class Dispatcher extends ClusterComponents {
       );
   }
 
-  /** Completes a call whose request has no response. */
+  /** Completes a Produce call with `acks: 0`, which has no response, once it has been written. */
   handleFlushed(call: RequestCall): void {
     if (this.queue.isPending(call)) this.#complete(call, undefined);
   }
@@ -481,7 +529,10 @@ export class Dispatcher extends ClusterComponents {
     else this.#retry(call);
   }
 
-  /** Delays a call that was just rerouted, or fails it if it has no retries left. */
+  /**
+   * Starts the backoff before a call's next attempt, or fails the call if it has no retries left.
+   * The caller must have rerouted the call already.
+   */
   #retry(call: RequestCall): void {
     if (call.retryCount === call.command.retries) return this.fail(call, "RETRIES_EXHAUSTED");
     call.backoffUntilMs = this.engine.nowMs + this.engine.getRetryBackoffMs(call.retryCount++);
@@ -515,7 +566,8 @@ export class Dispatcher extends ClusterComponents {
     const { connection, route } = call;
     this.fail(call, "CALL_TIMEOUT");
     if (!connection) return;
-    // The node may be frozen, and its connection would take much longer to time out.
+    // The node may be frozen. Prefer other nodes until it responds again, instead of waiting for
+    // its connection to time out, which can take much longer.
     this.health.recordUnresponsive(connection.nodeId);
     const isToCoordinator = typeof route === "object" && "coordinator" in route;
     if (isToCoordinator && this.cache.findCoordinator(route) === connection.nodeId) {
@@ -543,7 +595,8 @@ export class Dispatcher extends ClusterComponents {
     this.queue.remove(call);
     if (lookup) {
       for (const waiting of this.queue.endCoordinatorLookup(lookup)) {
-        // A lookup has the deadline of its first call. Later calls start another one.
+        // A lookup times out with the call that started it. Calls that joined it later still have
+        // time, so route them again, which starts a new lookup.
         if (reason === "CALL_TIMEOUT") this.queue.reroute(waiting);
         else {
           waiting.errorCode = errorCode;

@@ -1,16 +1,17 @@
 // Notices a broker that advertises a version of an API, but cannot handle it.
 //
-// Such a broker closes the connection as soon as it has read the request, or sends a response that
-// cannot be decoded. Connections also end for reasons that a lower version would not cure, so a lost
-// request is reported only if all of this holds:
+// Such a broker sends a response that cannot be decoded, or closes the connection as soon as it has
+// read the request. This file calls either a drop. The cure is to cap the version with
+// `maxApiVersions`. But connections also close for reasons that a cap would not cure, so a closed
+// connection is reported only if all of the following hold:
 //
-// - The connection had just worked. A load balancer ends one that has been silent for a while, even
-//   if a JoinGroup or a Fetch is waiting on it.
+// - The connection worked a moment ago. A load balancer closes a connection that has been silent
+//   for a while, even if a JoinGroup or a Fetch is waiting on it.
 // - The request was the oldest in flight, and was not large enough to exceed a broker's size limit.
-// - It keeps happening, and no broker has responded to that API since it began.
-// - The broker has accepted every connection meanwhile, unlike one that is restarting.
-// - Another API works between the drops. A gateway without brokers, or a listener that requires
-//   SASL, responds to ApiVersions and to nothing else.
+// - It keeps happening, and no broker has responded to that API since the first drop.
+// - Every attempt to connect to the broker has succeeded meanwhile, so it is not just restarting.
+// - Another API works between the drops. This rules out a gateway without brokers, and a listener
+//   that requires SASL, both of which respond to ApiVersions and drop everything else.
 
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import type { RequestFailureReason } from "../connection/effects.ts";
@@ -18,20 +19,24 @@ import type { ClusterEngine } from "./engine.ts";
 import type { NodeConnection } from "./node_connection.ts";
 
 /**
- * How recently a connection must have worked: longer than a round trip, and shorter than an idle
- * timeout.
+ * A closed connection counts as a drop only if it worked within this time. With less than a round
+ * trip, real drops would be missed. With more than a load balancer's idle timeout, connections that
+ * the load balancer has closed would be counted.
  */
 const MAX_SILENCE_MS = 1_000;
-/** The largest request that counts. It is half of the size limit that some hosted services have. */
+/**
+ * A larger request does not count as a drop, because a broker also closes the connection when a
+ * request exceeds its size limit. This is half of the limit that some hosted services have.
+ */
 const MAX_REQUEST_BYTES = 512 << 10;
 /**
- * The drops before a warning. They are few, because each attempt at SyncGroup takes a whole
- * rebalance.
+ * How many drops it takes to cause a warning. With a larger number, the warning for SyncGroup would
+ * come very late, because each attempt takes a whole rebalance.
  */
 const MIN_DROPS = 3;
 /**
- * How long the drops must go on. As with a stall, a fault that passes sooner is not worth a
- * warning.
+ * How long the drops must go on before a warning. A fault that passes sooner is not worth one.
+ * `StallMonitor` waits just as long.
  */
 const MIN_DURATION_MS = 10_000;
 const REMINDER_MS = 60_000;
@@ -43,7 +48,7 @@ export interface SentRequest {
   readonly size: number;
 }
 
-/** The drops of one API since its last response. */
+/** The drops of one API since a broker last responded to that API. */
 interface Series {
   count: number;
   reportAtMs: number;
@@ -53,7 +58,7 @@ interface Series {
   haveOthersWorked: boolean;
 }
 
-/** Emits `requestsDropped`. */
+/** Counts the drops of each API, and emits `requestsDropped` under the conditions above. */
 export class DropMonitor {
   readonly #engine: ClusterEngine;
   /** The drops of each API, by API key. */
@@ -83,7 +88,10 @@ export class DropMonitor {
     for (const series of this.#series.values()) series.haveOthersWorked = true;
   }
 
-  /** Counts a failed request. `DECODE` also stands for a response whose body cannot be decoded. */
+  /**
+   * Records a failed request, and counts it if it looks like a drop. For a response whose header or
+   * body cannot be decoded, `reason` is `DECODE`.
+   */
   recordFailure(
     connection: NodeConnection,
     { api, version, size }: SentRequest,
@@ -92,7 +100,8 @@ export class DropMonitor {
     const { nowMs } = this.#engine;
     const { nodeId } = connection;
     const silenceMs = nowMs - (this.#workedMs.get(connection) ?? -Infinity);
-    // Requests fail in order, so this leaves out those behind the oldest.
+    // When a connection closes, its requests fail oldest first. Only the oldest can be to blame, so
+    // delete the time. The later requests then find an infinite silence, and are not counted.
     this.#workedMs.delete(connection);
     const isUndecodable = reason === "DECODE";
     const isDropped = (reason === "PEER_CLOSED" || reason === "PEER_RESET") &&

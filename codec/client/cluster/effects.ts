@@ -17,7 +17,10 @@ export type ClusterEffect =
   | ClusterConnectionEvent
   | ClusterEvent;
 
-/** An event of one of a cluster's connections. The cluster handles request events itself. */
+/**
+ * An event of one of a cluster's connections. Events about single requests are not passed on,
+ * because the cluster turns them into `callCompleted` and `callFailed`.
+ */
 export type ClusterConnectionEvent =
   & { readonly connection: string }
   & (
@@ -29,8 +32,10 @@ export type ClusterConnectionEvent =
       /** The node that the connection was for, or `null` for a bootstrap server. */
       readonly nodeId: number | null;
       /**
-       * Requests to a coordinator have their own connection, so that a Fetch cannot delay them. A
-       * spare connection takes them during a rebalance, and finds a coordinator during a Fetch.
+       * Which of the node's connections this is. Most requests use `main`. Requests to a
+       * coordinator use `coordinator`, so that a Fetch cannot delay them. `spare` takes those
+       * requests while a JoinGroup or SyncGroup blocks `coordinator`, and takes FindCoordinator
+       * while a Fetch blocks `main`.
        */
       readonly kind: "main" | "coordinator" | "spare";
     }
@@ -117,7 +122,10 @@ export type ClusterEvent =
   & (
     | CallCompletedEvent
     | CallFailedEvent
-    /** The `awaitRoute` command with this `id` has completed. A bootstrap address has `nodeId` -1. */
+    /**
+     * The `awaitRoute` command with this `id` has completed. `nodeId` is the node that its route
+     * leads to, or -1 for a bootstrap address.
+     */
     | {
       readonly type: "routeReady";
       readonly id: number;
@@ -125,9 +133,9 @@ export type ClusterEvent =
       readonly versions: VersionTable;
     }
     /**
-     * These topics have appeared, disappeared or been recreated, or have a new partition count, error
-     * code, leader or leader epoch. The view already shows the change. After a rebootstrap, the first
-     * metadata counts as a change of every topic.
+     * These topics have appeared, disappeared or been recreated, or have a new partition count,
+     * error code, leader or leader epoch. `Cluster.view` already shows the change. The first
+     * metadata after a rebootstrap reports every topic as changed.
      */
     | { readonly type: "topicsChanged"; readonly topics: readonly string[] }
     /** The list of nodes was loaded or has changed. `moved` nodes have a new address. */
@@ -140,7 +148,7 @@ export type ClusterEvent =
     }
     /** The `refreshMetadata` command with this `id` has completed. */
     | { readonly type: "metadataRefreshed"; readonly id: number }
-    /** The pod of a node, or the confidence in it, has changed. See `ClusterView.podOf`. */
+    /** A node's pod has changed, or how certain the client is of it. See `ClusterView.podOf`. */
     | {
       readonly type: "podChanged";
       readonly nodeId: number;
@@ -154,8 +162,9 @@ export type ClusterEvent =
       readonly nodeIds: readonly number[];
     }
     /**
-     * The broker at `dialled` seems not to be `nodeId`. `sharedWith` use the same address. A node is
-     * not reported again until it has worked.
+     * A connection that was meant for node `nodeId` seems to have reached a different broker at the
+     * address `dialled`. `sharedWith` lists the other nodes whose connections use that address. The
+     * node is not reported again until a connection to it has worked.
      */
     | {
       readonly type: "misrouteSuspected";
@@ -164,9 +173,11 @@ export type ClusterEvent =
       readonly sharedWith: readonly number[];
     }
     /**
-     * A broker keeps closing the connection at a request of this API while others work, or with
-     * `isUndecodable`, its responses cannot be decoded. It may handle `lowerVersion`, if there is one.
-     * The event is repeated every minute. A bootstrap address has `nodeId` `null`.
+     * A broker seems unable to handle this version of an API. It keeps closing the connection when
+     * it receives the request, although other requests work. Or, if `isUndecodable` is set, its
+     * responses cannot be decoded. `lowerVersion` is the version to try instead, if there is one.
+     *
+     * The event is repeated every minute. `nodeId` is `null` for a bootstrap address.
      */
     | {
       readonly type: "requestsDropped";
@@ -185,8 +196,9 @@ export type ClusterEvent =
      */
     | { readonly type: "rebootstrapped"; readonly cause: "no-node" | "trigger" | "error-129" }
     /**
-     * The addresses lead to the cluster `clusterId`, and no longer to the original one. Waiting calls
-     * fail with `CLUSTER_MISMATCH`. The event is repeated until the original cluster returns.
+     * The addresses of the brokers now lead to a different cluster, whose ID is `clusterId`.
+     * Waiting calls fail with `CLUSTER_MISMATCH`. The event is repeated until the original cluster
+     * returns.
      */
     | { readonly type: "clusterReplaced"; readonly clusterId: string; readonly detail: string }
     /** All calls have ended after a `drain` command. */

@@ -3,7 +3,7 @@ import { Engine } from "../machine/engine.ts";
 import type { ClusterEffect } from "./effects.ts";
 import type { ClusterSettings } from "./options.ts";
 
-/** The timers of a cluster. Of two timers with the same deadline, the earlier one here fires first. */
+/** The timers of a cluster. Timers with the same deadline fire in the order of this list. */
 export const TIMERS = [
   "callDeadline",
   "drainTimeout",
@@ -17,7 +17,10 @@ export const TIMERS = [
 
 export type Timer = typeof TIMERS[number];
 
-/** The settings, clock, timers, random numbers and effects that the parts of a cluster share. */
+/**
+ * What all the components of a `Cluster` share: the settings, the current time, the timers, the
+ * random numbers, and the queue of effects that `Cluster.poll` returns.
+ */
 export class ClusterEngine extends Engine<ClusterEffect, Timer> {
   readonly settings: ClusterSettings;
 

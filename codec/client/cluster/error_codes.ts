@@ -23,7 +23,10 @@ const INVALID_METADATA: readonly number[] = /* @__PURE__ */ (() => [
   ErrorCode.INCONSISTENT_TOPIC_ID,
 ])();
 
-/** A topic ID in a request can be permanently invalid, so these retries are limited. */
+/**
+ * How often a call is retried after an error about a topic ID. New metadata cures a stale ID, but
+ * the ID of a deleted topic stays invalid, and the call would be retried until it timed out.
+ */
 const MAX_TOPIC_ID_RETRIES = 5;
 
 /** Returns whether an error means that the client's metadata is out of date. */
@@ -31,10 +34,14 @@ export function isStaleMetadataError(code: number): boolean {
   return INVALID_METADATA.includes(code) || code === ErrorCode.NOT_CONTROLLER;
 }
 
-/** Returns whether looking up a topic or a coordinator again cannot change this error. */
+/**
+ * Returns whether an error from Metadata or FindCoordinator is permanent, so that the calls that
+ * wait for the topic or the coordinator should fail.
+ */
 export function isFatalLookupError(code: number): boolean {
-  // A broker returns the last two codes below while it starts, or when it fails to create an
-  // internal topic.
+  // Kafka does not class UNKNOWN_SERVER_ERROR and BROKER_NOT_AVAILABLE as retriable, but they can
+  // be temporary. A broker returns them while it starts, or when it fails to create an internal
+  // topic.
   return findErrorCode(code)?.retriable === false && code !== ErrorCode.NONE &&
     code !== ErrorCode.UNKNOWN_SERVER_ERROR && code !== ErrorCode.BROKER_NOT_AVAILABLE;
 }
@@ -47,7 +54,10 @@ export function isTopicIdError(code: number | undefined): boolean {
   return code === ErrorCode.UNKNOWN_TOPIC_ID || code === ErrorCode.INCONSISTENT_TOPIC_ID;
 }
 
-/** Returns the throttle time that the client must apply. Before KIP-219 the broker applied it. */
+/**
+ * Returns how long the client must wait before its next request on this connection. It is 0 for the
+ * API versions before KIP-219, in which the broker has already delayed the response.
+ */
 export function getThrottleMs(
   api: Pick<Api<never, unknown>, "throttlesFrom">,
   version: number,
@@ -59,9 +69,12 @@ export function getThrottleMs(
 }
 
 /**
- * Returns the distinct outcomes of the parts of a response. Unlike `findErrors`, it includes success,
- * which a retry would repeat, and omits secondary codes such as `acknowledgeErrorCode`. A 0 is left
- * out if it only encloses other codes, such as that of a topic whose partitions have their own.
+ * Returns the distinct error codes in a response, from its top level down to its partitions.
+ *
+ * Unlike `findErrors`, it includes NONE. The caller needs to know whether anything has succeeded,
+ * because a retry would do that again. However, NONE is ignored in a struct that contains other
+ * codes. For example, if the top-level code is NONE and every partition has failed, nothing has
+ * succeeded. Secondary codes such as `acknowledgeErrorCode` are left out.
  */
 export function collectErrorCodes(response: unknown): number[] {
   const codes: number[] = [];
@@ -69,12 +82,13 @@ export function collectErrorCodes(response: unknown): number[] {
   return codes;
 }
 
-/** Returns whether `value` has a code. */
+/** Adds the error codes in `value` to `codes`. Returns whether it found any, including NONE. */
 function addErrorCodes(value: object | null, codes: number[]): boolean {
   if (value === null || ArrayBuffer.isView(value)) return false;
   let hasCode = false;
   if (Array.isArray(value)) {
-    // The elements of an array have one type, so the lists of replicas need no walk.
+    // All the elements of an array have the same type, so stop at the first that is not an object.
+    // That skips arrays of numbers, such as lists of replicas.
     for (let i = 0; i < value.length && typeof value[i] === "object"; i++) {
       if (addErrorCodes(value[i], codes)) hasCode = true;
     }
@@ -93,8 +107,9 @@ function addErrorCodes(value: object | null, codes: number[]): boolean {
 }
 
 /**
- * Returns whether a response with these codes should be retried instead of returned. That requires
- * every part of it to have failed, because a retry would repeat the parts that succeeded.
+ * Returns whether to send the request again, instead of returning this response to the caller. That
+ * requires every partition or other entry to have failed, because a retry sends the whole request,
+ * and would repeat whatever has succeeded.
  */
 export function isRetriableResponse(
   { command, retryCount, sentMessage }: RequestCall,
@@ -104,7 +119,8 @@ export function isRetriableResponse(
   return codes.length > 0 && !codes.includes(ErrorCode.NONE) && codes.every((code) => {
     if (isTopicIdError(code)) {
       if (retryCount >= MAX_TOPIC_ID_RETRIES) return false;
-      // The IDs came from the cache, and the topic may have been recreated since.
+      // The client added the topic IDs itself, from its cache. The topic may have been recreated
+      // with a new ID, which a metadata refresh will find.
       if (command.type === "call" && sentMessage !== command.message) return true;
     }
     return isRoutingError(code, command.route) &&
@@ -112,7 +128,10 @@ export function isRetriableResponse(
   });
 }
 
-/** Returns whether `code` means that the node is not, or not yet, the one that `route` selects. */
+/**
+ * Returns whether `code` means that the node lacks the role that `route` asks for, such as leader
+ * or coordinator, or is not ready for that role yet.
+ */
 function isRoutingError(code: number, route: Route): boolean {
   if (code === ErrorCode.NOT_CONTROLLER) return true;
   if (typeof route !== "object") return false;

@@ -16,7 +16,9 @@ export type Route =
   | { readonly node: number }
   /** The leader of a partition. `leader` is the name of the topic. */
   | { readonly leader: string; readonly partition: number }
-  /** The coordinator of a group, transactional ID or share partition, found with FindCoordinator. */
+  /**
+   * The coordinator of a group, transactional ID or share partition, found with FindCoordinator.
+   */
   | { readonly coordinator: "group" | "transaction" | "share"; readonly key: string }
   /** The least loaded broker of a pod (KIP-1095). */
   | { readonly pod: string };
@@ -33,8 +35,9 @@ export interface CallCommand {
   // deno-lint-ignore no-explicit-any
   readonly api: Api<any, any>;
   /**
-   * The request. It is encoded each time it is sent, so do not modify it until the call ends. Topics
-   * need only their names: the cluster adds IDs to a copy, and names to the response.
+   * The request. It is encoded each time it is sent, so do not modify it until the call ends.
+   * Topics need only their names: the cluster adds their IDs to a copy of the request, and adds
+   * their names to the response.
    */
   readonly message: unknown;
   /** The node to send the request to. */
@@ -55,13 +58,14 @@ export interface CallCommand {
 export type ClusterInput =
   | CallCommand
   /**
-   * Starts a call without a request. It waits like any other call, and ends with `routeReady` at the
-   * point where its request would be written, or with `callFailed`.
+   * Starts a call without a request. It waits like any other call, and ends with `routeReady` at
+   * the point where its request would be written, or with `callFailed`.
    */
   | ({ readonly type: "awaitRoute" } & Pick<CallCommand, "id" | "route" | "timeoutMs">)
   /**
-   * Fails a call with reason `ABORTED`. A response that still arrives is dropped. Calls that are
-   * aborted together need one command, because any input can cause those that remain to be sent.
+   * Fails one or more calls with the reason `ABORTED`. A response that still arrives is dropped. To
+   * abort several calls, pass all their IDs in one command. With separate commands, the cluster
+   * could send the remaining calls while it handles the first.
    */
   | { readonly type: "abortCall"; readonly id: number | readonly number[] }
   /** Sets the topics to fetch metadata for, in addition to those in routes. `null` means all. */
@@ -74,11 +78,17 @@ export type ClusterInput =
    * with `callFailed`.
    */
   | { readonly type: "refreshMetadata"; readonly id?: number | undefined }
-  /** Changes the redirector, and replaces the connections that it would send elsewhere. */
+  /** Changes the redirector, and replaces the connections for which it chooses another address. */
   | { readonly type: "setRedirector"; readonly redirector: Redirector | null }
-  /** Keeps timeouts from firing for `delayMs`, so that I/O can catch up after the process was paused. */
+  /**
+   * Keeps timeouts from firing for `delayMs`, so that I/O can catch up after the process was
+   * paused.
+   */
   | { readonly type: "postponeTimeouts"; readonly delayMs: number }
-  /** Rejects new calls, waits up to `timeoutMs` or `requestTimeoutMs` for the others, and closes. */
+  /**
+   * Rejects new calls, waits for the pending calls to end, and then closes. It waits for at most
+   * `timeoutMs`, which defaults to `requestTimeoutMs`.
+   */
   | { readonly type: "drain"; readonly timeoutMs?: number | undefined }
   /** Closes all connections immediately and fails the pending calls. */
   | { readonly type: "close" }

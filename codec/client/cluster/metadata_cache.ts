@@ -17,9 +17,13 @@ export interface NodeChanges {
 
 const MAX_COORDINATORS = 10_000;
 /**
- * How many responses in a row must have lower leader epochs than the cache before they are believed.
- * Without a topic ID, that is the only sign of a recreated topic. With one, it takes a disaster such
- * as a restored controller, and a broker that lags behind is far more likely.
+ * Metadata with a lower leader epoch than the cached one is normally ignored, because it comes from
+ * a broker that lags behind. But epochs can really go back, so the lower epoch is accepted once
+ * this many responses in a row have had one.
+ *
+ * Without topic IDs, the number is small, because lower epochs are the only sign that a topic was
+ * recreated. With topic IDs, it is large, because epochs then go back only after a disaster, such
+ * as a controller that was restored from a backup.
  */
 const RESPONSES_TO_LOWER_EPOCH = { withoutTopicId: 4, withTopicId: 30 };
 
@@ -33,12 +37,21 @@ export class MetadataCache {
   #nodes: readonly Node[] = [];
   #nodesById: ReadonlyMap<number, Node> = new Map();
   readonly #topics = new Map<string, TopicMetadata>();
-  /** An earlier copy of `#topics`. Views share it, and copy only the topics that differ from it. */
+  /**
+   * A snapshot of `#topics` that is never modified, so that every `ClusterView` can share it
+   * instead of copying all the topics. See `#publishTopics`.
+   */
   #sharedTopics: ReadonlyMap<string, TopicMetadata> = new Map();
+  /** The topics that may have changed since that snapshot. A removed topic is `undefined`. */
   readonly #unsharedTopics = new Map<string, TopicMetadata | undefined>();
-  /** Topics that now return an error, kept so that their leader epochs cannot go back. */
+  /**
+   * The last good metadata of topics for which Metadata now returns an error. When such a topic
+   * comes back, its old leader epochs show whether the response is out of date.
+   */
   readonly #failedTopics = new Map<string, TopicMetadata>();
-  /** The error codes of topics, and the generation that reported each. */
+  /**
+   * The error code that Metadata has returned for a topic, and the `generation` of that response.
+   */
   readonly #topicErrors = new Map<string, { errorCode: number; generation: number }>();
   /** How many responses in a row have had lower leader epochs for a cached topic. */
   readonly #staleCounts = new WeakMap<TopicMetadata, number>();
@@ -46,7 +59,7 @@ export class MetadataCache {
   #topicNames: ReadonlyMap<string, string> | undefined;
   /** The topics that a rebootstrap has discarded, for the next `topicsChanged` event. */
   readonly #discardedTopics = new Set<string>();
-  /** Node IDs by coordinator key, oldest first. */
+  /** The node ID of each cached coordinator, by `toCoordinatorKey`. The oldest entry is first. */
   readonly #coordinators = new Map<string, number>();
 
   constructor(engine: ClusterEngine) {
@@ -78,7 +91,10 @@ export class MetadataCache {
     return this.#controllerId;
   }
 
-  /** The number of updates so far. */
+  /**
+   * The number of metadata responses that have been applied. Comparing it with an earlier value
+   * shows whether new metadata has arrived.
+   */
   get generation(): number {
     return this.#generation;
   }
@@ -97,7 +113,10 @@ export class MetadataCache {
     return this.#nodes;
   }
 
-  /** The nodes that can serve a request for any node. */
+  /**
+   * The nodes that the route `"any"` chooses from. Without metadata, these are the bootstrap
+   * addresses.
+   */
   get knownNodes(): readonly Node[] {
     return this.isBootstrapping ? this.#bootstrapNodes : this.#nodes;
   }
@@ -106,7 +125,10 @@ export class MetadataCache {
     return id < 0 ? this.#bootstrapNodes[-1 - id] : this.#nodesById.get(id);
   }
 
-  /** Returns "node 3", or "host:port" for a bootstrap address, with the node that advertises it. */
+  /**
+   * Names a node for a message, such as "node 3". A bootstrap address is "host:port", followed by
+   * the ID of the node that advertises the same address, if exactly one does.
+   */
   describeNode(id: number): string {
     const server = id < 0 && this.findNode(id);
     if (!server) return `node ${id}`;
@@ -131,7 +153,10 @@ export class MetadataCache {
     return findPartition(this.#topics.get(topic), partition);
   }
 
-  /** Returns the error code of a topic, if an update after `afterGeneration` has reported one. */
+  /**
+   * Returns the error code that Metadata has returned for a topic. An error is ignored unless its
+   * response was newer than `afterGeneration`.
+   */
   findTopicError(name: string, afterGeneration: number = -1): number | undefined {
     const error = this.#topicErrors.get(name);
     return error && error.generation > afterGeneration ? error.errorCode : undefined;
@@ -203,11 +228,13 @@ export class MetadataCache {
   }
 
   /**
-   * Merges the topics of a response, and emits `topicsChanged`. `hasChanged` is whether a topic
-   * appeared, disappeared or was recreated, or a leader epoch increased. `isStale` is whether an
-   * older leader was ignored.
+   * Merges the topics of a response into the cache, and emits `topicsChanged`.
    *
-   * @param isFull Whether the request listed every topic in use, so that others can be dropped.
+   * @param isFull Whether the request listed every topic in use. If so, cached topics that are not
+   *   in the response are dropped.
+   * @returns `hasChanged` is true if a topic has appeared, disappeared or been recreated, or a
+   *   leader epoch has increased. `isStale` is true if a partition was ignored because its leader
+   *   epoch was lower than the cached one.
    */
   updateTopics(
     { topics, failedTopics }: MetadataUpdate,
@@ -258,7 +285,9 @@ export class MetadataCache {
     for (const [name, errorCode] of failedTopics) {
       this.#topicErrors.set(name, { errorCode, generation: this.#generation });
       const known = this.#topics.get(name);
-      // Without a topic ID, a recreated topic could not be distinguished from the old one.
+      // Remember the leader epochs only if the topic has an ID. Without one, a topic that was
+      // deleted and created again would look like the old topic, and its lower epochs would be
+      // ignored.
       if (known && known.topicId !== ZERO_UUID) this.#failedTopics.set(name, known);
     }
     for (const name of (isFull ? this.#topics : failedTopics).keys()) {
@@ -274,8 +303,9 @@ export class MetadataCache {
   }
 
   /**
-   * Applies the leaders that a response names (KIP-951) if they are newer than the cached ones, and
-   * their addresses. Returns `undefined` if nothing has changed.
+   * Applies the new leaders that a Produce or Fetch response names (KIP-951), and their addresses.
+   * A leader is accepted only if its epoch is higher than the cached one. Returns `undefined` if
+   * nothing has changed.
    */
   updateLeaders(
     results: readonly PartitionResult[],
@@ -293,7 +323,7 @@ export class MetadataCache {
       changed.set(topic, partitions.set(partition, { ...old, leaderId, leaderEpoch }));
     }
     if (changed.size === 0) return undefined;
-    // Views share the cached topics, so they are replaced instead of modified.
+    // Replace each topic instead of modifying it, because existing views refer to the same object.
     for (const [name, updated] of changed) {
       const topic = this.#topics.get(name)!;
       this.#topics.set(name, {
@@ -310,7 +340,12 @@ export class MetadataCache {
   }
 
   /**
-   * Shows the new state of these topics to later views. On average, a view copies √n of n topics.
+   * Makes the changes to these topics visible to views that are created from now on.
+   *
+   * A view must never change, but copying thousands of topics for each view would be slow. So views
+   * share the snapshot `#sharedTopics`, and copy only the changes since then, `#unsharedTopics`. A
+   * new snapshot is taken when more than √n of the n topics have changed, which keeps both kinds of
+   * copying cheap.
    */
   #publishTopics(names: Iterable<string>): void {
     for (const name of names) this.#unsharedTopics.set(name, this.#topics.get(name));
@@ -328,7 +363,7 @@ export class MetadataCache {
     this.#engine.emit({ type: "topicsChanged", topics: [...new Set(names)].sort() });
   }
 
-  /** Drops the leader epochs kept for failed topics that are no longer in use. */
+  /** Removes the topics that the client no longer uses from `#failedTopics`. */
   pruneFailedTopics(isInUse: (topic: string) => boolean): void {
     for (const name of this.#failedTopics.keys()) {
       if (!isInUse(name)) this.#failedTopics.delete(name);
@@ -413,7 +448,9 @@ function indexTopicNames(topics: readonly TopicMetadata[]): Map<string, string> 
   return names;
 }
 
-/** Returns whether two states of a topic have the same ID, partitions, leaders and leader epochs. */
+/**
+ * Returns whether two states of a topic have the same ID, partitions, leaders and leader epochs.
+ */
 function hasSameLeaders(
   first: TopicMetadata | undefined,
   second: TopicMetadata | undefined,

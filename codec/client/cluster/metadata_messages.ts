@@ -10,7 +10,10 @@ import { LENIENT_DECODING } from "../connection/calls.ts";
 import { isStaleMetadataError } from "./error_codes.ts";
 import type { ClusterNode, ClusterPartition } from "./view.ts";
 
-/** Earlier brokers can report a stale leader epoch during a reassignment (KAFKA-9212). */
+/**
+ * The first version of Metadata whose leader epochs are trusted. Brokers that lack it can report a
+ * stale epoch during a reassignment (KAFKA-9212).
+ */
 const FIRST_VERSION_WITH_RELIABLE_EPOCHS = 9;
 
 export interface TopicMetadata {
@@ -18,7 +21,7 @@ export interface TopicMetadata {
   readonly topicId: string;
   /** Sorted by partition index. */
   readonly partitions: readonly ClusterPartition[];
-  /** The error codes of the partitions that have one. */
+  /** The error code of each partition that has an error, by partition index. */
   readonly errorCodes: ReadonlyMap<number, number>;
 }
 
@@ -30,7 +33,7 @@ export interface MetadataUpdate {
   readonly controllerId: number;
   readonly nodes: readonly ClusterNode[];
   readonly topics: readonly TopicMetadata[];
-  /** The error codes of the topics that were returned with one. */
+  /** The error code of each topic that has an error, by name. These topics are not in `topics`. */
   readonly failedTopics: ReadonlyMap<string, number>;
   /** Whether a topic or partition has an error that a later refresh may resolve. */
   readonly isIncomplete: boolean;

@@ -20,19 +20,28 @@ import type { Selection } from "./node_selector.ts";
 import { listStructs, type PartitionResult } from "./partition_results.ts";
 import type { RedirectMonitor } from "./redirect_monitor.ts";
 
-/** The delay between two rebootstraps, which doubles while they do not lead to metadata. */
+/**
+ * The minimum time between two rebootstraps. It doubles with each rebootstrap, up to the maximum
+ * below, until metadata arrives.
+ */
 const REBOOTSTRAP_BACKOFF_MS = 1_000;
 const REBOOTSTRAP_BACKOFF_MAX_MS = 30_000;
-/** After this many refreshes without news, a second broker is asked too. */
+/**
+ * After this many refreshes in a row have changed nothing, the client connects to a second broker,
+ * in case the first has out-of-date metadata.
+ */
 const MAX_UNCHANGED_RESPONSES = 3;
 /**
- * The cluster counts as replaced when none of its nodes has returned metadata while all addresses,
- * or some, have led to another cluster for this long. One stray address proves little, because the
- * others may belong to brokers that are restarting.
+ * How long addresses must keep returning another cluster's ID before the client concludes that its
+ * own cluster has been replaced.
+ *
+ * `all` applies if every address does so. `some` applies if the remaining addresses are
+ * unreachable. It is much longer, because they may belong to brokers of the right cluster that are
+ * restarting.
  */
 const REPLACED_AFTER_MS = { all: 10_000, some: 300_000 };
 
-/** Why a refresh failed: a connection failure, or the response. */
+/** Why a metadata refresh failed: either its connection failed, or the response was unusable. */
 export interface RefreshFailure {
   readonly message: string;
   readonly lastFailure?: FailureReason;
@@ -82,12 +91,18 @@ export class MetadataUpdater extends ClusterComponents {
     }
   }
 
-  /** Gives a response that arrived during a pause the time to prevent a rebootstrap. */
+  /**
+   * Keeps the rebootstrap trigger from firing before `untilMs`, after the process was paused. The
+   * metadata response may have arrived during the pause, and be waiting in its socket.
+   */
   postponeTrigger(untilMs: number): void {
     this.#triggerHeldUntilMs = untilMs;
   }
 
-  /** Rebootstraps if metadata has been unavailable for too long (KIP-1102), or sets a timer. */
+  /**
+   * Rebootstraps if metadata has been unavailable for too long (KIP-1102). Otherwise, while a
+   * refresh is outstanding, sets a timer to check again.
+   */
   #checkRebootstrapTrigger(): void {
     const { metadataRecoveryStrategy, metadataRecoveryRebootstrapTriggerMs } = this.settings;
     const { dueSinceMs } = this.schedule;
@@ -107,7 +122,8 @@ export class MetadataUpdater extends ClusterComponents {
       const connection = this.pool.find(id);
       return connection?.state !== "ready" || this.#supportsApi(connection);
     });
-    // An idle broker without metadata would otherwise be the least loaded node every time.
+    // Avoid the nodes whose last response was unusable or out of date. Such a broker may have no
+    // other requests in flight, so it would be chosen as the least loaded node every time.
     const preferred = nodes.filter(({ id }) => !this.health.hasBadMetadata(id));
     const selected = this.selector.select(preferred);
     if (selected === "wait") return this.selector.selectBootstrap() ?? selected;
@@ -135,7 +151,10 @@ export class MetadataUpdater extends ClusterComponents {
     else this.#failRefresh();
   }
 
-  /** Fails a bootstrap connection whose peer turns out not to support the metadata API. */
+  /**
+   * Fails a bootstrap connection to the wrong kind of node, such as a controller that is listed in
+   * `bootstrap.servers`. Its API versions show that it cannot serve the metadata request.
+   */
   handleReady(connection: NodeConnection): void {
     const isBootstrap = connection.nodeId < 0 && !this.settings.onlyNode;
     if (isBootstrap && !this.#supportsApi(connection)) this.#rejectBootstrap(connection);
@@ -157,8 +176,8 @@ export class MetadataUpdater extends ClusterComponents {
     if (this.schedule.dueSinceMs === undefined) return;
     this.#failure = { message: `failed: ${message}`, lastFailure: reason, code, tlsProblem };
     if (!this.schedule.isDue) return;
-    // Forget which nodes had bad metadata, or unreachable nodes could keep the only working one
-    // from being asked again.
+    // Give the nodes with bad metadata another chance. Otherwise, if all the other nodes are
+    // unreachable, the client would keep trying those and never ask the only node that responds.
     this.health.forgetBadMetadata();
     this.#failRefresh();
   }
@@ -239,12 +258,17 @@ export class MetadataUpdater extends ClusterComponents {
     this.#checkForReplacement(source.nodeId, clusterId, detail);
   }
 
+  /**
+   * Decides whether the cluster has been replaced, after a node has returned another cluster's ID.
+   * If so, it emits `clusterReplaced` and fails the waiting calls.
+   */
   #checkForReplacement(sourceId: number, clusterId: string, detail: string): void {
     const { nowMs } = this.engine;
     const { knownNodes, isBootstrapping } = this.cache;
     this.health.recordForeign(sourceId, nowMs);
     const getDurationMs = (id: number) => nowMs - this.health.getForeignSinceMs(id);
-    // The bootstrap addresses may still lead to the cluster, at other addresses.
+    // Do nothing while any node may still belong to the right cluster. Once none does, rebootstrap
+    // before giving up, because the bootstrap servers may know new addresses for its brokers.
     const hasNoNode = knownNodes.every(({ id }) =>
       getDurationMs(id) >= 0 || this.health.findFailure(id)
     );
@@ -279,8 +303,9 @@ export class MetadataUpdater extends ClusterComponents {
     else this.health.forgetBadMetadata();
     this.schedule.recordSuccess(hasChanged || generation === 0, update.topics);
     if (this.schedule.unchangedResponses >= MAX_UNCHANGED_RESPONSES) {
-      // A broker that is cut off from the controller repeats old metadata for ever. This connects to
-      // another one without waiting for it, and later refreshes choose between them at random.
+      // A broker that is cut off from the controller returns the same old metadata for ever. So
+      // open a connection to another broker, which `select` does as a side effect. Later refreshes
+      // choose between the connected brokers at random.
       this.selector.select(cache.nodes.filter(({ id }) => id !== source.nodeId));
     }
     if (update.isIncomplete) this.schedule.requestRefresh();

@@ -1,6 +1,9 @@
 import type { ClusterNode } from "./view.ts";
 
-/** A pod is dropped after this many responses in a row list pods, but none for the node. */
+/**
+ * The client forgets a node's pod after this many responses in a row have listed pods for other
+ * nodes, but none for this node.
+ */
 const MAX_POD_OMISSIONS = 2;
 
 /** A broker, a controller or a bootstrap address. */

@@ -14,16 +14,25 @@ import type { Node } from "./node.ts";
 import type { ClusterNode } from "./view.ts";
 
 /**
- * A broker handles the requests of a connection one at a time, and a heartbeat must not wait behind
- * one that it holds. So, as in the Java client, coordinator requests have a connection without
- * Fetch requests. While a JoinGroup or SyncGroup blocks that connection, they use the spare one. So
- * does a FindCoordinator that would wait behind a Fetch.
+ * The purpose of a connection. A node can have one connection of each kind.
+ *
+ * A broker handles the requests of a connection one at a time, and can take seconds to respond to a
+ * Fetch, JoinGroup or SyncGroup. A heartbeat that waited behind such a request could cost a
+ * consumer its partitions.
+ *
+ * - `main` carries most requests, including Fetch.
+ * - `coordinator` carries the requests that are routed to a coordinator, as in the Java client.
+ * - `spare` takes those requests while a JoinGroup or SyncGroup blocks `coordinator`. It also takes
+ *   a FindCoordinator that would wait behind a Fetch on `main`.
  */
 export type ConnectionKind = "main" | "coordinator" | "spare";
 
-/** One connection of a cluster. */
+/**
+ * Wraps a `Connection` machine with what the cluster knows about it: which node it is for, what
+ * kind it is, and whether it is still in use.
+ */
 export class NodeConnection {
-  /** The `connection` field of its effects and reports. */
+  /** Identifies the connection to the driver, as the `connection` field of effects and reports. */
   readonly id: string;
   readonly nodeId: number;
   readonly kind: ConnectionKind;
@@ -114,8 +123,8 @@ export class NodeConnection {
   }
 
   /**
-   * Returns whether the connection accepts a request now. After a long idle time, it starts a probe
-   * instead.
+   * Returns whether the connection accepts a request now. If it has been idle for a long time, this
+   * returns `false` and starts a probe: an ApiVersions request that checks that it is still alive.
    */
   prepareToSend(): boolean {
     const { isOpen, probe } = this.load;
@@ -123,7 +132,10 @@ export class NodeConnection {
     return isOpen && probe === "none";
   }
 
-  /** Passes the node's current address to a connection that has no socket. */
+  /**
+   * Updates the address that the next connection attempt will use. Does nothing while the
+   * connection has a socket.
+   */
   retarget(node: Node): void {
     if (this.#isRetired || this.isActive) return;
     const { host, port, rack, pod } = node;
@@ -166,7 +178,10 @@ export class NodeConnection {
     return this.#machine.poll();
   }
 
-  /** Returns the next event if it is `disconnected`, apart from the failures of requests. */
+  /**
+   * Looks ahead for a `disconnected` event without removing it. Returns it if it is the next
+   * effect, or if only `requestFailed` events come before it.
+   */
   peekDisconnect(): Disconnected | undefined {
     const next = this.#machine.peekEffects().find(({ type }) => type !== "requestFailed");
     return next?.type === "disconnected" ? next : undefined;

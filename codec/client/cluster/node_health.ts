@@ -10,7 +10,12 @@ export interface NodeFailure {
   readonly isFinal: boolean;
 }
 
-/** Remembers how the nodes have behaved recently, by node ID. */
+/**
+ * Remembers how each node has behaved recently. `NodeSelector` and `MetadataUpdater` use this to
+ * avoid bad nodes, and `Dispatcher` to explain why a call has failed.
+ *
+ * A node is called foreign if it has returned metadata with the ID of another cluster.
+ */
 export class NodeHealth {
   readonly #lastAttemptsMs = new Map<number, number>();
   readonly #failures = new Map<number, NodeFailure>();
@@ -21,25 +26,29 @@ export class NodeHealth {
   readonly #foreignSinceMs = new Map<number, number>();
   readonly #rejectedLogins = new RejectedLogins();
 
-  /** Whether a node has returned another cluster's metadata since the last update. */
+  /** Whether any node has returned another cluster's metadata since the cache was last updated. */
   get hasForeignNode(): boolean {
     return this.#foreignSinceMs.size > 0;
   }
 
-  /** Returns when the last connection attempt started, or when it failed. */
+  /** Returns when the last connection attempt started or, if it has failed, when it failed. */
   getLastAttemptMs(nodeId: number): number {
     return this.#lastAttemptsMs.get(nodeId) ?? -Infinity;
   }
 
   /**
-   * Returns the earliest time for the next connection attempt. Without this minimum of one
-   * millisecond, a backoff of 0 and an immediate failure would loop without time ever advancing.
+   * Returns the earliest time for the next connection attempt, which is at least 1 ms after the
+   * last. Otherwise, with a backoff of 0 and attempts that fail at once, the machine would loop for
+   * ever without time advancing.
    */
   getNextAttemptMs(nodeId: number): number {
     return Math.max(this.getLastAttemptMs(nodeId) + 1, this.#rejectedLogins.getRetryAtMs(nodeId));
   }
 
-  /** Returns whether the node has rejected a login that used to work, and will be tried again. */
+  /**
+   * Returns whether the client is waiting before it tries this node again, because the node has
+   * rejected a login that used to work. See `RejectedLogins`.
+   */
   isAwaitingRetry(nodeId: number, nowMs: number): boolean {
     return nowMs < this.#rejectedLogins.getRetryAtMs(nodeId);
   }
@@ -49,26 +58,36 @@ export class NodeHealth {
     return this.#failures.get(nodeId);
   }
 
-  /** Returns whether a connection to the node has failed since any connection last became ready. */
+  /**
+   * Returns whether a connection to the node has failed, and no connection to any node has become
+   * ready since. The cluster emits `allNodesDown` when every node is down.
+   */
   isDown(nodeId: number): boolean {
     return this.#down.has(nodeId);
   }
 
   /**
-   * Returns whether the node has rejected the credentials since the last call or refresh. It is then
-   * not tried again in the background, which could lock the account.
+   * Returns whether the node has rejected the client's credentials since the application last made
+   * a call or asked for metadata. Background refreshes do not try such a node again, because
+   * repeated failed logins could lock the account.
    */
   hasRejectedClient(nodeId: number): boolean {
     const reason = this.#failedFinally.has(nodeId) && this.findFailure(nodeId)?.reason;
     return reason === "AUTH_FAILED" || reason === "SASL_UNSUPPORTED";
   }
 
-  /** Returns whether the node's last metadata was unusable or out of date. Others are tried first. */
+  /**
+   * Returns whether the node's last metadata response was unusable or out of date. A refresh tries
+   * the other nodes first.
+   */
   hasBadMetadata(nodeId: number): boolean {
     return this.#withBadMetadata.has(nodeId);
   }
 
-  /** Returns whether a call has waited in vain for the node, and nothing has arrived from it since. */
+  /**
+   * Returns whether the node seems frozen: a call to it has timed out or has waited long for a
+   * connection, and nothing has arrived from the node since.
+   */
   isUnresponsive(nodeId: number): boolean {
     return this.#unresponsive.has(nodeId);
   }
@@ -112,8 +131,10 @@ export class NodeHealth {
     this.#failures.delete(nodeId);
     this.#failedFinally.delete(nodeId);
     for (const id of this.#down) {
-      // A bootstrap address of the wrong kind becomes ready before it fails. If that cleared the
-      // other addresses, two such addresses would never be reported as down.
+      // A ready connection ends an outage, so no node counts as down any more. The exception is a
+      // bootstrap address of the wrong kind, such as a controller in `bootstrap.servers`. Its
+      // connection becomes ready and then fails. Two such addresses would keep clearing each other,
+      // and `allNodesDown` would never be emitted.
       if (id >= 0 || this.findFailure(id)?.reason !== "CLUSTER_MISMATCH") this.#down.delete(id);
     }
   }
@@ -135,8 +156,10 @@ export class NodeHealth {
   }
 
   /**
-   * Forgets nodes that the cluster no longer has. It leaves the foreign nodes and the rejected
-   * logins, or each rebootstrap would start their time limits again.
+   * Forgets these nodes, because they have left the cluster or the client rebootstraps.
+   *
+   * `#foreignSinceMs` and `#rejectedLogins` are kept. They decide when the client gives up, and it
+   * never would if every rebootstrap reset them.
    */
   forget(nodeIds: Iterable<number>): void {
     const tables = [

@@ -4,23 +4,35 @@ import type { Node } from "./node.ts";
 import type { NodeConnection } from "./node_connection.ts";
 import type { NodeHealth } from "./node_health.ts";
 
-/** A connection that accepts a request now, `"wait"` if there will be one, or else `"none"`. */
+/**
+ * The result of choosing a node: a connection that accepts a request now, `"wait"` if one may
+ * become available, or `"none"` if there is no node left to try.
+ */
 export type Selection = NodeConnection | "wait" | "none";
 
 /** How long a bootstrap server may take to connect before the next one is tried as well. */
 export const BOOTSTRAP_WAIT_MS = 3_000;
 
 /**
- * Chooses among several nodes like the Java client's `NetworkClient.leastLoadedNode`. It prefers
- * the ready node with the fewest requests in flight, then a node that is connecting, then the node
- * whose last connection attempt is oldest. A ready node that must be probed first comes second.
- * Ties are broken by starting at a random node. Unlike Java's, it avoids nodes that seem frozen.
+ * Chooses a node for a request that several nodes could serve, like `NetworkClient.leastLoadedNode`
+ * in the Java client. In order of preference, it takes:
+ *
+ * - the ready node with the fewest requests in flight;
+ * - a ready node whose connection has been idle for so long that it must be probed first;
+ * - a node that is connecting;
+ * - the node whose last connection attempt is oldest.
+ *
+ * The search starts at a random node, which breaks ties. Unlike the Java client, it avoids nodes
+ * that seem frozen.
  */
 export class NodeSelector {
   readonly #engine: ClusterEngine;
   readonly #pool: ConnectionPool;
   readonly #health: NodeHealth;
-  /** The random starting point, from 0 to 1. It is kept until a choice is made. */
+  /**
+   * Where the search starts in the list of nodes, as a random fraction from 0 to 1. It stays the
+   * same until a node has been chosen.
+   */
   #offset: number | undefined;
 
   constructor(engine: ClusterEngine, pool: ConnectionPool, health: NodeHealth) {
@@ -72,7 +84,8 @@ export class NodeSelector {
       this.#offset = undefined;
       return ready;
     }
-    // A second bootstrap connection would be retired before it is ready.
+    // A bootstrap server is connected, but busy. Opening a connection to another would be wasted,
+    // because all bootstrap connections are retired as soon as metadata arrives.
     if (hasBusyBootstrap) return "wait";
     if (unconfirmed) unconfirmed.prepareToSend();
     else if (connecting !== undefined) {
@@ -85,7 +98,10 @@ export class NodeSelector {
     return "wait";
   }
 
-  /** Returns the bootstrap connection that the pool has kept, if it accepts a request now. */
+  /**
+   * Returns the bootstrap connection, if it is still in use after the first metadata and accepts a
+   * request now. See `ConnectionPool.endBootstrap`.
+   */
   selectBootstrap(): NodeConnection | undefined {
     const kept = this.#pool.keptBootstrap;
     if (!kept || this.#health.hasBadMetadata(kept.nodeId)) return undefined;
@@ -94,8 +110,8 @@ export class NodeSelector {
   }
 
   /**
-   * Returns the time after which a node that is still connecting no longer delays attempts on other
-   * nodes.
+   * Returns until when `select` waits for a node that is connecting. After that time, it starts to
+   * connect to another node as well.
    */
   #waitLimitMs(nodeId: number): number {
     const { requestTimeoutMs } = this.#engine.settings;

@@ -18,7 +18,7 @@ import type { Endpoint } from "../redirect/decision.ts";
 import { aBootstrapList, parseBootstrapList } from "./bootstrap.ts";
 
 /**
- * The options of a cluster. The inherited options apply to each of its connections.
+ * The options of a cluster. Those that come from `ConnectionOptions` apply to each connection.
  *
  * Names are Kafka's property names in camel case, and times are in milliseconds.
  */
@@ -34,36 +34,46 @@ export interface ClusterOptions extends Omit<ConnectionOptions, keyof NodeOption
   /** How long metadata refreshes may fail before a rebootstrap (KIP-1102). Default 300000. */
   readonly metadataRecoveryRebootstrapTriggerMs?: number | undefined;
   /**
-   * Whether brokers must confirm the cluster ID and node ID (KIP-1242), and metadata with another
-   * cluster ID than before is rejected. Default `true`. With `false`, a client follows its
-   * addresses to another cluster, which is unsafe for a producer or a consumer unless that cluster
-   * has the same offsets.
+   * Whether to check that the client is still talking to the same cluster. Brokers must confirm the
+   * cluster ID and node ID (KIP-1242), and metadata with a different cluster ID is rejected.
+   * Default `true`.
+   *
+   * With `false`, the client uses whichever cluster its addresses lead to. That is unsafe for a
+   * producer or a consumer, unless the new cluster has the same offsets.
    */
   readonly metadataClusterCheckEnable?: boolean | undefined;
   /** The delay before the first retry of a call or a metadata refresh. Default 100. */
   readonly retryBackoffMs?: number | undefined;
-  /** The maximum of that delay, which doubles. Default 1000, or `retryBackoffMs` if larger. */
+  /**
+   * The longest delay before a retry. The delay doubles with each attempt until it reaches this.
+   * Default 1000, or `retryBackoffMs` if larger.
+   */
   readonly retryBackoffMaxMs?: number | undefined;
   /**
-   * The time limit of calls that do not set their own `timeoutMs`, including retries. Default 60000,
-   * or `requestTimeoutMs` if that is larger.
+   * The time limit of calls that do not set their own `timeoutMs`, including retries. Default
+   * 60000, or `requestTimeoutMs` if that is larger.
    */
   readonly defaultApiTimeoutMs?: number | undefined;
 }
 
-/** The options of a client that talks only to controllers (KIP-919), and has no `bootstrapServers`. */
+/**
+ * The options of a client that talks only to controllers (KIP-919), and has no `bootstrapServers`.
+ */
 export type WithBootstrapControllers<Options> = Omit<Options, "bootstrapServers"> & {
   /** The controllers to contact first, as `host:port` in an array or a comma-separated string. */
   readonly bootstrapControllers: string | readonly string[];
 };
 
-/** Both lists, before it is known that exactly one of them is set. */
+/** The two bootstrap options before validation, which checks that exactly one of them is set. */
 export interface BootstrapLists {
   readonly bootstrapServers?: ClusterOptions["bootstrapServers"] | undefined;
   readonly bootstrapControllers?: ClusterOptions["bootstrapServers"] | undefined;
 }
 
-/** What `resolveClusterOptions` accepts. A cluster of one node has neither list. */
+/**
+ * The options that `resolveClusterOptions` accepts. For `connectBroker`, they have neither
+ * `bootstrapServers` nor `bootstrapControllers`.
+ */
 export type AnyClusterOptions = Omit<ClusterOptions, "bootstrapServers"> & BootstrapLists;
 
 export type ResolvedClusterOptions = Resolved<
@@ -76,7 +86,10 @@ export interface ClusterSettings extends ResolvedClusterOptions {
   readonly bootstrapAddresses: readonly Endpoint[];
   /** Whether the nodes are controllers rather than brokers. */
   readonly usesControllers: boolean;
-  /** If set, every call goes to this node, in order, and the cluster fetches no metadata. */
+  /**
+   * The broker of `connectBroker`. If it is set, every call goes to this node, in order, and the
+   * cluster fetches no metadata.
+   */
   readonly onlyNode: NodeOptions | undefined;
 }
 
@@ -106,7 +119,8 @@ export const CLUSTER_OPTIONS: OptionTable<ResolvedClusterOptions> = /* @__PURE__
   defaultApiTimeoutMs: property(
     "default.api.timeout.ms",
     anInteger(1),
-    // As in Kafka's admin client, the default must not cut a single request short.
+    // As in Kafka's admin client, the default is never shorter than the timeout of a single
+    // request.
     ({ requestTimeoutMs }: ClusterSettings) => Math.max(requestTimeoutMs, 60_000),
   ),
 }))();

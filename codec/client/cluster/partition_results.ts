@@ -5,11 +5,14 @@ import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 /** What a response says about one partition. */
 export interface PartitionResult {
   readonly topic: string;
-  /** The ID in the response, or else that in the request. It is zero if neither has one. */
+  /** The topic ID from the response, or else from the request. `ZERO_UUID` if neither has one. */
   readonly topicId: string;
   readonly partition: number;
   readonly errorCode: number;
-  /** The leader that the broker knows of (KIP-951). Both are -1 if it names none. */
+  /**
+   * The partition's current leader according to the broker (KIP-951). If the broker names no
+   * leader, `leaderId` and `leaderEpoch` are -1.
+   */
   readonly leaderId: number;
   readonly leaderEpoch: number;
 }
@@ -34,7 +37,10 @@ export function listPartitionResults(request: unknown, response: unknown): Parti
   });
 }
 
-/** Returns the elements of the first of these fields that is an array. APIs differ in the names. */
+/**
+ * Returns the array in one of `fields`, or an empty array. It tries several names because APIs name
+ * the same list differently, such as `responses` in Produce and `topics` in ListOffsets.
+ */
 // deno-lint-ignore no-explicit-any
 export function listStructs(parent: unknown, ...fields: readonly string[]): any[] {
   const list = fields.map((field) => Object(parent)[field]).find(Array.isArray);

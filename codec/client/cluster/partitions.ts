@@ -15,9 +15,12 @@ export interface LeaderGroup<Partition> {
   /** The node ID of the leader, or -1 for the partitions whose leader is not known. */
   readonly leaderId: number;
   /**
-   * The route to the leader of the first partition. Unlike a route to `leaderId`, it does not keep
-   * a call waiting for a broker that has failed. If only some of the partitions have moved, those
-   * on another broker fail with `NOT_LEADER_OR_FOLLOWER`. Group them again.
+   * The route for this group's request, which leads to the leader of its first partition. If that
+   * broker fails, the call follows the partition to its new leader, whereas a route to `leaderId`
+   * would keep waiting.
+   *
+   * The other partitions may then have different leaders. They fail with `NOT_LEADER_OR_FOLLOWER`,
+   * and you must group them again.
    */
   readonly route: Route;
   /** The partitions by topic, in the shape of the `topics` of a Fetch request. */
@@ -45,12 +48,15 @@ export interface LeaderGroup<Partition> {
  * const cluster = new FakeCluster({ brokers: 2 });
  * cluster.createTopic({ name: "orders", assignments: [[1], [2], [1]] });
  * const { brokers, bootstrapServers } = cluster;
- * const client = await connectCluster({ dialer: memoryDial(brokers), bootstrapServers, topics: ["orders"] });
+ * const dialer = memoryDial(brokers);
+ * const client = await connectCluster({ dialer, bootstrapServers, topics: ["orders"] });
  *
  * const partitions = [0, 1, 2].map((partition) => ({ topic: "orders", partition }));
  * const [first] = groupByLeader(client.view(), partitions);
  * assert.equal(first?.leaderId, 1);
- * assert.deepEqual(first.topics, [{ topic: "orders", partitions: [partitions[0], partitions[2]] }]);
+ * assert.deepEqual(first.topics, [
+ *   { topic: "orders", partitions: [partitions[0], partitions[2]] },
+ * ]);
  * await client.close();
  * ```
  */
@@ -77,7 +83,10 @@ export function formatPartition({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;
 }
 
-/** Returns `topic "orders", partition 3` for a message, or only the topic. */
+/**
+ * Describes a partition for a message, as `topic "orders", partition 3`. Without a partition index,
+ * it names only the topic.
+ */
 export function describePartition(
   { topic, partition }: { readonly topic: string; readonly partition?: number | undefined },
 ): string {

@@ -10,9 +10,12 @@ import type { NodeConnection } from "./node_connection.ts";
 import type { PartitionResult } from "./partition_results.ts";
 import { isRoleRoute } from "./routes.ts";
 
-/** The number of NOT_LEADER_OR_FOLLOWER errors, each after a refresh, that suggests a misroute. */
+/**
+ * A misroute is reported when a broker has returned NOT_LEADER_OR_FOLLOWER this many times,
+ * although new metadata before each attempt still named it as the leader.
+ */
 const MISROUTE_THRESHOLD = 3;
-/** The number of errors, each after a refresh, at which a connection is given up as misrouted. */
+/** A connection is replaced after this many `WRONG_NODE_ERRORS`, with new metadata between them. */
 const RECONNECT_THRESHOLD = 8;
 const WRONG_NODE_ERRORS: readonly number[] = /* @__PURE__ */ (() => [
   ErrorCode.NOT_LEADER_OR_FOLLOWER,
@@ -20,16 +23,33 @@ const WRONG_NODE_ERRORS: readonly number[] = /* @__PURE__ */ (() => [
   ErrorCode.NOT_CONTROLLER,
 ])();
 
-/** Detects connections that reach the wrong broker, and emits `redirectCollapse` and `misrouteSuspected`. */
+/**
+ * Detects connections that reach the wrong broker, for example because of a wrong redirect rule or
+ * an old DNS record. It reports two things:
+ *
+ * - A collapse (`redirectCollapse`): the redirector sends several nodes to the same address.
+ * - A misroute (`misrouteSuspected`): a broker rejects the node ID that the client expects
+ *   (KIP-1242), or keeps saying that it is not the leader although the metadata says that it is.
+ */
 export class RedirectMonitor {
   readonly #engine: ClusterEngine;
   readonly #cache: MetadataCache;
   readonly #pool: ConnectionPool;
-  /** The collapses that have been reported and still exist, as "address nodeIds". */
+  /**
+   * The shared addresses that have been reported and are still shared. Each entry is an address and
+   * its node IDs, such as "proxy:9092 1,2".
+   */
   #reported: ReadonlySet<string> = new Set();
-  /** Consecutive `WRONG_NODE_ERRORS`, and the metadata generation of the last one. */
+  /**
+   * For each connection, how many `WRONG_NODE_ERRORS` it has had in a row, and the metadata
+   * generation at the latest. Only one error counts per generation, since stale metadata explains
+   * the others.
+   */
   readonly #routingErrors = new WeakMap<NodeConnection, { count: number; generation: number }>();
-  /** The nodes that were reported as misrouted and have not worked since, with what they denied. */
+  /**
+   * The nodes that were reported as misrouted and have not worked since. The value is what the
+   * broker denied: that it has the node's ID, or that it leads the node's partitions.
+   */
   readonly #misrouted = new Map<number, "identity" | "leadership">();
 
   constructor(engine: ClusterEngine, cache: MetadataCache, pool: ConnectionPool) {
@@ -64,7 +84,8 @@ export class RedirectMonitor {
   #findTarget(node: Node): Endpoint | undefined {
     const { redirector } = this.#pool;
     if (redirector === null) return undefined;
-    // A function may have side effects, so use its last decision instead of calling it again.
+    // A redirector that is a function may have side effects, so do not call it. Use the address
+    // that it chose for the node's last connection attempt.
     if (typeof redirector !== "object") return this.#pool.find(node.id)?.dialled ?? undefined;
     const input: RedirectInput = {
       ...node.toClusterNode(),
@@ -85,7 +106,7 @@ export class RedirectMonitor {
     if (typeof this.#pool.redirector !== "object") this.checkForCollapses();
   }
 
-  /** Returns whether a successful response on this connection would end a suspicion. */
+  /** Returns whether this connection is suspected of reaching the wrong broker. */
   hasDoubts(connection: NodeConnection): boolean {
     return this.#routingErrors.has(connection) || this.#misrouted.has(connection.nodeId);
   }
@@ -95,9 +116,11 @@ export class RedirectMonitor {
   }
 
   /**
-   * Suspects a misroute if a broker keeps denying a role that fresh metadata gives it. Returns
-   * whether to replace the connection: an old DNS record may have led it to another broker, and the
-   * retries would keep it open for ever.
+   * Counts the responses in which a broker says that it is not the leader, coordinator or
+   * controller, although new metadata keeps saying that it is.
+   *
+   * Returns `true` if the caller should replace the connection. An old DNS record may have led it
+   * to another broker, and the retries would keep it from ever closing as idle.
    */
   recordResponse(
     connection: NodeConnection,
@@ -110,7 +133,8 @@ export class RedirectMonitor {
     if (typeof route === "object" && "node" in route) {
       partitions = results;
       isDenied = results.every(({ errorCode }) => errorCode === ErrorCode.NOT_LEADER_OR_FOLLOWER);
-      // Any broker can serve a request without partitions, so its response proves nothing.
+      // Ignore a response that does not show whether this is the right broker. Either it has no
+      // partitions, so any broker could have served it, or they failed for other reasons.
       if (results.length === 0 || !isDenied && !errorCodes.includes(ErrorCode.NONE)) return false;
     } else if (typeof route === "object" && "leader" in route) {
       partitions = [{ topic: route.leader, partition: route.partition }];
@@ -139,7 +163,10 @@ export class RedirectMonitor {
     return dialled !== null && node !== undefined && !isSameAddress(dialled, node);
   }
 
-  /** Emits `misrouteSuspected`, unless the node has not worked since it was last reported. */
+  /**
+   * Emits `misrouteSuspected`. A node that has been reported is not reported again until it has
+   * worked in between.
+   */
   reportMisroute(connection: NodeConnection, denied: "identity" | "leadership"): void {
     const { nodeId } = connection;
     if (this.#misrouted.has(nodeId)) return;

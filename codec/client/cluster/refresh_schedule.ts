@@ -10,15 +10,19 @@ export interface Refresh {
 /**
  * Decides when metadata is refreshed and for which topics, like the Java client's `Metadata` class.
  *
+ * A full refresh asks for every topic in use. A partial refresh asks only for the topics that are
+ * missing from the cache.
+ *
  * At most one refresh is in flight, and the next one waits at least `retryBackoffMs`. That delay
- * grows while refreshes fail or return nothing new (KIP-580). A new topic skips the delay.
+ * grows while refreshes fail or return nothing new (KIP-580). A refresh for a new topic does not
+ * wait.
  */
 export class RefreshSchedule {
   readonly #engine: ClusterEngine;
 
   /** The topics of `useTopics` and `addTopics`, or `null` for all topics. */
   #explicitTopics: Set<string> | null = new Set();
-  /** The topics in routes, and when each was last used. */
+  /** The topics whose partition leaders calls have been routed to, and when each was last used. */
   readonly #routedTopics = new Map<string, number>();
   /** The topics for the next partial refresh. */
   readonly #newTopics = new Set<string>();
@@ -26,7 +30,10 @@ export class RefreshSchedule {
   #needsFull = true;
   #needsPartial = false;
   #inFlight: Refresh | undefined;
-  /** Whether another refresh must follow the one in flight. */
+  /**
+   * Whether another refresh must follow the one in flight. `ifUnchanged` means only if the one in
+   * flight turns out to bring nothing new.
+   */
   #followUp: "no" | "ifUnchanged" | "always" = "no";
   #endedCount = 0;
   #lastFullSuccessCount = 0;
@@ -52,7 +59,10 @@ export class RefreshSchedule {
     return this.#endedCount;
   }
 
-  /** The value that `endedCount` will have when the next refresh to be sent has ended. */
+  /**
+   * The value that `endedCount` will have when the next refresh has ended. A refresh that is
+   * already in flight does not count as the next, because its response may be out of date.
+   */
   get nextEndedCount(): number {
     return this.#endedCount + (this.#inFlight ? 2 : 1);
   }
@@ -62,7 +72,10 @@ export class RefreshSchedule {
     return this.#lastFullSuccessCount;
   }
 
-  /** When the client started trying to refresh, or `undefined` if its last attempt succeeded. */
+  /**
+   * When the client started trying to refresh. Failed attempts do not reset it. It is `undefined`
+   * from a successful refresh until the next one is due.
+   */
   get dueSinceMs(): number | undefined {
     return this.#dueSinceMs;
   }
@@ -95,13 +108,19 @@ export class RefreshSchedule {
     return this.#engine.nowMs >= this.#lastFullSuccessMs + this.#engine.settings.metadataMaxAgeMs;
   }
 
-  /** Requests a full refresh. A refresh in flight is enough if it returns something new. */
+  /**
+   * Requests a full refresh. If a full refresh is already in flight and returns something new, no
+   * further request is sent.
+   */
   requestRefresh(): void {
     if (!this.#inFlight) this.#needsFull = true;
     else if (this.#followUp === "no") this.#followUp = "ifUnchanged";
   }
 
-  /** Requests a full refresh that is sent after this moment, for a `refreshMetadata` command. */
+  /**
+   * Requests a full refresh for a `refreshMetadata` command. Unlike `requestRefresh`, it always
+   * causes a new request, even if one is in flight.
+   */
   forceRefresh(): void {
     this.#resetUnchanged();
     if (this.#inFlight) this.#followUp = "always";
@@ -148,7 +167,10 @@ export class RefreshSchedule {
     this.#skipBackoff();
   }
 
-  /** Drops the topics that no route has used for `metadataMaxIdleMs`, unless a call is pending. */
+  /**
+   * Stops fetching metadata for the topics that no call has been routed to for `metadataMaxIdleMs`.
+   * A topic stays if a call to it is still pending.
+   */
   expireIdleTopics(listPendingTopics: () => Iterable<string>): void {
     const { nowMs } = this.#engine;
     const countBefore = this.#routedTopics.size;
@@ -180,7 +202,12 @@ export class RefreshSchedule {
     this.#newTopics.clear();
   }
 
-  /** @param topics The topics that the response has described. */
+  /**
+   * Records that the refresh in flight has succeeded, and decides whether another is needed.
+   *
+   * @param hasChanged Whether the response had anything new. If not, the backoff grows.
+   * @param topics The topics that the response has described.
+   */
   recordSuccess(hasChanged: boolean, topics: readonly { readonly name: string }[]): void {
     const { isFull } = this.#inFlight!;
     const needsFollowUp = this.#followUp === "always" ||

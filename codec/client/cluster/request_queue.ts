@@ -3,7 +3,7 @@ import type { CoordinatorRoute, Route } from "./inputs.ts";
 import { toCoordinatorKey } from "./metadata_cache.ts";
 import type { NodeConnection } from "./node_connection.ts";
 
-/** The routes that several nodes can serve. */
+/** The routes that any one of a group of nodes can serve. This is unrelated to consumer groups. */
 export type GroupRoute = "any" | "bootstrap" | Extract<Route, { readonly pod: string }>;
 
 /** The calls that wait for one connection. */
@@ -14,9 +14,16 @@ export interface Backlog {
 }
 
 /**
- * Holds every pending call. A call is in exactly one state: it is about to be routed, it is in
- * flight, or it waits for its backoff, for metadata, for a coordinator, for one connection or for
- * any node of a group. Calls that are routed or sent in turn are kept in first-in, first-out sets.
+ * Holds every pending call, grouped by what it waits for. `Dispatcher` moves the calls between
+ * these states, and each call is in exactly one:
+ *
+ * - unrouted: its destination has yet to be looked up, or looked up again;
+ * - waiting for its retry backoff, for a metadata refresh, or for a coordinator lookup;
+ * - in the backlog of one connection, until that connection can take it;
+ * - waiting for any one of a group of nodes, as with the route `"any"`;
+ * - in flight.
+ *
+ * Calls are routed and sent in the order in which they entered their state.
  */
 export class RequestQueue {
   readonly #calls = new Map<number, Call>();
@@ -24,9 +31,15 @@ export class RequestQueue {
   readonly #awaitingCoordinator = new Map<string, Set<Call>>();
   readonly #groups = new Map<string, { readonly route: GroupRoute; readonly calls: Set<Call> }>();
   readonly #backlogs = new Map<NodeConnection, Backlog & { readonly calls: Set<Call> }>();
-  /** The calls that must not overtake each other, by the node ID in their route and oldest first. */
+  /**
+   * The ordered calls to each node, oldest first. An ordered call must not be sent before an older
+   * one to the same node. See `add`.
+   */
   readonly #ordered = new Map<number, Set<Call>>();
-  /** Calls by request ID. An entry outlives a call that times out or is aborted in flight. */
+  /**
+   * The call of each request in flight, by request ID. If a call times out or is aborted, its entry
+   * stays until the request ends, so that a late response can still be decoded.
+   */
   readonly #requests = new Map<number, RequestCall>();
 
   get isEmpty(): boolean {
@@ -50,7 +63,10 @@ export class RequestQueue {
     return this.#unrouted;
   }
 
-  /** The connections that calls wait for. A backlog may have become empty since the last sending. */
+  /**
+   * The calls that wait for each connection. A backlog can be empty, because only `forEachBacklog`
+   * removes the empty ones.
+   */
   get backlogs(): ReadonlyMap<NodeConnection, Backlog> {
     return this.#backlogs;
   }
@@ -77,8 +93,9 @@ export class RequestQueue {
   }
 
   /**
-   * Returns whether sending an ordered call could overtake an earlier one: one that is unsent, or
-   * that is in flight on a retired connection, where the broker may not have read it yet.
+   * Returns whether an ordered call must wait for an older call to the same node. It must if the
+   * older call has not been sent, or is in flight on a previous connection. A broker keeps the
+   * order of requests only within one connection.
    */
   wouldOvertake(call: Call): boolean {
     const ordered = this.#ordered.get(call.nodeId!);
@@ -90,7 +107,10 @@ export class RequestQueue {
     return false;
   }
 
-  /** Returns whether a request on this connection could wait behind one that the broker holds. */
+  /**
+   * Returns whether the connection has a request in flight that the broker may delay, such as a
+   * Fetch or a JoinGroup. Any later request would wait behind it.
+   */
   isBlocked(connection: NodeConnection): boolean {
     for (const call of this.#requests.values()) {
       if (call.connection === connection && call.isBlocking) return true;
@@ -104,7 +124,12 @@ export class RequestQueue {
     return false;
   }
 
-  /** @param isOrdered Whether the call keeps its place among such calls, if its route names a node. */
+  /**
+   * Adds a new call, as unrouted.
+   *
+   * @param isOrdered Whether the call must be sent after all older ordered calls to the same node.
+   *   It has an effect only for a route of the form `{ node }`.
+   */
   add(call: Call, isOrdered: boolean): void {
     const { command, nodeId } = call;
     this.#calls.set(command.id, call);
@@ -132,7 +157,10 @@ export class RequestQueue {
     this.#move(call, "awaitingMetadata");
   }
 
-  /** Returns `true` if the caller must start a lookup, because none is in progress. */
+  /**
+   * Makes a call wait until its coordinator has been found. Returns `true` if no lookup for that
+   * coordinator is in progress, in which case the caller must start one.
+   */
   awaitCoordinator(call: Call, route: CoordinatorRoute): boolean {
     const key = toCoordinatorKey(route);
     const waiting = this.#awaitingCoordinator.get(key);
@@ -145,7 +173,10 @@ export class RequestQueue {
     return [...this.#awaitingCoordinator.get(toCoordinatorKey(route)) ?? []];
   }
 
-  /** Ends a lookup, and returns the calls that waited for it. The caller must move or end them. */
+  /**
+   * Ends a coordinator lookup, and returns the calls that waited for it. The caller must reroute or
+   * fail each of them.
+   */
   endCoordinatorLookup(route: CoordinatorRoute): readonly Call[] {
     const waiting = this.listAwaitingCoordinator(route);
     this.#awaitingCoordinator.delete(toCoordinatorKey(route));

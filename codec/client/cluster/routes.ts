@@ -15,11 +15,13 @@ export type Destination =
   | { readonly type: "group"; readonly route: GroupRoute }
   /** A coordinator that has to be looked up first. */
   | { readonly type: "coordinator"; readonly route: CoordinatorRoute }
-  /** Not known yet. Newer metadata may name a node. */
+  /**
+   * The metadata names no node for the route, such as a partition without a leader. A refresh may.
+   */
   | { readonly type: "unknown" }
   /** A node ID that the metadata does not list. */
   | { readonly type: "unlisted" }
-  /** The route does not apply to this kind of bootstrap list. */
+  /** The route needs brokers but the client has `bootstrapControllers`, or the other way round. */
   | { readonly type: "unsupported" };
 
 export function resolveRoute(
@@ -65,7 +67,10 @@ export function listGroupNodes(route: GroupRoute, cache: MetadataCache): readonl
   return cache.nodes.filter(({ pod }) => pod === route.pod);
 }
 
-/** Returns whether the route names a role that can move to another node. */
+/**
+ * Returns whether the route leads to the controller, a leader or a coordinator. These roles can
+ * move to another node.
+ */
 export function isRoleRoute(route: Route): boolean {
   return route === "controller" ||
     typeof route === "object" && ("leader" in route || "coordinator" in route);

@@ -17,7 +17,10 @@ import type { ClusterInput } from "./inputs.ts";
 type Fields = { readonly [field: string]: Check };
 type Values = { readonly [field: string]: unknown };
 
-/** A topic name of this length fits the 32,767 bytes of a Kafka string in any encoding. */
+/**
+ * The longest topic name, in UTF-16 code units. Each takes at most 3 bytes in UTF-8, so the name
+ * always fits into a Kafka string, which holds 32,767 bytes.
+ */
 const MAX_TOPIC_LENGTH = 10_000;
 
 const MAX_SHOWN_LENGTH = 99;

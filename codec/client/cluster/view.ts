@@ -36,13 +36,16 @@ export interface ClusterView {
   readonly generation: number;
   /** The nodes, sorted by ID. Empty until the first metadata response, and after a rebootstrap. */
   readonly nodes: readonly ClusterNode[];
-  /** The sorted names of the topics that are in use and exist. */
+  /** The sorted names of the topics that the client has requested metadata for and that exist. */
   readonly topics: readonly string[];
   /** Returns the topic ID (KIP-516), or `undefined` if the topic is unknown. */
   topicIdOf(topic: string): string | undefined;
   /** Returns the name of the topic with this ID, or `undefined` if it is not among `topics`. */
   topicNameOf(topicId: string): string | undefined;
-  /** Returns the error code that the metadata has in place of a topic, such as 29 if it is denied. */
+  /**
+   * Returns the error code that Metadata has returned for a topic, such as 29
+   * (`TOPIC_AUTHORIZATION_FAILED`), or `undefined` if there is none.
+   */
   errorCodeOf(topic: string): number | undefined;
   /** Returns the partitions of a topic in order, or an empty array if the topic is unknown. */
   partitionsOf(topic: string): readonly ClusterPartition[];

@@ -1,4 +1,7 @@
-/** Adds one listener per signal, however many operations share it. Node warns above ten. */
+/**
+ * Listens to the abort signals of pending calls. It adds only one listener to each signal, however
+ * many calls share that signal, because Node prints a warning about a leak above ten listeners.
+ */
 export class AbortListeners {
   readonly #entries = new Map<AbortSignal, { ids: Set<number>; listener(): void }>();
   readonly #onAbort: (ids: number[], signal: AbortSignal) => void;

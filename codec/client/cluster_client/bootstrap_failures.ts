@@ -5,7 +5,10 @@ import type { MachineEvent } from "./events.ts";
 
 const MAX_SERVERS_IN_MESSAGE = 10;
 
-/** Collects the failures of the addresses while a client connects, and decides when it gives up. */
+/**
+ * Collects the connection failures of the bootstrap servers while a client connects. It decides
+ * when `BaseClient.connect` gives up, and adds the failures to its error.
+ */
 export class BootstrapFailures {
   readonly #client: "broker" | "cluster";
   readonly #retryConnect: boolean;
@@ -19,16 +22,23 @@ export class BootstrapFailures {
   }
 
   /**
-   * Whether to start again after a timeout. A server that rejects the client ends the retries only
-   * at a timeout, because the other servers may be about to return. But a server that stays down
-   * must not hide a wrong password for ever.
+   * Whether to keep connecting after `defaultApiTimeoutMs` has passed. That needs `retryConnect`,
+   * and that no server has failed in a way that is not retriable.
+   *
+   * Suppose that one server rejects the password while another is down. `handleEvent` does not give
+   * up, because the second may be about to return and accept it. But if it stays down, the wrong
+   * password must not stay hidden for ever, so connecting ends at the timeout.
    */
   get shouldRetry(): boolean {
     return this.#retryConnect &&
       [...this.#failures.values()].every(({ reason }) => isRetriable(reason));
   }
 
-  /** Returns a failure if all servers have failed and, with `retryConnect`, none in a retriable way. */
+  /**
+   * Records an event of the machine, and returns a failure if the client should give up now. It
+   * gives up when every server has failed. With `retryConnect`, it does so only if none of the
+   * failures is retriable.
+   */
   handleEvent(event: MachineEvent): Failure | undefined {
     if (event.type === "allNodesDown") this.#areAllDown = true;
     else if (event.type === "ready") this.#areAllDown = false;
@@ -44,8 +54,11 @@ export class BootstrapFailures {
   }
 
   /**
-   * Returns `failure` with each server's error in its message and the last one's details. If all
-   * servers are down and one has failed in a way that is not retriable, that is the reason.
+   * Returns a copy of `failure` whose message lists the error of each server. Details such as
+   * `code` come from the latest failure that is not retriable, or else from the latest of all.
+   *
+   * If all servers are down, a reason that is not retriable, such as `AUTH_FAILED`, replaces
+   * `ALL_NODES_DOWN`.
    */
   addTo(failure: Failure): Failure {
     const all = [...this.#failures.values()];

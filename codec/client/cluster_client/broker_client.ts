@@ -16,8 +16,9 @@ import {
 } from "./options.ts";
 
 /**
- * The options of `connectBroker`. Only `host` and `port` are required. The cluster's settings in the
- * result of `readClientProperties`, such as `bootstrapServers`, are ignored.
+ * The options of `connectBroker`. Only `host` and `port` are required. You can include the result
+ * of `readClientProperties`: its options that apply only to a cluster, such as `bootstrapServers`,
+ * are ignored.
  */
 export interface BrokerClientOptions
   extends Omit<ConnectionOptions, keyof ClientOptions | "transport">, ClientOptions {}
@@ -29,7 +30,8 @@ export interface BrokerClientOptions
  * in-flight limit, calls are queued. If the connection is lost, the queued calls use the next one,
  * and those in flight fail unless they are `idempotent`.
  *
- * It fetches no metadata, so a request that can identify a topic only by ID needs its `topicId`.
+ * It fetches no metadata, so it cannot look up topic IDs. If the API version in use identifies
+ * topics only by ID, set `topicId` in the request yourself.
  */
 export interface BrokerClient extends Client {
   /** The API versions that the broker reported on the most recent connection, by API key. */
@@ -39,7 +41,8 @@ export interface BrokerClient extends Client {
 /**
  * Connects to one broker, authenticates, and fetches the API versions that it supports.
  *
- * @throws {ClientError} If the connection fails. With `retryConnect`, only if the failure is not retriable.
+ * @throws {ClientError} If the connection fails. With `retryConnect`, only if the failure is not
+ *   retriable.
  * @throws {OptionsError} If an option is unknown or invalid, or the runtime needs a `dialer`.
  * @example
  * ```ts
@@ -63,7 +66,8 @@ export async function connectBroker(
     ...CLIENT_OPTIONS,
   };
   const settings = resolveClientOptions(options, table);
-  // A broker client is a cluster of one node, so that all calls take the same path.
+  // A broker client uses a `Cluster` machine with one node, so that both kinds of client share the
+  // code that queues, retries and times out calls.
   const node = pickOptions<NodeOptions>(settings, NODE_OPTIONS);
   const machine = new Cluster(toMachineOptions(settings, CLUSTER_OPTIONS), node);
   const client = new BrokerClientImpl(machine, settings);
@@ -87,7 +91,9 @@ class BrokerClientImpl extends BaseClient {
   }
 
   /**
-   * Reports what has ended the connection as the call's reason, since there is only one connection.
+   * If a call has failed because the connection ended, uses the connection's reason, such as
+   * `PEER_CLOSED`, instead of a general one such as `OUTCOME_UNKNOWN`. With only one connection,
+   * that is the more useful reason.
    */
   protected override describe(failure: Failure): Failure {
     const { lastFailure, ...rest } = failure;

@@ -13,8 +13,11 @@ import { CALL_OPTIONS, type CallOptions } from "./options.ts";
 const JOIN_GROUP_MARGIN_MS = 5_000;
 
 /**
+ * Returns the command for `client.call` or `client.send`.
+ *
  * @throws {OptionsError} If an option is unknown or invalid.
- * @throws {TypeError} If `api` is not an API, or the request is one for the other method.
+ * @throws {TypeError} If `api` is not an API, if `call` is given a request that has no response, or
+ *   if `send` is given a request that has one.
  */
 export function createCallCommand(
   method: "call" | "send",
@@ -34,8 +37,8 @@ export function createCallCommand(
 }
 
 /**
- * Checks that the request suits `call` or `send`. A missing response, or an unexpected one, would
- * end the connection for all other calls.
+ * Checks that `call` is used for a request that has a response, and `send` for one that has none.
+ * If a response were missing or unexpected, the connection would fail, and all its other calls too.
  */
 function checkRequest(api: Api<unknown, unknown>, message: unknown, expectResponse: boolean): void {
   if (!anApi.test(api)) {
@@ -62,8 +65,8 @@ function getJoinTimeoutMs(message: unknown, defaultMs: number): number {
 }
 
 /**
- * Returns an API with only one version. It copies the members one by one, because a custom API can
- * be an instance of a class.
+ * Returns a copy of `api` that supports only `version`. It does not use `...api`, because a custom
+ * API can be an instance of a class, whose methods a spread would not copy.
  */
 function limitToVersion(api: Api<unknown, unknown>, version: number): Api<unknown, unknown> {
   const { name, key, flexibleFrom, throttlesFrom, topicIds } = api;
@@ -77,11 +80,14 @@ function limitToVersion(api: Api<unknown, unknown>, version: number): Api<unknow
 }
 
 /**
- * No Kafka message is this deep. The limit ends the walk through a message that contains itself.
+ * How deep `estimateSize` looks. No Kafka message is nested this deeply, but without a limit, an
+ * object that contains itself would overflow the stack.
  */
 const MAX_DEPTH = 16;
 
-/** Estimates the size of a message in bytes without encoding it. It stops counting at `maxBytes`. */
+/**
+ * Estimates the size of a message in bytes without encoding it. It stops counting at `maxBytes`.
+ */
 export function estimateSize(value: unknown, maxBytes: number, depth: number = 0): number {
   if (typeof value === "string") return value.length + 2;
   if (typeof value !== "object" || value === null || depth > MAX_DEPTH) return 4;

@@ -25,7 +25,8 @@ export type AsyncDisposal = SymbolConstructor extends
 
 /** Lets `await using` close a client or a server. */
 export function makeDisposable<T extends { close(): Promise<void> }>(target: T): T & AsyncDisposal {
-  // Where the runtime lacks the symbol, compiled `await using` looks for the registered one.
+  // On a runtime without `Symbol.asyncDispose`, transpiled `await using` looks for
+  // `Symbol.for("Symbol.asyncDispose")` instead.
   const { asyncDispose = Symbol.for("Symbol.asyncDispose") } = Symbol as { asyncDispose?: symbol };
   const disposal: object = { [asyncDispose]: () => target.close() };
   return Object.assign(target, disposal as AsyncDisposal);
@@ -36,9 +37,10 @@ export interface Client extends AsyncDisposal {
   /**
    * Sends a request and returns the response. Do not modify `message` until the call has settled.
    *
-   * Topics need only their names, although newer versions identify them by ID (KIP-516). The client
-   * uses a version that has names, or a cluster client adds the IDs to a copy of `message`. With a
-   * broker client, set `topicId` if `version` or the broker rules out those versions.
+   * Topics need only their names, although newer API versions identify them by ID (KIP-516). The
+   * client either uses a version that has names or, if it is a cluster client, adds the IDs to a
+   * copy of `message`. A broker client cannot look up IDs, so set `topicId` yourself if the
+   * `version` option or the broker allows only versions with IDs.
    *
    * Kafka's error codes are not thrown. Check the `errorCode` fields of the response.
    *
@@ -74,7 +76,10 @@ export interface CloseOptions {
   readonly timeoutMs?: number | undefined;
 }
 
-/** The requests of a producer or a consumer, without those that log in and keep its routes current. */
+/**
+ * Counts the requests of a producer or a consumer. It leaves out those that the client sends to set
+ * up connections, refresh its metadata and find coordinators.
+ */
 export interface RequestMetrics {
   /** The requests that have received a response, even one with an error code. */
   readonly requests: number;
@@ -86,7 +91,7 @@ export interface RequestMetrics {
   readonly throttleTimeMs: number;
 }
 
-/** A command that ends with one event, and so with one promise. */
+/** A command that the machine ends with exactly one event, which settles the command's promise. */
 export type Command =
   & Extract<ClusterInput, { readonly type: "call" | "awaitRoute" | "refreshMetadata" }>
   & { readonly id: number; readonly route?: Route };
@@ -106,7 +111,10 @@ interface Operation {
 /** The limits above which new calls fail with `QUEUE_FULL`. */
 const MAX_PENDING_CALLS = 10_000;
 const MAX_PENDING_BYTES = 64 << 20;
-/** Smaller requests are limited only by their number, so that large ones cannot block heartbeats. */
+/**
+ * A request below this size is accepted even if `MAX_PENDING_BYTES` has been reached. Otherwise a
+ * backlog of large requests would make heartbeats fail.
+ */
 const MIN_LIMITED_BYTES = 4096;
 
 const CLOSED: Failure = { reason: "CLOSED", problem: "the client is closed" };
@@ -117,8 +125,12 @@ export const OTHER_REQUEST: Failure = {
 };
 
 /**
- * Turns the commands of a `Cluster` into promises. The machine queues them, retries them and times
- * them out. This class adds abort signals, a limit on what is pending, and the errors.
+ * The promise API of a `Cluster` machine, and the base class of the broker client and the cluster
+ * client.
+ *
+ * The machine queues calls, retries them and times them out. This class gives each call a promise,
+ * and adds abort signals and a limit on pending calls. It also turns the machine's failures into
+ * `ClientError`s.
  */
 export class BaseClient {
   readonly requestMetrics = { requests: 0, requestTimeMs: 0, requestErrors: 0, throttleTimeMs: 0 };
@@ -158,7 +170,10 @@ export class BaseClient {
     return this.#setupMs;
   }
 
-  /** Resolves when the client's first command has succeeded. Closes the client if it fails. */
+  /**
+   * Runs the client's first command, whose success means that the client is connected. If the
+   * command fails, it closes the client and rejects.
+   */
   async connect(command: Command, kind: "broker" | "cluster"): Promise<this & AsyncDisposal> {
     const { clock, retryConnect, signal } = this.#settings;
     const failures = new BootstrapFailures(kind, retryConnect);
@@ -194,7 +209,10 @@ export class BaseClient {
     return this.#startCall("send", api, message, options) as Promise<void>;
   }
 
-  /** Starts a call of the application, whose arguments may be invalid and whose memory is limited. */
+  /**
+   * Starts a call that the application has made. Unlike `callOnce`, it validates the arguments, and
+   * counts the request towards `MAX_PENDING_BYTES`.
+   */
   #startCall(
     method: "call" | "send",
     api: Api<unknown, unknown>,
@@ -212,9 +230,12 @@ export class BaseClient {
   }
 
   /**
-   * Sends a request of a producer or a consumer, which has valid options and limits its own memory.
-   * It is not retried, because that would hide attempts and let later calls overtake earlier ones.
-   * For Produce with `acks: 0`, it resolves with `undefined` when `send` would.
+   * Sends a request for the library's producer or consumer. They pass valid arguments and limit
+   * their own memory, so it skips the validation and the size estimate of `call`.
+   *
+   * The request is not retried. The caller does that itself, because it needs to see every attempt,
+   * and must keep later requests from overtaking a retry. For Produce with `acks: 0`, the promise
+   * resolves with `undefined` once the request has been written.
    */
   callOnce<Req, Res>(
     api: Api<Req, Res>,
@@ -238,9 +259,10 @@ export class BaseClient {
   }
 
   /**
-   * Passes the machine's events to another part of the library, until the returned function is
-   * called. Each arrives in a microtask, when the driver has finished with the machine. An observer
-   * that is added after `close` still receives `closed`.
+   * Subscribes other code in the library to the machine's events, and returns a function that
+   * unsubscribes. Each event arrives in a microtask, when the machine is no longer running, so the
+   * observer can safely use the client. An observer that is added after `close` still receives
+   * `closed`.
    */
   observe(observer: (event: MachineEvent) => void): () => void {
     if (this.#closing) void Promise.resolve({ type: "closed", seq: 0 } as const).then(observer);
@@ -269,8 +291,13 @@ export class BaseClient {
   }
 
   /**
-   * Describes the throttle that holds up the requests with this route, if there is one. A throttle
-   * that is over counts only if it has ended recently, and in the second half of the wait.
+   * Returns the details for an error if a quota explains why requests with this route are slow, and
+   * otherwise `undefined`.
+   *
+   * A throttle that has just ended also counts, because the next response takes a while. It must
+   * have ended within `THROTTLE_GRACE_MS`, and during the second half of the caller's wait.
+   *
+   * @param waitedMs How long the caller has been waiting. With 0, only a current throttle counts.
    */
   findThrottle(route: Route, nodeId: number | undefined, waitedMs = 0): QuotaDetails | undefined {
     const sinceMs = this.#settings.clock.nowMs() - Math.min(waitedMs / 2, THROTTLE_GRACE_MS);
@@ -278,15 +305,19 @@ export class BaseClient {
     return isThrottled ? describeThrottle(nodeId) : undefined;
   }
 
-  /** Returns the failure of a call in the terms of this kind of client. */
+  /**
+   * Adapts a call's failure before it becomes an error. This version adds the route. The broker
+   * client overrides it, because it has no routes.
+   */
   protected describe(failure: Failure, route: Route | undefined): Failure {
     return { route, ...failure };
   }
 
   /**
-   * Passes a command to the machine. Resolves with the response of a call, or else with the event.
+   * Passes a command to the machine. For a `call`, it resolves with the response. For any other
+   * command, it resolves with the event that ends the command.
    *
-   * @param size How many bytes the command counts towards the limit on what is pending.
+   * @param size How many bytes the command counts towards `MAX_PENDING_BYTES`.
    */
   protected start(command: Command, signal: AbortSignal | undefined, size = 0): Promise<unknown> {
     const failure = signal?.aborted ? toAbort(signal) : this.#findObstacle(size);
@@ -306,11 +337,14 @@ export class BaseClient {
     return promise;
   }
 
-  /** Returns why no operation of this size can start now, if there is a reason. */
+  /**
+   * Returns the failure that prevents a command of this size from starting now, if there is one.
+   */
   #findObstacle(size: number): Failure | undefined {
     if (this.#closing) return CLOSED;
     if (this.#isOtherRequest()) return OTHER_REQUEST;
-    // A request of any size is accepted while little else is pending.
+    // The limit on bytes does not apply while almost nothing is pending, so a single request can be
+    // larger than the limit.
     const isTooLarge = Math.min(size, this.#pendingBytes) >= MIN_LIMITED_BYTES &&
       this.#pendingBytes + size > MAX_PENDING_BYTES;
     if (!isTooLarge && this.#operations.size < MAX_PENDING_CALLS) return undefined;
@@ -328,15 +362,16 @@ export class BaseClient {
   }
 
   /**
-   * Aborts operations. The machine ends them, because only it knows whether their requests were
-   * sent.
+   * Asks the machine to abort these commands. Their promises are rejected only when it emits
+   * `callFailed`, because only the machine knows whether their requests were sent.
    */
   #abort(ids: readonly number[], failure: Failure): void {
     for (const id of ids) {
       const operation = this.#operations.get(id);
       if (operation) operation.abortedBy = failure;
     }
-    // If an encoder, decoder or redirector has aborted the signal, the machine cannot be entered.
+    // The signal may have been aborted by an encoder, decoder or redirector that the machine is
+    // calling right now. The machine cannot take another input until that call has returned.
     if (this.driver.isBusy) void Promise.resolve().then(() => this.#abort(ids, failure));
     else this.driver.handle({ type: "abortCall", id: ids });
   }
@@ -392,7 +427,10 @@ export class BaseClient {
     return this.#createError(command, failure);
   }
 
-  /** Explains a timeout that has no cause of its own with the failure to fetch metadata, if any. */
+  /**
+   * If a call has timed out unsent and without any other known cause, it was probably waiting for
+   * metadata. So this adds the reason why the last metadata refresh failed, if it did.
+   */
   #addRefreshFailure(failure: Failure): Failure {
     const { refreshFailure } = this.machine;
     const hasCause = failure.sent === "maybe" || failure.lastFailure || failure.errorCode;
@@ -418,7 +456,10 @@ export class BaseClient {
   }
 }
 
-/** An abort is a `ClientError` and not the signal's reason, so that `sent` is always available. */
+/**
+ * Describes an aborted signal. The call rejects with a `ClientError` whose `cause` is the signal's
+ * reason, and not with that reason itself, so that the caller can always read `sent`.
+ */
 function toAbort({ reason: cause }: AbortSignal): Failure {
   const problem = `the signal was aborted${cause instanceof Error ? ` (${cause.message})` : ""}`;
   return { reason: "ABORTED", problem, cause };

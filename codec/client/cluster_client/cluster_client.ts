@@ -48,8 +48,8 @@ export const CLUSTER_CLIENT_OPTIONS: OptionTable<ClusterClientSettings> = /* @__
  * `route` selects, and opens connections as they are needed.
  *
  * A request that was not sent, or is marked `idempotent`, is retried until its call times out. Any
- * other request is not resent if a broker may have processed it. Each call is retried on its own, so
- * concurrent calls can reach a broker in another order than they were made in.
+ * other request is not resent if a broker may have processed it. Each call is retried on its own,
+ * so concurrent calls can reach a broker in another order than they were made in.
  */
 export interface ClusterClient extends Client {
   /** Returns a snapshot of the cached metadata. */
@@ -121,10 +121,12 @@ export async function connectCluster(
 }
 
 /**
- * Like `connectCluster`, for the producer and the consumer, which use more of the client.
+ * Like `connectCluster`, for the library's own clients, such as the producer and the consumer. It
+ * takes validated settings, and returns the class with its internal methods.
  *
- * @param prepare Runs before the bootstrap connection is ready. The first Metadata request names
- *   the topics that `prepare` sets, and its calls to any node follow that request without waiting.
+ * @param prepare Runs before the bootstrap connection is ready, to save round trips. Topics that it
+ *   sets are included in the first Metadata request. Calls that it makes with the route `"any"` are
+ *   sent right after that request, without waiting for the response.
  */
 export async function connectClusterClient(
   settings: Omit<ClusterClientSettings, "topics">,
@@ -134,13 +136,17 @@ export async function connectClusterClient(
   const machine = new Cluster(toMachineOptions(settings, CLUSTER_OPTIONS), undefined);
   const client = new ClusterClientImpl(machine, settings);
   const command = { type: "refreshMetadata", id: client.createId() } as const;
-  // The first input starts the first attempt, which a redirector can fail at once.
+  // Call `connect` before `prepare`. The machine starts connecting at its first input, and a
+  // redirect rule can reject that attempt at once. `connect` must already be recording failures by
+  // then, or it would miss the rejection and wait for its timeout.
   const connecting = client.connect(command, "cluster");
   prepare?.(client);
   return await connecting;
 }
 
-/** How long `connectAhead` keeps trying. Nothing may ever need the connection. */
+/**
+ * How long `connectAhead` keeps trying. This is short, because the connection may never be needed.
+ */
 const CONNECT_AHEAD_MS = 5_000;
 
 export class ClusterClientImpl extends BaseClient {
@@ -161,14 +167,18 @@ export class ClusterClientImpl extends BaseClient {
     return { nodeId, versions };
   }
 
-  /** Starts to open the connection for a route. Only a call that needs it reports a failure. */
+  /**
+   * Starts to open the connection for a route, so that it is ready when a call needs it. A failure
+   * is ignored here, because that call will report it.
+   */
   connectAhead(route: Route): void {
     this.ready(route, { timeoutMs: CONNECT_AHEAD_MS }).catch(() => {});
   }
 
   /**
-   * Starts to connect to any broker, and resolves once an advertised address is known to work. The
-   * response of a bootstrap server at another address does not show that.
+   * Connects to any broker, and resolves once an advertised address is known to work. That makes a
+   * wrong advertised listener fail while the client connects, although the bootstrap server works.
+   * If a broker advertises the bootstrap server's address, there is no need to wait.
    */
   async waitForReachableBroker(timeoutMs: number): Promise<void> {
     if (this.machine.hasKeptBootstrap) return this.connectAhead("any");

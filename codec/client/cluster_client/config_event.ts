@@ -1,8 +1,9 @@
 /** The `detail` of a `dynamicConfig` event (KIP-649). */
 export type DynamicConfigEvent =
   /**
-   * New values are in effect. Times are in milliseconds, and `acks=all` is -1. `source` is the
-   * client ID's config, the default for all clients, or the application's static config.
+   * New values are in effect. Times are in milliseconds, and `acks=all` is -1. `source` is where a
+   * value comes from: the cluster's config for this client ID (`client`), the cluster's default for
+   * all clients (`default`), or the application's options (`static`).
    */
   | {
     readonly type: "applied";
@@ -14,9 +15,14 @@ export type DynamicConfigEvent =
     }[];
   }
   /**
-   * An entry has no effect. `source` means that it is not a client config, `parse` that its value
-   * is invalid, `locked` that idempotence requires `acks=all`, and `broker-managed` that the
-   * consumer uses `group.protocol=consumer`.
+   * The cluster has returned a config entry that the client does not apply. `reason` says why:
+   *
+   * - `unknown`: KIP-649 does not define the key.
+   * - `sensitive`, `null`: the broker has hidden the value, or there is none.
+   * - `source`: the entry is neither set for this client ID nor the default for all clients.
+   * - `parse`: the value is invalid.
+   * - `locked`: idempotence requires `acks=all`.
+   * - `broker-managed`: with `group.protocol=consumer`, the broker controls this setting.
    */
   | {
     readonly type: "ignored";
@@ -43,13 +49,21 @@ export type DynamicConfigEvent =
       | "join-rejected";
     readonly candidate: { readonly [key: string]: number | string };
   }
-  /** The follower has stopped, so these keys have returned to their static values. */
+  /**
+   * The client has stopped following the cluster's config, so these keys have returned to the
+   * values in the application's options.
+   */
   | { readonly type: "reverted"; readonly keys: readonly string[] }
-  /** The session timeout has changed. Send JoinGroup again, after any that is in flight. */
+  /**
+   * The session timeout has changed, and only a JoinGroup can tell the coordinator. The consumer
+   * must send a new one, after any JoinGroup that is in flight.
+   */
   | { readonly type: "rejoin" }
   /**
-   * Polling has stopped until the client rebootstraps, and the current values stay. The broker
-   * does not support client configs, denied the probe, or described another resource.
+   * The client has stopped polling for its config until it rebootstraps, and keeps the current
+   * values. The broker does not support KIP-649 (`unsupported`), has denied the ListConfigResources
+   * request that checks for support (`denied`), or has described a different resource than the one
+   * requested (`other-resource`).
    */
   | { readonly type: "disabled"; readonly reason: "unsupported" | "denied" | "other-resource" }
   /** Something worth logging, described in `detail`. */
@@ -59,5 +73,5 @@ export type DynamicConfigEvent =
     readonly detail: string;
   };
 
-/** The event of one type. */
+/** The `DynamicConfigEvent` with the given `type`. */
 export type EventOf<Type> = Extract<DynamicConfigEvent, { readonly type: Type }>;

@@ -1,4 +1,5 @@
-// What a client tells the application. The state machines have many more events, for their drivers.
+// The events that a client passes to the application's `onEvent` listener. The state machines emit
+// many more, but most of those matter only to the code that drives them.
 
 import { escapeControls } from "../../protocol/wire/escape.ts";
 import type { ClusterConnectionEvent, ClusterEvent } from "../cluster/effects.ts";
@@ -10,16 +11,23 @@ import { formatAddress } from "../machine/address.ts";
 import { type FailureReason, getMessage } from "../machine/failure.ts";
 import type { DynamicConfigEvent } from "./config_event.ts";
 
-/** What the `onEvent` option of a client receives. Some types have more fields than these. */
+/**
+ * An event that a client passes to its `onEvent` option. Every event has a `type`, a `level` and a
+ * `message`, and most types have further fields.
+ */
 export type ClientEvent =
   & {
-    /** The level to log it at. A fault that a retry cures within a few seconds is below `"warn"`. */
+    /**
+     * The level to log the event at. A fault that a retry cures within a few seconds is only
+     * `"debug"` or `"info"`.
+     */
     readonly level: "debug" | "info" | "warn" | "error";
     /** One line for a log, without secrets. Its wording can change, so branch on `type`. */
     readonly message: string;
     /**
-     * Set if this event stands for that many similar ones, of which it is the latest. A failure that
-     * repeats is reported at once, and then once a minute. A change of state is always reported.
+     * How many similar events this event summarises. It is the latest of them. A failure that keeps
+     * happening is reported at once, and then once a minute with this count. Changes of state are
+     * always reported one by one.
      */
     readonly repeats?: number;
   }
@@ -33,24 +41,32 @@ export type ClientEvent =
     /** The addresses of these nodes seem to lead to other brokers. */
     | { readonly type: "misrouted"; readonly nodeIds: readonly number[] }
     /**
-     * A broker keeps dropping this version of an API, or sends responses that cannot be decoded. The
-     * message has the `maxApiVersions` to try. It is repeated every minute.
+     * A broker keeps closing the connection when it receives this version of an API, or sends
+     * responses that cannot be decoded. `message` suggests a value for `maxApiVersions`. The event
+     * is repeated every minute.
      */
     | { readonly type: "requestsDropped"; readonly api: string; readonly version: number }
     /** A request to a broker or for an OAuth token has failed, and will be sent again. */
     | { readonly type: "retrying"; readonly error: ClientError }
-    /** Work has made no progress for ten seconds. It is repeated every minute until `recovered`. */
+    /**
+     * Something that the client is trying to do has made no progress for ten seconds, and `error`
+     * says what. The event is repeated every minute until `recovered`.
+     */
     | { readonly type: "stalled"; readonly error: ClientError }
     /** The stalled work has succeeded, or has been given up. */
     | { readonly type: "recovered" }
-    /** The cluster has set an option, or a value was not applied (KIP-649). */
+    /** Something has happened to the client's dynamic configuration (KIP-649). See `detail`. */
     | { readonly type: "dynamicConfig"; readonly detail: DynamicConfigEvent }
     /** A consumer has received partitions, or has finished with them and released them. */
     | { readonly type: "assigned" | "revoked"; readonly partitions: readonly TopicPartition[] }
     /**
-     * A consumer has released these partitions while a handler was running or an acknowledgement
-     * missing. A share consumer has used up deliveries that no handler has started: it has released
-     * redeliveries, or a response was emptied by a quota or has timed out.
+     * Records of these partitions were given up before they had been processed.
+     *
+     * - A consumer has released the partitions while a handler was still running, or before a
+     *   record was acknowledged. The next owner receives those records again.
+     * - A share consumer has used up a delivery attempt of records that never reached a handler.
+     *   Either it has released records that were already redeliveries, or a response has timed out
+     *   or was emptied by a quota.
      */
     | { readonly type: "abandoned"; readonly partitions: readonly TopicPartition[] }
     /** Partitions were taken away before their offsets could be committed. */
@@ -66,28 +82,30 @@ export type ClientEvent =
       readonly cause: unknown;
     }
     /**
-     * A consumer skips the records at `count` offsets, because the group's commit lists them as
-     * finished. If the log has gaps there, the records are fewer.
+     * A consumer skips `count` offsets after the committed offset, because the commit's metadata
+     * lists their records as already finished. If the log has gaps there, for example after
+     * compaction, fewer than `count` records are skipped.
      */
     | TopicPartition & { readonly type: "skippingFinished"; readonly count: bigint }
     /** An automatic commit has failed. Unless a later one succeeds, records are delivered again. */
     | { readonly type: "commitFailed"; readonly error: ClientError }
     /**
-     * A share consumer has lost the locks of these records, or their acknowledgement has failed. They
-     * may be delivered again, and an acknowledgement that comes later has no effect.
+     * A share consumer has lost the locks of these records, or their acknowledgement has failed.
+     * The records may be delivered again, and acknowledging them now has no effect.
      */
     | TopicPartition & {
       readonly type: "lockLost";
       readonly offsets: readonly bigint[];
       readonly error: ClientError;
     }
-    /** No broker was in the `clientRack` of a consumer when it connected. */
+    /** When the consumer connected, no broker's rack matched its `clientRack` option. */
     | { readonly type: "unknownRack" }
     /** As the group's leader, a consumer could not read the subscription of another member. */
     | { readonly type: "memberIgnored"; readonly error: ClientError }
     /**
-     * A consumer's position was no longer in the log, and has moved: `truncated` after a new leader
-     * dropped records (KIP-320), and `offsetReset` after they were deleted.
+     * A consumer's position was no longer in the log, so the consumer has moved it. The type is
+     * `truncated` if a new leader has dropped the records (KIP-320), and `offsetReset` if they were
+     * deleted.
      */
     | TopicPartition & {
       readonly type: "truncated" | "offsetReset";
@@ -97,7 +115,8 @@ export type ClientEvent =
   );
 
 /**
- * An event as a part of a client reports it. An event with an `error` uses that error's message.
+ * An event as the library's code passes it to `emit`. An event with an `error` needs no `message`,
+ * because the emitter uses the error's message.
  */
 export type NewEvent<Event = ClientEvent> = Event extends { readonly error: ClientError }
   ? Omit<Event, "message">
@@ -109,8 +128,10 @@ export type MachineEvent = ClusterEvent | ClusterConnectionEvent;
 export const REMINDER_MS = 60_000;
 
 /**
- * Returns the function that passes a client's events to `onEvent`, or else its warnings to the
- * console. The listener runs in a microtask, so it never finds the client in the middle of a change.
+ * Returns a function that passes a client's events to `onEvent`. Without that option, it prints
+ * warnings and errors to the console, each kind at most once a minute.
+ *
+ * `onEvent` is called in a microtask, so that it never sees the client in the middle of a change.
  */
 export function createEmitter(
   { onEvent, clock }: {
@@ -167,8 +188,9 @@ export function toClientEvent(event: MachineEvent, nowMs: number): NewEvent | un
         : `It may not implement that version. Try maxApiVersions: { ${api}: ${lowerVersion} }, or max.api.versions=${api}:${lowerVersion} in a properties file.`;
       return { type, level: "warn", message: `${problem} ${advice}`, api, version };
     }
-    // These two events are not warnings: a gateway can serve many brokers, and a broker's metadata
-    // can lag.
+    // The next two events are only `info`, because they can be harmless. One gateway can serve many
+    // brokers at the same address, and a broker can deny being the leader because its metadata
+    // lags.
     case "redirectCollapse": {
       const { nodeIds, target } = event;
       const message = `Nodes ${nodeIds.join(", ")} are all redirected to ${formatAddress(target)}.`;

@@ -1,4 +1,4 @@
-// The options that both clients share, and their validation.
+// The options that `connectBroker` and `connectCluster` share, and their validation.
 
 import { findWorkersConnect } from "../../platform/workers.ts";
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
@@ -44,7 +44,8 @@ import type { ClientEvent } from "./events.ts";
 export interface ClientOptions {
   /**
    * Opens the connections. By default they use the sockets of Node, Deno, Bun, or a Worker with
-   * `nodejs_compat`. Otherwise pass `webSocketDialer()`, `workersDialer()` or a function of your own.
+   * `nodejs_compat`. Otherwise pass `webSocketDialer()`, `workersDialer()` or a function of your
+   * own.
    */
   readonly dialer?: Dial | Dialer | undefined;
   /**
@@ -53,8 +54,8 @@ export interface ClientOptions {
    */
   readonly tls?: boolean | TlsOptions | undefined;
   /**
-   * The default `timeoutMs` of a call, in milliseconds (`default.api.timeout.ms`). Default 60000, or
-   * `requestTimeoutMs` if that is larger.
+   * The default `timeoutMs` of a call, in milliseconds (`default.api.timeout.ms`). Default 60000,
+   * or `requestTimeoutMs` if that is larger.
    */
   readonly defaultApiTimeoutMs?: number | undefined;
   /**
@@ -63,8 +64,8 @@ export interface ClientOptions {
    */
   readonly sasl?: SaslOptions | undefined;
   /**
-   * Keeps trying to connect, with backoff, until `signal` aborts or a failure is not retriable, such
-   * as a wrong password. Default `false`.
+   * Keeps trying to connect, with backoff, until `signal` aborts or a failure is not retriable,
+   * such as a wrong password. Default `false`.
    */
   readonly retryConnect?: boolean | undefined;
   /**
@@ -93,13 +94,19 @@ export interface CallOptions {
   readonly timeoutMs?: number | undefined;
   /** Aborts the call. An unsent request is dropped, and a late response is ignored. */
   readonly signal?: AbortSignal | undefined;
-  /** The API version to use. Defaults to the highest common one that can carry the request. */
+  /**
+   * The API version to use. Defaults to the highest version that both the client and the broker
+   * support, and that can express the request.
+   */
   readonly version?: number | undefined;
   /** The node to send the request to. Default `"any"`. */
   readonly route?: Route | undefined;
   /** Allows resending a request that a broker may have processed already. Default `false`. */
   readonly idempotent?: boolean | undefined;
-  /** The maximum number of retries. By default, a call is retried until it times out. Later calls overtake it meanwhile. */
+  /**
+   * The maximum number of retries. By default, a call is retried until it times out. Later calls
+   * can overtake a call while it waits for a retry.
+   */
   readonly retries?: number | undefined;
 }
 
@@ -133,7 +140,10 @@ export const SEED_OPTION: OptionTable<ClientSettings>["seed"] = {
   defaultValue: () => Math.floor(Math.random() * 2 ** 32),
 };
 
-/** The options of every client. The dialer determines `transport`. */
+/**
+ * The options of every client. `transport` is not among them, because `toMachineOptions` derives it
+ * from the dialer.
+ */
 export const CLIENT_OPTIONS: OptionTable<ClientSettings> = /* @__PURE__ */ (() => {
   const { transport: _, ...inherited } = SHARED_OPTIONS;
   return {
@@ -148,7 +158,8 @@ export const CLIENT_OPTIONS: OptionTable<ClientSettings> = /* @__PURE__ */ (() =
       secret: true,
       convert: (dialer: Dial | Dialer) => typeof dialer === "function" ? { open: dialer } : dialer,
       defaultValue({ tls }: ClientSettings) {
-        // The `node:tls` of Workers lacks most settings, so they use their own sockets.
+        // Cloudflare Workers use their own socket API, because their `node:tls` lacks most
+        // settings.
         const connect = findWorkersConnect<Parameters<typeof workersDialer>[0]>();
         if (connect) return workersDialer(connect);
         return socketDialer(typeof tls === "object" ? copyOptions(tls) : {});
@@ -192,14 +203,15 @@ function findDialerConflicts(
 }
 
 /**
- * Returns the settings that a machine's table has. A machine only needs to know whether to start
- * TLS.
+ * Converts a client's settings to the options of a state machine, keeping only those in `table`.
+ * The dialer becomes a description of what it can do (`transport`). `tls` becomes a boolean,
+ * because a machine only needs to know whether to start TLS.
  */
 export function toMachineOptions<Options>(
   settings: ClientSettings,
   table: OptionTable<Options>,
 ): Options {
-  // While conflicts are found, the dialer is missing if the runtime has none.
+  // This also runs during validation, when `dialer` is undefined if the runtime has no sockets.
   const { capabilities, resolve, secure } = settings.dialer ?? {};
   const transport = {
     ...capabilities,
@@ -210,8 +222,8 @@ export function toMachineOptions<Options>(
 }
 
 /**
- * Throws if a global is missing, which would otherwise show as a failure of the dialer, and be
- * retried.
+ * Throws if the environment lacks a global that the clients need, as Jest did before version 28.
+ * Without this check, the problem would look like a failure of the dialer, and be retried.
  */
 function checkGlobals(): void {
   const missing = ["AbortController", "performance", "ReadableStream", "WritableStream"]

@@ -9,8 +9,11 @@ interface Repeats<Event> {
 }
 
 /**
- * Reports an event at once, and its repetitions once for each interval, with their number. The counts
- * add up to the number of events, because `flush` reports the rest.
+ * Limits how often the same event is reported. The first occurrence is reported at once.
+ * Repetitions are counted, and at the end of each interval the latest one is reported with that
+ * count.
+ *
+ * No repetition goes uncounted, because `flush` and `close` report those that are still held back.
  */
 export class RepeatLimiter<Event> {
   readonly #clock: Clock;
@@ -25,7 +28,7 @@ export class RepeatLimiter<Event> {
     this.#report = report;
   }
 
-  /** Events with the same `key` are repetitions. */
+  /** Reports an event, or holds it back if it repeats a recent event with the same `key`. */
   add(key: string, event: Event): void {
     const nowMs = this.#clock.nowMs();
     const repeats = this.#repeats.get(key);
@@ -61,7 +64,10 @@ export class RepeatLimiter<Event> {
   }
 }
 
-/** An interval with repetitions lasts until its timer has fired, which can be late. */
+/**
+ * Returns whether an interval has ended. If repetitions are held back, it lasts until its timer has
+ * reported them, even if the timer is late.
+ */
 function isOver({ endMs, held }: Repeats<unknown>, nowMs: number): boolean {
   return !held && nowMs >= endMs;
 }

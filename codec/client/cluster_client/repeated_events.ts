@@ -13,7 +13,10 @@ import { RepeatLimiter } from "./repeat_limiter.ts";
 
 const unlimitedListeners = /* @__PURE__ */ new WeakSet<object>();
 
-/** Marks a listener that gets each repetition at once, to follow whether a failure is still current. */
+/**
+ * Exempts an `onEvent` listener from the limit, so that it gets every repetition of a failure at
+ * once. The CLI needs that to know whether a failure is still happening.
+ */
 export function receiveRepeats<Listener extends (event: ClientEvent) => unknown>(
   listener: Listener,
 ): Listener {
@@ -22,7 +25,12 @@ export function receiveRepeats<Listener extends (event: ClientEvent) => unknown>
 }
 
 export interface LimitedEmitter {
-  /** @param repeatKey Events with the same key are repetitions. By default, it follows from `event`. */
+  /**
+   * Reports an event, or counts it as a repetition.
+   *
+   * @param repeatKey Events with the same key count as repetitions of each other. The default is
+   *   `findRepeatKey(event)`.
+   */
   emit(event: NewEvent, repeatKey?: string): void;
   /** Reports the repetitions that are still being counted, and stops their timers. */
   close(): void;
@@ -32,7 +40,8 @@ export interface LimitedEmitter {
 export function createLimitedEmitter(settings: ClientSettings): LimitedEmitter {
   const { onEvent, clock } = settings;
   const report = createEmitter(settings);
-  // The console has a stricter limit of its own.
+  // Without `onEvent`, events go to the console, which `createEmitter` already limits more
+  // strictly.
   if (!onEvent || unlimitedListeners.has(onEvent)) {
     return { emit: (event) => report(event), close() {} };
   }
@@ -40,7 +49,8 @@ export function createLimitedEmitter(settings: ClientSettings): LimitedEmitter {
   return {
     emit(event, repeatKey = findRepeatKey(event)) {
       if (repeatKey !== undefined) return limiter.add(repeatKey, event);
-      // A failure that was reported after its end would look like a new one.
+      // Report the failures that were held back before reporting the recovery. If they came after
+      // it, they would look like a new problem.
       if (event.type === "connected" || event.type === "recovered") limiter.flush();
       report(event);
     },
@@ -49,15 +59,16 @@ export function createLimitedEmitter(settings: ClientSettings): LimitedEmitter {
 }
 
 /**
- * Returns the key that an event shares with its repetitions. A change of state or an event about
- * records has no key, because a program needs each of those.
+ * Returns the key that an event shares with its repetitions, or `undefined` if the event must never
+ * be held back. That applies to changes of state and to events about particular records, because an
+ * application may need to act on every one.
  */
 function findRepeatKey(event: NewEvent): string | undefined {
   switch (event.type) {
     case "retrying":
     case "commitFailed":
     case "memberIgnored": {
-      // The message can have offsets and durations, which differ each time.
+      // The key leaves out the message, whose offsets and durations differ each time.
       const { reason, errorCode, sent, nodeId, topic } = event.error;
       return [event.type, event.level, reason, errorCode, sent, nodeId, topic].join();
     }
@@ -68,7 +79,10 @@ function findRepeatKey(event: NewEvent): string | undefined {
   }
 }
 
-/** Returns the key of a failed attempt to connect. The end of a ready connection is no repetition. */
+/**
+ * Returns the key under which failed attempts to connect count as repetitions: the reason and the
+ * address. The loss of a working connection has no key, so it is always reported.
+ */
 export function findAttemptKey(event: MachineEvent): string | undefined {
   if (event.type !== "disconnected") return undefined;
   const { phase, reason, detail: { advertised } } = event;

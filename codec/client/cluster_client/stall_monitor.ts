@@ -2,7 +2,10 @@ import type { Clock } from "../driver/clock.ts";
 import type { ClientError } from "../errors/client_error.ts";
 import { type NewEvent, REMINDER_MS } from "./events.ts";
 
-/** Returns the error for some work that has made no progress since `overdueMs`, if there is any. */
+/**
+ * Checks on one activity of a client, such as fetching. Returns an error that explains the wait if
+ * the activity has made no progress since the time `overdueMs`, and otherwise `undefined`.
+ */
 export type StallCheck = (overdueMs: number) => ClientError | undefined;
 
 const TICK_MS = 1_000;
@@ -14,19 +17,24 @@ export function describeStall(durationMs: number): string {
 }
 
 /**
- * Decides whether a client is stalled, for both its status and its warnings. Once a second, it
- * calls the checks that were given to `watch`. It does not wait for errors, because a frozen broker
- * causes none until a timeout.
+ * Decides whether a client is stalled, which means that something has made no progress for about
+ * ten seconds. Both `status()` and the `stalled` warning come from here.
  *
- * Work is overdue after ten ticks of that timer. Counting ticks instead of seconds leaves out the
- * time in which the process was paused or blocked, and could not read its sockets.
+ * Waiting for errors would not be enough, because a frozen broker causes none until a request times
+ * out. Instead, each activity registers a check with `watch`, and a timer runs the checks once a
+ * second.
+ *
+ * The ten seconds are counted as ten ticks of that timer. If the process is paused or blocked, it
+ * cannot read its sockets, but the timer does not tick either, so the pause is not taken for a
+ * stall.
  */
 export class StallMonitor {
   readonly #clock: Clock;
   readonly #emit: (event: NewEvent) => void;
   /**
-   * The checks, newest first, because a step knows more about its problem than the work that it is
-   * part of.
+   * The checks, newest first. The first error that they return is the one reported. A newer check
+   * usually belongs to one step of a larger task, such as a request that is being retried, so its
+   * error is more specific.
    */
   #checks: readonly StallCheck[] = [];
   /** The times of the latest ticks, oldest first. */

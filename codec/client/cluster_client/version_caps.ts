@@ -4,11 +4,14 @@ import { ClientError } from "../errors/client_error.ts";
 import type { ClientSettings } from "./options.ts";
 
 /**
- * Checks that `maxApiVersions` allows the versions that a feature needs. Many fields are left out of
- * an earlier version without an error, and a cap can combine versions as no release of Kafka does.
+ * Checks that `maxApiVersions` allows the API versions that a feature needs.
  *
- * @param action The feature, in the words of `ClientError.action`.
- * @throws {ClientError} With the same reason as for a broker that is too old.
+ * Without this check, the feature could fail silently, because encoding a request in an earlier
+ * version leaves out many fields without an error. Caps can also produce a combination of versions
+ * that no release of Kafka has.
+ *
+ * @param action What the feature does, as the `action` of the `ClientError`.
+ * @throws {ClientError} With the reason `UNSUPPORTED_VERSION`, as for a broker that is too old.
  */
 export function checkVersionCaps(
   { maxApiVersions }: Pick<ClientSettings, "maxApiVersions">,

@@ -26,7 +26,10 @@ export type ConfigEntry = Pick<
   "name" | "value" | "isSensitive" | "configSource"
 >;
 
-/** Values by key. In a response, a string stands for a value that could not be parsed. */
+/**
+ * The value of each config key, and where it comes from. Values are numbers, except that a value in
+ * a response that could not be parsed is kept as a string.
+ */
 type Values<Value = number | string> = {
   [Key in ConfigKey]?: { readonly value: Value; readonly source: ConfigOrigin };
 };
@@ -39,24 +42,34 @@ const MAX_TEXT_LENGTH = 99;
  * The values in effect for one producer or consumer. It validates the values in each response,
  * applies the valid ones and emits the resulting events.
  *
- * If the broker stops supporting the proposal, the values stay, so that a rolling upgrade does not
- * flip `acks`. The session timeout and the heartbeat interval change together.
+ * If a broker turns out not to support KIP-649, the current values stay in effect. Otherwise `acks`
+ * would flip back and forth during a rolling upgrade. The session timeout and the heartbeat
+ * interval are accepted or rejected as a pair, because the interval must be below the timeout.
  */
 export class EffectiveConfig {
   private readonly emit: (event: DynamicConfigEvent) => void;
   private readonly config: Defined<StaticConfig>;
-  /** The keys of this role. For a consumer, the session timeout comes first. */
+  /**
+   * The keys that this client follows: `acks` for a producer, or the session timeout and then the
+   * heartbeat interval for a consumer.
+   */
   private readonly keys: readonly ConfigKey[];
   private readonly staticValues: Values<number>;
 
   private current: Values<number>;
   /** The values before the last change of the session timeout, in case the group rejects it. */
   private fallback: Values<number> | null = null;
-  /** The values in the last response, applied or not. Repeating them causes no events. */
+  /**
+   * The values in the last response, whether or not they were applied. A response with the same
+   * values is skipped, so that each poll does not emit the same events again.
+   */
   private lastResponse: Values | null = null;
   private lastIgnored: ReadonlyMap<string, IgnoreReason> = new Map();
 
-  /** Throws a `RangeError` if the static config breaks a rule that dynamic values must follow. */
+  /**
+   * Throws a `RangeError` if the application's own config is inconsistent, for example if its
+   * heartbeat interval is not below its session timeout.
+   */
   constructor(
     role: Role,
     staticConfig: StaticConfig,
@@ -132,7 +145,10 @@ export class EffectiveConfig {
     this.lastIgnored = new Map();
   }
 
-  /** Returns the usable values for this role, and reports entries that have become unusable. */
+  /**
+   * Returns the values of the keys that this client follows. Emits `ignored` for each unusable
+   * entry, unless it was unusable for the same reason in the last response.
+   */
   private selectValues(entries: readonly ConfigEntry[]): Values {
     const values: Values = {};
     const ignored = new Map<string, IgnoreReason>();
@@ -231,8 +247,9 @@ function parseAcks(text: string): number | undefined {
 }
 
 /**
- * Returns a broker's text for an event. Of a long text it keeps only 12 characters, because in V8 a
- * longer slice retains the whole original string.
+ * Shortens and escapes a name or value from a broker, for use in an event. A text that is too long
+ * is cut to only 12 characters, because in V8 a longer slice keeps the whole original string in
+ * memory.
  */
 function truncate(text: string): string {
   return escapeControls(text.length > MAX_TEXT_LENGTH ? `${text.slice(0, 12)}…` : text);

@@ -1,8 +1,9 @@
 // Polls the cluster for a client's configuration. `EffectiveConfig` decides which values apply.
 //
-// Kafka logs an error for each DescribeConfigs with a resource type that it does not know, but
-// rejects ListConfigResources for that type without logging anything. So unless the application
-// has enabled the feature explicitly, DescribeConfigs is sent only after that probe has succeeded.
+// Polling uses DescribeConfigs, but a broker without KIP-649 logs an error for each such request,
+// because it does not know the resource type. So the client first sends a probe:
+// ListConfigResources for the same type, which such a broker rejects without logging anything.
+// Polling starts only if the probe succeeds, or if the application has set `enabled: true`.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { DescribeConfigs } from "../../protocol/messages/describe-configs.ts";
@@ -42,7 +43,9 @@ export interface ConfigFollower {
    * consumer with `enabled: true`, which waits up to three seconds for the first response.
    */
   readonly gate: Promise<void>;
-  /** Reports a JoinGroup error. `INVALID_SESSION_TIMEOUT` undoes the last session timeout change. */
+  /**
+   * Reports a JoinGroup error. `INVALID_SESSION_TIMEOUT` undoes the last session timeout change.
+   */
   joinRejected(errorCode: number): void;
   /**
    * Aborts the pending request, stops polling and reverts to the static config.
@@ -76,7 +79,10 @@ export function followConfig(
   return new Follower(client as BaseClient, resolveOptions(options, FOLLOW_OPTIONS));
 }
 
-/** The result of one request: a response that is not final, no response, or why polling ends. */
+/**
+ * The result of one request: the error code of a response, after which polling continues;
+ * `"failed"` if there was no response; or the reason why polling must stop.
+ */
 type Outcome = { readonly errorCode: number } | "failed" | EventOf<"disabled">["reason"];
 
 class Follower implements ConfigFollower {
@@ -139,7 +145,10 @@ class Follower implements ConfigFollower {
     });
   }
 
-  /** Starts again as if the cluster were unknown. The current values stay in effect. */
+  /**
+   * Starts polling from the beginning, including the probe, because after a rebootstrap the brokers
+   * may support something else. The current values stay in effect.
+   */
   #restart(): void {
     if (this.#run === null || this.#options.enabled === false) return;
     this.#run.abort();
@@ -165,7 +174,8 @@ class Follower implements ConfigFollower {
         continue;
       }
       if (typeof outcome === "string") {
-        // The values stay, so that a rolling upgrade does not make them flip back and forth.
+        // Stop polling, but keep the current values. During a rolling upgrade only some brokers
+        // support KIP-649, and the values would otherwise flip back and forth.
         if (enabled === true) {
           this.#warn("UNSUPPORTED", "The broker does not support dynamic client configuration");
         }
@@ -186,7 +196,7 @@ class Follower implements ConfigFollower {
     }
   }
 
-  /** Finds out whether the broker knows the resource type of clients. */
+  /** Finds out whether the broker supports KIP-649, by listing its resources of the client type. */
   async #probe(signal: AbortSignal): Promise<Outcome> {
     const request = { resourceTypes: [this.#options.resourceType] };
     try {
@@ -197,8 +207,9 @@ class Follower implements ConfigFollower {
       // The API is missing, or has only version 0, which cannot specify a resource type.
       if (error instanceof EncodeError) return "unsupported";
       if (error instanceof ClientError && error.sent === "no") return "failed";
-      // A proxy may close the connection because it does not know this API. The application's
-      // requests use the same connection, so the probe is not repeated before the next poll.
+      // The request was sent, but got no response. A proxy that does not know this API may have
+      // closed the connection, which also fails the application's requests on it. So do not retry
+      // soon, as `"failed"` would, but only after the polling interval.
       return { errorCode: ErrorCode.NETWORK_EXCEPTION };
     }
   }
@@ -226,7 +237,10 @@ class Follower implements ConfigFollower {
     return { errorCode };
   }
 
-  /** Waits at least 1 ms, so that a delay of 0 cannot cause a busy loop, or until `signal` aborts. */
+  /**
+   * Waits for `delayMs`, or until `signal` aborts. The delay is at least 1 ms, so that a setting of
+   * 0 cannot cause a busy loop.
+   */
   #sleep(delayMs: number, signal: AbortSignal): Promise<void> {
     return sleep(this.#options.clock, timerDelayMs(Math.trunc(delayMs), 0), signal);
   }

@@ -2,8 +2,8 @@
  * Dynamic client configuration (KIP-649): clients read `acks`, `session.timeout.ms` and
  * `heartbeat.interval.ms` from the cluster. {@linkcode followConfig} does this for a client.
  *
- * **Experimental.** KIP-649 is a proposal that no Kafka release implements. This API follows its first
- * revision and may change with it.
+ * **Experimental.** KIP-649 is a proposal that no Kafka release implements. This API follows its
+ * first revision and may change with it.
  *
  * @module
  */

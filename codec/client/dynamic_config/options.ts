@@ -29,7 +29,10 @@ export interface FollowConfigOptions {
   readonly config: StaticConfig;
   /** `client.id`. If it is empty, only the default for all clients is read. */
   readonly clientId: string;
-  /** Set this if `clientId` was generated. Only the default is read then. Defaults to `false`. */
+  /**
+   * Set this if `clientId` was generated, so that no operator can have configured it. Only the
+   * default for all clients is read then. Defaults to `false`.
+   */
   readonly clientIdGenerated?: boolean | undefined;
   /**
    * `enable.dynamic.config`. With `"auto"`, the follower polls only after ListConfigResources has
@@ -39,7 +42,7 @@ export interface FollowConfigOptions {
   readonly enabled?: "auto" | boolean | undefined;
   /** The config resource type of clients. Defaults to 9. */
   readonly resourceType?: number | undefined;
-  /** `request.timeout.ms`, which caps the wait for `gate`. Defaults to 30,000. */
+  /** `request.timeout.ms`. `ConfigFollower.gate` waits no longer than this. Defaults to 30,000. */
   readonly requestTimeoutMs?: number | undefined;
   /** `metadata.max.age.ms`: the polling interval, with ±10 % jitter. Defaults to 300,000. */
   readonly metadataMaxAgeMs?: number | undefined;
@@ -76,8 +79,8 @@ export interface StaticConfig {
 }
 
 /**
- * The resource types that Kafka uses. A released broker would report success for these types and
- * describe some other resource.
+ * The config resource types that Kafka already uses, which are not allowed as `resourceType`. A
+ * broker without KIP-649 would accept them, and return the config of a topic or other resource.
  */
 const RESERVED_RESOURCE_TYPES: unknown[] = /* @__PURE__ */ Object.values(ConfigResourceType);
 
@@ -86,7 +89,8 @@ const aResourceType: Check = {
   test: (value) => anInteger(1, 127).test(value) && !RESERVED_RESOURCE_TYPES.includes(value),
 };
 
-// A bundler could not drop this constant if it read `Number.isInteger` as the module loads.
+// `test` wraps `Number.isInteger` in a function on purpose. A bundler treats reading that property
+// at the top level as a possible side effect, and would keep this constant in every bundle.
 const aTime: Check = { expected: "an integer", test: (value) => Number.isInteger(value) };
 
 export const STATIC_CONFIG: OptionTable<Defined<StaticConfig>> = /* @__PURE__ */ (() => ({

@@ -36,7 +36,10 @@ export function resolveDecision(decision: unknown, advertised: Endpoint): Resolv
   }
 }
 
-/** Describes an error that was thrown while a decision was made or read. */
+/**
+ * Converts an error to the `invalid` field of a `RedirectResult`. The error was thrown while rules
+ * were evaluated, or while the fields of a decision were read.
+ */
 export function toInvalidReason(error: unknown): InvalidReason {
   if (error instanceof RedirectProblem) {
     return { code: error.code === "EMPTY_HOST" ? "BAD_HOST" : error.code, detail: error.message };
@@ -81,7 +84,8 @@ function resolveTarget(value: unknown, advertised: Endpoint): Candidate {
     throw new RedirectProblem("PORT_RANGE", message);
   }
   const { serverName, verifyName } = resolveTlsNames(target.tls ?? "original", host, advertised);
-  // SNI must be a host name (RFC 6066). This also excludes malformed addresses, such as 010.0.0.1.
+  // SNI must be a host name and not an IP address (RFC 6066). The test is loose on purpose, so that
+  // a malformed address such as 010.0.0.1 is not sent as SNI either.
   const isHostName = !/^[\d.]*$/.test(serverName) && !serverName.includes(":");
   return {
     host: host.dial,

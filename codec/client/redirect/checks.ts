@@ -16,7 +16,8 @@ export function checkRules(rules: readonly CompiledRule[]): void {
     checkSharedTarget(rule);
     checkTlsIdentity(rule);
   }
-  // A rule with errors may have lost a selector, and would seem to match more than intended.
+  // Look for unreachable rules only among the valid ones. An invalid selector is left out of its
+  // rule, which would then seem to match more connections than its author intended.
   const valid = rules.filter(({ issues }) => !issues.hasErrors);
   valid.forEach((rule, index) => checkReachable(rule, valid.slice(0, index)));
 }
@@ -116,7 +117,10 @@ function covers(general: CompiledRule, specific: CompiledRule): boolean {
   );
 }
 
-/** Returns whether `later`, which `earlier` covers, selects the same `host:port` for another target. */
+/**
+ * Returns whether two rules match exactly the same `host:port`, but have different targets. The
+ * caller has checked that `earlier` matches everything that `later` does.
+ */
 function conflictsWith(earlier: CompiledRule, later: CompiledRule): boolean {
   const formatOutcome = ({ source: { to, tls } }: CompiledRule) => JSON.stringify([to, tls]);
   return later.source.match.exact !== undefined && covers(later, earlier) &&
@@ -143,7 +147,10 @@ export function checkTransport(
   return issues;
 }
 
-/** Returns whether a TLS name of the rule can differ from the host that it connects to. */
+/**
+ * Returns whether the rule may need TLS to use a name, for SNI or for verifying the certificate,
+ * other than the host that the client connects to. Some transports cannot do that.
+ */
 function needsSeparateTlsName({ source: { match, tls }, targets }: CompiledRule): boolean {
   if (tls === "target" || match.stage === "address") return false;
   // The advertised host is known in advance only if the rule selects a single host.
@@ -157,7 +164,10 @@ function needsSeparateTlsName({ source: { match, tls }, targets }: CompiledRule)
   );
 }
 
-/** Returns `false` if either host is unknown or contains a placeholder. */
+/**
+ * Returns whether two hosts are certainly the same. It returns `false` if either is missing or
+ * contains a placeholder.
+ */
 function isSameHost(first = "", second = ""): boolean {
   const [a, b] = [parseHost(first), parseHost(second)];
   return typeof a !== "string" && typeof b !== "string" && a.canonical === b.canonical;

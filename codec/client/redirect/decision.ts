@@ -16,7 +16,8 @@ export interface Endpoint {
 
 /**
  * Chooses the address for each connection attempt: the rules that `parseRedirector` returns, or a
- * function, which may be asynchronous. A result of `null` or `undefined` keeps the advertised address.
+ * function, which may be asynchronous. A result of `null` or `undefined` keeps the advertised
+ * address.
  */
 export type Redirector =
   | RedirectRules
@@ -56,8 +57,9 @@ export interface RedirectInput {
   /** Why the previous attempt failed, if it did. */
   readonly lastFailure?: FailureReason;
   /**
-   * For a single connection, the number of `retarget` commands so far. In a cluster, the generation
-   * of the cached metadata.
+   * A counter that increases when the node's address may have changed. In a cluster, it is the
+   * number of metadata responses that have been applied. For a single `Connection`, it is the
+   * number of `retarget` commands so far.
    */
   readonly generation: number;
 }
@@ -143,8 +145,9 @@ export interface RedirectRules {
    */
   evaluateAddress(input: RedirectInput, address: string): RedirectResult;
   /**
-   * Returns the issues of using the rules with a transport. `tls` is whether it is encrypted, and
-   * `tlsNames` is whether it can verify a name other than the host that it connects to.
+   * Returns the errors and warnings that arise when these rules are used with a transport. `tls` is
+   * whether the transport is encrypted, and `tlsNames` is whether it can verify a name other than
+   * the host that it connects to.
    */
   checkTransport(
     transport: { readonly tls: boolean; readonly tlsNames: boolean },

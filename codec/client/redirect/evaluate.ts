@@ -25,7 +25,8 @@ import { renderTarget } from "./target.ts";
  * not apply `stage:address` rules, which need DNS.
  *
  * @param broker The advertised address, and whatever else the rules use. `purpose` defaults to
- * `"broker"`, and the other fields to `null`. A broker from a Metadata response can be passed as is.
+ *   `"broker"`, and the other fields to `null`. A broker from a Metadata response can be passed as
+ *   is.
  * @throws {OptionsError} If `rules` or a field of `broker` is missing or invalid.
  * @example
  * ```ts
@@ -78,7 +79,11 @@ export function explainRedirect(
   });
 }
 
-/** Applies the first matching rule of a stage. Its result is not matched against the rules again. */
+/**
+ * Applies the first rule that matches. `stage` selects the rules for the advertised host (`name`),
+ * or those for an IP address after DNS (`address`). Rules do not chain: the target of a rule is not
+ * matched against the rules again.
+ */
 export function evaluateRules(
   rules: readonly CompiledRule[],
   input: RedirectInput,

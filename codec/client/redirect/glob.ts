@@ -6,7 +6,8 @@
  * proportional to the length of the glob times the length of the name.
  */
 export function compileGlob(glob: string): (name: string) => boolean {
-  // A wildcard matches zero or more items, so "one or more labels" needs an extra "*".
+  // In `matchesSequence`, "**" matches zero or more labels. To require at least one, put a "*"
+  // before it, which matches exactly one label.
   const patterns = glob.split(".").flatMap((label) => label === "**" ? ["*", "**"] : [label]);
   return (name) => matchesSequence(patterns, name.split("."), "**", matchesLabel);
 }
@@ -17,7 +18,10 @@ function matchesLabel(pattern: string, label: string): boolean {
 
 /**
  * Matches a sequence of labels or characters against a pattern in which `wildcard` matches zero or
- * more items. After a mismatch, it is enough to let the most recent wildcard consume one more item.
+ * more items.
+ *
+ * After a mismatch, it goes back to the most recent wildcard and lets it consume one more item.
+ * Earlier wildcards never need to be revisited, because the latest can absorb whatever they could.
  */
 function matchesSequence(
   pattern: ArrayLike<string>,

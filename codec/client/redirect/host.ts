@@ -37,7 +37,9 @@ export function isPort(port: number): boolean {
   return Number.isInteger(port) && port >= 1 && port <= MAX_PORT;
 }
 
-/** Parses a decimal port, or throws a problem at `offset`. */
+/**
+ * Parses a decimal port. Throws a `RedirectProblem` with the position `offset` if it is invalid.
+ */
 export function parsePort(text: string, offset: number): number {
   if (/^[1-9]\d*$/.test(text) && isPort(Number(text))) return Number(text);
   const message = `${quotePart(text)} is not a valid port; use a number from 1 to ${MAX_PORT}`;
@@ -67,9 +69,10 @@ export function parseHost(text: string): Host | HostErrorCode {
 }
 
 /**
- * Like {@linkcode parseHost}, but throws a problem if the host is invalid.
+ * Like {@linkcode parseHost}, but throws a `RedirectProblem` if the host is invalid.
  *
- * @param source The text to quote in the message, if the host was derived from a pattern.
+ * @param source What the user wrote, to quote in the message. It differs from `text` if the caller
+ *   has filled in the wildcards or placeholders of a pattern.
  */
 export function requireHost(text: string, source: string = text): Host {
   const host = parseHost(text);
@@ -97,15 +100,17 @@ function parseName(text: string): Host | undefined {
   const dial = /^[ -~]*$/.test(text) ? text : toPunycode(text);
   if (dial === undefined) return undefined;
   const canonical = dial.toLowerCase().replace(/\.$/, "");
+  // The URL parser turns full-width digits into ASCII, so the result can be an IPv4 address.
   const isValid = canonical.length <= MAX_NAME_LENGTH &&
     canonical.split(".").every((label) => /^[\w-]{1,63}$/.test(label)) &&
-    !DIGITS_AND_DOTS.test(canonical); // The URL parser turns full-width digits into IPv4.
+    !DIGITS_AND_DOTS.test(canonical);
   return isValid ? { kind: "name", canonical, dial, bits: "" } : undefined;
 }
 
 /** Converts an internationalized name to ASCII (UTS 46) with the platform's URL parser. */
 function toPunycode(name: string): string | undefined {
-  // Reject URL syntax first. The parser would decode "%41", or stop at "/", "?" or "#".
+  // Reject characters that have a meaning in a URL. The URL parser would decode "%41", or end the
+  // host at "/", "?" or "#", and so accept an invalid name.
   return /[^\w.\u0080-\uffff-]/.test(name) ? undefined : parseUrlHost(name);
 }
 
@@ -126,7 +131,10 @@ function parseIpv4(text: string): number[] | undefined {
   return [a! * 256 + b!, c! * 256 + d!];
 }
 
-/** Returns an IPv6 address in the form of RFC 5952. The platform's URL parser knows its syntax. */
+/**
+ * Returns an IPv6 address in the canonical form of RFC 5952, or `undefined` if it is invalid. The
+ * platform's URL parser does the work.
+ */
 function normalizeIpv6(text: string): string | undefined {
   return /^[\da-f:.]+$/i.test(text) ? parseUrlHost(`[${text}]`)?.slice(1, -1) : undefined;
 }

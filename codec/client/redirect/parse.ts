@@ -21,13 +21,13 @@ import { parseMapEntry, parseRule, splitRules } from "./syntax.ts";
  * | `kafka-*.**` | A name pattern: `*` matches within a label, `**` one or more labels |
  * | `10.0.0.0/8`, `fd00::/8` | A block of IP addresses |
  * | `node:1,4-6`, `rack:r1`, `pod:canary` | Brokers by node ID, rack or pod |
- * | `purpose:bootstrap` | Connections to bootstrap servers; also `broker`, `coordinator`, `controller` |
+ * | `purpose:bootstrap` | Bootstrap servers; also `broker`, `coordinator`, `controller` |
  * | `stage:address` | Resolved IP addresses instead of the advertised host |
  * | `*` | Everything |
  *
  * A target is `keep`, `reject "reason"`, or up to 16 addresses separated by `|`. An address is
- * `host`, `host:port` or `:port`, and a port such as `+10000` is relative to the advertised one. The
- * placeholders are `{host}`, `{label}`, `{domain}`, `{port}`, `{nodeId}`, `{rack}`, `{pod}` and
+ * `host`, `host:port` or `:port`, and a port such as `+10000` is relative to the advertised one.
+ * The placeholders are `{host}`, `{label}`, `{domain}`, `{port}`, `{nodeId}`, `{rack}`, `{pod}` and
  * `{clusterId}`. TLS verifies the advertised host, unless the rule ends with `tls=target` or
  * `tls=<name>`.
  *
@@ -72,7 +72,6 @@ export function parseRedirector(
 
   const issues = issuesByRule.flatMap((ruleIssues) => ruleIssues.toArray());
   if (issues.some(({ level }) => level === "error")) throw new OptionsError(issues);
-  // The result evaluates itself, so that the state machines do not import the parser.
   return {
     rules: rules.map(({ source }) => source),
     warnings: issues,

@@ -2,9 +2,13 @@ import type { OptionIssue } from "../../protocol/options/options_error.ts";
 import { quote } from "../../protocol/wire/escape.ts";
 import { maskAddress } from "../machine/address.ts";
 
-/** Quotes a part of a rule for a message. It may be a pasted URL, so credentials are left out. */
+/**
+ * Quotes text from a rule for an error message. Credentials are left out, in case someone has
+ * pasted a URL that contains them.
+ */
 export function quotePart(text: string): string {
-  // A separator in a password, such as ";", leaves the start of the URL without its "@".
+  // Also hide everything after "://". If a password contains a separator such as ";", the rule is
+  // split there. The first half then has no "@", so `maskAddress` would not see the credentials.
   return quote(maskAddress(text).replace(/:\/\/.+/s, "://…"));
 }
 
@@ -24,14 +28,17 @@ export class RedirectProblem extends Error {
   }
 }
 
-/** A part of a rule: a selector's key, a target's index, `"tls"`, or `"rule"` for all of it. */
+/**
+ * Identifies the place in a rule that an issue is about: a selector by its key, a target by its
+ * index, `"tls"`, or `"rule"` for the whole rule.
+ */
 export type RulePart = string | number;
 
 /** Collects the errors and warnings of one rule, and adds the rule's index and the column. */
 export class RuleIssues {
   readonly ruleIndex: number;
   readonly #issues: OptionIssue[] = [];
-  /** The column at which each part starts, from 1.  */
+  /** The column at which each selector, target or `tls=` starts, counted from 1. */
   readonly #columns = new Map<RulePart, number>();
 
   constructor(ruleIndex: number) {
@@ -54,7 +61,10 @@ export class RuleIssues {
     this.#add("warning", part, code, message, 0);
   }
 
-  /** Returns the result of `parse`. If it throws a problem, records that and returns `undefined`. */
+  /**
+   * Returns the result of `parse`. If that throws a `RedirectProblem`, records it as an error and
+   * returns `undefined`.
+   */
   capture<T>(part: RulePart, parse: () => T): T | undefined {
     try {
       return parse();

@@ -10,11 +10,14 @@ import { compileTarget, type TargetTemplate } from "./target.ts";
 export interface CompiledRule {
   readonly source: RedirectRule;
   readonly issues: RuleIssues;
-  /** The selectors, all of which must match. There is always one for the stage. */
+  /** The selectors, all of which must match. A rule without `stage:` gets `stage:name`. */
   readonly selectors: readonly Selector[];
   /** The kinds of host that the selectors match. Empty if the rule does not select by host. */
   readonly hostKinds: readonly Host["kind"][];
-  /** The candidates, in order. Empty for `keep` and `reject`. */
+  /**
+   * The addresses to redirect to, in the order in which they are tried. Empty for `keep` and
+   * `reject`.
+   */
   readonly targets: readonly TargetTemplate[];
   /** The message of a `reject` rule, which may be empty. */
   readonly rejectMessage: string | undefined;
@@ -25,7 +28,8 @@ export interface CompiledRule {
  * rest of the rule is still checked.
  */
 export function compileRule(source: RedirectRule, issues: RuleIssues): CompiledRule {
-  // The stage comes last, because it is the selector least likely to end a comparison early.
+  // Test the stage last. Most rules have the same stage, so another selector is more likely to rule
+  // out a match early.
   const { stage = "name", ...conditions } = source.match;
   const selectors = Object.entries({ ...conditions, stage })
     .map(([key, value]) =>

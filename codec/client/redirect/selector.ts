@@ -8,17 +8,19 @@ import { quotePart, RedirectProblem, type RuleIssues } from "./problem.ts";
 type NodeRange = readonly [first: number, last: number];
 
 /**
- * What a selector is tested against: a connection attempt, or a sample of another selector. A
- * sample has only the fields that its selector constrains.
+ * What a selector is tested against. Usually this describes a connection attempt. To find
+ * unreachable rules, it can also be one of the `samples` of another selector, which has only the
+ * fields that that selector tests.
  */
 export interface Subject {
   /**
-   * `null` is an invalid host. It matches every host selector, so that evaluation fails at the
-   * first such rule and a spelling like `010.0.0.1` cannot bypass a `reject` rule.
+   * The host, or `null` if it is invalid. An invalid host matches every host selector, and
+   * `evaluateRules` then fails the attempt. Otherwise an odd spelling such as `010.0.0.1` could
+   * slip past a `reject` rule.
    */
   readonly host?: Pick<Host, "kind" | "canonical" | "bits"> | null;
   readonly port?: number | undefined;
-  /** For a connection attempt, a range with one node ID. */
+  /** A range of node IDs. For a connection attempt, both ends are the ID of its node. */
   readonly nodes?: NodeRange | undefined;
   readonly rack?: string | null;
   readonly pod?: string | null;
@@ -29,8 +31,10 @@ export interface Subject {
 export interface Selector {
   readonly matches: (subject: Subject) => boolean;
   /**
-   * The most general subjects that this selector matches. Another selector that matches all of them
-   * matches everything that this one does, which is how unreachable rules are detected.
+   * Examples that stand for everything that this selector matches: if another selector matches all
+   * of them, it matches whatever this selector does. `checkRules` uses them to find a rule that an
+   * earlier rule makes unreachable. For example, the samples of `node:1,4-6` are the ranges 1-1 and
+   * 4-6.
    */
   readonly samples: readonly Subject[];
 }
@@ -39,12 +43,12 @@ export type SelectorKey = keyof RedirectRule["match"];
 
 const STAGES = ["name", "address"];
 const MATCH_ALL: Selector = { matches: () => true, samples: [{}] };
-/** The number of one-character labels in the longest DNS name. */
+/** The most labels that a DNS name can have, which is when each has one character. */
 const MAX_LABELS = 127;
 /** The number of bits that precede an IPv4 address when it is mapped into IPv6. */
 const IPV4_MAPPED_BITS = 96;
 
-/** Compiles one property of a rule's `match`. Throws a problem if it is invalid. */
+/** Compiles one property of a rule's `match`. Throws a `RedirectProblem` if it is invalid. */
 export function compileSelector(key: SelectorKey, value: string, issues: RuleIssues): Selector {
   switch (key) {
     case "all":
@@ -91,7 +95,8 @@ function selectSuffix(text: string): Selector {
 }
 
 function selectGlob(text: string): Selector {
-  // Filling in digits reveals a pattern such as "10.0.*.*", which is meant for IP addresses.
+  // Validate the pattern as a host, with a character in place of each "*". If the pattern has
+  // digits, use "0". That turns "10.0.*.*" into an IP address, which a glob can never match.
   const filledIn = text.replaceAll("*", /\d/.test(text) ? "0" : "x");
   if (requireHost(filledIn, text).kind !== "name") {
     const advice = "use a CIDR block such as 10.0.0.0/16";
@@ -113,8 +118,9 @@ function selectGlob(text: string): Selector {
 }
 
 /**
- * Returns the names with the fewest and the most labels that a glob matches. Their `*` characters
- * stay in place, so that only a wildcard of another glob can match them.
+ * Returns the `samples` of a glob: the glob with each `**` expanded to one label, and to the most
+ * labels possible. The samples keep `*` as a literal character. No real name contains it, so
+ * another glob matches them only if it has a wildcard in the same place.
  */
 function createGlobSamples(glob: string): readonly Subject[] {
   return [1, MAX_LABELS].map((labelCount) => {

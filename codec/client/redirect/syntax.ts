@@ -1,5 +1,5 @@
-// Converts rules from text to object form, and records the column of each part for error messages.
-// The values of selectors and targets are validated when the rule is compiled.
+// Parses the text of rules into `RedirectRule` objects, and records the column of each selector and
+// target for error messages. Their values are validated later, by `compileRule`.
 
 import { describeValue } from "../../protocol/options/validate.ts";
 import type { RedirectRule } from "./decision.ts";
@@ -26,7 +26,10 @@ export function splitRules(text: string): readonly string[] {
     .filter((line) => line !== "");
 }
 
-/** Parses `selector & selector => target | target tls=name`. Throws a problem if it is malformed. */
+/**
+ * Parses `selector & selector => target | target tls=name`. Throws a `RedirectProblem` if the rule
+ * is malformed.
+ */
 export function parseRule(text: string, issues: RuleIssues): RedirectRule {
   issues.setColumn("rule", 1);
   const arrow = text.indexOf(ARROW);
@@ -51,7 +54,10 @@ export function parseRule(text: string, issues: RuleIssues): RedirectRule {
   return { match, ...parseTargets({ text: text.slice(start), column: start + 1 }, issues) };
 }
 
-/** Parses an entry of the map form. Columns are counted as if it were written `from => to`. */
+/**
+ * Parses one entry of rules that were given as a map, such as `{ "b1:9092": "localhost:19092" }`.
+ * Columns are counted as if it were written `from => to`.
+ */
 export function parseMapEntry(from: unknown, to: unknown, issues: RuleIssues): RedirectRule {
   if (typeof from !== "string" || typeof to !== "string") {
     const message = `the map has an entry from ${describeValue(from)} to ${describeValue(to)}; ` +

@@ -20,10 +20,13 @@ export interface TargetTemplate {
 
 const PLACEHOLDER = /\{([^{}]*)\}/g;
 const PLACEHOLDER_NAMES = ["host", "label", "domain", "port", "nodeId", "rack", "pod", "clusterId"];
-/** Digits and numeric placeholders, followed by an offset. Both parts are optional. */
+/**
+ * The port of a target: digits and numeric placeholders, followed by an offset. Either can be left
+ * out, as in `1909{nodeId}` and `+10000`.
+ */
 const PORT_EXPRESSION = /^((?:\d|\{(?:port|nodeId)\})*)([+-]\d{1,5})?$/;
 
-/** Compiles one target of a rule. Throws a problem if it is invalid. */
+/** Compiles one target of a rule. Throws a `RedirectProblem` if it is invalid. */
 export function compileTarget(text: string, index: number): TargetTemplate {
   if (/^(?:keep|reject)(?:\s|$)/.test(text)) {
     const message = `${quotePart(text)} is not an address; ` +
@@ -66,7 +69,7 @@ export function isAdvertisedHost({ host }: TargetTemplate): boolean {
 }
 
 /**
- * Fills in the placeholders of a target. Throws a problem if one of them has no value.
+ * Fills in the placeholders of a target. Throws a `RedirectProblem` if one of them has no value.
  *
  * @param advertised The parsed `input.host`, or `null` if that is invalid.
  */
