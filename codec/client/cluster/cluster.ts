@@ -6,7 +6,7 @@
 //   MetadataCache     the known nodes, partition leaders and coordinators
 //   NodeHealth        recent connection attempts and failures
 //   RefreshSchedule   when metadata is due, and for which topics
-//   ConnectionPool    one `Connection` machine per node, plus one per coordinator node
+//   ConnectionPool    the `Connection` machines, of which a node can have up to three
 //   NodeSelector      the least loaded of several nodes
 //   RedirectMonitor   warnings about redirect rules that send requests to the wrong broker
 //   DropMonitor       warnings about API versions that a broker cannot handle
@@ -21,8 +21,8 @@
 //   3. Route the calls that have no destination yet.
 //   4. Send a metadata request if one is due, and then the calls that can be sent.
 //
-// A connection never calls a component. Its effects wait in a queue until step 1, so a component
-// that uses a connection is never called back in the middle of its own work.
+// The effects of a connection are not delivered by callbacks, but wait in a queue until step 1. So
+// a component that uses a connection never has to handle the result in the middle of its own work.
 //
 // Every call ends exactly once, by its deadline at the latest. It is sent again only if it is
 // idempotent, if the previous attempt was never written, or if the broker's error code proves that
