@@ -28,7 +28,7 @@ import { describeGroup } from "./lag.ts";
 import { describeTopics, fetchMetadata, listNodes } from "./metadata.ts";
 import { findPositions, selectPartitions } from "./offsets.ts";
 import { Operation, quoteNames } from "./operation.ts";
-import { Survey } from "./survey.ts";
+import { BestEffortReader } from "./best_effort_reader.ts";
 import { createPartitions, createTopics, deleteTopics } from "./topics.ts";
 import type { Admin, AdminOptions, ConfigResource } from "./types.ts";
 
@@ -57,15 +57,15 @@ export function connectAdmin(options: AdminOptions): Promise<Admin> {
 }
 
 /** An admin client for the commands that print partial results. */
-export interface SurveyingAdmin extends Admin {
-  startSurvey(timeoutMs: number | undefined): Survey;
+export interface BestEffortAdmin extends Admin {
+  createReader(timeoutMs: number | undefined): BestEffortReader;
 }
 
 /** Like `connectAdmin`, for the commands that print partial results. */
-export function connectSurveyingAdmin(options: AdminOptions): Promise<SurveyingAdmin> {
+export function connectBestEffortAdmin(options: AdminOptions): Promise<BestEffortAdmin> {
   return open(options, (context) => ({
     ...createAdmin(context),
-    startSurvey: (timeoutMs: number | undefined) => new Survey(context, timeoutMs),
+    createReader: (timeoutMs: number | undefined) => new BestEffortReader(context, timeoutMs),
   }));
 }
 
@@ -136,7 +136,7 @@ function createAdmin(context: Context<ContextSettings>): Omit<Admin, symbol> {
       validateOptions({ groupId }, { groupId: aGroupId });
       validateOptions(options, { timeoutMs: anInteger(1, MAX_TIMEOUT_MS) });
       context.checkRequest(`describe group ${quote(groupId)}`);
-      return await describeGroup(new Survey(context, options.timeoutMs), groupId);
+      return await describeGroup(new BestEffortReader(context, options.timeoutMs), groupId);
     },
     async resetOffsets(groupId, target) {
       validateOptions({ groupId }, { groupId: aGroupId });

@@ -27,12 +27,12 @@ import {
 import { describeOffline, type FoundOffsets } from "./offsets.ts";
 import { shouldRetry } from "./operation.ts";
 import { PartialGroupError } from "./partial_group_error.ts";
-import type { Survey } from "./survey.ts";
+import type { BestEffortReader } from "./best_effort_reader.ts";
 import type { GroupDescription, GroupListing } from "./types.ts";
 
 /**
  * How many groups one request names. The response is then small enough to arrive within the timeout
- * of a survey.
+ * of a reader.
  */
 const GROUPS_PER_REQUEST = 200;
 /**
@@ -56,19 +56,22 @@ export interface GroupList {
   readonly unlisted: readonly { readonly name: string; readonly error: ClientError }[];
 }
 
-type Stored = Progress[] | ClientError;
+type OffsetsOrError = Progress[] | ClientError;
 
-export async function describeGroup(survey: Survey, groupId: string): Promise<GroupDescription> {
+export async function describeGroup(
+  reader: BestEffortReader,
+  groupId: string,
+): Promise<GroupDescription> {
   const read = async () => {
-    const { group, progress } = await survey.askCoordinator(groupId, async (coordinator) => {
+    const { group, progress } = await reader.askCoordinator(groupId, async (coordinator) => {
       const group = await describeMembers(coordinator, groupId);
       const fetching = group.type === "share"
-        ? fetchShareProgress(survey, group)
+        ? fetchShareProgress(reader, group)
         : fetchProgress(coordinator, group);
       return { group, progress: await fetching };
     }, ({ progress }) => listErrors(progress));
     // The offsets come before the ends, so that a commit between them cannot make a lag negative.
-    return { group, ...toLag(progress, await survey.findOffsets(progress, OffsetSpec.LATEST)) };
+    return { group, ...toLag(progress, await reader.findOffsets(progress, OffsetSpec.LATEST)) };
   };
   const { group, offsets, unavailable } = await read().catch((error) => {
     throw addContext(`describe group ${quote(groupId)}`, toClientError(error));
@@ -82,9 +85,9 @@ export async function describeGroup(survey: Survey, groupId: string): Promise<Gr
  * offset of a share group. The request therefore has the coordinator's own connection, where it
  * does not hold up the others.
  */
-async function fetchShareProgress(survey: Survey, group: Group): Promise<Progress[]> {
+async function fetchShareProgress(reader: BestEffortReader, group: Group): Promise<Progress[]> {
   try {
-    return await fetchProgress(survey, group);
+    return await fetchProgress(reader, group);
   } catch (error) {
     const assigned = group.members.flatMap(({ partitions }) => partitions);
     if (!shouldRetry(error) || assigned.length === 0) throw error;
@@ -93,16 +96,16 @@ async function fetchShareProgress(survey: Survey, group: Group): Promise<Progres
 }
 
 /** Like `listGroups`, but with the lag. The number of requests hardly depends on that of groups. */
-export async function listGroupsWithLag(survey: Survey): Promise<GroupList> {
-  const { groups, unlisted } = await survey.retry(
-    () => listStored(survey),
+export async function listGroupsWithLag(reader: BestEffortReader): Promise<GroupList> {
+  const { groups, unlisted } = await reader.retry(
+    () => listGroupsWithOffsets(reader),
     ({ groups, unlisted }) => [
       ...unlisted.map(({ error }) => error),
       ...groups.flatMap(({ stored }) => listErrors(stored)),
     ],
   );
   const all = groups.flatMap(({ stored }) => stored instanceof ClientError ? [] : stored);
-  const ends = await survey.findOffsets(listUnique(all), OffsetSpec.LATEST);
+  const ends = await reader.findOffsets(listUnique(all), OffsetSpec.LATEST);
   return {
     groups: groups.map(({ stored, ...group }) => (
       { ...group, lag: stored instanceof ClientError ? stored : toLag(stored, ends) }
@@ -112,17 +115,17 @@ export async function listGroupsWithLag(survey: Survey): Promise<GroupList> {
 }
 
 /** Makes one attempt to list the groups of each broker with their offsets. */
-async function listStored(survey: Survey) {
-  const { nodeIds, partitions } = await findCoordinators(survey);
+async function listGroupsWithOffsets(reader: BestEffortReader) {
+  const { nodeIds, partitions } = await findCoordinators(reader);
   const unlisted: GroupList["unlisted"][number][] = [];
   const lists = await Promise.all(nodeIds.map(async (nodeId) => {
-    const groups = await listGroupsOf(survey, nodeId).catch(toClientError);
-    if (!(groups instanceof ClientError)) return await addStored(survey, nodeId, groups);
+    const groups = await listGroupsOf(reader, nodeId).catch(toClientError);
+    if (!(groups instanceof ClientError)) return await addOffsets(reader, nodeId, groups);
     unlisted.push({ name: `node ${nodeId}`, error: groups });
     return [];
   }));
   // A broker lists only the groups of the partitions that it leads at that moment.
-  for (const partition of (await findCoordinators(survey)).partitions) {
+  for (const partition of (await findCoordinators(reader)).partitions) {
     const name = `${OFFSETS_TOPIC}-${partition.partition}`;
     const { leaderId } = partitions[partition.partition] ?? partition;
     if (partition.leaderId < 0) unlisted.push({ name, error: describeOffline(partition) });
@@ -133,17 +136,17 @@ async function listStored(survey: Survey) {
   return { groups: mergeGroups(lists.flat()), unlisted };
 }
 
-async function addStored(
-  survey: Survey,
+async function addOffsets(
+  reader: BestEffortReader,
   node: number,
   groups: readonly GroupListing[],
-): Promise<(GroupListing & { stored: Stored })[]> {
-  const found = new Map<string, Stored>();
+): Promise<(GroupListing & { stored: OffsetsOrError })[]> {
+  const found = new Map<string, OffsetsOrError>();
   for (const isShare of [false, true]) {
     const groupIds = groups.filter(({ type }) => isShare === (type === "share"))
       .map(({ groupId }) => groupId);
     for (const some of split(groupIds, GROUPS_PER_REQUEST)) {
-      const fetching = isShare ? fetchShareOffsets(survey, some) : fetchBatch(survey, node, some);
+      const fetching = isShare ? fetchShareOffsets(reader, some) : fetchBatch(reader, node, some);
       const results = await fetching.catch(toClientError);
       for (const groupId of some) {
         const stored = results instanceof ClientError ? results : results.get(groupId);
@@ -156,15 +159,15 @@ async function addStored(
 
 /** Returns the committed offsets of groups, in one request from Kafka 3.0 on (KIP-709). */
 async function fetchBatch(
-  survey: Survey,
+  reader: BestEffortReader,
   node: number,
   groupIds: readonly string[],
-): Promise<Map<string, Stored>> {
-  const found = new Map<string, Stored>();
+): Promise<Map<string, OffsetsOrError>> {
+  const found = new Map<string, OffsetsOrError>();
   try {
     const api = { ...OffsetFetch, maxVersion: LAST_VERSION_WITH_NAMES };
     const request = { groups: groupIds.map((groupId) => ({ groupId, topics: null })) };
-    const { groups } = await survey.call(api, request, { node });
+    const { groups } = await reader.call(api, request, { node });
     for (const { groupId, errorCode, topics } of groups) {
       found.set(groupId, errorCode ? createResponseError(errorCode) : listCommitted(topics));
     }
@@ -172,7 +175,7 @@ async function fetchBatch(
     if (!(error instanceof EncodeError)) throw error;
     for (const some of split(groupIds, PARALLEL_REQUESTS)) {
       await Promise.all(some.map(async (groupId) => {
-        found.set(groupId, await fetchOffsets(survey, groupId, { node }).catch(toClientError));
+        found.set(groupId, await fetchOffsets(reader, groupId, { node }).catch(toClientError));
       }));
     }
   }
@@ -196,7 +199,7 @@ function toLag(progress: readonly Progress[], ends: FoundOffsets): Lag {
   return { offsets, unavailable };
 }
 
-function listErrors(stored: Stored): ClientError[] {
+function listErrors(stored: OffsetsOrError): ClientError[] {
   return stored instanceof ClientError ? [stored] : stored.flatMap(({ error }) => error ?? []);
 }
 

@@ -9,7 +9,7 @@ import { FetchedRecord, getSize, isIntact, TRANSFERRED } from "../consumer/share
 import { RecordBytes } from "../context/record_data.ts";
 import type { Lock } from "./lock.ts";
 import type { ShareContext } from "./options.ts";
-import { isLargeBatch } from "./outlook.ts";
+import { isLargeBatch } from "./fetch_plan.ts";
 import { type AcquiredBatch, createReadError } from "./partition.ts";
 
 /** A record that has left the buffer, and the memory that it takes. */

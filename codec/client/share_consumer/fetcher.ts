@@ -7,13 +7,13 @@ import type { ShareMembership } from "./membership.ts";
 import type { ShareContext } from "./options.ts";
 import { createLossError } from "./partition.ts";
 import type { Queue } from "./queue.ts";
-import { type SessionParts, ShareSession } from "./session.ts";
+import { type SessionOwner, ShareSession } from "./session.ts";
 
 /** How often the locks are checked for expiry, renewal and release. */
 const CHECK_INTERVAL_MS = 250;
 
 /** Keeps a share session with the leader of each assigned partition, which share the fetching. */
-export class ShareFetcher implements SessionParts {
+export class ShareFetcher implements SessionOwner {
   readonly context: ShareContext;
   readonly queue: Queue;
   readonly memberId: string;
@@ -23,7 +23,7 @@ export class ShareFetcher implements SessionParts {
   /** The sessions by node ID. */
   readonly #sessions = new Map<number, ShareSession>();
   /** An assigned partition whose topic or leader is not in the metadata. */
-  #unplaced: TopicPartition | undefined;
+  #leaderless: TopicPartition | undefined;
 
   constructor(
     context: ShareContext,
@@ -55,11 +55,11 @@ export class ShareFetcher implements SessionParts {
    * Returns how many records a session should request. Brokers with a backlog take turns, because
    * each would return a record for the same free handler. Any other has a long poll for its share.
    */
-  countRecords({ outlook: { supply, worthwhileCount } }: ShareSession): number {
+  countRecords({ plan: { supply, minRecords } }: ShareSession): number {
     const hasBacklog = supply === "backlog";
     const sessions = [...this.#sessions.values()].filter((it) => it.isAssigned);
-    if (hasBacklog && sessions.some((it) => it.hasTurn)) return 0;
-    return this.queue.countWanted(hasBacklog ? 1 : sessions.length, worthwhileCount);
+    if (hasBacklog && sessions.some((it) => it.isFetchingBacklog)) return 0;
+    return this.queue.countWanted(hasBacklog ? 1 : sessions.length, minRecords);
   }
 
   /**
@@ -82,7 +82,7 @@ export class ShareFetcher implements SessionParts {
       ));
     });
     const byLeader = groupBy(targets, ({ leaderId }) => leaderId);
-    [this.#unplaced] = byLeader.get(-1) ?? [];
+    [this.#leaderless] = byLeader.get(-1) ?? [];
     for (const nodeId of byLeader.keys()) {
       if (nodeId < 0 || this.#sessions.has(nodeId) || this.queue.isStopped) continue;
       this.#sessions.set(nodeId, new ShareSession(this, nodeId));
@@ -106,8 +106,8 @@ export class ShareFetcher implements SessionParts {
       await tasks.sleep(CHECK_INTERVAL_MS);
       const sessions = [...this.#sessions.values()];
       for (const session of sessions) session.checkLocks(clock.nowMs());
-      const isDry = sessions.every((it) => !it.isAssigned || it.outlook.supply === "none");
-      if (isDry) this.queue.handleRunDry();
+      const hasNoRecords = sessions.every((it) => !it.isAssigned || it.plan.supply === "none");
+      if (hasNoRecords) this.queue.handleNoRecordsLeft();
       this.queue.releaseWaiting();
       this.queue.forgetLost();
       tasks.notify();
@@ -117,11 +117,11 @@ export class ShareFetcher implements SessionParts {
   async #findLeaders(): Promise<never> {
     const { context } = this;
     for (;;) {
-      await context.tasks.waitUntil(() => this.#unplaced !== undefined);
+      await context.tasks.waitUntil(() => this.#leaderless !== undefined);
       await context.retry({ action: "fetch records", route: "any" }, async () => {
         await context.cluster.refreshMetadata();
-        if (this.#unplaced === undefined) return;
-        const problem = `no leader of ${formatPartition(this.#unplaced)} is known`;
+        if (this.#leaderless === undefined) return;
+        const problem = `no leader of ${formatPartition(this.#leaderless)} is known`;
         const errorCode = ErrorCode.LEADER_NOT_AVAILABLE;
         throw new ClientError(problem, { reason: "ERROR_RESPONSE", errorCode });
       });

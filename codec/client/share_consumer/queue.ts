@@ -28,9 +28,9 @@ import { RecentCount } from "./recent_count.ts";
  * How much work a request is for. With less, fast handlers would wait for round trips. With more, a
  * busy member would hold records that an idle one could start.
  */
-const WORK_MS = 1_000;
+const FETCH_AHEAD_MS = 1_000;
 /** How long a first delivery waits, beyond any `maxWaitMs`. Steady handlers must not reach it. */
-const MAX_WAIT_MS = 2 * WORK_MS;
+const MAX_WAIT_MS = 2 * FETCH_AHEAD_MS;
 
 type Request = RecordRequest<Work, unknown>;
 
@@ -55,9 +55,9 @@ export class Queue extends RecordSource<Work> {
    * 0 during a record's turn, which counts its memory, and then its size.
    */
   readonly #unacknowledged = new Map<Lock, number>();
-  #recentWork = new RecentCount(WORK_MS);
+  #finishedRecently = new RecentCount(FETCH_AHEAD_MS);
   /** What can wait without losing its lock. It is counted only if the group forbids renewals. */
-  #workPerLock: RecentCount | undefined;
+  #finishedPerLock: RecentCount | undefined;
   /** How many records the turns have. */
   #runningCount = 0;
   /** How many requests for records are in flight. */
@@ -127,25 +127,25 @@ export class Queue extends RecordSource<Work> {
    * Returns how many records to request from a broker now, or 0.
    *
    * @param brokerCount How many brokers share the work.
-   * @param worthwhileCount How many records the size of the broker's batches calls for.
+   * @param minRecords How many records the size of the broker's batches calls for.
    */
-  countWanted(brokerCount: number, worthwhileCount: number): number {
+  countWanted(brokerCount: number, minRecords: number): number {
     if (this.isStopped || this.findLimit() || this.#budget.fetchableBytes <= 0) return 0;
     /** How many records the free handlers can take. */
     let capacity = 0;
-    let aheadCount = Math.min(this.#recentWork.count, this.#context.settings.maxPollRecords);
+    let aheadCount = Math.min(this.#finishedRecently.count, this.#context.settings.maxPollRecords);
     for (const request of this.waiting) {
       // A loop that has failed can end only when no request is in flight.
       if (request.isCancelled()) return 0;
       capacity += request.countFreeSlots() *
-        this.#countPerTurn(request);
+        this.#countRecordsPerWork(request);
       // Whatever `close` releases would come back as batches of one record.
       if (request.maxRecords > 1) aheadCount = 0;
     }
     const waitingCount = this.#buffer.count;
     if (capacity <= waitingCount) return 0;
     const share = Math.ceil((Math.max(capacity, aheadCount) - waitingCount) / brokerCount);
-    const minCount = Math.min(worthwhileCount, this.#workPerLock?.count ?? Infinity);
+    const minCount = Math.min(minRecords, this.#finishedPerLock?.count ?? Infinity);
     return Math.min(Math.max(share, minCount), MAX_INT32);
   }
 
@@ -162,17 +162,17 @@ export class Queue extends RecordSource<Work> {
 
   /** Counts a gap as work that took no time, so that requests grow where compaction has left many. */
   handleGap(): void {
-    this.#recentWork.add(1, 0, 1);
+    this.#finishedRecently.add(1, 0, 1);
   }
 
   /** Forgets the handlers' speed when no broker has records, because the next burst may be slow. */
-  handleRunDry(): void {
-    this.#recentWork = new RecentCount(WORK_MS);
+  handleNoRecordsLeft(): void {
+    this.#finishedRecently = new RecentCount(FETCH_AHEAD_MS);
   }
 
   handleRejectedRenewal(lockTimeoutMs: number): void {
     // All records then start before half of their lock is over, when a renewal would be due.
-    this.#workPerLock ??= new RecentCount(lockTimeoutMs / 3);
+    this.#finishedPerLock ??= new RecentCount(lockTimeoutMs / 3);
   }
 
   /** Is called when the application has acknowledged a record. */
@@ -294,12 +294,12 @@ export class Queue extends RecordSource<Work> {
     this.notify();
   }
 
-  #countPerTurn(request: Request): number {
+  #countRecordsPerWork(request: Request): number {
     return this.#buffer.hasRedeliveries ? 1 : request.maxRecords;
   }
 
   #tryStartWork(request: Request): Work | undefined {
-    const count = this.#countPerTurn(request);
+    const count = this.#countRecordsPerWork(request);
     if (count > 1 && !this.#buffer.decodeAhead(count)) return undefined;
     const nowMs = this.#context.clock.nowMs();
     const jobs: Job[] = [];
@@ -330,8 +330,8 @@ export class Queue extends RecordSource<Work> {
     if (jobs.length === 0) return;
     this.lastActiveMs = nowMs;
     const durationMs = nowMs - jobs[0]!.lock.sinceMs;
-    this.#recentWork.add(jobs.length, durationMs, request.concurrency);
-    this.#workPerLock?.add(jobs.length, durationMs, request.concurrency);
+    this.#finishedRecently.add(jobs.length, durationMs, request.concurrency);
+    this.#finishedPerLock?.add(jobs.length, durationMs, request.concurrency);
     for (let job; (job = jobs.pop());) {
       const { lock, size } = job;
       this.#runningCount--;

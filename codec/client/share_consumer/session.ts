@@ -17,7 +17,7 @@ import { createEmptiedError } from "../errors/quota.ts";
 import { createResponseError } from "../errors/response_errors.ts";
 import type { Lock } from "./lock.ts";
 import type { ShareContext } from "./options.ts";
-import { FIRST_OUTLOOK, type Outlook, updateOutlook } from "./outlook.ts";
+import { type FetchPlan, INITIAL_PLAN, planNextFetch } from "./fetch_plan.ts";
 import {
   type Acknowledgements,
   type AcquiredBatch,
@@ -27,7 +27,7 @@ import {
 import type { Queue } from "./queue.ts";
 
 /** What the sessions of one consumer share. */
-export interface SessionParts {
+export interface SessionOwner {
   readonly context: ShareContext;
   readonly queue: Queue;
   readonly memberId: string;
@@ -54,17 +54,17 @@ const RECORD_LIMIT_MODE = 1;
 /** How long acknowledgements wait for a ShareFetch request, before they are sent alone. */
 const LINGER_MS = 50;
 /** The `maxWaitMs` of a request that acknowledgements, and thereby `close`, may have to wait for. */
-const LOCKED_WAIT_MS = 500;
+const MAX_WAIT_WITH_LOCKS_MS = 500;
 /**
  * For how long a broker with a backlog keeps the others from fetching. It responds at once, unless
  * it has frozen.
  */
-const MAX_TURN_MS = 1_000;
+const MAX_BACKLOG_FETCH_MS = 1_000;
 /**
  * After two emptied responses in a row, a pause has a random length of up to this many locks. Members
  * that share a quota would otherwise return together, and use up the deliveries of the same records.
  */
-const MAX_PAUSE_LOCKS = 4;
+const MAX_PAUSE_IN_LOCK_DURATIONS = 4;
 const MISSING = "the response lacks the partition";
 
 /**
@@ -76,33 +76,33 @@ const MISSING = "the response lacks the partition";
 export class ShareSession {
   readonly nodeId: number;
   readonly #running: Promise<void>;
-  readonly #parts: SessionParts;
+  readonly #owner: SessionOwner;
   /** The session's partitions, by `getKey`. */
   readonly #partitions = new Map<string, SharePartition>();
   #assignedCount = 0;
-  #outlook = FIRST_OUTLOOK;
+  #plan = INITIAL_PLAN;
   /** When the request for records that is in flight should have had its response. */
   #fetchDueMs: number | undefined;
   #epoch = OPEN_EPOCH;
   /** How long a lock lasts. This is a guess until the first response reports the real value. */
-  #lockTimeoutMs = 4 * LOCKED_WAIT_MS;
+  #lockTimeoutMs = 4 * MAX_WAIT_WITH_LOCKS_MS;
   /** Since when there have been unsent acknowledgements. */
   #settledMs = Infinity;
   #hasRenewals = false;
   #isClosing = false;
   #wait: Wait | undefined;
 
-  constructor(parts: SessionParts, nodeId: number) {
+  constructor(owner: SessionOwner, nodeId: number) {
     this.nodeId = nodeId;
-    this.#parts = parts;
+    this.#owner = owner;
     this.#running = this.#run().catch((error) => {
-      if (!parts.context.tasks.isClosed) parts.context.tasks.fail(error);
+      if (!owner.context.tasks.isClosed) owner.context.tasks.fail(error);
     });
   }
 
   get waiting(): (BrokerTask & Wait)[] {
     const work = { action: "fetch or acknowledge records", route: { node: this.nodeId } };
-    const wait = this.#isPaused ? this.#outlook.pause : this.#wait;
+    const wait = this.#isPaused ? this.#plan.pause : this.#wait;
     return wait ? [{ ...work, ...wait }] : [];
   }
 
@@ -110,29 +110,29 @@ export class ShareSession {
     return this.#assignedCount > 0;
   }
 
-  get outlook(): Outlook {
-    return this.#outlook;
+  get plan(): FetchPlan {
+    return this.#plan;
   }
 
   /** Whether a request in flight is about to return all the records that are wanted. */
-  get hasTurn(): boolean {
-    const endMs = (this.#fetchDueMs ?? -Infinity) + MAX_TURN_MS;
-    return this.#outlook.supply === "backlog" && this.#parts.context.clock.nowMs() < endMs;
+  get isFetchingBacklog(): boolean {
+    const endMs = (this.#fetchDueMs ?? -Infinity) + MAX_BACKLOG_FETCH_MS;
+    return this.#plan.supply === "backlog" && this.#owner.context.clock.nowMs() < endMs;
   }
 
   get #remainingThrottleMs(): number {
-    const { client, clock } = this.#parts.context;
+    const { client, clock } = this.#owner.context;
     const endMs = client.machine.findThrottleEndMs({ node: this.nodeId }, this.nodeId);
     return Math.max(Math.ceil(endMs - clock.nowMs()), 0);
   }
 
   get #isPaused(): boolean {
-    return this.#parts.context.clock.nowMs() < (this.#outlook.pause?.untilMs ?? -Infinity);
+    return this.#owner.context.clock.nowMs() < (this.#plan.pause?.untilMs ?? -Infinity);
   }
 
   /** Replaces the partitions to fetch. */
   assign(targets: readonly Pick<SharePartition, "topic" | "topicId" | "partition">[]): void {
-    const { context, queue, onFailure } = this.#parts;
+    const { context, queue, onFailure } = this.#owner;
     const onSettled = ({ outcome }: Lock) => {
       if (outcome === AcknowledgeType.GAP) queue.handleGap();
       if (this.#settledMs < Infinity) return;
@@ -152,7 +152,7 @@ export class ShareSession {
 
   /** Loses the locks that have expired, and requests a renewal of those that are half over. */
   checkLocks(nowMs: number): void {
-    const { context: { settings }, queue } = this.#parts;
+    const { context: { settings }, queue } = this.#owner;
     for (const partition of this.#partitions.values()) {
       partition.expire(partition.locks, nowMs);
       for (const lock of partition.locks) {
@@ -172,30 +172,30 @@ export class ShareSession {
     this.#epoch = OPEN_EPOCH;
     this.#settledMs = Infinity;
     this.#hasRenewals = false;
-    this.#outlook = { ...this.#outlook, supply: "none" };
+    this.#plan = { ...this.#plan, supply: "none" };
     for (const partition of this.#partitions.values()) partition.loseAll(cause);
   }
 
   /** Sends the last acknowledgements. The broker then releases the other records. */
   close(): Promise<void> {
     this.#isClosing = true;
-    this.#parts.context.tasks.notify();
+    this.#owner.context.tasks.notify();
     return this.#running;
   }
 
   /** Reports what has not been sent or received when the time to close is up. */
   abandon(): void {
-    if ((this.#fetchDueMs ?? Infinity) < this.#parts.context.clock.nowMs()) {
+    if ((this.#fetchDueMs ?? Infinity) < this.#owner.context.clock.nowMs()) {
       this.#warnOfLostResponse("has not arrived in time to close", "Give close() more time.");
     }
     this.reset(createLossError("the consumer has closed before the broker responded"));
   }
 
   async #run(): Promise<void> {
-    const { context } = this.#parts;
+    const { context } = this.#owner;
     const { clock, tasks } = context;
     const mayFetch = () => this.isAssigned && !this.#isPaused;
-    const countRecords = () => mayFetch() ? this.#parts.countRecords(this) : 0;
+    const countRecords = () => mayFetch() ? this.#owner.countRecords(this) : 0;
     // A failed session is opened again even if no record is wanted. Otherwise an outage of its broker
     // would go unreported while other brokers keep the handlers busy.
     const wantsFetch = () =>
@@ -222,7 +222,7 @@ export class ShareSession {
         context.emit({ type: "retrying", level: "debug", error });
         context.cluster.refreshMetadata().catch(() => {});
         // Other partitions of the same response may have had records.
-        const backoffMs = this.#outlook.supply === "none" ? context.getBackoffMs(failures++) : 0;
+        const backoffMs = this.#plan.supply === "none" ? context.getBackoffMs(failures++) : 0;
         await tasks.waitUntil(() => this.#isClosing, clock.nowMs() + backoffMs);
       }
     }
@@ -241,13 +241,17 @@ export class ShareSession {
    */
   #chooseMaxWaitMs(): number {
     const hasLocks = [...this.#partitions.values()].some(({ locks }) => locks.size > 0);
-    const limitMs = this.#outlook.supply === "backlog" ? 0 : hasLocks ? LOCKED_WAIT_MS : Infinity;
-    const { fetchMaxWaitMs } = this.#parts.context.settings;
+    const limitMs = this.#plan.supply === "backlog"
+      ? 0
+      : hasLocks
+      ? MAX_WAIT_WITH_LOCKS_MS
+      : Infinity;
+    const { fetchMaxWaitMs } = this.#owner.context.settings;
     return Math.min(limitMs, fetchMaxWaitMs, this.#lockTimeoutMs >> 2);
   }
 
   async #fetch(maxRecords: number, maxWaitMs: number): Promise<void> {
-    const { context, queue } = this.#parts;
+    const { context, queue } = this.#owner;
     const sentMs = context.clock.nowMs();
     const sent = this.#takeAcknowledgements();
     const targets = [...this.#partitions.values()].filter((it) => it.isAssigned);
@@ -255,12 +259,12 @@ export class ShareSession {
     for (const it of forgotten) if (it.locks.size === 0) this.#partitions.delete(getKey(it));
     // A broker takes the acknowledgements of a forgotten partition, and does not fetch it.
     const listed = [...new Set([...targets, ...sent.keys()])];
-    const { worthwhileCount, maxBytes } = this.#outlook;
+    const { minRecords, maxBytes } = this.#plan;
     const request = {
       maxWaitMs,
       minBytes: 1,
       // Each further partition could add a large batch, and a last delivery that `close` must start.
-      maxBytes: maxRecords <= worthwhileCount ? 1 : Math.min(maxBytes, this.#parts.countBytes()),
+      maxBytes: maxRecords <= minRecords ? 1 : Math.min(maxBytes, this.#owner.countBytes()),
       maxRecords,
       batchSize: maxRecords,
       shareAcquireMode: RECORD_LIMIT_MODE,
@@ -292,7 +296,7 @@ export class ShareSession {
         batches = batches.concat(it.findBatches(result, acquired));
       }
       if (maxRecords > 0 && count === 0 && throttleTimeMs > 0) this.#pauseForQuota();
-      else this.#outlook = updateOutlook(this.#outlook, maxRecords, count, batches);
+      else this.#plan = planNextFetch(this.#plan, maxRecords, count, batches);
       if (failure) throw failure;
     } catch (error) {
       if (maxRecords > 0 && isResponseTimeout(toClientError(error))) {
@@ -310,15 +314,15 @@ export class ShareSession {
    * has recovered too. An earlier fetch would only use up the deliveries of further records.
    */
   #pauseForQuota(): void {
-    const { clock, random } = this.#parts.context;
+    const { clock, random } = this.#owner.context;
     const error = createEmptiedError(this.nodeId);
-    const previous = this.#outlook.pause;
-    const lockCount = previous ? 1 + random.draw() * (MAX_PAUSE_LOCKS - 1) : 1;
+    const previous = this.#plan.pause;
+    const lockCount = previous ? 1 + random.draw() * (MAX_PAUSE_IN_LOCK_DURATIONS - 1) : 1;
     const pauseMs = Math.max(Math.ceil(lockCount * this.#lockTimeoutMs), this.#remainingThrottleMs);
     const untilMs = clock.nowMs() + pauseMs;
     // The consumer is stalled only if the next response is emptied too.
     const pause = { untilMs, sinceMs: previous?.sinceMs ?? untilMs, error };
-    this.#outlook = { ...this.#outlook, maxBytes: 1, pause };
+    this.#plan = { ...this.#plan, maxBytes: 1, pause };
     const problem = `was emptied by a quota, so fetching pauses for ${pauseMs} ms`;
     this.#warnOfLostResponse(problem, error.advice!);
   }
@@ -329,7 +333,7 @@ export class ShareSession {
       `a delivery without reaching a handler, and Kafka drops them after the last. ${advice}`;
     const partitions = [...this.#partitions.values()].filter((it) => it.isAssigned)
       .map(({ topic, partition }) => ({ topic, partition }));
-    this.#parts.context.emit({ type: "abandoned", level: "warn", message, partitions });
+    this.#owner.context.emit({ type: "abandoned", level: "warn", message, partitions });
   }
 
   /**
@@ -337,10 +341,10 @@ export class ShareSession {
    * renewals, and then the outcomes would fail too.
    */
   #renew(): Promise<void> {
-    const nowMs = this.#parts.context.clock.nowMs();
+    const nowMs = this.#owner.context.clock.nowMs();
     this.checkLocks(nowMs);
     this.#hasRenewals = false;
-    const onRejected = () => this.#parts.queue.handleRejectedRenewal(this.#lockTimeoutMs);
+    const onRejected = () => this.#owner.queue.handleRejectedRenewal(this.#lockTimeoutMs);
     const renewals = this.#take((it) => it.takeRenewals(nowMs + this.#lockTimeoutMs, onRejected));
     return this.#acknowledge(renewals, true);
   }
@@ -361,7 +365,7 @@ export class ShareSession {
     fields: Request,
     maxWaitMs = 0,
   ): Promise<{ results: Map<string, Entry>; throttleTimeMs: number }> {
-    const { context, memberId } = this.#parts;
+    const { context, memberId } = this.#owner;
     const { groupId, requestTimeoutMs } = context.settings;
     const request = { ...fields, groupId, memberId, shareSessionEpoch: this.#epoch };
     // A timeout loses all locks, which may well outlast a throttle.
@@ -385,7 +389,7 @@ export class ShareSession {
   }
 
   #takeAcknowledgements(): Sent {
-    const nowMs = this.#parts.context.clock.nowMs();
+    const nowMs = this.#owner.context.clock.nowMs();
     this.#settledMs = Infinity;
     return this.#take((it) => it.takeAcknowledgements(nowMs));
   }

@@ -2,7 +2,7 @@
 //
 //   ShareMembership   joins the group, and learns which partitions to fetch
 //   ShareFetcher      has a ShareSession with each leader, which fetches, acknowledges and renews
-//   Outlook           is what a session's last response means for its next request
+//   FetchPlan           is what a session's last response means for its next request
 //   SharePartition    turns a response into a Lock for each offset, and their outcomes into ranges
 //   ShareBuffer       keeps the acquired batches, and decodes each when a handler needs it
 //   Queue             hands the records to the consumer's loops, and decides how many to fetch

@@ -802,7 +802,7 @@ export const BUGS: readonly Bug[] = [
   {
     name: "fetches as far ahead of slow handlers as of fast ones",
     file: "share_consumer/queue.ts",
-    correct: "this.#recentWork.count",
+    correct: "this.#finishedRecently.count",
     wrong: "Infinity",
     kinds: ["wastedDelivery"],
     isRelevant: isUndisturbedShare,
@@ -901,7 +901,7 @@ export const BUGS: readonly Bug[] = [
     name: "leaves a timer behind when it closes a share session",
     file: "share_consumer/session.ts",
     correct: "this.#isClosing = true",
-    wrong: "(this.#components.context.clock.schedule(60_000, () => {}), this.#isClosing = true)",
+    wrong: "(this.#owner.context.clock.schedule(60_000, () => {}), this.#isClosing = true)",
     kinds: ["has left"],
     isRelevant: isShare,
   },

@@ -1,7 +1,7 @@
-import { connectSurveyingAdmin, type SurveyingAdmin } from "../../../client/admin/admin.ts";
+import { type BestEffortAdmin, connectBestEffortAdmin } from "../../../client/admin/admin.ts";
 import { fetchMetadata, toDescription } from "../../../client/admin/metadata.ts";
 import { selectPartitions } from "../../../client/admin/offsets.ts";
-import type { Survey } from "../../../client/admin/survey.ts";
+import type { BestEffortReader } from "../../../client/admin/best_effort_reader.ts";
 import type { AdminOptions } from "../../../client/admin/types.ts";
 import { formatPartition, type TopicPartition } from "../../../client/cluster/partitions.ts";
 import type { ConsumerOptions } from "../../../client/consumer/options.ts";
@@ -31,7 +31,7 @@ interface Gap {
  */
 export class Coverage {
   readonly #session: Session;
-  readonly #admin: SurveyingAdmin;
+  readonly #admin: BestEffortAdmin;
   readonly #timeoutMs: number | undefined;
   /** The offset up to which each partition has to be read. */
   readonly #ends = new Map<string, bigint>();
@@ -52,7 +52,7 @@ export class Coverage {
     signal: AbortSignal,
   ): Promise<Coverage> {
     const adminOptions = pickOptions<AdminOptions>(options, CONTEXT_OPTIONS);
-    const admin = await session.connect(connectSurveyingAdmin, adminOptions, signal);
+    const admin = await session.connect(connectBestEffortAdmin, adminOptions, signal);
     const coverage = new Coverage(session, admin, timeoutMs);
     const findSubject = () =>
       coverage.#heldBack.size > 0 ? "a transaction to end" : "the leaders of the partitions";
@@ -67,7 +67,7 @@ export class Coverage {
     return coverage;
   }
 
-  private constructor(session: Session, admin: SurveyingAdmin, timeoutMs: number | undefined) {
+  private constructor(session: Session, admin: BestEffortAdmin, timeoutMs: number | undefined) {
     this.#session = session;
     this.#admin = admin;
     this.#timeoutMs = timeoutMs;
@@ -141,33 +141,33 @@ export class Coverage {
   }
 
   async #load({ topics = [], partitions, isolationLevel }: ConsumerOptions): Promise<void> {
-    const survey = this.#admin.startSurvey(this.#timeoutMs);
+    const reader = this.#admin.createReader(this.#timeoutMs);
     if (partitions) this.#partitions = partitions;
     else {
-      const metadata = await survey.retry(() => fetchMetadata(survey, topics as string[]));
+      const metadata = await reader.retry(() => fetchMetadata(reader, topics as string[]));
       // The consumer waits for a new topic, and reports one that is missing or denied.
       if (metadata.topics.some(({ errorCode }) => errorCode)) return;
       this.#partitions = metadata.topics.flatMap((it) => selectPartitions(toDescription(it)))
         .map(({ topic, partition }) => ({ topic, partition }));
     }
-    for (const [key, end] of await survey.findOffsets(this.#partitions, OffsetSpec.LATEST)) {
+    for (const [key, end] of await reader.findOffsets(this.#partitions, OffsetSpec.LATEST)) {
       if (end instanceof ClientError) this.#gaps.set(key, { error: end });
       else this.#ends.set(key, end);
     }
-    if (isolationLevel !== "read_uncommitted") await this.#awaitTransactions(survey);
+    if (isolationLevel !== "read_uncommitted") await this.#awaitTransactions(reader);
   }
 
   /**
    * Waits for open transactions to end. A busy topic always has one, so only a lasting one is a
    * gap.
    */
-  async #awaitTransactions(survey: Survey): Promise<void> {
+  async #awaitTransactions(reader: BestEffortReader): Promise<void> {
     const { clock } = this.#session;
-    const deadlineMs = clock.nowMs() + survey.waitMs;
+    const deadlineMs = clock.nowMs() + reader.waitMs;
     let pending = this.#partitions.filter((it) => this.#ends.has(formatPartition(it)));
     for (let attempts = 0;; attempts++) {
       const { READ_COMMITTED } = IsolationLevel;
-      const stable = await survey.findOffsets(pending, OffsetSpec.LATEST, READ_COMMITTED);
+      const stable = await reader.findOffsets(pending, OffsetSpec.LATEST, READ_COMMITTED);
       this.#heldBack.clear();
       for (const [key, offset] of stable) {
         if (offset instanceof ClientError) this.#gaps.set(key, { error: offset });
@@ -175,7 +175,7 @@ export class Coverage {
       }
       pending = pending.filter((it) => this.#heldBack.has(formatPartition(it)));
       if (pending.length === 0 || clock.nowMs() >= deadlineMs) break;
-      await survey.backOff(attempts, deadlineMs - clock.nowMs());
+      await reader.backOff(attempts, deadlineMs - clock.nowMs());
     }
     for (const [key, offset] of this.#heldBack) this.#ends.set(key, offset);
   }
@@ -194,10 +194,10 @@ export class Coverage {
       const end = this.#ends.get(formatPartition(it));
       return end === undefined ? it.lag !== 0n : (it.position ?? -1n) < end;
     });
-    const survey = this.#admin.startSurvey(this.#timeoutMs);
-    const ends = await survey.findOffsets(unfinished, OffsetSpec.LATEST).catch(toClientError);
+    const reader = this.#admin.createReader(this.#timeoutMs);
+    const ends = await reader.findOffsets(unfinished, OffsetSpec.LATEST).catch(toClientError);
     const { error: stall } = consumer.status();
-    const isRejected = stall?.errorCode !== undefined && getIdleMs() >= MIN_IDLE_MS + survey.waitMs;
+    const isRejected = stall?.errorCode !== undefined && getIdleMs() >= MIN_IDLE_MS + reader.waitMs;
     const gaps = new Map<string, Gap>();
     for (const partition of unfinished) {
       const key = formatPartition(partition);

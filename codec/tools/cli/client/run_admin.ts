@@ -3,13 +3,13 @@
 import { escapeControls } from "../../../analysis/text/strings.ts";
 import { formatTable } from "../../../analysis/text/table.ts";
 import { formatCount } from "../../../capture/format.ts";
-import { connectSurveyingAdmin } from "../../../client/admin/admin.ts";
+import { connectBestEffortAdmin } from "../../../client/admin/admin.ts";
 import { comparePartitions, findCoordinators, listGroupsOf } from "../../../client/admin/groups.ts";
 import { describeGroup, listGroupsWithLag } from "../../../client/admin/lag.ts";
 import { fetchMetadata, toDescription } from "../../../client/admin/metadata.ts";
 import { selectPartitions } from "../../../client/admin/offsets.ts";
 import { PartialGroupError } from "../../../client/admin/partial_group_error.ts";
-import type { Survey } from "../../../client/admin/survey.ts";
+import type { BestEffortReader } from "../../../client/admin/best_effort_reader.ts";
 import type {
   Admin,
   AdminOptions,
@@ -66,10 +66,10 @@ export async function runQuery(
   const [timeoutMs] = args.getIntegers("timeout", 1, MAX_INT32);
   const session = new Session(io, output);
   const options = readClientOptions(args) as AdminOptions;
-  const admin = await session.connect(connectSurveyingAdmin, options);
-  const survey = admin.startSurvey(timeoutMs);
+  const admin = await session.connect(connectBestEffortAdmin, options);
+  const reader = admin.createReader(timeoutMs);
   const { list, describe } = READERS[kind];
-  const report = name ? describe(admin, survey, name) : list(admin, survey);
+  const report = name ? describe(admin, reader, name) : list(admin, reader);
   const { json, lines, errors = [] } = await session
     .explainWaits(report, () => "the brokers to respond").finally(() => admin.close());
   // A script that ignores the exit status must not find a partial result where it expects a whole.
@@ -79,9 +79,9 @@ export async function runQuery(
   return errors.length > 0 ? ExitStatus.FAILURE : ExitStatus.SUCCESS;
 }
 
-async function listTopics(admin: Admin, survey: Survey): Promise<Report> {
+async function listTopics(admin: Admin, reader: BestEffortReader): Promise<Report> {
   const topics = await admin.describeTopics();
-  const minimums = await findMinInSyncReplicas(survey, topics);
+  const minimums = await findMinInSyncReplicas(reader, topics);
   const rows = topics.map(({ name, partitions }) => {
     const problems = [...groupBy(partitions, (it) => findProblem(it, minimums.get(name)))].filter((
       [problem],
@@ -94,12 +94,16 @@ async function listTopics(admin: Admin, survey: Survey): Promise<Report> {
   return { json: topics, lines: rows.length > 0 ? table : ["There are no topics."] };
 }
 
-async function showTopic(admin: Admin, survey: Survey, nameOrId: string): Promise<Report> {
-  const found = await findTopic(admin, survey, nameOrId);
-  const starts = await survey.findOffsets(selectPartitions(found), OffsetSpec.EARLIEST);
-  const ends = await survey.findOffsets(selectPartitions(found), OffsetSpec.LATEST);
+async function showTopic(
+  admin: Admin,
+  reader: BestEffortReader,
+  nameOrId: string,
+): Promise<Report> {
+  const found = await findTopic(admin, reader, nameOrId);
+  const starts = await reader.findOffsets(selectPartitions(found), OffsetSpec.EARLIEST);
+  const ends = await reader.findOffsets(selectPartitions(found), OffsetSpec.LATEST);
   // The leaders must fit the offsets, and those may have waited for an election.
-  const topic = survey.hasWaited ? await findTopic(admin, survey, found.name) : found;
+  const topic = reader.hasWaited ? await findTopic(admin, reader, found.name) : found;
   const partitions = topic.partitions.slice(0, found.partitions.length).map((it) => {
     const key = formatPartition({ topic: topic.name, partition: it.partition });
     const [start, end] = [starts.get(key), ends.get(key)];
@@ -107,7 +111,7 @@ async function showTopic(admin: Admin, survey: Survey, nameOrId: string): Promis
     const toKnown = (offset: unknown) => typeof offset === "bigint" ? offset : undefined;
     return { ...it, start: toKnown(start), end: toKnown(end), error };
   });
-  const minimum = (await findMinInSyncReplicas(survey, [topic])).get(topic.name);
+  const minimum = (await findMinInSyncReplicas(reader, [topic])).get(topic.name);
   const rows = partitions.map((it) => {
     const { partition, leaderId, replicas, isr, start = UNKNOWN, end = UNKNOWN, error } = it;
     const problem = error && leaderId >= 0 ? "unavailable" : findProblem(it, minimum);
@@ -131,7 +135,7 @@ async function showTopic(admin: Admin, survey: Survey, nameOrId: string): Promis
  */
 async function findTopic(
   admin: Admin,
-  survey: Survey,
+  reader: BestEffortReader,
   nameOrId: string,
 ): Promise<TopicDescription> {
   try {
@@ -140,7 +144,7 @@ async function findTopic(
     // A broker denies a name that the user has no ACL for, whether or not the topic exists.
     const { UNKNOWN_TOPIC_OR_PARTITION, TOPIC_AUTHORIZATION_FAILED } = ErrorCode;
     if (!hasErrorCode(error, UNKNOWN_TOPIC_OR_PARTITION, TOPIC_AUTHORIZATION_FAILED)) throw error;
-    const topics = (await fetchMetadata(survey, null)).topics.map(toDescription);
+    const topics = (await fetchMetadata(reader, null)).topics.map(toDescription);
     const topic = topics.find(({ topicId }) => topicId === nameOrId);
     if (topic) return topic;
     if (parseUuidInto(nameOrId, new Uint8Array(16), 0)) {
@@ -156,7 +160,7 @@ async function findTopic(
  * if that cannot be read, usually because it needs another permission than the rest of the table.
  */
 async function findMinInSyncReplicas(
-  survey: Survey,
+  reader: BestEffortReader,
   topics: readonly TopicDescription[],
 ): Promise<Map<string, number>> {
   const resources = topics.filter(({ partitions }) => partitions.some(isUnderReplicated))
@@ -166,7 +170,7 @@ async function findMinInSyncReplicas(
       configurationKeys: [MIN_ISR],
     }));
   if (resources.length === 0) return new Map();
-  const response = await survey.call(DescribeConfigs, { resources }).catch(toClientError);
+  const response = await reader.call(DescribeConfigs, { resources }).catch(toClientError);
   if (response instanceof ClientError) return new Map();
   return new Map(response.results.flatMap(({ resourceName, configs }) => {
     const value = configs.find(({ name }) => name === MIN_ISR)?.value;
@@ -186,8 +190,8 @@ function findProblem(partition: ClusterPartition, minimum: number | undefined): 
   return partition.isr.length < minimum ? `below ${MIN_ISR}=${minimum}` : "under-replicated";
 }
 
-async function listGroups(_: Admin, survey: Survey): Promise<Report> {
-  const { groups, unlisted } = await listGroupsWithLag(survey).catch((error) => {
+async function listGroups(_: Admin, reader: BestEffortReader): Promise<Report> {
+  const { groups, unlisted } = await listGroupsWithLag(reader).catch((error) => {
     throw addContext("list the groups", toClientError(error));
   });
   // A missing ACL is no outage, and would make the list fail for this user every time.
@@ -228,9 +232,9 @@ async function listGroups(_: Admin, survey: Survey): Promise<Report> {
   };
 }
 
-async function showGroup(_: Admin, survey: Survey, groupId: string): Promise<Report> {
+async function showGroup(_: Admin, reader: BestEffortReader, groupId: string): Promise<Report> {
   try {
-    const group = await describeGroup(survey, groupId);
+    const group = await describeGroup(reader, groupId);
     return { json: group, lines: formatGroup(group, []) };
   } catch (error) {
     if (error instanceof PartialGroupError) {
@@ -244,8 +248,8 @@ async function showGroup(_: Admin, survey: Survey, groupId: string): Promise<Rep
     }
     if (!hasErrorCode(error, ErrorCode.GROUP_ID_NOT_FOUND)) throw error;
     // The list is only for a suggestion, so a broker that is down does not matter.
-    const { nodeIds } = await findCoordinators(survey);
-    const lists = await Promise.all(nodeIds.map((id) => listGroupsOf(survey, id).catch(() => [])));
+    const { nodeIds } = await findCoordinators(reader);
+    const lists = await Promise.all(nodeIds.map((id) => listGroupsOf(reader, id).catch(() => [])));
     const groupIds = lists.flat().map((it) => it.groupId);
     // The brokers also list groups of other types, such as those of Kafka Streams.
     throw groupIds.includes(groupId)

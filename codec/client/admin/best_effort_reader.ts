@@ -36,7 +36,7 @@ const WAIT_IN_CONNECTIONS = 3;
  * is healthy. It limits only the time that is lost: each request has `waitMs`, a broker that has used
  * that up is not asked again, and all attempts that end with an error share one `waitMs`.
  */
-export class Survey implements Caller {
+export class BestEffortReader implements Caller {
   readonly waitMs: number;
   readonly #context: Context<ContextSettings>;
   /** The error of each route that has used up its time, by the route's JSON. */
