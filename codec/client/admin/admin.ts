@@ -56,12 +56,17 @@ export function connectAdmin(options: AdminOptions): Promise<Admin> {
   return open(options, createAdmin);
 }
 
-/** An admin client for the commands that print partial results. */
+/**
+ * An admin client for the CLI commands that print what they can find while some brokers are down.
+ * They send their reads through a `BestEffortReader`.
+ */
 export interface BestEffortAdmin extends Admin {
   createReader(timeoutMs: number | undefined): BestEffortReader;
 }
 
-/** Like `connectAdmin`, for the commands that print partial results. */
+/**
+ * Like `connectAdmin`, but the client can also create a `BestEffortReader`. Only the CLI uses it.
+ */
 export function connectBestEffortAdmin(options: AdminOptions): Promise<BestEffortAdmin> {
   return open(options, (context) => ({
     ...createAdmin(context),
@@ -74,13 +79,18 @@ async function open<Client extends Pick<Admin, "close">>(
   create: (context: Context<ContextSettings>) => Client,
 ): Promise<Client & AsyncDisposal> {
   const settings = resolveClientOptions(options, CONTEXT_OPTIONS);
-  // Version 0 of OffsetCommit and OffsetFetch uses the offsets in ZooKeeper, and version 0 of
-  // ListOffsets returns those of log segments.
+  // Do not let `maxApiVersions` force version 0 of these APIs, which means something else. There,
+  // OffsetCommit and OffsetFetch use offsets that are stored in ZooKeeper, and ListOffsets returns
+  // the offsets of log segments.
   checkVersionCaps(settings, "manage offsets", { ListOffsets: 1, OffsetCommit: 1, OffsetFetch: 1 });
   return await Context.open("admin", settings, (context) => Promise.resolve(create(context)));
 }
 
-/** Validates the arguments of each method, and runs its steps as one operation. */
+/**
+ * Creates the admin client's methods. Each validates its arguments, and most then send their
+ * requests within one `Operation`. A method uses `retry` if all its requests are safe to repeat,
+ * and `run` if they are not.
+ */
 function createAdmin(context: Context<ContextSettings>): Omit<Admin, symbol> {
   const run = <Result>(action: string, steps: Steps<Result>) => {
     context.checkRequest(action);
@@ -188,7 +198,10 @@ const anOffset: Check = {
   test: (value) => typeof value === "bigint" && value >= 0n,
 };
 
-/** Accepts an array in which no name occurs twice. Kafka would reject both of its entries. */
+/**
+ * Returns a check for an array in which no name occurs twice. If a request names a topic twice, for
+ * example, Kafka rejects both entries.
+ */
 function aListOf(
   element: Check,
   getName: (item: never) => unknown = (item: { name?: string }) => item.name ?? item,

@@ -22,25 +22,36 @@ import {
 } from "./offsets.ts";
 import { type Caller, readFromAnyBroker, shouldRetry } from "./operation.ts";
 
+/** The default `waitMs` for a nearby cluster. */
 const MIN_WAIT_MS = 5_000;
 /**
- * The default wait as a multiple of the time to open a connection. On a distant cluster, a request
- * may first need a connection, and to try another broker.
+ * For a distant cluster, the default `waitMs` is this many times as long as a connection took to
+ * open. A request may have to open a connection first, and then another to try a second broker.
  */
 const WAIT_IN_CONNECTIONS = 3;
 
 /**
- * A series of reads that must end within seconds while a part of the cluster is down.
+ * Sends the reads of `describeGroup` and of some CLI commands. These are needed most while brokers
+ * are down, so they must return what they can find within seconds.
  *
- * Unlike an `Operation`, it has no deadline, which a large or distant cluster could miss although it
- * is healthy. It limits only the time that is lost: each request has `waitMs`, a broker that has used
- * that up is not asked again, and all attempts that end with an error share one `waitMs`.
+ * A short deadline for the whole task, like that of an `Operation`, would not do: a large or
+ * distant cluster could miss it although it is healthy. So this class limits only the time that is
+ * lost to failures:
+ * - Each request times out after `waitMs`.
+ * - After a broker has timed out, further requests to it fail at once.
+ * - Retries stop when the failed attempts and their backoffs add up to `waitMs`.
  */
 export class BestEffortReader implements Caller {
   readonly waitMs: number;
   readonly #context: Context<ContextSettings>;
-  /** The error of each route that has used up its time, by the route's JSON. */
+  /**
+   * The routes on which a request has timed out, as JSON, each with its error. Later requests on
+   * such a route throw that error without being sent.
+   */
   readonly #timeouts = new Map<string, ClientError>();
+  /**
+   * The total time spent on attempts that had a transient error, and on the backoffs after them.
+   */
   #lostMs = 0;
 
   constructor(context: Context<ContextSettings>, waitMs: number | undefined) {
@@ -54,7 +65,10 @@ export class BestEffortReader implements Caller {
     return this.waitMs;
   }
 
-  /** Whether an attempt has had a transient error, so that earlier results may be out of date. */
+  /**
+   * Whether any attempt has had a transient error. If so, leaders may have changed meanwhile, and
+   * what the caller has read earlier may be out of date.
+   */
   get hasWaited(): boolean {
     return this.#lostMs > 0;
   }
@@ -65,7 +79,8 @@ export class BestEffortReader implements Caller {
     const { client, clock, cluster } = this.#context;
     const startMs = clock.nowMs();
     const { node: nodeId, coordinator } = Object(route) as { node?: number; coordinator?: string };
-    // The metadata may no longer have the node when the request ends.
+    // Prepare the text for a timeout now. By the time the request fails, the broker and its address
+    // may have disappeared from the metadata.
     const subject = nodeId === undefined
       ? coordinator ? "the coordinator has not" : "no broker has"
       : `${this.#describeNode(nodeId)} has not`;
@@ -89,9 +104,12 @@ export class BestEffortReader implements Caller {
   }
 
   /**
-   * Repeats an attempt while it has transient errors and there is time, and returns its last result.
+   * Calls `attempt` until it has no transient error, or the time for retries is used up. Returns
+   * the last result, even if that still contains errors, or throws what the last attempt has
+   * thrown.
    *
-   * @param listErrors Returns the errors in a result. Those that the attempt throws count too.
+   * @param listErrors Returns the errors within a result, such as those of single partitions. A
+   *   transient error there causes a retry, just as a thrown one does.
    */
   async retry<Result>(
     attempt: () => Promise<Result>,
@@ -107,7 +125,8 @@ export class BestEffortReader implements Caller {
       const errors = result instanceof ClientError ? [result] : [...listErrors(result)];
       const error = errors.find(shouldRetry);
       if (error) this.#lostMs += clock.nowMs() - startMs;
-      // While the attempt waited for a broker in vain, another broker may have taken over.
+      // If a broker has timed out during this attempt, try again even though the time is used up.
+      // Another broker may have taken over its partitions or groups while we waited.
       const hasChance = this.#lostMs < this.waitMs || this.#timeouts.size > timeoutCount;
       if (!error || !hasChance) {
         if (result instanceof ClientError) throw result;
@@ -118,21 +137,25 @@ export class BestEffortReader implements Caller {
     }
   }
 
-  /** Waits before another attempt, and returns for how long. */
+  /** Sleeps for the backoff before another attempt, up to `limitMs`. Returns the time slept. */
   async backOff(failures: number, limitMs: number): Promise<number> {
     const delayMs = Math.max(Math.min(this.#context.getBackoffMs(failures), limitMs), 1);
     await this.#context.tasks.sleep(delayMs);
     return delayMs;
   }
 
-  /** Runs steps whose requests go to the coordinator of a group. An error names that broker. */
+  /**
+   * Finds a group's coordinator, and calls `steps` with a `Caller` that sends every request to it.
+   * Retries as `retry` does. If the coordinator does not respond, the error names that broker.
+   */
   askCoordinator<Result>(
     groupId: string,
     steps: (coordinator: Caller) => Promise<Result>,
     listErrors?: (result: Result) => Iterable<unknown>,
   ): Promise<Result> {
     return this.retry(async () => {
-      // The cluster client's own lookup could wait for a frozen broker.
+      // Find the coordinator here, instead of leaving that to the cluster client. Its lookup could
+      // wait for a frozen broker, whereas `call` also asks other brokers.
       const request = { keyType: CoordinatorType.GROUP, key: groupId };
       const { errorCode, nodeId } = await this.call(FindCoordinator, request);
       if (errorCode) throw addContext("find its coordinator", createResponseError(errorCode));
@@ -147,8 +170,8 @@ export class BestEffortReader implements Caller {
   }
 
   /**
-   * Returns the result of ListOffsets for these partitions. It leaves out those that do not exist.
-   * Each attempt fetches the leaders, and asks only for what is still unknown.
+   * Returns the offset at `timestamp`, or an error, for each of these partitions that exists. Each
+   * retry looks up the leaders again, and asks only for the offsets that are still missing.
    */
   findOffsets(
     partitions: readonly TopicPartition[],
@@ -189,8 +212,9 @@ export class BestEffortReader implements Caller {
   }
 
   /**
-   * Returns text that names the brokers that do not respond. A healthy coordinator waits for the
-   * leaders of a share group, so the cause can be any broker.
+   * Probes all brokers after a request to a coordinator has timed out, and returns a sentence for
+   * the error that names those that do not respond. The coordinator itself may be healthy: to
+   * return a share group's offsets, it has to wait for the leaders of the group's partitions.
    */
   async #describeSilentBrokers(): Promise<string> {
     const { client, cluster } = this.#context;

@@ -19,10 +19,13 @@ import type { ConfigEntry, ConfigResource } from "./types.ts";
 interface Target {
   readonly type: number;
   readonly name: string;
-  /** The `ConfigSource` of a value that was set on the resource itself. */
+  /**
+   * The `ConfigSource` that a value has if it was set on this very resource. A value from any other
+   * source is reported as a default.
+   */
   readonly ownSource: number;
   /**
-   * Where to send the requests. It is set for a broker, because only that broker knows its configs.
+   * Where to send the requests, if not to any broker. Only a broker itself knows its own configs.
    */
   readonly route?: Route;
 }
@@ -39,7 +42,7 @@ export async function describeConfigs(
   return Object.fromEntries(
     checkResult(resource, results).configs.map((config) => [config.name, {
       value: config.value,
-      // Version 0 has no source.
+      // Version 0 of DescribeConfigs has `isDefault` in place of `configSource`.
       isDefault: config.configSource < 0 ? config.isDefault : config.configSource !== ownSource,
       isSensitive: config.isSensitive,
       isReadOnly: config.readOnly,
@@ -88,8 +91,8 @@ function toTarget(resource: ConfigResource): Target {
 }
 
 /**
- * Makes an unknown broker a final error. The caller has chosen this broker, so no other can take
- * its place in a retry.
+ * Turns the error for a broker that is not in the cluster into one that is not retried. A retry
+ * usually finds another broker for the request, but here the application has asked for this one.
  */
 function rejectUnknownBroker(error: unknown): never {
   if (!(error instanceof ClientError) || error.reason !== "NODE_GONE") throw error;

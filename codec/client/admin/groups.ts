@@ -42,12 +42,13 @@ import type {
 export type Group = Omit<GroupDescription, "offsets">;
 export type Member = Group["members"][number];
 
+/** How far a group has got in one partition, according to its coordinator. */
 export interface Progress extends TopicPartition {
   readonly committed?: bigint;
   readonly metadata?: string;
   /**
-   * The lag of a share group. It finishes records out of order, so only its coordinator can count
-   * it.
+   * The lag, for a share group only. Such a group finishes records out of order, so its lag cannot
+   * be computed from two offsets, and the coordinator has to report it.
    */
   readonly shareLag?: bigint;
   /** Why the coordinator has not returned the offset. */
@@ -57,9 +58,10 @@ export interface Progress extends TopicPartition {
 export const OFFSETS_TOPIC = "__consumer_offsets";
 
 /**
- * Returns the groups of all brokers. A broker lists only the groups in the partitions of the
- * offsets topic that it leads. So the lists are complete if every partition has a leader, and keeps
- * it until all have responded.
+ * Returns the groups of all brokers. A broker lists only the groups that it coordinates, which are
+ * those stored in the partitions of `__consumer_offsets` that it leads. A group could be missed if
+ * such a partition had no leader, or moved between our requests. So this compares the leaders
+ * before and after, and throws a transient error in both cases.
  */
 export async function listGroups(caller: Caller): Promise<GroupListing[]> {
   const findLeaders = async () => {
@@ -96,7 +98,10 @@ export async function listGroupsOf(caller: Caller, nodeId: number): Promise<Grou
   ));
 }
 
-/** Sorts the groups of all brokers. While a group moves, two of them can list it. */
+/**
+ * Sorts the groups of all brokers by ID, and removes duplicates. While a group moves to another
+ * coordinator, both brokers can list it.
+ */
 export function mergeGroups<Listing extends GroupListing>(groups: readonly Listing[]): Listing[] {
   return [...new Map(groups.map((group) => [group.groupId, group])).values()]
     .sort((a, b) => compareText(a.groupId, b.groupId));
@@ -121,7 +126,11 @@ export async function describeMembers(caller: Caller, groupId: string): Promise<
   return { ...group, members: members.sort((a, b) => compareText(a.memberId, b.memberId)) };
 }
 
-/** Describes a group whose coordinator assigns the partitions, if it is of this type. */
+/**
+ * Describes a group of the consumer protocol (KIP-848) or a share group, in both of which the
+ * coordinator assigns the partitions. Returns `undefined` if there is no such group of this `type`,
+ * or the broker does not support that type.
+ */
 async function describeAssignedGroup(
   caller: Caller,
   groupId: string,
@@ -132,7 +141,8 @@ async function describeAssignedGroup(
     ? caller.call(ShareGroupDescribe, request, toRoute(groupId))
     : caller.call(ConsumerGroupDescribe, request, toRoute(groupId));
   const response = await call.catch((error) => {
-    if (!(error instanceof EncodeError)) throw error; // Otherwise the broker lacks this API.
+    // An EncodeError means that the broker lacks this API, so it has no group of this type.
+    if (!(error instanceof EncodeError)) throw error;
   });
   const group = response?.groups[0];
   if (!group || group.errorCode === ErrorCode.GROUP_ID_NOT_FOUND) return undefined;
@@ -156,7 +166,8 @@ async function describeClassicGroup(caller: Caller, groupId: string): Promise<Gr
   if (group.errorCode) throw createResponseError(group.errorCode, group.errorMessage);
   // Before Kafka 4.0, a group that does not exist is described as dead (KIP-1043).
   if (group.groupState === "Dead") throw createResponseError(ErrorCode.GROUP_ID_NOT_FOUND);
-  // Kafka Connect, for example, has subscriptions and assignments of another format.
+  // Only consumers' subscriptions and assignments can be decoded. Other users of the classic
+  // protocol, such as Kafka Connect, have their own formats.
   const isConsumer = group.protocolType === "consumer";
   const members = group.members.map((member) => ({
     ...member,
@@ -167,7 +178,10 @@ async function describeClassicGroup(caller: Caller, groupId: string): Promise<Gr
   return { groupId, type: "classic", state: group.groupState, members };
 }
 
-/** Returns a member's topics, or none during a rebalance, when the coordinator leaves them out. */
+/**
+ * Returns the topics in a member's subscription. During a rebalance the coordinator leaves the
+ * subscription out, and the result is empty.
+ */
 function listSubscribed(metadata: Uint8Array): readonly string[] {
   try {
     return decodeSubscription(metadata).topics;
@@ -177,7 +191,10 @@ function listSubscribed(metadata: Uint8Array): readonly string[] {
   }
 }
 
-/** Returns the partitions that have a committed offset or a member, except for deleted ones. */
+/**
+ * Like `fetchProgress`, but adds each partition's leader and replicas, and leaves out partitions
+ * that have been deleted. Throws if the offset of any partition could not be read.
+ */
 export async function findCommitted(
   caller: Caller,
   group: Group,
@@ -194,7 +211,10 @@ export async function findCommitted(
     .sort(comparePartitions);
 }
 
-/** Returns the partitions that have a committed offset or a member, in order. */
+/**
+ * Returns a group's progress in each partition that has a committed offset or is assigned to a
+ * member, sorted by topic and partition.
+ */
 export async function fetchProgress(caller: Caller, group: Group): Promise<Progress[]> {
   const { groupId, type, members } = group;
   const stored = type === "share"
@@ -208,7 +228,7 @@ export async function fetchProgress(caller: Caller, group: Group): Promise<Progr
   return listUnique(all).sort(comparePartitions);
 }
 
-/** Keeps the last entry of each partition. */
+/** Removes duplicates. If a partition has several entries, the last one is kept. */
 export function listUnique<Entry extends TopicPartition>(entries: readonly Entry[]): Entry[] {
   return [...new Map(entries.map((it) => [formatPartition(it), it])).values()];
 }
@@ -222,7 +242,7 @@ export async function fetchOffsets(
   return listCommitted(throwOnError(response).topics);
 }
 
-/** Converts the topics of an OffsetFetch response. */
+/** Returns the partitions of an OffsetFetch response that have a committed offset or an error. */
 export function listCommitted(
   topics: readonly Pick<OffsetFetchResponse["topics"][number], "name" | "partitions">[],
 ): Progress[] {
@@ -235,8 +255,9 @@ export function listCommitted(
 }
 
 /**
- * Returns the start offsets of share groups that have the same coordinator. The coordinator fetches
- * them and the lag from other brokers, so each partition can fail on its own.
+ * Returns the start offsets and the lag of share groups, by group ID. The groups must have the same
+ * coordinator. It collects these numbers from other brokers, so some partitions can have an error
+ * while the rest succeed.
  */
 export async function fetchShareOffsets(
   caller: Caller,
@@ -280,6 +301,7 @@ export async function resetOffsets(
       operation,
       target.map(({ topic, partition, offset }) => ({ ...select(topic, [partition])[0]!, offset })),
     );
+  // Ask for the group's type first, because OffsetCommit would report a share group as missing.
   if (await describeAssignedGroup(operation, groupId, "share")) {
     await alterShareOffsets(operation, groupId, offsets);
   } else await commitOffsets(operation, groupId, offsets, topics);
@@ -296,7 +318,8 @@ async function commitOffsets(
     offsets.map((it) => ({ ...it, leaderEpoch: -1, topicId: descriptions.get(it.topic)!.topicId })),
   );
   const response = await operation.call(OffsetCommit, { groupId, topics }, toRoute(groupId));
-  // What a coordinator returns for a commit from outside a group that has members.
+  // We commit without being a member, which Kafka allows only while the group is empty. Otherwise
+  // it returns one of these codes, which we report as the clearer NON_EMPTY_GROUP.
   const { UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION, REBALANCE_IN_PROGRESS } = ErrorCode;
   const rejections: number[] = [UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION, REBALANCE_IN_PROGRESS];
   for (const { name, partitions } of response.topics) {
@@ -310,7 +333,9 @@ async function commitOffsets(
   throwOnError(response);
 }
 
-/** A share group has start offsets in place of committed ones (KIP-932). */
+/**
+ * Sets the start offsets of a share group, which has those in place of committed ones (KIP-932).
+ */
 async function alterShareOffsets(
   operation: Operation,
   groupId: string,

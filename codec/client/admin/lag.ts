@@ -1,4 +1,5 @@
-// Measures the lag of one group or of all, as far as the brokers that are up can tell.
+// Measures the lag of one group, or of all groups. If some brokers are down, the result has the lag
+// of the other partitions, and an error for each partition that is unavailable.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { OffsetSpec } from "../../protocol/enums.ts";
@@ -31,13 +32,13 @@ import type { BestEffortReader } from "./best_effort_reader.ts";
 import type { GroupDescription, GroupListing } from "./types.ts";
 
 /**
- * How many groups one request names. The response is then small enough to arrive within the timeout
- * of a reader.
+ * The most groups to ask for in one request, so that the response is small enough to arrive within
+ * the reader's short timeout.
  */
 const GROUPS_PER_REQUEST = 200;
 /**
- * How many OffsetFetch requests are sent at once to a broker that takes only one group in each. It
- * matches the default number of requests in flight on a connection.
+ * Before Kafka 3.0, OffsetFetch takes only one group. This many such requests are sent at once,
+ * which is the default limit of requests in flight on a connection.
  */
 const PARALLEL_REQUESTS = 5;
 /** The last version of OffsetFetch that returns topic names. Later ones return topic IDs. */
@@ -50,12 +51,19 @@ interface Lag {
 
 /** The result of `listGroupsWithLag`. */
 export interface GroupList {
-  /** The `lag` is an error if the group's offsets are unknown. */
+  /** The groups. If a group's offsets could not be read, its `lag` is that error. */
   readonly groups: readonly (GroupListing & { readonly lag: Lag | ClientError })[];
-  /** The brokers and partitions, such as `node 2`, whose groups are missing. */
+  /**
+   * Why groups may be missing from `groups`. Each entry names a broker that has not listed its
+   * groups, such as `node 2`, or a partition of `__consumer_offsets` whose leader is missing or has
+   * changed.
+   */
   readonly unlisted: readonly { readonly name: string; readonly error: ClientError }[];
 }
 
+/**
+ * A group's offsets as its coordinator has stored them, or the reason why they could not be read.
+ */
 type OffsetsOrError = Progress[] | ClientError;
 
 export async function describeGroup(
@@ -70,7 +78,8 @@ export async function describeGroup(
         : fetchProgress(coordinator, group);
       return { group, progress: await fetching };
     }, ({ progress }) => listErrors(progress));
-    // The offsets come before the ends, so that a commit between them cannot make a lag negative.
+    // Read the end offsets after the committed ones. In the other order, the group could meanwhile
+    // commit past the end that we had read, and the lag would be negative.
     return { group, ...toLag(progress, await reader.findOffsets(progress, OffsetSpec.LATEST)) };
   };
   const { group, offsets, unavailable } = await read().catch((error) => {
@@ -81,9 +90,13 @@ export async function describeGroup(
 }
 
 /**
- * Fetches the offsets of a share group. One frozen leader keeps the coordinator from returning any
- * offset of a share group. The request therefore has the coordinator's own connection, where it
- * does not hold up the others.
+ * Fetches the offsets of a share group. After a transient error, it returns the members' partitions
+ * with that error, so that the members can still be described.
+ *
+ * The coordinator responds only when it has heard from the leader of every partition, so one frozen
+ * leader blocks the request. A broker answers the requests of a connection in order. So this one
+ * takes the coordinator route, which has a separate connection, and cannot hold up our other
+ * requests to the same broker.
  */
 async function fetchShareProgress(reader: BestEffortReader, group: Group): Promise<Progress[]> {
   try {
@@ -95,7 +108,11 @@ async function fetchShareProgress(reader: BestEffortReader, group: Group): Promi
   }
 }
 
-/** Like `listGroups`, but with the lag. The number of requests hardly depends on that of groups. */
+/**
+ * Like `listGroups`, but with each group's lag. It asks for the offsets of many groups in each
+ * request, and for the end offsets of all their partitions together, so it needs few requests even
+ * for many groups.
+ */
 export async function listGroupsWithLag(reader: BestEffortReader): Promise<GroupList> {
   const { groups, unlisted } = await reader.retry(
     () => listGroupsWithOffsets(reader),
@@ -124,7 +141,8 @@ async function listGroupsWithOffsets(reader: BestEffortReader) {
     unlisted.push({ name: `node ${nodeId}`, error: groups });
     return [];
   }));
-  // A broker lists only the groups of the partitions that it leads at that moment.
+  // A broker lists only the groups in the partitions of `__consumer_offsets` that it leads at that
+  // moment. So groups may be missing if a partition has no leader, or has moved since we started.
   for (const partition of (await findCoordinators(reader)).partitions) {
     const name = `${OFFSETS_TOPIC}-${partition.partition}`;
     const { leaderId } = partitions[partition.partition] ?? partition;
@@ -136,6 +154,9 @@ async function listGroupsWithOffsets(reader: BestEffortReader) {
   return { groups: mergeGroups(lists.flat()), unlisted };
 }
 
+/**
+ * Fetches the offsets of the groups that the broker `node` has listed, and adds them as `stored`.
+ */
 async function addOffsets(
   reader: BestEffortReader,
   node: number,
@@ -157,7 +178,11 @@ async function addOffsets(
   return groups.map((group) => ({ ...group, stored: found.get(group.groupId)! }));
 }
 
-/** Returns the committed offsets of groups, in one request from Kafka 3.0 on (KIP-709). */
+/**
+ * Returns the committed offsets of groups that the broker `node` coordinates. From Kafka 3.0 on,
+ * that takes one request (KIP-709). For an older broker, that request cannot be encoded, so each
+ * group gets its own.
+ */
 async function fetchBatch(
   reader: BestEffortReader,
   node: number,

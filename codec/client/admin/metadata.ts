@@ -21,7 +21,11 @@ const REACHABLE_MS = 3_000;
 const POLL_INTERVAL_MS = 20;
 const MAX_POLL_INTERVAL_MS = 500;
 
-/** @param names The topics, or `null` for all. */
+/**
+ * Sends a Metadata request that does not create missing topics.
+ *
+ * @param names The topics, or `null` for all.
+ */
 export function fetchMetadata(
   caller: Caller,
   names: readonly string[] | null,
@@ -50,8 +54,8 @@ export async function describeTopics(
 }
 
 /**
- * Throws the errors of topics, but not of partitions. A partition without a leader has an error,
- * but can be described.
+ * Throws if a topic in a Metadata response has an error. The errors of its partitions are ignored:
+ * a partition without a leader has one, but can still be described.
  */
 export function throwOnTopicError(topics: readonly MetadataResponseTopic[]): void {
   throwOnError({ topics: topics.map(({ name, errorCode }) => ({ name, errorCode })) });
@@ -72,7 +76,10 @@ export function requireEntry<Entry>(entry: Entry | undefined, subject: string): 
   throw new ClientError(problem, { reason: "PROTOCOL_ERROR", sent: "maybe" });
 }
 
-/** Throws a transient error that names the brokers of a partition, if none of them leads it. */
+/**
+ * Throws a transient error if a partition has no leader. The message names the brokers that have
+ * its replicas.
+ */
 export function requireLeader(
   topic: string,
   { partition, leaderId, replicas }: ClusterPartition,
@@ -89,13 +96,15 @@ export function requireLeader(
 }
 
 /**
- * Waits until every reachable broker shows a change. The controller responds before the brokers
- * have learned of it, so the caller's next request could otherwise find the old state.
+ * Polls every reachable broker until it shows a change that we have just made. The controller
+ * responds before the brokers have learned of the change, so without this wait the application's
+ * next request could still find the old state.
  *
- * @param isVisible Receives a caller whose requests go to one broker.
- * @param timeoutMs How long to wait. It is short by default, because someone else may have undone
- *   the change.
- * @returns The brokers that still respond with the old state.
+ * @param isVisible Returns whether one broker shows the change. Its argument sends every request to
+ *   that broker.
+ * @param timeoutMs How long to wait. It is short by default, because the change will never show if
+ *   another client has undone it meanwhile.
+ * @returns The IDs of the brokers that still show the old state when the time is up.
  */
 export async function awaitBrokers(
   operation: Operation,

@@ -1,4 +1,4 @@
-// Finds the offsets of positions in the log.
+// Uses ListOffsets to find the offset of a position, such as the start, the end or a time.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { IsolationLevel, OffsetSpec } from "../../protocol/enums.ts";
@@ -16,9 +16,13 @@ import { requireEntry, requireLeader } from "./metadata.ts";
 import type { Caller } from "./operation.ts";
 import type { ListedOffset, TopicDescription } from "./types.ts";
 
+/** A partition's metadata, including its leader, together with the name of its topic. */
 export type LedPartition = ClusterPartition & { readonly topic: string };
 
-/** An offset for each partition by `formatPartition`, or the reason why it is unknown. */
+/**
+ * The offset of each partition, or the reason why it is unknown. The keys are from
+ * `formatPartition`, such as `orders-0`.
+ */
 export type FoundOffsets = ReadonlyMap<string, bigint | ClientError>;
 
 /** Returns the partitions of a topic with these indexes, or all. Throws if one does not exist. */
@@ -46,7 +50,9 @@ export async function findPositions(
   if (typeof position === "bigint") {
     return await checkOffsets(caller, partitions.map((it) => ({ ...it, offset: position })));
   }
-  // The end comes before a search by time, or a record that arrives between them would be skipped.
+  // If a partition has no record after the given time, the result is its end. Read the ends before
+  // searching by time. In the other order, a record that arrives between the two requests would be
+  // missed by the search but lie before the end, and a reset would skip it.
   const ends = await find(OffsetSpec.LATEST);
   if (position === "end") return list(ends);
   const found = await find(BigInt(position.getTime()));
@@ -87,7 +93,7 @@ export async function findOffsets(
   return partitions.map(formatPartition).map((key) => requireEntry(offsets.get(key), key));
 }
 
-/** Like `findOffsets`, but each partition can fail on its own. */
+/** Like `findOffsets`, but returns an error for each partition that fails, instead of throwing. */
 export async function findOffsetsOrErrors(
   caller: Caller,
   partitions: readonly LedPartition[],
@@ -103,7 +109,8 @@ export async function findOffsetsOrErrors(
       found.set(formatPartition(partition), result instanceof ClientError ? result : result.offset);
     }
   }));
-  // Reports list the partitions in this order, which must not depend on who responds first.
+  // Restore the order of `partitions`. Reports print the map in its order, which should not depend
+  // on which broker has responded first.
   return new Map(partitions.map(formatPartition).map((key) => [key, found.get(key)!]));
 }
 
@@ -126,7 +133,9 @@ async function sendListOffsets(
     ),
   }, { node });
   for (const result of response.topics.flatMap(({ partitions }) => partitions)) {
-    // The metadata has the partition, so this broker is behind. And every log has two ends.
+    // Two results show that this broker has not caught up with the metadata: it does not know a
+    // partition that the metadata has, or it has no offset for the start or the end of the log (the
+    // negative timestamps), which always exist. Replace both with an error that is retried.
     const isBehind = result.errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION ||
       !result.errorCode && result.offset < 0n && timestamp < 0n;
     if (isBehind) result.errorCode = ErrorCode.NOT_LEADER_OR_FOLLOWER;

@@ -8,30 +8,50 @@ import type { ContextSettings } from "../context/options.ts";
 import { addContext, toClientError } from "../errors/causes.ts";
 import { ClientError, hasErrorCode, isTransient } from "../errors/client_error.ts";
 
-/** How long a read waits for any broker before it is sent to another one as well. */
+/**
+ * How long a request that any broker can answer waits for its response, before a backup copy is
+ * sent to a second broker. Further copies follow at the same interval.
+ */
 const BACKUP_DELAY_MS = 1_000;
 const MAX_BACKUP_REQUESTS = 3;
 
-/** What a step that only reads needs from an operation. */
+/**
+ * Sends the requests of a function that only reads, such as `fetchMetadata`. Such a function can
+ * thus be used with an `Operation`, with a `BestEffortReader` and by `checkCluster`, which each
+ * have their own rules for timeouts and retries.
+ */
 export interface Caller {
-  /** The time that a broker may spend on the next request. */
+  /**
+   * How long the next request may take. It is sent as the `timeoutMs` of requests that have one.
+   */
   readonly remainingMs: number;
   /** Sends a request that is safe to repeat. */
   call<Req, Res>(api: Api<Req, Res>, request: Req, route?: Route): Promise<Res>;
 }
 
 /**
- * One method call of the admin client: its requests, their common deadline, and its error.
+ * One call of an admin method, which may need several requests. They share one deadline,
+ * `defaultApiTimeoutMs` after the start.
  *
- * The steps of an operation each make one attempt, and fetch the metadata that they need. After a
- * transient error, `retry` starts again from the first step, so a result never mixes attempts.
+ * The functions that implement a method, its steps, do not retry by themselves, and they fetch the
+ * metadata that they need. After a transient error, `retry` runs them again from the beginning. So
+ * they see the new leaders, and a result never mixes the data of different attempts.
+ *
+ * There are three ways to send a request: `call` for a read, `set` for a change that is safe to
+ * repeat, and `change` for one that is not.
  */
 export class Operation implements Caller {
   readonly context: Context<ContextSettings>;
   readonly deadlineMs: number;
-  /** The items that have been changed. An error lists them. */
+  /**
+   * The topics, partitions or groups that the operation has changed so far. If it fails, its error
+   * lists them.
+   */
   readonly succeeded: Set<string> = new Set();
-  /** What a warning about a stall names: the action, and the route that has waited longest. */
+  /**
+   * What to name in a warning if the operation stalls: its action, and the route of its oldest
+   * pending request.
+   */
   readonly #work: { readonly action: string; route: Route };
   /** The routes of the pending calls, oldest first. */
   readonly #routes: Route[] = [];
@@ -47,12 +67,18 @@ export class Operation implements Caller {
     return Math.max(Math.ceil(this.deadlineMs - this.context.clock.nowMs()), 1);
   }
 
-  /** The time for one request. It leaves some to try another broker if the first is frozen. */
+  /**
+   * The timeout for a single request. It is at most `requestTimeoutMs`, so that the operation has
+   * time left to try another broker if the first is frozen.
+   */
   get limitMs(): number {
     return Math.min(this.remainingMs, this.context.settings.requestTimeoutMs);
   }
 
-  /** Runs the operation, and adds its action and what has succeeded to an error. */
+  /**
+   * Runs the steps once. If they throw, adds to the error what the operation was doing, and which
+   * items it had already changed.
+   */
   async run<Result>(steps: (operation: Operation) => Promise<Result>): Promise<Result> {
     try {
       return await steps(this);
@@ -90,7 +116,10 @@ export class Operation implements Caller {
     );
   }
 
-  /** Sends a change that is safe to repeat. Unlike a read, it never goes to two brokers at once. */
+  /**
+   * Sends a change that is safe to repeat, such as setting a config. Unlike `call`, it sends no
+   * backup copies to other brokers.
+   */
   set<Req, Res>(api: Api<Req, Res>, request: Req, route: Route = "any"): Promise<Res> {
     return this.#track(
       route,
@@ -115,7 +144,11 @@ export class Operation implements Caller {
     }
   }
 
-  /** Sends a request that is not repeated if a broker may have applied it. */
+  /**
+   * Sends a change that must not be applied twice, such as creating a topic. If the request may
+   * have reached a broker but no response arrives, it fails with `OUTCOME_UNKNOWN` instead of being
+   * repeated.
+   */
   async change<Req, Res>(api: Api<Req, Res>, request: Req, route: Route): Promise<Res> {
     const { client, clock } = this.context;
     const waiting = { action: this.#work.action, route, sinceMs: clock.nowMs() };
@@ -143,8 +176,9 @@ export function shouldRetry(error: unknown): error is ClientError {
 }
 
 /**
- * Sends a read to any broker, and to others as well if that is slow to respond. A frozen broker
- * keeps its connections open, so the cluster client would wait for the whole request timeout.
+ * Sends a read that any broker can answer. If the response is slow, sends copies to other brokers,
+ * and returns the first response. A frozen broker keeps its connections open, so without the copies
+ * we would wait for the whole request timeout before trying another.
  */
 export async function readFromAnyBroker<Req, Res>(
   { client, clock, cluster, random }: Context<ContextSettings>,

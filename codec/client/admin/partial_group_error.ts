@@ -5,9 +5,10 @@ import { ClientError } from "../errors/client_error.ts";
 import type { GroupDescription } from "./types.ts";
 
 /**
- * Thrown by `describeGroup` when the lag of some partitions is unknown, usually because their leader
- * is down. It is an error so that a sum of the other lags cannot pass for the group's. Its `reason`
- * and `errorCode` are those of the first such partition.
+ * Thrown by `describeGroup` when the lag of some partitions is unknown, usually because their
+ * leader is down. If `describeGroup` returned only the other partitions, the sum of their lags
+ * could be mistaken for the lag of the whole group. The `reason` and `errorCode` are those of the
+ * first partition in `unavailable`.
  *
  * @example
  * ```ts
@@ -36,13 +37,15 @@ export class PartialGroupError extends ClientError {
   readonly partial: GroupDescription;
   /** The partitions whose lag is unknown, sorted by topic and index. There is at least one. */
   readonly unavailable: readonly (TopicPartition & {
-    /** The committed offset, or `undefined` if there is none or that is unknown too. */
+    /** The committed offset, or `undefined` if there is none or it could not be read either. */
     readonly committed: bigint | undefined;
-    /** Why the lag is unknown. The error's `nodeId` is the broker, if one has not responded. */
+    /** Why the lag is unknown. If a broker has not responded, the error's `nodeId` names it. */
     readonly error: ClientError;
   })[];
 
-  /** Creates the error from what is known and what is not. */
+  /**
+   * Creates the error from the partial description, and the partitions that are missing from it.
+   */
   constructor(partial: GroupDescription, unavailable: PartialGroupError["unavailable"]) {
     const { topic, partition, error } = unavailable[0]!;
     const names = unavailable.map(formatPartition);

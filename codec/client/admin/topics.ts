@@ -1,4 +1,4 @@
-// Creates, grows and deletes topics.
+// Creates topics, adds partitions to them, and deletes them.
 
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { CreatePartitions } from "../../protocol/messages/create-partitions.ts";
@@ -19,7 +19,7 @@ interface TopicResult {
   readonly name: string | null;
   readonly errorCode: number;
   readonly errorMessage: string | null;
-  /** Whether the error may pass, whatever its code. */
+  /** Set if the error is temporary although its code is normally final, so the topic is retried. */
   readonly isPostponed?: boolean;
 }
 
@@ -31,7 +31,8 @@ export async function createTopics(
   const names = topics.map(({ name }) => name);
   const existing = new Set<string | null>();
   if (ifNotExists) {
-    // A user who may not create topics can still start a service whose topics exist.
+    // Leave the existing topics out of the request. A service can then start even if its user is
+    // not authorised to create topics, as long as they all exist.
     const metadata = await operation.retry(() => fetchMetadata(operation, names));
     for (const { name, errorCode } of metadata.topics) if (!errorCode) existing.add(name);
   }
@@ -50,7 +51,8 @@ export async function createTopics(
     }, "controller");
     return response.topics.map(({ name, errorCode, errorMessage }) => {
       const exists = errorCode === ErrorCode.TOPIC_ALREADY_EXISTS;
-      // With ZooKeeper, the name of a topic stays in use for a moment after its deletion.
+      // With ZooKeeper, the name of a deleted topic stays in use for a moment. If the controller
+      // says that a topic exists but the metadata did not have it, try again.
       const isPostponed = exists && unknown.has(name);
       const isAccepted = exists && !isPostponed && ifNotExists;
       return {
@@ -70,8 +72,9 @@ export async function createTopics(
 }
 
 /**
- * Returns the partition count and replication factor for topics that have none. An older broker
- * does not apply its own defaults, so they are read from its configs.
+ * Returns the partition count and the replication factor to send for topics that do not specify
+ * them. That is -1, which selects the broker's default. A broker before Kafka 2.4 does not accept
+ * -1, so we read the defaults from its configs.
  */
 async function findDefaults(
   operation: Operation,
@@ -115,14 +118,18 @@ export async function deleteTopics(operation: Operation, names: readonly string[
   await awaitTopics(operation, names, isUnknown);
 }
 
-/** Calls `send` with the topics, and again with those that the controller has postponed. */
+/**
+ * Calls `send` with the topics, and then again, while there is time, with those that the controller
+ * has rejected for a temporary reason. At the end, it throws if any topic has failed.
+ */
 async function changeTopics<Topic extends { readonly name: string }>(
   operation: Operation,
   topics: readonly Topic[],
   send: (topics: readonly Topic[]) => Promise<readonly TopicResult[]>,
 ): Promise<void> {
   const { context } = operation;
-  // After these errors, the controller has certainly not made a change, but may later.
+  // These errors are safe to retry: the controller has certainly not made the change, and may
+  // accept it later.
   const postponing: number[] = [ErrorCode.THROTTLING_QUOTA_EXCEEDED, ErrorCode.NOT_CONTROLLER];
   const failures: TopicResult[] = [];
   for (let pending = topics, attempts = 0; pending.length > 0; attempts++) {
@@ -151,7 +158,8 @@ function awaitTopics(
 ): Promise<number[]> {
   return awaitBrokers(operation, async (broker) => {
     const { topics } = await fetchMetadata(broker, names);
-    // The permission to create a topic does not include that to describe it.
+    // A user may be authorised to create a topic but not to describe it. We then cannot see the
+    // change, so do not wait for it.
     return topics.every((topic) =>
       topic.errorCode === ErrorCode.TOPIC_AUTHORIZATION_FAILED || isVisible(topic)
     );

@@ -19,12 +19,19 @@ export interface Job {
   readonly size: number;
 }
 
-/** An acquired offset. It has its batch until that is decoded, and then its record. */
+/** An acquired offset that is waiting for a handler. */
 interface Entry {
   readonly lock: Lock;
   readonly isInLargeBatch: boolean;
+  /**
+   * At first, the encoded batch that contains the offset. Once that batch is decoded, the record.
+   * `undefined` after the record has been taken or released.
+   */
   content: EncodedBatch | FetchedRecord | undefined;
-  /** The size of its record, or its share of its batch. */
+  /**
+   * The memory that is counted for the entry: the size of its record once that is decoded. Until
+   * then, the size of the batch is divided equally among the batch's entries.
+   */
   size: number;
 }
 
@@ -34,19 +41,22 @@ interface EncodedBatch {
 }
 
 /**
- * The acquired records that wait for a handler. Those that may be last deliveries come first, and
- * then those that have had the most.
+ * The acquired records that are waiting for a handler. `Queue` adds the batches of each response,
+ * and takes the records out one by one. Records that may be on their last delivery come first, and
+ * the rest follow by delivery count, highest first.
  *
  * A batch stays compressed until a handler needs one of its records, because decoding can multiply
- * its size by 100,000. Batches are decoded one at a time, as their size is known only afterwards.
+ * its size by 100,000. Only one batch is decoded at a time, because we learn how much memory it
+ * takes only afterwards.
  */
 export class ShareBuffer {
   readonly #context: ShareContext;
   readonly #account: MemoryAccount;
   readonly #options: OpenBatchOptions;
   /**
-   * The waiting entries, from `#nextIndex` on. An entry whose lock has ended stays until it is
-   * first, or until `release`.
+   * The entries in the order in which they will start. Those before `#nextIndex` are no longer
+   * waiting. An entry whose lock is settled or lost is not removed at once, but when it reaches the
+   * front, or at the next call of `release`.
    */
   #entries: Entry[] = [];
   #nextIndex = 0;
@@ -60,7 +70,7 @@ export class ShareBuffer {
     this.#options = getBatchOptions(context.settings);
   }
 
-  /** How many offsets are waiting. Some of them may turn out to be gaps. */
+  /** How many offsets are waiting. Decoding may show that some of them have no record. */
   get count(): number {
     return this.#findFirst() ? this.#entries.length - this.#nextIndex : 0;
   }
@@ -98,8 +108,9 @@ export class ShareBuffer {
   }
 
   /**
-   * Decodes the next `count` records, as far as memory allows. It returns `false` if it has to
-   * decompress some first, and then a `notify` follows.
+   * Decodes the next `count` records, as far as memory allows. Returns `false` if a batch is being
+   * decompressed asynchronously. `tasks.notify` is called when that has finished, so that the
+   * caller can try again.
    */
   decodeAhead(count: number): boolean {
     for (const entry of this.#entries.slice(this.#nextIndex, this.#nextIndex + count)) {
@@ -110,12 +121,17 @@ export class ShareBuffer {
     return !this.#isDecoding;
   }
 
-  /** Removes and returns the next record. If that has to be decompressed, a `notify` follows. */
+  /**
+   * Removes and returns the next record, or `undefined` if none is ready. If its batch first has to
+   * be decompressed asynchronously, this starts that, and `tasks.notify` is called when it has
+   * finished.
+   */
   take(onlyLastDeliveries: boolean, nowMs: number): Job | undefined {
     for (let entry; (entry = this.#findNext(onlyLastDeliveries));) {
       const { lock, content, size } = entry;
-      // An expired record is released, because a renewal may be on its way, and would keep the
-      // record locked without a handler.
+      // Do not start a record whose lock has expired, but release it. Just skipping it is not
+      // enough: a renewal in flight may still succeed, and the record would then stay locked
+      // although no handler has it.
       if (lock.expiresMs <= nowMs) this.#release(entry);
       else if (!(content instanceof FetchedRecord)) this.#decode(content!);
       else if (!isIntact(content)) this.#fail([entry], new TypeError(TRANSFERRED));
@@ -127,7 +143,10 @@ export class ShareBuffer {
     return undefined;
   }
 
-  /** Releases some of the records, and forgets those whose locks have ended. */
+  /**
+   * Releases the records that `shouldRelease` selects, and removes the entries whose locks are
+   * already settled or lost.
+   */
   release(shouldRelease: (lock: Lock, isInLargeBatch: boolean) => boolean): void {
     for (const entry of this.#entries.slice(this.#nextIndex)) {
       const { content, lock, isInLargeBatch } = entry;
@@ -149,7 +168,9 @@ export class ShareBuffer {
     let entry = this.#findFirst();
     if (entry && !isDecoded(entry)) {
       if (this.#isDecoding) return undefined;
-      // Others have overtaken the decoded records, which have to free memory if they can start.
+      // The first entry needs decoding, but records that were decoded earlier, and are now behind
+      // it in the order, have filled the memory. Deliver those first, to make room. If only last
+      // deliveries may start, that is not possible, so the first entry is decoded anyway.
       if (!this.#account.budget.mayDecode && !onlyLastDeliveries) {
         entry = this.#entries.find(isDecoded);
       }
@@ -162,9 +183,11 @@ export class ShareBuffer {
     const decode = async () => {
       this.#isDecoding = true;
       try {
-        // The records of a transferred batch would be missing, and be acknowledged as gaps.
+        // Records share their buffer with other batches. If the application has transferred that
+        // buffer, to a worker for example, this batch looks empty. Fail, or its records would be
+        // acknowledged as gaps and never be processed.
         if (!isBytes(batch.bytes)) throw new TypeError(TRANSFERRED);
-        // A response has whole batches, which can be many times larger than the acquired range.
+        // Decode only the range that we have acquired. The batch can be many times larger.
         const range = { first: entries[0]!.lock.offset, last: entries.at(-1)!.lock.offset };
         const records = decompressAndRead(batch, this.#options, RecordBytes, range);
         this.#fill(entries, records instanceof Promise ? await records : records);
@@ -177,9 +200,13 @@ export class ShareBuffer {
     void decode();
   }
 
-  /** Gives each entry its record. Other members may have acquired the rest of the batch. */
+  /**
+   * Gives each entry the decoded record at its offset, or acknowledges the offset as a gap if there
+   * is none. Records without an entry are ignored, because we have not acquired them.
+   */
   #fill(entries: readonly Entry[], records: readonly LogRecord[]): void {
-    // A few records must not keep the many between them in memory.
+    // The decoded records share one buffer. If we have acquired fewer than half of them, copy ours,
+    // so that they do not keep the whole buffer in memory.
     const shouldCopy = 2 * entries.length < records.length;
     let index = 0;
     for (const entry of entries) {
@@ -222,7 +249,11 @@ function isDecoded({ lock, content }: Entry): boolean {
   return content instanceof FetchedRecord && lock.isOpen;
 }
 
-/** A record of a small batch comes before those of a large one, or it would wait and be released. */
+/**
+ * Sorts possible last deliveries first, and then higher delivery counts. Among equals, the records
+ * of small batches come first. They are released if they wait too long, which the records of large
+ * batches are not.
+ */
 function compareUrgency(a: Entry, b: Entry): number {
   return Number(b.lock.mayBeLast) - Number(a.lock.mayBeLast) ||
     b.lock.deliveryCount - a.lock.deliveryCount ||

@@ -1,32 +1,55 @@
+// Sizes the next ShareFetch request to a broker, based on that broker's previous response.
+//
+// A broker locks only as many records as we request, but it always sends whole record batches. A
+// consumer that took 10 records at a time from a batch of 1,000 would download that batch 100
+// times. So after a response with a large batch, the next request is for a good share of such a
+// batch.
+
 import type { Batch } from "../../protocol/records/batch.ts";
 import type { Wait } from "../context/status.ts";
 import type { AcquiredBatch } from "./partition.ts";
 
-/** Four times the Java producer's `batch.size`, so that its batches do not count as large. */
+/**
+ * A record batch above this size counts as large. It is four times the default `batch.size` of
+ * Java's producer, so that the batches of that producer count as small.
+ */
 const LARGE_BATCH_BYTES = 64 << 10;
 /**
- * In how many parts a large batch is requested. A broker sends all of it for each part, so more parts
- * would use up a quota or a link. With fewer, fewer members could share a batch of slow jobs.
+ * How many fetches it should take to acquire all records of a large batch. Each of them downloads
+ * the whole batch, so a higher number would waste bandwidth and exceed quotas. With a lower number,
+ * fewer members could share a batch of slow jobs.
  */
 const FETCHES_PER_LARGE_BATCH = 4;
 /**
- * How fast responses of small batches grow again after a quota has emptied one. If they returned to
- * their old size at once, the quota would empty the same records again, until Kafka drops them.
+ * After a quota has emptied a response, `maxBytes` starts again at one batch, and grows by this
+ * factor with each response that has only small batches. If it returned to its old value at once,
+ * the quota would empty the response with the same records again and again, until Kafka drops them.
  */
 const RECOVERY_FACTOR = 1.25;
 
-/** What a broker's last response means for the next request. */
+/** What a session has learned from its broker's last ShareFetch response, for its next request. */
 export interface FetchPlan {
-  /** Whether it had records, and whether the broker seems to have more. */
+  /**
+   * How many records the broker seems to have for us:
+   * - `"none"`: the last response had no records, or the session has failed.
+   * - `"some"`: it had fewer records than we requested, so the broker has probably run out.
+   * - `"backlog"`: it had all the records that we requested, or a large batch, so there are
+   *   probably more.
+   */
   readonly supply: "none" | "some" | "backlog";
-  /** How many records make another download of its large batches worthwhile, or 0. */
+  /**
+   * The fewest records to request. If the last response had large batches, this is a quarter of the
+   * records in the longest of them. Otherwise it is 0.
+   */
   readonly minRecords: number;
   /**
-   * The limit that a quota calls for. With 1, a broker sends one batch. Any higher limit it fills with
-   * the start of the next, which would make a large batch exceed the quota each time.
+   * The most bytes to request. There is no limit until a quota empties a response. The limit then
+   * drops to 1, for which a broker sends a single batch. It stays there while the batches are
+   * large, because a broker fills any higher limit with the beginning of the next batch. Those
+   * useless bytes count towards the quota, and could make every response exceed it.
    */
   readonly maxBytes: number;
-  /** Is set if a quota has emptied it. Nothing is fetched before `untilMs`. */
+  /** Set if a quota has emptied the last response. The session fetches nothing before `untilMs`. */
   readonly pause?: Wait & { readonly untilMs: number };
 }
 
@@ -36,7 +59,13 @@ export function isLargeBatch({ bytes }: Batch): boolean {
   return bytes.length > LARGE_BATCH_BYTES;
 }
 
-/** Returns the plan after a response that has acquired `count` out of `maxRecords` offsets. */
+/**
+ * Returns the plan for the next request, given the previous plan and the response to it.
+ *
+ * @param maxRecords How many records were requested.
+ * @param count How many offsets the response has acquired.
+ * @param acquired The batches that contain those offsets.
+ */
 export function planNextFetch(
   { maxBytes }: FetchPlan,
   maxRecords: number,

@@ -12,7 +12,11 @@ import { type SessionOwner, ShareSession } from "./session.ts";
 /** How often the locks are checked for expiry, renewal and release. */
 const CHECK_INTERVAL_MS = 250;
 
-/** Keeps a share session with the leader of each assigned partition, which share the fetching. */
+/**
+ * Keeps a `ShareSession` with the leader of each assigned partition. Each session sends its own
+ * requests, and asks this class how many records and bytes it may request, so that together they
+ * fetch no more than the handlers and the memory can take.
+ */
 export class ShareFetcher implements SessionOwner {
   readonly context: ShareContext;
   readonly queue: Queue;
@@ -22,7 +26,10 @@ export class ShareFetcher implements SessionOwner {
   readonly #membership: ShareMembership;
   /** The sessions by node ID. */
   readonly #sessions = new Map<number, ShareSession>();
-  /** An assigned partition whose topic or leader is not in the metadata. */
+  /**
+   * One of the assigned partitions whose topic or leader is missing from the metadata, if there are
+   * any. While this is set, `#findLeaders` refreshes the metadata.
+   */
   #leaderless: TopicPartition | undefined;
 
   constructor(
@@ -40,8 +47,9 @@ export class ShareFetcher implements SessionOwner {
     this.#membership = membership;
     context.watch(() => [...this.#sessions.values()].flatMap(({ waiting }) => waiting));
     context.client.observe((event) => {
-      // A request in flight fails by itself. Otherwise only the next request would show that the
-      // locks are lost.
+      // A broker takes back a session's locks when its connection ends. A session without a request
+      // in flight would not notice that until its next request, so reset it now. That tells the
+      // handlers at once that their locks are lost.
       if (event.type !== "disconnected" || event.phase !== "ready") return;
       if (event.nodeId === null || event.kind !== "main") return;
       const session = this.#sessions.get(event.nodeId);
@@ -52,8 +60,14 @@ export class ShareFetcher implements SessionOwner {
   }
 
   /**
-   * Returns how many records a session should request. Brokers with a backlog take turns, because
-   * each would return a record for the same free handler. Any other has a long poll for its share.
+   * Returns how many records a session should request now.
+   *
+   * Brokers with a backlog take turns: only one of them is asked at a time, for all the records
+   * that are wanted. If they were asked together, each would return a record for the same free
+   * handler, and the extra records would wait, be released, and lose a delivery.
+   *
+   * A broker without a backlog may not respond for a while, so it does not take part in that. It
+   * gets a long poll for an equal share of the wanted records.
    */
   countRecords({ plan: { supply, minRecords } }: ShareSession): number {
     const hasBacklog = supply === "backlog";
@@ -63,15 +77,18 @@ export class ShareFetcher implements SessionOwner {
   }
 
   /**
-   * Returns a session's share of the free memory, and at least 1. A broker returns a whole batch
-   * however few bytes are requested, except for 0.
+   * Returns the `maxBytes` for a session's next fetch, which is an equal share of the free buffer
+   * memory. It is at least 1, because a broker returns a whole batch for any limit except 0.
    */
   countBytes(): number {
     const share = Math.max(Math.floor(this.#budget.fetchableBytes / this.#sessions.size), 1);
     return Math.min(share, this.context.settings.receiveMaxFrameBytes >> 1);
   }
 
-  /** Applies the assignment and the metadata. */
+  /**
+   * Gives each session the assigned partitions that its broker leads, and creates sessions for new
+   * leaders. Called whenever the assignment, the subscription or the metadata may have changed.
+   */
   update(): void {
     const { view } = this.context.cluster;
     const targets = this.#membership.assignment.flatMap(({ topicId, partitions }) => {

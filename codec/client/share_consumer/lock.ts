@@ -3,18 +3,28 @@ import type { TopicPartition } from "../cluster/partitions.ts";
 import type { RecordOwnership } from "../consumer/shared/record.ts";
 import type { ClientError } from "../errors/client_error.ts";
 
-/** A gap is an acquired offset that has no record for the application. */
+/**
+ * The type with which an offset is acknowledged. `GAP` is for an acquired offset that has no record
+ * for the application, such as a transaction marker or a record that compaction has removed.
+ */
 export type Outcome = typeof AcknowledgeType["GAP" | "ACCEPT" | "RELEASE" | "REJECT"];
 
-/** The locks that one share session has in one partition. */
+/** What a `Lock` needs from the `SharePartition` that holds it. */
 export interface LockOwner extends TopicPartition {
-  /** Queues the acknowledgement of a lock that has received its outcome. */
+  /** Called when a lock has received its outcome. Queues the acknowledgement for the broker. */
   handleSettled(lock: Lock): void;
 }
 
 /**
- * The acquisition lock of one offset, from its fetch until the broker has its outcome. It stands in
- * for the record's partition, so that `FetchedRecord.findOwner` returns it.
+ * The client's view of the acquisition lock on one offset. While a member holds that lock, the
+ * broker delivers the record to no other member.
+ *
+ * A lock is open when it is fetched. It is settled once it has an outcome, such as `ACCEPT`, which
+ * the session then sends to the broker. It is lost if it expires, or the session or the
+ * acknowledgement fails, before the broker has confirmed the outcome.
+ *
+ * Each delivered record has its lock as its owner, so `acknowledge` can get from a record to its
+ * lock with `FetchedRecord.findOwner`.
  */
 export class Lock implements RecordOwnership, TopicPartition {
   readonly topic: string;
@@ -23,13 +33,15 @@ export class Lock implements RecordOwnership, TopicPartition {
   readonly holder: LockOwner;
   readonly deliveryCount: number;
   /**
-   * Whether Kafka may drop the record if it is released. The client does not know the group's limit,
-   * but if that is at least 3, a last delivery comes without other records of its partition.
+   * Whether this may be the record's last delivery, so that Kafka would drop the record if we
+   * released it. The client does not know the group's `share.delivery.count.limit`. But if that
+   * limit is at least 3, the broker sends a last delivery without any other record of its partition
+   * (KAFKA-17541). So this is set for every redelivery that arrives alone.
    */
   mayBeLast = false;
   /**
-   * The earliest time at which the broker can take the lock back, counted from when a request was
-   * sent.
+   * The earliest time at which the lock can expire on the broker. We do not know when the broker
+   * started its timer, so the lock duration is counted from when we sent the fetch or the renewal.
    */
   expiresMs: number;
   /** The state of the lock's renewal. It is `"ended"` once the broker has rejected a renewal. */
@@ -39,8 +51,8 @@ export class Lock implements RecordOwnership, TopicPartition {
   #outcome: Outcome | undefined;
   #loss: ClientError | undefined;
   /**
-   * Is created on first use, because most handlers never read the signal, and it is expensive to
-   * create.
+   * The controller of `signal`. It is created on first use, because that is expensive and most
+   * handlers never read the signal.
    */
   #controller: AbortController | undefined;
 
@@ -68,7 +80,9 @@ export class Lock implements RecordOwnership, TopicPartition {
     return this.deliveryCount > 1;
   }
 
-  /** When the record was delivered, or else fetched. */
+  /**
+   * When the application received the record. Until it has, this is when the record was fetched.
+   */
   get sinceMs(): number {
     return this.#sinceMs;
   }
@@ -102,14 +116,16 @@ export class Lock implements RecordOwnership, TopicPartition {
     this.#sinceMs = nowMs;
   }
 
-  /** Gives the lock an outcome, unless it has one or is lost. */
+  /**
+   * Sets the outcome to send to the broker. Does nothing if the lock is already settled or lost.
+   */
   settle(outcome: Outcome): void {
     if (!this.isOpen) return;
     this.#outcome = outcome;
     this.holder.handleSettled(this);
   }
 
-  /** Aborts the record's signal. */
+  /** Marks the lock as lost, and aborts the record's signal. */
   lose(error: ClientError): void {
     this.#loss ??= error;
     this.#controller?.abort(this.#loss);

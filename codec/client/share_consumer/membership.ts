@@ -14,18 +14,26 @@ import type { Queue } from "./queue.ts";
 
 /** The first version of ShareFetch that can limit the acquired records, and renew locks. */
 const MIN_FETCH_VERSION = 2;
-/** The first version of Metadata with topic IDs, which are all that an assignment has. */
+/**
+ * The first version of Metadata with topic IDs. An assignment identifies its topics only by ID, so
+ * we need the metadata to find their names and leaders.
+ */
 const FIRST_TOPIC_ID_VERSION = 10;
-/** Leaves time to find the successor of a frozen coordinator within the default session of 45 s. */
+/**
+ * How long to wait for the response to a heartbeat. If the coordinator has frozen, this leaves time
+ * to find the new coordinator before the member's session expires, after 45 s by default.
+ */
 const HEARTBEAT_TIMEOUT_MS = 10_000;
 
 const NEEDS_KAFKA = "Share groups need Kafka 4.2 or later, with the feature share.version=1.";
 
 /**
- * Keeps a consumer in its share group.
+ * Keeps a consumer in its share group, by sending ShareGroupHeartbeat requests.
  *
- * The assignment only says where to fetch. Locks, and not partitions, keep members from processing the
- * same record, so a member confirms nothing, and loses nothing when it is fenced.
+ * This is much simpler than in a consumer group, because the assignment only says which partitions
+ * to fetch. It is the locks on records that keep two members from processing the same record. So a
+ * member does not have to revoke partitions or confirm an assignment, and it keeps its locks even
+ * if it is fenced.
  */
 export class ShareMembership {
   readonly memberId: string = randomUuid();
@@ -58,12 +66,17 @@ export class ShareMembership {
     });
   }
 
-  /** Whether the member has partitions, or there are none to get. */
+  /**
+   * Whether the member has been assigned partitions, or its topics have no partitions to assign.
+   */
   get isAssigned(): boolean {
     return this.assignment.length > 0 || this.#subscription.listPartitions().length === 0;
   }
 
-  /** @throws {ClientError} If the brokers do not have share groups, or a cap rules them out. */
+  /**
+   * @throws {ClientError} If the broker is too old for this share consumer, or the option
+   *   `maxApiVersions` excludes a version that it needs.
+   */
   static async checkSupport({ client, settings }: ShareContext): Promise<void> {
     const action = "use a share group";
     checkVersionCaps(settings, action, {
@@ -78,8 +91,9 @@ export class ShareMembership {
   }
 
   /**
-   * Sends heartbeats. The member leaves while the application is stuck, so that others get its
-   * partitions.
+   * Sends heartbeats until the consumer closes. If the application has neither requested nor
+   * finished a record for `maxPollIntervalMs`, the member leaves the group, so that other members
+   * get its partitions. It joins again when the application continues.
    */
   async run(queue: Queue): Promise<void> {
     const context = this.#context;
@@ -117,19 +131,21 @@ export class ShareMembership {
     return this.#leave(deadlineMs);
   }
 
-  /** Returns the time until the next heartbeat. */
+  /** Sends one heartbeat, applies its response, and returns the time until the next heartbeat. */
   async #sendHeartbeat(): Promise<number> {
     const context = this.#context;
     const { topics } = this.#subscription;
     if (this.#isClosed) return Infinity;
-    // A member cannot join until its patterns match a topic. Meanwhile, a refresh shows any
-    // failure.
+    // A member cannot join without topics, so wait until one of the patterns matches. Refresh the
+    // metadata in place of the heartbeat, so that an unreachable cluster is still reported.
     if (topics.length === 0 && this.#epoch === MemberEpoch.JOIN_GROUP) {
       this.#setAssignment([]);
       await context.cluster.refreshMetadata();
       return HEARTBEAT_TIMEOUT_MS;
     }
-    // With the topics in every request, every response has the assignment, so none can be missed.
+    // The protocol lets us omit the topics if they have not changed. We always send them, because
+    // the coordinator then always returns the assignment, so a lost response cannot make us miss
+    // it.
     const request = {
       ...this.#describeMember(this.#epoch),
       rackId: context.settings.clientRack || null,
@@ -143,9 +159,12 @@ export class ShareMembership {
     this.#epoch = response.memberEpoch;
     this.#setAssignment(response.assignment?.topicPartitions ?? this.#assignment);
     if (this.isAssigned) return Math.max(response.heartbeatIntervalMs, 1);
-    // The coordinator can be the first to know that a topic is deleted.
+    // We have no partitions although our metadata shows some. The topic may have been deleted,
+    // which a refresh will show.
     context.cluster.refreshMetadata().catch(() => {});
-    // Every member gets partitions, once the coordinator has stored the group's state for them.
+    // A share group gives every member partitions, however many members it has. But the coordinator
+    // must first store the state of those partitions. Throw a retriable error that names the usual
+    // obstacle, so that it is reported as a stall if it lasts.
     const problem =
       "the group has assigned no partitions. It needs the topic __share_group_state, " +
       "and so at least share.coordinator.state.topic.replication.factor brokers";
@@ -155,7 +174,10 @@ export class ShareMembership {
     });
   }
 
-  /** Returns whether the group has continued without the member, which then joins again. */
+  /**
+   * Returns whether an error means that the coordinator no longer knows this member or its epoch.
+   * If so, resets the epoch, so that the next heartbeat joins the group again.
+   */
   #isFenced(error: unknown): boolean {
     const { FENCED_MEMBER_EPOCH, UNKNOWN_MEMBER_ID, GROUP_ID_NOT_FOUND } = ErrorCode;
     // For a new member, GROUP_ID_NOT_FOUND means that the group ID belongs to another kind of

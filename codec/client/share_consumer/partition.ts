@@ -12,7 +12,10 @@ import type { ShareContext, ShareSettings } from "./options.ts";
 
 type Fetched = ShareFetchResponse["responses"][number]["partitions"][number];
 
-/** A batch, and the locks of the offsets up to its end that no earlier batch has. */
+/**
+ * A fetched record batch, and the locks of the acquired offsets that belong to it. An acquired
+ * offset that lies between two batches, as after compaction, belongs to the later batch.
+ */
 export interface AcquiredBatch {
   readonly batch: Batch;
   readonly locks: readonly Lock[];
@@ -28,17 +31,21 @@ interface Range {
 /** The acknowledgements of one partition in one request. */
 export interface Acknowledgements {
   readonly ranges: readonly Range[];
-  /** Receives the broker's result for the partition, which applies to all of them. */
+  /**
+   * Receives the broker's result. There is one error code for the partition, so all the ranges
+   * succeed or fail together.
+   */
   handleResult(error: ClientError | undefined): void;
 }
 
 /** The callbacks from a partition to its session. */
 interface PartitionListener {
   onSettled(lock: Lock): void;
-  /** Called if the acceptance or rejection of a record has failed. */
+  /** Called if a record was accepted or rejected, but the broker has not confirmed that. */
   onFailure(error: ClientError): void;
 }
 
+/** The metric that counts each `AcknowledgeType`, indexed by its value. Gaps are not counted. */
 const COUNTERS = [undefined, "recordsAccepted", "recordsReleased", "recordsRejected"] as const;
 /**
  * The most offsets to take from a response for one partition. It is far more than Kafka locks, and
@@ -46,14 +53,21 @@ const COUNTERS = [undefined, "recordsAccepted", "recordsReleased", "recordsRejec
  */
 const MAX_ACQUIRED_OFFSETS = 100_000;
 
-/** The locks that a share session holds in one partition, and its unsent acknowledgements. */
+/**
+ * The locks that a share session holds in one partition, and the acknowledgements that it has yet
+ * to send. It turns the `acquiredRecords` of a response into one `Lock` per offset, and turns
+ * settled locks back into the offset ranges of a request.
+ */
 export class SharePartition implements LockOwner {
   readonly topic: string;
   readonly topicId: string;
   readonly partition: number;
   /** The locks that are not lost, and whose outcome the broker has not confirmed. */
   readonly locks: Set<Lock> = new Set();
-  /** Whether the session should fetch the partition. Its locks outlast the assignment. */
+  /**
+   * Whether the session should fetch the partition. When the partition is no longer assigned, the
+   * locks that we hold remain valid, and can still be acknowledged.
+   */
   isAssigned = true;
   readonly #context: ShareContext;
   readonly #listener: PartitionListener;
@@ -88,9 +102,11 @@ export class SharePartition implements LockOwner {
         locks.push(new Lock(this, offset++, deliveryCount, nowMs, expiresMs));
       }
     }
+    // A broker sends a last delivery without any other record of its partition (KAFKA-17541).
     if (locks.length === 1) locks[0]!.mayBeLast = locks[0]!.isRedelivery;
     const repeated = this.#findRepeated(locks);
-    // The broker can be the first to notice that a lock has expired.
+    // If the broker gives us an offset that we think we still hold, our old lock has ended without
+    // our noticing. Report it as expired if its time is up, and otherwise as delivered again.
     this.expire(repeated, nowMs);
     if (repeated[0]) this.lose(repeated, createLossError("the broker has delivered them again"));
     for (const lock of locks) this.locks.add(lock);
@@ -98,8 +114,9 @@ export class SharePartition implements LockOwner {
   }
 
   /**
-   * Returns the held locks whose offsets have been acquired again. New offsets are usually above all
-   * of them, so this is faster than a map by offset, which has to hash a bigint for each record.
+   * Returns the locks that we already hold for any of the newly acquired offsets. The new offsets
+   * are usually higher than all that we hold, so this scan is faster than keeping a map by offset,
+   * which would hash a bigint for every record.
    */
   #findRepeated(acquired: readonly Lock[]): Lock[] {
     const [first] = acquired;
@@ -109,7 +126,10 @@ export class SharePartition implements LockOwner {
     return candidates.filter(({ offset }) => offsets.has(offset));
   }
 
-  /** Finds the batch of each lock from `acquire`. A batch that is damaged stops the consumer. */
+  /**
+   * Pairs the locks that `acquire` has returned with the record batches of the same response. The
+   * offsets of a control batch are acknowledged as gaps. A corrupt batch fails the consumer.
+   */
   findBatches({ records }: Fetched, locks: readonly Lock[]): AcquiredBatch[] {
     const { settings, counters, tasks } = this.#context;
     const batches: AcquiredBatch[] = [];
@@ -127,17 +147,20 @@ export class SharePartition implements LockOwner {
     } catch (cause) {
       tasks.fail(createReadError(locks[index]!, cause, settings));
     }
-    // Nothing shows that the offsets after the last batch have no records.
+    // The response has no batch for the remaining offsets, but they may still have records. Release
+    // them, because acknowledging them as gaps would discard those records.
     for (const lock of locks.slice(index)) lock.settle(AcknowledgeType.RELEASE);
     return batches;
   }
 
-  /** Removes and returns the outcomes. */
+  /** Returns the acknowledgements that are waiting to be sent, and removes them from the queue. */
   takeAcknowledgements(nowMs: number): Acknowledgements {
-    // One offset that is no longer locked would make the broker reject all of them.
+    // Leave out expired locks. If one offset is no longer locked, the broker rejects all of the
+    // partition's acknowledgements in the request.
     this.expire(this.#settled, nowMs);
     const locks = this.#settled.splice(0).filter(({ isLost }) => !isLost);
-    // From now on, only the response shows whether the acknowledgements were in time.
+    // Do not let these locks expire while the request is in flight. The broker may have received
+    // the acknowledgements in time, and its response will tell us.
     for (const lock of locks) lock.expiresMs = Infinity;
     this.#reportUnseen(locks);
     return {
@@ -152,7 +175,12 @@ export class SharePartition implements LockOwner {
     };
   }
 
-  /** Returns the renewals that are due. They would make their locks last until `expiresMs`. */
+  /**
+   * Returns the renewals that `ShareSession.checkLocks` has requested.
+   *
+   * @param expiresMs When the locks will expire if the broker renews them.
+   * @param onRejected Called if the broker refuses, as it does if the group forbids renewals.
+   */
   takeRenewals(expiresMs: number, onRejected: () => void): Acknowledgements {
     const locks = [...this.locks].filter((it) => it.isOpen && it.renewal === "requested");
     return {
@@ -167,7 +195,7 @@ export class SharePartition implements LockOwner {
     };
   }
 
-  /** Loses the given locks that have expired. */
+  /** Reports those of `locks` that have expired as lost, with advice about the likely cause. */
   expire(locks: Iterable<Lock>, nowMs: number): void {
     const expired = [...locks].filter(({ expiresMs }) => expiresMs <= nowMs);
     if (expired.length === 0) return;
@@ -183,13 +211,19 @@ export class SharePartition implements LockOwner {
     this.lose(expired, createLossError(problem, advice));
   }
 
-  /** Forgets everything that the broker would no longer accept. */
+  /**
+   * Reports all locks as lost, and discards the unsent acknowledgements, which the broker would now
+   * reject. Called when the session has ended or the partition has another leader.
+   */
   loseAll(cause: ClientError): void {
     this.lose([...this.locks], cause);
     this.#settled = [];
   }
 
-  /** Aborts the signals of these records, and reports them in one event. */
+  /**
+   * Marks locks as lost, which aborts the signals of their records, and reports them in one
+   * `lockLost` event. Gaps are left out of the event, because they have no record.
+   */
   lose(candidates: readonly Lock[], cause: ClientError): void {
     const held = candidates.filter(({ isLost }) => !isLost);
     for (const lock of held) this.locks.delete(lock);
@@ -210,7 +244,10 @@ export class SharePartition implements LockOwner {
     this.#context.tasks.notify();
   }
 
-  /** Warns of the redeliveries that are released without a handler, as they may have no other. */
+  /**
+   * Warns if any of these locks releases a redelivered record that no handler has started. That may
+   * have been its last delivery, in which case Kafka drops the record without telling anyone.
+   */
   #reportUnseen(locks: readonly Lock[]): void {
     const unseen = locks.filter(({ outcome, isRedelivery, isDelivered }) =>
       !isDelivered && isRedelivery && outcome === AcknowledgeType.RELEASE
@@ -235,7 +272,10 @@ export function createLossError(problem: string, advice?: string): ClientError {
   return new ClientError(problem, { reason: "LOCK_LOST", advice });
 }
 
-/** Returns the error for a batch that cannot be read, from the offset of this lock on. */
+/**
+ * Returns the error for a batch that cannot be read. It names the offset of `lock` as the place
+ * where reading has failed.
+ */
 export function createReadError(lock: Lock, cause: unknown, settings: ShareSettings): ClientError {
   const { topic, partition, offset } = lock;
   const action = `read ${describePartition(lock)} at offset ${offset}`;
@@ -245,7 +285,10 @@ export function createReadError(lock: Lock, cause: unknown, settings: ShareSetti
   return addContext(action, error, { topic, partition, offset, outcome, advice });
 }
 
-/** Returns ranges in the ascending order that the broker requires, and joins adjacent ones. */
+/**
+ * Converts locks to offset ranges, in the ascending order that the broker requires. Consecutive
+ * offsets with the same acknowledgement type share a range.
+ */
 function toRanges(
   locks: readonly Lock[],
   getType: (lock: Lock) => number,

@@ -1,16 +1,22 @@
-// Every fetch of a record uses up one of its deliveries, and keeps it from the other members. After
-// the last delivery Kafka drops it, even if no handler has seen it. Hence these rules:
+// Decides how many records a share consumer fetches, which of them start, and which are released.
 //
-// 1. The consumer fetches only while the free handlers could take more records than are waiting. It
-//    then requests about one second of work, or a worthwhile part of a large batch. A loop over
-//    batches requests only the batches that it can start.
-// 2. A record that may be a last delivery starts before all others, even after a handler has thrown,
-//    `close` has begun or `subscribe` has removed its topic. The others are released then. An iterator
-//    that has been left can start nothing, so `close` has to release whatever it holds.
-// 3. A first delivery that has waited too long is released for an idle member to take, unless that
-//    member would have to download a large batch again. A redelivery keeps waiting.
-// 4. A redelivery is a batch of its own, so that a poison record does not use up the deliveries of
-//    others.
+// Fetching ahead is not free in a share group. A fetched record is locked, so no other member can
+// work on it. And each fetch counts as a delivery: once a record has reached the group's delivery
+// limit (5 by default), Kafka drops it, even if no handler has ever seen it. Hence these rules:
+//
+// 1. Fetch only while the free handlers could take more records than are waiting. Then request
+//    about one second of work, or a quarter of a large record batch if that is more. For `batches`
+//    and `forEachBatch`, do not fetch a second ahead: request what they can start at once.
+// 2. Start a record that may be on its last delivery before all others. Start it even after a
+//    handler has thrown, `close` has begun or `subscribe` has removed its topic, when the other
+//    waiting records are released. This is impossible once the application has left a `for await`
+//    loop, so then `close` has to release the record.
+// 3. Release a record on its first delivery if it has waited too long, so that an idle member can
+//    take it. Keep a redelivery, which has fewer deliveries to spare. Also keep the records of a
+//    large record batch, which the other member would have to download again.
+// 4. In `batches` and `forEachBatch`, deliver each redelivered record alone. When a handler throws,
+//    its whole batch is released, so a record that always fails would otherwise use up the
+//    deliveries of the records beside it.
 
 import { AcknowledgeType } from "../../protocol/enums.ts";
 import { MAX_INT32 } from "../../protocol/options/validate.ts";
@@ -25,16 +31,24 @@ import type { AcquiredBatch } from "./partition.ts";
 import { RecentCount } from "./recent_count.ts";
 
 /**
- * How much work a request is for. With less, fast handlers would wait for round trips. With more, a
- * busy member would hold records that an idle one could start.
+ * A fetch requests as many records as the handlers can finish in this time. With less, fast
+ * handlers would often wait for a round trip. With more, a busy member would hold records that an
+ * idle member could start.
  */
 const FETCH_AHEAD_MS = 1_000;
-/** How long a first delivery waits, beyond any `maxWaitMs`. Steady handlers must not reach it. */
+/**
+ * How long a record on its first delivery may wait for a handler before it is released. A batch
+ * loop's `maxWaitMs` is added to it. It must be well above `FETCH_AHEAD_MS`, or handlers that work
+ * at a steady pace would release the last records of each fetch.
+ */
 const MAX_WAIT_MS = 2 * FETCH_AHEAD_MS;
 
 type Request = RecordRequest<Work, unknown>;
 
-/** The time during which a loop, or one handler at a time, has a record or a batch. */
+/**
+ * The record or batch that a handler, or the body of a `for await` loop, is working on. When a
+ * record is finished, `continueWork` can reuse the object for the next record.
+ */
 export interface Work {
   readonly request: Request;
   readonly jobs: Job[];
@@ -48,19 +62,28 @@ export class Queue extends RecordSource<Work> {
   readonly #account: MemoryAccount;
   readonly #buffer: ShareBuffer;
   readonly #running = new Set<Work>();
-  /** The loops whose batch is waiting to fill. At `close`, they start it. */
+  /**
+   * The batch loops that have some records, and are waiting up to `maxWaitMs` for a full batch. At
+   * `close`, those records are delivered as a smaller batch instead of being released.
+   */
   readonly #filling = new Set<Request>();
   /**
-   * In explicit mode, the delivered records that may be unacknowledged, oldest first. The value is
-   * 0 during a record's turn, which counts its memory, and then its size.
+   * In explicit mode, the locks of the delivered records that may still need an acknowledgement,
+   * oldest first. The value is the memory to free when the entry is removed. It is 0 while the
+   * record's handler runs, because `#finish` frees the memory of a record that is acknowledged by
+   * then. Afterwards it is the record's size.
    */
   readonly #unacknowledged = new Map<Lock, number>();
+  /** Estimates how many records the handlers finish in `FETCH_AHEAD_MS`. */
   #finishedRecently = new RecentCount(FETCH_AHEAD_MS);
-  /** What can wait without losing its lock. It is counted only if the group forbids renewals. */
+  /**
+   * Estimates how many records the handlers finish in a third of the lock duration. It exists only
+   * once the broker has rejected a renewal, and then limits how much of a large batch is requested.
+   */
   #finishedPerLock: RecentCount | undefined;
-  /** How many records the turns have. */
+  /** The total number of records in `#running`. */
   #runningCount = 0;
-  /** How many requests for records are in flight. */
+  /** How many ShareFetch requests are in flight. */
   #fetchCount = 0;
   /** The highest `maxWaitMs` of any loop so far. */
   #maxWaitMs = 0;
@@ -85,14 +108,18 @@ export class Queue extends RecordSource<Work> {
       !(this.hasLoop && this.#mayHaveLastDeliveries);
   }
 
-  /** Whether a possible last delivery is waiting, or a request in flight could return one. */
+  /**
+   * Whether a record that may be on its last delivery is waiting, or could still arrive in the
+   * response to a fetch that is in flight.
+   */
   get #mayHaveLastDeliveries(): boolean {
     return this.#buffer.hasLastDeliveries || this.#fetchCount > 0;
   }
 
   /**
-   * Whether another record may start. An account stops at half of the limit. Last deliveries can
-   * have the rest, as they must start.
+   * Whether there is memory to start another record. Ordinary records stop when the unfinished
+   * records take half of `maxUnfinishedBytes`. A possible last delivery may use the other half,
+   * because Kafka would drop it if it did not start.
    */
   get #hasMemory(): boolean {
     return this.#account.mayTake || this.#buffer.hasLastDeliveries && !this.#isFull;
@@ -115,7 +142,10 @@ export class Queue extends RecordSource<Work> {
     return locks.sort((a, b) => a.sinceMs - b.sinceMs)[0];
   }
 
-  /** Describes the limit that unfinished records have reached, if any. */
+  /**
+   * If the unfinished records have reached the limit on their memory or their number, returns a
+   * description of that limit for an error message. Nothing is fetched while a limit is reached.
+   */
   findLimit(): string | undefined {
     const { maxRecordsAhead, unfinishedBytes } = this.#budget;
     const count = this.findUnacknowledged() ? this.#unacknowledged.size : 0;
@@ -124,10 +154,11 @@ export class Queue extends RecordSource<Work> {
   }
 
   /**
-   * Returns how many records to request from a broker now, or 0.
+   * Returns how many records to request from a broker now, or 0 if it should not be asked.
    *
-   * @param brokerCount How many brokers share the work.
-   * @param minRecords How many records the size of the broker's batches calls for.
+   * @param brokerCount How many brokers the wanted records are divided among.
+   * @param minRecords The fewest records that are worth a request, given the size of the broker's
+   *   batches. See `FetchPlan`.
    */
   countWanted(brokerCount: number, minRecords: number): number {
     if (this.isStopped || this.findLimit() || this.#budget.fetchableBytes <= 0) return 0;
@@ -135,11 +166,13 @@ export class Queue extends RecordSource<Work> {
     let capacity = 0;
     let aheadCount = Math.min(this.#finishedRecently.count, this.#context.settings.maxPollRecords);
     for (const request of this.waiting) {
-      // A loop that has failed can end only when no request is in flight.
+      // A `forEach` that has failed waits for the fetches in flight, in case they return a last
+      // delivery. Further fetches would keep it from ending.
       if (request.isCancelled()) return 0;
       capacity += request.countFreeSlots() *
         this.#countRecordsPerWork(request);
-      // Whatever `close` releases would come back as batches of one record.
+      // Do not fetch ahead for a batch loop. `close` would release the extra records, and as
+      // redeliveries they would each need a batch of their own (rule 4 at the top of this file).
       if (request.maxRecords > 1) aheadCount = 0;
     }
     const waitingCount = this.#buffer.count;
@@ -160,38 +193,53 @@ export class Queue extends RecordSource<Work> {
     this.notify();
   }
 
-  /** Counts a gap as work that took no time, so that requests grow where compaction has left many. */
+  /**
+   * Counts an offset without a record (a gap) as a record that was finished in no time. The
+   * requests then grow, so that a long run of gaps, such as compaction leaves, takes few round
+   * trips.
+   */
   handleGap(): void {
     this.#finishedRecently.add(1, 0, 1);
   }
 
-  /** Forgets the handlers' speed when no broker has records, because the next burst may be slow. */
+  /**
+   * Called when no broker has records for us. Forgets how fast the handlers have been, because the
+   * next burst of records may be slow jobs, and we would fetch far too many of them.
+   */
   handleNoRecordsLeft(): void {
     this.#finishedRecently = new RecentCount(FETCH_AHEAD_MS);
   }
 
+  /** Called when the broker has rejected a renewal, as it does if the group forbids renewals. */
   handleRejectedRenewal(lockTimeoutMs: number): void {
-    // All records then start before half of their lock is over, when a renewal would be due.
+    // From now on, request no more of a large batch than the handlers finish in a third of the lock
+    // duration. The records then start before their renewal is due, at half of the duration. A
+    // record that is still waiting when its renewal is rejected has to be released.
     this.#finishedPerLock ??= new RecentCount(lockTimeoutMs / 3);
   }
 
-  /** Is called when the application has acknowledged a record. */
+  /** Called when the application has acknowledged a record. */
   handleAcknowledged(lock: Lock): void {
     this.#forget(lock);
     this.notify();
   }
 
-  /** Releases the records that should wait no longer. */
+  /**
+   * Releases the buffered records that should wait no longer, so that other members can have them.
+   * This implements rules 2 and 3 at the top of this file.
+   */
   releaseWaiting(): void {
     const overdueMs = this.#context.clock.nowMs() - MAX_WAIT_MS;
-    // The application may start another loop after the last one has ended.
+    // Whether no loop is going to take the waiting records. If the last loop has ended but the
+    // consumer is still open, keep them for `MAX_WAIT_MS`, in case another loop starts.
     const isOver = this.isStopped
       ? this.#filling.size === 0
       : !this.hasLoop && this.lastActiveMs <= overdueMs;
     this.#buffer.release((lock, isInLargeBatch) => {
       if (lock.mayBeLast) return this.#isAbandoned;
       if (this.#isAbandoned || isOver || !this.#subscription.includes(lock.topic)) return true;
-      // A job that started shortly before the end of its lock would run twice.
+      // A record of a large batch may wait as long as its lock can be renewed. Without renewals, it
+      // could start just before the lock expires, and would then run again on another member.
       if (isInLargeBatch) return lock.renewal === "ended";
       return !lock.isRedelivery && lock.sinceMs + this.#maxWaitMs <= overdueMs;
     });
@@ -214,13 +262,15 @@ export class Queue extends RecordSource<Work> {
     this.releaseWaiting();
   }
 
-  /** Any number of loops can share the records, because they have no order. */
+  /** There is nothing to check. Records have no order, so any number of loops can run at once. */
   protected prepareLoop(): void {}
 
   async startWork<Result>(request: RecordRequest<Work, Result>): Promise<Result | undefined> {
     const { clock, tasks } = this.#context;
     this.#context.checkRequest("consume");
-    // The acknowledgements that would free memory may come only after `forEach` has rejected.
+    // After a handler has thrown, `forEach` goes on to start possible last deliveries. It gives up
+    // if the memory is full and no handler is running: only `acknowledge` can free memory then, and
+    // the application may not call it until `forEach` has rejected.
     const mayStartMore = () => this.#mayHaveLastDeliveries && !(this.isIdle && this.#isFull);
     const hasEnded = () => request.isCancelled() && !(request.hasHandler && mayStartMore());
     this.#maxWaitMs = Math.max(this.#maxWaitMs, request.maxWaitMs);
@@ -276,7 +326,10 @@ export class Queue extends RecordSource<Work> {
     this.notify();
   }
 
-  /** Returns when a loop's next turn can start, as far as is known now. */
+  /**
+   * Returns when a loop can start its next record or batch: `-Infinity` for now, `Infinity` if
+   * nothing can start yet, or else the time at which a batch stops waiting for more records.
+   */
   #findStartMs(request: Request): number {
     if (!this.#hasMemory || !this.#buffer.canTake(request.isCancelled())) return Infinity;
     if (request.maxWaitMs === 0 || this.#buffer.hasRedeliveries) return -Infinity;
@@ -284,7 +337,8 @@ export class Queue extends RecordSource<Work> {
     const lock = this.#buffer.firstLock!;
     const isFull = this.#buffer.count >= maxRecords || this.#budget.fetchableBytes <= 0;
     if (isFull || this.isStopped || this.findLimit()) return -Infinity;
-    // A group can forbid renewals, so the handler gets at least half of the lock's time.
+    // Wait for at most half of the lock's duration. The group may forbid renewals, and the handler
+    // then needs the other half.
     return lock.sinceMs + Math.min(maxWaitMs, (lock.expiresMs - lock.sinceMs) / 2);
   }
 
@@ -294,6 +348,9 @@ export class Queue extends RecordSource<Work> {
     this.notify();
   }
 
+  /**
+   * Returns the most records that a loop's next batch may have. A redelivery is delivered alone.
+   */
   #countRecordsPerWork(request: Request): number {
     return this.#buffer.hasRedeliveries ? 1 : request.maxRecords;
   }
@@ -326,6 +383,10 @@ export class Queue extends RecordSource<Work> {
     return job;
   }
 
+  /**
+   * Ends the work on some records, and measures how long it took. In implicit mode, accepts those
+   * that have no outcome yet. In explicit mode, they go on waiting for `acknowledge`.
+   */
   #finish({ jobs, request }: Work, nowMs: number): void {
     if (jobs.length === 0) return;
     this.lastActiveMs = nowMs;

@@ -1,9 +1,13 @@
 /**
- * Counts the records that the handlers have finished in about their last period of work, which is what
- * they can be expected to finish in the next one. The time in which they wait for records is left out.
+ * Estimates how many records the handlers can finish in `periodMs`, by counting how many they have
+ * finished recently. `Queue` uses this to decide how many records to fetch.
  *
- * Each record fades from the time when it was started, so a slow one counts for little. Unlike an
- * average duration, this does not conclude from one fast record that the next thousand are fast too.
+ * The count decays exponentially with the time that the handlers spend working. It does not decay
+ * while they wait for records. A record's weight starts to decay when its handler starts, so a slow
+ * record adds almost nothing.
+ *
+ * An average of the handlers' durations would be simpler. But after a single record that took 1 ms,
+ * it would predict a thousand records per second, and the consumer would lock that many.
  */
 export class RecentCount {
   readonly #periodMs: number;
@@ -17,7 +21,13 @@ export class RecentCount {
     return Math.floor(this.#count);
   }
 
-  /** Takes the records of a call that has ended, of which `concurrency` can run at a time. */
+  /**
+   * Counts the records of a handler call that has ended.
+   *
+   * @param durationMs How long the call took.
+   * @param concurrency How many calls can run at once. They overlap, so each call ages the earlier
+   *   records by only `durationMs / concurrency`.
+   */
   add(count: number, durationMs: number, concurrency: number): void {
     const periods = durationMs / this.#periodMs;
     this.#count = this.#count * Math.exp(-periods / concurrency) + count * Math.exp(-periods);

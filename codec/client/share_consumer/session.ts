@@ -26,7 +26,7 @@ import {
 } from "./partition.ts";
 import type { Queue } from "./queue.ts";
 
-/** What the sessions of one consumer share. */
+/** What a session needs from the `ShareFetcher`, which coordinates all of a consumer's sessions. */
 export interface SessionOwner {
   readonly context: ShareContext;
   readonly queue: Queue;
@@ -35,10 +35,11 @@ export interface SessionOwner {
   countRecords(session: ShareSession): number;
   /** Returns how many bytes a session may request now. */
   countBytes(): number;
-  /** Called if the acceptance or rejection of a record has failed. */
+  /** Called if a record was accepted or rejected, but the broker has not confirmed that. */
   onFailure(error: ClientError): void;
 }
 
+/** The acknowledgements in one request, by partition. */
 type Sent = Map<SharePartition, Acknowledgements>;
 type Member = Pick<ShareFetchRequest, "groupId" | "memberId" | "shareSessionEpoch">;
 type Response<Entry> =
@@ -49,29 +50,43 @@ type Response<Entry> =
 const OPEN_EPOCH = 0;
 const CLOSE_EPOCH = -1;
 const MAX_EPOCH = 2 ** 31 - 1;
-/** The `ShareAcquireMode` in which a broker locks at most `maxRecords`, and not whole batches. */
+/**
+ * The `ShareAcquireMode` in which a broker locks at most `maxRecords` records (KIP-1206). In the
+ * other mode it locks whole batches, so one member would get all the slow jobs of a large batch.
+ */
 const RECORD_LIMIT_MODE = 1;
-/** How long acknowledgements wait for a ShareFetch request, before they are sent alone. */
+/**
+ * How long acknowledgements wait for a ShareFetch request that can carry them. After that, they are
+ * sent in a ShareAcknowledge request.
+ */
 const LINGER_MS = 50;
-/** The `maxWaitMs` of a request that acknowledgements, and thereby `close`, may have to wait for. */
+/**
+ * The highest `maxWaitMs` of a fetch while the session holds locks. Only one request can be in
+ * flight, so a long poll delays the acknowledgements of those locks, and `close` waits for them.
+ */
 const MAX_WAIT_WITH_LOCKS_MS = 500;
 /**
- * For how long a broker with a backlog keeps the others from fetching. It responds at once, unless
- * it has frozen.
+ * Brokers with a backlog are asked one at a time, and normally respond at once. If a response takes
+ * longer than this, the next broker is asked anyway, so that a frozen broker cannot hold up the
+ * others.
  */
 const MAX_BACKLOG_FETCH_MS = 1_000;
 /**
- * After two emptied responses in a row, a pause has a random length of up to this many locks. Members
- * that share a quota would otherwise return together, and use up the deliveries of the same records.
+ * When a quota empties a response, fetching pauses for one lock duration. If the next response is
+ * emptied too, the pause is random, between one and this many lock durations. Members that share a
+ * quota would otherwise resume together, exceed it again, and use up the deliveries of the same
+ * records.
  */
 const MAX_PAUSE_IN_LOCK_DURATIONS = 4;
 const MISSING = "the response lacks the partition";
 
 /**
- * The share session with one broker. It has one request in flight, because they are numbered.
+ * The share session with one broker (KIP-932). Its loop, `#run`, sends that broker the fetches, the
+ * acknowledgements and the lock renewals. Only one request is in flight at a time, because each
+ * must carry the next session epoch.
  *
- * A broker takes back a session's records when its connection ends. So after a request has
- * failed, all locks count as lost.
+ * A broker releases a session's records when its connection ends. So when a request fails as a
+ * whole, we treat all of the session's locks as lost, and open a new session.
  */
 export class ShareSession {
   readonly nodeId: number;
@@ -81,15 +96,19 @@ export class ShareSession {
   readonly #partitions = new Map<string, SharePartition>();
   #assignedCount = 0;
   #plan = INITIAL_PLAN;
-  /** When the request for records that is in flight should have had its response. */
+  /** While a fetch for records is in flight, the time at which its `maxWaitMs` ends. */
   #fetchDueMs: number | undefined;
   #epoch = OPEN_EPOCH;
-  /** How long a lock lasts. This is a guess until the first response reports the real value. */
+  /**
+   * The group's lock duration, which the broker reports in its responses. Until the first response,
+   * we assume a short duration, so that the first long poll cannot use up much of a lock.
+   */
   #lockTimeoutMs = 4 * MAX_WAIT_WITH_LOCKS_MS;
-  /** Since when there have been unsent acknowledgements. */
+  /** When the oldest unsent acknowledgement was queued, or `Infinity` if there is none. */
   #settledMs = Infinity;
   #hasRenewals = false;
   #isClosing = false;
+  /** Since when the session has been waiting for a successful response, and its latest error. */
   #wait: Wait | undefined;
 
   constructor(owner: SessionOwner, nodeId: number) {
@@ -100,6 +119,7 @@ export class ShareSession {
     });
   }
 
+  /** What the session is waiting for, if anything. A wait that lasts is reported as a stall. */
   get waiting(): (BrokerTask & Wait)[] {
     const work = { action: "fetch or acknowledge records", route: { node: this.nodeId } };
     const wait = this.#isPaused ? this.#plan.pause : this.#wait;
@@ -114,7 +134,10 @@ export class ShareSession {
     return this.#plan;
   }
 
-  /** Whether a request in flight is about to return all the records that are wanted. */
+  /**
+   * Whether this session has a fetch in flight to a broker with a backlog. That fetch should return
+   * all the records that the handlers need, so the other sessions with a backlog wait for it.
+   */
   get isFetchingBacklog(): boolean {
     const endMs = (this.#fetchDueMs ?? -Infinity) + MAX_BACKLOG_FETCH_MS;
     return this.#plan.supply === "backlog" && this.#owner.context.clock.nowMs() < endMs;
@@ -150,13 +173,18 @@ export class ShareSession {
     this.#assignedCount = targets.length;
   }
 
-  /** Loses the locks that have expired, and requests a renewal of those that are half over. */
+  /**
+   * Reports the expired locks as lost, and requests a renewal (KIP-1222) of each open lock that has
+   * less than half of its duration left.
+   */
   checkLocks(nowMs: number): void {
     const { context: { settings }, queue } = this.#owner;
     for (const partition of this.#partitions.values()) {
       partition.expire(partition.locks, nowMs);
       for (const lock of partition.locks) {
-        // A record may wait for as long as the handlers make progress.
+        // Renewals stop after `maxPollIntervalMs`, so that a stuck handler cannot keep records for
+        // ever. For a delivered record, that time counts from its delivery. For a record that is
+        // still waiting, it starts again whenever the handlers make progress.
         const activeMs = Math.max(lock.sinceMs, lock.isDelivered ? -Infinity : queue.lastActiveMs);
         const isDue = lock.isOpen && lock.renewal === "none" &&
           nowMs >= lock.expiresMs - this.#lockTimeoutMs / 2 &&
@@ -167,7 +195,9 @@ export class ShareSession {
     }
   }
 
-  /** Loses all locks. The next request opens a new session. */
+  /**
+   * Gives up the session, and reports all of its locks as lost. The next fetch opens a new session.
+   */
   reset(cause: ClientError): void {
     this.#epoch = OPEN_EPOCH;
     this.#settledMs = Infinity;
@@ -176,14 +206,20 @@ export class ShareSession {
     for (const partition of this.#partitions.values()) partition.loseAll(cause);
   }
 
-  /** Sends the last acknowledgements. The broker then releases the other records. */
+  /**
+   * Sends the last acknowledgements and closes the session. The broker then releases any records
+   * that are still locked.
+   */
   close(): Promise<void> {
     this.#isClosing = true;
     this.#owner.context.tasks.notify();
     return this.#running;
   }
 
-  /** Reports what has not been sent or received when the time to close is up. */
+  /**
+   * Called at the end of `close`, which may have run out of time. Warns if the response to a fetch
+   * is overdue, and reports the remaining locks as lost.
+   */
   abandon(): void {
     if ((this.#fetchDueMs ?? Infinity) < this.#owner.context.clock.nowMs()) {
       this.#warnOfLostResponse("has not arrived in time to close", "Give close() more time.");
@@ -221,7 +257,8 @@ export class ShareSession {
         this.#wait = { sinceMs, error };
         context.emit({ type: "retrying", level: "debug", error });
         context.cluster.refreshMetadata().catch(() => {});
-        // Other partitions of the same response may have had records.
+        // Back off only if we received no records. The error may concern a single partition, while
+        // the others in the same response had records and should not be slowed down.
         const backoffMs = this.#plan.supply === "none" ? context.getBackoffMs(failures++) : 0;
         await tasks.waitUntil(() => this.#isClosing, clock.nowMs() + backoffMs);
       }
@@ -236,8 +273,10 @@ export class ShareSession {
   }
 
   /**
-   * Returns the `maxWaitMs` of the next fetch. The time of a lock is counted from the request, so a
-   * long poll must not take much of it.
+   * Returns the `maxWaitMs` of the next fetch. It is 0 for a broker with a backlog, because other
+   * sessions may be waiting for that response. It is never more than a quarter of the lock
+   * duration: we count a lock's time from when the request was sent, so a record that arrives at
+   * the end of a long poll has that much less time left.
    */
   #chooseMaxWaitMs(): number {
     const hasLocks = [...this.#partitions.values()].some(({ locks }) => locks.size > 0);
@@ -257,13 +296,16 @@ export class ShareSession {
     const targets = [...this.#partitions.values()].filter((it) => it.isAssigned);
     const forgotten = [...this.#partitions.values()].filter((it) => !it.isAssigned);
     for (const it of forgotten) if (it.locks.size === 0) this.#partitions.delete(getKey(it));
-    // A broker takes the acknowledgements of a forgotten partition, and does not fetch it.
+    // A partition that is no longer assigned may still have acknowledgements to send. It is then in
+    // both `topics` and `forgottenTopicsData`, and the broker applies them without fetching it.
     const listed = [...new Set([...targets, ...sent.keys()])];
     const { minRecords, maxBytes } = this.#plan;
     const request = {
       maxWaitMs,
       minBytes: 1,
-      // Each further partition could add a large batch, and a last delivery that `close` must start.
+      // If one large batch can supply all the records, request 1 byte, for which the broker sends a
+      // single batch. With more, every partition could add a large batch to the download, or a last
+      // delivery that `close` would have to wait for.
       maxBytes: maxRecords <= minRecords ? 1 : Math.min(maxBytes, this.#owner.countBytes()),
       maxRecords,
       batchSize: maxRecords,
@@ -295,6 +337,8 @@ export class ShareSession {
         count += acquired.length;
         batches = batches.concat(it.findBatches(result, acquired));
       }
+      // A throttled response without records may have been emptied by a quota. It looks the same as
+      // a throttled long poll that has found nothing, so we assume the worse case.
       if (maxRecords > 0 && count === 0 && throttleTimeMs > 0) this.#pauseForQuota();
       else this.#plan = planNextFetch(this.#plan, maxRecords, count, batches);
       if (failure) throw failure;
@@ -310,8 +354,12 @@ export class ShareSession {
   }
 
   /**
-   * Stops fetching until the records of an emptied response are available again. By then the quota
-   * has recovered too. An earlier fetch would only use up the deliveries of further records.
+   * Stops fetching after a quota has emptied a response.
+   *
+   * The broker locks the records and counts their delivery before it checks the quota. If the
+   * response would exceed the quota, it is sent without them. We never learn their offsets, so we
+   * cannot release them, and have to wait until their locks expire. By then the quota has recovered
+   * too. An earlier fetch would acquire the next records, and use up a delivery of those as well.
    */
   #pauseForQuota(): void {
     const { clock, random } = this.#owner.context;
@@ -320,7 +368,8 @@ export class ShareSession {
     const lockCount = previous ? 1 + random.draw() * (MAX_PAUSE_IN_LOCK_DURATIONS - 1) : 1;
     const pauseMs = Math.max(Math.ceil(lockCount * this.#lockTimeoutMs), this.#remainingThrottleMs);
     const untilMs = clock.nowMs() + pauseMs;
-    // The consumer is stalled only if the next response is emptied too.
+    // A single pause is not a stall, so the wait that `status` reports starts only when the first
+    // pause ends. It continues from there if the next response is emptied too.
     const pause = { untilMs, sinceMs: previous?.sinceMs ?? untilMs, error };
     this.#plan = { ...this.#plan, maxBytes: 1, pause };
     const problem = `was emptied by a quota, so fetching pauses for ${pauseMs} ms`;
@@ -337,8 +386,8 @@ export class ShareSession {
   }
 
   /**
-   * Renews the locks that are due. Renewals have their own request, because a group can forbid
-   * renewals, and then the outcomes would fail too.
+   * Renews the locks that are due. Renewals do not share a request with other acknowledgements: a
+   * group can forbid renewals, and the broker would then reject those acknowledgements too.
    */
   #renew(): Promise<void> {
     const nowMs = this.#owner.context.clock.nowMs();
@@ -359,7 +408,10 @@ export class ShareSession {
     }
   }
 
-  /** Sends the next request of the session, and returns the partitions of the response by `getKey`. */
+  /**
+   * Sends a request with the session's next epoch. Returns the response's result for each
+   * partition, indexed by `getKey`. If the request fails as a whole, the session is reset.
+   */
   async #call<Request, Entry extends { readonly partitionIndex: number }>(
     api: Api<Request & Member, Response<Entry>>,
     fields: Request,
@@ -368,7 +420,8 @@ export class ShareSession {
     const { context, memberId } = this.#owner;
     const { groupId, requestTimeoutMs } = context.settings;
     const request = { ...fields, groupId, memberId, shareSessionEpoch: this.#epoch };
-    // A timeout loses all locks, which may well outlast a throttle.
+    // While a quota throttles the connection, the request has to wait. Add that time, because a
+    // timeout would reset the session and give up locks that may still be valid after the throttle.
     const timeoutMs = requestTimeoutMs + maxWaitMs + this.#remainingThrottleMs;
     try {
       const { errorCode, errorMessage, acquisitionLockTimeoutMs, throttleTimeMs, responses } =
@@ -400,7 +453,10 @@ export class ShareSession {
   }
 }
 
-/** Returns the error of a partition, if any. A former leader has lost all its locks there. */
+/**
+ * Converts a partition's error code to an error, or to `undefined` for success. If the code means
+ * that this broker no longer leads the partition, all our locks in that partition are lost.
+ */
 function checkResult(partition: SharePartition, errorCode: number, message: string | null) {
   if (!errorCode) return undefined;
   const error = createResponseError(errorCode, message);

@@ -1,11 +1,12 @@
-// How the share consumer works
+// The share consumer's public methods. They connect the following classes, which do the work.
+// docs/design/share-consumer.md follows a record through them.
 //
 //   ShareMembership   joins the group, and learns which partitions to fetch
-//   ShareFetcher      has a ShareSession with each leader, which fetches, acknowledges and renews
-//   FetchPlan           is what a session's last response means for its next request
-//   SharePartition    turns a response into a Lock for each offset, and their outcomes into ranges
-//   ShareBuffer       keeps the acquired batches, and decodes each when a handler needs it
-//   Queue             hands the records to the consumer's loops, and decides how many to fetch
+//   ShareFetcher      keeps a ShareSession with the leader of each of those partitions
+//   ShareSession      sends one broker the fetches, the acknowledgements and the lock renewals
+//   SharePartition    creates a Lock for each acquired offset, and collects their acknowledgements
+//   ShareBuffer       keeps the fetched batches, and decodes a batch when a handler needs it
+//   Queue             hands the records to the application's loops, and decides how many to fetch
 
 import { AcknowledgeType } from "../../protocol/enums.ts";
 import { aFunction, oneOf, required, validateOptions } from "../../protocol/options/validate.ts";
@@ -38,13 +39,15 @@ import { Queue, type Work } from "./queue.ts";
 import type { ShareConsumer, ShareConsumerMetrics } from "./types.ts";
 
 /**
- * Connects a share consumer to a cluster, and joins its group in the background. It needs Kafka 4.2.
+ * Connects a share consumer to a cluster, and joins its group in the background. It needs Kafka
+ * 4.2.
  *
  * A new group starts at the end of each partition, and reads uncommitted records. To change that,
  * set the group's `share.auto.offset.reset` and `share.isolation.level` first.
  *
  * @throws {OptionsError} If an option is unknown or invalid.
- * @throws {ClientError} If it cannot connect, the broker is too old, or a topic does not exist or is denied.
+ * @throws {ClientError} If it cannot connect, the broker is too old, or a topic does not exist or
+ *   is denied.
  * @example
  * ```ts
  * import assert from "node:assert/strict";
@@ -70,7 +73,10 @@ export function connectShareConsumer(options: ShareConsumerOptions): Promise<Sha
   return connectWithLimits(options, {});
 }
 
-/** Like `connectShareConsumer`, for tests that lower the limits which have no option. */
+/**
+ * Like `connectShareConsumer`, but lets tests lower the limits on unfinished records and their
+ * memory, which are not public options.
+ */
 export async function connectWithLimits(
   options: ShareConsumerOptions,
   limits: Partial<Limits>,
@@ -197,17 +203,23 @@ class ShareConsumerImpl {
     return this.#shutdown.close(options);
   }
 
+  /**
+   * The steps of `close`: waits for the records in progress and for possible last deliveries,
+   * releases all other records, and then sends the last acknowledgements and leaves the group.
+   */
   async #finish(waitUntil: WaitInStage, deadlineMs: number): Promise<void> {
     this.#subscription.close();
     await waitUntil("work", () => this.#queue.isDrained);
     this.#queue.abandon();
-    // A broker that does not respond must not keep the partitions from the other members.
+    // Leave the group without waiting for the share sessions to close. Otherwise a leader that does
+    // not respond would delay the reassignment of our partitions to other members.
     await Promise.all([this.#fetcher.close(), this.#membership.close(deadlineMs)]);
   }
 
   /**
-   * Fails the consumer if an acknowledgement is overdue. Otherwise the broker would drop every
-   * record after its last delivery.
+   * In explicit mode, fails the consumer if a record has not been acknowledged within
+   * `maxPollIntervalMs`. If an application never called `acknowledge`, its records would otherwise
+   * be redelivered until they reach the delivery limit, and Kafka would then drop them.
    */
   async #enforceAcknowledgements(): Promise<never> {
     const advice = "Call acknowledge() for every record, even if its loop has ended.";
