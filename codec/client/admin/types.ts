@@ -10,8 +10,9 @@ export interface AdminOptions extends Omit<CommonOptions, "enableDynamicConfig">
 /**
  * A client for the everyday administration of topics, groups and configs.
  *
- * A result is complete, or the method rejects. Each method but `describeGroup` retries for
- * `defaultApiTimeoutMs` while brokers are unavailable, and no method creates a topic by reading it.
+ * A method never returns a partial result: if anything is missing, it rejects. Every method except
+ * `describeGroup` retries for `defaultApiTimeoutMs` while brokers are unavailable. Reading a topic
+ * that does not exist never creates it.
  *
  * The methods reject with an `OptionsError` if an argument is invalid, and otherwise with a
  * `ClientError` that names what has failed. Its `errorCode` is the broker's. If a change has been
@@ -29,7 +30,10 @@ export interface Admin extends AsyncDisposal, Pick<Client, "call"> {
   ): Promise<void>;
   /** Returns the sorted names of the topics that the user may see, except for internal ones. */
   listTopics(): Promise<string[]>;
-  /** Returns the partitions of these topics, in the same order. The default is `listTopics()`. */
+  /**
+   * Describes these topics, in the same order. Without `names`, it describes all the topics that
+   * `listTopics` returns.
+   */
   describeTopics(names?: readonly string[]): Promise<TopicDescription[]>;
   /**
    * Increases the number of partitions of each topic to `partitions`. Keys then map to other
@@ -42,18 +46,21 @@ export interface Admin extends AsyncDisposal, Pick<Client, "call"> {
   deleteTopics(names: readonly string[]): Promise<void>;
   /**
    * Returns the offset of a position in each partition of a topic. `"end"` is the high watermark,
-   * which is also the result for a time after the last record. A missing offset is an error.
+   * which is also the result for a time after the last record. If the position is an offset that is
+   * outside the log of a partition, it rejects.
    */
   listOffsets(topic: string, position: Position): Promise<ListedOffset[]>;
   /** Returns the groups of all brokers that the user may see, sorted by ID. */
   listGroups(): Promise<GroupListing[]>;
   /**
-   * Returns the members and the lag of a group. It is needed most during an outage, so it waits only
-   * a few seconds for a broker or an election.
+   * Returns the members and the lag of a group. This is needed most during an outage, so it waits
+   * only a few seconds for a broker that does not respond, or for a leader election.
    *
-   * @param options `timeoutMs` is that wait. It defaults to 5000, or to three times as long as a
-   *   connection takes to open if that is more. `defaultApiTimeoutMs` limits the default.
-   * @throws {PartialGroupError} If the lag of some partitions is unknown. It has the rest.
+   * @param options `timeoutMs` is how long it waits in those cases. It defaults to 5000, or to
+   *   three times as long as a connection takes to open if that is more, but to at most
+   *   `defaultApiTimeoutMs`.
+   * @throws {PartialGroupError} If the lag of some partitions is unknown. The error's `partial` has
+   *   the rest of the description.
    * @throws {ClientError} With `GROUP_ID_NOT_FOUND`, or if the coordinator is unavailable.
    */
   describeGroup(
@@ -63,10 +70,10 @@ export interface Admin extends AsyncDisposal, Pick<Client, "call"> {
   /**
    * Sets the committed offsets of a consumer group or the start offsets of a share group, and
    * returns them. The group must have no members. A group that does not exist is created as a
-   * consumer group. Nothing is changed if an offset is outside its log.
+   * consumer group. Nothing is changed if any offset is outside the log of its partition.
    *
-   * @param target A position in one topic, which stands for the offsets that `listOffsets` returns,
-   *   or an offset for each of any partitions.
+   * @param target Either a position in one topic, which is converted to offsets as by
+   *   `listOffsets`, or a list of partitions, of any topics, with an offset for each.
    */
   resetOffsets(
     groupId: string,
@@ -159,28 +166,31 @@ export interface GroupDescription extends GroupListing {
   /** The partitions that have a committed offset or a member, sorted by topic and index. */
   readonly offsets: readonly (TopicPartition & {
     /**
-     * The committed offset, or `undefined` if there is none. For a share group it is the stored start
-     * offset, which can be behind the oldest unfinished record.
+     * The committed offset, or `undefined` if there is none. For a share group it is the stored
+     * start offset, which can be behind the oldest unfinished record.
      */
     readonly committed: bigint | undefined;
     /**
-     * The metadata that was committed with the offset, as by `commitOffsets`, or `""`. A consumer's own
-     * list of finished offsets is left out. It is `undefined` without an offset, and for a share group.
+     * The metadata that the application has committed with the offset, as with `commitOffsets`, or
+     * `""`. It is also `""` if the metadata is the list of finished offsets that a kafka-wire
+     * consumer stores there. It is `undefined` if there is no offset, and for a share group.
      */
     readonly metadata: string | undefined;
     /** The high watermark. */
     readonly end: bigint;
     /**
-     * `end - committed`, less the records that a share group has finished. It also counts transaction
-     * markers and compacted records.
+     * `end - committed`, or `undefined` without a committed offset. For a share group, the records
+     * that are already finished are subtracted. The lag counts offsets, so it includes transaction
+     * markers and records that compaction has removed.
      */
     readonly lag: bigint | undefined;
   })[];
 }
 
 /**
- * What has configs. `{ broker: "" }` is the default for all brokers. `client` is a client ID of
- * KIP-649, which no Kafka release implements, and `{ client: "" }` is the default for all clients.
+ * The topic, broker, group or client whose configs are read or changed. `{ broker: "" }` stands for
+ * the defaults of all brokers. `client` is a client ID, and `{ client: "" }` stands for the
+ * defaults of all clients. Client configs need KIP-649, which no Kafka release implements.
  */
 export type ConfigResource =
   | { readonly topic: string }
@@ -192,7 +202,7 @@ export type ConfigResource =
 export interface ConfigEntry {
   /** The value, or `null` if it has none or is sensitive. */
   readonly value: string | null;
-  /** Whether the value is inherited. Otherwise it was set on this resource. */
+  /** Whether the value comes from a default. If `false`, it was set on this resource itself. */
   readonly isDefault: boolean;
   /** Whether the value is a secret, which brokers do not return. */
   readonly isSensitive: boolean;

@@ -183,9 +183,9 @@ export class ShareBuffer {
     const decode = async () => {
       this.#isDecoding = true;
       try {
-        // Records share their buffer with other batches. If the application has transferred that
-        // buffer, to a worker for example, this batch looks empty. Fail, or its records would be
-        // acknowledged as gaps and never be processed.
+        // This batch can share a buffer with records that were delivered earlier. If the
+        // application has transferred that buffer, to a worker for example, the batch looks empty.
+        // Fail, or its records would be acknowledged as gaps and never be processed.
         if (!isBytes(batch.bytes)) throw new TypeError(TRANSFERRED);
         // Decode only the range that we have acquired. The batch can be many times larger.
         const range = { first: entries[0]!.lock.offset, last: entries.at(-1)!.lock.offset };

@@ -22,11 +22,12 @@ export interface ShareConsumerOptions extends
   readonly groupId: string;
   /** The topics to read, by name or by pattern. A pattern also matches topics that appear later. */
   readonly topics: readonly (string | RegExp)[];
-  /** How long a record may take before its lock is no longer renewed. Default 300000 ms. */
+  /** How long the consumer keeps renewing the lock of a record in progress. Default 300000 ms. */
   readonly maxPollIntervalMs?: number | undefined;
   /**
-   * The most records that the consumer requests ahead of fast handlers, and the default for the
-   * `maxRecords` of a batch. Of a batch above 64 KiB, it requests at least a quarter. Default 1000.
+   * The most records that the consumer fetches ahead for fast handlers, and the default for the
+   * `maxRecords` of a batch. If a producer's batch is above 64 KiB, the consumer requests at least
+   * a quarter of its records, even if that is more. Default 1000.
    */
   readonly maxPollRecords?: number | undefined;
   /** The consumer's rack or zone, which the group's assignor receives. Default `""`. */
@@ -41,8 +42,9 @@ export type ShareContext = Context<ShareSettings>;
 
 export const SHARE_CONSUMER_OPTIONS: OptionTable<ShareSettings> = /* @__PURE__ */ (() => ({
   ...CONTEXT_OPTIONS,
-  // These options are listed to reject them. Otherwise they would be dropped from a properties
-  // file, and seem to apply.
+  // These are options of the ordinary consumer, but in a share group they are configs of the group.
+  // They are listed here so that they are rejected. Otherwise they would be silently ignored in a
+  // properties file, and the user would believe that they apply.
   ...{
     autoOffsetReset: aGroupConfig("share.auto.offset.reset"),
     isolationLevel: aGroupConfig("share.isolation.level"),
@@ -54,7 +56,8 @@ export const SHARE_CONSUMER_OPTIONS: OptionTable<ShareSettings> = /* @__PURE__ *
     property: "share.acknowledgement.mode",
   },
   maxPollIntervalMs: CONSUMER_OPTIONS.maxPollIntervalMs,
-  // Handlers wait during a request, so this halves the time that Java's default would lose.
+  // Twice Java's default. The consumer fetches only when handlers are free, so they sit idle for
+  // each round trip, and fetching twice as many records halves that idle time.
   maxPollRecords: { ...CONSUMER_OPTIONS.maxPollRecords, defaultValue: 1_000 },
   clientRack: CONSUMER_OPTIONS.clientRack,
   fetchMaxWaitMs: CONSUMER_OPTIONS.fetchMaxWaitMs,

@@ -232,8 +232,8 @@ export class ShareSession {
     const { clock, tasks } = context;
     const mayFetch = () => this.isAssigned && !this.#isPaused;
     const countRecords = () => mayFetch() ? this.#owner.countRecords(this) : 0;
-    // A failed session is opened again even if no record is wanted. Otherwise an outage of its broker
-    // would go unreported while other brokers keep the handlers busy.
+    // A failed session is opened again even if no record is wanted. Otherwise an outage of its
+    // broker would go unreported while other brokers keep the handlers busy.
     const wantsFetch = () =>
       countRecords() > 0 || mayFetch() && this.#epoch === OPEN_EPOCH && !!this.#wait?.error;
     const isUrgent = () => this.#isClosing || this.#hasRenewals || wantsFetch();

@@ -56,13 +56,15 @@ import type { ShareConsumer, ShareConsumerMetrics } from "./types.ts";
  *
  * const cluster = new FakeCluster({ topics: [{ name: "outbox" }] });
  * cluster.appendRecords("outbox", ["welcome"]);
- * const options = { dialer: memoryDial(cluster.brokers), bootstrapServers: cluster.bootstrapServers };
+ * const { brokers, bootstrapServers } = cluster;
+ * const options = { dialer: memoryDial(brokers), bootstrapServers };
  *
  * const admin = await connectAdmin(options);
  * await admin.alterConfigs({ group: "emails" }, { "share.auto.offset.reset": "earliest" });
  * await admin.close();
  *
- * const consumer = await connectShareConsumer({ ...options, groupId: "emails", topics: ["outbox"] });
+ * const topics = ["outbox"];
+ * const consumer = await connectShareConsumer({ ...options, groupId: "emails", topics });
  * await consumer.forEach((record) => {
  *   assert.equal(record.text(), "welcome");
  *   consumer.close();
