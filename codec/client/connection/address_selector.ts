@@ -17,7 +17,10 @@ import type { ConnectionSettings } from "./options.ts";
 
 /** What a cluster shares with its connections. */
 export interface ClusterInfo {
-  /** Returns the cluster's current values, which take precedence over the connection's options. */
+  /**
+   * Returns the cluster's current ID, metadata generation and redirector. They can change while a
+   * connection exists, so the connection uses them instead of its own options.
+   */
   read(): Pick<RedirectInput, "clusterId" | "generation"> & Pick<ConnectionSettings, "redirector">;
   /**
    * Removes this connection's `write` actions from the cluster's queue of effects, so that the
@@ -126,8 +129,8 @@ export class AddressSelector {
     try {
       const decision = redirector(input);
       if (!isPending(decision)) return this.validateDecision(decision, input);
-      // The promise may never be awaited, as in `wouldDialElsewhere`. Without a handler, its
-      // rejection would then end the process.
+      // Some callers, such as `wouldDialElsewhere`, never await this promise. Give it a handler,
+      // because an unhandled rejection would end the process.
       decision.then(undefined, () => {});
       return decision;
     } catch (error) {
@@ -164,7 +167,8 @@ export class AddressSelector {
   }
 
   /**
-   * Returns whether redirecting `node` now would give different candidates from the current ones.
+   * Asks the redirector about `node` again, and returns whether it now chooses other addresses than
+   * it did for the latest attempt.
    */
   wouldDialElsewhere(node: AdvertisedNode): boolean {
     const redirection = this.redirect(node);
@@ -179,8 +183,8 @@ export class AddressSelector {
 
   /**
    * Takes the candidates that the redirector has chosen, and returns what the attempt does next. If
-   * they are the same as in the last attempt, it keeps its place in the list. Otherwise it starts
-   * with the first candidate.
+   * the candidates are the same as in the last attempt, we continue from our place in the list, so
+   * that repeated attempts try each of them. Otherwise we start with the first candidate.
    */
   useCandidates(candidates: readonly Candidate[]): "open" | "resolve" | "reject" {
     if (!this.hasCandidates(candidates)) {
@@ -220,7 +224,9 @@ export class AddressSelector {
       if (result.rule === "none") return [{ address, port }];
       return result.targets.map((target) => ({ address: target.host, port: target.port }));
     });
-    // After resolving again, avoid the address that was tried last (KAFKA-15817).
+    // DNS often returns the same addresses in the same order. If the first is the address that we
+    // tried last, it may be the reason for the disconnect, so start with the second. The Java
+    // client does the same (KAFKA-15817).
     const [first, second] = this.addresses;
     this.addressIndex = second && `${host} ${first!.address}` === this.lastTried ? 1 : 0;
     return first !== undefined;

@@ -20,7 +20,8 @@ type Range = VersionTable[number];
  *
  * - The request sets a field that later versions have replaced, such as the `groupId` of
  *   OffsetFetch.
- * - The request names a topic without its ID, and later versions identify topics by ID.
+ * - Later versions identify topics by ID, and the request names a topic without its ID or asks for
+ *   all topics.
  *
  * @param api An API constant, such as `Metadata` from `kafka-wire/messages/metadata`.
  * @param request `id` identifies the request in events, `versions` comes from the `ready` event,

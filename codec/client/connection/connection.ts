@@ -123,8 +123,8 @@ const REPORT_STATES: Record<ConnectionReport["type"], readonly ConnectionState[]
 };
 
 /**
- * In these states, the connection waits for something other than the broker. A setup timeout names
- * it in its `code`, so that the error's advice does not blame the broker.
+ * The `code` of a setup timeout in the states that wait for the redirector or for DNS. `findAdvice`
+ * reads this code, so that the error does not blame the broker, which has not been contacted yet.
  */
 const AWAITED_SERVICES: Partial<Record<ConnectionState, string>> = {
   redirecting: "REDIRECTOR",
@@ -288,8 +288,9 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     const isOpen = state === "ready" && !isThrottled && !this.session.needsRenewal &&
       !this.isUnconfirmed(nowMs) && inFlight < options.maxInFlightRequestsPerConnection &&
       requests.isWritable;
-    // The idle time counts from the last write, not from the last response. If the process was
-    // paused, a response that we have only just read may have arrived long ago.
+    // A probe is due once the connection has been idle for `PROBE_AFTER_MS`. That time counts from
+    // the last write, not from the last response. If the process was paused, a response that we
+    // have only just read may have arrived long ago, and says nothing about the connection now.
     const isDue = requests.isEmpty && nowMs - requests.lastWriteMs >= PROBE_AFTER_MS;
     const probe = this.isProbing ? "running" : isOpen && isDue ? "due" : "none";
     return { inFlight, isOpen, probe };
@@ -502,6 +503,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
       engine.emit({ type: "resolve", host, family: this.options.addressFamily, attempt });
       this.enter("resolving", "connect");
     } else if (this.state === "idle") {
+      // The attempt is about to fail, and `fail` needs a state that has a phase to report.
       this.enter("redirecting", "connect");
     }
 
@@ -591,6 +593,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
   /** Passes an ApiVersions or SASL response to the component that sent the request. */
   private handleInternalResponse(response: InternalResponse): void {
     try {
+      // Any response to a probe shows that the connection works, so its body is not read.
       if (this.isProbing) {
         this.isProbing = false;
       } else if (response.request.apiKey === ApiKey.ApiVersions) {
@@ -660,8 +663,9 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
   }
 
   /**
-   * Sends ApiVersions to check that an idle connection still works. That takes one round trip, like
-   * a TCP handshake, so it gets the connect timeout unless the request timeout is shorter.
+   * Sends ApiVersions to check that an idle connection still works. Like a TCP handshake, this
+   * takes one round trip, so we allow it the connect timeout, or the request timeout if that is
+   * shorter.
    */
   private probe(): void {
     const { connectTimeoutMs, requestTimeoutMs } = this.options;
@@ -673,7 +677,8 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
   /**
    * Whether the connection may be dead, because a probe has no response yet or a request is past
    * its deadline. New requests are rejected meanwhile. If the connection does turn out to be dead,
-   * they were never sent, and are safe to send after reconnecting.
+   * we then know that the broker has not received them, so they are safe to send after
+   * reconnecting.
    */
   private isUnconfirmed(nowMs: number): boolean {
     return this.isProbing || this.requests.isOverdue(nowMs);
@@ -758,10 +763,12 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     const duringSetup = SETUP_STATES.includes(state);
 
     if (kind === "address" || kind === "socket" && duringSetup) {
-      // Try the next address next time. While redirecting, this attempt has not tried one yet.
+      // Let the next attempt use the next address. In the `redirecting` state, this attempt has not
+      // tried the current address yet, so do not skip it.
       if (state !== "redirecting") this.addresses.advance();
     } else if (!duringSetup || kind === "fatal") {
-      // Resolve the host name again, because the IP address may belong to another server by now.
+      // Let the next attempt resolve the host name again, because the IP address that we used may
+      // belong to another server by now.
       this.addresses.forgetAddresses();
     }
     history.recordFailure(reason, duringSetup);
@@ -784,9 +791,10 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
       backoffUntilMs,
     });
     const mayHaveMoved = kind === "broker" || kind === "address" || kind === "socket";
-    // `hint` asks for a metadata refresh. The close of an idle connection normally needs none. But
-    // Produce with acks=0 has no response, so a broker that is no longer the leader can reject it
-    // only by disconnecting.
+    // The `hint` event asks the cluster to refresh its metadata. That is normally unnecessary when
+    // a broker closes an idle connection. The exception is a connection that has carried Produce
+    // with acks=0. That request has no response, so a broker that is no longer the leader can
+    // reject it only by disconnecting.
     if (mayHaveMoved || reason === "PEER_IDLE_CLOSE" && this.requests.hasSentOneWay) {
       engine.emit({ type: "hint" });
     }
@@ -797,7 +805,8 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
   private reset(reason: string): void {
     if (this.state === "backoff") {
       this.cancelBackoff();
-      // This bypasses `enter`, so no event is emitted. The application has asked for the change.
+      // Set the state without `enter`, so that no `stateChanged` event is emitted. The application
+      // has asked for this change, so it knows about it already.
       this.currentState = "idle";
     } else if (this.state !== "idle") {
       this.fail({ reason: "INVALIDATED", message: `reset: ${reason}` });

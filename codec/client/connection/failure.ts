@@ -27,7 +27,8 @@ type FailureKind =
   /** This address does not work. The metadata is refreshed, and the next address is tried. */
   | "address"
   /**
-   * The peer has closed the socket. This counts as `address` during setup, and later as `broker`.
+   * The peer has closed the socket. During setup we treat this like the kind `address`, and
+   * afterwards like the kind `broker`.
    */
   | "socket"
   /**
@@ -88,7 +89,7 @@ const NOT_TLS_CODES = ["ERR_SSL_WRONG_VERSION_NUMBER", "InvalidContentType"];
 
 /**
  * The codes of a failed DNS lookup. A transport that connects by host name has no separate
- * `resolve` step, so it reports them when it opens the socket.
+ * `resolve` step, so these codes can also appear in its `openFailed` report.
  */
 const DNS_CODES = ["ENOTFOUND", "EAI_AGAIN"];
 

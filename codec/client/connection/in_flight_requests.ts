@@ -19,7 +19,10 @@ const SIZE_BYTES = 4;
  */
 const FIXED_HEADER_BYTES = 8;
 const CORRELATION_ID_BYTES = 4;
-/** Kafka's `SaslClientAuthenticator` reserves the correlation IDs from here to 2³¹ − 1. */
+/**
+ * The Java client reserves the correlation IDs from here to 2³¹ − 1 for its SASL requests. We skip
+ * that range too, and wrap around to the lowest int32.
+ */
 const MIN_RESERVED_CORRELATION_ID = 2_147_483_640;
 const MIN_INT32 = -2_147_483_648;
 /**
@@ -29,7 +32,8 @@ const MIN_INT32 = -2_147_483_648;
  */
 const MAX_FIRST_FRAME_BYTES = 524_288;
 /**
- * A longer throttle time is cut to this, so that a faulty broker cannot block the client for ever.
+ * The longest throttle time that we honour, so that a faulty broker cannot block the client for
+ * ever.
  */
 const MAX_THROTTLE_MS = 300_000;
 /**
@@ -87,8 +91,9 @@ export class InFlightRequests {
   /** The correlation ID of this socket's latest request that expects no response. */
   private lastOneWayId: number | undefined = undefined;
   /**
-   * A request header of version 2, which is encoded once and reused. `send` overwrites its first
-   * eight bytes for each request. Headers of versions 0 and 1 are the same bytes, cut short.
+   * A request header of version 2, which is encoded once and reused. For each request, `send`
+   * overwrites the API key, the API version and the correlation ID. A header of version 0 or 1 is a
+   * prefix of these bytes.
    */
   private readonly header: Uint8Array;
   private readonly options: ConnectionSettings;
@@ -109,8 +114,9 @@ export class InFlightRequests {
   }
 
   /**
-   * The number of the application's requests in flight. They are never in flight together with an
-   * internal request, so it is enough to look at the first entry of the queue.
+   * The number of the application's requests in flight. The queue holds either those or the
+   * connection's own ApiVersions and SASL requests, whose `id` is `null`. It never holds both
+   * kinds, so it is enough to look at the first entry.
    */
   get count(): number {
     return this.queue[0]?.id === null ? 0 : this.queue.length;
@@ -152,6 +158,8 @@ export class InFlightRequests {
     const { id, apiKey, apiVersion, flexible, body, expectResponse = true } = request;
     const { engine: { nowMs }, options, nextCorrelationId: correlationId } = this;
     let { header } = this;
+    // Header version 1 lacks the last byte, which is the number of tagged fields. Version 0 lacks
+    // the client ID too, and only version 0 of ControlledShutdown uses it.
     if (!flexible) header = header.subarray(0, -1);
     if (apiKey === ApiKey.ControlledShutdown && apiVersion === 0) {
       header = header.subarray(0, FIXED_HEADER_BYTES);
@@ -161,9 +169,9 @@ export class InFlightRequests {
     setInt32(header, 4, correlationId);
     const writeSeq = this.write(header, body, id === null && apiKey === ApiKey.SaslAuthenticate);
     const timeoutMs = request.timeoutMs ?? options.requestTimeoutMs;
-    // Responses arrive in order. A request behind a JoinGroup that takes minutes has to wait that
-    // long too, so its deadline is extended to the latest deadline ahead of it. The exception is a
-    // request for which the application has chosen a timeout below `requestTimeoutMs`.
+    // Responses arrive in order. If a JoinGroup ahead of this request takes minutes, this request
+    // has to wait as long, so we extend its deadline to the latest deadline in the queue. We do not
+    // if the caller has asked for a timeout that is shorter than `requestTimeoutMs`.
     let deadlineMs = nowMs + timeoutMs;
     if (timeoutMs >= options.requestTimeoutMs) {
       deadlineMs = this.queue.reduce((ms, ahead) => Math.max(ms, ahead.deadlineMs), deadlineMs);
@@ -293,6 +301,7 @@ export class InFlightRequests {
         return { ...protocolFailure("DECODE", error.message), undecodableId: correlationId };
       }
     }
+    // This is a valid Kafka response, so the lower limit for the first frame no longer applies.
     this.reader!.maxSize = this.options.receiveMaxFrameBytes;
     this.remove(request);
     const body = frame.subarray(headerLength);
@@ -303,8 +312,9 @@ export class InFlightRequests {
   }
 
   /**
-   * Returns whether a response may be for Produce with acks=0. Some servers that implement Kafka's
-   * protocol respond to it, and other clients drop those responses.
+   * Returns whether a response with an unexpected correlation ID may belong to a Produce request
+   * with acks=0. Kafka never responds to such a request, but some other servers do. Like other
+   * clients, we drop those responses instead of treating them as a protocol error.
    */
   private mayBeOneWay(correlationId: number): boolean {
     // Subtracting as int32 keeps the order when the IDs wrap around.
@@ -356,8 +366,8 @@ export class InFlightRequests {
       this.engine.emit({
         type: "requestFailed",
         id,
-        // The withdrawn writes are always the most recent ones, and `nextWriteSeq` has been lowered
-        // by their number. So every write below it has been polled.
+        // The writes that were taken back above are always the most recent, and `nextWriteSeq` has
+        // been lowered by their number. So the driver has polled exactly the writes below it.
         sent: writeSeq < this.nextWriteSeq ? "maybe" : "no",
         flushed: writeSeq <= this.flushedWriteSeq,
         reason,
@@ -379,9 +389,10 @@ export class InFlightRequests {
     if (this.queue[0] === request) this.queue.shift();
     else this.queue.splice(this.queue.indexOf(request), 1);
     // `send` may have extended the next request's deadline to that of a slow request ahead of it,
-    // such as JoinGroup. Once a request is first in line, it gets no more than its own timeout, or
-    // a broker that hangs now would go unnoticed for minutes. A broker reads nothing while it
-    // throttles the client, so that timeout starts when the throttle ends.
+    // such as JoinGroup. Now that the next request is first in line, limit it to its own timeout
+    // again. Otherwise a broker that hangs now would go unnoticed for minutes. If the client is
+    // throttled, that timeout starts when the throttle ends, because the broker reads nothing until
+    // then.
     const next = this.queue[0];
     const startMs = Math.max(this.engine.nowMs, this.throttledUntilMs);
     if (next) next.deadlineMs = Math.min(next.deadlineMs, startMs + next.timeoutMs);

@@ -1,8 +1,9 @@
 // Keeps the client from sending requests that an old broker would misunderstand.
 //
 // A schema says which versions have a field, but not which versions understand each of its values.
-// This file lists the values that need a newer version than the encoder would demand. It also has
-// the alternatives that errors suggest when a broker lacks an API or a field.
+// For example, every version of ListOffsets has a timestamp, but the special timestamp
+// MAX_TIMESTAMP needs version 7. The encoder cannot know that, so this file lists such values. It
+// also has the alternatives that errors suggest when a broker lacks an API or a field.
 
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { CoordinatorType, IsolationLevel, OffsetSpec } from "../../protocol/enums.ts";

@@ -171,6 +171,8 @@ export const SHARED_OPTIONS: OptionTable<SharedSettings> = /* @__PURE__ */ (() =
   sasl: {
     ...anObject(),
     secret: true,
+    // If `sasl` has only the name of a mechanism, the driver supplies the tokens, so there are no
+    // credentials to check.
     convert: (sasl: SaslOptions) =>
       Object.keys(sasl).length > 1 ? validateSasl(sasl) : validateMechanismName(sasl),
   },
@@ -238,9 +240,9 @@ export const CONNECTION_OPTIONS: OptionTable<ConnectionSettings> =
   /* @__PURE__ */ (() => ({ ...NODE_OPTIONS, ...SHARED_OPTIONS }))();
 
 /**
- * Returns an issue for each combination of connection options that contradict each other. That
- * includes redirect rules that do not suit the `tls` option or the transport, some of which are
- * only warnings.
+ * Returns an issue for each combination of connection options that contradict each other. It also
+ * checks the redirect rules against the `tls` option and the transport. Some issues from that check
+ * are only warnings.
  */
 export function findConnectionConflicts(
   { connectTimeoutMs, connectTimeoutMaxMs, tls, redirector, transport }: SharedSettings,

@@ -4,8 +4,9 @@ import { isRetriable } from "./failure.ts";
 export type Disconnected = Extract<ConnectionEvent, { readonly type: "disconnected" }>;
 
 /**
- * How long to wait after each rejection by a node before trying it again. There are only six
- * retries, because repeated failed logins can lock an account.
+ * How long to wait before trying a node again after it has rejected a login: 500 ms after the first
+ * rejection, and so on. There are only six retries, because repeated failed logins can lock an
+ * account.
  */
 const DELAYS_MS = [500, 1_000, 2_000, 4_000, 8_000, 16_000];
 
@@ -38,13 +39,14 @@ export class RejectedLogins {
     if (isRetriable(reason)) return false;
     // Credentials are valid for a whole cluster, so a login at any node shows that they have
     // worked. Certificates and SASL mechanisms are configured per node, so they must have worked at
-    // this node.
+    // this node. AUTH_FAILED in the `ready` phase is not a rejected login. It means that an ACL
+    // denies access to the cluster, which is always final.
     const hasWorked = reason === "AUTH_FAILED"
       ? this.#nodes.size > 0 && phase !== "ready"
       : this.#nodes.has(nodeId) && (reason === "TLS_IDENTITY" || reason === "SASL_UNSUPPORTED");
     if (!hasWorked) return true;
-    // The client can have several connections to a node. If they are rejected during the same
-    // delay, that counts as one rejection.
+    // The client can have several connections to a node. If one is rejected while we are still
+    // waiting after the rejection of another, do not count it again.
     if (nowMs < this.getRetryAtMs(nodeId)) return false;
     const count = this.#nodes.get(nodeId)?.count ?? 0;
     if (count === DELAYS_MS.length) return true;

@@ -44,8 +44,8 @@ export interface PasswordOptions {
  *
  * If the endpoint cannot be reached or responds with status 408, 429 or 5xx, a login fails with
  * `TOKEN_UNAVAILABLE` and is retried. After an HTTP redirect or any other error status, it fails
- * with `AUTH_FAILED`. In both cases, if the previous token is still valid, the client logs in with
- * that token instead and only emits a `retrying` warning.
+ * with `AUTH_FAILED`. Neither happens while the previous token is still valid. The client then logs
+ * in with that token, and only emits a `retrying` warning.
  */
 export interface OAuthClientCredentialsOptions {
   /** The name of the mechanism. */
@@ -88,7 +88,10 @@ export interface OAuthBearerOptions {
   readonly extensions?: { readonly [name: string]: string } | undefined;
 }
 
-/** PLAIN separates its fields with NUL characters, and SCRAM forbids them. */
+/**
+ * Accepts a user name or a password. It must not contain NUL, which PLAIN uses as its separator and
+ * SCRAM forbids.
+ */
 const aCredential: Check = {
   expected: "a non-empty string without NUL characters",
   test: (value) => typeof value === "string" && value !== "" && !value.includes("\0"),
@@ -96,7 +99,10 @@ const aCredential: Check = {
   secret: true,
 };
 
-/** The grammar of RFC 7628, section 3.1, which reserves `auth` for the token. */
+/**
+ * Accepts SASL extensions in the grammar of RFC 7628, section 3.1. The name `auth` is reserved for
+ * the token.
+ */
 const anExtensionMap: Check = {
   expected: 'an object whose names are letters other than "auth" and whose values are ASCII text',
   test: (value) =>

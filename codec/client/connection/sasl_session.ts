@@ -58,14 +58,15 @@ export class SaslSession {
   renewal: "none" | "due" | "running" | "expired" = "none";
   private exchange: Exchange | undefined = undefined;
   /**
-   * A margin at both ends of a session. Renewal starts at least this long before the session
-   * expires, so that our last requests reach the broker in time. It also starts at least this long
-   * after the session began, because Kafka rejects more than one reauthentication per second. This
-   * is a field only so that the tests in test/client/explorer can set it to 0.
+   * Keeps renewal away from both ends of a session. Renewal starts at least this long before the
+   * session expires, so that our last requests reach the broker in time. It also starts at least
+   * this long after the session began, because Kafka rejects more than one reauthentication per
+   * second. This is a field only so that the tests in test/client/explorer can set it to 0.
    */
   private marginMs = 1_000;
   /**
-   * Whether the last login took so long that its session was already due for renewal at its end.
+   * Whether the session was already due for renewal by the time we had read the last response of
+   * its login, for example because the process was paused. See `finish`.
    */
   private wasLate = false;
   private renewAtMs = Infinity;
@@ -197,8 +198,8 @@ export class SaslSession {
     const fatalReason = isUnsupported ? "SASL_UNSUPPORTED" : "AUTH_FAILED";
     // A rejected reauthentication need not be fatal. A broker rejects it if the principal has
     // changed, as when a cloud role gets a new session name, but would accept the same credentials
-    // on a new connection. So we report INVALIDATED, and let the login on the next connection
-    // decide.
+    // on a new connection. So we report INVALIDATED, which is retriable. If the credentials really
+    // are wrong, the login on the next connection fails with AUTH_FAILED.
     const reason = this.renewal === "running" ? "INVALIDATED" : fatalReason;
     if (errorCode === undefined) return { reason, code: "MECHANISM", message: text };
     // Amazon MSK reports its limit on new connections as a failed login.
@@ -251,10 +252,10 @@ export class SaslSession {
       // Like the Java client, renew after 85 to 95 % of the lifetime.
       const delayMs = Math.trunc(clampedMs * (0.85 + 0.1 * random.draw()));
       const renewAfterMs = Math.min(delayMs, clampedMs - this.marginMs);
-      // The session began when the broker received our last token, so count from that write. If the
-      // process was paused since then, renewal may be due already. But if every login were that
-      // slow, we would do nothing but log in. So from the second late login in a row, count from
-      // now, which leaves time for requests.
+      // The session began when the broker received our last token, so we count from that write. If
+      // we have read the broker's response late, for example after a pause of the process, renewal
+      // may be due already. Should that happen after every login, we would log in again and again,
+      // and never send a request. So if two logins in a row are late, we count from now instead.
       const isLate = this.requests.lastWriteMs + renewAfterMs <= nowMs;
       const startMs = isLate && this.wasLate ? nowMs : this.requests.lastWriteMs;
       this.wasLate = isLate;
@@ -307,8 +308,8 @@ export function listSecrets(token: Uint8Array): string[] {
 }
 
 /**
- * Replaces a null `authBytes` in a SaslAuthenticate response with empty bytes. The schema does not
- * allow null there, so the decoder would otherwise reject the response.
+ * Replaces a null `authBytes` in a SaslAuthenticate response with empty bytes. We tolerate null
+ * from a broker, but the schema does not allow it, so the decoder would reject the response.
  */
 function replaceNullToken(body: Uint8Array, version: number): Uint8Array {
   const isCompact = version >= SaslAuthenticate.flexibleFrom!;

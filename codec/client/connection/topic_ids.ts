@@ -38,8 +38,9 @@ interface Topics {
 }
 
 /**
- * Returns the version in which to send a request. That is `highest`, unless it identifies topics by
- * ID and the request lacks an ID. In that case it is the last version that uses names.
+ * Returns the version in which to send a request, which is normally `highest`. But if that version
+ * identifies topics by ID, and the request lacks an ID or asks for all topics, it returns the last
+ * version that uses names.
  *
  * @throws {EncodeError} If no version from `lowest` to `highest` can identify all of its topics.
  */
@@ -59,8 +60,8 @@ export function selectVersion(
   if (!api.topicIds) return highest;
   const { from, request } = api.topicIds;
   const { withoutId, withoutName, selectsAll } = findTopics(message, request);
-  // Fall back to names if an ID is missing. Also do so for a request for all topics, because its
-  // response could have IDs for which the client knows no name.
+  // Use a version with names if the ID of a topic is missing. Do the same if the request asks for
+  // all topics, because a response with IDs could list topics whose names the client does not know.
   if ((withoutId || selectsAll) && !withoutName && lowest < from) {
     return Math.min(highest, from - 1);
   }
@@ -124,6 +125,8 @@ export function addTopicIds(
   findId: (name: string) => string | undefined,
 ): unknown {
   if (!api.topicIds) return message;
+  // The message belongs to the caller, so copy each object and array on the path to a topic before
+  // changing it. `copy` returns the same copy each time, and does not copy a copy.
   const copies = new Map<unknown, Struct>();
   const copy = (value: Struct): Struct => {
     if (!copies.has(value)) {

@@ -24,7 +24,11 @@ const DEFAULT_VERSION = 3;
 /** The result of one step of a handshake. `pending` means that it is waiting for more input. */
 export type StepResult = "pending" | "done" | Failure;
 
-/** Finds out which API versions the broker supports, and whether it is the expected broker. */
+/**
+ * Sends ApiVersions to find out which versions the broker supports, and whether it is the expected
+ * broker (KIP-1242). If the broker rejects our version of ApiVersions itself, this class tries once
+ * more, in the version that the broker names.
+ */
 export class VersionNegotiator {
   versions: VersionTable = {};
   private hasRetried = false;

@@ -38,9 +38,12 @@ export interface PushSocket {
 export type DirectWrite = (bytes: Uint8Array, done: (error?: unknown) => void) => unknown;
 
 // On Node, passing bytes through web streams adds 9 % to the CPU time of an awaited send. So
-// `Transport` bypasses the streams of `pushDuplex`, with the functions in these maps. The maps are
-// keyed by stream and not by duplex, because a dialer that wraps another dialer may replace just
-// one of the streams. The replacement is not in the map, so it is never bypassed.
+// `Transport` bypasses the streams that `pushDuplex` creates, and exchanges bytes with the socket
+// through the functions in these maps.
+//
+// The maps are keyed by stream and not by duplex, because a dialer that wraps another dialer may
+// replace just one of the two streams. Its replacement is not in the map, so it still sees every
+// byte.
 const directWrites = /* @__PURE__ */ new WeakMap<WritableStream, DirectWrite>();
 const directReads = /* @__PURE__ */ new WeakMap<ReadableStream, (bytes: Uint8Array) => void>();
 
@@ -90,8 +93,9 @@ export function pushDuplex(attach: (events: PushEvents) => PushSocket): Duplex {
       socket.resume?.();
       onDrained?.();
     },
-    // Keep reading and discard the bytes. Closing a socket that has unread bytes resets the
-    // connection, which can lose our pending writes.
+    // After the reader has cancelled the stream, keep reading from the socket and discard the
+    // bytes. Closing a socket that has unread bytes resets the connection, which can lose our
+    // pending writes.
     cancel: () => stopReading(() => socket.resume?.()),
   }, { highWaterMark: 0, size });
   const writable = new WritableStream<Uint8Array>({
@@ -109,6 +113,7 @@ export function pushDuplex(attach: (events: PushEvents) => PushSocket): Duplex {
         onChunk(bytes);
         return true;
       }
+      // The next read of any socket overwrites the shared read buffer, so queue a copy.
       source.enqueue(isInReadBuffer(bytes) ? bytes.slice() : bytes);
       return source.desiredSize! > -BUFFER_BYTES;
     },

@@ -73,11 +73,12 @@ export function socketDialer(tls: TlsOptions = {}): Dialer & Required<Pick<Diale
         keepAlive: true,
         keepAliveInitialDelay: KEEPALIVE_MS,
         allowHalfOpen: true,
-        // Let the runtime try the host's addresses only if `Connection` has not chosen one.
+        // If we connect by host name, let the runtime try each of the host's addresses. Otherwise
+        // `Connection` has chosen the address, and tries the others itself.
         autoSelectFamily: address === null,
-        // Read into a reused buffer, instead of allocating a chunk for each read. With `onread`,
-        // the socket emits no "data" events, so the callback does. It has no effect once TLS has
-        // started.
+        // Read into a reused buffer, instead of allocating a chunk for each read. A socket with
+        // `onread` emits no "data" events, so the callback emits them for `toDuplex`. Once TLS has
+        // started, the runtime ignores `onread`.
         onread: !canShareReadBuffer() ? undefined : {
           buffer: getReadBuffer(),
           callback(length: number, buffer: Uint8Array) {

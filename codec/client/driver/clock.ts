@@ -83,8 +83,8 @@ export function sleep(clock: Clock, delayMs: number, signal?: AbortSignal): Prom
 }
 
 /**
- * The limits of a grace period (see `DeadlineTimer.startGraceIfLate`). Between them, a deadline
- * that was missed by 200 ms gets a grace period of 200 ms.
+ * After a pause of the process, timeouts get a grace period (see `DeadlineTimer.startGraceIfLate`).
+ * It is as long as the deadline was missed by, but no shorter or longer than these limits.
  */
 const MIN_GRACE_MS = 5;
 const MAX_GRACE_MS = 1000;
@@ -95,11 +95,12 @@ const MAX_GRACE_MS = 1000;
 const MAX_GRACE_RENEWALS = 3;
 
 /**
- * A timer for a deadline that changes often. When the deadline is postponed, the timer is not set
- * again, so the callback may run early. Its owner must then call `set` again.
+ * A timer for a deadline that changes often. When the deadline is postponed, the runtime's timer is
+ * left as it is, so the callback may run before the deadline. The code that uses this class must
+ * then call `set` again.
  *
- * It also notices when a deadline was missed because the process was paused. It then grants a grace
- * period, during which the owner should not let anything time out.
+ * The class also notices when a deadline was missed because the process was paused. It then starts
+ * a grace period, during which its user should not let anything time out.
  */
 export class DeadlineTimer {
   readonly #clock: Clock;
@@ -115,13 +116,13 @@ export class DeadlineTimer {
     this.#callback = callback;
   }
 
-  /** When the latest grace period ends. The owner should let nothing time out before then. */
+  /** When the latest grace period ends. Nothing should time out before then. */
   get graceEndMs(): number {
     return this.#graceEndMs;
   }
 
   /**
-   * Starts a grace period if the deadline was missed, and returns whether it has.
+   * Starts a grace period if the deadline was missed. Returns whether it has started one.
    *
    * A missed deadline means that the process was not running: it was busy, stopped in a debugger or
    * frozen by its platform. When it resumes, the runtime fires timers before it reads sockets. A
@@ -133,6 +134,9 @@ export class DeadlineTimer {
    */
   startGraceIfLate(nowMs: number): boolean {
     if (nowMs <= this.#deadlineMs) return false;
+    // A deadline that lies after the last grace period has had no grace period yet. Any other
+    // deadline gets a new one only if we have overshot the end of the last by more than
+    // `MAX_GRACE_MS`, which shows that the process was paused again.
     if (this.#deadlineMs > this.#graceEndMs) this.#graceRenewals = 0;
     else if (nowMs <= this.#graceEndMs + MAX_GRACE_MS) return false;
     else if (++this.#graceRenewals > MAX_GRACE_RENEWALS) return false;

@@ -22,15 +22,16 @@ import { endpointError, type IssuedToken, requestToken } from "../sasl/token_end
 import { type Clock, sleep } from "./clock.ts";
 
 /**
- * A token is due for renewal after this fraction of its lifetime. It must be well below 0.85, which
- * is the earliest that a connection logs in again. Java's 0.8 is too close: if the broker's clock
- * were a little ahead, that login would come before the token was due, and would use the old token
- * again.
+ * A token is due for renewal after this fraction of its lifetime. Only a login renews a token, and
+ * a connection logs in again after 0.85 of its session at the earliest, so the token must be due by
+ * then. Java's 0.8 is too close. If the broker's clock were a little ahead, it would grant a
+ * shorter session, and the next login would come before the token was due and use it again.
  */
 const RENEWAL_FACTOR = 0.5;
 /**
- * A token is no longer used this close to its expiry. Its `exp` claim is rounded to seconds, and
- * `SaslSession` assumes that a session lasts at least 2 seconds.
+ * A token is no longer used this close to its expiry, because the session that it would start would
+ * be too short. `SaslSession` assumes that a session lasts at least 2 seconds, and the token's
+ * `exp` claim, which is in whole seconds, may end it up to a second early.
  */
 const EXPIRY_MARGIN_MS = 3_000;
 /** The lifetime that is assumed for a token if neither the endpoint nor the token states one. */
@@ -43,8 +44,8 @@ const RENEWAL_WAIT_MS = 1_000;
 /**
  * The timeout of a request to the token endpoint. All logins share one request, so a request that
  * hangs blocks them for this long. With 8 seconds or more, a connection's setup timeout or the
- * first stall warning could come first, and neither names the endpoint as the cause. With 5 seconds
- * or less, one lost DNS query would fail the request.
+ * first stall warning could come first, and neither would name the endpoint as the cause. With 5
+ * seconds or less, the request would time out while the resolver waits to repeat a lost DNS query.
  */
 const REQUEST_TIMEOUT_MS = 7_000;
 /**
@@ -122,6 +123,8 @@ export class TokenCache implements SaslAuthenticator {
     }
     const request = this.#request ??= this.#startRequest();
     request.addConnection(signal);
+    // Wait briefly for the new token. If it has not arrived by then, use the old token while that
+    // is valid, and otherwise go on waiting.
     await request.overdue;
     if (this.#hasUsableToken) return this.#token!.text;
     const outcome = await request.outcome;

@@ -13,8 +13,9 @@ export type Report = ConnectionReport extends infer R
 export type ActionOf<Type> = Extract<ConnectionAction, { readonly type: Type }>;
 
 /**
- * The codes with which runtimes report a disconnect during a TLS handshake. A plaintext listener
- * disconnects when it receives TLS, so the machine needs to know that this is what happened.
+ * The codes with which runtimes report a disconnect during a TLS handshake. We report these as
+ * `peerClosed` and not as `secureFailed`. A plaintext listener disconnects when it receives TLS, so
+ * the error can then suggest that the listener does not use TLS.
  */
 const PEER_CLOSED_CODES = ["ECONNRESET", "EPIPE", "ConnectionReset", "UnexpectedEof", "CLOSED"];
 
@@ -92,8 +93,8 @@ export class Transport {
       ({ code }) => ({ type: "openFailed", code }),
     );
     this.#report(report);
-    // The machine may have reacted to "opened" by starting TLS. The handshake needs streams that
-    // nobody has read from, so in that case `secure` starts reading afterwards.
+    // Start reading, unless the machine has reacted to "opened" by calling `secure`. The TLS
+    // handshake needs streams that nobody has read from, so `secure` starts reading after it.
     if (report.type === "opened" && !this.#usesTlsUpgrade) this.#read();
   }
 

@@ -1,8 +1,8 @@
-// What a user can do about a failure.
+// The advice that errors give on what to do about a failure.
 //
-// Both the library and the CLI show these errors, but a shell user has flags and properties instead
-// of options and methods. So an error's `problem` never names an option or a method, and only its
-// `advice` may. If the CLI can print such advice, it must be declared in `ADVICE`. The CLI has its
+// The same errors reach programmers and users of the CLI, who have flags and properties instead of
+// options and methods. So an error's `problem` never names an option or a method, and only its
+// `advice` may. If such advice can reach the CLI, it must be declared in `ADVICE`. The CLI has its
 // own wording for each entry, in tools/cli/client/errors.ts.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
@@ -105,8 +105,8 @@ const BY_ERROR_CODE: { readonly [code: number]: string } = /* @__PURE__ */ (() =
 }))();
 
 /**
- * These reasons usually result from another failure, such as a refused connection. If the error has
- * that failure in `lastFailure`, we give the advice for it instead.
+ * These reasons usually result from another failure, such as a refused connection. If an error
+ * names that other failure in `lastFailure`, it gets the advice for the other failure.
  */
 const CONSEQUENCES: readonly ClientErrorReason[] = [
   "CALL_TIMEOUT",
@@ -149,9 +149,9 @@ export function findAdvice(failure: ErrorDetails): string | undefined {
     if (code === "REDIRECTOR") return BY_REASON.REDIRECT_FAILED;
     if (code === "MECHANISM") return BY_REASON.TOKEN_UNAVAILABLE;
   }
-  // TOO_LARGE means that a response has exceeded the frame limit. While connecting, raising that
-  // option would not help. The first response has a fixed limit, which only a server with another
-  // protocol exceeds.
+  // TOO_LARGE means that a response has exceeded the frame limit, so advise raising that limit,
+  // except while connecting. The first response on a connection has a fixed limit, which is
+  // exceeded only by a server that does not speak Kafka's protocol.
   if (code === "TOO_LARGE" && action !== "connect") return ADVICE.frameSize;
   // A listener that requires SASL disconnects when the first request arrives without a login.
   if (reason === "ALL_NODES_DOWN" && (root === "PEER_CLOSED" || root === "PEER_RESET")) {

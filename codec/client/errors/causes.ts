@@ -32,8 +32,8 @@ export function toClientError(error: unknown): ClientError {
 
 /**
  * Returns the error for an action that has failed because one of its steps has failed. For example,
- * "Cannot find its coordinator: …" becomes "Cannot describe group …: cannot find its coordinator:
- * …".
+ * if the step `find its coordinator` fails during the action `describe group "g"`, the result
+ * reads: Cannot describe group "g": cannot find its coordinator: …
  *
  * The new error copies the properties of the step's error, and `details` overrides them. It does
  * not copy `outcome`, which describes only the step.
@@ -54,7 +54,10 @@ export function describeCause({ action, problem }: ClientError): string {
   return action ? `cannot ${action}: ${problem}` : problem;
 }
 
-/** Returns a copy of a timeout with the connection failure that explains it, if there is one. */
+/**
+ * Returns a copy of a timeout error that also names the last connection failure, which probably
+ * caused the timeout. Without such a failure, it returns the error unchanged.
+ */
 export function addLastFailure(
   error: ClientError,
   failure: FailureDetail & { readonly reason: FailureReason } | undefined,

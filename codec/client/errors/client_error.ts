@@ -42,7 +42,7 @@ import type { Endpoint } from "../redirect/decision.ts";
  * | `UNFINISHED_INPUT` | Committing the `input` of a transaction would skip an earlier record that is not finished. |
  * | `PRODUCER_FENCED` | The transactional producer is no longer usable, usually because another producer has its transactional ID. |
  * | `NOT_ASSIGNED` | The consumer does not own the partition, or no longer does. For the commit of a record, `cause` is the error with which it lost the partition. |
- * | `STALE_RECORD` | The record can no longer be committed, although the consumer owns its partition. The consumer has moved back to before the record, has called `seek` with a time or an end of the log, or has already committed the record as the input of a transaction. |
+ * | `STALE_RECORD` | The record can no longer be committed, although the consumer owns its partition. The consumer has moved back to before the record, or `seek` was called with a time or an end of the log. The `input` of a transaction also gets this reason if its offset has been committed already. |
  * | `UNSAFE_SEEK` | A seek could skip records by accident, because of the kind of loop or an open transaction. The partition has not moved. |
  * | `MEMBERSHIP_LOST` | The group has removed the consumer, usually because its session has expired. The `lost` event and `record.signal` report it. A commit that the coordinator rejects fails with `ERROR_RESPONSE`. |
  * | `MAX_POLL_EXCEEDED` | The consumer has left its group, because the application took longer than `maxPollIntervalMs`. The `lost` event and `record.signal` report it, and the loop throws it when it happens for the third time with the same record. |
@@ -103,8 +103,8 @@ export type ClientErrorReason =
  *
  * The error is safe to log. It contains names, addresses and codes, but no credentials or message
  * contents, and control characters in its message are escaped. There is one exception: the errors
- * of `throwOnError`, a producer or a consumer quote the broker's error message, which can repeat a
- * value from the request.
+ * of `throwOnError`, a producer, a consumer or the admin client quote the broker's error message,
+ * which can repeat a value from the request.
  *
  * `client.call` does not throw for the error codes inside a response. Use `throwOnError` for that.
  *
@@ -209,9 +209,9 @@ export function formatMessage(
   error: Pick<ClientError, "reason" | "action" | "problem" | "outcome" | "advice">,
 ): string {
   const { reason, action, problem, outcome, advice } = error;
-  // The message leaves out two reasons. ERROR_RESPONSE would add nothing, because the problem names
-  // the error code. RETRIES_EXHAUSTED would mislead, because it refers to a single call, which a
-  // producer or a consumer goes on to retry by itself.
+  // The message normally shows the reason in parentheses, with two exceptions. ERROR_RESPONSE would
+  // add nothing, because the problem names the error code. RETRIES_EXHAUSTED would mislead: it
+  // refers to a single call, and a producer or a consumer goes on to retry that call by itself.
   const label = reason === "ERROR_RESPONSE" || reason === "RETRIES_EXHAUSTED" ? "" : ` (${reason})`;
   const start = action
     ? `Cannot ${action}${label}: ${problem}`

@@ -7,9 +7,9 @@ import { ClientError } from "./client_error.ts";
 
 /**
  * For this long after a throttle has ended, a stall or a timeout is still blamed on the quota,
- * because the next response takes a while to arrive. It is half of the ten seconds after which a
- * client reports a stall. So if a broker freezes after a short throttle, the first warning blames
- * the broker and not the quota.
+ * because the next response takes a while to arrive. The value must stay below the ten seconds
+ * after which a client reports a stall. Otherwise, if a broker froze after a short throttle, the
+ * first warning would blame the quota instead of the broker.
  */
 export const THROTTLE_GRACE_MS = 5_000;
 

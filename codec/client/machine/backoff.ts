@@ -1,5 +1,6 @@
 import type { Random } from "./random.ts";
 
+/** Keeps the power of 2 finite. With a base delay of 0, an infinite factor would give `NaN`. */
 const MAX_EXPONENT = 53;
 
 /**

@@ -10,13 +10,13 @@ export type Unnumbered<Effect> = Effect extends unknown ? Omit<Effect, "seq"> : 
 
 /**
  * What every state machine needs: the current time, timers, random numbers, and the queue of
- * effects (actions and events) that `poll` returns. A machine shares its engine with its
- * components.
+ * effects (actions and events) that `poll` returns. A machine shares one engine with the classes
+ * that it is made of.
  *
- * The tests in test/client/explorer visit every state of a `Connection`, and for that they copy it
- * property by property. They could not copy a `#private` field or a variable in a closure. So this
- * class and the others inside a `Connection` use `private` fields, and keep no changing state in
- * closures.
+ * The tests in test/client/explorer visit every state of a `Connection`. To try several inputs in
+ * one state, they copy the connection property by property, which would miss a `#private` field or
+ * a variable in a closure. So this class and the others inside a `Connection` use `private` fields,
+ * and keep no changing state in closures.
  */
 export class Engine<Effect extends { readonly seq: number }, Timer extends string> {
   /** The time of the latest input. It never decreases. */

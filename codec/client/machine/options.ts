@@ -88,9 +88,9 @@ export type FindConflicts<Settings, Options> = (
 export type FileFilter = (options: Values, table: AnyTable) => OptionIssue[];
 
 /**
- * The description of the symbol under which options carry a `FileFilter`. Each file gets a new
- * symbol with this description. If the options of two files are spread into one object, both
- * filters are therefore kept.
+ * Identifies the symbols under which options carry a `FileFilter`: each is `Symbol(FILE_FILTER)`.
+ * Every properties file gets a new symbol, so that if the options of two files are spread into one
+ * object, the second filter does not overwrite the first.
  */
 export const FILE_FILTER = "kafka-wire properties file";
 
@@ -143,8 +143,8 @@ export function copyOptions<Options extends object>(options: Options): Options {
   for (let it = options; it && it !== Object.prototype; it = Object.getPrototypeOf(it)) {
     for (const name of Reflect.ownKeys(it)) {
       const { enumerable, get } = Object.getOwnPropertyDescriptor(it, name)!;
-      // An object from another realm, such as a `vm` context, has a different Object.prototype, at
-      // which the loop does not stop. Its __proto__ getter is not an option.
+      // An object from another realm, such as a `vm` context, has a different Object.prototype, so
+      // the loop visits that prototype too. Skip its `__proto__` getter, which is not an option.
       if (enumerable || get && name !== "__proto__") entries.push([name, Object(options)[name]]);
     }
   }

@@ -48,7 +48,8 @@ export class Timers<Name extends string> {
   /** Clears and returns the next timer, if it is due at `nowMs`. */
   due(nowMs: number): Name | undefined {
     if (this.deadlineMs > nowMs) return undefined;
-    // When a hold ends, several timers become due at once. The earliest deadline then goes first.
+    // Timers that `hold` has delayed all become due at the same time. Fire them in the order of
+    // their original deadlines.
     let next = -1;
     for (let i = 0; i < this.deadlines.length; i++) {
       if (this.firesAt(i) !== this.deadlineMs) continue;

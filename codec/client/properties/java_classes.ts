@@ -21,8 +21,9 @@ const PARTITIONER_PROPERTIES = {
 };
 
 /**
- * Parses `partition.assignment.strategy`. When a file is read, it replaces the row for that option
- * in `CONSUMER_OPTIONS`, because the option is an array and the property is a comma-separated list.
+ * Parses `partition.assignment.strategy`. The option is an array, but in a file the property is a
+ * comma-separated list. So `toClientOptions` uses this declaration instead of the one in
+ * `CONSUMER_OPTIONS`.
  */
 export const ASSIGNORS_PROPERTY: Option = /* @__PURE__ */ (() => {
   const convert = (list: string, name: string) => {

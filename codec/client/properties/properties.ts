@@ -21,13 +21,14 @@ const CREDENTIALS_SETTING =
   /(?:sasl|ssl)\.[a-z.]*(?:config|password|secret|key|pem)(?:\s*=|[:\s])/i;
 const PROTOCOL_SETTING = /security\.protocol\s*[=:\s]\s*(?:SSL|SASL_)/i;
 /**
- * Matches the start of any other setting with a secret, such as a schema registry's password. It
- * ignores `=>`, which is the arrow of a redirect rule.
+ * Matches the start of a setting with any other secret, such as a schema registry's password,
+ * inside the value of a property. It ignores `=>`, which is the arrow of a redirect rule.
  */
 const OTHER_SECRET = /(?:password|secret|token|user\.info)\s*=(?!>)/i;
 /**
- * Matches the properties whose values are secrets. Such a value may contain text like `password=`,
- * and errors never quote it.
+ * Matches the names of the properties whose values are secrets. Such a value may rightly contain
+ * text like `password=`, so that is not taken as a sign of joined lines. No error quotes these
+ * values.
  */
 const SECRET_PROPERTY = /jaas\.config$|password$|secret$|user\.info$/;
 

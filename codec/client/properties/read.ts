@@ -93,8 +93,9 @@ export function toClientOptions(
   for (const { option, issue } of problems) if (option! in CLUSTER_OPTIONS) issues.push(issue);
   throwOnErrors(issues);
 
-  // The remaining problems concern only producers or only consumers. As in Kafka, they must not
-  // affect another kind of client, so `filter` reports them once it knows the client.
+  // The remaining problems are in properties of producers or consumers. As in Kafka, they must not
+  // affect another kind of client. We do not know the client yet, so `filter` below reports them
+  // later, when the options are passed to a client.
   problems.push(...findUnsupportedClasses(properties));
   // The consumer and the share consumer both have an `acknowledgementMode` option, but the property
   // `share.acknowledgement.mode` is only for the share consumer. If it were among the returned
@@ -105,6 +106,9 @@ export function toClientOptions(
     for (const name in options) if (!(name in table)) delete given[name];
     const isShareConsumer = table["acknowledgementMode"] === acknowledgementMode;
     if (isShareConsumer) given["acknowledgementMode"] ??= share.options["acknowledgementMode"];
+    // Report a problem only if this client has the option that it concerns, and the application has
+    // not set that option in code. A problem without an option, such as `interceptor.classes`,
+    // concerns every client that produces or consumes records.
     const handlesRecords = "compressors" in table || "decompressors" in table;
     return [...problems, ...isShareConsumer ? share.problems : []]
       .filter(({ option }) =>

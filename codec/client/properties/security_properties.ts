@@ -135,9 +135,9 @@ function extractPem(text: string, label: string): string {
     "g",
   );
   return [...text.matchAll(block)].map(([, type, body]) => {
-    // An encrypted key in OpenSSL's traditional format has headers such as "Proc-Type:", so its
-    // lines are left as they are. Such a key works only from a file, and Java cannot read it inline
-    // either.
+    // An encrypted key in OpenSSL's traditional format starts with header lines such as "Proc-Type:
+    // …". Wrapping the text at 64 columns would destroy them, so such a key is left as it is, and
+    // has to come with its line breaks.
     const lines = body!.includes(":") ? [body!.trim()] : body!.replace(/\s/g, "").match(/.{1,64}/g);
     return [`-----BEGIN ${type}-----`, ...lines ?? [], `-----END ${type}-----\n`].join("\n");
   }).join("");

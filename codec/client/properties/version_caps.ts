@@ -8,8 +8,9 @@ import { SHARED_OPTIONS } from "../connection/options.ts";
 import { type Option, property } from "../machine/options.ts";
 
 /**
- * Parses `max.api.versions`. When a file is read, it replaces the row for `maxApiVersions` in the
- * table of options, because the option is an object and the property is a comma-separated list.
+ * Parses `max.api.versions`. The `maxApiVersions` option is an object, but in a file the property
+ * is a comma-separated list. So `toClientOptions` uses this declaration instead of the one in
+ * `SHARED_OPTIONS`.
  */
 export const VERSION_CAPS_PROPERTY: Option = /* @__PURE__ */ (() => {
   const convert = (list: string, name: string) => {

@@ -8,8 +8,9 @@ import { callTokenFunction, startOAuthBearer } from "./oauth_bearer.ts";
 import { startScram } from "./scram.ts";
 
 /**
- * The `sasl` option as the driver uses it. OAuth's client credentials are not among the cases,
- * because `shareToken` has replaced them with a `TokenCache`, which is a `SaslAuthenticator`.
+ * The `sasl` option as the driver uses it. Unlike `SaslOptions`, it has no case for OAuth's client
+ * credentials, because `shareToken` has already replaced those with a `TokenCache`, which is a
+ * `SaslAuthenticator`.
  */
 export type SaslLogin = PasswordOptions | OAuthBearerOptions | SaslAuthenticator;
 

@@ -17,9 +17,9 @@ interface ScramProofs {
 }
 
 /**
- * The SCRAM computations in progress, which a test's `VirtualClock` waits for. Web Crypto takes
- * real time, so the clock would otherwise see no activity and skip ahead to the connection's
- * timeout.
+ * The SCRAM computations in progress. In tests, `VirtualClock` waits for these promises before it
+ * jumps to the next timer. Web Crypto takes real time, so the clock would otherwise jump to the
+ * connection's timeout in the middle of a login.
  */
 export const pendingScramProofs: Set<Promise<unknown>> = /* @__PURE__ */ new Set();
 

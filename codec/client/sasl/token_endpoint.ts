@@ -72,6 +72,7 @@ export function endpointError(
 }
 
 function formatRequest(options: OAuthClientCredentialsOptions): RequestInit {
+  // `URLSearchParams` applies form encoding, and `slice` drops the "=" that follows the empty name.
   const [clientId, clientSecret, scope] = [options.clientId, options.clientSecret, options.scope]
     .map((text = "") => text.trim())
     .map((text) =>
@@ -86,8 +87,8 @@ function formatRequest(options: OAuthClientCredentialsOptions): RequestInit {
       "content-type": "application/x-www-form-urlencoded",
     },
     body: `grant_type=client_credentials${scope && `&scope=${scope}`}`,
-    // Following a redirect could send the secret to another server. "error" would prevent that too,
-    // but Cloudflare Workers do not support it.
+    // Do not follow redirects, which could send the secret to another server. The mode "error"
+    // would prevent that too, but Cloudflare Workers do not support it.
     redirect: "manual",
   };
 }
