@@ -15,9 +15,9 @@ import type { Tasks } from "./tasks.ts";
 
 const MAX_REMEMBERED_FAILURES = 100;
 /**
- * If a client might need at most this many brokers, it connects to all of them before it knows
- * which it does need, to save round trips later. Three brokers are the most common cluster. A
- * connection that stays unused closes after `connectionsMaxIdleMs`.
+ * A client normally connects to a broker only when it needs it. But if there are at most this many
+ * candidates, it connects to all of them in advance, to save round trips later. Three brokers are
+ * the most common cluster. A connection that stays unused closes after `connectionsMaxIdleMs`.
  */
 const MAX_SPECULATIVE_CONNECTIONS = 3;
 /**
@@ -78,8 +78,8 @@ export class ClusterWatcher {
 
   /**
    * Returns the latest connection failure since `sinceMs`, for one node or for any. Callers add it
-   * to a timeout error. A failed connection is the usual cause of a timeout, but a call that is
-   * still waiting for a connection has had no error that says so.
+   * to a timeout error. A failed connection is the usual cause of a timeout, but a call that only
+   * waits for a connection never receives that connection's error.
    */
   findConnectionFailure(
     sinceMs: number,

@@ -234,8 +234,8 @@ export class Context<Settings extends ContextSettings> {
     const work = { action: "connect", route: "any" as const };
     return this.retry(work, () =>
       step().catch((error) => {
-        // Let a stall report the action of the step's error, which names what is missing, such as a
-        // topic. "connect" alone would not.
+        // If the retries count as a stall, its error should name the step that keeps failing, and
+        // so what is missing, such as a topic. The action "connect" would not say that.
         work.action = error.action ?? work.action;
         throw error;
       }));

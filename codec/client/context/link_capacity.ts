@@ -28,9 +28,9 @@ import type { ClientError } from "../errors/client_error.ts";
  */
 const MAX_TRANSFER_MS = 5_000;
 /**
- * If `requestTimeoutMs` is short, the target time shrinks so that this many transfers fit into the
- * timeout. The margin is needed because a producer can exceed the limit by up to one batch. With 1,
- * requests on a slow link time out.
+ * If `requestTimeoutMs` is short, a transfer gets less than `MAX_TRANSFER_MS`, so that this many
+ * transfers fit into the timeout. The margin is needed because a producer can exceed the limit by
+ * up to one batch. With 1, requests on a slow link time out.
  */
 const TRANSFERS_PER_TIMEOUT = 3;
 /**
@@ -93,9 +93,10 @@ export class LinkCapacity {
   /** The limit, or `undefined` until a measurement has replaced `#initialBytes`. */
   #maxBytes: number | undefined;
   /**
-   * The broker's latency: the duration of the last small request. A later request of any size
-   * lowers it if that request is faster. During a backlog there are no small requests, so one slow
-   * response would otherwise allow long transfers until the backlog has gone.
+   * The broker's latency: the duration of the last small request, or of any later request that was
+   * faster. Large requests must be able to lower it, because during a backlog there are no small
+   * requests. One slow response would otherwise keep the target time high, and allow long
+   * transfers, until the backlog has gone.
    */
   #latencyMs = 0;
   /** The shortest that any request has taken, which stands for the round trip. */
@@ -144,9 +145,9 @@ export class LinkCapacity {
   }
 
   /**
-   * Returns how long a transfer of `bytes` is expected to take. The consumer allows a Fetch this
-   * much extra time. Otherwise it would take a follower for unresponsive while that is still
-   * sending a large response.
+   * Returns how long a transfer of `bytes` is expected to take. The consumer adds this to the time
+   * within which it expects a Fetch response. Otherwise, when it fetches from a follower, it would
+   * give up on a follower that is still sending a large response.
    */
   estimateMs(bytes: number, brokerCount: number): number {
     return Math.floor(this.#targetMs * bytes / this.getMaxBytes(brokerCount));
@@ -169,7 +170,8 @@ export class LinkCapacity {
     this.#shortestMs = Math.min(this.#shortestMs, durationMs);
     this.#longestMs = Math.max(busyMs, this.#longestMs * DURATION_DECAY);
     const measuredBytes = bytes * this.#targetMs / durationMs;
-    // Any request can raise the limit, but only one that took longer than the target time lowers
+    // `measuredBytes` is what this request's rate would carry in the target time. Any request can
+    // raise the limit to that, but only a request that took longer than the target time can lower
     // it. A small, fast request measures a low rate too, but that does not show that a larger
     // request would be slow.
     const isSlow = busyMs > this.#targetMs;

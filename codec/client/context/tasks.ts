@@ -76,6 +76,7 @@ export class Tasks {
 
   /** Resolves after the next `notify`, or at the deadline. */
   async waitForNotify(deadlineMs: number): Promise<void> {
+    // `waitUntil` checks the condition once at the start, so the second check is the `notify`.
     let checkCount = 0;
     await this.waitUntil(() => ++checkCount > 1, deadlineMs);
   }

@@ -55,8 +55,8 @@ export interface TransactionInput {
   /**
    * Called before the transaction writes its offsets. It waits for the consumer's own commits of
    * the partition, and holds back further commits until `end`. Kafka keeps whichever offset was
-   * written last, so a plain commit in between would replace the transaction's offset, even though
-   * the transaction commits later.
+   * written last. So if a plain commit came between TxnOffsetCommit and EndTxn, its offset would
+   * replace the transaction's, even though the transaction commits later.
    *
    * @throws {ClientError} At the deadline.
    */
@@ -87,8 +87,8 @@ export interface TransactionInput {
 export type InputFactory = (records: readonly object[]) => TransactionInput[];
 
 /**
- * How the producer finds the consumer of a record. The records of an assigned partition share one
- * `signal`, which is the key of that partition's factory here. Only a consumer with a `groupId`
- * registers its partitions.
+ * How the producer finds the consumer of a record. For each assigned partition, a consumer with a
+ * `groupId` registers an `InputFactory` here. The key is the `signal` that all the records of that
+ * partition share.
  */
 export const inputFactories: WeakMap<AbortSignal, InputFactory> = /* @__PURE__ */ new WeakMap();

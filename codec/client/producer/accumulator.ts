@@ -35,9 +35,10 @@ const STRING_BUFFER_BYTES = 64 << 10;
 
 /**
  * How long a topic or partition may be missing from the metadata before its records fail as if it
- * had been deleted. This applies if the producer has seen the topic before, or may not create it.
- * With a much shorter time, one broker whose metadata lags behind could make records fail. Without
- * the limit, the records for a deleted topic would wait for the whole delivery timeout.
+ * had been deleted. This applies if the producer has seen the topic before, or if
+ * `allowAutoCreateTopics` is off. With a much shorter time, one broker whose metadata lags behind
+ * could make records fail. Without the limit, the records for a deleted topic would wait until they
+ * time out.
  */
 const MAX_MISSING_MS = 10_000;
 
@@ -85,7 +86,8 @@ interface Topic {
   /** When the producer began its current attempt to get the topic's metadata. */
   lookupMs: number;
   /**
-   * Since when the current lookup has been finding the topic or a partition missing, or `Infinity`.
+   * Since when the Metadata responses have reported the topic or one of its partitions as missing,
+   * or `Infinity`. See `MAX_MISSING_MS`.
    */
   missingSinceMs: number;
   /** Why the topic's current lookup has not succeeded. */
@@ -143,8 +145,8 @@ export class Accumulator implements QueueOwner {
   }
 
   /**
-   * A running total of roughly the memory of every record so far. Unlike `usedMemory`, it never
-   * decreases.
+   * Roughly the total memory of all records that have ever been added. Unlike `usedMemory`, it
+   * never decreases.
    */
   get addedMemory(): number {
     return this.#addedMemory;
@@ -220,8 +222,8 @@ export class Accumulator implements QueueOwner {
   }
 
   /**
-   * Returns any topic or partition that still has records, with its last error. A transaction that
-   * times out names it as the cause.
+   * Returns any one topic or partition that still has records, with its last error. A transaction
+   * that times out uses it to report what it was waiting for.
    */
   findPending():
     | { topic: string; partition?: number; leaderId?: number; lastError?: ClientError | undefined }
@@ -247,8 +249,9 @@ export class Accumulator implements QueueOwner {
   }
 
   /**
-   * Tells the cluster client to stop refreshing the metadata of the topics that have no records,
-   * and that are missing or have not been used for `metadataMaxIdleMs`. Their queues are kept.
+   * Tells the cluster client to stop refreshing the metadata of unused topics. A topic is unused if
+   * it has no buffered records, and either does not exist or has not been sent to for
+   * `metadataMaxIdleMs`. Its queues are kept, because they hold the sequence numbers.
    */
   releaseUnusedTopics(candidates: Iterable<Topic> = this.#topicsInUse): void {
     const { cluster: { view }, clock, settings, client } = this.context;
@@ -268,7 +271,8 @@ export class Accumulator implements QueueOwner {
 
   /**
    * Drops the queues of the topics that `releaseUnusedTopics` has released, if there are more than
-   * `MAX_UNUSED_TOPICS`. A topic stays until the epoch of its sequence numbers is over.
+   * `MAX_UNUSED_TOPICS` such topics. That loses their sequence numbers, so a topic is dropped only
+   * once the producer epoch that its queues have used is over.
    */
   forgetUnusedTopics(): void {
     const unused = [...this.#topics.values()]
@@ -293,8 +297,9 @@ export class Accumulator implements QueueOwner {
     }
     const { clientId } = this.context.settings;
     const trace: SendTrace = { record: Object(input), clientId, headers: {} };
-    // The promise of `tracePromise` settles a little later than the record, possibly after a
-    // `flush` has resolved. So the caller keeps its own promise, and both are settled together.
+    // The caller of `send` does not get the promise of `tracePromise`, because that settles a
+    // little later than the record, possibly after a `flush` has resolved. So there are two
+    // promises, one for the caller and one for the trace, and the record settles both.
     const run = () =>
       new Promise<RecordMetadata>((resolveTrace, rejectTrace) => {
         const resolveBoth = (result: RecordMetadata) => {
@@ -431,8 +436,8 @@ export class Accumulator implements QueueOwner {
     for (const queue of allQueues) queue.setLeader(leaderIds.get(queue.partition) ?? -1);
     const errorCode = view.errorCodeOf(name);
     if (errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
-      // The topic does not exist, or has been deleted. Without queues, its records need a lookup,
-      // whose Metadata request can make the broker create it.
+      // The topic does not exist, or has been deleted. Emptying `queues` makes its records start a
+      // lookup, whose Metadata request can make the broker create the topic.
       topic.queues = [];
     } else if (errorCode !== undefined && isFatalLookupError(errorCode)) {
       for (const queue of allQueues) queue.failAll(createResponseError(errorCode));
@@ -472,8 +477,9 @@ export class Accumulator implements QueueOwner {
   async #lookUp(topics: readonly Topic[]): Promise<void> {
     const { context } = this;
     const { clock, settings } = context;
-    // While a topic has no waiting record, check again after this long. A record that arrives
-    // meanwhile cannot expire any sooner.
+    // A topic can need metadata only for batches that are already queued, and so have no waiting
+    // record with a deadline. Check again after this long, which is the soonest that a record that
+    // arrives meanwhile can expire.
     const maxWaitMs = Math.min(settings.maxBlockMs, settings.deliveryTimeoutMs);
     const getDeadlineMs = () =>
       Math.min(...topics.map(({ waiting }) => waiting[0]?.deadlineMs ?? clock.nowMs() + maxWaitMs));
@@ -482,9 +488,9 @@ export class Accumulator implements QueueOwner {
     });
     for (const topic of topics) topic.lastError = timeout;
     let failedAtMs = clock.nowMs();
-    // Waits for a promise, and meanwhile fails the records that expire. The request itself does not
-    // end at their deadlines. With a steady stream of records, the oldest is always about to
-    // expire, so no request would have the time to succeed.
+    // Waits for a promise, and meanwhile fails the records that expire. The Metadata request is not
+    // cancelled at a record's deadline. With a steady stream of records, the oldest is always about
+    // to expire, so every request would be cancelled before it could succeed.
     const expireDuring = async (promise: Promise<unknown>) => {
       while (!await context.tasks.waitFor(promise, getDeadlineMs())) {
         // If a connection has failed since the last attempt, that attempt's error is out of date.
@@ -497,11 +503,13 @@ export class Accumulator implements QueueOwner {
       }
     };
     for (let failures = 0; (topics = this.#endLookUps(topics)).length > 0; failures++) {
+      // If the request fails, its error is the result for every topic.
       const loading = this.#loadMetadata(topics).catch((thrown) => () => toClientError(thrown));
       await expireDuring(loading);
       const findProblem = await loading;
-      // A topic is "behind" until the cluster client's own refresh has found its partitions. That
-      // refresh can reach a broker that lags behind, so wait only briefly before trying again.
+      // A topic is "behind" if our response lists its partitions, but the cluster client's metadata
+      // does not have them all yet. The cluster client's refresh can reach a broker that lags too,
+      // so wait for it only briefly before starting another attempt.
       const deadlineMs = clock.nowMs() + settings.retryBackoffMaxMs;
       const isDecided = ({ name }: Topic) =>
         findProblem(name) !== "behind" || clock.nowMs() >= deadlineMs;
@@ -588,6 +596,10 @@ export class Accumulator implements QueueOwner {
     return createResponseError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, why);
   }
 
+  /**
+   * Fails the waiting records that have expired. If the error is permanent, or the topic has been
+   * missing for `MAX_MISSING_MS`, it fails them all.
+   */
   #handleLookUpFailure(topic: Topic, error: ClientError, nowMs: number): void {
     const isMissing = error.errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION &&
       (topic.allQueues.length > 0 || !this.context.settings.allowAutoCreateTopics);

@@ -33,23 +33,23 @@ import { ASSUMED_UPLOAD_KBPS } from "./options.ts";
 import type { PartitionQueue } from "./partition_queue.ts";
 
 /**
- * Makes the period, in which a buffered record should be delivered, a quarter of the delivery
- * timeout: 30 seconds. With a period twice as long, records expire when a slow link loses half of
- * its speed. With a period a quarter as long, an outage of 20 seconds holds up even a caller that
- * sends little.
+ * The "period" is the time within which a buffered record should be delivered. It is a quarter of
+ * the delivery timeout, so 30 seconds. With 60 seconds, records expire when a slow link loses half
+ * of its speed. With 7.5 seconds, an outage of 20 seconds holds up even a caller that sends little.
  */
 const PERIODS_PER_TIMEOUT = 4;
 /**
- * A request counts as quick if it takes less than a twentieth of the period: 1.5 seconds. It then
- * earns its partition a bonus (rule 2), which lasts about as long. With a much longer time, the
- * requests on a slow link would earn bonuses too, and records would wait until shortly before they
- * expire. With a tenth of the time, a broker that is 400 ms away would never earn a bonus.
+ * A request counts as quick if it takes less than a twentieth of the period: 1.5 seconds. Its
+ * partition may then buffer extra bytes for about as long, which is the bonus of rule 2. With a
+ * much longer time, the requests on a slow link would earn bonuses too, and records would wait
+ * until shortly before they expire. With a tenth of the time, a broker that is 400 ms away would
+ * never earn a bonus.
  */
 const QUICK_REQUESTS_PER_PERIOD = 20;
 /**
  * A partition counts as stuck once it has made no progress for twice the time of a quick request: 3
- * seconds. A batch that waits as long for its acknowledgement shows that the producer does not keep
- * up.
+ * seconds. Likewise, if a batch is acknowledged more than 3 seconds after it was due to be sent,
+ * the producer counts as not keeping up.
  *
  * A partition that has lost its leader can hold up all callers until it counts as stuck, so the
  * time should be short. But it is also the pause between the records that rule 5 admits as probes.
@@ -57,10 +57,11 @@ const QUICK_REQUESTS_PER_PERIOD = 20;
  */
 const QUICK_REQUESTS_UNTIL_STUCK = 2;
 /**
- * The bonus of rule 2, as a multiple of the bytes that a quick request has delivered. Without a
- * bonus, the first 10 MB to a distant broker take six round trips instead of five. With 10, records
- * expire under a small quota: the first requests are quick, because the broker has not begun to
- * throttle, and their bonus admits more than the quota will let through.
+ * After a quick request, a partition may briefly buffer this many times the request's bytes on top
+ * of its usual allowance. That is the bonus of rule 2. Without it, the first 10 MB to a distant
+ * broker take six round trips instead of five. With 10, records expire under a small quota: the
+ * first requests are quick, because the broker has not begun to throttle, and their bonus admits
+ * more than the quota will let through.
  */
 const BONUS_FACTOR = 3;
 /**
@@ -74,8 +75,8 @@ const BONUS_FACTOR = 3;
  */
 const MAX_COUNTED_PERIODS = 0.5;
 /**
- * After a check has passed, records are admitted without another check until they add up to this
- * fraction of `#maxExcess`. A check visits every partition with records, and checking for each
+ * Once `isTooLong` has found room, it admits records without checking again until they add up to
+ * this fraction of `#maxExcess`. A check visits every partition with records, and checking for each
  * record made a producer with 100 partitions need at least five times the CPU. With 4 instead of
  * 0.25, so much goes unchecked that records expire under a small quota.
  */
@@ -93,7 +94,11 @@ interface Allowance {
 
 const NO_ALLOWANCE: Allowance = { acknowledged: 0, bonus: 0, atMs: -Infinity };
 
-/** Decides whether further records would be at risk of expiring in the buffer. */
+/**
+ * Decides whether further records would be at risk of expiring in the buffer. `Sender` reports
+ * acknowledgements and throttling to it, and `Backpressure` asks it with `isTooLong`. The numbered
+ * rules are at the top of this file.
+ */
 export class Backlog {
   readonly #accumulator: Accumulator;
   readonly #periodMs: number;
@@ -109,8 +114,9 @@ export class Backlog {
   readonly #allowances = new WeakMap<PartitionQueue, Allowance>();
   /**
    * When a batch of any partition was last acknowledged. This stands in for the current time when
-   * allowances decay and when the age of a record is measured. Both therefore stop while the whole
-   * cluster is unreachable, so that a short outage makes no caller wait.
+   * allowances shrink and when the age of a record is measured. So while the whole cluster is
+   * unreachable, no allowance shrinks and no record becomes too old. Otherwise even a short outage
+   * would make callers wait.
    */
   #acknowledgedMs = -Infinity;
   /**
@@ -143,7 +149,8 @@ export class Backlog {
     if (addedMemory < this.#nextCheck) return false;
     const nowMs = clock.nowMs();
     const stuckSinceMs = nowMs - this.#stuckMs;
-    // Rule 4: stuck partitions are ignored only while the producer keeps up.
+    // Rule 4: while the producer keeps up, ignore the partitions that have made no progress since
+    // `stuckSinceMs`, so that they do not hold up the others. `-Infinity` ignores no partition.
     if (!this.#isAtRisk(this.#isKeepingUp ? stuckSinceMs : -Infinity)) {
       this.#nextCheck = addedMemory + this.#maxExcess * UNCHECKED_EXCESS;
       return false;
@@ -169,9 +176,10 @@ export class Backlog {
     const nowMs = clock.nowMs();
     this.#acknowledgedMs = nowMs;
 
-    // To keep up, the request must be quick and the batch must not have waited long. Neither is
-    // enough alone. Under a quota, a batch that has hardly waited can cause a long throttle. With a
-    // small `batchSize`, each request is quick although the batches wait long in their queue.
+    // The producer keeps up if the request was quick and the batch has not waited long in its
+    // queue. Neither is enough alone. Under a quota, a batch that has hardly waited can cause a
+    // long throttle. With a small `batchSize`, each request is quick although the batches wait
+    // long.
     const isQuick = durationMs < this.#quickMs;
     const dueMs = batch.createdMs + lingerMs;
     this.#isKeepingUp = isQuick && nowMs - dueMs < this.#stuckMs;
@@ -188,14 +196,18 @@ export class Backlog {
   }
 
   /**
-   * Admits no probes (rule 5) until a broker's throttle time has ended. A throttled partition looks
-   * stuck, so it would get another record every 3 seconds. Large records would pile up, and expire.
+   * Notes that a broker throttles the producer until `untilMs`. A throttled partition looks stuck,
+   * so rule 5 would admit another record every 3 seconds to probe it, and large records would pile
+   * up and expire. Probes therefore pause until the throttle time has ended.
    */
   handleThrottle(untilMs: number): void {
     this.#probedMs = Math.max(this.#probedMs, untilMs);
   }
 
-  /** Returns a partition's allowance, as of the last acknowledgement of any partition. */
+  /**
+   * Returns how many bytes a partition may buffer, after shrinking its stored allowance for the
+   * time that has passed until `#acknowledgedMs`.
+   */
   #getAllowance(queue: PartitionQueue): Allowance {
     const allowance = this.#allowances.get(queue);
     if (!allowance) return NO_ALLOWANCE;
@@ -218,8 +230,8 @@ export class Backlog {
     for (const queue of this.#listMovingQueues(stuckSinceMs)) {
       if (queue.batches[0]!.createdMs < this.#acknowledgedMs - this.#periodMs) return true;
       const { acknowledged, bonus } = this.#getAllowance(queue);
-      // An unused allowance is not subtracted from the excess. Spare capacity at a fast broker does
-      // not help a partition whose broker is slow.
+      // A partition that is below its allowance counts as 0, and does not make up for the others.
+      // Spare capacity at a fast broker does not help a partition whose broker is slow.
       excess += Math.max(sumMemory(queue.batches) - acknowledged - bonus, 0);
     }
     // Records that wait for metadata count too. Otherwise the records for a new topic would fill
@@ -231,11 +243,12 @@ export class Backlog {
   }
 
   /**
-   * Returns the partitions that have records and are not stuck. A partition is not stuck if it has
-   * made progress since `stuckSinceMs`.
+   * Returns the partitions that have records and are not stuck. That is true of a partition in two
+   * cases:
    *
-   * Nor is it stuck while its leader has a request in flight, unless there have been errors. That
-   * request may just be slow because the link has become slower, and the callers should then wait.
+   * - It has made progress since `stuckSinceMs`.
+   * - It has no error, and a request is in flight to its leader. The request may just be taking
+   *   long because the link has become slower, and the callers should then wait.
    */
   #listMovingQueues(stuckSinceMs: number): PartitionQueue[] {
     const queues = [...this.#accumulator.activeQueues];

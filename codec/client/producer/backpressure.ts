@@ -2,8 +2,9 @@ import type { Accumulator } from "./accumulator.ts";
 import type { Backlog } from "./backlog.ts";
 
 /**
- * How often a waiting caller checks for space although nothing has happened. `Backlog` can stop
- * counting a partition once that has been stuck for a few seconds, and no event marks that moment.
+ * How often a waiting caller checks for space although nothing has happened. Space can appear just
+ * because time passes: `Backlog` can stop counting the records of a partition that has been stuck
+ * for a few seconds, and no event marks that moment.
  */
 const RECHECK_MS = 1_000;
 
@@ -73,8 +74,10 @@ export class Backpressure {
 
   /** Waits until a call of `sendAll` may add a record or has been stopped, and then calls `add`. */
   async waitToSendBulk(call: BulkCall, add: () => void): Promise<void> {
-    // Rule 3. A call with no records in the buffer skips this wait and goes straight to the queues.
-    // There only the first caller's condition is checked, so many waiting calls cost little.
+    // Rule 3: first wait until this call's records take less than is still free in the half of the
+    // buffer that `sendAll` may use. A call with no records in the buffer skips this and goes
+    // straight to the queues. A queue checks only its first caller's condition, so many waiting
+    // calls cost little there.
     const isWithinShare = () =>
       call.isStopped || call.memory === 0 || call.memory < this.#freeBulkMemory;
     while (!isWithinShare()) await waitForChange(this.#accumulator, isWithinShare);
@@ -98,6 +101,7 @@ export class Backpressure {
     return this.#accumulator.context.settings.bufferMemory / 2 - this.#bulkMemory;
   }
 
+  /** Rule 4: `sendAll` needs no space while it has no record in the buffer, so it cannot starve. */
   get #hasBulkSpace(): boolean {
     return this.#bulkMemory === 0 || this.#hasSpace;
   }

@@ -53,7 +53,7 @@ export class ProducerBatch {
    */
   hadInvalidRecords = false;
   attempts = 0;
-  /** How many of its first records have failed at their deadline. */
+  /** How many records at the start of the batch have already failed at their deadline. */
   expiredCount = 0;
   acknowledgement: Acknowledgement | undefined;
   readonly createdMs: number;
@@ -117,8 +117,9 @@ export class ProducerBatch {
   }
 
   /**
-   * Returns the batch's buffer to the pool, where another batch will overwrite it. Call this only
-   * when no request that contains the batch is still waiting to be encoded.
+   * Returns the batch's buffer to the pool, where another batch will overwrite it. A request copies
+   * from that buffer when it is encoded, so call this only when no request with this batch is still
+   * waiting to be sent.
    */
   release(): void {
     this.#builder.release();

@@ -6,9 +6,10 @@
 // round trip of 400 ms are about 200 kB/s, however fast the link is.
 //
 // Unless `batchSize` is set, batches therefore stay at 16 KiB, and grow only if the partition's
-// backlog would otherwise take too long to send. How long the backlog is by then is not known when
-// a record is appended. So records are appended to small batches, and just before a batch is sent,
-// `PartitionQueue` merges it with the batches behind it, up to the size that is needed.
+// backlog would otherwise take too long to send. But when a record is appended, nobody knows how
+// large the backlog will be by the time that its batch is sent. So records are appended to small
+// batches, and just before a batch is sent, `PartitionQueue` merges it with the batches behind it,
+// up to the size that is needed.
 
 import { BUFFER_SIZES } from "../../protocol/records/buffer_pool.ts";
 import { MAX_IN_FLIGHT_BATCHES, type ProducerSettings } from "./options.ts";
@@ -45,9 +46,9 @@ const SUDDEN_GROWTH_FACTOR = 2;
 
 /**
  * A record that is larger than any recently accepted batch is sent alone, in case the topic rejects
- * it. Once the broker has accepted such a record, records up to this many times its size count as
- * safe too. With 1, records that each are a few bytes larger than the last would all be sent alone.
- * They would take a round trip each, and expire on a distant link.
+ * it as too large. Once the broker has accepted such a record, records up to this many times its
+ * size are no longer treated in that way. With 1, a series of records that grow by a few bytes each
+ * would all be sent alone. They would take a round trip each, and expire on a distant link.
  */
 const ACCEPTED_RECORD_FACTOR = 1.1;
 
@@ -117,9 +118,9 @@ export class BatchSizeLimit {
   }
 
   /**
-   * Called when a batch is sent. From now on, records are appended to batches of the size to which
-   * that batch could be merged. That saves merging them later, which copies the records and costs a
-   * tenth more CPU time.
+   * Called when a batch is sent, with the size that `getForMerging` has chosen for it. The next
+   * batches probably need that size too, so they now grow to it as records are appended. That saves
+   * merging small batches later, which copies the records and costs a tenth more CPU time.
    *
    * On a slow link, records are still appended to small batches. A batch cannot shrink again, and
    * might be more than the link can carry by the time that it is sent.

@@ -27,8 +27,8 @@ type TakenRecord = Omit<FailedRecord, "error">;
 type WrittenRange = { -readonly [Key in keyof WrittenPartition]: WrittenPartition[Key] };
 
 /**
- * How long `sendAll` reads before it pauses. A source that needs no I/O would otherwise keep the
- * event loop from running until the buffer is full.
+ * How long `sendAll` reads its source before it lets the event loop run. A source that needs no
+ * I/O, such as an array, would otherwise block the event loop until the buffer is full.
  */
 const MAX_BUSY_MS = 20;
 
@@ -127,8 +127,8 @@ export class BulkSend implements BulkCall {
     this.#owner.checkOpen();
     for (let busySinceMs = clock.nowMs(); !this.#failure;) {
       try {
-        // Await only an async source. The records of an array then enter the buffer before `Sender`
-        // runs, and so share batches.
+        // Do not await a synchronous source such as an array. Without an `await` between them, its
+        // records enter the buffer before `Sender` runs, and so share batches.
         let step = this.#iterator.next() as IteratorResult<ProducerRecord>;
         if (isAsync) {
           const reading = Promise.resolve(step);

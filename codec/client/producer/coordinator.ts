@@ -40,8 +40,9 @@ const FIRST_V2_VERSIONS: { readonly [apiKey: number]: number } = /* @__PURE__ */
 }))();
 /**
  * The first version of InitProducerId in which a producer can state its current ID and epoch
- * (KIP-360). The coordinator then refuses a new epoch to a producer that has been replaced. With an
- * earlier version, that producer would get the epoch, and fence the producer that has replaced it.
+ * (KIP-360). That lets the coordinator refuse a new epoch to an old producer whose transactional ID
+ * has been taken over. With an earlier version, the old producer would get the epoch, and would
+ * fence its replacement.
  */
 export const FIRST_RENEWAL_VERSION = 3;
 /** The first version of TxnOffsetCommit that identifies the group member (KIP-447). */
@@ -51,9 +52,7 @@ const LAST_CLIENT_VERSION = 3;
 
 /** Sends the requests of one transactional ID, and keeps its producer ID and epoch. */
 export class TransactionCoordinator {
-  /**
-   * What a stall error says that the producer is waiting for, if the coordinator's requests hang.
-   */
+  /** Describes the requests to the coordinator, for the `STALLED` error if they get no result. */
   readonly work: BrokerTask;
   readonly #context: ProducerContext;
   readonly #transactionalId: string;
@@ -196,6 +195,8 @@ export class TransactionCoordinator {
         if (error.reason === "ERROR_RESPONSE" && !isTransient(error)) {
           throw Object.assign(error, { sent: wasRepeated ? "maybe" : "no" });
         }
+        // Remember whether this attempt may have ended the transaction. CONCURRENT_TRANSACTIONS
+        // does not count, because it means that the coordinator has not acted on the request.
         wasRepeated ||= error.sent === "maybe" &&
           error.errorCode !== ErrorCode.CONCURRENT_TRANSACTIONS;
         this.#mayHaveLateRequests ||= wasRepeated;

@@ -47,9 +47,9 @@ export interface ProducerOptions extends CommonOptions {
   readonly compressors?: { readonly [codec in CompressionCodec]?: Compress } | undefined;
   /**
    * The time from `send` until a record fails, including retries, in milliseconds. Default 120000.
-   * With idempotence, the request timeout is lowered to half of this time, but not below one
-   * second, to leave time for a retry. A `requestTimeoutMs` that you set is kept if it is less than
-   * this time.
+   * To leave time for a retry, an idempotent producer lowers its request timeout to half of this
+   * time, but not below one second. A `requestTimeoutMs` that you set is kept if it is less than
+   * this time. With transactions, the same applies to `transactionTimeoutMs` if that is shorter.
    */
   readonly deliveryTimeoutMs?: number | undefined;
   /** How often a batch is sent again within `deliveryTimeoutMs`. Default 2147483647. */
@@ -148,6 +148,7 @@ export function fitRequestTimeout(
   const { deliveryTimeoutMs, transactionalId, transactionTimeoutMs } = settings;
   const limitMs = Math.min(deliveryTimeoutMs, transactionalId ? transactionTimeoutMs : Infinity);
   const requestTimeoutMs = Math.max(limitMs >> 1, MIN_REQUEST_TIMEOUT_MS);
+  // Keep a timeout that the application has set, as long as it ends before the limit.
   const toleratedMs = options.requestTimeoutMs === undefined ? 0 : limitMs - 1;
   const fits = settings.requestTimeoutMs <= Math.max(requestTimeoutMs, toleratedMs);
   return fits ? settings : { ...settings, requestTimeoutMs };

@@ -21,11 +21,13 @@
 //    twice. So the batch is resent in its old epoch, until it succeeds, or fails with
 //    `sent: "maybe"`, or the broker's error proves that a gap has kept it out of the log.
 // 5. If a broker rejects a batch and names its invalid records, those records fail, and the others
-//    are sent again as one batch in a new epoch. If it names none, the batch is halved until the
-//    records at fault are alone. The batch is also halved if an earlier attempt may have written
-//    it, because the halves can stay in the old epoch (rule 4). A rejection does not prove that the
-//    earlier attempt failed too: the broker validates a batch before it checks for duplicates, and
-//    the topic's configuration may have changed between the attempts.
+//    are sent again as one batch in a new epoch. In two cases, the batch is instead halved until
+//    the records at fault are alone:
+//    - The broker names no records.
+//    - An earlier attempt may have written the batch, so a new epoch is unsafe (rule 4). The halves
+//      keep their sequence numbers. The rejection does not prove that the earlier attempt failed
+//      too: the broker validates a batch before it checks for duplicates, and the topic's
+//      configuration may have changed between the attempts.
 // 6. Batches are merged only before their first attempt. After that, the broker could not recognise
 //    the merged batch as a duplicate.
 // 7. A record above 16 KiB that is larger than any recently accepted batch may be too large for the
@@ -64,9 +66,9 @@ export interface QueueOwner {
 export type RecordErrors = ReadonlyMap<number, ClientError>;
 
 /**
- * After this long without a success, the queue sends one batch at a time again (rule 2), because a
- * broker can forget an idle producer. After as long without records, it also forgets which batch
- * sizes the broker has accepted (rules 7 and 8).
+ * After this long without a success, the queue sends one batch at a time again (rule 2), because
+ * the broker may have forgotten the idle producer. If the queue has been empty for this long, it
+ * also forgets which batch sizes the broker has accepted (rules 7 and 8).
  */
 const MAX_IDLE_MS = 10_000;
 
@@ -86,13 +88,14 @@ export class PartitionQueue {
   #progressMs = 0;
   #leaderId = -1;
   /**
-   * The producer ID and epoch that this queue uses. It can be older than the producer's (rule 4).
+   * The producer ID and epoch that this queue uses. After the producer has moved to a new epoch,
+   * the queue keeps the old epoch while any of its batches may already be in the log (rule 4).
    */
   #producerId: ProducerId | undefined;
   #nextSequence = 0;
   /**
    * The number of batches in flight. It includes batches that have left the queue while they were
-   * in flight.
+   * in flight, for example because they expired.
    */
   #inFlightCount = 0;
   /**
@@ -103,9 +106,10 @@ export class PartitionQueue {
   /** Whether the oldest batch has been the only one in flight since it was sent. */
   #isAlone = false;
   /**
-   * Whether the batch before the oldest has failed for good, and no copy of it that is still on its
-   * way could be written. If that batch is not in the log, its sequence numbers stay missing, and
-   * the broker accepts no later batch of the same epoch.
+   * Whether the last batch to leave the queue has failed, and no delayed request can still write
+   * it. Unless that batch is in the log already, its sequence numbers then stay missing, and the
+   * broker accepts no later batch of the same epoch. `#tryNewEpoch` uses this to prove that the
+   * later batches were not written.
    */
   #isGapFinal = false;
   #failures = 0;
@@ -228,6 +232,8 @@ export class PartitionQueue {
     const { current } = this.#owner.epochs;
     if (current === undefined) return undefined;
     if (this.#inFlightCount === 0) return this.#batches[0];
+    // Some batch is in flight. A further batch has to wait after a failure (rule 2), during a
+    // change of epoch (rule 4), and behind a batch of unusual size (rules 7 and 8).
     if (nowMs >= this.#pipelineUntilMs || this.#producerId !== current) return undefined;
     const count = Math.min(this.#batches.length, MAX_IN_FLIGHT_BATCHES);
     for (let i = 0; i < count; i++) {
@@ -260,7 +266,8 @@ export class PartitionQueue {
     this.#merge(batch, maxSize);
     this.#sizeLimit.handleStart(maxSize, link);
     const { current, mode } = this.#owner.epochs;
-    // Rule 4: move to the producer's current epoch, unless a batch may be in the log already.
+    // Rule 4: move to the producer's current epoch, unless a batch may be in the log already. In
+    // another epoch, the broker would not recognise that batch as a duplicate.
     if (this.#producerId !== current && !this.#batches.some(({ mayBeWritten }) => mayBeWritten)) {
       this.#producerId = current;
       this.#nextSequence = 0;
@@ -364,8 +371,8 @@ export class PartitionQueue {
     }
     if (isTooLarge(error)) this.#sizeLimit.handleTooLarge(batch.size, batch.receipts.length);
     if (isSequenceError(error)) {
-      // With other batches in flight, a sequence error may only be the result of their failures.
-      // Send this batch alone before drawing conclusions.
+      // If the batch was in flight together with others, the sequence error might just result from
+      // what happened to those. Send it alone before drawing conclusions.
       if (!this.#isAlone) {
         batch.attempts--;
         return;
@@ -390,10 +397,13 @@ export class PartitionQueue {
   #tryNewEpoch(error: ClientError): boolean {
     if (this.#owner.epochs.mode !== "idempotent") return false;
     this.#owner.epochs.abandon(this.#producerId);
+    // Try to prove that none of our batches is in the log, even if their responses were lost.
     // OUT_OF_ORDER_SEQUENCE_NUMBER shows that the broker knows the producer, but does not have the
-    // oldest batch. If the batch before has left a gap for good, that gap has kept all later
-    // batches out of the log, even those whose responses were lost. A fragment proves nothing,
-    // because the broker would not recognise it even if it had the records.
+    // oldest batch. If the batch before that has also failed for good (`#isGapFinal`), its missing
+    // sequence numbers have kept every later batch out.
+    //
+    // The proof fails for a fragment, which was split from a batch that may have been written. The
+    // broker would reject a fragment even if it had its records.
     const isBehindGap = this.#isGapFinal &&
       error.errorCode === ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER &&
       !this.#batches.some(({ isFragment, state }) => isFragment || state === "acknowledged");
@@ -403,9 +413,12 @@ export class PartitionQueue {
 
   /**
    * Returns whether the invalid records that the broker has named can fail at once, without halving
-   * the oldest batch (rule 5). The valid records are then resent in a new epoch, which would
-   * duplicate them if an earlier attempt has written the batch. That does not matter if there are
-   * no valid records, or without idempotence, where any retry has that risk.
+   * the oldest batch (rule 5). The valid records would then be resent in a new epoch, which
+   * duplicates them if an earlier attempt has written the batch. So one of these must hold:
+   *
+   * - No earlier attempt can have written the batch.
+   * - The batch has no valid records.
+   * - The producer is not idempotent, so any retry risks duplicates anyway.
    */
   #canFailTogether({ size: invalidCount }: RecordErrors): boolean {
     const { receipts, mayBeWritten } = this.#batches[0]!;
@@ -486,8 +499,9 @@ export class PartitionQueue {
       receipt.reject(error);
     }
     if (producer) this.#owner.epochs.abandon(this.#producerId);
-    // No delayed request can fill this batch's gap if no attempt can have written the batch, if the
-    // broker rejects its content, or if the batch is itself behind such a gap.
+    // The failed batch may leave a gap in the sequence numbers. No delayed request can fill that
+    // gap if no attempt has reached the log or is on its way (`sent` is "no"), if the broker
+    // rejects the batch's content, or if the batch is itself behind a gap that cannot be filled.
     this.#isGapFinal = producer !== undefined &&
       (sent === "no" || isContentError(cause) || this.#isGapFinal && isSequenceError(cause));
     this.#removeOldest();

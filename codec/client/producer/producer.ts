@@ -373,6 +373,10 @@ class ProducerImpl {
   }
 }
 
+/**
+ * Asks the consumers of these records for the inputs of a transaction. The records of one assigned
+ * partition share a `signal`, under which their consumer has registered in `inputFactories`.
+ */
 function toTransactionInputs(records: readonly object[]): TransactionInput[] {
   return [...groupBy(records, (it) => Object(it).signal)].flatMap(([signal, ofPartition]) => {
     const createInputs = inputFactories.get(signal);

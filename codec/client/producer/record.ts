@@ -21,7 +21,8 @@ export interface OutgoingRecord extends SerializedRecord {
 /** What the producer keeps of a record to settle the promise that `send` has returned. */
 export interface Receipt {
   /**
-   * The record's position among all records of this producer. `flush` uses it to skip later ones.
+   * Numbers the producer's records in the order of the `send` calls. `flush` uses it to wait only
+   * for the records that were sent before it.
    */
   readonly id: number;
   /** When the record's delivery timeout expires, on the client's clock. */

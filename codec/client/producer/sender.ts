@@ -28,9 +28,10 @@ export interface SendPolicy {
 /** A batch in a request. */
 interface Entry {
   /**
-   * The topic's ID at the moment when the batch left its queue. If the ID were read after
-   * compression, the batch could get the ID of a topic that has been recreated meanwhile. That
-   * topic would accept it ahead of the earlier batches, which are rejected for their old ID.
+   * The topic's ID at the moment when the batch was taken for the request. It must not be looked up
+   * after compression, which takes time. If the topic were recreated meanwhile, this batch would
+   * get the new ID and be written, ahead of earlier batches that are rejected for having the old
+   * ID.
    */
   readonly topicId: string;
   readonly queue: PartitionQueue;
@@ -152,10 +153,16 @@ export class Sender {
    */
   readonly wake: () => void = coalesce(() => this.#run());
 
+  /**
+   * Fails the records that have expired, starts `#send` for each broker that has a batch due, and
+   * sets the timer for the next deadline or due batch.
+   */
   #run(): void {
     const context = this.#context;
     if (context.tasks.isClosed) return;
     const nowMs = context.clock.nowMs();
+    // If the process has been paused, responses may be waiting unread. So no record expires until
+    // `graceEndMs`, which leaves time to read them.
     this.#timer.startGraceIfLate(nowMs);
     const { graceEndMs } = this.#timer;
     const due: Broker[] = [];
@@ -283,6 +290,7 @@ export class Sender {
     }
     broker.isBusy = false;
     if (entries.length > 0) {
+      // If batches are left, start on the next request without waiting for this one's response.
       const queues = [...this.#accumulator.activeQueues];
       if (queues.some(({ batches }) => batches.some((it) => it.state === "queued"))) this.wake();
       await this.#produce(broker, entries);
@@ -331,9 +339,10 @@ export class Sender {
    * Waits until a broker can take a request and returns its API versions, or returns `undefined`
    * after a failure.
    *
-   * Node -1 stands for the partitions without a leader, for which the result is always `undefined`.
-   * It only checks that some broker can be used. If none accepts the login, for example, no
-   * metadata will ever name a leader, so those partitions' records fail at once.
+   * Node -1 stands for the partitions without a leader. Nothing can be sent for them, so the result
+   * is always `undefined`, but the call checks that some broker can be used. If no broker accepts
+   * the login, for example, no metadata will ever name a leader. Their records then fail without
+   * waiting for the delivery timeout.
    */
   async #waitForNode(nodeId: number): Promise<VersionTable | undefined> {
     const context = this.#context;
@@ -510,6 +519,7 @@ function readResult(result: PartitionResponse | undefined): Acknowledgement | Cl
   }
   const { errorCode, errorMessage } = result;
   if (errorCode === ErrorCode.NONE) return result;
+  // An earlier attempt has written the batch, but the broker does not report its offset.
   if (errorCode === ErrorCode.DUPLICATE_SEQUENCE_NUMBER) return NO_OFFSET;
   const sent = REJECTIONS.includes(errorCode) ? "no" : "maybe";
   return createResponseError(errorCode, errorMessage, sent);

@@ -93,8 +93,9 @@ export class TopicPartitioner {
    */
   #draw(queues: readonly PartitionQueue[], nowMs: number): PartitionQueue {
     // This is rejection sampling: pick any partition, and keep it with a probability in proportion
-    // to its weight. An empty queue has the highest weight and is always kept, so the usual case
-    // does not have to look at the other queues.
+    // to its weight. If it is not kept, make a weighted draw among all candidates. An empty queue
+    // has the highest weight and is always kept, so the usual case does not have to look at the
+    // other queues.
     const first = queues[Math.floor(this.#random.draw() * queues.length)]!;
     if (first.batches.length === 0 && first.leaderId >= 0) return first;
     const candidates = [

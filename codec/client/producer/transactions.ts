@@ -24,9 +24,9 @@ export interface TransactionComponents {
 }
 
 /**
- * The errors after which a producer must stop using its transactional ID.
- * INVALID_PRODUCER_ID_MAPPING means that the ID has expired. Another producer may have used the ID
- * in the meantime, so it is not safe to continue then either.
+ * The errors after which a producer must stop using its transactional ID. The first two mean that
+ * it has been fenced. INVALID_PRODUCER_ID_MAPPING means that the transactional ID has expired, and
+ * another producer may have used that ID in the meantime.
  */
 const FENCING_ERRORS: readonly number[] = /* @__PURE__ */ (() => [
   ErrorCode.PRODUCER_FENCED,
@@ -73,8 +73,10 @@ export class TransactionManager {
     callback: (transaction: Transaction) => Result | Promise<Result>,
     inputs: readonly TransactionInput[],
   ): Promise<Result> {
-    // Notice if the running transaction's callback is itself making this call. That can be seen
-    // only before the callback's first `await`. Afterwards, a nested call looks like any other.
+    // Detect a nested call, made by the callback of the running transaction. If that callback
+    // awaits the call, each waits for the other until the timeout, and `#run` then explains why.
+    // This works only before the callback's first `await`. Afterwards, a nested call looks like any
+    // other.
     const outer = this.#current?.callbackState === "onStack" ? this.#current : undefined;
     const result = this.#queue.then(() => this.#run(callback, inputs, outer));
     for (const input of inputs) input.begin(inputs);
@@ -132,9 +134,9 @@ export class TransactionManager {
         result = await transaction.prepare(callback, inputs);
       } catch (error) {
         this.#setCleanup(this.#abort(transaction));
-        // If the abort shows that the producer is unusable, report that in place of a
-        // `ClientError`. Any other error comes from the application's callback, and is never
-        // replaced.
+        // The abort can show that the producer is unusable, for example because it is fenced.
+        // Report that in place of the original error, but only if that is a `ClientError`. Any
+        // other error is the application's own, from its callback, and must reach the caller.
         await this.#waitFor(this.#cleanup).catch((fatal) => {
           if (error instanceof ClientError && isFatal(fatal) && !context.tasks.isClosed) {
             throw fatal;
@@ -176,6 +178,8 @@ export class TransactionManager {
     try {
       hasEnded = await this.#waitFor(commit);
     } catch (thrown) {
+      // The failed commit has started an abort (see above). Wait for that too, because it can show
+      // that the producer is fenced, which is then the error to report.
       const isRejected = !context.tasks.isClosed && (thrown as ClientError).sent === "no";
       const cause = await this.#waitFor(this.#cleanup)
         .then(() => thrown, (error) => isFatal(error) ? error : thrown);
@@ -213,9 +217,10 @@ export class TransactionManager {
   }
 
   /**
-   * Requests a new epoch if `isNeeded` and the coordinator supports that. In any case, new batches
-   * then use the last epoch that the coordinator has issued, which in version 2 of the protocol
-   * came with the EndTxn response.
+   * Prepares the epoch for the next transaction. If `isNeeded`, it requests a new epoch, provided
+   * that the coordinator supports that (KIP-360). It then makes new batches use the coordinator's
+   * latest epoch. That step is needed even without a request, because in version 2 of the protocol
+   * each EndTxn response brings a new epoch.
    */
   async #renewEpoch(isNeeded: boolean): Promise<void> {
     const { coordinator, accumulator: { epochs } } = this.#components;
@@ -228,8 +233,9 @@ export class TransactionManager {
   }
 
   /**
-   * Throws the error of a cleanup step. Unless the producer is fenced, it keeps `step` for the next
-   * transaction to repeat.
+   * Throws the error with which an abort or a request for a new epoch has failed. Unless the
+   * producer is fenced, it keeps `step`, so that the next transaction can try that step again
+   * first.
    */
   #failStep(error: unknown, step: () => Promise<void>): never {
     if (hasErrorCode(error, ...FENCING_ERRORS)) {
@@ -286,8 +292,13 @@ class OpenTransaction implements SendPolicy {
   readonly #partitions = new Map<PartitionQueue, "new" | "added">();
   /** The running calls of `sendAll`. */
   readonly #bulkSends = new Set<BulkSend>();
+  /**
+   * `flushing` means that the callback has finished, and that its records and offsets are still
+   * being written. `ended` means that the commit or the abort has begun.
+   */
   #state: "open" | "flushing" | "ended" = "open";
   #hasStarted = false;
+  /** `onStack` lasts until the callback returns or reaches its first `await`. */
   #callbackState: "onStack" | "waiting" | "finished" = "onStack";
   #isCancelled = false;
   #isAddingPartitions = false;
