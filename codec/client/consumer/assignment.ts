@@ -8,7 +8,7 @@ import type { MemoryBudget } from "./shared/memory_budget.ts";
 import type { PauseTarget } from "./types.ts";
 
 interface AssignmentHooks {
-  /** Is called by `markChanged`. */
+  /** Wakes the `Fetcher`. It is called by `markChanged`. */
   onChange(): void;
   /** Is called just before a partition is removed. */
   onRemove(partition: AssignedPartition, reason: ClientError): void;
@@ -51,8 +51,8 @@ export class Assignment implements Iterable<AssignedPartition> {
 
   /**
    * Wakes the `Fetcher`, and makes it check whether these partitions (by default, all) need a
-   * request. It looks only at marked partitions, so call this after a change such as a seek or a
-   * pause.
+   * request. The `Fetcher` looks only at the partitions that were passed here, so call this after
+   * any change such as a seek or a pause.
    */
   markChanged(partitions: Iterable<AssignedPartition> = this): void {
     for (const partition of partitions) this.#changed.add(partition);

@@ -182,8 +182,9 @@ class ConsumerImpl {
     this.#positions = positions;
     const applyMetadata = (partitions: Iterable<AssignedPartition>) => {
       positions.applyMetadata(partitions);
-      // A transaction finds the partition of a record through the record's signal. A partition gets
-      // a new signal if its topic has been created again, so it is registered after every update.
+      // A transaction finds the partition of a record through the record's signal. If the metadata
+      // shows that a topic was deleted and created again, its partitions get new signals. So
+      // register them again after every metadata update.
       for (const partition of partitions) this.#group?.inputs.register(partition);
       assignment.markChanged(partitions);
     };
@@ -251,8 +252,9 @@ class ConsumerImpl {
     subscription.follow(() => {
       applyMetadata(assignment);
       if (membership) membership.handleMetadata();
-      // Without group membership, a partition stays assigned even if its topic is missing from the
-      // metadata. The topic may return, and should then continue at its old positions.
+      // A consumer that is not a group member adds new partitions itself. It keeps the partitions
+      // of a topic that is missing from the metadata, because the topic may reappear, and they
+      // should then continue at their old positions.
       else if (!until) rebalancer.setTarget([...assignment, ...subscription.listPartitions()]);
     });
   }
@@ -430,9 +432,10 @@ class ConsumerImpl {
   assignment(): PartitionProgress[] {
     const { clock, settings } = this.#context;
     const announced = [...this.#assignment].filter((it) => this.#rebalancer.isAnnounced(it));
-    // The position normally lies after the records in progress. In two cases it is that of the
-    // oldest unfinished record instead: without a loop, because the next loop receives that record
-    // again, and in `onPartitionsRevoked`, which may store the position for the next owner.
+    // The position normally lies after the records in progress. In two cases it is the offset of
+    // the oldest unfinished record instead:
+    // - No loop is running. The next loop will receive that record again.
+    // - `onPartitionsRevoked` is running. It may store the position for the next owner.
     const willRepeat = !this.#delivery.hasLoop || this.#rebalancer.isInRevokedListener;
     return listPartitions(announced).map((it) => {
       const assigned = this.#assignment.find(it)!;
@@ -456,8 +459,8 @@ class ConsumerImpl {
   }
 
   /**
-   * Is called when a partition is removed during `close`. If automatic commits have failed to store
-   * its finished records or its seek, this makes `close` throw.
+   * Makes `close` throw if it removes a partition whose finished records, or whose position after a
+   * seek, have not been committed. It applies only with `enableAutoCommit`.
    */
   #checkCommitted(partition: AssignedPartition, reason: ClientError): void {
     const committer = this.#context.settings.enableAutoCommit && this.#group?.committer;
@@ -491,7 +494,10 @@ class ConsumerImpl {
     return isComplete;
   }
 
-  /** Returns a partition if `assignment()` lists it. */
+  /**
+   * Returns a partition if the application knows that it is assigned, which it does from the call
+   * of `onPartitionsAssigned` on. These are the partitions that `assignment()` lists.
+   */
   #findAnnounced(target: TopicPartition): AssignedPartition | undefined {
     const partition = this.#assignment.find(target);
     return partition && this.#rebalancer.isAnnounced(partition) ? partition : undefined;

@@ -111,10 +111,10 @@ export interface ConsumerOptions extends CommonOptions {
   /** The time between automatic commits. Default 5000 ms. */
   readonly autoCommitIntervalMs?: number | undefined;
   /**
-   * Whether commits also list the finished records after the committed offset, in their metadata,
-   * so that a partition's next owner skips those records. Default `true`. Set it to `false` for as
-   * long as the group has members that use other clients, because those process records without
-   * updating the list.
+   * Whether a commit's metadata lists the records after the committed offset that are already
+   * finished, and whether the consumer skips the records that a partition's previous owner has
+   * listed. Default `true`. Set it to `false` for as long as the group has members that use other
+   * clients, because those process records without updating the list.
    */
   readonly commitFinishedOffsets?: boolean | undefined;
   /**

@@ -34,27 +34,27 @@ export type Lookup =
   | {
     readonly type: "committed";
     /**
-     * For such a transaction, the offset of its first input record, and the offset that it tried to
-     * commit. If the group has `end`, it has committed. Otherwise the partition goes back to
-     * `start`.
+     * Set after a transaction with an unknown outcome. `start` is the offset of its first input
+     * record, and `end` the offset that it tried to commit. If the group's offset is `end`, the
+     * transaction has committed. Otherwise the partition goes back to `start`.
      */
     readonly input?: { readonly start: EpochOffset; readonly end: bigint };
     /**
-     * Set if the group may have had the offset `end` even before the transaction. The outcome then
-     * stays unknown, and the application has to seek.
+     * Set if the group's offset is `input.end`, but may have had that value even before the
+     * transaction. The outcome then stays unknown, and the application has to seek.
      */
     readonly isInconclusive?: boolean;
   }
   /**
-   * ListOffsets, for the start of the log, its end, or the first record from a time on. A lookup by
-   * time requests the end first and keeps it in `end`, to continue there if no record is that
-   * recent.
+   * ListOffsets, for the start of the log, its end, or the first record at or after `timestamp`. A
+   * lookup by time first requests the end of the log and keeps it in `end`. The partition continues
+   * there if no record is that recent.
    */
   | {
     readonly type: "start" | "end" | "time";
     readonly timestamp?: bigint;
     readonly end?: EpochOffset;
-    /** The position that has turned out to be out of range. */
+    /** For an offset reset, the old position, which has turned out to be out of range. */
     readonly invalidOffset?: bigint | undefined;
     /** Whether `invalidOffset` was the target of a `seek`. */
     readonly isSought?: boolean;
@@ -63,8 +63,8 @@ export type Lookup =
   };
 
 /**
- * The state of a partition when a request was sent. If the partition has moved or changed leaders
- * by the time of the response, the response is ignored.
+ * The state of a partition when a request was sent. The response is ignored if the partition has a
+ * new leader by then, or a new `lookup` or `buffer`, as after a seek.
  */
 export interface Snapshot {
   readonly partition: AssignedPartition;
@@ -170,9 +170,9 @@ export class AssignedPartition implements TopicPartition {
   }
 
   /**
-   * Whether the partition has been fetched or committed. Until then, `topicId` may come from
-   * outdated metadata: the topic may have been created again, and the group's offset may be for the
-   * new topic.
+   * Whether the partition has been fetched or committed. Until then, `topicId` and the group's
+   * offset may not belong together. If the topic was deleted and created again and our metadata is
+   * outdated, we have the ID of the old topic, and the group's offset in the new one.
    */
   get hasUsedOffset(): boolean {
     return this.#hasUsedOffset;
@@ -184,8 +184,8 @@ export class AssignedPartition implements TopicPartition {
   }
 
   /**
-   * Handles that the topic was deleted and created again. Drops the old topic's unfinished records,
-   * aborts their signal, and forgets the committed offset.
+   * Is called when the topic was deleted and created again. Drops the old topic's unfinished
+   * records, aborts their signal, and forgets the committed offset.
    */
   forgetTopic(reason: ClientError): void {
     const old = this.#controller;
@@ -198,7 +198,10 @@ export class AssignedPartition implements TopicPartition {
 
   // The position
 
-  /** Until it is removed, a partition has either a `lookup` or a `buffer`. */
+  /**
+   * The request that will find the partition's position, if it has none. Until it is removed, a
+   * partition has either a `lookup` or a `buffer`.
+   */
   get lookup(): Lookup | undefined {
     return this.#lookup;
   }
@@ -233,6 +236,10 @@ export class AssignedPartition implements TopicPartition {
     return this.#epochs;
   }
 
+  /**
+   * The object that links newly decoded records to this partition. Each seek, offset reset or
+   * rewind replaces it, which shows whether a record or a commit is from before that change.
+   */
   get seekEpoch(): RecordOwnership {
     return this.#seekEpoch;
   }
@@ -282,7 +289,10 @@ export class AssignedPartition implements TopicPartition {
     return this.#buffer !== undefined && this.#buffer.fetchOffset < (this.end.offset ?? 0n);
   }
 
-  /** Whether a new leader has to confirm the position before the next Fetch. */
+  /**
+   * Whether a new leader has to confirm, before the next Fetch, that its log has not been truncated
+   * before our position (KIP-320).
+   */
   get needsValidation(): boolean {
     return this.#buffer !== undefined && this.replicas.hasNewLeader &&
       this.#epochs.findBefore(this.#buffer.fetchOffset) >= 0;
@@ -301,7 +311,7 @@ export class AssignedPartition implements TopicPartition {
     return { partition: this, lookup, buffer, leaderEpoch };
   }
 
-  /** Returns whether the partition has neither moved nor changed leaders since a snapshot. */
+  /** Returns whether the response to a request that was sent at this `Snapshot` still applies. */
   isUnchangedSince({ lookup, buffer, leaderEpoch }: Snapshot): boolean {
     return lookup === this.#lookup && buffer === this.#buffer &&
       leaderEpoch === this.replicas.leaderEpoch;
@@ -349,7 +359,8 @@ export class AssignedPartition implements TopicPartition {
       return this.#describeCommit(finishedOffset);
     }
     // The application has not asked to commit the records from `requestedOffset` on. So the commit
-    // stops there, and lists only the offsets that a previous owner has finished.
+    // stops there, and its metadata does not list any of them as finished, except for those that
+    // the partition's previous owner had listed already.
     const offset = min(requestedOffset, unfinished.oldestOffset);
     return {
       ...this.describeOffset(offset),
@@ -358,8 +369,8 @@ export class AssignedPartition implements TopicPartition {
   }
 
   /**
-   * Returns whether the next owner would repeat finished records or miss a seek without this
-   * commit.
+   * Returns whether the partition's next owner would repeat finished records, or miss a seek, if
+   * `commit` were not stored.
    */
   needsCommit(commit: PartitionCommit): boolean {
     if (this.#hasEverSought && commit.offset !== this.commits.committed) return true;
@@ -385,6 +396,8 @@ export class AssignedPartition implements TopicPartition {
 
   #describeCommit(finishedOffset: bigint): PartitionCommit {
     const { unfinished, commits } = this;
+    // The previous owner may have finished records that this consumer has not reached yet. Keep
+    // them in the list, so that the next owner skips them too.
     const unread = clipRanges(
       commits.finishedByPreviousOwner,
       unfinished.endOffset ?? finishedOffset,
@@ -419,8 +432,8 @@ export class AssignedPartition implements TopicPartition {
   }
 
   /**
-   * Moves the partition to an offset, or starts a lookup for one. Delivered records from
-   * `validBefore` on (by default, all) are dropped, and can no longer be committed.
+   * Continues at an offset, or starts a lookup for one. The records that have been delivered with
+   * offsets from `validBefore` on (by default, all) are dropped, and can no longer be committed.
    */
   restart(target: EpochOffset | Lookup, validBefore: bigint = -1n): void {
     this.#endSeekEpoch(validBefore);
@@ -470,7 +483,10 @@ export class AssignedPartition implements TopicPartition {
     this.#buffer = this.#buffer?.trim(maxBytes, this.#seekEpoch);
   }
 
-  /** Starts a new `seekEpoch`, which makes the delivered records from `offset` on invalid. */
+  /**
+   * Starts a new `seekEpoch`. The records from `offset` on that have been delivered so far can then
+   * no longer be committed.
+   */
   #endSeekEpoch(offset: bigint): void {
     const next = { owner: this, signal: this.#controller.signal };
     this.#seekEpoch.end = { offset, next };

@@ -207,7 +207,7 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   /**
    * Like `forEach`, but calls `handler` with batches, as `batches` returns them. A partition is in
    * one batch at a time, and the partitions are spread over the free handlers. With `maxWaitMs`,
-   * only the partitions that have a backlog are spread.
+   * only the partitions that have a backlog are spread, and the others share a batch.
    *
    * If a handler throws, its unfinished records are delivered again, and `forEachBatch` rejects. It
    * continues instead if the `signal` of any record in that batch has aborted.
@@ -225,9 +225,9 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    * Either way, the consumer emits a `handlerFailed` event. `forEach` does not wait for handlers
    * that outlast `close`.
    *
-   * The committed offset is that of a partition's oldest unfinished record, and the partition gets
-   * at most 5,000 records ahead of that record. The commit's metadata lists the later records that
-   * are finished, so that the next owner skips them.
+   * The committed offset is that of a partition's oldest unfinished record. The commit's metadata
+   * lists the later records that are finished, so that the next owner skips them. A partition
+   * delivers at most 5,000 records from its oldest unfinished record on, and then waits for it.
    */
   forEach(handler: (record: ConsumerRecord) => unknown, options?: ForEachOptions): Promise<void>;
   /**
@@ -254,13 +254,14 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   ): void;
   /**
    * Finishes records, and commits their partitions up to them. If an earlier record is unfinished,
-   * the committed offset stays at that record. In implicit mode, passing one record of a batch also
-   * finishes the records of its partition that come before it in that batch.
+   * the committed offset stays at that record. Unless `acknowledgementMode` is `"explicit"`,
+   * passing one record of a batch also finishes the records of its partition that come before it in
+   * that batch.
    *
    * Without an argument, it commits the finished records of all partitions. Inside the loop, the
-   * current record or batch is not finished yet, so pass it to include it. A partition whose
-   * records are in an open transaction is left out. After a `seek`, it commits the new position,
-   * and waits if that has to be looked up. Concurrent calls share a request.
+   * current record or batch is not finished yet, so pass it if it should be included. A partition
+   * whose records are in an open transaction is left out. After a `seek`, it commits the new
+   * position, and waits if that has to be looked up. Concurrent calls share a request.
    *
    * @throws {ClientError} If the broker rejects the commit or does not respond within
    *   `defaultApiTimeoutMs`, or if a partition is no longer assigned. The other partitions are

@@ -17,9 +17,12 @@ type Request = Pick<RecordRequest<never, unknown>, "maxRecords" | "maxWaitMs" | 
  *
  * A partition can be in only one batch at a time, so a batch that took all partitions would leave
  * the other handlers idle. It therefore takes only its share: with 6 partitions and 3 free
- * handlers, it takes 2. An application that sets `maxWaitMs` prefers full batches, so then only the
- * partitions with a backlog are shared out. A partition whose retry is due is not shared out
- * either, because the retry could end up waiting for another batch to fill.
+ * handlers, it takes at most 2. If `maxWaitMs` is set, two kinds of partition are taken regardless
+ * of that share:
+ *
+ * - Partitions without a backlog, because the application prefers full batches.
+ * - Partitions with a retry that is due. If such a partition were left for the next batch, the
+ *   retry would have to wait until this batch had filled.
  */
 export function* selectPartitions(
   listReadable: () => Iterable<AssignedPartition>,
@@ -62,8 +65,8 @@ export function findDueMs(
   let hasBacklog = false;
   for (const partition of partitions) {
     const { buffer, error, unfinished, isBehind } = partition;
-    // An error or a retry that is due should not wait. A trimmed buffer cannot grow, because its
-    // partition is fetched again only once the buffer is empty.
+    // An error or a retry that is due should not wait. Nor does waiting help if the buffer has been
+    // trimmed to save memory, because its partition is fetched again only once the buffer is empty.
     if (error || buffer!.error || buffer!.isTrimmed || unfinished.nextReady) return -Infinity;
     count += buffer!.decodedCount;
     bytes += buffer!.size;
@@ -71,8 +74,9 @@ export function findDueMs(
     startableMs = Math.min(startableMs, Math.max(buffer!.arrivedMs, getFreeMs(partition)));
     hasBacklog ||= isBehind;
   }
-  // Without memory to fetch into, a backlog cannot fill the batch. Partitions that have caught up
-  // are still fetched, so they keep waiting unless this batch itself holds much of the memory.
+  // When the shared buffer memory is full, a backlog cannot be fetched fast enough to fill the
+  // batch, so the batch starts now. Partitions without a backlog are still fetched, so a batch of
+  // those keeps waiting, unless it holds half of that memory itself.
   const isOutOfMemory = budget.fetchableBytes <= 0 &&
     (hasBacklog || bytes >= budget.sharedBufferBytes / 2);
   if (count >= maxRecords || isOutOfMemory) return -Infinity;

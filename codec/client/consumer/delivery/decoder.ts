@@ -4,8 +4,8 @@ import type { AssignedPartition } from "../partition.ts";
 import { getBatchOptions } from "../shared/batch_limits.ts";
 
 /**
- * Decodes a partition's buffered batches when a loop needs records. Decompression can multiply the
- * size of a batch, so it decodes only as many as the `MemoryBudget` allows.
+ * Decodes the record batches in a partition's buffer when a loop needs records. Decompression can
+ * multiply the size of a batch, so it decodes only as many as the `MemoryBudget` allows.
  */
 export class Decoder {
   readonly #settings: ConsumerSettings;

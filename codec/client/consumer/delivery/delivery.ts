@@ -13,10 +13,12 @@ import { findRetryStall } from "./limits.ts";
 import type { SeekHazard } from "./seek_hazards.ts";
 
 /**
- * In explicit mode, how long a rebalance waits for acknowledgements, unless the ordering is `"key"`
- * or `"partition"`. The wait is limited because an application that collects records may
- * acknowledge them only in `onPartitionsRevoked`, which is called after this wait. With a shorter
- * wait, more records would be acknowledged too late, and be repeated by the next owner.
+ * With `acknowledgementMode: "explicit"`, how long a rebalance waits for acknowledgements. With the
+ * ordering `"key"` or `"partition"`, it waits without a limit instead.
+ *
+ * The wait is limited because an application that collects records may acknowledge them only in
+ * `onPartitionsRevoked`, which is called after this wait. With a shorter wait, more records would
+ * be acknowledged too late, and be repeated by the next owner.
  */
 const ACKNOWLEDGE_WAIT_MS = 5_000;
 
@@ -40,8 +42,8 @@ interface PartitionWork {
   readonly entries: Entry[];
   /**
    * Whether a rebalance waits for this work to end, however long that takes. It is `false` for an
-   * iterator in explicit mode. That work ends only when the next record is requested, which a
-   * stream that has read ahead may never do.
+   * iterator with `acknowledgementMode: "explicit"`. An iterator's work ends only when the next
+   * record is requested, and a stream that has read ahead may never request it.
    */
   readonly isAwaited: boolean;
   /**
@@ -71,8 +73,9 @@ interface DeliveryHooks {
  *
  * 1. `RoundRobin` lists the partitions in order, and `selectPartitions` picks as many as are
  *    needed.
- * 2. `Decoder` decodes some of their batches.
- * 3. If the loop wants a fuller batch, it waits and starts again at step 1.
+ * 2. `Decoder` decodes some of the record batches in their buffers.
+ * 3. If there are no records, or too few for a loop that takes batches and has a `maxWaitMs`, it
+ *    waits and starts again at step 1.
  * 4. Each partition's `UnfinishedRecords` starts its next records, and the loop receives them.
  *
  * A rebalance and `close` also ask this class which records are still in progress.
@@ -88,14 +91,17 @@ export class Delivery extends RecordSource<Work> {
    */
   readonly #running = new Map<string, Set<PartitionWork>>();
   /**
-   * The partitions of each batch that is waiting to fill. A rebalance or `close` starts such a
-   * batch early and waits for it. Otherwise a consumer that keeps its partitions for less than
-   * `maxWaitMs` would never process anything.
+   * For each loop that is waiting up to `maxWaitMs` for its batch to fill, the partitions in that
+   * batch. A rebalance or `close` starts such a batch early and waits for it. Otherwise a consumer
+   * that keeps its partitions for less than `maxWaitMs` would never process anything.
    */
   readonly #filling = new Map<Request, readonly AssignedPartition[]>();
-  /** Since when each loop has continuously had a free handler. `findDueMs` needs that. */
+  /**
+   * Since when each loop has continuously had a free handler. With a backlog, `findDueMs` counts
+   * `maxWaitMs` from when a batch could have started, which depends on this and on `#endedMs`.
+   */
   readonly #freeSinceMs = new WeakMap<Request, number>();
-  /** When each partition's last work ended. `findDueMs` needs that too. */
+  /** When a handler or an iterator last ended its work on each partition. */
   readonly #endedMs = new WeakMap<AssignedPartition, number>();
   /**
    * The partitions in which a handler has thrown since the last loop started, for `findSeekHazard`.
@@ -128,8 +134,8 @@ export class Delivery extends RecordSource<Work> {
 
   /**
    * Until when the consumer is certain to be a member of its group. Each successful heartbeat
-   * extends this lease. After it, no record is delivered, because another member may own the
-   * partition.
+   * extends this lease. Once it has ended, no record is delivered, because another member may own
+   * the partitions.
    */
   get leaseEndMs(): number {
     return this.#leaseEndMs;
@@ -154,9 +160,10 @@ export class Delivery extends RecordSource<Work> {
    * Sets the ordering of a new loop, and gives it the records that earlier loops have left
    * unfinished.
    *
-   * Several loops may share a consumer if they have the same ordering and all start before any of
-   * them has a record. A loop that starts later is rejected, because it may be nested in the body
-   * of another, and then each would wait for the other.
+   * It throws if another loop is processing a record. The new loop may be nested in the body of
+   * that loop, and then each would wait for the other. A loop that is only waiting for records can
+   * share the consumer with the new loop, provided that both have the same ordering and no record
+   * awaits its acknowledgement.
    */
   protected prepareLoop(ordering?: ForEachOptions["ordering"]): void {
     if (this.isStopped) return;
@@ -179,7 +186,8 @@ export class Delivery extends RecordSource<Work> {
   }
 
   /**
-   * Whether a loop is waiting, and the partitions can give it no record, or too few for its batch.
+   * Whether a loop is waiting because the partitions have no record for it, or too few to fill its
+   * batch.
    */
   get hasIdleHandler(): boolean {
     return this.#filling.size > 0 || this.isWaiting && !this.#hasReadable();
@@ -224,8 +232,8 @@ export class Delivery extends RecordSource<Work> {
 
   /**
    * Waits for the records in progress of partitions that are about to be released. It waits for
-   * running handlers without a time limit, and for acknowledgements usually for
-   * `ACKNOWLEDGE_WAIT_MS`.
+   * running handlers without a time limit. It waits for acknowledgements for `ACKNOWLEDGE_WAIT_MS`,
+   * or without a limit in the two cases below.
    */
   async waitForRecords(
     partitions: readonly AssignedPartition[],
@@ -239,9 +247,10 @@ export class Delivery extends RecordSource<Work> {
       isCancelled() || !isFilling() && !partitions.some(({ key }) => this.#isRunning(key));
     const isSettled = () =>
       isCancelled() || isDone() && !partitions.some((it) => it.unfinished.findStarted());
-    // In two cases, the wait for acknowledgements has no time limit here. During `close`, the limit
-    // of `close` applies instead. And with an ordering, the next owner must not start a record
-    // while an earlier one with the same key or partition is still in progress in this consumer.
+    // The wait for acknowledgements has no time limit here:
+    // - During `close`, which has a time limit of its own.
+    // - With the ordering "key" or "partition". The next owner must not start a record while an
+    //   earlier one with the same key or partition is still in progress in this consumer.
     const isPatient = () =>
       this.isStopped ||
       this.hasLoop && (schedule.ordering === "key" || schedule.ordering === "partition");
@@ -278,14 +287,14 @@ export class Delivery extends RecordSource<Work> {
           : selected.map(([it]) => it).filter((it) => countRecords(it) > 0 || hasFailed(it));
         const dueMs = isInterrupted ? -Infinity : this.#findDueMs(request, partitions);
         if (clock.nowMs() < dueMs) {
-          // Before waiting, decode any batches that have arrived while others were being
-          // decompressed.
+          // Before waiting, decode any record batches that have arrived during the decoding above.
           if (selected.some((it) => this.#decoder.canDecode(...it))) continue;
           await this.#waitForMore(request, partitions, dueMs);
           continue;
         }
         const work = this.#tryStartWork(partitions, request);
         if (work) {
+          // This work takes the loop's last free handler.
           if (request.countFreeSlots() === 1) this.#freeSinceMs.delete(request);
           return request.onWork(work);
         }
@@ -324,8 +333,8 @@ export class Delivery extends RecordSource<Work> {
     }
     entries[0] = entry;
     this.#context.counters.recordsConsumed++;
-    // Wake the free handlers. If the record that has just finished was the oldest, the partition
-    // may be below its limit again, and many more records can start.
+    // Wake the free handlers. If the record that has just finished was the partition's oldest, the
+    // partition may be below `maxRecordsAhead` again, and many more records can start.
     if (this.#isConcurrent && this.isWaiting) {
       this.#assignment.roundRobin.add(partition);
       this.notify();
@@ -345,6 +354,8 @@ export class Delivery extends RecordSource<Work> {
       this.#endedMs.set(partition, this.lastActiveMs);
       const running = this.#running.get(partition.key)!;
       if (running.delete(partitionWork) && running.size === 0) this.#running.delete(partition.key);
+      // If the partition was lost and assigned again meanwhile, it is a new object, which has been
+      // waiting for this work to end.
       const current = this.#assignment.find(partition);
       if (current) this.#assignment.roundRobin.add(current);
     }
@@ -358,6 +369,7 @@ export class Delivery extends RecordSource<Work> {
   #findDueMs(request: Request, partitions: readonly AssignedPartition[]) {
     if (partitions.length === 0) return Infinity;
     const { until } = this.#context.settings;
+    // With `until: "end"`, a batch cannot grow once all partitions have been fetched to their end.
     const isLast = until !== undefined && [...this.#assignment].every((it) => it.isFetched);
     if (request.maxWaitMs === 0 || isLast) return -Infinity;
     const getFreeMs = (it: AssignedPartition) =>
@@ -386,9 +398,9 @@ export class Delivery extends RecordSource<Work> {
     this.#hooks.onIdleLoop();
     if (partitions.length > 0) {
       this.#filling.set(request, partitions);
-      // Wake at the next `notify`, and let the caller select again. A condition for `waitUntil`
-      // would be checked against all these partitions at every `notify`, and committing or
-      // acknowledging another batch can call `notify` thousands of times in a row.
+      // Wake once after the next `notify`, and let the caller select the partitions again. Using
+      // `waitUntil` here would be slow: its condition would visit all these partitions at every
+      // `notify`, and committing or acknowledging another batch can call that thousands of times.
       return await tasks.waitForNotify(dueMs).catch(() => {});
     }
     this.#stopFilling(request);
@@ -431,6 +443,9 @@ export class Delivery extends RecordSource<Work> {
   /**
    * Like `#mayDeliver`, but also `true` while the partition is being revoked or the consumer is
    * closing, because a batch that was filling still starts then.
+   *
+   * After a seek back, `hasStaleList` holds the records back for as long as the group's commit may
+   * list them as finished. `CommitState` explains why.
    */
   #mayTakeFrom(partition: AssignedPartition, nowMs: number): boolean {
     const { buffer, commits, error } = partition;
@@ -456,8 +471,8 @@ export class Delivery extends RecordSource<Work> {
     const { error, buffer, unfinished } = partition;
     if (this.#isBlocked(partition)) return false;
     if (error || unfinished.nextReady || buffer?.isEmpty === false) return true;
-    // The error of a damaged batch is held back until all earlier records are finished. The
-    // application may respond with a seek past that batch, which would drop them.
+    // The error of a damaged record batch is held back until all earlier records are finished. The
+    // application may respond to it with a seek past that batch, which would drop those records.
     return buffer?.error !== undefined && unfinished.isEmpty;
   }
 
@@ -478,10 +493,13 @@ export class Delivery extends RecordSource<Work> {
           !(needsDecoding && memory.decodableBytes === 0);
       }
       // Remove a partition that has nothing to deliver, so that idle partitions do not slow this
-      // search down. It is added again when it gets records or is resumed. A partition that waits
-      // for memory has to stay, because nothing would add it again when another partition frees
-      // some.
+      // search down. It is added again when that may have changed, as when it gets records or is
+      // resumed. A partition that waits for memory has to stay, because nothing would add it again
+      // when another partition frees some.
       if (memory.mayTake) roundRobin.delete(partition);
+      // If records were dropped from this buffer to save memory, they are fetched again only once
+      // the buffer is empty and the partition can deliver. Tell the fetcher that this may be so
+      // now.
       if (buffer?.isTrimmed && buffer.isEmpty && memory.mayTake) this.#hooks.onBufferChange();
       return false;
     });
@@ -489,7 +507,8 @@ export class Delivery extends RecordSource<Work> {
 
   /**
    * Starts a `Work` with the decoded records of these partitions, or returns `undefined` if no
-   * record can start. If a partition with an error comes before any record, it throws that error.
+   * record can start. If it reaches a partition with an error before it has taken any record, it
+   * throws that error.
    */
   #tryStartWork(partitions: readonly AssignedPartition[], request: Request): Work | undefined {
     const { roundRobin } = this.#assignment;
@@ -501,9 +520,9 @@ export class Delivery extends RecordSource<Work> {
       if (count === request.maxRecords) break;
       if (!this.#mayTakeFrom(partition, nowMs) || !this.#hasWork(partition)) continue;
       if (hasFailed(partition)) {
-        // Throwing now would lose the records that this batch has taken, or the batch that a
-        // rebalance is waiting for. The partition keeps its place, so a later call throws its
-        // error.
+        // Do not throw if this batch has taken records already, or if a rebalance or `close` is
+        // waiting for it, because the loop would then never receive the batch. The partition keeps
+        // its place in the round robin, so a later call throws its error.
         if (count > 0 || this.#isInterrupted(request)) continue;
         roundRobin.rotate([partition]);
         throw this.#takeError(partition);
@@ -534,8 +553,8 @@ export class Delivery extends RecordSource<Work> {
     const isCopied = this.#running.size * memory.batchBytes > memory.budget.sharedBufferBytes;
     const entries: Entry[] = [];
     // At the memory limit, take nothing more from the buffer, and only add records that have left
-    // it already. Otherwise a batch that keeps being retried would grow each time, until it had
-    // taken the memory of the other partitions.
+    // it already, such as retries. Otherwise a batch that keeps being retried would grow each time,
+    // until it had taken the memory of the other partitions.
     while (entries.length < maxRecords && (memory.mayTake || unfinished.nextReady)) {
       const entry = unfinished.start(nowMs, isCopied);
       if (!entry) break;

@@ -6,7 +6,8 @@
 // and `Delivery.findSeekHazard` detects them.
 //
 // Where possible, a case depends on how the consumer is used, and not on what happens to be in
-// progress. An unsafe seek then throws the first time that it is tried, and not only under load.
+// progress. For example, `seek` throws in any loop with the ordering "key", even if no other
+// handler is running. So the mistake shows at the first try, and not only under load.
 
 const RETRY_OR_END =
   "Call retry() to repeat a record. To move the partition, end the loop first, or seek in onPartitionsAssigned.";

@@ -12,9 +12,9 @@
 //   returned  left unfinished by `break` or an exception, so it will be delivered again
 //   dropped   given up, from any state, because of a seek or the loss of the partition
 //
-// Records can finish in any order, but the list stays in offset order, and the oldest unfinished
-// record has the offset to commit. A record that the partition's previous owner has finished goes
-// straight to `finished`, without being delivered.
+// Each record has an `Entry` in a list. Records can finish in any order, but the list stays in
+// offset order, and the oldest unfinished record has the offset to commit. A record that the
+// partition's previous owner has finished goes straight to `finished`, without being delivered.
 //
 // Whether a record's handler is running is tracked separately, in `isRunning`. A record can be
 // acknowledged, retried or dropped while its handler still runs. The next record with the same key
@@ -40,9 +40,9 @@ const retries = /* @__PURE__ */ new WeakMap<FetchedRecord, SetTimer>();
 /** The ordering that applies to all partitions of a consumer. They share one such object. */
 export interface Schedule {
   /**
-   * The `ordering` option of the current loop. It is `undefined` for iterators, for batches, and by
-   * default. Records are then delivered in offset order and wait for an earlier record's retry, but
-   * not for its acknowledgement.
+   * The `ordering` option of the current loop. It is `undefined` for iterators, for batches, and
+   * for `forEach` without that option. Records are then delivered in offset order. A record waits
+   * for the retry of an earlier record, but not for the acknowledgement of one.
    */
   ordering: ForEachOptions["ordering"];
 }
@@ -118,16 +118,17 @@ export class UnfinishedRecords {
   }
 
   /**
-   * The highest offset that the partition has moved past although the application has not asked to
+   * The highest offset that the consumer has left behind although the application has not asked to
    * commit it: a loop has finished that record, or a seek has skipped it. `commit(record)` checks
-   * this, so that it does not commit such later records as well.
+   * this, so that it does not also commit records that come after `record`.
    */
   get passedOffset(): bigint {
     return this.#passedOffset;
   }
 
   /**
-   * The offset of the last record that has left the buffer, or -1 if the partition has moved since.
+   * The offset of the last record that has left the buffer, or -1 if a seek, a reset or a rewind
+   * has changed the position since.
    */
   get takenOffset(): bigint {
     return this.#takenOffset;
@@ -158,20 +159,28 @@ export class UnfinishedRecords {
   get isBlocked(): boolean {
     const { ordering } = this.#schedule;
     const next = this.nextReady;
+    // With "partition", only the oldest unfinished record can start, or a new record if there is
+    // none. Without an ordering, all records wait while the delay of a retry is running.
     const mustWait = ordering === "partition"
       ? next !== this.#oldest
       : ordering === undefined && this.#timers.size > 0;
     return mustWait || !next && this.limit !== undefined;
   }
 
-  /** The limit that keeps further records in the buffer, if any does. */
+  /**
+   * The limit that keeps further records from leaving the buffer, if any does: `maxRecordsAhead`,
+   * or the memory for unfinished records.
+   */
   get limit(): "records" | "bytes" | undefined {
     const { memory } = this.#partition;
     if (this.#count >= memory.budget.maxRecordsAhead) return "records";
     return memory.mayTake ? undefined : "bytes";
   }
 
-  /** Returns the offset of the oldest record that has been failing since `sinceMs` or earlier. */
+  /**
+   * Returns the offset of the oldest unfinished record that has been passed to `retry`, and whose
+   * first failed attempt began at `sinceMs` or earlier.
+   */
   findRetried(sinceMs: number): bigint | undefined {
     return [...this].find((it) => it.record && (this.#failedMs.get(it) ?? Infinity) <= sinceMs)
       ?.offset;
@@ -197,11 +206,12 @@ export class UnfinishedRecords {
    * record of a key and then skip a newer one, which would leave the key at its old value. So:
    *
    * - A finished record is left out if an earlier record with the same key is not listed.
-   * - The gaps between records are listed. Compaction may have removed a key's older record from
-   *   this replica, while the replica that the next owner reads still has it.
+   * - The gaps in the offsets are listed as finished too. A gap may be a key's older record that
+   *   compaction has removed from this replica. The next owner may read from a replica that still
+   *   has that record, and must then skip it.
    *
-   * @param hasMore Whether the caller adds later ranges. If not, the gaps after the last listed
-   *   record are not needed.
+   * @param hasMore Whether the caller appends ranges with higher offsets. If not, the gaps after
+   *   the last listed record are not needed.
    */
   listCommittable(hasMore: boolean): FinishedRange[] {
     const ranges: { first: bigint; last: bigint; leaderEpoch: number }[] = [];
@@ -216,22 +226,23 @@ export class UnfinishedRecords {
       else if (first <= last) ranges.push({ first, last, leaderEpoch });
       first = offset + 1n;
       if (isListed) neededCount = ranges.length;
-      // An unfinished record of a batch has no `keyHash` yet, but its key counts too. The
-      // application processes a batch in order, and may commit only its last record.
+      // An unfinished record that was delivered in a batch has no `keyHash` yet, so compute it
+      // here. Suppose that records 3 and 4 of a batch have the same key, and the application
+      // commits only 4. If 4 were listed, the next owner would repeat 3 and skip 4.
       const hash = batch ? hashKey(record!) : keyHash;
       if (!isListed && hash !== undefined) repeatedKeys.add(hash);
     }
     return hasMore ? ranges : ranges.slice(0, neededCount);
   }
 
-  /** Allows commits to include all records that are finished now. */
+  /** Allows commits to list all records that are finished now in their metadata. */
   markCommittable(): void {
     for (const entry of this) entry.isCommittable = entry.state === "finished";
   }
 
   /**
-   * Handles `commit(record)`: finishes the record as `finish` does, and allows commits to include
-   * it.
+   * Handles `commit(record)`: finishes the record as `finish` does, and allows commits to list it
+   * as finished.
    */
   commit(record: FetchedRecord): void {
     const entry = FetchedRecord.getEntry(record);
@@ -239,15 +250,15 @@ export class UnfinishedRecords {
     this.finish(record);
   }
 
-  /** Notes that the partition has moved to `offset`, and so skips any records before it. */
+  /** Notes that a seek or a reset has set the position to `offset`, skipping earlier records. */
   handleMove(offset: bigint): void {
     if (this.isEmpty) this.#passedOffset = offset - 1n;
     this.#takenOffset = -1n;
   }
 
   /**
-   * Starts the next record, if there is one. It does not check `isBlocked`, so the caller must,
-   * except for the second and later records of a batch.
+   * Starts the next record, if there is one. It does not check `isBlocked`. The caller does that
+   * before each single record, and before the first record that a batch takes from this partition.
    *
    * @param isCopied Whether to copy the bytes of a record from the buffer, so that it does not keep
    *   its whole record batch in memory.
@@ -274,8 +285,8 @@ export class UnfinishedRecords {
   }
 
   /**
-   * Finishes a record. It does nothing if the record has been finished, retried or dropped, or has
-   * been delivered again as another object.
+   * Finishes a record. It does nothing if the record has been finished, retried or dropped, or if
+   * `record` is from an earlier delivery, because each delivery is a new `FetchedRecord`.
    */
   finish(record: FetchedRecord): void {
     const entry = findOpenEntry(record);
@@ -470,8 +481,9 @@ function isPending({ state, isRunning }: Entry): boolean {
 }
 
 /**
- * Returns a record's entry if the application can still acknowledge or retry this object. It cannot
- * once the record has been finished, retried or dropped, or delivered again as another object.
+ * Returns a record's entry if the application can still acknowledge or retry the record with this
+ * object. It cannot once the record has been finished, retried or dropped. Each delivery is a new
+ * `FetchedRecord`, so it also cannot once the record has been delivered again.
  */
 export function findOpenEntry(record: FetchedRecord): Entry | undefined {
   const entry = FetchedRecord.getEntry(record);

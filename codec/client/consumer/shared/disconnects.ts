@@ -26,9 +26,10 @@ export function limitDisconnects(context: Context<ContextSettings>): void {
     if (!error && series.size === 0) return;
     const key = `${api.name} ${Object(route).node}`;
     const nowMs = context.clock.nowMs();
-    // A single frame that seems too large can be stray text, such as a proxy's error page. So only
-    // a second one within `defaultApiTimeoutMs` is fatal. A success in between does not reset that,
-    // because a Fetch for other partitions can succeed while one batch is always too large.
+    // A single frame that seems too large can be stray text, such as a proxy's error page, whose
+    // first four bytes were read as a length. So only a second one within `defaultApiTimeoutMs` is
+    // fatal. It is fatal even if a request has succeeded in between, because a Fetch for other
+    // partitions can succeed while one record batch is always too large.
     if (error?.code === "TOO_LARGE") {
       if (nowMs < (tooLargeMs.get(key) ?? -Infinity) + context.settings.defaultApiTimeoutMs) {
         throw new ClientError(error.problem, { ...error, reason: "FRAME_TOO_LARGE" });

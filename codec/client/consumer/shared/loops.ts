@@ -65,7 +65,10 @@ export function iterateBatches<Work>(
   return { [Symbol.asyncIterator]: () => new Loop(source, unit) };
 }
 
-/** Implements `forEachBatch`. `checks` adds the options that a share consumer does not have. */
+/**
+ * Implements `forEachBatch`. `checks` validates the option `signal`. A share consumer leaves it
+ * out, because it does not have that option.
+ */
 export async function runBatchHandlers<Work>(
   source: RecordSource<Work>,
   settings: BatchSettings,
@@ -210,8 +213,9 @@ export async function runHandlers<Work, Item>(
     } catch (error) {
       hasFailed = true;
       const failed = Array.isArray(item) ? records : [item as FetchedRecord];
-      // If the record has been lost, the handler may have thrown only because `record.signal` has
-      // aborted. The new owner receives that record, so the error does not end the loop.
+      // If the consumer has lost the record to another consumer, as in a rebalance, the handler may
+      // have thrown only because `record.signal` has aborted. The new owner receives that record,
+      // so the error does not end the loop.
       const isLost = failed.some((it) => source.isLost(it));
       source.reportHandlerFailure(failed, error, isLost);
       if (!isLost) errors.push(error);

@@ -38,8 +38,9 @@ const MAX_RECORDS_AHEAD = 5_000;
 const DEFAULT_MAX_BATCH_BYTES = 64 << 20;
 
 /**
- * The fraction of a limit that any partition can fill. If the whole limit were shared, the first
- * partitions to get stuck would take all of it, and the others could deliver nothing.
+ * The fraction of each memory limit (for buffers, and for unfinished records) that any partition
+ * can fill. If the whole limit were shared, the first partitions to get stuck would take all of it,
+ * and the others could deliver nothing.
  */
 const SHARED_PART = 1 / 2;
 /**
@@ -69,8 +70,8 @@ interface Totals {
   /**
    * The decoded size of the last batch of any partition, divided by its fetched size. It is the
    * estimate for partitions that have not decoded a batch yet. Without it, each of them would
-   * decode a compressed batch that only seems to fit into its reserve, and then have to drop it
-   * again.
+   * decode a batch that fits into its reserved memory only while compressed. The records would then
+   * have to be dropped, and fetched again.
    */
   expansion: number;
 }
@@ -128,9 +129,10 @@ export class MemoryBudget implements Limits {
   }
 
   /**
-   * Whether a partition may decode a batch without using its reserve. That is always so while
-   * little is decoded, however much has been fetched, because fetched batches must be decoded
-   * before their memory can be freed.
+   * Whether a partition may decode a batch without using its reserve. It may while the buffers are
+   * less than three quarters full. It also may while decoded records take less than a quarter,
+   * however much has been fetched, because fetched batches must be decoded before they can be
+   * delivered and their memory freed.
    */
   get mayDecode(): boolean {
     return this.bufferedBytes < this.maxBufferedBytes * UNRESERVED_PART ||
@@ -195,6 +197,8 @@ export class MemoryAccount {
     // The next record must fit into the reserve too, and is assumed to be as large as the last.
     // Otherwise partitions with large records would overshoot into the reserves of the others.
     if (this.#unfinishedBytes + this.#lastRecordBytes <= reservedBytes) return total < limit;
+    // A record that does not fit can use `PROGRESS_PART`, if the partition has no other unfinished
+    // record.
     return this.#unfinishedBytes === 0 && total < limit * UNRESERVED_PART;
   }
 

@@ -22,8 +22,8 @@ export interface RecordOwnership {
   readonly owner: TopicPartition;
   readonly signal: AbortSignal;
   /**
-   * Set when the partition moves. Of the records delivered so far, those before `offset` stay
-   * valid.
+   * Set by a seek, a reset or a rewind. Of the records delivered so far, only those before `offset`
+   * can still be committed.
    */
   end?: { readonly offset: bigint; readonly next: RecordOwnership };
 }
@@ -35,8 +35,8 @@ export interface RecordOwnership {
 export interface Entry {
   readonly offset: bigint;
   /**
-   * The offset of the record that left the buffer before this one, or -1 if the partition has moved
-   * in between.
+   * The offset of the record that left the buffer before this one, or -1 if a seek, a reset or a
+   * rewind has changed the position in between.
    */
   readonly previousOffset: bigint;
   readonly leaderEpoch: number;
@@ -162,7 +162,10 @@ export class FetchedRecord implements ConsumerRecord {
     return record.#entry;
   }
 
-  /** Returns the partition of a record, or `undefined` if a seek has made the record invalid. */
+  /**
+   * Returns the partition of a record, or `undefined` if the record can no longer be committed
+   * because of a seek (see `RecordOwnership`).
+   */
   static findOwner(record: FetchedRecord): RecordOwnership["owner"] | undefined {
     for (let { end } = record.#ownership; end; end = end.next.end) {
       if (record.offset >= end.offset) return undefined;
@@ -215,8 +218,8 @@ export class FetchedRecord implements ConsumerRecord {
   }
 
   static {
-    // `console.log` calls this in Node, Deno and Bun. `isolatedDeclarations` rejects it as a
-    // method.
+    // `console.log` calls the method with this symbol in Node, Deno and Bun. It cannot be declared
+    // in the usual way, because TypeScript's `isolatedDeclarations` rejects that computed name.
     Reflect.set(this.prototype, Symbol.for("nodejs.util.inspect.custom"), this.prototype.toJSON);
   }
 }
@@ -249,6 +252,7 @@ function isAttached(bytes: Uint8Array | null): boolean {
   return bytes === null || bytes[0] !== undefined || isBytes(bytes);
 }
 
+/** Returns roughly how many bytes of memory a decoded record takes. */
 export function getSize({ key, value, headers }: Content): number {
   let size = (key?.length ?? 0) + (value?.length ?? 0) + (1 + headers.length) * OBJECT_OVERHEAD;
   // Records without headers have a frozen empty array, and iterating over a frozen array is slow.

@@ -137,6 +137,7 @@ export abstract class RecordSource<Work> {
     return this.waiting.size > 0;
   }
 
+  /** Whether any loop is running, whether it is processing records or waiting for them. */
   get hasLoop(): boolean {
     return !this.isIdle || this.#handlerLoopCount > 0 ||
       [...this.waiting].some((it) => !it.isCancelled());
@@ -184,8 +185,8 @@ export abstract class RecordSource<Work> {
   /**
    * Runs the loop of `forEach` or `forEachBatch`, and keeps `hasLoop` true until it ends. Just
    * after its handlers have returned, such a loop has no record and is not yet waiting for one. If
-   * it seemed to have ended at that moment, a rebalance would stop waiting for its
-   * acknowledgements.
+   * it seemed to have ended at that moment, a rebalance would stop waiting for acknowledgements,
+   * and could hand over a partition while one of its keys is still in progress.
    */
   async runHandlerLoop(run: () => Promise<void>): Promise<void> {
     this.#handlerLoopCount++;

@@ -7,7 +7,8 @@ import type { RecordSource } from "./record_source.ts";
 const DEFAULT_TIMEOUT_MS = 10_000;
 /**
  * How much of the time limit of `close` is kept for committing and leaving the group, however long
- * the records in progress take. If the limit is less than twice this, half of it is kept.
+ * the records in progress take. At most half of the time limit is kept, so with a limit of 4
+ * seconds, it is 2.
  */
 export const LEAVE_TIMEOUT_MS = 5_000;
 
@@ -35,9 +36,9 @@ interface Steps {
  * Closes a consumer or a share consumer, when the application calls `close` or a background task
  * fails, and ends its loops. The steps run only once.
  *
- * A later call of `close` can shorten the time limit. That moves the deadline of every stage
- * forward, instead of just cutting the connections sooner, so that the consumer still has time to
- * commit and to leave its group.
+ * A later call of `close` can shorten the time limit. That makes every stage end sooner, instead of
+ * just cutting the connections, so that the consumer still has time to commit and to leave its
+ * group.
  */
 export class Shutdown {
   readonly #context: Context<ContextSettings>;
@@ -65,8 +66,8 @@ export class Shutdown {
   /**
    * Implements the public `status`.
    *
-   * @param listenerSinceMs When the rebalance listener that is running was called. A slow listener
-   *   is reported like a slow record.
+   * @param listenerSinceMs When the rebalance listener that is running was called. It counts
+   *   towards `oldestRecordAgeMs`, like a record in progress.
    */
   getStatus(isJoining: boolean, listenerSinceMs: number = Infinity): ClientStatus {
     const state = this.hasBegun ? "closed" : isJoining ? "joining" : "running";
@@ -84,6 +85,7 @@ export class Shutdown {
   /** Implements the public `close`. */
   close(options: CloseOptions = {}): Promise<void> {
     const source = this.#source;
+    // Do not throw a failure again that a loop or an earlier `close` has thrown already.
     const isReported = source.hasReportedEnd && this.#context.tasks.isClosed;
     const hasLoop = source.hasLoop || source.hasReportedEnd;
     try {
@@ -95,8 +97,8 @@ export class Shutdown {
       if (!hasLoop) source.markEndReported();
       if (this.#failure && !isReported) throw this.#failure.error;
     });
-    // A loop throws the same error, so the caller may ignore this promise, as a SIGTERM handler
-    // would. That must not cause an unhandled rejection.
+    // The application's loop throws the same error, so a caller such as a SIGTERM handler may
+    // ignore this promise. That must not cause an unhandled rejection.
     if (hasLoop) closing.catch(() => {});
     return closing;
   }
@@ -109,7 +111,7 @@ export class Shutdown {
   begin(timeoutMs?: number): Promise<void> {
     if (timeoutMs !== undefined || !this.hasBegun) this.#limit(timeoutMs ?? DEFAULT_TIMEOUT_MS);
     if (this.#closed) return this.#closed;
-    // `#run` is deferred, so that `stop` below has ended the deliveries before it begins.
+    // Defer `#run`, so that the call of `stop` below has ended the deliveries before it begins.
     const closed = Promise.resolve().then(() => this.#run());
     this.#closed = closed;
     this.#source.stop(closed.then(() => this.#failure && Promise.reject(this.#failure.error)));

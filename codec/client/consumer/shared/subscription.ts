@@ -61,7 +61,7 @@ class TopicFilter {
       !INTERNAL_TOPICS.includes(topic) && this.#patterns.some((it) => topic.search(it) >= 0);
   }
 
-  /** Returns the names, and the existing topics that match a pattern, in order. */
+  /** Returns the names, and the existing topics that match a pattern, sorted. */
   select(existing: readonly string[]): string[] {
     return [...new Set([...this.names, ...existing.filter((it) => this.includes(it))])].sort();
   }
@@ -82,7 +82,9 @@ export class Subscription {
     group: [],
     assignment: [],
   };
-  /** The topics that `replace` is looking up, or `null` for all. */
+  /**
+   * While `replace` is running, the new topics whose metadata it needs, or `null` for all topics.
+   */
   #candidates: readonly string[] | null | undefined;
   #lastReplacement: Promise<unknown> = Promise.resolve();
   #isClosed = false;
@@ -264,8 +266,8 @@ export class Subscription {
     if (settings.groupId === undefined || settings.partitions) cluster.connectAhead(leaders);
     else cluster.connectSpeculatively(leaders);
     await connecting.catch((error) => {
-      // A rebootstrap makes the cluster client forget why it could not reach the brokers. If the
-      // timeout has no cause for that reason, add the last connection failure.
+      // A rebootstrap makes the cluster client forget why it could not reach the brokers, so its
+      // timeout error may name no cause. In that case, add the last connection failure.
       const hasNoCause = error.reason === "CALL_TIMEOUT" && !error.lastFailure;
       throw addLastFailure(error, hasNoCause ? cluster.findConnectionFailure(startMs) : undefined);
     });
@@ -298,8 +300,8 @@ export class Subscription {
   }
 
   /**
-   * Applies new metadata, and returns the error of a named topic that is denied. A deleted topic is
-   * only reported, because it may be created again.
+   * Applies new metadata. If a topic that the application has named is denied, it returns that
+   * error. A deleted topic only causes an event, because it may be created again.
    */
   #update(): ClientError | undefined {
     const { view } = this.#context.cluster;
