@@ -3,11 +3,14 @@
 // `MemoryBudget` divides that memory into a shared space, which any partition can fill, and a small
 // reserve for each partition.
 //
-// While the shared space has room, every partition fetches ahead. By default the partitions divide
-// the whole space among them, because a round trip for each MiB would leave the link to a distant
-// broker idle. Once the shared space is full, a partition is fetched only if its buffer is empty,
-// and it has either caught up with the log or has batches that fit into its reserve. The other
-// partitions take turns as memory becomes free.
+// While the shared space has room, every partition fetches ahead. Unless `maxPartitionFetchBytes`
+// is set, the partitions divide the whole shared space among them. With Java's default of 1
+// MiB, a single partition would need a round trip for each MiB, and the link to a distant broker
+// would be idle most of the time.
+//
+// Once the shared space is full, a partition is fetched only if its buffer is empty, and it has
+// either caught up with the log or has batches that fit into its reserve. The other partitions take
+// turns as memory becomes free.
 //
 // A partition that is paused or waits for a retry may hold on to its buffer for a long time. If
 // another partition needs the memory, that buffer is trimmed: most of its records are dropped, and
@@ -55,14 +58,17 @@ export class BufferSpace {
     const { budget } = this.#assignment;
     const { maxPartitionFetchBytes = DEFAULT_PARTITION_BYTES } = this.#context.settings;
     const { bytes, isEmpty, isTrimmed } = partition.buffer!;
+    // A trimmed buffer has given up its memory for other partitions. Do not fill it again until it
+    // is empty and its partition can deliver.
     if (isTrimmed && !(isEmpty && this.#delivery.mayStart(partition))) return 0;
     const shareBytes = this.#getShare(partition);
     // Allow a Fetch even if the buffer already holds one full response. The next Fetch is sent as
     // soon as a response has arrived, before the application has had time to process it.
     if (budget.fetchableBytes > 0 && bytes <= shareBytes + RESPONSE_OVERHEAD) return shareBytes;
     if (isEmpty && !partition.isBehind) return maxPartitionFetchBytes;
-    // Only the partition's reserve is left, so fetch only if its batches fit into that. A larger
-    // response could be trimmed as soon as it arrives, and be fetched again and again.
+    // The shared space is not available, so the partition has only its small reserve. Fetch only if
+    // its batches fit into that. A larger response could be dropped to free memory as soon as it
+    // arrives, and be fetched again and again.
     const reservedBytes = budget.reservedBytes - RESPONSE_OVERHEAD;
     const { batchBytes } = partition.memory;
     const mayUseReserve = isEmpty && batchBytes > 0 && batchBytes <= reservedBytes;
@@ -78,8 +84,9 @@ export class BufferSpace {
   }
 
   /**
-   * Trims buffers if together they exceed `fetchMaxBytes`, which happens when batches are larger
-   * than expected. One partition keeps its batch, so that even a batch above the limit can be read.
+   * Drops buffered records if the buffers together exceed `fetchMaxBytes`, which happens when
+   * batches are larger than expected. One partition keeps its batch, so that even a batch above the
+   * limit can be read.
    */
   enforceLimit(): void {
     const { budget, roundRobin } = this.#assignment;

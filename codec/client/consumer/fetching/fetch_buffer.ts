@@ -163,7 +163,7 @@ export class FetchBuffer {
     checkCrcs: boolean,
   ): void {
     // Ignore a response that was in flight when `decode` failed. The failure has dropped the
-    // buffered batches, so adding later batches would skip records.
+    // buffered batches, so the batches of this response would follow a gap.
     if (this.#error) return;
     const { fetchOffset } = this;
     try {
@@ -214,8 +214,9 @@ export class FetchBuffer {
         if (isVisible && (this.decodedCount >= count || newBytes >= maxBytes)) break;
         const decoding = isVisible ? decompressAndRead(batch, options, RecordBytes) : [];
         const records = decoding instanceof Promise ? await decoding : decoding;
-        // During the decompression, `canTake` may have found an unusable record and emptied the
-        // buffer. Adding this batch would then move the position past that record.
+        // During the decompression, `canTake` may have found a record whose `ArrayBuffer` was
+        // transferred, and emptied the buffer. Adding this batch would move the position past that
+        // record.
         if (this.#responses[0] !== response) break;
         const size = this.#push(records, ownership, batch.partitionLeaderEpoch, endOffset);
         newBytes += size;

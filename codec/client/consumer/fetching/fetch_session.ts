@@ -203,6 +203,9 @@ export class FetchSession {
     for (const key of isFull ? this.#members.keys() : awaited.map(({ key }) => key)) {
       if (results.has(key) || !this.#members.has(key)) continue;
       const ends = isFull ? undefined : this.#entries.get(key)!.ends;
+      // A full response must list every partition, and an incremental response may leave out only
+      // those that the broker has reported before. Otherwise start a new session. The partition's
+      // missing result becomes an error.
       if (!ends) this.#epoch = this.#firstEpoch;
       results.set(key, ends && { ...ends, ...NO_NEWS });
     }

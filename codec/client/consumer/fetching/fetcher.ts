@@ -45,9 +45,9 @@ interface Broker {
   /** When the response to the request in flight is due, or `Infinity` if there is none. */
   dueMs: number;
   /**
-   * How long the response in flight is overdue, not counting any throttle time. Each sweep adds its
-   * interval, instead of reading the clock. So the broker is not blamed for a time in which our
-   * process was paused or blocked, and could not read its sockets.
+   * How long the response in flight is overdue, not counting any throttle time. `#sweep` adds
+   * `SWEEP_INTERVAL_MS` each time, instead of reading the clock. So the broker is not blamed for a
+   * time in which our process was paused or blocked, and could not read its sockets.
    */
   silentMs: number;
   lastFetchMs: number;
@@ -113,8 +113,8 @@ export class Fetcher {
       const request = session.createFinalRequest();
       return request ? fetchRecords(context, { node: nodeId }, request, options) : [];
     });
-    // Wait a moment, so that the requests are written before the connections close. If a connection
-    // has already written a request in this tick, it writes the next only in the following tick.
+    // Wait a moment, so that the requests are written before the connections close. A request can
+    // still be queued behind the write of the previous Fetch, and would then never be sent.
     await context.tasks.waitFor(Promise.allSettled(closing), context.clock.nowMs() + 1);
   }
 
@@ -157,9 +157,12 @@ export class Fetcher {
   }
 
   /**
-   * Does the checks that depend on time rather than on a change: it copies old buffered data out of
-   * its responses, leaves followers that are silent or have been used for long enough, and finds
-   * the partitions whose end offset is getting old.
+   * Does the work that depends on time rather than on a change. For each partition, it:
+   *
+   * - copies records that have been buffered for a while, so that they do not keep a large response
+   *   in memory;
+   * - goes back to the leader if the follower does not respond, or has been used for long enough;
+   * - checks whether the end offset needs a refresh.
    */
   #sweep(nowMs: number): void {
     const { assignment, followers } = this.#components;
@@ -174,8 +177,9 @@ export class Fetcher {
       if (follower) {
         followers.checkLease(partition, this.#getBroker(follower.nodeId).silentMs, nowMs);
       }
-      // Mark the partition two sweeps before its end offset is due for a refresh. That is early
-      // enough for the next Fetch to confirm the end offset, so that no ListOffsets is needed.
+      // Mark the partition as changed two sweeps before its end offset is due for a refresh. If the
+      // partition is being fetched, the next Fetch then confirms the end offset in time, and no
+      // ListOffsets is needed.
       const isDue = end.needsRefreshBefore(nowMs + 2 * SWEEP_INTERVAL_MS);
       if (isDue || replicas.follower !== follower) assignment.markChangedSilently(partition);
     }
@@ -187,9 +191,9 @@ export class Fetcher {
    */
   #distribute(partition: AssignedPartition): void {
     const { context: { settings: { groupId } }, assignment, positions } = this.#components;
-    // Without a group there is no `Committer` to look up a committed offset, so apply
-    // `autoOffsetReset` instead. A partition gets here after it has failed with `NO_OFFSET` for
-    // lack of a position, and the application's loop has thrown that error.
+    // A partition that has no position waits for `Committer` to look up its committed offset. But
+    // without a group there is no `Committer`, so apply `autoOffsetReset` here. This happens when
+    // the partition has failed with `NO_OFFSET`, and the application's loop has thrown that error.
     if (groupId === undefined && partition.lookup?.type === "committed" && !partition.error) {
       positions.startWithoutOffset(partition);
     }
@@ -297,8 +301,9 @@ export class Fetcher {
     }
     if (session.isEmpty || this.#isStopped) return Infinity;
     // Avoid a long poll while a partition is left out because its buffer is full. The buffer may
-    // have room again in a moment, and its Fetch would then be stuck behind the long poll. Instead,
-    // wait here until `fetchMaxWaitMs` has passed, and poll the idle partitions with a wait of 0.
+    // have room again in a moment, and its Fetch would then be stuck behind the long poll. So the
+    // Fetch gets a `maxWaitMs` of 0. To keep that from becoming a busy loop, it is sent only every
+    // `fetchMaxWaitMs`, unless one of its partitions has a backlog.
     const pollMs = broker.lastFetchMs + fetchMaxWaitMs;
     const hasBacklog = open.some(({ isBehind }) => isBehind);
     if (hasFull && pollMs > nowMs && !hasBacklog) return pollMs;
@@ -315,8 +320,9 @@ export class Fetcher {
   #getResponseBytes(link: LinkCapacity, brokerCount: number, partitionCount: number): number {
     const { fetchMinBytes, maxPartitionFetchBytes = DEFAULT_PARTITION_BYTES } =
       this.#components.context.settings;
-    // Ask for no more than it takes to use the link well, or to give each partition its usual
-    // amount. While a large response is in transit, a seek and any newer records have to wait.
+    // Ask for enough to keep the link busy, or to give each partition `maxPartitionFetchBytes` if
+    // that is more, but no more than that. While a large response is in transit, a seek and any
+    // newer records have to wait.
     const usefulBytes = Math.max(
       link.efficientBytes,
       (partitionCount || 1) * maxPartitionFetchBytes,
@@ -335,11 +341,15 @@ export class Fetcher {
     const { context, followers } = this.#components;
     const { nodeId, session, link, pending } = broker;
     for (const partition of partitions) {
+      // `#serve` has done any check for truncation that was needed. What this Fetch returns comes
+      // from the current leader's log, and so needs no check until the leader changes.
       partition.replicas.confirmPosition();
       pending.delete(partition);
     }
     const options = { maxWaitMs, maxBytes, rackId: followers.getRackId(nodeId, sentMs) };
     const request = session.createRequest();
+    // If a partition has a backlog, the broker normally responds at once, so the whole duration of
+    // the request measures the link. Otherwise up to `maxWaitMs` of it may be spent waiting.
     const mayWait = context.settings.fetchMinBytes > 1 || !partitions.some((it) => it.isBehind);
     const waitMs = mayWait ? maxWaitMs : 0;
     // A broker returns at least one whole batch, even if it exceeds `maxBytes`. On a slow link that

@@ -21,14 +21,14 @@ import type { AssignedPartition } from "../partition.ts";
  */
 const MAX_DELAY_MS = 3_000;
 /**
- * How long the requests to a leader omit `rackId` after one of its followers has failed. Otherwise
- * the leader would keep choosing that follower, even if the consumer cannot reach it at all, and no
- * record would arrive.
+ * How long the requests to a leader omit `rackId` after one of its followers has failed. With the
+ * rack, the leader would keep choosing that follower, even if the consumer cannot reach it at all,
+ * and no record would arrive.
  */
 const SUSPENSION_MS = 30_000;
 /**
- * Replaces `SUSPENSION_MS` if the follower has never responded. It is longer because each new
- * attempt to reach such a follower holds up the partition's records for several seconds.
+ * Replaces `SUSPENSION_MS` if the follower has timed out without responding once. It is longer
+ * because each new attempt to reach such a follower holds up the records for several seconds.
  */
 const LONG_SUSPENSION_MS = 300_000;
 
@@ -74,8 +74,9 @@ export class Followers {
       const error = new ClientError("it has not responded", { reason: "STALLED", advice });
       this.abandon(partition, error, nowMs);
     } else if (nowMs >= leaseEndMs && end >= partition.end.offset!) {
-      // The lease ends only if the follower has caught up. A new lease would restart the timer in
-      // `checkEnd`, so with short leases, a follower that lags would never be noticed.
+      // Let the leader choose again only if the follower has caught up. A new choice restarts the
+      // time for which `checkEnd` lets a follower lag. With a `metadataMaxAgeMs` below
+      // `MAX_DELAY_MS`, a follower that lags would then never be noticed.
       partition.replicas.setFollower(undefined);
     }
   }

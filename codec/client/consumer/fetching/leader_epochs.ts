@@ -22,9 +22,9 @@ export class LeaderEpochs {
   readonly #start: EpochOffset | undefined;
   #epochs: { readonly leaderEpoch: number; readonly startOffset: bigint }[] = [];
   /**
-   * The highest position from which the application has sought. `#epochs` covers the offsets up to
-   * there, so it is still valid after a seek back and then forward again. A change of `#epochs`
-   * resets this to -1.
+   * The highest position that the partition has had at a seek. `#epochs` covers the offsets up to
+   * there, so the application can seek back, and then forward again as far as this offset, without
+   * losing the epochs. A change of `#epochs` resets this to -1.
    */
   #readOffset = -1n;
   #isReportedTruncated = false;
@@ -69,8 +69,10 @@ export class LeaderEpochs {
 
   /**
    * Returns the offset from which the fetched records may differ from the leader's log. `end` is
-   * the leader's response to OffsetForLeaderEpoch: an epoch, and the offset at which it ends. The
-   * logs diverge at that offset, or sooner if we have fetched a higher epoch before it.
+   * the leader's response to OffsetForLeaderEpoch: an epoch, and the offset at which it ends.
+   *
+   * Normally the logs diverge at that offset. But suppose that the leader says that epoch 3 ends at
+   * 90, and we have fetched records of epoch 4 from 80 on. Then they diverge at 80.
    */
   findDivergence(end: EpochOffset): bigint {
     const unknown = this.#epochs.find(({ leaderEpoch }) => leaderEpoch > end.leaderEpoch);

@@ -15,9 +15,10 @@ import {
 import type { FetchComponents, Responses } from "./responses.ts";
 
 /**
- * How many times to refresh the metadata if its leader epoch is lower than that of the committed
- * offset. Usually the metadata is just stale. But if the offset was copied from another cluster,
- * the leader may never reach that epoch, so the consumer has to go ahead in the end.
+ * How many times to refresh the metadata if it shows a lower leader epoch than the one that was
+ * committed with the offset. Usually the metadata is just stale. But if the offset was copied from
+ * another cluster, the leader may never reach that epoch, so the consumer has to go ahead in the
+ * end.
  */
 const MAX_STALE_LEADER_RETRIES = 10;
 /**
@@ -103,8 +104,9 @@ export class Lookups {
       { topic, partition, leaderEpoch, timestamp: OffsetSpec.LATEST }
     ));
     const sending = listOffsets(context, { node: nodeId }, queries);
-    // If a partition's Fetch keeps failing, a successful ListOffsets must not hide that stall. It
-    // does end the wait if the buffer is full, because the partition then needs no Fetch.
+    // A successful response normally shows that a partition is not stalled. But if its Fetch keeps
+    // failing, a successful ListOffsets must not hide that. The exception is a partition with a
+    // full buffer, which needs no Fetch at the moment.
     const isProgress = (it: AssignedPartition) => !waits.hasFailed(it) || isFull(it);
     const onResult = (it: AssignedPartition, end: EpochOffset) =>
       positions.handleLogEnd(it, end.offset);

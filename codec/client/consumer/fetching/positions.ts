@@ -147,11 +147,13 @@ export class Positions {
   }
 
   /**
-   * Is called whenever the application commits or begins a transaction. The first call turns off
-   * the resuming that `handleRemoval` provides, and restarts the partitions that have been resumed.
+   * Is called whenever the application commits or begins a transaction.
    *
-   * An application that commits for itself may discard its uncommitted work in a rebalance, and
-   * expects to receive those records again. Resuming after them would lose them.
+   * With `"latest"`, a partition that is assigned again without a committed offset normally resumes
+   * where this consumer stopped (see `handleRemoval`). That is wrong for an application that
+   * commits for itself: it may discard its uncommitted work in a rebalance, and expects to receive
+   * those records again. So the first call turns the resuming off, and restarts any partition that
+   * has been resumed already.
    */
   expectCommits(assignment: Assignment): void {
     const stops = this.#stops;
@@ -179,6 +181,8 @@ export class Positions {
     const { commits: { committed }, hasEverSought } = partition;
     if (input && found.offset !== input.end) return partition.continueWith(input.start);
     if (found.offset < 0n) return this.startWithoutOffset(partition);
+    // The group has the transaction's offset. But that proves nothing if the group may have had the
+    // same offset before, as it does when the application has moved back and repeated records.
     if (input && (committed === undefined ? hasEverSought : committed === input.end)) {
       const problem = "the outcome of its transaction is unknown, and the group may have had " +
         `offset ${input.end} already before the consumer moved back`;
@@ -228,9 +232,9 @@ export class Positions {
       return this.#fail(partition, problem, ADVICE.seek, invalidOffset);
     }
     const target = found.offset < 0n && end ? end : found;
-    // If an offset reset moves the partition back, the topic may have been recreated. Without topic
-    // IDs this is the only sign of that, so `restart` keeps the records that were delivered from
-    // the old log from being committed.
+    // If an offset reset moves the partition back, the topic may have been recreated, and on a
+    // broker without topic IDs there is no other sign of that. So use `restart`, after which the
+    // records that were delivered from the old log can no longer be committed.
     if (found.offset < (invalidOffset ?? -1n)) partition.restart(found);
     else partition.continueWith(target);
     // The offset comes from the current leader, so it needs no check for truncation.
@@ -266,8 +270,9 @@ export class Positions {
       const { buffer, lookup, hasUsedOffset, hasEverSought } = partition;
       partition.forgetTopic(reason);
       if (this.#context.settings.groupId !== undefined && !hasUsedOffset && !hasEverSought) {
-        // We have not used this partition yet, so it may only be our metadata that was old. The
-        // group may have been reading the new topic for a long time, so ask for its offset again.
+        // We have not fetched or committed this partition yet, so the topic may have been recreated
+        // long ago, and only our metadata was old. The group may then have an offset in the new
+        // topic, so ask for it again.
         partition.restart({ type: "committed" });
       } else if (buffer || lookup?.type === "committed") this.handleOutOfRange(partition, true);
     } else if (!partition.isFetched) this.#context.tasks.fail(reason);
@@ -293,7 +298,8 @@ export class Positions {
   /**
    * Handles a new leader's response to OffsetForLeaderEpoch, which says where the epoch of our last
    * fetched record ends in its log (KIP-320). If we have fetched beyond that point, the log has
-   * been truncated. That is reported only if some of the lost records have been delivered already.
+   * been truncated. The application is told only if it has received some of the lost records.
+   * Otherwise the buffer is just dropped and fetched again.
    */
   handleEpochEnd(partition: AssignedPartition, end: EpochOffset): void {
     const { position, fetchOffset } = partition.buffer!;

@@ -9,10 +9,10 @@ import type { Positions } from "./positions.ts";
 import type { Waits } from "./waits.ts";
 
 /**
- * How long a broker may send only empty responses because of a quota, before the partition starts
- * to count as waiting, and so towards a stall. Kafka lets ten seconds' worth of records through at
- * once, and then nothing for up to 20 seconds. Without this allowance, a consumer that reads a
- * backlog at the rate of its quota would be reported as stalled in every such gap.
+ * How long a broker may send only empty responses because of a quota, before the ten seconds start
+ * after which `status()` reports a stall. Kafka lets ten seconds' worth of records through at once,
+ * and then nothing for up to 20 seconds. Without this allowance, a consumer that reads a backlog at
+ * the rate of its quota would be reported as stalled in every such gap.
  */
 const USUAL_EMPTIED_MS = 15_000;
 
@@ -42,7 +42,7 @@ export class Responses {
    *
    * @param dueMs When the response should have arrived.
    * @param onResult Can return an error, which is handled like an error from the broker.
-   * @param isProgress Whether a result ends the partition's wait in `Waits`. By default it does.
+   * @param isProgress Whether a result shows that the partition is not stalled. By default it does.
    */
   apply<Result>(
     outcomes: readonly Outcome<Result>[],
@@ -139,6 +139,8 @@ export class Responses {
       assignment.markChangedSilently(partition);
       return followers.follow(partition, preferredReadReplica, nowMs);
     }
+    // A follower should not refer us to yet another broker, and no broker should refer us to itself
+    // instead of returning its records. We would never receive a record, so that is an error.
     if (
       preferredReadReplica >= 0 && !records?.length &&
       (partition.isBehind || preferredReadReplica !== sourceId)

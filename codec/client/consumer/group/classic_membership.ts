@@ -61,7 +61,8 @@ export class ClassicMembership extends Membership {
   #lastJoin: Promise<void> = Promise.resolve();
   /**
    * Whether this static member has restarted, and its first join will return an assignment that is
-   * out of date. The member then ignores that assignment and joins again, which starts a rebalance.
+   * out of date (see `#isOldAssignmentOutdated`). The member then ignores that assignment and joins
+   * again, which starts a rebalance.
    */
   #hasOldAssignment = false;
   /** The topics and the session timeout of the last successful join. */
@@ -140,8 +141,9 @@ export class ClassicMembership extends Membership {
 
   override handleMetadata(): void {
     const { context, subscription, rebalancer } = this.components;
-    // Release a topic that `subscribe` has removed at once, even if the member cannot join yet.
-    // `setTarget` leaves that topic out, and an eager member releases everything anyway.
+    // If `subscribe` has removed a topic, release its partitions now, even if the member cannot
+    // join yet. Setting the same target again is enough, because `setTarget` filters it by the
+    // subscription. An eager member releases everything, as it does before any join.
     const { target } = rebalancer;
     if (target.some(({ topic }) => !subscription.includes(topic))) {
       rebalancer.setTarget(this.#isEager ? [] : target);
@@ -220,9 +222,10 @@ export class ClassicMembership extends Membership {
     const { context, rebalancer, assignment } = this.components;
     await context.tasks.waitFor(this.#config.gate);
     for (let failures = 0;;) {
-      // A member normally joins only after its listeners have returned and its commits have ended.
-      // But one that starts to close in the middle of a join has to complete that join first,
-      // because it cannot commit its partitions without the new generation.
+      // A member normally joins only when `Rebalancer` is idle, that is, after its listeners have
+      // returned and its commits have ended. The exception is a join that has begun and must be
+      // retried. If the consumer is closing, `Rebalancer` may be waiting to commit, and that commit
+      // needs the generation from this join.
       const canJoin = () =>
         this.#needsJoin && this.isActive &&
         (rebalancer.isSettled || this.isJoining && assignment.size > 0);
@@ -257,7 +260,8 @@ export class ClassicMembership extends Membership {
   /**
    * Sends ApiVersions to the coordinator while a join is pending, so that `status()` can tell a
    * slow rebalance from a frozen coordinator. A healthy coordinator does not respond to JoinGroup
-   * until all members have joined, which can take minutes, but it responds to ApiVersions at once.
+   * until all members have joined, which can take minutes. But it responds at once to ApiVersions,
+   * which goes over another connection.
    */
   async #probeDuring(joining: Promise<void>): Promise<void> {
     const { context } = this.components;
@@ -298,8 +302,9 @@ export class ClassicMembership extends Membership {
     const { context, subscription, assignment, rebalancer } = this.components;
     const { groupId, groupInstanceId, coordinator, term } = this;
     const { maxPollIntervalMs, requestTimeoutMs, clientRack } = context.settings;
-    // A static member checks its old assignment before every attempt at its first join. An earlier
-    // check may have passed only because a rebalance was under way, and a new coordinator may know
+    // A static member that has restarted gets its old assignment back, so check whether that is
+    // still right. Check before every attempt at the first join. An earlier check may have passed
+    // only because a rebalance was under way, and after a failover the new coordinator may know
     // nothing of that rebalance.
     this.#hasOldAssignment ||= !this.#joined && groupInstanceId !== null &&
       await this.#isOldAssignmentOutdated();
@@ -308,9 +313,10 @@ export class ClassicMembership extends Membership {
     const { sessionTimeoutMs } = this.#config.values;
     const claimed = listPartitions(assignment);
     const oldGeneration = this.identity?.generationIdOrMemberEpoch ?? -1;
-    // A rebalance can take up to `maxPollIntervalMs`, but only a member without an ID waits that
-    // long. A member with an ID can repeat its JoinGroup without harm, so it times out sooner, and
-    // a lost response does not cost it minutes.
+    // The coordinator may hold a JoinGroup for up to `maxPollIntervalMs`, or lose it in a failover.
+    // A member with an ID can repeat the request without harm, so it times out sooner, and a lost
+    // request does not cost it minutes. A member without an ID waits for the full time, because
+    // each repetition would be given another member ID.
     const timeoutMs = JOIN_MARGIN_MS +
       Math.max(sessionTimeoutMs, requestTimeoutMs, this.#memberId === "" ? maxPollIntervalMs : 0);
     const group = { groupId, groupInstanceId, protocolType: "consumer" };
@@ -345,14 +351,16 @@ export class ClassicMembership extends Membership {
     }
     const isOutdated = this.#hasOldAssignment;
     // Drop the topics that this member has not subscribed to. If the group's leader is a kafkajs
-    // client, it assigns the topics of its own subscription to every member.
+    // client, it assigns the topics of its own subscription to every member. An assignment that is
+    // out of date is dropped completely.
     const subscribed = new Set(isOutdated ? [] : topics);
     const target = assigned.filter(({ topic }) => subscribed.has(topic));
     this.#hasOldAssignment = false;
 
-    // If a partition that we claimed in JoinGroup is not in our assignment, the leader has given it
-    // to nobody, and we must start another rebalance for it to get an owner (KIP-429). This
-    // compares with what we claimed, not with what we own now, as we may have lost it meanwhile.
+    // If we reported a partition as owned in JoinGroup, and it is not in our new assignment, the
+    // leader has given it to nobody until we have released it. We must then join again, so that it
+    // gets an owner (KIP-429). That is so even if we have lost the partition during the join, which
+    // is why this compares with `claimed` and not with what we own now.
     const kept = new Set(target.map(formatPartition));
     this.#needsJoin = isOutdated || claimed.some((it) => !kept.has(formatPartition(it)));
     this.isJoining = false;
@@ -419,9 +427,10 @@ export class ClassicMembership extends Membership {
     const members = isLeader ? decodeMembers(joined.members, reportInvalid) : [];
     const topics = [...new Set(members.flatMap(({ topics }) => topics))].filter(aTopicName.test);
     subscription.watch("group", topics);
-    // Wait for new metadata only if a topic is unknown, because the request can be stuck behind a
-    // long Fetch. Otherwise assign from the cached metadata and refresh it in the background. If a
-    // partition count turns out to have changed, `handleMetadata` starts another rebalance.
+    // The leader needs the partition counts of all members' topics. Wait for new metadata only if a
+    // topic is unknown, because the request can be stuck behind a long Fetch. Otherwise assign from
+    // the cached metadata and refresh it in the background. If a count turns out to have changed,
+    // `handleMetadata` starts another rebalance.
     if (topics.some((topic) => this.#countPartitions(topic) === 0)) {
       await context.cluster.refreshMetadata();
     } else if (isLeader) context.cluster.refreshMetadata().catch(() => {});

@@ -13,8 +13,8 @@ import {
 import { isIdentityError } from "./membership.ts";
 
 /**
- * After this many failed requests in a row, commits leave out the finished offsets, in case they
- * are the cause. A broker that cannot handle them may just never respond.
+ * After this many failed requests in a row, commits leave out the list of finished offsets, in case
+ * the list is the cause. A broker that cannot handle it may just never respond.
  */
 const MAX_FAILURES = 3;
 

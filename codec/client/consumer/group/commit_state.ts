@@ -91,7 +91,10 @@ export class CommitState {
     return this.#finishedByPreviousOwner;
   }
 
-  /** Whether `checkLogEnd` still has to be called. The partition is not fetched until then. */
+  /**
+   * Whether the previous owner's list of finished offsets has yet to be compared with the end of
+   * the log (see `checkLogEnd`). The partition is not fetched until then.
+   */
   get needsLogEnd(): boolean {
     return this.#needsLogEnd && this.#finishedByPreviousOwner.length > 0;
   }
@@ -104,8 +107,9 @@ export class CommitState {
   }
 
   /**
-   * Returns the commit that withdraws a stale list: the last commit without its list. If no commit
-   * is known to have succeeded, it has the offset of `position`.
+   * Returns the commit that removes a stale list of finished offsets from the coordinator: the last
+   * commit again, without its list. If no commit is known to have succeeded, `position` is
+   * committed instead.
    */
   selectWithdrawal(position: PartitionOffset): PartitionCommit {
     return { ...this.#committed ?? position, finished: [], isWithdrawal: true };
@@ -146,8 +150,8 @@ export class CommitState {
     if (this.#nextIndex === ranges.length || offset < ranges[this.#nextIndex]!.first) return false;
     if (leaderEpoch === ranges[this.#nextIndex]!.leaderEpoch) return true;
     // The epoch differs, so the log was truncated, and this is not the record that was finished.
-    // Forget the rest of the list. If we have already committed past this record on the strength of
-    // the list, the next commit must be allowed to move the offset back.
+    // Forget the rest of the list. We may already have committed past this record because the list
+    // named it, and the next commit must then be allowed to move the offset back.
     if (offset < this.#minOffsetToCommit) this.#minOffsetToCommit = -1n;
     this.#forgetFrom(offset);
     return false;
@@ -178,8 +182,8 @@ export class CommitState {
     this.#metadata = commit.metadata ?? "";
     if (isCurrent || commit.finished.length === 0) this.forgetList();
     this.noteList(commit);
-    // `commitOffsets`, whose commits have `metadata`, can store an offset far ahead of the
-    // position. That must not block the later commits of lower offsets.
+    // A commit with `metadata` comes from `commitOffsets`, and can have an offset far ahead of the
+    // position. Clear the limit, so that later commits of lower offsets are not skipped.
     if (commit.metadata !== undefined) this.#minOffsetToCommit = -1n;
     else if (isCurrent && !commit.isWithdrawal && commit.offset > this.#minOffsetToCommit) {
       this.#minOffsetToCommit = commit.offset;
@@ -196,8 +200,8 @@ export class CommitState {
   handleRewind(offset: bigint): void {
     if (this.#lastListed !== undefined && offset <= this.#lastListed) this.#hasStaleList = true;
     if (offset < this.#requestedOffset) this.#requestedOffset = offset;
-    // Lower the limit only as far as `offset`. A transaction may have committed the records before
-    // it, and a commit below `offset` would make the next owner process them a second time.
+    // Allow commits to go back to `offset`, but no further. A transaction may have committed the
+    // earlier records, and a commit below `offset` would make the next owner process them again.
     if (offset < this.#minOffsetToCommit) this.#minOffsetToCommit = offset;
     this.#forgetFrom(offset);
   }
@@ -234,8 +238,9 @@ export function compareCommits(a: Extent, b: Extent): bigint {
  * Moves a commit's offset past the finished records that start right at it. For example, offset 3
  * with the finished offsets 3, 4 and 7 becomes offset 5 with the finished offset 7.
  *
- * This consumer may not have read those records, if a previous owner finished them. That is safe
- * because the commit takes their leader epoch, with which the next owner detects a truncation.
+ * If a previous owner finished those records, this consumer may not have read them, and the log may
+ * have been truncated since. That is safe, because the commit gets the leader epoch that the list
+ * has for them, with which the next owner detects a truncation.
  */
 export function advancePastFinished(commit: PartitionCommit): PartitionCommit {
   let { offset, leaderEpoch } = commit;

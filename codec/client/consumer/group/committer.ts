@@ -122,8 +122,8 @@ export class Committer {
   async commitFinished(): Promise<void> {
     this.#positions.expectCommits(this.#assignment);
     // Leave out the partitions whose `onPartitionsAssigned` has not returned, unless the
-    // application has sought in them. Their position may come from `autoOffsetReset`, and if it
-    // were committed, the listener could no longer see that the group has no offset.
+    // application has called `seek` on them. Their position may come from `autoOffsetReset`, and if
+    // it were committed, the listener could no longer see that the group has no offset.
     const started = [...this.#assignment]
       .filter(({ status, hasEverSought }) => status !== "starting" || hasEverSought);
     await waitForCommits([
@@ -183,9 +183,9 @@ export class Committer {
    * As in Java's consumer, an offset is committed again even if it has not changed. An old request
    * that timed out can still arrive and move the offset back, and the repetition repairs that.
    *
-   * The exception is a partition that has not been fetched yet. If its topic was recreated and our
-   * metadata is stale, we hold the ID of the old topic and the group's offset in the new topic, and
-   * must not commit the two together.
+   * The offset is not repeated before the partition's first Fetch, because our topic ID may be out
+   * of date until then. If the topic has been recreated, the offset that we have read from the
+   * group belongs to the new topic, and we would commit it with the ID of the old topic.
    */
   #listFinished(partitions: readonly AssignedPartition[]): PartitionCommit[] {
     return partitions.filter((it) => it.position !== undefined && this.exists(it)).flatMap((it) => {
@@ -303,9 +303,10 @@ export class Committer {
   }
 
   /**
-   * Withdraws stale lists of finished offsets, by committing the same offset without the list. A
-   * list is stale if the partition has moved back to records that it names (see `CommitState`). The
-   * partition delivers nothing until this commit has succeeded.
+   * A commit lists the finished records after its offset, so that the next owner skips them. If the
+   * partition moves back to such records, the list is stale (see `CommitState`). This task
+   * withdraws a stale list, by committing the same offset without it. The partition delivers
+   * nothing until that commit has succeeded.
    */
   async #withdrawStaleLists(): Promise<never> {
     const { tasks, settings } = this.#context;
@@ -413,12 +414,13 @@ export class Committer {
           }
         }, oldest.deadlineMs);
       } catch (error) {
-        // `#lastError` has the broker's error, such as UNKNOWN_MEMBER_ID. `NonMember` has turned it
-        // into a clearer error, which says that the group has members, and `close` should report
-        // the clearer error.
+        // If a consumer that is not a member commits to a group with members, the broker returns an
+        // error such as UNKNOWN_MEMBER_ID, and `NonMember` turns it into the clearer
+        // NON_EMPTY_GROUP. Store the clearer error, because `close` reports `lastError`.
         if (hasErrorCode(error, ErrorCode.NON_EMPTY_GROUP)) this.#lastError = error;
-        // A transient error gets here when the retries have reached the deadline of the oldest
-        // commit. Commits with a later deadline stay pending, and are tried again.
+        // A transient error gets here when the oldest commit has no time left for another retry.
+        // Fail that commit, and any other whose deadline is at most one backoff later. The rest
+        // stay pending, and are tried again.
         const expiryMs = oldest.deadlineMs + context.settings.retryBackoffMaxMs;
         for (const commit of attempted.keys()) {
           if (!isTransient(error) || commit.deadlineMs <= expiryMs) {
@@ -536,6 +538,7 @@ export class Committer {
     const hasFirstPosition = ({ status, commits: { committed }, position }: AssignedPartition) =>
       autoOffsetReset === "latest" && status === "active" && committed === undefined &&
       position !== undefined;
+    // If that early commit fails, `hasFailed` makes the next attempt wait for the normal interval.
     for (let hasFailed = false;;) {
       const dueMs = context.clock.nowMs() + Math.max(autoCommitIntervalMs, 1);
       await context.tasks.waitUntil(
@@ -618,10 +621,11 @@ export class Committer {
  * partition, this returns whether the later `commit` is sent instead of the `earlier` one.
  */
 function replaces(commit: PartitionCommit, earlier: PartitionCommit): boolean {
-  // A withdrawal gives way to a normal commit, which overwrites the stale list just as well.
+  // A withdrawal only serves to remove a stale list of finished offsets. Any other commit
+  // overwrites that list too, so the other commit is sent.
   if (commit.isWithdrawal || earlier.isWithdrawal) return !commit.isWithdrawal;
-  // `commitOffsets`, whose commits have `metadata`, may move the offset back on purpose, so the
-  // later call wins. Otherwise the commit that is further ahead wins.
+  // Only the commits of `commitOffsets` have `metadata`. They may move the offset back on purpose,
+  // so if either commit is one, the later wins. Otherwise the commit that is further ahead wins.
   return (commit.metadata ?? earlier.metadata) !== undefined ||
     compareCommits(commit, earlier) > 0n;
 }

@@ -10,8 +10,8 @@ import { flattenPartitions } from "./group_leader.ts";
 import { isIdentityError, Membership, type MembershipComponents } from "./membership.ts";
 
 /**
- * The session timeout that the member assumes. With this protocol it is the broker's setting
- * `group.consumer.session.timeout.ms`, which no response reports, so this is its default.
+ * The session timeout that the member assumes. With this protocol, the broker chooses the timeout
+ * (`group.consumer.session.timeout.ms`), but no response reports it. 45 seconds is its default.
  */
 const SESSION_TIMEOUT_MS = 45_000;
 
@@ -33,6 +33,7 @@ export class ConsumerMembership extends Membership {
    * that the member keeps its partitions while a topic is briefly missing from the metadata.
    */
   #topicNames: ReadonlyMap<string, string> = new Map();
+  /** The subscription that the last heartbeat has reported. */
   #sentTopics: readonly string[] = [];
   /** Since when the coordinator has been responding that another member has our instance ID. */
   #unreleasedSinceMs: number | undefined;

@@ -148,8 +148,10 @@ function isAssignments(value: unknown): value is readonly MemberAssignment[] {
 
 /**
  * Leaves out of each member's assignment the partitions that another member still owns. The old
- * owner releases them and joins again, and the next rebalance assigns them (KIP-429). If the new
- * owner claims a partition too, with a higher generation, the other claim is outdated and ignored.
+ * owner releases them and joins again, and the next rebalance assigns them (KIP-429).
+ *
+ * Two members can both report that they own a partition, if one has missed a rebalance. If the
+ * partition goes to the member with the higher generation, it is not withheld.
  */
 function withholdOwned(
   target: readonly MemberAssignment[],

@@ -37,9 +37,10 @@ const MIN_HEARTBEAT_TIMEOUT_MS = 1_000;
  * lease has ended, for example because the process was paused, `Delivery` holds all records back.
  * The next heartbeat then either renews the lease, or fails, and the partitions are lost.
  *
- * Heartbeats alone are not enough during a rebalance, because the coordinator also removes a member
- * that does not follow the rebalance within `maxPollIntervalMs`. So the lease ends at the latest
- * that long after the last request which showed that no rebalance was waiting for this member.
+ * The lease has a second limit. In a rebalance, a member has `maxPollIntervalMs` to join again or
+ * to release its partitions. After that, the coordinator removes it even if its heartbeats arrive.
+ * So the lease never reaches more than `maxPollIntervalMs` beyond `#stableMs`, the last time at
+ * which no rebalance was waiting for this member.
  */
 export abstract class Membership implements CommitAuthority {
   protected readonly coordinator: Route;
@@ -87,7 +88,7 @@ export abstract class Membership implements CommitAuthority {
   protected abstract sendHeartbeat(timeoutMs: number): Promise<boolean>;
   /** Leaves the group, and prepares to join it again. */
   protected abstract sendLeave(timeoutMs: number): Promise<void>;
-  /** Called when the partitions are lost, so that the protocol requests new ones. */
+  /** Called when the partitions are lost, so that the subclass gets a new assignment. */
   protected abstract handleLoss(): void;
   /** Called when the subscription or the metadata has changed. */
   abstract handleMetadata(): void;
@@ -192,7 +193,8 @@ export abstract class Membership implements CommitAuthority {
   }
 
   /**
-   * Lets `Delivery` go on delivering, because the coordinator has accepted a request.
+   * Extends the time for which `Delivery` may deliver records (the lease), because the coordinator
+   * has accepted a request and so still counts the consumer as a member.
    *
    * @param sentMs When that request was sent.
    * @param isStable Whether the response has shown that no rebalance is waiting for this member.
@@ -260,6 +262,8 @@ export abstract class Membership implements CommitAuthority {
         this.endWait();
         failures = 0;
         this.#respondedCount = number;
+        // A heartbeat lets `Delivery` go on for at most `maxPollIntervalMs` (see `renewLease`). If
+        // that option is low, send heartbeats more often, or delivery would stop between them.
         const intervalMs = Math.min(this.heartbeatIntervalMs, settings.maxPollIntervalMs / 3);
         this.#heartbeatDueMs = Math.min(this.#heartbeatDueMs, sentMs + intervalMs);
         context.tasks.notify();
@@ -277,9 +281,10 @@ export abstract class Membership implements CommitAuthority {
   }
 
   /**
-   * Returns whether the member has a newer identity than `used`, which the coordinator has just
-   * rejected in a commit. If so, the commit has only raced with a rebalance, and can be repeated.
-   * To find out, this waits for a join that is under way, or for the response to a new heartbeat.
+   * Is called when the coordinator has rejected a commit because of its identity, `used`. Returns
+   * whether the member has a newer generation or epoch by now. If so, the commit has only raced
+   * with a rebalance, and can be repeated. To find out, this waits for a join that is under way, or
+   * for the response to a new heartbeat.
    */
   async #hasNewIdentity(used: MemberIdentity | undefined, deadlineMs: number): Promise<boolean> {
     const sentCount = this.#sentCount;

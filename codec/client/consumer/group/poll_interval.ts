@@ -44,8 +44,8 @@ export async function enforceMaxPollInterval(components: Components): Promise<vo
     components.checkAcknowledgements();
     const isInListener = rebalancer.listenerSinceMs !== Infinity;
     const busy = isInListener ? undefined : delivery.findBusiest();
-    // Name the record only if its partition has a buffer. Otherwise the partition has been lost
-    // already, or is looking up a new position.
+    // The error names the stuck record, unless its partition has been lost already or is looking up
+    // a new position. In both cases the partition has no buffer.
     const record = busy?.owner.buffer && `offset ${busy.offset} of ${busy.owner.key}`;
     const what = isInListener
       ? "a rebalance listener has not returned"
@@ -61,7 +61,8 @@ export async function enforceMaxPollInterval(components: Components): Promise<vo
     }
     membership.lose(why, undefined, { reason: "MAX_POLL_EXCEEDED", advice });
     // Give up if the same record keeps timing out. The member would receive it again after each
-    // join, and hold up the group every time.
+    // join, and hold up the group every time. If there is no record to blame, the timeouts count as
+    // the same as long as the loop has not been active in between.
     const work = record ?? `${delivery.lastActiveMs}`;
     timeouts.set(work, (timeouts.get(work) ?? 0) + 1);
     if (timeouts.get(work) === MAX_POLL_TIMEOUTS) {

@@ -28,9 +28,13 @@ type Listener = "onPartitionsAssigned" | "onPartitionsRevoked" | "onPartitionsLo
  * partitions before it adds any.
  *
  * An added partition is "announced" when it is passed to `onPartitionsAssigned`. That happens only
- * once its committed offset is known, for two reasons. The listener may want to seek only if there
- * is no offset, and a seek has to know whether the commit lists any records as finished. An open
- * transaction can delay the offset for a minute, so other steps go ahead during that wait.
+ * once its committed offset is known, for two reasons:
+ *
+ * - The listener may want to seek only if the group has no offset.
+ * - If the listener seeks, the consumer has to know which records the commit lists as finished,
+ *   because that list must be withdrawn before they are delivered again (see `CommitState`).
+ *
+ * An open transaction can delay the offset for a minute, so other steps go ahead during that wait.
  */
 export class Rebalancer {
   readonly #context: ConsumerContext;
@@ -110,9 +114,9 @@ export class Rebalancer {
     const subscribed = partitions.filter(({ topic }) => this.#hooks.isSubscribed(topic));
     this.#target = new Map(subscribed.map((partition) => [formatPartition(partition), partition]));
     this.#removeUnwantedUnannounced();
-    // Stop delivering the unwanted partitions now, rather than in the step that releases them,
-    // which may have to wait for a slow listener or handler. If a topic was recreated, the
-    // coordinator assigns its partitions to other members without waiting for this member.
+    // Stop delivering the partitions that are not in the target now. The step that releases them
+    // may first have to wait for a slow listener, and they may have another owner by then: if a
+    // topic was recreated, the coordinator assigns its partitions without waiting for this member.
     const unwanted = this.#listUnwanted();
     for (const partition of unwanted) {
       if (partition.status === "active") partition.revoke();
@@ -139,7 +143,12 @@ export class Rebalancer {
     this.#start();
   }
 
-  /** Releases all partitions for good, without waiting for the records in progress. */
+  /**
+   * Releases all partitions for good, without waiting for the records in progress.
+   *
+   * @param waitUntil Waits for a condition, and returns false if the time for closing runs out
+   * first. The partitions are then dropped without a commit.
+   */
   async close(waitUntil: (condition: () => boolean) => Promise<boolean>): Promise<void> {
     this.setTarget([]);
     this.#isClosing = true;
@@ -185,8 +194,8 @@ export class Rebalancer {
   #add(partitions: readonly TopicPartition[]): Promise<void> {
     if (this.#controller.signal.aborted) this.#controller = createSharedController();
     // Partitions are fetched and delivered in the order in which they are added, so a member starts
-    // with a random partition. If it always started with the lowest, members that process a few
-    // records and then close would never reach the other partitions.
+    // with a random partition. Otherwise a job that processes a few records and then closes would
+    // start with the same partition on every run, and might never reach the others.
     const { settings, random } = this.#context;
     const first = settings.groupId === undefined
       ? 0
@@ -199,9 +208,10 @@ export class Rebalancer {
   }
 
   /**
-   * Returns the partitions to announce now, which are those whose committed offset is known. If the
-   * application has a listener, they wait for each other, so that it is called only once. They do
-   * not wait for a partition whose offset cannot be read because of an error.
+   * Returns the partitions to pass to `onPartitionsAssigned` now, which are those whose committed
+   * offset is known. If the application has that listener, this returns none until all offsets are
+   * known, so that the listener is called only once. A partition whose offset cannot be read
+   * because of an error does not hold up the others.
    */
   #listAnnounceable(): AssignedPartition[] {
     const all = [...this.#unannounced];
@@ -220,8 +230,8 @@ export class Rebalancer {
   }
 
   /**
-   * Removes the unannounced partitions that are no longer in the target. They have delivered
-   * nothing, so they need neither a listener nor a commit.
+   * Removes the partitions that have left the target before `onPartitionsAssigned` was called with
+   * them. They have delivered nothing, so they need neither a listener nor a commit.
    */
   #removeUnwantedUnannounced(): void {
     for (const partition of this.#unannounced) {

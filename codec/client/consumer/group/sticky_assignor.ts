@@ -34,8 +34,9 @@ interface Vertex {
   /** The number of unassigned partitions of a pool, or of assigned partitions of a member. */
   size: number;
   /**
-   * The lowest cost of bringing one more partition to this vertex. An unassigned partition can come
-   * directly, or can go to another member, which gives up one of its partitions in exchange.
+   * The lowest cost of bringing one more partition to this vertex, where each partition that ends
+   * up with a new owner costs 1. An unassigned partition can come directly, or can go to another
+   * member, which gives up one of its partitions in exchange.
    */
   distance: number;
   isVisited: boolean;
@@ -171,7 +172,8 @@ function chooseOwners(
 
 /**
  * Decides how many partitions each member receives from each pool, and stores that in the shares'
- * `count`. Each round adds a partition to the members that have the fewest, cheapest first.
+ * `count`. Each round finds the members that have the fewest partitions, and gives one more to
+ * those of them for which that costs least.
  */
 function balance(pools: readonly Vertex[], members: readonly Vertex[]): void {
   while (pools.some(({ size }) => size > 0)) {
@@ -214,12 +216,18 @@ function findDistances(sources: readonly Vertex[]): void {
   }
 }
 
-/** Returns the cost of reaching a share's member, by giving it one more partition of the pool. */
+/**
+ * Returns the `distance` of a share's member if it gets one more partition from the share's pool.
+ * That step is free while the member can keep a partition that it owns, and otherwise costs 1.
+ */
 function distanceToMember({ pool, count, owned }: Share): number {
   return pool.distance + Number(count >= owned.length);
 }
 
-/** Returns the cost of reaching a share's pool, by making the member give a partition back. */
+/**
+ * Returns the `distance` of a share's pool if the share's member gives a partition back. That step
+ * refunds 1 if the partition was new to the member.
+ */
 function distanceToPool({ member, count, owned }: Share): number {
   return count > 0 ? member.distance - Number(count > owned.length) : Infinity;
 }

@@ -21,8 +21,8 @@ import { createCommitError, getOwner } from "./stale_records.ts";
  *
  * The application passes consumed records to a producer's transaction as its input, and the
  * producer commits their offsets in that transaction. This class gives the producer a
- * `TransactionInput` for those records, which checks that they may be committed, and moves the
- * partition when the transaction ends: on after a commit, and back to the records after an abort.
+ * `TransactionInput` for those records, which checks that they may be committed. If the transaction
+ * commits, the records are finished. If it aborts, the partition goes back to them.
  */
 export class TransactionInputs {
   readonly #context: ConsumerContext;
@@ -76,8 +76,9 @@ export class TransactionInputs {
     all: ReadonlySet<FetchedRecord | undefined>,
   ): TransactionInput {
     const [first, last] = [records[0]!, records.at(-1)!];
-    // If no later record has left the buffer, commit the partition's position. Unlike
-    // `last.offset + 1`, it is also past any transaction markers that follow the record.
+    // If `last` is the newest record that has left the buffer, commit the partition's position.
+    // Unlike `last.offset + 1`, the position is also past any transaction markers that follow the
+    // record, so the group shows no lag for them.
     const isNewest = partition.unfinished.takenOffset === last.offset;
     const nextOffset = (isNewest ? partition.position : undefined) ?? last.offset + 1n;
     const { seekEpoch } = partition;
@@ -130,8 +131,8 @@ export class TransactionInputs {
         openInputs.delete(open!);
         if (outcome === "committed") { for (const it of records) partition.unfinished.finish(it); }
         // The transaction's offset has overwritten the group's commit, including any list of
-        // finished offsets. Forget the list, or `Committer` might withdraw it by committing the
-        // older offset again.
+        // finished offsets. Forget the list. Otherwise `Committer` might try to remove it from the
+        // coordinator, which it does by committing the older offset again.
         if (outcome === "committed") partition.commits.forgetList();
         this.#assignment.markChanged([partition]);
         if (partition.status === "removed" || !FetchedRecord.findOwner(first)) return;
@@ -141,6 +142,8 @@ export class TransactionInputs {
             !!FetchedRecord.findOwner(last),
           );
         } else if (outcome === "unknown") {
+          // Ask the coordinator for the committed offset. The transaction has committed if that is
+          // `end`, the highest offset that it has sent for this partition.
           const end = open!.inputs.filter(({ group }) => group === input.group).map((it) =>
             it.offset
           )
@@ -148,10 +151,13 @@ export class TransactionInputs {
             .reduce((max, { offset }) => offset > max ? offset : max, -1n);
           partition.restart({ type: "committed", input: { start, end } }, start.offset);
         } else if (last.offset >= partition.commits.minOffsetToCommit) {
+          // The transaction has aborted. Go back to its input, except for any records that another
+          // commit has covered since.
           const isWhole = start.offset >= partition.commits.minOffsetToCommit;
           const canKeep = isWhole && FetchedRecord.findOwner(last) && records.every(isIntact);
-          // `nextOffset` may be past transaction markers. If the partition has moved since, the log
-          // may have been truncated and have records in their place, so fetch them again.
+          // Where fetching continues after the records. `nextOffset` may be past transaction
+          // markers, and normally they need not be read again. But if the partition has moved
+          // since, the log may have been truncated, and may now have records at those offsets.
           const resumeOffset = partition.seekEpoch === seekEpoch ? nextOffset : last.offset + 1n;
           partition.rewind(isWhole ? start.offset : partition.commits.minOffsetToCommit);
           // If possible, put the aborted records back instead of fetching them again. That way
