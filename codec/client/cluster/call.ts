@@ -54,7 +54,10 @@ export class Call<Kind extends Command = Command> {
    * call waits for the next metadata refresh.
    */
   minRefreshCount = 0;
-  /** `MetadataCache.generation` when the call began to wait for topic IDs, if it has had to. */
+  /**
+   * `MetadataCache.generation` when the call began to wait for the IDs of its topics. It is
+   * `undefined` if the call has not needed to wait for them.
+   */
   topicLookupGeneration: number | undefined;
 
   // The latest attempt
@@ -70,8 +73,9 @@ export class Call<Kind extends Command = Command> {
 
   // Only `RequestQueue` changes the following fields.
   /**
-   * Where the call is: a named state, or the set of waiting calls in `RequestQueue` that contains
-   * it. It is `undefined` once the call has ended.
+   * The call's state in `RequestQueue`. For the states without a name here, such as waiting for a
+   * connection, it is the queue's set that holds the call, so that the call can be removed from
+   * that set. It is `undefined` once the call has ended.
    */
   location: "inFlight" | "backingOff" | "awaitingMetadata" | Set<Call> | undefined;
   /** The connection that the call waits for or is in flight on. */

@@ -117,7 +117,10 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   #state: "open" | "draining" | "closed" = "open";
   /** Whether `allNodesDown` has been emitted since a connection last became ready. */
   #hasReportedOutage = false;
-  /** Whether a broker has closed an idle connection, and no connection has become ready since. */
+  /**
+   * Whether a broker or the network has dropped an idle connection, and no connection has become
+   * ready since.
+   */
   #wasDropped = false;
   #polledCount = 0;
 
@@ -238,9 +241,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
 
   /**
    * @internal Returns when the latest throttle ends on the connection that this route uses. The
-   *   time may be in the past. If several connections could be used, it is the earliest of their
-   *   times. If none is ready, it is `-Infinity`, because the requests are then waiting for a
-   *   connection and not for a quota.
+   *   time may be in the past. If the route could use any of several connections, it returns the
+   *   earliest end. If no connection is ready, it returns `-Infinity`, because the requests are
+   *   then waiting for a connection and not for a quota.
    */
   findThrottleEndMs(route: Route, nodeId: number | undefined): number {
     const { coordinator, leader, node } = Object(route);
@@ -381,7 +384,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   #fireNextTimer(): void {
     const { nowMs, timers } = this.#engine;
     if (this.#pool.deadlineMs <= timers.deadlineMs) return this.#pool.tickNext();
-    // The other timers need no handler. They only wake the main loop, which finds what is due.
+    // The timers that are not named below need no handler. They only wake the main loop, which then
+    // finds the work that is due.
     const timer = timers.due(nowMs);
     if (timer === "callDeadline") this.#dispatcher.expireCalls();
     else if (timer === "retry") this.#dispatcher.endBackoffs();
@@ -416,6 +420,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         this.#recordFailure(connection, call, effect.reason);
         return this.#dispatcher.handleRequestFailure(call, effect, this.#state === "closed");
       }
+      // A connection emits `hint` after a failure that suggests that the metadata is out of date.
       case "hint":
         return this.#schedule.requestRefresh();
     }
@@ -429,9 +434,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     }
     switch (effect.type) {
       case "ready":
-        // An idle connection was closed earlier, so its broker may have shut down, and another
-        // cluster may have taken over the address. This broker has not confirmed its cluster ID
-        // (KIP-1242), so fetch metadata, which has that ID.
+        // An idle connection was dropped earlier. Its broker may have shut down, and another
+        // cluster may have taken over the address. Unless this new connection has confirmed the
+        // cluster ID (KIP-1242), fetch metadata, whose response has the cluster ID too.
         if (this.#wasDropped && !effect.identity.verified) this.#schedule.requestRefresh();
         return this.#handleReady(connection);
       case "disconnected":
@@ -527,17 +532,18 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     this.#pool.retireKeptBootstrap();
     this.#wasDropped ||= reason === "PEER_IDLE_CLOSE";
     if (reason === "PEER_IDLE_CLOSE" && detail.code === "NO_RESPONSE") {
-      // An idle connection did not respond to its probe, so the network has probably dropped the
-      // other idle connections too. Probe them all now, instead of waiting for each timeout in
-      // turn.
+      // An idle connection did not respond to its probe, the ApiVersions request that checks
+      // whether it is still alive. The network has probably dropped the other idle connections too.
+      // Probe them all now, so that their timeouts run at the same time and not one after another.
       for (const other of this.#pool.all()) other.prepareToSend();
     }
     if (isRoutine(reason)) return;
     if (event.phase !== "ready") this.#drops.recordFailedAttempt(connection);
     this.#updater.handleDisconnect(event);
     if (detail.errorCode === ErrorCode.REBOOTSTRAP_REQUIRED && !this.#settings.onlyNode) {
-      // The broker is not the expected node (KIP-1242). If a redirect rule led there, a rebootstrap
-      // would only lead there again.
+      // The broker says that it is not the node that the client expected (KIP-1242). Normally a
+      // rebootstrap finds the right address. But a wrong redirect rule would lead to the same
+      // broker again, so for a redirected connection, only report the problem.
       if (this.#redirects.isRedirected(connection)) {
         this.#redirects.reportMisroute(connection, "identity");
       } else this.#updater.rebootstrap("error-129");

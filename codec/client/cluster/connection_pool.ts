@@ -168,9 +168,11 @@ export class ConnectionPool {
     if (isBootstrap && !settings.onlyNode) purpose = "bootstrap";
     else if (settings.usesControllers) purpose = "controller";
     // ApiVersions can carry the cluster ID and node ID that the client expects (KIP-1242). A broker
-    // with other IDs responds with REBOOTSTRAP_REQUIRED, so send them only if the client is allowed
-    // to rebootstrap. The cluster ID comes from a broker and is not trusted, so it is sent only if
-    // it is short, printable ASCII.
+    // with other IDs responds with REBOOTSTRAP_REQUIRED, so send the IDs only if the client is
+    // allowed to rebootstrap.
+    //
+    // The cluster ID came from a broker's response and could be any text, so it is sent back only
+    // if it is short, printable ASCII.
     const verifiesIdentity = !isBootstrap && settings.metadataClusterCheckEnable &&
       settings.metadataRecoveryStrategy !== "none" && this.#canVerifyIdentity &&
       /^[ -~]{1,255}$/.test(cache.clusterId ?? "");
@@ -234,14 +236,16 @@ export class ConnectionPool {
   /**
    * Retires the bootstrap connections, now that one of them, `source`, has returned metadata.
    *
-   * As an exception, `source` is kept if a node advertises the same address. It serves metadata
-   * requests and idempotent calls to any node, which would otherwise wait for a new connection. It
-   * is retired as soon as any node's main connection is ready, or any connection is lost.
+   * As an exception, `source` is kept if a node advertises the same address and there is no
+   * redirector. Metadata requests and idempotent calls with the route `"any"` can then use
+   * `source`, instead of waiting for a new connection. It is retired as soon as any node's main
+   * connection is ready, or any connection is lost.
    *
-   * It is never used as the connection to the node with that address, because a load balancer may
-   * have led it to a different broker. And it is not kept if no node advertises its address, or if
-   * there is a redirector. It could then work although the nodes are unreachable, which would hide
-   * a wrong advertised listener or redirect rule.
+   * Without those two conditions, `source` could work although every node is unreachable, which
+   * would hide a wrong advertised listener or redirect rule.
+   *
+   * `source` never becomes the connection to the node that advertises its address, because a load
+   * balancer may have led it to a different broker.
    */
   endBootstrap(source: NodeConnection): void {
     const { host, port } = source.advertised;
@@ -255,7 +259,8 @@ export class ConnectionPool {
   }
 
   retireKeptBootstrap(): void {
-    // Nothing is wrong with the connection, so each request in flight gets its full time.
+    // Nothing is wrong with the connection, so set no practical limit on how long it may take to
+    // finish its requests. Each of them still has its own timeout.
     if (this.#keptBootstrap) this.retire(this.#keptBootstrap, MAX_TIMEOUT_MS);
   }
 

@@ -56,8 +56,9 @@ export class Dispatcher extends ClusterComponents {
       this.cache.generation,
     );
     if (command.type === "refreshMetadata") call.minRefreshCount = this.schedule.nextEndedCount;
-    // The second argument keeps calls to the same node in order. That applies to every call of a
-    // broker client, to `awaitRoute`, and to calls that are never retried, such as the producer's.
+    // The second argument asks the queue to keep this call in order with the others whose route
+    // names the same node ID. It does so for every call of a broker client, for `awaitRoute`, and
+    // for calls that are never retried, such as the producer's.
     this.queue.add(call, !!onlyNode || command.type !== "call" || command.retries === 0);
     this.engine.wakeBy("callDeadline", call.deadlineMs);
   }
@@ -148,8 +149,9 @@ export class Dispatcher extends ClusterComponents {
 
   /** The time until which calls are held back for a metadata refresh, or `-Infinity`. */
   get #holdUntilMs(): number {
-    // After a rebootstrap, or after a node has reported another cluster ID, the addresses may lead
-    // to the wrong cluster. Send nothing until metadata has confirmed the cluster ID.
+    // After a rebootstrap, or after a node has reported another cluster's ID, the addresses may
+    // lead to the wrong cluster. Send nothing until metadata has confirmed the cluster ID. The very
+    // first bootstrap is different, because there is no cluster ID to confirm yet.
     const hasRebootstrapped = this.cache.isBootstrapping && this.cache.clusterId !== null;
     if (hasRebootstrapped || this.health.hasForeignNode) return Infinity;
     // A refresh that is due is sent before any call. Otherwise a steady stream of calls could keep
@@ -166,8 +168,9 @@ export class Dispatcher extends ClusterComponents {
     if (holdUntilMs <= this.engine.nowMs) this.#sendWaitingCalls();
     else if (holdUntilMs < Infinity) {
       this.engine.wakeBy("retry", holdUntilMs);
-      // A refresh uses only main connections, so there is no need to hold back the calls on the
-      // others. They include heartbeats, which must not wait while the refresh waits for a long
+      // Calls are being held back so that a metadata refresh can go first. But a refresh uses only
+      // `main` connections, so the calls on the `coordinator` and `spare` connections can go ahead.
+      // They include heartbeats, which must not wait while the refresh is stuck behind a long
       // Fetch.
       this.queue.forEachBacklog((connection, backlog) => {
         if (connection.kind !== "main") this.#sendBacklog(connection, backlog);
@@ -186,6 +189,7 @@ export class Dispatcher extends ClusterComponents {
       for (const call of calls) {
         const selected = this.selector.select(listGroupNodes(route, this.cache));
         if (typeof selected === "string") return;
+        // FindCoordinator must not wait behind a Fetch, because a heartbeat may be waiting for it.
         if (call.lookup && this.queue.isBlocked(selected)) this.#sendOnSpare(call, selected);
         else this.#send(call, selected);
       }
@@ -211,9 +215,9 @@ export class Dispatcher extends ClusterComponents {
   }
 
   #sendBacklog(connection: NodeConnection, backlog: Backlog): void {
-    // Repeat until a pass sends nothing. A call that was rerouted has gone to the back of the
-    // backlog, behind newer calls that must not overtake it. The first pass skips those newer calls
-    // and sends the old one, and the next pass sends them.
+    // Repeat until a pass sends nothing. Suppose that calls 1 and 2 must stay in order, and that
+    // call 1 was rerouted, which has put it behind call 2 in the backlog. The first pass skips call
+    // 2 and sends call 1, and the second pass sends call 2.
     for (let size = Infinity; backlog.calls.size < size;) {
       size = backlog.calls.size;
       for (const call of backlog.calls) {
@@ -315,8 +319,9 @@ export class Dispatcher extends ClusterComponents {
     const { usesControllers, onlyNode } = this.settings;
     if (missing.length === 0 || usesControllers || onlyNode) return true;
     if (missing.some((topic) => this.#failIfUnavailable(call, topic))) return false;
-    // Wait for one metadata update, or for longer if a topic is being created. If an ID is still
-    // missing then, let the encoder fail, because its error names the topic.
+    // Some topic IDs are not in the cache. Wait for one metadata update, or for longer if a topic
+    // is being created. If an ID is still missing after that, go on to encode the request. The
+    // encoder then fails with an error that names the topic.
     call.topicLookupGeneration ??= this.cache.generation;
     const isBeingCreated = missing.some((topic) =>
       this.cache.findTopicError(topic) === ErrorCode.LEADER_NOT_AVAILABLE
@@ -483,6 +488,8 @@ export class Dispatcher extends ClusterComponents {
       return this.fail(call, "ERROR_RESPONSE", `${formatErrorCode(errorCode)} for ${subject}`);
     }
     if (errorCode !== ErrorCode.NONE) return this.#retryAfterError(call, errorCode);
+    // Connections use the addresses in the metadata, so a coordinator that the metadata does not
+    // list yet cannot be used.
     if (nodeId < 0 || !this.cache.findNode(nodeId)) {
       this.schedule.requestRefresh();
       return this.#retryAfterError(call, ErrorCode.COORDINATOR_NOT_AVAILABLE);
@@ -518,6 +525,7 @@ export class Dispatcher extends ClusterComponents {
     call.sent = "maybe";
     call.lastFailure = undefined;
     call.errorCode = errorCode;
+    // If a call times out while it waits for this lookup, its failure should name the error.
     for (const waiting of call.lookup ? this.queue.listAwaitingCoordinator(call.lookup) : []) {
       waiting.errorCode = errorCode;
     }

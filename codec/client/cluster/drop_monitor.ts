@@ -19,9 +19,9 @@ import type { ClusterEngine } from "./engine.ts";
 import type { NodeConnection } from "./node_connection.ts";
 
 /**
- * A closed connection counts as a drop only if it worked within this time. With less than a round
- * trip, real drops would be missed. With more than a load balancer's idle timeout, connections that
- * the load balancer has closed would be counted.
+ * A closed connection counts as a drop only if it worked within this time. If this were shorter
+ * than a round trip, real drops would be missed. If it were longer than a load balancer's idle
+ * timeout, the connections that the load balancer closes would be counted.
  */
 const MAX_SILENCE_MS = 1_000;
 /**
@@ -30,13 +30,13 @@ const MAX_SILENCE_MS = 1_000;
  */
 const MAX_REQUEST_BYTES = 512 << 10;
 /**
- * How many drops it takes to cause a warning. With a larger number, the warning for SyncGroup would
- * come very late, because each attempt takes a whole rebalance.
+ * How many requests of one API a broker must drop before the client warns. With a larger number,
+ * the warning for SyncGroup would come very late, because each attempt takes a whole rebalance.
  */
 const MIN_DROPS = 3;
 /**
- * How long the drops must go on before a warning. A fault that passes sooner is not worth one.
- * `StallMonitor` waits just as long.
+ * How long a broker must keep dropping requests before the client warns, so that a brief fault
+ * causes no warning. `StallMonitor` waits just as long.
  */
 const MIN_DURATION_MS = 10_000;
 const REMINDER_MS = 60_000;
@@ -58,7 +58,10 @@ interface Series {
   haveOthersWorked: boolean;
 }
 
-/** Counts the drops of each API, and emits `requestsDropped` under the conditions above. */
+/**
+ * Counts the requests of each API that a broker has dropped, and emits `requestsDropped` under the
+ * conditions that are listed at the top of this file.
+ */
 export class DropMonitor {
   readonly #engine: ClusterEngine;
   /** The drops of each API, by API key. */
@@ -74,6 +77,10 @@ export class DropMonitor {
     this.#workedMs.set(connection, this.#engine.nowMs);
   }
 
+  /**
+   * Forgets a node's drops after an attempt to connect to it has failed. The broker may just be
+   * restarting, which also closes connections.
+   */
   recordFailedAttempt({ nodeId }: NodeConnection): void {
     for (const [apiKey, series] of this.#series) {
       if (series.nodeId === nodeId) this.#series.delete(apiKey);
@@ -89,8 +96,9 @@ export class DropMonitor {
   }
 
   /**
-   * Records a failed request, and counts it if it looks like a drop. For a response whose header or
-   * body cannot be decoded, `reason` is `DECODE`.
+   * Records a failed request, and counts it as a drop if the broker seems to have closed the
+   * connection because of it, or if its response cannot be decoded. In the second case, `reason` is
+   * `DECODE`.
    */
   recordFailure(
     connection: NodeConnection,
@@ -100,8 +108,9 @@ export class DropMonitor {
     const { nowMs } = this.#engine;
     const { nodeId } = connection;
     const silenceMs = nowMs - (this.#workedMs.get(connection) ?? -Infinity);
-    // When a connection closes, its requests fail oldest first. Only the oldest can be to blame, so
-    // delete the time. The later requests then find an infinite silence, and are not counted.
+    // When a connection closes, its requests fail oldest first, and only the oldest can be to
+    // blame. So forget when the connection last worked. `silenceMs` is then infinite for the later
+    // requests, and they are not counted.
     this.#workedMs.delete(connection);
     const isUndecodable = reason === "DECODE";
     const isDropped = (reason === "PEER_CLOSED" || reason === "PEER_RESET") &&

@@ -190,9 +190,11 @@ export type ClusterEvent =
     /** Connections to all known nodes have failed. The cluster keeps trying. */
     | { readonly type: "allNodesDown" }
     /**
-     * The cluster discarded its metadata and returned to the bootstrap addresses, because no node
-     * was available (KIP-899), no refresh succeeded in time, or a broker returned
-     * REBOOTSTRAP_REQUIRED (KIP-1102).
+     * The cluster has discarded its metadata and returned to the bootstrap addresses, because:
+     *
+     * - `no-node`: no known node was available (KIP-899);
+     * - `trigger`: no refresh succeeded within `metadataRecoveryRebootstrapTriggerMs` (KIP-1102);
+     * - `error-129`: a broker returned REBOOTSTRAP_REQUIRED (KIP-1102).
      */
     | { readonly type: "rebootstrapped"; readonly cause: "no-node" | "trigger" | "error-129" }
     /**

@@ -24,8 +24,9 @@ const INVALID_METADATA: readonly number[] = /* @__PURE__ */ (() => [
 ])();
 
 /**
- * How often a call is retried after an error about a topic ID. New metadata cures a stale ID, but
- * the ID of a deleted topic stays invalid, and the call would be retried until it timed out.
+ * After this many retries, a call returns an error about a topic ID to its caller. New metadata
+ * cures a stale ID, but the ID of a deleted topic stays invalid. Without a limit, such a call would
+ * be retried until it timed out.
  */
 const MAX_TOPIC_ID_RETRIES = 5;
 
@@ -71,10 +72,11 @@ export function getThrottleMs(
 /**
  * Returns the distinct error codes in a response, from its top level down to its partitions.
  *
- * Unlike `findErrors`, it includes NONE. The caller needs to know whether anything has succeeded,
- * because a retry would do that again. However, NONE is ignored in a struct that contains other
- * codes. For example, if the top-level code is NONE and every partition has failed, nothing has
- * succeeded. Secondary codes such as `acknowledgeErrorCode` are left out.
+ * Unlike `findErrors`, it includes NONE, because a request must not be retried if any of it has
+ * succeeded. However, NONE is ignored in a struct that contains other codes. For example, if the
+ * top-level code is NONE and every partition has failed, nothing has succeeded.
+ *
+ * Secondary codes such as `acknowledgeErrorCode` are left out.
  */
 export function collectErrorCodes(response: unknown): number[] {
   const codes: number[] = [];
@@ -143,9 +145,11 @@ function isRoutingError(code: number, route: Route): boolean {
 
 /** Returns whether the request may have taken effect despite the error. */
 function mayHaveSucceeded(code: number, apiKey: number, usesControllers: boolean): boolean {
-  // A leader that steps down returns this even for records that its successor has replicated.
+  // A leader that steps down while it waits for replication returns this error, even if the new
+  // leader already has the records.
   if (code === ErrorCode.NOT_LEADER_OR_FOLLOWER) return apiKey === ApiKey.Produce;
-  // A controller that resigns also returns this for changes that may have been committed.
+  // Likewise, a controller that resigns returns this error for changes that may have been
+  // committed.
   if (code === ErrorCode.NOT_CONTROLLER) return usesControllers;
   return code === ErrorCode.NETWORK_EXCEPTION || code === ErrorCode.KAFKA_STORAGE_ERROR;
 }

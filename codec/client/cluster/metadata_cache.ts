@@ -154,8 +154,10 @@ export class MetadataCache {
   }
 
   /**
-   * Returns the error code that Metadata has returned for a topic. An error is ignored unless its
-   * response was newer than `afterGeneration`.
+   * Returns the error code that Metadata has returned for a topic, if there is one.
+   *
+   * @param afterGeneration An earlier value of `generation`. Errors that had already arrived by
+   *   then are ignored.
    */
   findTopicError(name: string, afterGeneration: number = -1): number | undefined {
     const error = this.#topicErrors.get(name);

@@ -11,8 +11,8 @@ import { isStaleMetadataError } from "./error_codes.ts";
 import type { ClusterNode, ClusterPartition } from "./view.ts";
 
 /**
- * The first version of Metadata whose leader epochs are trusted. Brokers that lack it can report a
- * stale epoch during a reassignment (KAFKA-9212).
+ * The first version of Metadata whose leader epochs are trusted. Brokers that are too old for this
+ * version can report a stale epoch during a reassignment (KAFKA-9212).
  */
 const FIRST_VERSION_WITH_RELIABLE_EPOCHS = 9;
 

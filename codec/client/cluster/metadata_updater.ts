@@ -32,12 +32,12 @@ const REBOOTSTRAP_BACKOFF_MAX_MS = 30_000;
  */
 const MAX_UNCHANGED_RESPONSES = 3;
 /**
- * How long addresses must keep returning another cluster's ID before the client concludes that its
+ * How long an address must keep returning another cluster's ID before the client concludes that its
  * own cluster has been replaced.
  *
- * `all` applies if every address does so. `some` applies if the remaining addresses are
- * unreachable. It is much longer, because they may belong to brokers of the right cluster that are
- * restarting.
+ * `all` applies if every known address returns another cluster's ID. `some` applies if only some
+ * do, and the rest are unreachable. That wait is much longer, because the unreachable addresses may
+ * belong to brokers of the right cluster that are restarting.
  */
 const REPLACED_AFTER_MS = { all: 10_000, some: 300_000 };
 
@@ -92,8 +92,9 @@ export class MetadataUpdater extends ClusterComponents {
   }
 
   /**
-   * Keeps the rebootstrap trigger from firing before `untilMs`, after the process was paused. The
-   * metadata response may have arrived during the pause, and be waiting in its socket.
+   * Keeps `metadataRecoveryRebootstrapTriggerMs` from causing a rebootstrap before `untilMs`. This
+   * is called after the process was paused, because the metadata response may have arrived during
+   * the pause, and be waiting in its socket.
    */
   postponeTrigger(untilMs: number): void {
     this.#triggerHeldUntilMs = untilMs;
@@ -267,8 +268,9 @@ export class MetadataUpdater extends ClusterComponents {
     const { knownNodes, isBootstrapping } = this.cache;
     this.health.recordForeign(sourceId, nowMs);
     const getDurationMs = (id: number) => nowMs - this.health.getForeignSinceMs(id);
-    // Do nothing while any node may still belong to the right cluster. Once none does, rebootstrap
-    // before giving up, because the bootstrap servers may know new addresses for its brokers.
+    // Do nothing until every node has either returned another cluster's ID or failed. Even then,
+    // rebootstrap before giving up, because the bootstrap servers may know new addresses for the
+    // brokers of the right cluster.
     const hasNoNode = knownNodes.every(({ id }) =>
       getDurationMs(id) >= 0 || this.health.findFailure(id)
     );

@@ -38,8 +38,8 @@ export class NodeHealth {
 
   /**
    * Returns the earliest time for the next connection attempt, which is at least 1 ms after the
-   * last. Otherwise, with a backoff of 0 and attempts that fail at once, the machine would loop for
-   * ever without time advancing.
+   * last attempt. Otherwise, with a backoff of 0 and attempts that fail at once, the machine would
+   * loop for ever without time advancing.
    */
   getNextAttemptMs(nodeId: number): number {
     return Math.max(this.getLastAttemptMs(nodeId) + 1, this.#rejectedLogins.getRetryAtMs(nodeId));
@@ -150,7 +150,10 @@ export class NodeHealth {
     else this.#failedFinally.delete(nodeId);
   }
 
-  /** Allows another login, because the application has made a new request. */
+  /**
+   * Lets the client try the nodes that have rejected its credentials again. It is called when the
+   * application makes a call or asks for metadata. See `hasRejectedClient`.
+   */
   forgetRejections(): void {
     if (this.#failedFinally.size > 0) this.#failedFinally.clear();
   }
@@ -158,8 +161,9 @@ export class NodeHealth {
   /**
    * Forgets these nodes, because they have left the cluster or the client rebootstraps.
    *
-   * `#foreignSinceMs` and `#rejectedLogins` are kept. They decide when the client gives up, and it
-   * never would if every rebootstrap reset them.
+   * It keeps the count of a node's rejected logins, and since when the node has been returning
+   * another cluster's ID. The client gives up when either reaches a limit, which would never happen
+   * if every rebootstrap reset them.
    */
   forget(nodeIds: Iterable<number>): void {
     const tables = [

@@ -6,7 +6,8 @@ import type { NodeHealth } from "./node_health.ts";
 
 /**
  * The result of choosing a node: a connection that accepts a request now, `"wait"` if one may
- * become available, or `"none"` if there is no node left to try.
+ * become available, or `"none"` if there is no node left to try. For a metadata refresh, `"none"`
+ * leads to a rebootstrap.
  */
 export type Selection = NodeConnection | "wait" | "none";
 
@@ -84,8 +85,8 @@ export class NodeSelector {
       this.#offset = undefined;
       return ready;
     }
-    // A bootstrap server is connected, but busy. Opening a connection to another would be wasted,
-    // because all bootstrap connections are retired as soon as metadata arrives.
+    // A bootstrap server is connected, but cannot take a request now. Connecting to a second one
+    // would be a waste, because the client stops using it as soon as metadata arrives.
     if (hasBusyBootstrap) return "wait";
     if (unconfirmed) unconfirmed.prepareToSend();
     else if (connecting !== undefined) {

@@ -41,14 +41,15 @@ export class RedirectMonitor {
    */
   #reported: ReadonlySet<string> = new Set();
   /**
-   * For each connection, how many `WRONG_NODE_ERRORS` it has had in a row, and the metadata
-   * generation at the latest. Only one error counts per generation, since stale metadata explains
-   * the others.
+   * For each connection, how many `WRONG_NODE_ERRORS` it has had in a row, and the value of
+   * `MetadataCache.generation` when the latest was counted. Another error counts only after new
+   * metadata has arrived, because until then stale metadata could explain it.
    */
   readonly #routingErrors = new WeakMap<NodeConnection, { count: number; generation: number }>();
   /**
-   * The nodes that were reported as misrouted and have not worked since. The value is what the
-   * broker denied: that it has the node's ID, or that it leads the node's partitions.
+   * The nodes that were reported as misrouted and have not worked since. The value says why: the
+   * broker at the node's address has a different ID (`identity`), or keeps saying that it does not
+   * lead the node's partitions (`leadership`).
    */
   readonly #misrouted = new Map<number, "identity" | "leadership">();
 
@@ -119,8 +120,9 @@ export class RedirectMonitor {
    * Counts the responses in which a broker says that it is not the leader, coordinator or
    * controller, although new metadata keeps saying that it is.
    *
-   * Returns `true` if the caller should replace the connection. An old DNS record may have led it
-   * to another broker, and the retries would keep it from ever closing as idle.
+   * Returns `true` if the caller should replace the connection, because an old DNS record may have
+   * led it to the wrong broker. Only a new connection looks up the address again, and the retries
+   * would keep the old one open for ever.
    */
   recordResponse(
     connection: NodeConnection,
@@ -133,8 +135,9 @@ export class RedirectMonitor {
     if (typeof route === "object" && "node" in route) {
       partitions = results;
       isDenied = results.every(({ errorCode }) => errorCode === ErrorCode.NOT_LEADER_OR_FOLLOWER);
-      // Ignore a response that does not show whether this is the right broker. Either it has no
-      // partitions, so any broker could have served it, or they failed for other reasons.
+      // Ignore a response that does not show whether this is the right broker. If it has no
+      // partitions, any broker could have served it. If they have all failed, and not all with
+      // NOT_LEADER_OR_FOLLOWER, the errors prove nothing either way.
       if (results.length === 0 || !isDenied && !errorCodes.includes(ErrorCode.NONE)) return false;
     } else if (typeof route === "object" && "leader" in route) {
       partitions = [{ topic: route.leader, partition: route.partition }];

@@ -11,7 +11,7 @@ export interface Refresh {
  * Decides when metadata is refreshed and for which topics, like the Java client's `Metadata` class.
  *
  * A full refresh asks for every topic in use. A partial refresh asks only for the topics that are
- * missing from the cache.
+ * missing from the cache, or that an `addTopics` command has named.
  *
  * At most one refresh is in flight, and the next one waits at least `retryBackoffMs`. That delay
  * grows while refreshes fail or return nothing new (KIP-580). A refresh for a new topic does not
@@ -22,7 +22,7 @@ export class RefreshSchedule {
 
   /** The topics of `useTopics` and `addTopics`, or `null` for all topics. */
   #explicitTopics: Set<string> | null = new Set();
-  /** The topics whose partition leaders calls have been routed to, and when each was last used. */
+  /** The topics that calls have named in a `{ leader }` route, and when each was last used. */
   readonly #routedTopics = new Map<string, number>();
   /** The topics for the next partial refresh. */
   readonly #newTopics = new Set<string>();
@@ -80,7 +80,10 @@ export class RefreshSchedule {
     return this.#dueSinceMs;
   }
 
-  /** How many requested refreshes in a row have returned nothing new. */
+  /**
+   * How many refreshes in a row have returned nothing new. The count starts again at the periodic
+   * refresh after `metadataMaxAgeMs`, which is not expected to bring anything new.
+   */
   get unchangedResponses(): number {
     return this.#unchangedResponses;
   }
@@ -127,7 +130,7 @@ export class RefreshSchedule {
     else this.#needsFull = true;
   }
 
-  /** Requests a refresh of one topic that is missing from the cache. */
+  /** Requests a partial refresh that includes this topic. */
   requestTopic(topic: string): void {
     this.#newTopics.add(topic);
     this.#needsPartial = true;

@@ -93,9 +93,9 @@ export class RequestQueue {
   }
 
   /**
-   * Returns whether an ordered call must wait for an older call to the same node. It must if the
-   * older call has not been sent, or is in flight on a previous connection. A broker keeps the
-   * order of requests only within one connection.
+   * Returns whether an ordered call (see `add`) must wait for an older call to the same node. It
+   * must wait if the older call has not been sent, or is in flight on a previous connection,
+   * because a broker keeps the order of requests only within one connection.
    */
   wouldOvertake(call: Call): boolean {
     const ordered = this.#ordered.get(call.nodeId!);
@@ -118,7 +118,7 @@ export class RequestQueue {
     return false;
   }
 
-  /** Returns whether an ordered call to this node has yet to be sent. */
+  /** Returns whether an ordered call (see `add`) to this node has yet to be sent. */
   hasUnsentCalls(nodeId: number): boolean {
     for (const call of this.#ordered.get(nodeId) ?? []) if (!this.isInFlight(call)) return true;
     return false;

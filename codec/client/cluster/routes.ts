@@ -16,7 +16,8 @@ export type Destination =
   /** A coordinator that has to be looked up first. */
   | { readonly type: "coordinator"; readonly route: CoordinatorRoute }
   /**
-   * The metadata names no node for the route, such as a partition without a leader. A refresh may.
+   * The metadata names no node for the route, for example because a partition has no leader. The
+   * call must wait for newer metadata.
    */
   | { readonly type: "unknown" }
   /** A node ID that the metadata does not list. */

@@ -22,11 +22,11 @@ export class BootstrapFailures {
   }
 
   /**
-   * Whether to keep connecting after `defaultApiTimeoutMs` has passed. That needs `retryConnect`,
-   * and that no server has failed in a way that is not retriable.
+   * Whether to keep connecting after `defaultApiTimeoutMs` has passed. It is true if `retryConnect`
+   * is set and every failure so far is retriable.
    *
-   * Suppose that one server rejects the password while another is down. `handleEvent` does not give
-   * up, because the second may be about to return and accept it. But if it stays down, the wrong
+   * Suppose that server A rejects the password while server B is down. `handleEvent` does not give
+   * up, because B may be about to return and accept the password. But if B stays down, the wrong
    * password must not stay hidden for ever, so connecting ends at the timeout.
    */
   get shouldRetry(): boolean {
@@ -58,7 +58,8 @@ export class BootstrapFailures {
    * `code` come from the latest failure that is not retriable, or else from the latest of all.
    *
    * If all servers are down, a reason that is not retriable, such as `AUTH_FAILED`, replaces
-   * `ALL_NODES_DOWN`.
+   * `ALL_NODES_DOWN`. A broker client has only one server, so it reports that server's failure
+   * itself instead of `ALL_NODES_DOWN`.
    */
   addTo(failure: Failure): Failure {
     const all = [...this.#failures.values()];

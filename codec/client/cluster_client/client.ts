@@ -119,6 +119,10 @@ const MIN_LIMITED_BYTES = 4096;
 
 const CLOSED: Failure = { reason: "CLOSED", problem: "the client is closed" };
 
+/**
+ * The failure of a client that is used outside the Cloudflare Worker request that connected it. A
+ * Worker's sockets and timers stop when their request ends.
+ */
 export const OTHER_REQUEST: Failure = {
   reason: "OTHER_REQUEST",
   problem: "the client was connected while the Worker handled another request",
@@ -244,6 +248,9 @@ export class BaseClient {
     timeoutMs: number,
   ): Promise<Res> {
     const id = this.createId();
+    // Because of `retries: 0`, marking the call as idempotent never causes a second attempt. But a
+    // lost connection then fails it with RETRIES_EXHAUSTED instead of OUTCOME_UNKNOWN, and a call
+    // with the route `"any"` may use the bootstrap connection (`ConnectionPool.endBootstrap`).
     const idempotent = hasResponse(api, message);
     const command = {
       type: "call",
@@ -294,8 +301,9 @@ export class BaseClient {
    * Returns the details for an error if a quota explains why requests with this route are slow, and
    * otherwise `undefined`.
    *
-   * A throttle that has just ended also counts, because the next response takes a while. It must
-   * have ended within `THROTTLE_GRACE_MS`, and during the second half of the caller's wait.
+   * A throttle that ended within the last `THROTTLE_GRACE_MS` also counts, because the next
+   * response takes a while. However, a throttle that ended in the first half of the caller's wait
+   * does not count, because most of the wait had another cause.
    *
    * @param waitedMs How long the caller has been waiting. With 0, only a current throttle counts.
    */
@@ -435,7 +443,8 @@ export class BaseClient {
     const { refreshFailure } = this.machine;
     const hasCause = failure.sent === "maybe" || failure.lastFailure || failure.errorCode;
     if (failure.reason !== "CALL_TIMEOUT" || !refreshFailure || hasCause) return failure;
-    // While the client connects, its errors list the connection failures anyway.
+    // The refresh failed because its connection did. While the client connects, `#createError` adds
+    // the connection failures to the error anyway.
     if (refreshFailure.lastFailure && this.#connecting) return failure;
     const { message, ...details } = refreshFailure;
     const problem = `${failure.problem}; the last attempt to fetch metadata ${message}`;

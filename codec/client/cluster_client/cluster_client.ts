@@ -176,9 +176,12 @@ export class ClusterClientImpl extends BaseClient {
   }
 
   /**
-   * Connects to any broker, and resolves once an advertised address is known to work. That makes a
-   * wrong advertised listener fail while the client connects, although the bootstrap server works.
-   * If a broker advertises the bootstrap server's address, there is no need to wait.
+   * Connects to any broker, and resolves once an advertised address is known to work. The bootstrap
+   * server can be reachable while the advertised listeners are wrong, and waiting for a broker
+   * reports that mistake early.
+   *
+   * If a broker advertises the bootstrap server's address, that address has already worked, so this
+   * resolves at once.
    */
   async waitForReachableBroker(timeoutMs: number): Promise<void> {
     if (this.machine.hasKeptBootstrap) return this.connectAhead("any");

@@ -55,8 +55,9 @@ export type DynamicConfigEvent =
    */
   | { readonly type: "reverted"; readonly keys: readonly string[] }
   /**
-   * The session timeout has changed, and only a JoinGroup can tell the coordinator. The consumer
-   * must send a new one, after any JoinGroup that is in flight.
+   * The session timeout has changed, and the coordinator learns of that only from a JoinGroup. The
+   * library's consumer joins again by itself. If you use `followConfig` in a consumer of your own,
+   * send a new JoinGroup, after any that is in flight.
    */
   | { readonly type: "rejoin" }
   /**

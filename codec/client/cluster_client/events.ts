@@ -64,9 +64,9 @@ export type ClientEvent =
      *
      * - A consumer has released the partitions while a handler was still running, or before a
      *   record was acknowledged. The next owner receives those records again.
-     * - A share consumer has used up a delivery attempt of records that never reached a handler.
-     *   Either it has released records that were already redeliveries, or a response has timed out
-     *   or was emptied by a quota.
+     * - A share consumer has used up one of the limited delivery attempts of records that never
+     *   reached a handler. That is reported when it releases records that had been delivered
+     *   before, and when a response that may have had records times out or is emptied by a quota.
      */
     | { readonly type: "abandoned"; readonly partitions: readonly TopicPartition[] }
     /** Partitions were taken away before their offsets could be committed. */

@@ -14,8 +14,8 @@ import { RepeatLimiter } from "./repeat_limiter.ts";
 const unlimitedListeners = /* @__PURE__ */ new WeakSet<object>();
 
 /**
- * Exempts an `onEvent` listener from the limit, so that it gets every repetition of a failure at
- * once. The CLI needs that to know whether a failure is still happening.
+ * Makes an `onEvent` listener receive every repetition of a failure at once, instead of a summary
+ * once a minute. The CLI needs that to know whether a failure is still happening.
  */
 export function receiveRepeats<Listener extends (event: ClientEvent) => unknown>(
   listener: Listener,
@@ -60,8 +60,8 @@ export function createLimitedEmitter(settings: ClientSettings): LimitedEmitter {
 
 /**
  * Returns the key that an event shares with its repetitions, or `undefined` if the event must never
- * be held back. That applies to changes of state and to events about particular records, because an
- * application may need to act on every one.
+ * be held back. Changes of state and events about particular records are never held back, because
+ * an application may need to act on every one.
  */
 function findRepeatKey(event: NewEvent): string | undefined {
   switch (event.type) {

@@ -18,7 +18,7 @@ export function describeStall(durationMs: number): string {
 
 /**
  * Decides whether a client is stalled, which means that something has made no progress for about
- * ten seconds. Both `status()` and the `stalled` warning come from here.
+ * ten seconds. Both the client's `status()` method and its `stalled` warning rely on this class.
  *
  * Waiting for errors would not be enough, because a frozen broker causes none until a request times
  * out. Instead, each activity registers a check with `watch`, and a timer runs the checks once a

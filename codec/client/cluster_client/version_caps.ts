@@ -7,8 +7,8 @@ import type { ClientSettings } from "./options.ts";
  * Checks that `maxApiVersions` allows the API versions that a feature needs.
  *
  * Without this check, the feature could fail silently, because encoding a request in an earlier
- * version leaves out many fields without an error. Caps can also produce a combination of versions
- * that no release of Kafka has.
+ * version leaves out many fields without an error. For example, version 3 of Fetch leaves out the
+ * isolation level, which `read_committed` needs.
  *
  * @param action What the feature does, as the `action` of the `ClientError`.
  * @throws {ClientError} With the reason `UNSUPPORTED_VERSION`, as for a broker that is too old.

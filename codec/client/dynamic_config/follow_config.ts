@@ -80,8 +80,11 @@ export function followConfig(
 }
 
 /**
- * The result of one request: the error code of a response, after which polling continues;
- * `"failed"` if there was no response; or the reason why polling must stop.
+ * The result of one request:
+ *
+ * - the error code of a response, after which polling continues;
+ * - `"failed"` if the request should be tried again after the retry backoff;
+ * - or the reason why polling must stop.
  */
 type Outcome = { readonly errorCode: number } | "failed" | EventOf<"disabled">["reason"];
 
@@ -134,6 +137,8 @@ class Follower implements ConfigFollower {
     const { clock, requestTimeoutMs } = this.#options;
     return new Promise((resolve) => {
       const timer = new DeadlineTimer(clock, () => {
+        // If the timer is late, the process was paused, and the response may be waiting in its
+        // socket. Allow a moment to read it.
         if (timer.startGraceIfLate(clock.nowMs())) timer.set(timer.graceEndMs);
         else resolve();
       });
@@ -146,8 +151,8 @@ class Follower implements ConfigFollower {
   }
 
   /**
-   * Starts polling from the beginning, including the probe, because after a rebootstrap the brokers
-   * may support something else. The current values stay in effect.
+   * Starts polling, beginning with the check for KIP-649. This runs again after each rebootstrap,
+   * because the brokers may then be different ones. The current values stay in effect.
    */
   #restart(): void {
     if (this.#run === null || this.#options.enabled === false) return;
@@ -208,8 +213,9 @@ class Follower implements ConfigFollower {
       if (error instanceof EncodeError) return "unsupported";
       if (error instanceof ClientError && error.sent === "no") return "failed";
       // The request was sent, but got no response. A proxy that does not know this API may have
-      // closed the connection, which also fails the application's requests on it. So do not retry
-      // soon, as `"failed"` would, but only after the polling interval.
+      // closed the connection, which also fails the application's requests on it. Returning
+      // `"failed"` would repeat that after a short backoff. An error code makes the next probe wait
+      // for the whole polling interval.
       return { errorCode: ErrorCode.NETWORK_EXCEPTION };
     }
   }

@@ -1,4 +1,4 @@
-// The config keys of KIP-649, shared by the client and the broker side.
+// The config keys of KIP-649, which both the clients and the fake broker use.
 
 export const SESSION_TIMEOUT = "session.timeout.ms";
 export const HEARTBEAT_INTERVAL = "heartbeat.interval.ms";
@@ -6,7 +6,7 @@ export const HEARTBEAT_INTERVAL = "heartbeat.interval.ms";
 export type ConfigKey = "acks" | typeof SESSION_TIMEOUT | typeof HEARTBEAT_INTERVAL;
 export const CONFIG_KEYS: readonly ConfigKey[] = ["acks", SESSION_TIMEOUT, HEARTBEAT_INTERVAL];
 
-/** The config resource type of clients in the first revision of the proposal. */
+/** The config resource type of clients in the first revision of KIP-649. */
 export const CLIENT_RESOURCE_TYPE = 9;
 
 /** The `ConfigSource` in a DescribeConfigs response for a value set for one client ID. */

@@ -100,7 +100,8 @@ function parseName(text: string): Host | undefined {
   const dial = /^[ -~]*$/.test(text) ? text : toPunycode(text);
   if (dial === undefined) return undefined;
   const canonical = dial.toLowerCase().replace(/\.$/, "");
-  // The URL parser turns full-width digits into ASCII, so the result can be an IPv4 address.
+  // The last test rejects a name that has become an IPv4 address. That can happen because
+  // `toPunycode` turns full-width digits into ASCII digits.
   const isValid = canonical.length <= MAX_NAME_LENGTH &&
     canonical.split(".").every((label) => /^[\w-]{1,63}$/.test(label)) &&
     !DIGITS_AND_DOTS.test(canonical);

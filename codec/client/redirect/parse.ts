@@ -28,8 +28,9 @@ import { parseMapEntry, parseRule, splitRules } from "./syntax.ts";
  * A target is `keep`, `reject "reason"`, or up to 16 addresses separated by `|`. An address is
  * `host`, `host:port` or `:port`, and a port such as `+10000` is relative to the advertised one.
  * The placeholders are `{host}`, `{label}`, `{domain}`, `{port}`, `{nodeId}`, `{rack}`, `{pod}` and
- * `{clusterId}`. TLS verifies the advertised host, unless the rule ends with `tls=target` or
- * `tls=<name>`.
+ * `{clusterId}`. For the host `b1.kafka.svc`, `{label}` is `b1` and `{domain}` is `kafka.svc`.
+ *
+ * TLS verifies the advertised host, unless the rule ends with `tls=target` or `tls=<name>`.
  *
  * @param value The rules as text, or a map from `host` or `host:port` to a target.
  * @throws {OptionsError} If a rule is invalid. The error's `issues` list every error and warning.

@@ -7,8 +7,9 @@ import { maskAddress } from "../machine/address.ts";
  * pasted a URL that contains them.
  */
 export function quotePart(text: string): string {
-  // Also hide everything after "://". If a password contains a separator such as ";", the rule is
-  // split there. The first half then has no "@", so `maskAddress` would not see the credentials.
+  // `maskAddress` is not enough, so also hide everything after "://". Suppose that someone pastes
+  // "sasl://user:pass;word@host". The rules are split at the ";", and "sasl://user:pass" has no "@"
+  // by which `maskAddress` could recognise the credentials.
   return quote(maskAddress(text).replace(/:\/\/.+/s, "://…"));
 }
 

@@ -28,8 +28,8 @@ export interface CompiledRule {
  * rest of the rule is still checked.
  */
 export function compileRule(source: RedirectRule, issues: RuleIssues): CompiledRule {
-  // Test the stage last. Most rules have the same stage, so another selector is more likely to rule
-  // out a match early.
+  // Put the `stage:` selector last. Testing stops at the first selector that does not match, and
+  // that is rarely the stage, which is the same for most rules.
   const { stage = "name", ...conditions } = source.match;
   const selectors = Object.entries({ ...conditions, stage })
     .map(([key, value]) =>

@@ -8,9 +8,9 @@ import { quotePart, RedirectProblem, type RuleIssues } from "./problem.ts";
 type NodeRange = readonly [first: number, last: number];
 
 /**
- * What a selector is tested against. Usually this describes a connection attempt. To find
- * unreachable rules, it can also be one of the `samples` of another selector, which has only the
- * fields that that selector tests.
+ * What a selector is tested against. Usually this describes a connection attempt. In the search for
+ * unreachable rules, it is one of the `samples` of another selector, and has only the fields that
+ * the other selector tests.
  */
 export interface Subject {
   /**
@@ -95,8 +95,9 @@ function selectSuffix(text: string): Selector {
 }
 
 function selectGlob(text: string): Selector {
-  // Validate the pattern as a host, with a character in place of each "*". If the pattern has
-  // digits, use "0". That turns "10.0.*.*" into an IP address, which a glob can never match.
+  // Validate the pattern as a host, with a character in place of each "*". A glob matches only
+  // names, so a pattern that is meant for IP addresses must be rejected. To detect one, fill in "0"
+  // if the pattern has digits: "10.0.*.*" then becomes the address 10.0.0.0.
   const filledIn = text.replaceAll("*", /\d/.test(text) ? "0" : "x");
   if (requireHost(filledIn, text).kind !== "name") {
     const advice = "use a CIDR block such as 10.0.0.0/16";
@@ -118,9 +119,11 @@ function selectGlob(text: string): Selector {
 }
 
 /**
- * Returns the `samples` of a glob: the glob with each `**` expanded to one label, and to the most
- * labels possible. The samples keep `*` as a literal character. No real name contains it, so
- * another glob matches them only if it has a wildcard in the same place.
+ * Returns the `samples` of a glob: its shortest and its longest form. For `**.svc`, they are
+ * `*.svc` and `*.*.….*.svc`.
+ *
+ * The samples keep each `*` as a literal character, which stands for any text. Another glob can
+ * match that character only with a wildcard, and so would match any text in its place.
  */
 function createGlobSamples(glob: string): readonly Subject[] {
   return [1, MAX_LABELS].map((labelCount) => {
