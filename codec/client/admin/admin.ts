@@ -88,8 +88,8 @@ async function open<Client extends Pick<Admin, "close">>(
 
 /**
  * Creates the admin client's methods. Each validates its arguments, and most then send their
- * requests within one `Operation`. A method uses `retry` if all its requests are safe to repeat,
- * and `run` if they are not.
+ * requests within one `Operation`. With `retry`, a transient error makes the method start again
+ * from the beginning. With `run`, it runs once, and decides itself which requests to repeat.
  */
 function createAdmin(context: Context<ContextSettings>): Omit<Admin, symbol> {
   const run = <Result>(action: string, steps: Steps<Result>) => {

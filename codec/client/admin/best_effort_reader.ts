@@ -22,11 +22,11 @@ import {
 } from "./offsets.ts";
 import { type Caller, readFromAnyBroker, shouldRetry } from "./operation.ts";
 
-/** The default `waitMs` for a nearby cluster. */
+/** How long a request to a nearby cluster may take by default. */
 const MIN_WAIT_MS = 5_000;
 /**
- * For a distant cluster, the default `waitMs` is this many times as long as a connection took to
- * open. A request may have to open a connection first, and then another to try a second broker.
+ * A request to a distant cluster may take this many times as long as a connection took to open. It
+ * may have to open a connection first, and then another to try a second broker.
  */
 const WAIT_IN_CONNECTIONS = 3;
 
@@ -49,9 +49,7 @@ export class BestEffortReader implements Caller {
    * such a route throw that error without being sent.
    */
   readonly #timeouts = new Map<string, ClientError>();
-  /**
-   * The total time spent on attempts that had a transient error, and on the backoffs after them.
-   */
+  /** The total time spent on attempts that had a transient error, and on their backoffs. */
   #lostMs = 0;
 
   constructor(context: Context<ContextSettings>, waitMs: number | undefined) {

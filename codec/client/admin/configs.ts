@@ -25,7 +25,8 @@ interface Target {
    */
   readonly ownSource: number;
   /**
-   * Where to send the requests, if not to any broker. Only a broker itself knows its own configs.
+   * Where to send the requests. It is set for the configs of a broker, which only that broker
+   * knows. Any broker can answer for the other resources.
    */
   readonly route?: Route;
 }
@@ -91,8 +92,9 @@ function toTarget(resource: ConfigResource): Target {
 }
 
 /**
- * Turns the error for a broker that is not in the cluster into one that is not retried. A retry
- * usually finds another broker for the request, but here the application has asked for this one.
+ * Replaces a `NODE_GONE` error, which is normally retried, with a final error. For other requests,
+ * a retry can find the broker that has taken over. But here the application has asked for the
+ * configs of a particular broker, and that broker is not in the cluster.
  */
 function rejectUnknownBroker(error: unknown): never {
   if (!(error instanceof ClientError) || error.reason !== "NODE_GONE") throw error;

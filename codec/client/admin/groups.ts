@@ -60,8 +60,8 @@ export const OFFSETS_TOPIC = "__consumer_offsets";
 /**
  * Returns the groups of all brokers. A broker lists only the groups that it coordinates, which are
  * those stored in the partitions of `__consumer_offsets` that it leads. A group could be missed if
- * such a partition had no leader, or moved between our requests. So this compares the leaders
- * before and after, and throws a transient error in both cases.
+ * such a partition had no leader, or moved between our requests. So this reads the leaders before
+ * and after listing the groups, and throws a transient error if one is missing or has changed.
  */
 export async function listGroups(caller: Caller): Promise<GroupListing[]> {
   const findLeaders = async () => {
@@ -256,8 +256,8 @@ export function listCommitted(
 
 /**
  * Returns the start offsets and the lag of share groups, by group ID. The groups must have the same
- * coordinator. It collects these numbers from other brokers, so some partitions can have an error
- * while the rest succeed.
+ * coordinator. The coordinator collects these numbers from other brokers, so some partitions can
+ * have an error while the rest succeed.
  */
 export async function fetchShareOffsets(
   caller: Caller,
@@ -333,9 +333,7 @@ async function commitOffsets(
   throwOnError(response);
 }
 
-/**
- * Sets the start offsets of a share group, which has those in place of committed ones (KIP-932).
- */
+/** Sets a share group's start offsets, which take the place of committed offsets (KIP-932). */
 async function alterShareOffsets(
   operation: Operation,
   groupId: string,

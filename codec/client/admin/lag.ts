@@ -32,8 +32,8 @@ import type { BestEffortReader } from "./best_effort_reader.ts";
 import type { GroupDescription, GroupListing } from "./types.ts";
 
 /**
- * The most groups to ask for in one request, so that the response is small enough to arrive within
- * the reader's short timeout.
+ * The most groups whose offsets one request asks for, so that the response is small enough to
+ * arrive within the few seconds that a `BestEffortReader` waits.
  */
 const GROUPS_PER_REQUEST = 200;
 /**
@@ -61,9 +61,7 @@ export interface GroupList {
   readonly unlisted: readonly { readonly name: string; readonly error: ClientError }[];
 }
 
-/**
- * A group's offsets as its coordinator has stored them, or the reason why they could not be read.
- */
+/** A group's offsets as its coordinator has stored them, or why they could not be read. */
 type OffsetsOrError = Progress[] | ClientError;
 
 export async function describeGroup(
@@ -94,9 +92,8 @@ export async function describeGroup(
  * with that error, so that the members can still be described.
  *
  * The coordinator responds only when it has heard from the leader of every partition, so one frozen
- * leader blocks the request. A broker answers the requests of a connection in order. So this one
- * takes the coordinator route, which has a separate connection, and cannot hold up our other
- * requests to the same broker.
+ * leader blocks this request, and all later requests on its connection. We therefore send it by the
+ * `coordinator` route, which has a separate connection, instead of addressing the broker by its ID.
  */
 async function fetchShareProgress(reader: BestEffortReader, group: Group): Promise<Progress[]> {
   try {
@@ -180,8 +177,8 @@ async function addOffsets(
 
 /**
  * Returns the committed offsets of groups that the broker `node` coordinates. From Kafka 3.0 on,
- * that takes one request (KIP-709). For an older broker, that request cannot be encoded, so each
- * group gets its own.
+ * that takes one request (KIP-709). For an older broker, encoding such a request throws an
+ * `EncodeError`, and we then send one request for each group.
  */
 async function fetchBatch(
   reader: BestEffortReader,

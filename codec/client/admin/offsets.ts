@@ -133,9 +133,11 @@ async function sendListOffsets(
     ),
   }, { node });
   for (const result of response.topics.flatMap(({ partitions }) => partitions)) {
-    // Two results show that this broker has not caught up with the metadata: it does not know a
-    // partition that the metadata has, or it has no offset for the start or the end of the log (the
-    // negative timestamps), which always exist. Replace both with an error that is retried.
+    // Either of these results means that this broker has not caught up with the metadata, so
+    // replace it with an error that is retried:
+    // - The broker does not know a partition that the metadata has.
+    // - It has no offset for the start or the end of the log, although both always exist. (A
+    //   negative timestamp asks for one of those.)
     const isBehind = result.errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION ||
       !result.errorCode && result.offset < 0n && timestamp < 0n;
     if (isBehind) result.errorCode = ErrorCode.NOT_LEADER_OR_FOLLOWER;

@@ -16,14 +16,12 @@ const BACKUP_DELAY_MS = 1_000;
 const MAX_BACKUP_REQUESTS = 3;
 
 /**
- * Sends the requests of a function that only reads, such as `fetchMetadata`. Such a function can
- * thus be used with an `Operation`, with a `BestEffortReader` and by `checkCluster`, which each
- * have their own rules for timeouts and retries.
+ * What a function that only reads, such as `fetchMetadata`, uses to send its requests. `Operation`,
+ * `BestEffortReader` and the `Session` of `checkCluster` implement it, so they can share those
+ * functions although their rules for timeouts and retries differ.
  */
 export interface Caller {
-  /**
-   * How long the next request may take. It is sent as the `timeoutMs` of requests that have one.
-   */
+  /** How long the next request may take. It is the value for a request's `timeoutMs` field. */
   readonly remainingMs: number;
   /** Sends a request that is safe to repeat. */
   call<Req, Res>(api: Api<Req, Res>, request: Req, route?: Route): Promise<Res>;
@@ -33,12 +31,14 @@ export interface Caller {
  * One call of an admin method, which may need several requests. They share one deadline,
  * `defaultApiTimeoutMs` after the start.
  *
- * The functions that implement a method, its steps, do not retry by themselves, and they fetch the
- * metadata that they need. After a transient error, `retry` runs them again from the beginning. So
- * they see the new leaders, and a result never mixes the data of different attempts.
+ * A method that reads is a series of steps, such as fetching the metadata and then asking each
+ * leader. After a transient error, `retry` runs all the steps again from the beginning. So they see
+ * the new leaders, and a result never mixes the data of different attempts.
  *
- * There are three ways to send a request: `call` for a read, `set` for a change that is safe to
- * repeat, and `change` for one that is not.
+ * There are three ways to send a request:
+ * - `call`, if it is safe to repeat. If any broker can answer, copies may go to several at once.
+ * - `set`, for a change that is safe to repeat, but should not go to several brokers at once.
+ * - `change`, for a change that must not be applied twice.
  */
 export class Operation implements Caller {
   readonly context: Context<ContextSettings>;
@@ -56,7 +56,7 @@ export class Operation implements Caller {
   /** The routes of the pending calls, oldest first. */
   readonly #routes: Route[] = [];
 
-  /** @param action What the operation does, in the words of `ClientError.action`. */
+  /** @param action What the operation does, for error messages, such as `list the topics`. */
   constructor(context: Context<ContextSettings>, action: string) {
     this.context = context;
     this.deadlineMs = context.clock.nowMs() + context.settings.defaultApiTimeoutMs;

@@ -19,7 +19,7 @@ interface TopicResult {
   readonly name: string | null;
   readonly errorCode: number;
   readonly errorMessage: string | null;
-  /** Set if the error is temporary although its code is normally final, so the topic is retried. */
+  /** Set to retry the topic although its error code, such as TOPIC_ALREADY_EXISTS, is final. */
   readonly isPostponed?: boolean;
 }
 

@@ -57,7 +57,7 @@ export interface Admin extends AsyncDisposal, Pick<Client, "call"> {
    * only a few seconds for a broker that does not respond, or for a leader election.
    *
    * @param options `timeoutMs` is how long it waits in those cases. It defaults to 5000, or to
-   *   three times as long as a connection takes to open if that is more, but to at most
+   *   three times as long as a connection takes to open if that is more. The default is never above
    *   `defaultApiTimeoutMs`.
    * @throws {PartialGroupError} If the lag of some partitions is unknown. The error's `partial` has
    *   the rest of the description.
@@ -172,8 +172,9 @@ export interface GroupDescription extends GroupListing {
     readonly committed: bigint | undefined;
     /**
      * The metadata that the application has committed with the offset, as with `commitOffsets`, or
-     * `""`. It is also `""` if the metadata is the list of finished offsets that a kafka-wire
-     * consumer stores there. It is `undefined` if there is no offset, and for a share group.
+     * `""`. A kafka-wire consumer uses the metadata to list the records that it has finished out of
+     * order, and such a list also appears as `""`. It is `undefined` if there is no offset, and for
+     * a share group.
      */
     readonly metadata: string | undefined;
     /** The high watermark. */

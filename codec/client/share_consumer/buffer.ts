@@ -102,7 +102,12 @@ export class ShareBuffer {
     this.#entries.sort(compareUrgency);
   }
 
-  /** Returns whether `take` would return a record, or begin to decode one. */
+  /**
+   * Returns whether `take` would return a record, or begin to decode one.
+   *
+   * @param onlyLastDeliveries Considers only records that may be on their last delivery. A loop
+   *   that is ending still starts those, because Kafka would drop them if they were released.
+   */
   canTake(onlyLastDeliveries: boolean): boolean {
     return !this.#isDecoding && this.#findNext(onlyLastDeliveries) !== undefined;
   }
@@ -122,9 +127,9 @@ export class ShareBuffer {
   }
 
   /**
-   * Removes and returns the next record, or `undefined` if none is ready. If its batch first has to
-   * be decompressed asynchronously, this starts that, and `tasks.notify` is called when it has
-   * finished.
+   * Removes and returns the next record, or `undefined` if none is ready. If the record's batch is
+   * compressed, this starts to decompress it and returns `undefined`. `tasks.notify` is called when
+   * the batch is ready, so that the caller can try again.
    */
   take(onlyLastDeliveries: boolean, nowMs: number): Job | undefined {
     for (let entry; (entry = this.#findNext(onlyLastDeliveries));) {
@@ -168,9 +173,9 @@ export class ShareBuffer {
     let entry = this.#findFirst();
     if (entry && !isDecoded(entry)) {
       if (this.#isDecoding) return undefined;
-      // The first entry needs decoding, but records that were decoded earlier, and are now behind
-      // it in the order, have filled the memory. Deliver those first, to make room. If only last
-      // deliveries may start, that is not possible, so the first entry is decoded anyway.
+      // A redelivery, for example, can be sorted ahead of records that are already decoded. If
+      // those fill the memory, there is no room to decode it, so deliver them first. But if only
+      // last deliveries may start, we cannot make room that way, and decode it anyway.
       if (!this.#account.budget.mayDecode && !onlyLastDeliveries) {
         entry = this.#entries.find(isDecoded);
       }
@@ -205,8 +210,8 @@ export class ShareBuffer {
    * is none. Records without an entry are ignored, because we have not acquired them.
    */
   #fill(entries: readonly Entry[], records: readonly LogRecord[]): void {
-    // The decoded records share one buffer. If we have acquired fewer than half of them, copy ours,
-    // so that they do not keep the whole buffer in memory.
+    // `records` also has any records that lie between our offsets, and they all share one buffer.
+    // If fewer than half of them are ours, copy ours, so that they do not keep the rest in memory.
     const shouldCopy = 2 * entries.length < records.length;
     let index = 0;
     for (const entry of entries) {
@@ -250,9 +255,9 @@ function isDecoded({ lock, content }: Entry): boolean {
 }
 
 /**
- * Sorts possible last deliveries first, and then higher delivery counts. Among equals, the records
- * of small batches come first. They are released if they wait too long, which the records of large
- * batches are not.
+ * Sorts records that may be on their last delivery first, and then higher delivery counts. Among
+ * equals, the records of small batches come first, because `Queue` releases them if they wait too
+ * long, whereas it keeps the records of large batches.
  */
 function compareUrgency(a: Entry, b: Entry): number {
   return Number(b.lock.mayBeLast) - Number(a.lock.mayBeLast) ||

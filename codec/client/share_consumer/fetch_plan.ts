@@ -2,8 +2,8 @@
 //
 // A broker locks only as many records as we request, but it always sends whole record batches. A
 // consumer that took 10 records at a time from a batch of 1,000 would download that batch 100
-// times. So after a response with a large batch, the next request is for a good share of such a
-// batch.
+// times. So after a response with a large batch, the next request is for at least a quarter as many
+// records as that batch had.
 
 import type { Batch } from "../../protocol/records/batch.ts";
 import type { Wait } from "../context/status.ts";
@@ -21,9 +21,10 @@ const LARGE_BATCH_BYTES = 64 << 10;
  */
 const FETCHES_PER_LARGE_BATCH = 4;
 /**
- * After a quota has emptied a response, `maxBytes` starts again at one batch, and grows by this
- * factor with each response that has only small batches. If it returned to its old value at once,
- * the quota would empty the response with the same records again and again, until Kafka drops them.
+ * If a response would exceed a quota, the broker sends it without its records, but still counts
+ * their delivery. We then request one batch at a time, and let `maxBytes` grow by this factor with
+ * each response that has only small batches. If `maxBytes` returned to its old value at once, the
+ * same records would be left out again and again, until Kafka drops them.
  */
 const RECOVERY_FACTOR = 1.25;
 

@@ -62,11 +62,11 @@ export class ShareFetcher implements SessionOwner {
   /**
    * Returns how many records a session should request now.
    *
-   * Brokers with a backlog take turns: only one of them is asked at a time, for all the records
-   * that are wanted. If they were asked together, each would return a record for the same free
-   * handler, and the extra records would wait, be released, and lose a delivery.
+   * Brokers whose last response suggests a backlog take turns: only one of them is asked at a time,
+   * for all the records that are wanted. If they were asked together, each would return a record
+   * for the same free handler. The extra records would wait, be released, and use up a delivery.
    *
-   * A broker without a backlog may not respond for a while, so it does not take part in that. It
+   * A broker without a backlog may not respond until a record arrives, so nobody waits for it. It
    * gets a long poll for an equal share of the wanted records.
    */
   countRecords({ plan: { supply, minRecords } }: ShareSession): number {
@@ -78,7 +78,7 @@ export class ShareFetcher implements SessionOwner {
 
   /**
    * Returns the `maxBytes` for a session's next fetch, which is an equal share of the free buffer
-   * memory. It is at least 1, because a broker returns a whole batch for any limit except 0.
+   * memory. It is at least 1: a broker returns a whole batch even for 1 byte, but nothing for 0.
    */
   countBytes(): number {
     const share = Math.max(Math.floor(this.#budget.fetchableBytes / this.#sessions.size), 1);

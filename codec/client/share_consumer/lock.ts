@@ -19,12 +19,13 @@ export interface LockOwner extends TopicPartition {
  * The client's view of the acquisition lock on one offset. While a member holds that lock, the
  * broker delivers the record to no other member.
  *
- * A lock is open when it is fetched. It is settled once it has an outcome, such as `ACCEPT`, which
- * the session then sends to the broker. It is lost if it expires, or the session or the
- * acknowledgement fails, before the broker has confirmed the outcome.
+ * - A lock is "open" from when its record is fetched.
+ * - It is "settled" once it has an outcome, such as `ACCEPT`, which the session then sends.
+ * - It is "lost" if it expires, or the session or the acknowledgement fails, before the broker has
+ *   confirmed the outcome.
  *
- * Each delivered record has its lock as its owner, so `acknowledge` can get from a record to its
- * lock with `FetchedRecord.findOwner`.
+ * Each delivered record has a hidden reference to its lock, which `acknowledge` reads with
+ * `FetchedRecord.findOwner`.
  */
 export class Lock implements RecordOwnership, TopicPartition {
   readonly topic: string;
@@ -80,9 +81,7 @@ export class Lock implements RecordOwnership, TopicPartition {
     return this.deliveryCount > 1;
   }
 
-  /**
-   * When the application received the record. Until it has, this is when the record was fetched.
-   */
+  /** When the application received the record or, until then, when the record was fetched. */
   get sinceMs(): number {
     return this.#sinceMs;
   }

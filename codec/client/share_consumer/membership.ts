@@ -143,9 +143,9 @@ export class ShareMembership {
       await context.cluster.refreshMetadata();
       return HEARTBEAT_TIMEOUT_MS;
     }
-    // The protocol lets us omit the topics if they have not changed. We always send them, because
-    // the coordinator then always returns the assignment, so a lost response cannot make us miss
-    // it.
+    // The protocol lets us omit the topics if they have not changed. But if we send them, the
+    // coordinator returns the assignment even if that has not changed either. So we always send
+    // them, and a lost response cannot make us miss a new assignment.
     const request = {
       ...this.#describeMember(this.#epoch),
       rackId: context.settings.clientRack || null,
@@ -162,9 +162,9 @@ export class ShareMembership {
     // We have no partitions although our metadata shows some. The topic may have been deleted,
     // which a refresh will show.
     context.cluster.refreshMetadata().catch(() => {});
-    // A share group gives every member partitions, however many members it has. But the coordinator
-    // must first store the state of those partitions. Throw a retriable error that names the usual
-    // obstacle, so that it is reported as a stall if it lasts.
+    // Otherwise the coordinator has yet to store the group's state for those partitions, after
+    // which every member of a share group gets some. Throw a retriable error that names the usual
+    // reason why storing fails. If the wait lasts, this error is reported as a stall.
     const problem =
       "the group has assigned no partitions. It needs the topic __share_group_state, " +
       "and so at least share.coordinator.state.topic.replication.factor brokers";
@@ -180,8 +180,8 @@ export class ShareMembership {
    */
   #isFenced(error: unknown): boolean {
     const { FENCED_MEMBER_EPOCH, UNKNOWN_MEMBER_ID, GROUP_ID_NOT_FOUND } = ErrorCode;
-    // For a new member, GROUP_ID_NOT_FOUND means that the group ID belongs to another kind of
-    // group.
+    // For a member that is joining, GROUP_ID_NOT_FOUND means that the group ID belongs to another
+    // kind of group, so joining again would not help.
     const isGone = hasErrorCode(error, GROUP_ID_NOT_FOUND) &&
       this.#epoch !== MemberEpoch.JOIN_GROUP;
     if (!isGone && !hasErrorCode(error, FENCED_MEMBER_EPOCH, UNKNOWN_MEMBER_ID)) return false;
@@ -189,7 +189,10 @@ export class ShareMembership {
     return true;
   }
 
-  /** Leaves the group. If the coordinator does not learn of that, the session expires instead. */
+  /**
+   * Leaves the group. A failure is ignored, because the coordinator removes the member anyway when
+   * its heartbeats stop.
+   */
   async #leave(deadlineMs: number): Promise<void> {
     const context = this.#context;
     this.#epoch = MemberEpoch.JOIN_GROUP;

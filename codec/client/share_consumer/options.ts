@@ -26,8 +26,8 @@ export interface ShareConsumerOptions extends
   readonly maxPollIntervalMs?: number | undefined;
   /**
    * The most records that the consumer fetches ahead for fast handlers, and the default for the
-   * `maxRecords` of a batch. If a producer's batch is above 64 KiB, the consumer requests at least
-   * a quarter of its records, even if that is more. Default 1000.
+   * `maxRecords` of a batch. A broker always sends a producer's whole batch, so if that is above 64
+   * KiB, the consumer requests at least a quarter of its records despite this limit. Default 1000.
    */
   readonly maxPollRecords?: number | undefined;
   /** The consumer's rack or zone, which the group's assignor receives. Default `""`. */

@@ -41,7 +41,7 @@ export interface Acknowledgements {
 /** The callbacks from a partition to its session. */
 interface PartitionListener {
   onSettled(lock: Lock): void;
-  /** Called if a record was accepted or rejected, but the broker has not confirmed that. */
+  /** Called when we lose the lock of a record that the application has accepted or rejected. */
   onFailure(error: ClientError): void;
 }
 
@@ -102,7 +102,8 @@ export class SharePartition implements LockOwner {
         locks.push(new Lock(this, offset++, deliveryCount, nowMs, expiresMs));
       }
     }
-    // A broker sends a last delivery without any other record of its partition (KAFKA-17541).
+    // A broker sends a record's last delivery without any other record of its partition
+    // (KAFKA-17541). So a redelivered record that arrives alone may be on its last delivery.
     if (locks.length === 1) locks[0]!.mayBeLast = locks[0]!.isRedelivery;
     const repeated = this.#findRepeated(locks);
     // If the broker gives us an offset that we think we still hold, our old lock has ended without
@@ -245,8 +246,8 @@ export class SharePartition implements LockOwner {
   }
 
   /**
-   * Warns if any of these locks releases a redelivered record that no handler has started. That may
-   * have been its last delivery, in which case Kafka drops the record without telling anyone.
+   * Warns if we are about to release a redelivered record that no handler has started. This may be
+   * the record's last delivery, in which case Kafka drops it without telling anyone.
    */
   #reportUnseen(locks: readonly Lock[]): void {
     const unseen = locks.filter(({ outcome, isRedelivery, isDelivered }) =>

@@ -5,12 +5,13 @@
 // limit (5 by default), Kafka drops it, even if no handler has ever seen it. Hence these rules:
 //
 // 1. Fetch only while the free handlers could take more records than are waiting. Then request
-//    about one second of work, or a quarter of a large record batch if that is more. For `batches`
-//    and `forEachBatch`, do not fetch a second ahead: request what they can start at once.
-// 2. Start a record that may be on its last delivery before all others. Start it even after a
-//    handler has thrown, `close` has begun or `subscribe` has removed its topic, when the other
-//    waiting records are released. This is impossible once the application has left a `for await`
-//    loop, so then `close` has to release the record.
+//    about one second of work. For `batches` and `forEachBatch`, request only what they can start
+//    at once. If the broker's record batches are large (above 64 KiB), request at least a quarter
+//    of one, because each request downloads the whole batch.
+// 2. Start a record that may be on its last delivery before all others. Other records no longer
+//    start once a handler has thrown, `close` has begun or `subscribe` has removed their topic, but
+//    this record still does. If the application has left its `for await` loop, there is no way to
+//    start it, and `close` has to release it.
 // 3. Release a record on its first delivery if it has waited too long, so that an idle member can
 //    take it. Keep a redelivery, which has fewer deliveries to spare. Also keep the records of a
 //    large record batch, which the other member would have to download again.
@@ -37,9 +38,10 @@ import { RecentCount } from "./recent_count.ts";
  */
 const FETCH_AHEAD_MS = 1_000;
 /**
- * How long a record on its first delivery may wait for a handler before it is released. A batch
- * loop's `maxWaitMs` is added to it. It must be well above `FETCH_AHEAD_MS`, or handlers that work
- * at a steady pace would release the last records of each fetch.
+ * How long a record on its first delivery may wait for a handler before it is released. With
+ * `batches` and `forEachBatch`, their `maxWaitMs` is added. This must be well above
+ * `FETCH_AHEAD_MS`. Otherwise the last records of each fetch would be released even though the
+ * handlers work at a steady pace.
  */
 const MAX_WAIT_MS = 2 * FETCH_AHEAD_MS;
 
@@ -69,23 +71,24 @@ export class Queue extends RecordSource<Work> {
   readonly #filling = new Set<Request>();
   /**
    * In explicit mode, the locks of the delivered records that may still need an acknowledgement,
-   * oldest first. The value is the memory to free when the entry is removed. It is 0 while the
-   * record's handler runs, because `#finish` frees the memory of a record that is acknowledged by
-   * then. Afterwards it is the record's size.
+   * oldest first. The value is the number of bytes to free when the acknowledgement comes. It is 0
+   * while the record's handler runs, because the record is in use until then. When the handler
+   * ends, `#finish` frees an acknowledged record itself, and stores the size of any other here.
    */
   readonly #unacknowledged = new Map<Lock, number>();
   /** Estimates how many records the handlers finish in `FETCH_AHEAD_MS`. */
   #finishedRecently = new RecentCount(FETCH_AHEAD_MS);
   /**
    * Estimates how many records the handlers finish in a third of the lock duration. It exists only
-   * once the broker has rejected a renewal, and then limits how much of a large batch is requested.
+   * once the broker has rejected a lock renewal. We then request no more records of a large batch
+   * than this, so that they all start well before their locks expire.
    */
   #finishedPerLock: RecentCount | undefined;
   /** The total number of records in `#running`. */
   #runningCount = 0;
   /** How many ShareFetch requests are in flight. */
   #fetchCount = 0;
-  /** The highest `maxWaitMs` of any loop so far. */
+  /** The longest time that any loop so far has been willing to wait for a batch to fill. */
   #maxWaitMs = 0;
   #isAbandoned = false;
 
@@ -157,8 +160,8 @@ export class Queue extends RecordSource<Work> {
    * Returns how many records to request from a broker now, or 0 if it should not be asked.
    *
    * @param brokerCount How many brokers the wanted records are divided among.
-   * @param minRecords The fewest records that are worth a request, given the size of the broker's
-   *   batches. See `FetchPlan`.
+   * @param minRecords The fewest records to request. It is above 0 if the broker's record batches
+   *   are large, because each request downloads a whole batch, however few records it is for.
    */
   countWanted(brokerCount: number, minRecords: number): number {
     if (this.isStopped || this.findLimit() || this.#budget.fetchableBytes <= 0) return 0;
@@ -166,13 +169,14 @@ export class Queue extends RecordSource<Work> {
     let capacity = 0;
     let aheadCount = Math.min(this.#finishedRecently.count, this.#context.settings.maxPollRecords);
     for (const request of this.waiting) {
-      // A `forEach` that has failed waits for the fetches in flight, in case they return a last
-      // delivery. Further fetches would keep it from ending.
+      // After a handler has thrown, `forEach` waits for the fetches in flight, in case they return
+      // a record on its last delivery. If we kept fetching, it might never end.
       if (request.isCancelled()) return 0;
       capacity += request.countFreeSlots() *
         this.#countRecordsPerWork(request);
-      // Do not fetch ahead for a batch loop. `close` would release the extra records, and as
-      // redeliveries they would each need a batch of their own (rule 4 at the top of this file).
+      // Do not fetch ahead for `batches` or `forEachBatch`. `close` would release the extra
+      // records. They would come back as redeliveries, which are slow because each is delivered in
+      // a batch of its own (rule 4 at the top of this file).
       if (request.maxRecords > 1) aheadCount = 0;
     }
     const waitingCount = this.#buffer.count;
@@ -210,11 +214,11 @@ export class Queue extends RecordSource<Work> {
     this.#finishedRecently = new RecentCount(FETCH_AHEAD_MS);
   }
 
-  /** Called when the broker has rejected a renewal, as it does if the group forbids renewals. */
+  /** Called when the broker has refused to renew locks, as it does if the group forbids that. */
   handleRejectedRenewal(lockTimeoutMs: number): void {
     // From now on, request no more of a large batch than the handlers finish in a third of the lock
-    // duration. The records then start before their renewal is due, at half of the duration. A
-    // record that is still waiting when its renewal is rejected has to be released.
+    // duration. The records have to start before half of the duration is over, because we then
+    // try to renew their locks, and release any waiting record whose renewal is rejected.
     this.#finishedPerLock ??= new RecentCount(lockTimeoutMs / 3);
   }
 
@@ -225,8 +229,9 @@ export class Queue extends RecordSource<Work> {
   }
 
   /**
-   * Releases the buffered records that should wait no longer, so that other members can have them.
-   * This implements rules 2 and 3 at the top of this file.
+   * Releases the buffered records that should wait no longer, so that other members can have them:
+   * those that no loop is going to take, and those that have waited too long. Rules 2 and 3 at the
+   * top of this file explain the exceptions.
    */
   releaseWaiting(): void {
     const overdueMs = this.#context.clock.nowMs() - MAX_WAIT_MS;
@@ -236,10 +241,12 @@ export class Queue extends RecordSource<Work> {
       ? this.#filling.size === 0
       : !this.hasLoop && this.lastActiveMs <= overdueMs;
     this.#buffer.release((lock, isInLargeBatch) => {
+      // Kafka drops a record that is released on its last delivery, so keep it to the very end.
       if (lock.mayBeLast) return this.#isAbandoned;
       if (this.#isAbandoned || isOver || !this.#subscription.includes(lock.topic)) return true;
-      // A record of a large batch may wait as long as its lock can be renewed. Without renewals, it
-      // could start just before the lock expires, and would then run again on another member.
+      // Keep a record of a large batch, which another member would have to download again. But
+      // release it once its lock cannot be renewed. It could otherwise start just before the lock
+      // expires, and would then run a second time on another member.
       if (isInLargeBatch) return lock.renewal === "ended";
       return !lock.isRedelivery && lock.sinceMs + this.#maxWaitMs <= overdueMs;
     });
@@ -256,7 +263,7 @@ export class Queue extends RecordSource<Work> {
     this.notify();
   }
 
-  /** Starts no more records, not even last deliveries. */
+  /** Releases all waiting records, even those that may be on their last delivery. */
   abandon(): void {
     this.#isAbandoned = true;
     this.releaseWaiting();
@@ -268,9 +275,9 @@ export class Queue extends RecordSource<Work> {
   async startWork<Result>(request: RecordRequest<Work, Result>): Promise<Result | undefined> {
     const { clock, tasks } = this.#context;
     this.#context.checkRequest("consume");
-    // After a handler has thrown, `forEach` goes on to start possible last deliveries. It gives up
-    // if the memory is full and no handler is running: only `acknowledge` can free memory then, and
-    // the application may not call it until `forEach` has rejected.
+    // After a handler has thrown, `forEach` still starts the records that may be on their last
+    // delivery. It gives up if the memory is full and no handler is running. Only `acknowledge`
+    // can free memory then, and the application might not call that until `forEach` has rejected.
     const mayStartMore = () => this.#mayHaveLastDeliveries && !(this.isIdle && this.#isFull);
     const hasEnded = () => request.isCancelled() && !(request.hasHandler && mayStartMore());
     this.#maxWaitMs = Math.max(this.#maxWaitMs, request.maxWaitMs);
@@ -337,8 +344,8 @@ export class Queue extends RecordSource<Work> {
     const lock = this.#buffer.firstLock!;
     const isFull = this.#buffer.count >= maxRecords || this.#budget.fetchableBytes <= 0;
     if (isFull || this.isStopped || this.findLimit()) return -Infinity;
-    // Wait for at most half of the lock's duration. The group may forbid renewals, and the handler
-    // then needs the other half.
+    // Wait for at most half of the first record's lock duration. If the group forbids renewing
+    // locks, the handler needs the other half.
     return lock.sinceMs + Math.min(maxWaitMs, (lock.expiresMs - lock.sinceMs) / 2);
   }
 
@@ -349,7 +356,8 @@ export class Queue extends RecordSource<Work> {
   }
 
   /**
-   * Returns the most records that a loop's next batch may have. A redelivery is delivered alone.
+   * Returns the most records that a loop's next batch may have. A redelivered record is delivered
+   * alone, so that if it always fails, it does not use up the deliveries of other records.
    */
   #countRecordsPerWork(request: Request): number {
     return this.#buffer.hasRedeliveries ? 1 : request.maxRecords;

@@ -2,9 +2,9 @@
  * Estimates how many records the handlers can finish in `periodMs`, by counting how many they have
  * finished recently. `Queue` uses this to decide how many records to fetch.
  *
- * The count decays exponentially with the time that the handlers spend working. It does not decay
- * while they wait for records. A record's weight starts to decay when its handler starts, so a slow
- * record adds almost nothing.
+ * Each finished record adds up to 1 to the count, and the count decays exponentially with the time
+ * that the handlers spend working. It does not decay while they wait for records. A record's own
+ * duration is part of that time, so a record that took several periods adds almost nothing.
  *
  * An average of the handlers' durations would be simpler. But after a single record that took 1 ms,
  * it would predict a thousand records per second, and the consumer would lock that many.

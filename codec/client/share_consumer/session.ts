@@ -35,7 +35,7 @@ export interface SessionOwner {
   countRecords(session: ShareSession): number;
   /** Returns how many bytes a session may request now. */
   countBytes(): number;
-  /** Called if a record was accepted or rejected, but the broker has not confirmed that. */
+  /** Called when we lose the lock of a record that the application has accepted or rejected. */
   onFailure(error: ClientError): void;
 }
 
@@ -62,20 +62,21 @@ const RECORD_LIMIT_MODE = 1;
 const LINGER_MS = 50;
 /**
  * The highest `maxWaitMs` of a fetch while the session holds locks. Only one request can be in
- * flight, so a long poll delays the acknowledgements of those locks, and `close` waits for them.
+ * flight, so the acknowledgements of those records have to wait until the fetch returns. A longer
+ * wait would delay them, and with them `close`.
  */
 const MAX_WAIT_WITH_LOCKS_MS = 500;
 /**
- * Brokers with a backlog are asked one at a time, and normally respond at once. If a response takes
- * longer than this, the next broker is asked anyway, so that a frozen broker cannot hold up the
- * others.
+ * Brokers that seem to have a backlog of records are asked one at a time, so that they do not all
+ * return records for the same free handlers. They normally respond at once. If a response takes
+ * longer than this, the next broker is asked anyway, so that a frozen broker cannot stop the rest.
  */
 const MAX_BACKLOG_FETCH_MS = 1_000;
 /**
- * When a quota empties a response, fetching pauses for one lock duration. If the next response is
- * emptied too, the pause is random, between one and this many lock durations. Members that share a
- * quota would otherwise resume together, exceed it again, and use up the deliveries of the same
- * records.
+ * If a response would exceed a quota, the broker locks its records but sends it without them.
+ * Fetching then pauses for one lock duration. If the next response is emptied too, the pause is
+ * random, between one and this many lock durations. Members that share a quota would otherwise
+ * resume together, exceed it again, and use up the deliveries of the same records.
  */
 const MAX_PAUSE_IN_LOCK_DURATIONS = 4;
 const MISSING = "the response lacks the partition";
@@ -108,7 +109,10 @@ export class ShareSession {
   #settledMs = Infinity;
   #hasRenewals = false;
   #isClosing = false;
-  /** Since when the session has been waiting for a successful response, and its latest error. */
+  /**
+   * Since when the session has been waiting for a successful response, and its latest error. They
+   * are reported if the wait becomes a stall.
+   */
   #wait: Wait | undefined;
 
   constructor(owner: SessionOwner, nodeId: number) {
@@ -217,8 +221,9 @@ export class ShareSession {
   }
 
   /**
-   * Called at the end of `close`, which may have run out of time. Warns if the response to a fetch
-   * is overdue, and reports the remaining locks as lost.
+   * Called just before the consumer closes its connections. If closing has run out of time, the
+   * session may still have work. This warns if the response to a fetch is overdue, and reports the
+   * remaining locks as lost.
    */
   abandon(): void {
     if ((this.#fetchDueMs ?? Infinity) < this.#owner.context.clock.nowMs()) {
@@ -273,10 +278,11 @@ export class ShareSession {
   }
 
   /**
-   * Returns the `maxWaitMs` of the next fetch. It is 0 for a broker with a backlog, because other
-   * sessions may be waiting for that response. It is never more than a quarter of the lock
-   * duration: we count a lock's time from when the request was sent, so a record that arrives at
-   * the end of a long poll has that much less time left.
+   * Returns the `maxWaitMs` of the next fetch. It is 0 for a broker that seems to have a backlog,
+   * because such brokers are asked one at a time, and other sessions may be waiting.
+   *
+   * It is never more than a quarter of the lock duration. We count a lock's time from when the
+   * request was sent, so a record that arrives at the end of a long poll has less time left.
    */
   #chooseMaxWaitMs(): number {
     const hasLocks = [...this.#partitions.values()].some(({ locks }) => locks.size > 0);
@@ -304,8 +310,8 @@ export class ShareSession {
       maxWaitMs,
       minBytes: 1,
       // If one large batch can supply all the records, request 1 byte, for which the broker sends a
-      // single batch. With more, every partition could add a large batch to the download, or a last
-      // delivery that `close` would have to wait for.
+      // single batch. With more, each partition could add another large batch to the download. Each
+      // could also add a record on its last delivery, which `close` would have to wait for.
       maxBytes: maxRecords <= minRecords ? 1 : Math.min(maxBytes, this.#owner.countBytes()),
       maxRecords,
       batchSize: maxRecords,
@@ -337,8 +343,8 @@ export class ShareSession {
         count += acquired.length;
         batches = batches.concat(it.findBatches(result, acquired));
       }
-      // A throttled response without records may have been emptied by a quota. It looks the same as
-      // a throttled long poll that has found nothing, so we assume the worse case.
+      // If a throttled response has no records, the broker may have locked some and then left them
+      // out because of a quota. It may also just have had none. We cannot tell, so we pause.
       if (maxRecords > 0 && count === 0 && throttleTimeMs > 0) this.#pauseForQuota();
       else this.#plan = planNextFetch(this.#plan, maxRecords, count, batches);
       if (failure) throw failure;
@@ -368,8 +374,8 @@ export class ShareSession {
     const lockCount = previous ? 1 + random.draw() * (MAX_PAUSE_IN_LOCK_DURATIONS - 1) : 1;
     const pauseMs = Math.max(Math.ceil(lockCount * this.#lockTimeoutMs), this.#remainingThrottleMs);
     const untilMs = clock.nowMs() + pauseMs;
-    // A single pause is not a stall, so the wait that `status` reports starts only when the first
-    // pause ends. It continues from there if the next response is emptied too.
+    // A single pause should not be reported as a stall. So `sinceMs`, from which a stall is
+    // measured, is the end of the first pause, and stays there if further pauses follow.
     const pause = { untilMs, sinceMs: previous?.sinceMs ?? untilMs, error };
     this.#plan = { ...this.#plan, maxBytes: 1, pause };
     const problem = `was emptied by a quota, so fetching pauses for ${pauseMs} ms`;
@@ -420,8 +426,8 @@ export class ShareSession {
     const { context, memberId } = this.#owner;
     const { groupId, requestTimeoutMs } = context.settings;
     const request = { ...fields, groupId, memberId, shareSessionEpoch: this.#epoch };
-    // While a quota throttles the connection, the request has to wait. Add that time, because a
-    // timeout would reset the session and give up locks that may still be valid after the throttle.
+    // While a quota throttles the connection, the request has to wait, so add that time to its
+    // timeout. Timing out would reset the session, and give up locks that may outlast the throttle.
     const timeoutMs = requestTimeoutMs + maxWaitMs + this.#remainingThrottleMs;
     try {
       const { errorCode, errorMessage, acquisitionLockTimeoutMs, throttleTimeMs, responses } =

@@ -120,6 +120,8 @@ class ShareConsumerImpl {
       abandon: () => fetcher.abandon(),
     });
     this.#shutdown = shutdown;
+    // A failed acknowledgement is normally just a `lockLost` warning. If it happens during `close`,
+    // `close` also rejects with it.
     const onFailure = (error: unknown) => {
       if (shutdown.hasBegun) shutdown.addFailure(error);
     };
@@ -206,8 +208,11 @@ class ShareConsumerImpl {
   }
 
   /**
-   * The steps of `close`: waits for the records in progress and for possible last deliveries,
-   * releases all other records, and then sends the last acknowledgements and leaves the group.
+   * The steps of `close`:
+   * 1. Wait for the records in progress, and for those that may be on their last delivery, which
+   *    Kafka would drop if we released them.
+   * 2. Release the records that have still not started.
+   * 3. Send the last acknowledgements, and leave the group.
    */
   async #finish(waitUntil: WaitInStage, deadlineMs: number): Promise<void> {
     this.#subscription.close();

@@ -34,17 +34,18 @@ export interface ShareConsumerMetrics extends RequestMetrics {
  * one member at a time, in no particular order. Create one with `connectShareConsumer`.
  *
  * In a `for await` loop, a record is accepted when the loop requests the next one, and released
- * after `break` or an exception. In explicit mode, it waits for `acknowledge` in all cases. The
- * consumer renews its lock meanwhile, for up to `maxPollIntervalMs`.
+ * after `break` or an exception. With `acknowledgementMode: "explicit"`, only `acknowledge` accepts
+ * or releases it. Until then, the consumer renews the record's lock, for up to `maxPollIntervalMs`.
  */
 export interface ShareConsumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   /**
    * Calls `handler` for each record, until the consumer is closed. A record is accepted when its
    * handler resolves.
    *
-   * If a handler throws, its record is released, and no further records start except those that may
-   * be on their last delivery. `forEach` then waits for the running handlers, and rejects with that
-   * error. The error is ignored if the record's lock had already been lost.
+   * If a handler throws, its record is released. No further records start, except those that may be
+   * on their last delivery, which Kafka would otherwise drop. `forEach` then waits for the running
+   * handlers, and rejects with the handler's error. That error is ignored if the record's lock had
+   * already been lost.
    */
   forEach(
     handler: (record: ConsumerRecord) => unknown,
@@ -101,9 +102,9 @@ export interface ShareConsumer extends AsyncIterable<ConsumerRecord>, AsyncDispo
    * closes the connections, all within `timeoutMs` (default 10000). Inside the loop, do not await
    * it.
    *
-   * Before that, it waits for the records in progress. It also starts any waiting record that may
-   * be on its last delivery, because Kafka would drop that record if it were released. These
-   * handlers get half of `timeoutMs`, or all but 5 seconds of it if that is longer.
+   * First, it waits for the records in progress. It also starts any waiting record that may be on
+   * its last delivery, because Kafka would drop that record if it were released. This first stage
+   * may take half of `timeoutMs`, or all but 5 seconds of it if that is longer.
    *
    * @throws {ClientError} If an acknowledgement fails meanwhile, so that finished records may be
    *   delivered again.
