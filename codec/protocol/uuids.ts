@@ -13,10 +13,9 @@ const STANDARD_FORM = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
  * @example
  * ```ts
  * import assert from "node:assert/strict";
- * import { toKafkaUuid, toStandardUuid } from "kafka-wire/messages";
+ * import { toKafkaUuid } from "kafka-wire/messages";
  *
  * assert.equal(toKafkaUuid("f81d4fae-7dec-11d0-a765-00a0c91e6bf6"), "-B1Prn3sEdCnZQCgyR5r9g");
- * assert.equal(toStandardUuid("-B1Prn3sEdCnZQCgyR5r9g"), "f81d4fae-7dec-11d0-a765-00a0c91e6bf6");
  * ```
  */
 export function toKafkaUuid(uuid: string | Uint8Array): string {

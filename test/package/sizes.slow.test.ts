@@ -26,7 +26,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["connectAdmin", "kafka-wire", 95_000],
   ["readClientProperties", "kafka-wire/client-parts", 78_000],
   ["IsolationLevel", "kafka-wire/messages", 120],
-  ["toKafkaUuid, randomUuid", "kafka-wire/messages", 950],
+  ["toKafkaUuid", "kafka-wire/messages", 950],
   ["partitionForKey, groupByLeader", "kafka-wire/client-parts", 1_300],
   ["throwOnError", "kafka-wire", 4_400],
   ["webSocketDialer, workersDialer", "kafka-wire/client-parts", 2_400],

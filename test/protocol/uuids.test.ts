@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { encodeMetadataRequest } from "kafka-wire";
-import { randomUuid, toKafkaUuid, toStandardUuid } from "kafka-wire/messages";
+import { toKafkaUuid } from "kafka-wire/messages";
+import { randomUuid, toStandardUuid } from "../../codec/protocol/uuids.ts";
 
 const STANDARD = "f81d4fae-7dec-11d0-a765-00a0c91e6bf6";
 
@@ -21,7 +22,7 @@ describe("UUIDs", () => {
   it("in the standard form cause an encode error that names the converter", () => {
     const encode = (topicId: string) =>
       encodeMetadataRequest({ topics: [{ name: null, topicId }] }, 12);
-    expect(() => encode(STANDARD)).toThrow(/topics\[0\]\.topicId: .*toKafkaUuid or randomUuid/);
+    expect(() => encode(STANDARD)).toThrow(/topics\[0\]\.topicId: .*toKafkaUuid/);
     expect(encode(toKafkaUuid(STANDARD)).subarray(1, 3)).toEqual(Uint8Array.of(0xf8, 0x1d));
   });
 });

@@ -20,7 +20,7 @@ export * from "./constants.ts";
 export * from "../enums.ts";
 
 // Work with UUIDs and buffers
-export { randomUuid, toKafkaUuid, toStandardUuid } from "../uuids.ts";
+export { toKafkaUuid } from "../uuids.ts";
 export { detach, ZERO_UUID } from "../wire/mod.ts";
 
 export * from "../messages/abort-transaction-record.ts";

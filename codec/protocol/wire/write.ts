@@ -125,7 +125,7 @@ export function putUuid(w: Writer, p: number, key: Key, x: string): void {
     w.view.setFloat64(p, 0);
     w.view.setFloat64(p + 8, 0);
   } else if (typeof x !== "string" || !parseUuidInto(x, w.bytes, p)) {
-    const expected = "uuid (22 characters of base64url, as from toKafkaUuid or randomUuid)";
+    const expected = "uuid (22 characters of base64url, as from toKafkaUuid)";
     throw w.typeErrorAt(key, expected, x);
   }
 }

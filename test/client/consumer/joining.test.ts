@@ -3,13 +3,13 @@
 import { describe, expect } from "vitest";
 import { type Assignor, type ConsumerOptions, ErrorCode } from "kafka-wire";
 import { decodeSubscription } from "kafka-wire/client-parts";
-import { randomUuid } from "kafka-wire/messages";
 import { ConsumerGroupHeartbeatServer } from "kafka-wire/messages/consumer-group-heartbeat";
 import { JoinGroupServer } from "kafka-wire/messages/join-group";
 import { MetadataServer } from "kafka-wire/messages/metadata";
 import { OffsetCommitServer } from "kafka-wire/messages/offset-commit";
 import { ClientConfigStore, enableClientConfigs } from "kafka-wire/testing";
 import { encodeSubscription } from "../../../codec/protocol/consumer/consumer_protocol.ts";
+import { randomUuid } from "../../../codec/protocol/uuids.ts";
 import { type Deployment, type Reader, scenario, TWO_TOPICS } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { COOPERATIVE, describeGroups, EAGER, KIP_848, LOADING } from "./fixtures.ts";

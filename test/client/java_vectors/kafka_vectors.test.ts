@@ -2,9 +2,9 @@
 
 import { describe, expect, it } from "vitest";
 import type { GroupMember } from "kafka-wire/client-parts";
-import { toKafkaUuid, toStandardUuid } from "kafka-wire/messages";
+import { toKafkaUuid } from "kafka-wire/messages";
 import { assignRange, assignRoundRobin } from "../../../codec/client/consumer/group/assignors.ts";
-import { toUuidBytes } from "../../../codec/protocol/uuids.ts";
+import { toStandardUuid, toUuidBytes } from "../../../codec/protocol/uuids.ts";
 import * as enums from "../../../codec/protocol/enums.ts";
 import { fromHex } from "../../support/hex.ts";
 import { readRepoFile } from "../../support/read_file.ts";

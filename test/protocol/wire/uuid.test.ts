@@ -72,7 +72,7 @@ describe("encoding an invalid UUID", () => {
   for (const [i, id] of NO_UUIDS.entries()) {
     it(`rejects sample ${i} (${typeof id})`, () => {
       expect(errorMessage(() => encodeKitchen({ ...MINIMAL, id: id as string }, 0))).toMatch(
-        /^Cannot encode Kitchen\.id: expected uuid \(22 characters of base64url, as from toKafkaUuid or randomUuid\), found [a-z A-Z0-9]+$/,
+        /^Cannot encode Kitchen\.id: expected uuid \(22 characters of base64url, as from toKafkaUuid\), found [a-z A-Z0-9]+$/,
       );
     });
   }
