@@ -197,7 +197,10 @@ export type ConfigResource =
   | { readonly topic: string }
   | { readonly broker: number | "" }
   | { readonly group: string }
-  | { readonly client: string };
+  | {
+    /** @experimental */
+    readonly client: string;
+  };
 
 /** One config of a resource. */
 export interface ConfigEntry {

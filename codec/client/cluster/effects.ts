@@ -152,7 +152,9 @@ export type ClusterEvent =
     | {
       readonly type: "podChanged";
       readonly nodeId: number;
+      /** @experimental */
       readonly pod: string | null;
+      /** @experimental */
       readonly confidence: "seen" | "stale" | "none";
     }
     /** The redirector maps several nodes to the same address. */

@@ -21,7 +21,10 @@ export type Route =
    */
   | { readonly coordinator: "group" | "transaction" | "share"; readonly key: string }
   /** The least loaded broker of a pod (KIP-1095). */
-  | { readonly pod: string };
+  | {
+    /** @experimental */
+    readonly pod: string;
+  };
 
 export type CoordinatorRoute = Extract<Route, { readonly coordinator: string }>;
 

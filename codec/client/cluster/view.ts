@@ -8,7 +8,11 @@ export interface ClusterNode {
   readonly port: number;
   /** The rack, or `null` if the node has none. */
   readonly rack: string | null;
-  /** The pod (KIP-1095), or `null` if none is known. */
+  /**
+   * The pod (KIP-1095), or `null` if none is known.
+   *
+   * @experimental
+   */
   readonly pod: string | null;
 }
 
@@ -49,17 +53,31 @@ export interface ClusterView {
   errorCodeOf(topic: string): number | undefined;
   /** Returns the partitions of a topic in order, or an empty array if the topic is unknown. */
   partitionsOf(topic: string): readonly ClusterPartition[];
-  /** Groups the node IDs by pod. Nodes without a pod are listed under `null`. */
+  /**
+   * Groups the node IDs by pod. Nodes without a pod are listed under `null`.
+   *
+   * @experimental
+   */
   nodesByPod(): ReadonlyMap<string | null, readonly number[]>;
   /**
    * Returns the pod of a node. The confidence is `"seen"` if the latest metadata listed the pod,
    * `"stale"` if only earlier metadata did, and `"none"` if no pod is known.
+   *
+   * @experimental
    */
   podOf(
     nodeId: number,
   ): { readonly pod: string | null; readonly confidence: "seen" | "stale" | "none" };
-  /** Groups a topic's partitions by their leader's pod, or under `null` if there is none. */
+  /**
+   * Groups a topic's partitions by their leader's pod, or under `null` if there is none.
+   *
+   * @experimental
+   */
   partitionsByPod(topic: string): ReadonlyMap<string | null, readonly number[]>;
-  /** Returns the pod of a partition's leader, or `undefined` if the leader is unknown. */
+  /**
+   * Returns the pod of a partition's leader, or `undefined` if the leader is unknown.
+   *
+   * @experimental
+   */
   podOfLeader(topic: string, partition: number): string | null | undefined;
 }

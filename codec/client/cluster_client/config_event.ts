@@ -1,4 +1,8 @@
-/** The `detail` of a `dynamicConfig` event (KIP-649). */
+/**
+ * The `detail` of a `dynamicConfig` event (KIP-649).
+ *
+ * @experimental
+ */
 export type DynamicConfigEvent =
   /**
    * New values are in effect. Times are in milliseconds, and `acks=all` is -1. `source` is where a

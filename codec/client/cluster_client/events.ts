@@ -56,7 +56,11 @@ export type ClientEvent =
     /** The stalled work has succeeded, or has been given up. */
     | { readonly type: "recovered" }
     /** Something has happened to the client's dynamic configuration (KIP-649). See `detail`. */
-    | { readonly type: "dynamicConfig"; readonly detail: DynamicConfigEvent }
+    | {
+      readonly type: "dynamicConfig";
+      /** @experimental */
+      readonly detail: DynamicConfigEvent;
+    }
     /** A consumer has received partitions, or has finished with them and released them. */
     | { readonly type: "assigned" | "revoked"; readonly partitions: readonly TopicPartition[] }
     /**

@@ -53,6 +53,7 @@ export type ConnectionCommand =
     readonly host: string;
     readonly port: number;
     readonly rack?: string | null | undefined;
+    /** @experimental */
     readonly pod?: string | null | undefined;
   };
 

@@ -53,7 +53,11 @@ export interface ConnectionOptions {
   readonly purpose?: RedirectInput["purpose"] | undefined;
   /** The broker's rack, for redirect rules. */
   readonly rack?: string | null | undefined;
-  /** The broker's pod (KIP-1095), for redirect rules. */
+  /**
+   * The broker's pod (KIP-1095), for redirect rules.
+   *
+   * @experimental
+   */
   readonly pod?: string | null | undefined;
   /**
    * Rewrites the advertised address before each attempt (`broker.redirector`). It can be:

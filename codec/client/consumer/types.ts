@@ -69,7 +69,11 @@ export interface ConsumerRecord extends TopicPartition {
   };
 }
 
-/** The message of the tracing channel `kafka-wire:process`: one call of a consumer's handler. */
+/**
+ * The message of the tracing channel `kafka-wire:process`: one call of a consumer's handler.
+ *
+ * @experimental
+ */
 export interface ProcessTrace {
   /** The handler's record, or the records of its batch, which can be of several topics. */
   readonly records: readonly ConsumerRecord[];

@@ -22,6 +22,8 @@ export interface CommonOptions extends Omit<ClusterClientOptions, "topics" | "si
   /**
    * Whether the cluster may change some options while the client runs (`enable.dynamic.config`,
    * KIP-649). The default, `"auto"`, first checks that the brokers support it.
+   *
+   * @experimental
    */
   readonly enableDynamicConfig?: "auto" | boolean | undefined;
 }

@@ -30,7 +30,11 @@ import {
 /** The longest time that a consumer's first JoinGroup waits for its configuration. */
 const GATE_TIMEOUT_MS = 3_000;
 
-/** Tracks a client's dynamic configuration. Returned by {@linkcode followConfig}. */
+/**
+ * Tracks a client's dynamic configuration. Returned by {@linkcode followConfig}.
+ *
+ * @experimental
+ */
 export interface ConfigFollower {
   /** The values in effect now. */
   readonly values: {
@@ -65,6 +69,7 @@ export interface ConfigFollower {
  * @throws {OptionsError} If an option is missing, unknown or invalid.
  * @throws {RangeError} If the static config is inconsistent, for example because the heartbeat
  *   interval is not less than the session timeout.
+ * @experimental
  */
 export function followConfig(
   client: Pick<Client, "call">,

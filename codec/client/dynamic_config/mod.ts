@@ -2,9 +2,10 @@
  * Dynamic client configuration (KIP-649): clients read `acks`, `session.timeout.ms` and
  * `heartbeat.interval.ms` from the cluster. {@linkcode followConfig} does this for a client.
  *
- * **Experimental.** KIP-649 is a proposal that no Kafka release implements. This API follows its
- * first revision and may change with it.
+ * KIP-649 is a proposal that no Kafka release implements. This API follows its first revision
+ * and may change with it.
  *
+ * @experimental
  * @module
  */
 

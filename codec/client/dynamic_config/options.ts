@@ -21,7 +21,11 @@ import {
 } from "../machine/options.ts";
 import { CLIENT_RESOURCE_TYPE } from "./keys.ts";
 
-/** The options of {@linkcode followConfig}. Times are in milliseconds. */
+/**
+ * The options of {@linkcode followConfig}. Times are in milliseconds.
+ *
+ * @experimental
+ */
 export interface FollowConfigOptions {
   /** Selects the keys to follow: `acks`, or the session timeout and heartbeat interval. */
   readonly role: "producer" | "consumer";
@@ -61,6 +65,8 @@ export interface FollowConfigOptions {
 /**
  * The application's own configuration. It applies wherever the cluster sets no value. A producer
  * needs only `acks` and `acksLocked`, and a consumer only the other settings.
+ *
+ * @experimental
  */
 export interface StaticConfig {
   /** `acks`, where -1 means `all`. Defaults to -1. */

@@ -66,7 +66,11 @@ export interface WrittenPartition {
   readonly lastOffset: bigint;
 }
 
-/** The message of the tracing channel `kafka-wire:send`: one record of `send` or `sendAll`. */
+/**
+ * The message of the tracing channel `kafka-wire:send`: one record of `send` or `sendAll`.
+ *
+ * @experimental
+ */
 export interface SendTrace {
   /** The caller's record, which has not been validated yet. Do not modify it. */
   readonly record: ProducerRecord;

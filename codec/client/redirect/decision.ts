@@ -46,7 +46,11 @@ export interface RedirectInput {
   readonly canonicalHost: string;
   /** The node's rack, or `null` if it has none. */
   readonly rack: string | null;
-  /** The node's pod (KIP-1095), or `null` if it has none. */
+  /**
+   * The node's pod (KIP-1095), or `null` if it has none.
+   *
+   * @experimental
+   */
   readonly pod: string | null;
   /** The cluster ID, or `null` if it is not known yet. */
   readonly clusterId: string | null;
@@ -110,7 +114,11 @@ export interface RedirectRule {
     readonly node?: string;
     /** The node's rack. */
     readonly rack?: string;
-    /** The node's pod. */
+    /**
+     * The node's pod.
+     *
+     * @experimental
+     */
     readonly pod?: string;
     /** What the connection is for. */
     readonly purpose?: RedirectInput["purpose"];

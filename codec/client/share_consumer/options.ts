@@ -7,6 +7,8 @@ import type { OptionTable, Resolved } from "../machine/options.ts";
 /**
  * The options of `connectShareConsumer`. Where a group starts, its isolation level and its lock
  * duration are configs of the group.
+ *
+ * @experimental
  */
 export interface ShareConsumerOptions extends
   Omit<CommonOptions, "enableDynamicConfig">,

@@ -70,6 +70,8 @@ import type { ShareConsumer, ShareConsumerMetrics } from "./types.ts";
  *   consumer.close();
  * });
  * ```
+ *
+ * @experimental
  */
 export function connectShareConsumer(options: ShareConsumerOptions): Promise<ShareConsumer> {
   return connectWithLimits(options, {});

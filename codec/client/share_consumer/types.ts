@@ -9,7 +9,11 @@ import type {
 } from "../consumer/types.ts";
 import type { ClientStatus } from "../context/status.ts";
 
-/** What a share consumer has done since it connected. Only `bufferedBytes` can decrease. */
+/**
+ * What a share consumer has done since it connected. Only `bufferedBytes` can decrease.
+ *
+ * @experimental
+ */
 export interface ShareConsumerMetrics extends RequestMetrics {
   /** The records delivered to the application. A redelivered record counts again. */
   readonly recordsConsumed: number;
@@ -36,6 +40,8 @@ export interface ShareConsumerMetrics extends RequestMetrics {
  * In a `for await` loop, a record is accepted when the loop requests the next one, and released
  * after `break` or an exception. With `acknowledgementMode: "explicit"`, only `acknowledge` accepts
  * or releases it. Until then, the consumer renews the record's lock, for up to `maxPollIntervalMs`.
+ *
+ * @experimental
  */
 export interface ShareConsumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   /**
