@@ -2,6 +2,7 @@
  * Filters, summarises, formats and exports the events that `kafka-wire/capture` decodes. The
  * `kafka-wire` CLI is built on these functions.
  *
+ * @experimental
  * @module
  */
 

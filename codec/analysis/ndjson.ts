@@ -98,6 +98,8 @@ function getFlatFields(event: FrameEvent, { client, server }: KnownConnection): 
  * const line = formatEventAsJson({ kind: "warning", id: 1, code: "a", text: "b", count: 1 });
  * assert.equal(line, '{"kind":"warning","id":1,"code":"a","text":"b","count":1}');
  * ```
+ *
+ * @experimental
  */
 export function formatEventAsJson(event: CaptureEvent): string {
   if (event.kind !== "message") return stringify(convertStruct(event));

@@ -31,6 +31,8 @@ const SEVERITIES = ["error", "warning", "info"];
  * const { findings } = await checkCluster({ dialer, bootstrapServers, topics: ["ordres"] });
  * assert.equal(findings[0]?.title, "Topic ordres does not exist");
  * ```
+ *
+ * @experimental
  */
 export async function checkCluster(
   options: CheckOptions,

@@ -2,6 +2,7 @@
  * Finds out why a client cannot use a cluster, by connecting with the client's settings. The
  * `kafka-wire check` command prints its result.
  *
+ * @experimental
  * @module
  */
 

@@ -13,6 +13,8 @@ import type { CheckStep } from "./types.ts";
 /**
  * The options of `checkCluster`. They are those of the client whose problem is to be found, so the
  * result of `readClientProperties` can be spread into them. Only `bootstrapServers` is required.
+ *
+ * @experimental
  */
 export interface CheckOptions
   extends

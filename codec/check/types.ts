@@ -3,6 +3,8 @@ import type { Finding } from "../analysis/diagnosis/types.ts";
 /**
  * A problem that `checkCluster` has found. It has the fields of a finding in a capture, but no
  * times or events. It is an `error` if it stops a client from working, or records were lost.
+ *
+ * @experimental
  */
 export interface CheckFinding extends Omit<Finding, "kind"> {
   /**
@@ -26,7 +28,11 @@ export interface CheckFinding extends Omit<Finding, "kind"> {
     | "incomplete-check";
 }
 
-/** The result of one step on a client's path. */
+/**
+ * The result of one step on a client's path.
+ *
+ * @experimental
+ */
 export interface CheckStep {
   /** A step that is `"not checked"` has not passed. */
   readonly result: "passed" | "not checked" | "finding";

@@ -13,6 +13,8 @@ import {
 /**
  * A request on its way to a broker, or a response on its way back, as the `intercept` hook of
  * `startProxy` receives it. To replace a message, modify or assign `request` or `response`.
+ *
+ * @experimental
  */
 export interface ProxyExchange<Req = object, Res = object> {
   /** Which of the two messages is passing through the proxy. */
@@ -43,6 +45,8 @@ export interface ProxyExchange<Req = object, Res = object> {
 /**
  * What the proxy does with a message: forward it (`undefined`), discard only that message (`"drop"`),
  * or discard it and close the connection on both sides (`"close"`).
+ *
+ * @experimental
  */
 export type ProxyAction = "drop" | "close" | undefined | void;
 

@@ -10,6 +10,7 @@
  * console.log(`Connect your client to ${proxy.bootstrapServers}.`);
  * ```
  *
+ * @experimental
  * @module
  */
 

@@ -10,6 +10,8 @@ import type { ProxyAction, ProxyExchange } from "./exchange.ts";
  * The options of {@linkcode startProxy}. Those that it shares with `connectBroker` apply to the
  * connections to the brokers, and the result of `readClientProperties` can be spread into them.
  * Without `sasl`, a client's own login is passed through.
+ *
+ * @experimental
  */
 export interface StartProxyOptions extends
   Pick<

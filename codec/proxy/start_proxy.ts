@@ -24,7 +24,11 @@ import { skipRepeats } from "./repeats.ts";
 import { Routes } from "./routes.ts";
 import { watchBrokers } from "./watch_brokers.ts";
 
-/** A proxy that is listening. */
+/**
+ * A proxy that is listening.
+ *
+ * @experimental
+ */
 export interface RunningProxy extends AsyncDisposal {
   /** The proxy's address, to pass to clients in place of the cluster's. */
   readonly bootstrapServers: string;
@@ -63,6 +67,8 @@ const MAX_CONNECTIONS = 1_000;
  * });
  * await publishOrder(proxy.bootstrapServers);
  * ```
+ *
+ * @experimental
  */
 export function startProxy(options: StartProxyOptions): Promise<RunningProxy> {
   return startProxyWithDialer(options, undefined);

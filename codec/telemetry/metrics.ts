@@ -15,7 +15,11 @@ import {
   type Labels,
 } from "./clients_by_labels.ts";
 
-/** The parts of a `Registry` of `prom-client` that kafka-wire uses. */
+/**
+ * The parts of a `Registry` of `prom-client` that kafka-wire uses.
+ *
+ * @experimental
+ */
 export interface MetricsRegistry {
   /** Returns the metric that has this name. */
   getSingleMetric(name: string): object | undefined;
@@ -23,7 +27,11 @@ export interface MetricsRegistry {
   registerMetric(metric: object): void;
 }
 
-/** The parts of the class `Counter` or `Gauge` of `prom-client` that kafka-wire uses. */
+/**
+ * The parts of the class `Counter` or `Gauge` of `prom-client` that kafka-wire uses.
+ *
+ * @experimental
+ */
 export type MetricClass = new (configuration: {
   name: string;
   help: string;
@@ -38,7 +46,11 @@ export type MetricClass = new (configuration: {
   inc(labels: { [name: string]: string }, value: number): void;
 };
 
-/** The parts of the package `prom-client`, version 15, that kafka-wire uses. */
+/**
+ * The parts of the package `prom-client`, version 15, that kafka-wire uses.
+ *
+ * @experimental
+ */
 export interface PromClient {
   /** The class of counters. */
   readonly Counter: MetricClass;
@@ -48,7 +60,11 @@ export interface PromClient {
   readonly register: MetricsRegistry;
 }
 
-/** The options of `registerMetrics`. */
+/**
+ * The options of `registerMetrics`.
+ *
+ * @experimental
+ */
 export interface MetricsOptions {
   /** The `Registry` that gets the metrics. Default: the package's global `register`. */
   readonly registry?: MetricsRegistry | undefined;
@@ -169,6 +185,7 @@ let sharedClients: ClientsByLabels | undefined;
  * @throws {OptionsError} If `prometheus` is not that package, an option is unknown or invalid, or the
  * registry has another metric with one of the names. Nothing is registered then.
  * @throws {Error} If the runtime has no `WeakRef`, like a Worker with an older compatibility date.
+ * @experimental
  */
 export function registerMetrics(prometheus: PromClient, options: MetricsOptions = {}): void {
   const functions = ["Counter", "Gauge", "register.registerMetric"];

@@ -12,6 +12,7 @@
  * registerMetrics(prometheus);
  * ```
  *
+ * @experimental
  * @module
  */
 

@@ -9,10 +9,18 @@ import { aBoolean, validateOptions } from "../protocol/options/validate.ts";
 import { isBytes } from "../protocol/wire/mod.ts";
 import { withFunctions } from "./checks.ts";
 
-/** The attributes of a span or a link. OpenTelemetry ignores one that is `undefined`. */
+/**
+ * The attributes of a span or a link. OpenTelemetry ignores one that is `undefined`.
+ *
+ * @experimental
+ */
 export type SpanAttributes = { [name: string]: string | number | boolean | undefined };
 
-/** The parts of an OpenTelemetry span that kafka-wire uses. */
+/**
+ * The parts of an OpenTelemetry span that kafka-wire uses.
+ *
+ * @experimental
+ */
 export interface OpenTelemetrySpan {
   /** Adds attributes. */
   setAttributes(attributes: SpanAttributes): unknown;
@@ -22,7 +30,11 @@ export interface OpenTelemetrySpan {
   end(): void;
 }
 
-/** The parts of the package `@opentelemetry/api`, version 1, that kafka-wire uses. */
+/**
+ * The parts of the package `@opentelemetry/api`, version 1, that kafka-wire uses.
+ *
+ * @experimental
+ */
 export interface OpenTelemetryApi {
   /** The empty context. */
   readonly ROOT_CONTEXT: object;
@@ -56,7 +68,11 @@ export interface OpenTelemetryApi {
   };
 }
 
-/** The options of `enableTracing`. */
+/**
+ * The options of `enableTracing`.
+ *
+ * @experimental
+ */
 export interface TracingOptions {
   /**
    * Whether the handler of a single record starts a new trace that only links to the record's
@@ -110,6 +126,7 @@ const HEADER_GETTER = {
  * records nothing.
  * @throws {OptionsError} If `api` is not that package, or an option is invalid.
  * @throws {Error} If the runtime has no `node:diagnostics_channel`, like a browser.
+ * @experimental
  */
 export function enableTracing(api: OpenTelemetryApi, options: TracingOptions = {}): void {
   const functions = ["trace.getTracer", "context.bind", "propagation.inject"];

@@ -55,18 +55,34 @@ export interface FakeControllerOptions extends Omit<FakeNodeOptions, "rack" | "p
    * epoch and treats its brokers as alive.
    */
   readonly log?: Uint8Array | undefined;
-  /** Makes every nth partition a canary (`canary.partition.interval`, KIP-1095). Default 0: none. */
+  /**
+   * Makes every nth partition a canary (`canary.partition.interval`, KIP-1095). Default 0: none.
+   *
+   * @experimental
+   */
   readonly canaryInterval?: number | undefined;
-  /** The pod that hosts canary partitions (`canary.pod.name`). Default `canary-broker`. */
+  /**
+   * The pod that hosts canary partitions (`canary.pod.name`). Default `canary-broker`.
+   *
+   * @experimental
+   */
   readonly canaryPod?: string | undefined;
-  /** The `carryState` option of replica placement in `kafka-wire/pods`. Default `false`. */
+  /**
+   * The `carryState` option of replica placement in `kafka-wire/pods`. Default `false`.
+   *
+   * @experimental
+   */
   readonly carryState?: boolean | undefined;
   /**
    * Decides the cluster ID, the topic IDs and the placement of replicas. Without it, the IDs are
    * random, and replicas are placed as with 1.
    */
   readonly seed?: number | undefined;
-  /** Replaces Kafka's striped replica placement. */
+  /**
+   * Replaces Kafka's striped replica placement.
+   *
+   * @experimental
+   */
   readonly placer?: ReplicaPlacer | undefined;
 }
 

@@ -26,7 +26,11 @@ export interface FakeNodeOptions {
   readonly advertised?: { readonly host: string; readonly port: number } | undefined;
   /** The `broker.rack`. Default `null`. */
   readonly rack?: string | null | undefined;
-  /** The broker's pod (KIP-1095). Default `null`, which omits the tagged field. */
+  /**
+   * The broker's pod (KIP-1095). Default `null`, which omits the tagged field.
+   *
+   * @experimental
+   */
   readonly pod?: string | null | undefined;
   /** The broker's static configs, as in `server.properties`. They override `defaultConfigs`. */
   readonly configs?: FakeConfigs | undefined;

@@ -64,6 +64,7 @@ function emitInit(
       out.doc(
         ...wrapDescription(field.about),
         `See {@linkcode ${struct.type}.${name}}.${fallback}`,
+        ...findProposal(field) ? ["", "@experimental"] : [],
       );
       out.add(isRequired(struct, field) ? `${name}: ${type};` : `${name}?: ${type} | undefined;`);
     }
@@ -161,13 +162,18 @@ const TITLES: { readonly [Type in MessageSpec["type"]]: string } = {
 
 function describeField({ spec, message }: StructModel, field: FieldSpec): string[] {
   const lines = [...wrapDescription(field.about), `${formatFieldDetails(field)}.`];
-  const kip = /^kip-\d+$/.exec(field.overlay)?.[0].toUpperCase();
+  const kip = findProposal(field);
   if (kip) {
     lines.push("", `Proposed in ${kip}. No Kafka release up to 4.4.0 has this field.`);
   }
   const origin = spec === message ? field.name : `${spec.name}.${field.name}`;
-  lines.push("", `@generated from ${message.name}.json ${origin}`);
+  lines.push("", ...kip ? ["@experimental"] : [], `@generated from ${message.name}.json ${origin}`);
   return lines;
+}
+
+/** Returns the KIP that proposes a field, such as `KIP-1095`, or `undefined` for any other field. */
+function findProposal(field: FieldSpec): string | undefined {
+  return /^kip-\d+$/.exec(field.overlay)?.[0].toUpperCase();
 }
 
 /** Returns a description as a paragraph of a docstring, followed by a blank line, or nothing. */

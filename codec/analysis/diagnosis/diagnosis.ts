@@ -94,6 +94,8 @@ const LOSS_REASON = "packets are missing where there may be a problem";
  * assert.equal(diagnosis.examined.requests, 1);
  * assert.ok(diagnosis.read().every(({ severity }) => severity === "info"));
  * ```
+ *
+ * @experimental
  */
 export class Diagnosis {
   readonly #traffic: Traffic;

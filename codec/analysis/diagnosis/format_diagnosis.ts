@@ -29,6 +29,7 @@ export interface Conclusion {
  * @param findings The result of {@linkcode Diagnosis.read}.
  * @param examined The value of {@linkcode Diagnosis.examined}.
  * @param width The number of columns at which to wrap the text. Defaults to 100.
+ * @experimental
  */
 export function formatDiagnosis(
   findings: readonly Finding[],

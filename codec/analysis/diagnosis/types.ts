@@ -1,4 +1,8 @@
-/** Something that a capture shows to be wrong, or that limits what it can show. */
+/**
+ * Something that a capture shows to be wrong, or that limits what it can show.
+ *
+ * @experimental
+ */
 export interface Finding {
   /** The kind of problem. The reference on captures describes each, with its thresholds. */
   readonly kind:
@@ -71,10 +75,16 @@ export interface Finding {
  * - `inconclusive`: none is, but the capture has no response, is shorter than 15 s, or lacks the
  *   evidence for a check that has `isRequired`.
  * - `healthy`: neither applies. That covers only the traffic in the capture.
+ *
+ * @experimental
  */
 export type DiagnosisVerdict = "problem" | "inconclusive" | "healthy";
 
-/** The traffic that a diagnosis is based on, and what it could and could not show. */
+/**
+ * The traffic that a diagnosis is based on, and what it could and could not show.
+ *
+ * @experimental
+ */
 export interface ExaminedTraffic {
   /** The seconds from the first packet to the last. */
   readonly seconds: number;
@@ -94,7 +104,11 @@ export interface ExaminedTraffic {
   readonly unchecked: readonly DiagnosisCheck[];
 }
 
-/** Something that a diagnosis checks, and the subjects for which it had the same result. */
+/**
+ * Something that a diagnosis checks, and the subjects for which it had the same result.
+ *
+ * @experimental
+ */
 export interface DiagnosisCheck {
   /** What is checked, such as `progress` or `logins`. */
   readonly name: string;

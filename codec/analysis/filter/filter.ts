@@ -59,6 +59,8 @@ import { FilterParser } from "./parser.ts";
  * assert.equal(matches(event), true);
  * assert.throws(() => parseFilter("versoin>3"), /Did you mean "version"\?/);
  * ```
+ *
+ * @experimental
  */
 export function parseFilter(
   expression: string,

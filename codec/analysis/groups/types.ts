@@ -1,6 +1,10 @@
 import type { CaptureTime } from "../../capture/packet.ts";
 
-/** The history of one group, as far as the captured traffic shows it. */
+/**
+ * The history of one group, as far as the captured traffic shows it.
+ *
+ * @experimental
+ */
 export interface GroupSummary {
   /** The group ID. */
   readonly groupId: string;
@@ -63,7 +67,11 @@ export interface GroupSummary {
 /** A generation of a classic group, or an epoch of a group of another type. */
 export type GroupGeneration = GroupSummary["generations"][number];
 
-/** Identifies a member of a group. */
+/**
+ * Identifies a member of a group.
+ *
+ * @experimental
+ */
 export interface MemberIdentity {
   /** The member ID. */
   readonly memberId: string;

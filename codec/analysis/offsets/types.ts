@@ -110,7 +110,11 @@ export type OffsetChange =
  */
 export type SeekCause = "out-of-range" | "no-offset" | "explicit" | "other";
 
-/** The lag of one group, or of one client without a group, on one partition. */
+/**
+ * The lag of one group, or of one client without a group, on one partition.
+ *
+ * @experimental
+ */
 export interface ConsumerLag {
   /** The group ID. Absent if the capture does not link the consumer to a group. */
   readonly group?: string;

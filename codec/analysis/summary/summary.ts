@@ -59,6 +59,8 @@ const MAX_MATCHED_REQUESTS = 100_000;
  * assert.equal(apis[0]?.apiName, "ApiVersions");
  * assert.equal(clients[0]?.clientId, "a");
  * ```
+ *
+ * @experimental
  */
 export class Summary {
   readonly #traffic: Traffic;

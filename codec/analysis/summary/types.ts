@@ -3,7 +3,11 @@ import type { CaptureTime } from "../../capture/packet.ts";
 import type { GroupSummary } from "../groups/types.ts";
 import type { ConsumerLag } from "../offsets/types.ts";
 
-/** Statistics for a capture, as plain data. `kafka-wire decode --summary --ndjson` prints this. */
+/**
+ * Statistics for a capture, as plain data. `kafka-wire decode --summary --ndjson` prints this.
+ *
+ * @experimental
+ */
 export interface CaptureSummary {
   /**
    * The filter, if there is one. It selects what the statistics of APIs, brokers, clients, topics
@@ -112,7 +116,11 @@ export interface CaptureSummary {
   readonly cut: boolean;
 }
 
-/** The requests and responses of an API, a broker or a client. */
+/**
+ * The requests and responses of an API, a broker or a client.
+ *
+ * @experimental
+ */
 export interface TrafficSummary {
   /** The number of requests. */
   readonly requests: number;
@@ -139,7 +147,11 @@ export interface TrafficSummary {
 /** Statistics for one version of one API. Undecodable frames are counted by their header. */
 export type ApiSummary = CaptureSummary["apis"][number];
 
-/** The records and errors of a topic or a partition. */
+/**
+ * The records and errors of a topic or a partition.
+ *
+ * @experimental
+ */
 export interface RecordTraffic {
   /**
    * The records in Produce requests, without those in `failed`, and the size of their batches on the
@@ -164,7 +176,11 @@ export interface RecordTraffic {
 /** Statistics for one topic, in total and by partition. */
 export type TopicSummary = CaptureSummary["topics"][number];
 
-/** Statistics for all connections that use one client ID. */
+/**
+ * Statistics for all connections that use one client ID.
+ *
+ * @experimental
+ */
 export interface ClientSummary extends TrafficSummary {
   /** The client ID in the request headers. */
   readonly clientId: string | null;

@@ -25,7 +25,11 @@ import { formatEventId, LogFormatter } from "./log_formatter.ts";
 import { escapeControls, formatString } from "./strings.ts";
 import { formatRelativeTime, formatWallClock } from "./time.ts";
 
-/** Options for {@linkcode EventFormatter}. */
+/**
+ * Options for {@linkcode EventFormatter}.
+ *
+ * @experimental
+ */
 export interface EventFormatterOptions {
   /**
    * The line width in characters that message fields are fitted into. Errors, groups, topics and
@@ -107,6 +111,8 @@ export const CONNECTION_STATES: Readonly<Record<TcpConnectionEvent["state"], str
  * const event = { kind: "warning", id: 1, code: "a", text: "Truncated file", count: 1 } as const;
  * assert.deepEqual([...formatter.format(event), ...formatter.flush()], ["   1  ! Truncated file"]);
  * ```
+ *
+ * @experimental
  */
 export class EventFormatter {
   readonly #settings: TextSettings;

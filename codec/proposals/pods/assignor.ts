@@ -25,6 +25,8 @@ import { type CanaryOptions, isCanary, validateCanaryOptions } from "./canary.ts
  * assert.deepEqual(regular?.assignedPartitions, [{ topic: "orders", partitions: [0, 1, 2, 3, 5] }]);
  * assert.deepEqual(canary?.assignedPartitions, [{ topic: "orders", partitions: [4] }]);
  * ```
+ *
+ * @experimental
  */
 export function canaryAssignor(options: CanaryOptions): Assignor {
   validateCanaryOptions(options);

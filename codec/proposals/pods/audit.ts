@@ -38,6 +38,8 @@ import { aRuleMap, Isolation, type PlacementRules } from "./isolation.ts";
  * | `SPILL` | error | An unclaimed partition has replicas in a pod with a rule. |
  * | `UNLABELLED` | warning | A partition has replicas on brokers without a pod, so isolation is incomplete. |
  * | `LEADER_OUTSIDE` | warning | A claimed partition is led from outside its pod although a replica inside is in sync. |
+ *
+ * @experimental
  */
 export interface PodFinding {
   /** The kind of problem. */
@@ -94,6 +96,8 @@ const TOLERATED_SPREAD = 2;
  * });
  * assert.deepEqual(findings.map(({ code }) => code), ["LEAK"]);
  * ```
+ *
+ * @experimental
  */
 export function auditPlacement(
   options: PodCluster & {

@@ -14,7 +14,11 @@ export const aPodName: Check = {
   test: (value) => typeof value === "string" && value !== "",
 };
 
-/** The options of {@linkcode canaryPartitioner} and {@linkcode canaryAssignor}. */
+/**
+ * The options of {@linkcode canaryPartitioner} and {@linkcode canaryAssignor}.
+ *
+ * @experimental
+ */
 export interface CanaryOptions {
   /** `canary.partition.interval`. Below 1, no partition is a canary. */
   readonly interval: number;
@@ -33,6 +37,7 @@ export function validateCanaryOptions(options: CanaryOptions): void {
  * on.
  *
  * @param interval `canary.partition.interval`. With 1, every partition is a canary; below 1, none is.
+ * @experimental
  */
 export function isCanary(partition: number, interval: number): boolean {
   return interval > 0 && partition % interval === interval - 1;
@@ -53,6 +58,8 @@ export function isCanary(partition: number, interval: number): boolean {
  * const belongsToPod = canaryRules({ interval: 5 }).get("canary-broker")!;
  * assert.equal(belongsToPod(9), true);
  * ```
+ *
+ * @experimental
  */
 export function canaryRules(
   options: { readonly interval: number; readonly pod?: string | undefined },

@@ -4,7 +4,11 @@ import { settingError } from "../../client/machine/options.ts";
 import { OptionsError } from "../../protocol/options/options_error.ts";
 import { anInteger, type Check, invalidOption, required } from "../../protocol/options/validate.ts";
 
-/** A registered broker. */
+/**
+ * A registered broker.
+ *
+ * @experimental
+ */
 export interface PodBroker {
   /** The node ID. */
   readonly id: number;
@@ -21,7 +25,11 @@ export interface PodBroker {
   readonly confidence?: "seen" | "stale" | "none" | undefined;
 }
 
-/** A partition and its replicas. */
+/**
+ * A partition and its replicas.
+ *
+ * @experimental
+ */
 export interface PodPartition {
   /** The partition index. */
   readonly partition: number;
@@ -35,7 +43,11 @@ export interface PodPartition {
   readonly logDirs?: readonly string[] | undefined;
 }
 
-/** A topic and its partitions. */
+/**
+ * A topic and its partitions.
+ *
+ * @experimental
+ */
 export interface PodTopic {
   /** The topic name. */
   readonly name: string;
@@ -43,7 +55,11 @@ export interface PodTopic {
   readonly partitions: readonly PodPartition[];
 }
 
-/** The brokers and topics of a cluster. */
+/**
+ * The brokers and topics of a cluster.
+ *
+ * @experimental
+ */
 export interface PodCluster {
   /** The cluster ID, if known. It does not affect any result. */
   readonly clusterId?: string | null | undefined;

@@ -11,7 +11,11 @@ import {
 } from "./cluster.ts";
 import { addCount } from "./collections.ts";
 
-/** The brokers and the load of one pod. */
+/**
+ * The brokers and the load of one pod.
+ *
+ * @experimental
+ */
 export interface PodDescription {
   /** The pod name, or `null` for the brokers without a pod. */
   readonly pod: string | null;
@@ -47,6 +51,8 @@ export interface PodDescription {
  * });
  * assert.deepEqual(main?.leaderSpread, { min: 0, max: 1, mean: 0.5 });
  * ```
+ *
+ * @experimental
  */
 export function describePods(cluster: PodCluster): readonly PodDescription[] {
   indexBrokers(cluster.brokers); // Validates the IDs.

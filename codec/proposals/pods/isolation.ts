@@ -8,7 +8,11 @@
 import type { Check } from "../../protocol/options/validate.ts";
 import { filterActive, listPods, type PodBroker } from "./cluster.ts";
 
-/** Maps a pod name to a predicate that returns whether a partition index belongs in that pod. */
+/**
+ * Maps a pod name to a predicate that returns whether a partition index belongs in that pod.
+ *
+ * @experimental
+ */
 export type PlacementRules = ReadonlyMap<string, (partition: number) => boolean>;
 
 export const aRuleMap: Check = {

@@ -2,9 +2,10 @@
  * Pods and canary partitions (KIP-1095): replica placement, partitioning, consumer assignment,
  * audits and reassignment plans. The functions take and return plain data and perform no I/O.
  *
- * **Experimental.** KIP-1095 is a proposal that no Kafka release implements. This API follows the
- * proposal and may change with it.
+ * KIP-1095 is a proposal that no Kafka release implements. This API follows the proposal and may
+ * change with it.
  *
+ * @experimental
  * @module
  */
 

@@ -1,6 +1,10 @@
 import type { PodBroker } from "./cluster.ts";
 
-/** What a series of responses has shown about the pod of one broker. */
+/**
+ * What a series of responses has shown about the pod of one broker.
+ *
+ * @experimental
+ */
 export interface PodObservation {
   /** The broker's node ID. */
   readonly nodeId: number;
@@ -47,6 +51,8 @@ const MAX_UNLISTED_BROKERS = 1_000;
  * const [broker] = observePods(first, { responder: 2, nowMs: 1_000, brokers: [{ id: 1 }] });
  * assert.deepEqual([broker?.pod, broker?.confidence], ["main", "stale"]);
  * ```
+ *
+ * @experimental
  */
 export function observePods(previous: readonly PodObservation[], response: {
   readonly responder: number | string;
@@ -80,7 +86,11 @@ export function observePods(previous: readonly PodObservation[], response: {
   return [...listed, ...unlisted].sort((a, b) => a.nodeId - b.nodeId);
 }
 
-/** Returns copies of the brokers with `pod` and `confidence` taken from {@linkcode observePods}. */
+/**
+ * Returns copies of the brokers with `pod` and `confidence` taken from {@linkcode observePods}.
+ *
+ * @experimental
+ */
 export function applyPodObservations(
   brokers: readonly PodBroker[],
   observations: readonly PodObservation[],

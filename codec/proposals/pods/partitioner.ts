@@ -22,6 +22,8 @@ import { MAX_PARTITIONS } from "./cluster.ts";
  * const partitioner = canaryPartitioner({ interval: 5, canary: true });
  * assert.deepEqual(partitioner({ topic: "orders", key: null, value: null }, 12), [4, 9]);
  * ```
+ *
+ * @experimental
  */
 export function canaryPartitioner(options: CanaryOptions): Partitioner {
   validateCanaryOptions(options);

@@ -10,7 +10,11 @@ import {
 } from "./cluster.ts";
 import { aRuleMap, Isolation, type PlacementRules } from "./isolation.ts";
 
-/** The partitions to place, and the brokers to place them on. */
+/**
+ * The partitions to place, and the brokers to place them on.
+ *
+ * @experimental
+ */
 export interface PlacementRequest {
   /** All registered brokers, including fenced ones. */
   readonly brokers: readonly PodBroker[];
@@ -29,7 +33,11 @@ export interface PlacementRequest {
   readonly carryState?: boolean | undefined;
 }
 
-/** The result of {@linkcode placePartitions}. */
+/**
+ * The result of {@linkcode placePartitions}.
+ *
+ * @experimental
+ */
 export interface Placement {
   /** The broker IDs for each partition, starting with the preferred leader. */
   readonly assignments: readonly {
@@ -58,6 +66,8 @@ export interface Placement {
  *
  * It returns a function that returns the replicas of the next partition, leader first. `restart`
  * is `true` at the start of each later range, unless `carryState` is set.
+ *
+ * @experimental
  */
 export type ReplicaPlacer = (request: {
   readonly start: number;
@@ -67,7 +77,11 @@ export type ReplicaPlacer = (request: {
   readonly location: string;
 }) => (restart?: boolean) => readonly number[];
 
-/** Thrown when a partition cannot be placed. */
+/**
+ * Thrown when a partition cannot be placed.
+ *
+ * @experimental
+ */
 export class PlacementError extends RangeError {
   /** Always `"PlacementError"`. */
   override readonly name = "PlacementError";
@@ -123,6 +137,8 @@ const MAX_COMPARISONS = 20_000_000;
  * }, createStripedPlacer(1));
  * assert.deepEqual(assignments.map(({ replicas }) => replicas[0]), [1, 1, 2, 1, 1, 2]);
  * ```
+ *
+ * @experimental
  */
 export function placePartitions(request: PlacementRequest, placer: ReplicaPlacer): Placement {
   validateRequest(request);

@@ -13,7 +13,11 @@ import { addCount, shuffle } from "./collections.ts";
 import { countLoad } from "./describe.ts";
 import { aRuleMap, Isolation, type PlacementRules } from "./isolation.ts";
 
-/** The JSON format that `kafka-reassign-partitions` reads and prints. */
+/**
+ * The JSON format that `kafka-reassign-partitions` reads and prints.
+ *
+ * @experimental
+ */
 export interface Reassignment {
   /** The format version. */
   readonly version: 1;
@@ -26,7 +30,11 @@ export interface Reassignment {
   }[];
 }
 
-/** The result of {@linkcode planReassignment}. */
+/**
+ * The result of {@linkcode planReassignment}.
+ *
+ * @experimental
+ */
 export interface ReassignmentPlan {
   /** The input for `kafka-reassign-partitions`. It lists only the partitions that move. */
   readonly reassignment: Reassignment;
@@ -76,6 +84,8 @@ export interface ReassignmentPlan {
  * });
  * assert.deepEqual(reassignment.partitions, [{ topic: "orders", partition: 1, replicas: [2] }]);
  * ```
+ *
+ * @experimental
  */
 export function planReassignment(
   options: PodCluster & { readonly rules: PlacementRules; readonly seed?: number | undefined },

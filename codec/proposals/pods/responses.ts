@@ -9,6 +9,8 @@ import type { PodBroker, PodCluster, PodTopic } from "./cluster.ts";
  * omitted.
  *
  * Metadata carries pods from version 11 and does not list fenced brokers.
+ *
+ * @experimental
  */
 export function clusterFromMetadata(response: MetadataResponse): PodCluster {
   const topics: PodTopic[] = [];
@@ -31,6 +33,8 @@ export function clusterFromMetadata(response: MetadataResponse): PodCluster {
 /**
  * Returns the brokers of a DescribeCluster response, or an empty array if it lists controllers.
  * From version 2, the response includes fenced brokers if the request set `includeFencedBrokers`.
+ *
+ * @experimental
  */
 export function brokersFromDescribeCluster(
   response: DescribeClusterResponse,

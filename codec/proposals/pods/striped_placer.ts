@@ -14,6 +14,7 @@ import { PlacementError, type ReplicaPlacer } from "./placement.ts";
  *
  * @param seed Seeds the random offsets. Only the low 32 bits are used. Reusing a placer continues
  *   its random sequence.
+ * @experimental
  */
 export function createStripedPlacer(seed: number): ReplicaPlacer {
   const random = new Random(seed);

@@ -1,6 +1,7 @@
 /**
  * Traces which bytes of a message or frame became which field, for hex views and debugging.
  *
+ * @experimental
  * @module
  */
 

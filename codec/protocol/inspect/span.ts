@@ -14,6 +14,8 @@ import type { Path } from "../wire/errors.ts";
  * const { start, end, path, type, value } = spans.at(-1)!;
  * assert.deepEqual([start, end, path, type, value], [4, 6, ["errorCode"], "int16", 27]);
  * ```
+ *
+ * @experimental
  */
 export interface Span {
   /** The offset of the first byte, relative to the traced input. */

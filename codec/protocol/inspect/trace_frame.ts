@@ -40,6 +40,8 @@ interface FrameDecoder<Body, Header> {
  * assert.equal(header?.correlationId, 1);
  * assert.deepEqual(spans.filter(({ start }) => start === 8).at(-1)?.path, ["errorCode"]);
  * ```
+ *
+ * @experimental
  */
 export function traceResponseFrame<Res extends object>(
   api: Api<never, Res>,
@@ -79,6 +81,8 @@ export function traceResponseFrame<Res extends object>(
  * assert.equal(version, 1);
  * assert.deepEqual(spans.filter(({ start }) => start === 14).at(-1)?.path, ["topics"]);
  * ```
+ *
+ * @experimental
  */
 export function traceRequestFrame<Req extends object>(
   api: ServerApi<Req, never>,

@@ -21,6 +21,8 @@ import { checkInput, type Trace, type TraceOptions, Tracer, tryDecode } from "./
  * assert.deepEqual(error?.path, ["topics", 1, "name"]);
  * assert.deepEqual(partial, { topics: [{ name: "a" }, {}] });
  * ```
+ *
+ * @experimental
  */
 export function traceMessage<T extends object>(
   codec: Pick<MessageCodec<T>, "name" | "decode">,

@@ -6,7 +6,11 @@ import type { Span } from "./span.ts";
 import { SpanList } from "./span_list.ts";
 import { TracingReader } from "./tracing_reader.ts";
 
-/** Options for the trace functions. */
+/**
+ * Options for the trace functions.
+ *
+ * @experimental
+ */
 export interface TraceOptions extends Omit<DecodeOptions, "reader" | "headerReader"> {
   /**
    * The maximum number of spans for the header and for the body. Decoding continues beyond it without
@@ -21,7 +25,11 @@ export interface TraceOptions extends Omit<DecodeOptions, "reader" | "headerRead
   readonly missing?: number | undefined;
 }
 
-/** The result of tracing a message or frame. */
+/**
+ * The result of tracing a message or frame.
+ *
+ * @experimental
+ */
 export interface Trace<Message, Header = never> {
   /** The byte ranges of all fields, parents before children and in byte order. */
   readonly spans: readonly Span[];

@@ -358,6 +358,7 @@ export interface BrokerRegistrationRequest {
    *
    * Proposed in KIP-1095. No Kafka release up to 4.4.0 has this field.
    *
+   * @experimental
    * @generated from BrokerRegistrationRequest.json Pod
    */
   pod: string | null;
@@ -442,6 +443,8 @@ export interface BrokerRegistrationRequestInit {
    * such as the canaries of a rollout (KIP-1095).
    *
    * See {@linkcode BrokerRegistrationRequest.pod}.
+   *
+   * @experimental
    */
   pod?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */

@@ -321,6 +321,7 @@ export interface DescribeClusterResponseBroker {
    *
    * Proposed in KIP-1095. No Kafka release up to 4.4.0 has this field.
    *
+   * @experimental
    * @generated from DescribeClusterResponse.json DescribeClusterBroker.Pod
    */
   pod: string | null;
@@ -368,6 +369,8 @@ export interface DescribeClusterResponseBrokerInit {
    * such as the canaries of a rollout (KIP-1095).
    *
    * See {@linkcode DescribeClusterResponseBroker.pod}.
+   *
+   * @experimental
    */
   pod?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */

@@ -426,6 +426,7 @@ export interface MetadataResponseBroker {
    *
    * Proposed in KIP-1095. No Kafka release up to 4.4.0 has this field.
    *
+   * @experimental
    * @generated from MetadataResponse.json MetadataResponseBroker.Pod
    */
   pod: string | null;
@@ -464,6 +465,8 @@ export interface MetadataResponseBrokerInit {
    * such as the canaries of a rollout (KIP-1095).
    *
    * See {@linkcode MetadataResponseBroker.pod}.
+   *
+   * @experimental
    */
   pod?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */

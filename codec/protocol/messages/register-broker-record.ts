@@ -357,6 +357,7 @@ export interface RegisterBrokerRecord {
    *
    * Proposed in KIP-1095. No Kafka release up to 4.4.0 has this field.
    *
+   * @experimental
    * @generated from RegisterBrokerRecord.json Pod
    */
   pod: string | null;
@@ -451,6 +452,8 @@ export interface RegisterBrokerRecordInit {
    * such as the canaries of a rollout (KIP-1095).
    *
    * See {@linkcode RegisterBrokerRecord.pod}.
+   *
+   * @experimental
    */
   pod?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */

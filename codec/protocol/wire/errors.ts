@@ -145,6 +145,8 @@ export class EncodeError extends Error {
  *
  * assert.equal(formatPath(["topics", 49, "name"]), "topics[49].name");
  * ```
+ *
+ * @experimental
  */
 export function formatPath(path: Path): string {
   return path.map((key, i) => typeof key === "number" ? `[${key}]` : i ? `.${key}` : key).join("");

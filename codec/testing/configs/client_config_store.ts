@@ -39,6 +39,8 @@ const ACKS_VALUES = ["all", "-1", "0", "1"];
  * const { configs } = store.describe(resource, { includeSynonyms: false });
  * assert.equal(configs[0]?.value, "all");
  * ```
+ *
+ * @experimental
  */
 export class ClientConfigStore {
   readonly #configsByClient: Map<string, Map<string, string>> = new Map();

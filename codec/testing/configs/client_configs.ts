@@ -22,6 +22,8 @@ import { ClientConfigStore } from "./client_config_store.ts";
  * const store = enableClientConfigs(new FakeBroker());
  * store.put("checkout", "acks", "all"); // Applies to the client ID "checkout".
  * ```
+ *
+ * @experimental
  */
 export function enableClientConfigs(
   broker: FakeBroker,

@@ -35,7 +35,11 @@ export interface FakeNode {
   port: number;
   /** The rack, or `null`. */
   rack: string | null;
-  /** The pod (KIP-1095), or `null`. */
+  /**
+   * The pod (KIP-1095), or `null`.
+   *
+   * @experimental
+   */
   pod: string | null;
   /** Whether the broker is fenced. Metadata responses omit fenced brokers. */
   isFenced: boolean;
