@@ -1,9 +1,12 @@
 /**
- * Apache Kafka's wire protocol for Deno, Node, Bun and browsers.
+ * Apache Kafka's clients and wire protocol for Deno, Node, Bun and browsers.
  *
- * This entry has the `connect…` functions, the errors, the codecs for BrokerRegistration,
- * RegisterBrokerRecord, Metadata, DescribeCluster and DescribeConfigs, frames, the `Connection` state
- * machine and redirect rules. The other messages and Kafka's constants are in `kafka-wire/messages`.
+ * Most applications start with {@linkcode connectProducer}, {@linkcode connectConsumer} or
+ * {@linkcode connectAdmin}.
+ *
+ * This entry also has the errors, frames, redirect rules, the `Connection` state machine, and the
+ * codecs for BrokerRegistration, RegisterBrokerRecord, Metadata, DescribeCluster and
+ * DescribeConfigs. The other messages and Kafka's constants are in `kafka-wire/messages`.
  *
  * @example
  * ```ts
@@ -59,11 +62,6 @@ export type {
   MemberAssignment,
 } from "./codec/client/consumer/group/assignors.ts";
 
-// Consume records as a work queue
-export { connectShareConsumer } from "./codec/client/share_consumer/share_consumer.ts";
-export type { ShareConsumerOptions } from "./codec/client/share_consumer/options.ts";
-export type { ShareConsumer, ShareConsumerMetrics } from "./codec/client/share_consumer/types.ts";
-
 // Administer topics, groups and configs
 export { connectAdmin } from "./codec/client/admin/admin.ts";
 export { PartialGroupError } from "./codec/client/admin/partial_group_error.ts";
@@ -79,6 +77,11 @@ export type {
   OffsetReset,
   TopicDescription,
 } from "./codec/client/admin/types.ts";
+
+// Consume records as a work queue
+export { connectShareConsumer } from "./codec/client/share_consumer/share_consumer.ts";
+export type { ShareConsumerOptions } from "./codec/client/share_consumer/options.ts";
+export type { ShareConsumer, ShareConsumerMetrics } from "./codec/client/share_consumer/types.ts";
 
 // Send any request
 export {
