@@ -153,6 +153,22 @@ describe("the site", () => {
     expect(await parents.locator("summary").allTextContents()).toEqual(["Find a problem"]);
   });
 
+  it("lists the clients before the generated messages", async () => {
+    await open("modules/kafka-wire.html");
+    const entries = page.locator("#tsd-nav-container > li", { hasText: /^kafka-wire/ });
+    await entries.first().waitFor();
+    const names = await entries.locator("> details > summary").allTextContents();
+    expect([names[0], names.at(-1)]).toEqual(["kafka-wire", "kafka-wire/messages"]);
+
+    const inSidebar = await entries.first().locator("li summary").allTextContents();
+    expect(inSidebar.slice(0, 3))
+      .toEqual(["Produce records", "Consume records", "Administer topics, groups and configs"]);
+    expect(inSidebar.at(-1)).toBe("Generated messages");
+    const groups = page.locator(".col-content .tsd-member-group");
+    expect(await groups.locator("h2").allTextContents()).toEqual(inSidebar);
+    expect(await groups.locator("dt a").first().textContent()).toBe("connectProducer");
+  });
+
   it("works under a path, and loads nothing from elsewhere", async () => {
     const base = "https://example.test/kafka-wire/";
     const hosted = await browser.newPage();
@@ -201,6 +217,14 @@ describe("a page of the site", () => {
     await page.locator(".tsd-tag-throws").getByRole("link", { name: "OptionsError" }).click();
     await page.waitForURL(/classes/);
     expect(await page.title()).toMatch(/^OptionsError /);
+  });
+
+  it("says whether a function is experimental", async () => {
+    const tag = page.locator(".col-content .tsd-tag", { hasText: "Experimental" });
+    await open("functions/kafka-wire.connectShareConsumer.html");
+    expect(await tag.count()).toBeGreaterThan(0);
+    await open("functions/kafka-wire.connectConsumer.html");
+    expect(await tag.count()).toBe(0);
   });
 
   it("lists a message's fields in their order on the wire", async () => {

@@ -18,6 +18,7 @@ import {
 } from "typedoc";
 import { buildInspector } from "./inspector.ts";
 import { renderCode } from "./site_code.ts";
+import { groupExports } from "./site_groups.ts";
 import { shortenMaxApiVersions, sortMembers } from "./site_members.ts";
 import { indexVocabulary } from "./site_search.ts";
 
@@ -55,6 +56,7 @@ app.converter.on(
   ({ project }) => sortMembers(project),
   AFTER_GROUPING,
 );
+app.converter.on(Converter.EVENT_RESOLVE_END, groupExports, AFTER_GROUPING);
 app.renderer.on(IndexEvent.PREPARE_INDEX, indexVocabulary);
 // Mermaid has 2 MB, so only the pages with a diagram load it.
 app.renderer.hooks.on("body.end", ({ page: { model }, relativeURL }) => {
