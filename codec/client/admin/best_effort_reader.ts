@@ -25,8 +25,8 @@ import { type Caller, readFromAnyBroker, shouldRetry } from "./operation.ts";
 /** How long a request to a nearby cluster may take by default. */
 const MIN_WAIT_MS = 5_000;
 /**
- * A request to a distant cluster may take this many times as long as a connection took to open. It
- * may have to open a connection first, and then another to try a second broker.
+ * For a distant cluster, the default timeout of a request is this many times the time that it took
+ * to open a connection. That leaves time to connect to one broker, and then to try a second.
  */
 const WAIT_IN_CONNECTIONS = 3;
 

@@ -54,8 +54,8 @@ export async function describeTopics(
 }
 
 /**
- * Throws if a topic in a Metadata response has an error. The errors of its partitions are ignored:
- * a partition without a leader has one, but can still be described.
+ * Throws if a topic in a Metadata response has an error. The errors of its partitions are ignored,
+ * because a partition without a leader has an error code but can still be described.
  */
 export function throwOnTopicError(topics: readonly MetadataResponseTopic[]): void {
   throwOnError({ topics: topics.map(({ name, errorCode }) => ({ name, errorCode })) });

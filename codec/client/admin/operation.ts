@@ -16,7 +16,7 @@ const BACKUP_DELAY_MS = 1_000;
 const MAX_BACKUP_REQUESTS = 3;
 
 /**
- * What a function that only reads, such as `fetchMetadata`, uses to send its requests. `Operation`,
+ * Sends the requests of read-only functions such as `fetchMetadata`. `Operation`,
  * `BestEffortReader` and the `Session` of `checkCluster` implement it, so they can share those
  * functions although their rules for timeouts and retries differ.
  */

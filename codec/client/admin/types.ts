@@ -172,9 +172,9 @@ export interface GroupDescription extends GroupListing {
     readonly committed: bigint | undefined;
     /**
      * The metadata that the application has committed with the offset, as with `commitOffsets`, or
-     * `""`. A kafka-wire consumer uses the metadata to list the records that it has finished out of
-     * order, and such a list also appears as `""`. It is `undefined` if there is no offset, and for
-     * a share group.
+     * `""` if it has committed none. A kafka-wire consumer also uses the metadata, to list the
+     * records that it has finished out of order. Such a list is hidden, and `""` is returned in its
+     * place. The value is `undefined` if there is no offset, and for a share group.
      */
     readonly metadata: string | undefined;
     /** The high watermark. */

@@ -73,9 +73,9 @@ export class Call<Kind extends Command = Command> {
 
   // Only `RequestQueue` changes the following fields.
   /**
-   * The call's state in `RequestQueue`. For the states without a name here, such as waiting for a
-   * connection, it is the queue's set that holds the call, so that the call can be removed from
-   * that set. It is `undefined` once the call has ended.
+   * The call's state in `RequestQueue`. Three states are strings. In the others, such as waiting
+   * for a connection, the queue keeps the call in a `Set`. This field then refers to that set, so
+   * that the call can be removed from it. It is `undefined` once the call has ended.
    */
   location: "inFlight" | "backingOff" | "awaitingMetadata" | Set<Call> | undefined;
   /** The connection that the call waits for or is in flight on. */

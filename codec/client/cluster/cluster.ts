@@ -434,7 +434,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     }
     switch (effect.type) {
       case "ready":
-        // An idle connection was dropped earlier. Its broker may have shut down, and another
+        // If an idle connection was dropped earlier, its broker may have shut down, and another
         // cluster may have taken over the address. Unless this new connection has confirmed the
         // cluster ID (KIP-1242), fetch metadata, whose response has the cluster ID too.
         if (this.#wasDropped && !effect.identity.verified) this.#schedule.requestRefresh();

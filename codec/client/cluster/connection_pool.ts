@@ -48,8 +48,9 @@ export class ConnectionPool {
     spare: new Map(),
   };
   /**
-   * The connections that may have effects that `Cluster` has not read yet. A connection adds itself
-   * to this list whenever it handles an input, so it can appear more than once.
+   * The connections that may have effects (outputs such as writes and events) that `Cluster` has
+   * not polled yet. A connection adds itself to this list whenever it handles an input, so it can
+   * appear more than once.
    */
   readonly #unread: NodeConnection[] = [];
   #deadlineMs = Infinity;
@@ -241,8 +242,8 @@ export class ConnectionPool {
    * `source`, instead of waiting for a new connection. It is retired as soon as any node's main
    * connection is ready, or any connection is lost.
    *
-   * Without those two conditions, `source` could work although every node is unreachable, which
-   * would hide a wrong advertised listener or redirect rule.
+   * If no node advertised its address, or if there were a redirector, `source` could work although
+   * every node is unreachable, which would hide a wrong advertised listener or redirect rule.
    *
    * `source` never becomes the connection to the node that advertises its address, because a load
    * balancer may have led it to a different broker.

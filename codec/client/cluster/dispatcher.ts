@@ -56,9 +56,9 @@ export class Dispatcher extends ClusterComponents {
       this.cache.generation,
     );
     if (command.type === "refreshMetadata") call.minRefreshCount = this.schedule.nextEndedCount;
-    // The second argument asks the queue to keep this call in order with the others whose route
-    // names the same node ID. It does so for every call of a broker client, for `awaitRoute`, and
-    // for calls that are never retried, such as the producer's.
+    // The second argument is `isOrdered`. Ordered calls with the same `{ node }` route are sent in
+    // the order in which they were made. That applies to every call of a `connectBroker` client, to
+    // `awaitRoute`, and to calls with `retries: 0`, such as the producer's.
     this.queue.add(call, !!onlyNode || command.type !== "call" || command.retries === 0);
     this.engine.wakeBy("callDeadline", call.deadlineMs);
   }
@@ -202,8 +202,8 @@ export class Dispatcher extends ClusterComponents {
    * the first connection to a broker.
    *
    * Only idempotent calls are sent this way. If the brokers turn out to be unreachable, a
-   * rebootstrap closes the bootstrap connection, and any other call would fail with an unknown
-   * outcome.
+   * rebootstrap closes the bootstrap connection. A call in flight that is not idempotent could not
+   * be retried, and would fail with an unknown outcome.
    */
   #sendToBootstrap(): void {
     for (const call of this.queue.listAwaitingGroup("any")) {
@@ -603,8 +603,9 @@ export class Dispatcher extends ClusterComponents {
     this.queue.remove(call);
     if (lookup) {
       for (const waiting of this.queue.endCoordinatorLookup(lookup)) {
-        // A lookup times out with the call that started it. Calls that joined it later still have
-        // time, so route them again, which starts a new lookup.
+        // Several calls can wait for one FindCoordinator lookup, which has the deadline of the
+        // first. If it times out, the later calls still have time, so route them again, which
+        // starts a new lookup.
         if (reason === "CALL_TIMEOUT") this.queue.reroute(waiting);
         else {
           waiting.errorCode = errorCode;

@@ -19,14 +19,16 @@ import type { ClusterEngine } from "./engine.ts";
 import type { NodeConnection } from "./node_connection.ts";
 
 /**
- * A closed connection counts as a drop only if it worked within this time. If this were shorter
- * than a round trip, real drops would be missed. If it were longer than a load balancer's idle
- * timeout, the connections that the load balancer closes would be counted.
+ * A closed connection is blamed on its request only if the connection became ready or received a
+ * response within this time. If this were shorter than a round trip, a broker that closes the
+ * connection on reading the request would go unnoticed. If it were longer than a load balancer's
+ * idle timeout, the idle connections that the load balancer closes would be blamed on requests too.
  */
 const MAX_SILENCE_MS = 1_000;
 /**
- * A larger request does not count as a drop, because a broker also closes the connection when a
- * request exceeds its size limit. This is half of the limit that some hosted services have.
+ * A closed connection is not blamed on the API version of a request that is larger than this,
+ * because a broker also closes the connection when a request exceeds its size limit. The value is
+ * half of the limit that some hosted services have.
  */
 const MAX_REQUEST_BYTES = 512 << 10;
 /**

@@ -73,8 +73,8 @@ export function getThrottleMs(
  * Returns the distinct error codes in a response, from its top level down to its partitions.
  *
  * Unlike `findErrors`, it includes NONE, because a request must not be retried if any of it has
- * succeeded. However, NONE is ignored in a struct that contains other codes. For example, if the
- * top-level code is NONE and every partition has failed, nothing has succeeded.
+ * succeeded. However, NONE is ignored if there are error codes at a level below it. For example, if
+ * the top-level code is NONE and every partition has failed, nothing has succeeded.
  *
  * Secondary codes such as `acknowledgeErrorCode` are left out.
  */

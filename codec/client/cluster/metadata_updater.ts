@@ -177,8 +177,8 @@ export class MetadataUpdater extends ClusterComponents {
     if (this.schedule.dueSinceMs === undefined) return;
     this.#failure = { message: `failed: ${message}`, lastFailure: reason, code, tlsProblem };
     if (!this.schedule.isDue) return;
-    // Give the nodes with bad metadata another chance. Otherwise, if all the other nodes are
-    // unreachable, the client would keep trying those and never ask the only node that responds.
+    // Stop avoiding the nodes whose last metadata was unusable or out of date. If all the other
+    // nodes are unreachable, the client would otherwise never ask the only nodes that respond.
     this.health.forgetBadMetadata();
     this.#failRefresh();
   }

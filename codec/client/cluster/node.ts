@@ -1,8 +1,8 @@
 import type { ClusterNode } from "./view.ts";
 
 /**
- * The client forgets a node's pod after this many responses in a row have listed pods for other
- * nodes, but none for this node.
+ * The client forgets a node's pod (a named group of brokers, KIP-1095) after this many responses in
+ * a row have listed pods for other nodes, but none for this node.
  */
 const MAX_POD_OMISSIONS = 2;
 
@@ -26,7 +26,8 @@ export class Node {
   }
 
   /**
-   * Applies the pod in a metadata response, and returns whether the pod or its confidence changed.
+   * Updates the node's pod (a named group of brokers) from a metadata response. Returns whether
+   * `pod` or `podConfidence` has changed.
    *
    * Brokers without KIP-1095 omit all pods, so during a rolling upgrade a missing pod does not mean
    * that the node has none. The pod is kept, marked as stale.

@@ -38,7 +38,7 @@ export class NodeHealth {
 
   /**
    * Returns the earliest time for the next connection attempt, which is at least 1 ms after the
-   * last attempt. Otherwise, with a backoff of 0 and attempts that fail at once, the machine would
+   * last attempt. Otherwise, with a backoff of 0 and attempts that fail at once, the client would
    * loop for ever without time advancing.
    */
   getNextAttemptMs(nodeId: number): number {
@@ -132,9 +132,9 @@ export class NodeHealth {
     this.#failedFinally.delete(nodeId);
     for (const id of this.#down) {
       // A ready connection ends an outage, so no node counts as down any more. The exception is a
-      // bootstrap address of the wrong kind, such as a controller in `bootstrap.servers`. Its
-      // connection becomes ready and then fails. Two such addresses would keep clearing each other,
-      // and `allNodesDown` would never be emitted.
+      // bootstrap address of the wrong kind, such as a controller in `bootstrap.servers`, whose
+      // connection becomes ready and then fails. With two such addresses, connecting to one would
+      // remove the other from `#down`, so `allNodesDown` would never be emitted.
       if (id >= 0 || this.findFailure(id)?.reason !== "CLUSTER_MISMATCH") this.#down.delete(id);
     }
   }
@@ -161,9 +161,9 @@ export class NodeHealth {
   /**
    * Forgets these nodes, because they have left the cluster or the client rebootstraps.
    *
-   * It keeps the count of a node's rejected logins, and since when the node has been returning
-   * another cluster's ID. The client gives up when either reaches a limit, which would never happen
-   * if every rebootstrap reset them.
+   * Two things are kept for each node: how many logins it has rejected, and how long it has been
+   * returning another cluster's ID. The client gives up when either reaches a limit, which would
+   * never happen if every rebootstrap reset them.
    */
   forget(nodeIds: Iterable<number>): void {
     const tables = [

@@ -86,7 +86,7 @@ export class NodeSelector {
       return ready;
     }
     // A bootstrap server is connected, but cannot take a request now. Connecting to a second one
-    // would be a waste, because the client stops using it as soon as metadata arrives.
+    // would be a waste, because bootstrap servers are needed only until the first metadata arrives.
     if (hasBusyBootstrap) return "wait";
     if (unconfirmed) unconfirmed.prepareToSend();
     else if (connecting !== undefined) {

@@ -20,7 +20,7 @@ export interface Backlog {
  * - unrouted: its destination has yet to be looked up, or looked up again;
  * - waiting for its retry backoff, for a metadata refresh, or for a coordinator lookup;
  * - in the backlog of one connection, until that connection can take it;
- * - waiting for any one of a group of nodes, as with the route `"any"`;
+ * - waiting for any one of several nodes, as with the route `"any"`;
  * - in flight.
  *
  * Calls are routed and sent in the order in which they entered their state.
@@ -53,7 +53,10 @@ export class RequestQueue {
     return false;
   }
 
-  /** Whether a call may be waiting for a connection, or for any node of a group. */
+  /**
+   * Whether there are calls that wait for a specific connection, or for any one of several nodes.
+   * It can still be `true` after the last such call has left, because empty sets are removed later.
+   */
   get hasCallsToSend(): boolean {
     return this.#backlogs.size + this.#groups.size > 0;
   }

@@ -57,9 +57,9 @@ export class BootstrapFailures {
    * Returns a copy of `failure` whose message lists the error of each server. Details such as
    * `code` come from the latest failure that is not retriable, or else from the latest of all.
    *
-   * If all servers are down, a reason that is not retriable, such as `AUTH_FAILED`, replaces
-   * `ALL_NODES_DOWN`. A broker client has only one server, so it reports that server's failure
-   * itself instead of `ALL_NODES_DOWN`.
+   * The reason `ALL_NODES_DOWN` is replaced with a more specific one in two cases. If a server's
+   * failure is not retriable, such as `AUTH_FAILED`, its reason is used. And a client from
+   * `connectBroker` has only one server, so the result is simply that server's failure.
    */
   addTo(failure: Failure): Failure {
     const all = [...this.#failures.values()];

@@ -91,9 +91,9 @@ class BrokerClientImpl extends BaseClient {
   }
 
   /**
-   * If a call has failed because the connection ended, uses the connection's reason, such as
-   * `PEER_CLOSED`, instead of a general one such as `OUTCOME_UNKNOWN`. With only one connection,
-   * that is the more useful reason.
+   * If a call has failed because the connection ended, its error gets the reason why it ended, such
+   * as `PEER_CLOSED`, instead of a general reason such as `OUTCOME_UNKNOWN`. That is more useful
+   * for a client that has only one connection.
    */
   protected override describe(failure: Failure): Failure {
     const { lastFailure, ...rest } = failure;

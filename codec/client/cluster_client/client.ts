@@ -248,9 +248,10 @@ export class BaseClient {
     timeoutMs: number,
   ): Promise<Res> {
     const id = this.createId();
-    // Because of `retries: 0`, marking the call as idempotent never causes a second attempt. But a
-    // lost connection then fails it with RETRIES_EXHAUSTED instead of OUTCOME_UNKNOWN, and a call
-    // with the route `"any"` may use the bootstrap connection (`ConnectionPool.endBootstrap`).
+    // `idempotent` causes no retry here, because of `retries: 0`. It is set for two other effects.
+    // A lost connection fails the call with RETRIES_EXHAUSTED instead of OUTCOME_UNKNOWN. And a
+    // call with the route `"any"` can be sent on the bootstrap connection, instead of waiting for a
+    // new connection (see `ConnectionPool.endBootstrap`).
     const idempotent = hasResponse(api, message);
     const command = {
       type: "call",
@@ -443,8 +444,8 @@ export class BaseClient {
     const { refreshFailure } = this.machine;
     const hasCause = failure.sent === "maybe" || failure.lastFailure || failure.errorCode;
     if (failure.reason !== "CALL_TIMEOUT" || !refreshFailure || hasCause) return failure;
-    // The refresh failed because its connection did. While the client connects, `#createError` adds
-    // the connection failures to the error anyway.
+    // `lastFailure` is set if the refresh failed because of its connection. Do not add that while
+    // the client is connecting, because `#createError` then lists the connection failures anyway.
     if (refreshFailure.lastFailure && this.#connecting) return failure;
     const { message, ...details } = refreshFailure;
     const problem = `${failure.problem}; the last attempt to fetch metadata ${message}`;

@@ -25,9 +25,9 @@ export type ClientEvent =
     /** One line for a log, without secrets. Its wording can change, so branch on `type`. */
     readonly message: string;
     /**
-     * How many similar events this event summarises. It is the latest of them. A failure that keeps
-     * happening is reported at once, and then once a minute with this count. Changes of state are
-     * always reported one by one.
+     * The number of similar events that this one stands for, of which it is the latest. A failure
+     * that keeps happening is reported at once, and then once a minute with this count. Changes of
+     * state are always reported one by one.
      */
     readonly repeats?: number;
   }
@@ -68,9 +68,10 @@ export type ClientEvent =
      *
      * - A consumer has released the partitions while a handler was still running, or before a
      *   record was acknowledged. The next owner receives those records again.
-     * - A share consumer has used up one of the limited delivery attempts of records that never
-     *   reached a handler. That is reported when it releases records that had been delivered
-     *   before, and when a response that may have had records times out or is emptied by a quota.
+     * - Records that a share consumer had acquired never reached a handler, but have used up one of
+     *   their limited delivery attempts. This is reported when the consumer releases redelivered
+     *   records, and when a fetch that may have acquired records times out or is emptied by a
+     *   quota.
      */
     | { readonly type: "abandoned"; readonly partitions: readonly TopicPartition[] }
     /** Partitions were taken away before their offsets could be committed. */

@@ -50,7 +50,7 @@ export interface ClientOptions {
   readonly dialer?: Dial | Dialer | undefined;
   /**
    * Encrypts the connections: `true`, or TLS settings for the sockets of Node, Deno or Bun. Default
-   * `false`, but it is required with `sasl`.
+   * `false`, but with `sasl` you must set it explicitly, even if to `false`.
    */
   readonly tls?: boolean | TlsOptions | undefined;
   /**

@@ -65,8 +65,8 @@ export class RepeatLimiter<Event> {
 }
 
 /**
- * Returns whether an interval has ended. If repetitions are held back, it lasts until its timer has
- * reported them, even if the timer is late.
+ * Returns whether an interval has ended. An interval with unreported repetitions does not end until
+ * its timer has reported them, even if the timer fires late.
  */
 function isOver({ endMs, held }: Repeats<unknown>, nowMs: number): boolean {
   return !held && nowMs >= endMs;

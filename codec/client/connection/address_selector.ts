@@ -19,7 +19,8 @@ import type { ConnectionSettings } from "./options.ts";
 export interface ClusterInfo {
   /**
    * Returns the cluster's current ID, metadata generation and redirector. They can change while a
-   * connection exists, so the connection uses them instead of its own options.
+   * connection exists, so the connection reads them here instead of from the options that it was
+   * created with.
    */
   read(): Pick<RedirectInput, "clusterId" | "generation"> & Pick<ConnectionSettings, "redirector">;
   /**

@@ -72,8 +72,9 @@ export function createSendCommand<Req, Res>(api: Api<Req, Res>, request: {
 }
 
 /**
- * Encodes a request at `highest`, or at a lower version if the message needs that. If it needs a
- * higher version instead, the error says whether the broker or `maxApiVersions` is in the way.
+ * Encodes a request in the version `highest`, or in a lower version if the message needs that. If
+ * the message needs a higher version, it throws an error that says whether the broker is too old or
+ * `maxApiVersions` forbids that version.
  */
 function encodeRequest<Req>(
   api: Api<Req, unknown>,

@@ -676,9 +676,8 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
 
   /**
    * Whether the connection may be dead, because a probe has no response yet or a request is past
-   * its deadline. New requests are rejected meanwhile. If the connection does turn out to be dead,
-   * we then know that the broker has not received them, so they are safe to send after
-   * reconnecting.
+   * its deadline. New requests are rejected meanwhile, so that they never reach a dead socket. They
+   * are then known not to have reached the broker, and are safe to send after reconnecting.
    */
   private isUnconfirmed(nowMs: number): boolean {
     return this.isProbing || this.requests.isOverdue(nowMs);

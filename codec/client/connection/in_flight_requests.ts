@@ -238,7 +238,7 @@ export class InFlightRequests {
 
   /**
    * Records that all writes up to `writeSeq` have been flushed, which completes the requests among
-   * them that expect no response. Returns `false` if there has been no such write.
+   * them that expect no response. Returns `false` if no write has had that number yet.
    */
   markFlushed(writeSeq: number): boolean {
     if (writeSeq >= this.nextWriteSeq) return false;
@@ -349,8 +349,9 @@ export class InFlightRequests {
   }
 
   /**
-   * Fails the application's requests, oldest first. Writes that the driver has not polled yet are
-   * taken back, so that their requests can be reported with `sent: "no"`.
+   * Fails the application's requests, oldest first. Writes that have not yet been handed to the
+   * driver, which owns the socket, are withdrawn, so that their requests can be reported with
+   * `sent: "no"`.
    */
   failAll({ reason: cause, undecodableId }: Pick<Failure, "reason" | "undecodableId">): void {
     this.nextWriteSeq -= this.engine.withdraw(({ type }) => type === "write");
@@ -366,8 +367,9 @@ export class InFlightRequests {
       this.engine.emit({
         type: "requestFailed",
         id,
-        // The writes that were taken back above are always the most recent, and `nextWriteSeq` has
-        // been lowered by their number. So the driver has polled exactly the writes below it.
+        // The writes that were withdrawn above are always the most recent, and `nextWriteSeq` has
+        // been lowered by their number. So only a write with a lower `writeSeq` can have reached
+        // the socket.
         sent: writeSeq < this.nextWriteSeq ? "maybe" : "no",
         flushed: writeSeq <= this.flushedWriteSeq,
         reason,

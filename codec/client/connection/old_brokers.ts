@@ -3,7 +3,7 @@
 // A schema says which versions have a field, but not which versions understand each of its values.
 // For example, every version of ListOffsets has a timestamp, but the special timestamp
 // MAX_TIMESTAMP needs version 7. The encoder cannot know that, so this file lists such values. It
-// also has the alternatives that errors suggest when a broker lacks an API or a field.
+// also lists what to use instead when a broker lacks an API or a field, for error messages.
 
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { CoordinatorType, IsolationLevel, OffsetSpec } from "../../protocol/enums.ts";

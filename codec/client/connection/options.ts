@@ -175,8 +175,8 @@ export const SHARED_OPTIONS: OptionTable<SharedSettings> = /* @__PURE__ */ (() =
   sasl: {
     ...anObject(),
     secret: true,
-    // If `sasl` has only the name of a mechanism, the driver supplies the tokens, so there are no
-    // credentials to check.
+    // If `sasl` has only the name of a mechanism, there are no credentials to check. The driver
+    // then computes the SASL tokens, in response to `evaluateChallenge` actions.
     convert: (sasl: SaslOptions) =>
       Object.keys(sasl).length > 1 ? validateSasl(sasl) : validateMechanismName(sasl),
   },

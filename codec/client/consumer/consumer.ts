@@ -260,9 +260,10 @@ class ConsumerImpl {
   }
 
   /**
-   * Waits until a consumer with `partitions` and a `groupId` has read the group's offsets. Until
-   * then `assignment()` is empty and `seek` throws, and code that is ported from Java calls those
-   * right after `assign`. The method is static so that applications do not see it on the consumer.
+   * Waits until a consumer with the `partitions` and `groupId` options has read the group's
+   * offsets. Until then `assignment()` is empty and `seek` throws, which would break code that is
+   * ported from Java and calls them straight after assigning partitions. The method is static so
+   * that applications do not see it on the consumer.
    */
   static async waitForOffsets(consumer: ConsumerImpl): Promise<void> {
     const isDone = () =>
@@ -459,8 +460,8 @@ class ConsumerImpl {
   }
 
   /**
-   * Makes `close` throw if it removes a partition whose finished records, or whose position after a
-   * seek, have not been committed. It applies only with `enableAutoCommit`.
+   * Called for each partition that is removed while the consumer closes. With `enableAutoCommit`,
+   * it makes `close` throw if the partition has finished records or a seek that were not committed.
    */
   #checkCommitted(partition: AssignedPartition, reason: ClientError): void {
     const committer = this.#context.settings.enableAutoCommit && this.#group?.committer;
@@ -495,8 +496,8 @@ class ConsumerImpl {
   }
 
   /**
-   * Returns a partition if the application knows that it is assigned, which it does from the call
-   * of `onPartitionsAssigned` on. These are the partitions that `assignment()` lists.
+   * Returns an assigned partition, unless it is still waiting to be passed to
+   * `onPartitionsAssigned`. So it finds the same partitions that `assignment()` lists.
    */
   #findAnnounced(target: TopicPartition): AssignedPartition | undefined {
     const partition = this.#assignment.find(target);

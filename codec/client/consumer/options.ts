@@ -101,9 +101,10 @@ export interface ConsumerOptions extends CommonOptions {
   /** The default for the `maxRecords` of a batch. Default 500. */
   readonly maxPollRecords?: number | undefined;
   /**
-   * When a record is finished: when its handler resolves or the loop requests the next one
-   * (`"implicit"`, the default), or only at `acknowledge` (`"explicit"`). Code that reads ahead,
-   * such as a stream, needs `"explicit"`.
+   * Decides when a record counts as finished, so that it can be committed. With `"implicit"`, the
+   * default, that is when its handler resolves or the loop requests the next record. With
+   * `"explicit"`, it is when you call `acknowledge`. Code that reads ahead, such as a stream, needs
+   * `"explicit"`.
    */
   readonly acknowledgementMode?: "implicit" | "explicit" | undefined;
   /** Commits finished records periodically, at a rebalance and in `close()`. Default `true`. */
@@ -111,10 +112,11 @@ export interface ConsumerOptions extends CommonOptions {
   /** The time between automatic commits. Default 5000 ms. */
   readonly autoCommitIntervalMs?: number | undefined;
   /**
-   * Whether a commit's metadata lists the records after the committed offset that are already
-   * finished, and whether the consumer skips the records that a partition's previous owner has
-   * listed. Default `true`. Set it to `false` for as long as the group has members that use other
-   * clients, because those process records without updating the list.
+   * Whether commits list records that finished out of order. If records 5 and 7 are finished but
+   * 6 is not, the committed offset is 6, and the commit's metadata lists 7. With this option, the
+   * consumer writes such lists, and skips the records that a partition's previous owner has listed.
+   * Default `true`. Set it to `false` for as long as the group has members that use other clients,
+   * because those process records without updating the list.
    */
   readonly commitFinishedOffsets?: boolean | undefined;
   /**
@@ -126,8 +128,8 @@ export interface ConsumerOptions extends CommonOptions {
   /** `"read_committed"` (the default, unlike Java's) hides open and aborted transactions. */
   readonly isolationLevel?: "read_committed" | "read_uncommitted" | undefined;
   /**
-   * The consumer's rack or zone, as the brokers name theirs. If they have a replica selector, the
-   * consumer reads from a replica in that rack (KIP-392). The consumer also reports the rack to
+   * The consumer's rack or zone, as named on the brokers. If the brokers have a replica selector,
+   * the consumer reads from a replica in that rack (KIP-392). The consumer also reports the rack to
    * its group, for rack-aware assignment. Default `""`, which is no rack.
    */
   readonly clientRack?: string | undefined;
@@ -170,7 +172,7 @@ export interface ConsumerOptions extends CommonOptions {
   readonly onPartitionsRevoked?: RebalanceListener | undefined;
   /**
    * Is called after partitions were lost. Other consumers may own them already. As in Java, it
-   * defaults to `onPartitionsRevoked`, whose `signal` has then aborted.
+   * defaults to `onPartitionsRevoked`, which is then called with an aborted `signal`.
    */
   readonly onPartitionsLost?: RebalanceListener | undefined;
 }

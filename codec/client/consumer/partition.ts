@@ -23,9 +23,7 @@ import type { MemoryAccount } from "./shared/memory_budget.ts";
 import type { RecordOwnership } from "./shared/record.ts";
 import type { Position } from "./types.ts";
 
-/**
- * The request that a partition without a position needs, to find out at which offset to continue.
- */
+/** The request that will find the offset to continue at, for a partition that has no position. */
 export type Lookup =
   /**
    * OffsetFetch, for the group's committed offset. This is also how the consumer finds out whether
@@ -40,8 +38,9 @@ export type Lookup =
      */
     readonly input?: { readonly start: EpochOffset; readonly end: bigint };
     /**
-     * Set if the group's offset is `input.end`, but may have had that value even before the
-     * transaction. The outcome then stays unknown, and the application has to seek.
+     * Set if the group's offset is `input.end`, but that does not prove that the transaction has
+     * committed, because the group might have had the same offset before. The application then has
+     * to seek.
      */
     readonly isInconclusive?: boolean;
   }
@@ -170,9 +169,9 @@ export class AssignedPartition implements TopicPartition {
   }
 
   /**
-   * Whether the partition has been fetched or committed. Until then, `topicId` and the group's
-   * offset may not belong together. If the topic was deleted and created again and our metadata is
-   * outdated, we have the ID of the old topic, and the group's offset in the new one.
+   * Whether the partition has been fetched or committed. Until then, it is not certain that the
+   * group's committed offset belongs to the topic with `topicId`. If the topic was recreated and
+   * our metadata is outdated, `topicId` is the old topic's, but the offset is the new topic's.
    */
   get hasUsedOffset(): boolean {
     return this.#hasUsedOffset;
@@ -237,8 +236,9 @@ export class AssignedPartition implements TopicPartition {
   }
 
   /**
-   * The object that links newly decoded records to this partition. Each seek, offset reset or
-   * rewind replaces it, which shows whether a record or a commit is from before that change.
+   * An object that identifies the period since the last seek, offset reset or rewind, each of which
+   * replaces it. Records and commits remember the object that was current at their time, which
+   * shows whether they are from before such a change.
    */
   get seekEpoch(): RecordOwnership {
     return this.#seekEpoch;
@@ -348,9 +348,10 @@ export class AssignedPartition implements TopicPartition {
   /**
    * Returns what to commit for the records that the application has passed to `commit`.
    *
-   * Suppose that it has passed record 5. If offset 6 is a transaction marker, the commit goes past
-   * it to 7, so that no lag remains. If 6 is a record that the loop has finished meanwhile, the
-   * commit stays at 6, because the application has not asked to commit that record.
+   * Suppose that it has called `commit` with record 5, which normally commits offset 6. If 6 is a
+   * transaction marker, the commit is for 7 instead, so that no lag remains. If 6 is a record, the
+   * commit stays at 6 even if that record is finished, because the application has not asked to
+   * commit it.
    */
   selectRequested(): PartitionCommit {
     const { commits: { requestedOffset, finishedByPreviousOwner }, unfinished, finishedOffset } =
@@ -396,8 +397,8 @@ export class AssignedPartition implements TopicPartition {
 
   #describeCommit(finishedOffset: bigint): PartitionCommit {
     const { unfinished, commits } = this;
-    // The previous owner may have finished records that this consumer has not reached yet. Keep
-    // them in the list, so that the next owner skips them too.
+    // The partition's previous owner may have finished records that this consumer has not reached
+    // yet. Keep listing them in the commit's metadata, so that the next owner skips them too.
     const unread = clipRanges(
       commits.finishedByPreviousOwner,
       unfinished.endOffset ?? finishedOffset,

@@ -149,8 +149,9 @@ export interface ForEachOptions {
    * (`"partition"`), those with the same key (`"key"`), or none (`"unordered"`). With `"key"`,
    * records without a key are unordered.
    *
-   * The default is `"partition"`, except that in explicit mode it waits only for the previous
-   * handler and not for its acknowledgement, so that a handler can collect records.
+   * The default is `"partition"`. If `acknowledgementMode` is `"explicit"`, the default is looser:
+   * a record starts once the previous handler has returned, without waiting for an
+   * acknowledgement. That lets a handler collect several records and acknowledge them together.
    */
   readonly ordering?: "partition" | "key" | "unordered" | undefined;
   /**
@@ -166,10 +167,10 @@ export type Position = "start" | "end" | bigint | Date;
 /** The progress in an assigned partition. A value that is not known yet is `undefined`. */
 export interface PartitionProgress extends TopicPartition {
   /**
-   * The lowest offset that is still to be delivered. That is after the records in progress, but not
-   * after a record that awaits a retry. During `onPartitionsRevoked`, and while no loop is running,
-   * it is the offset of the oldest unfinished record instead, and so is safe to store as the place
-   * to continue.
+   * The lowest offset that is still to be delivered. Records in progress count as delivered, but a
+   * record that awaits a retry does not. During `onPartitionsRevoked`, and while no loop is
+   * running, it is the offset of the oldest unfinished record instead, and so is safe to store as
+   * the place to continue.
    */
   readonly position: bigint | undefined;
   /**
@@ -198,8 +199,8 @@ export interface PartitionProgress extends TopicPartition {
  * A record is finished when the loop requests the next one, and only finished records are
  * committed. So code that reads ahead, such as a stream, needs `acknowledgementMode: "explicit"`.
  * After `break` or an exception, the current record is unfinished and will be delivered again. The
- * loop ends when the consumer is closed, and throws if it cannot continue. A loop cannot start
- * while another has a record.
+ * loop ends when the consumer is closed, and throws if it cannot continue. A second loop cannot
+ * start while the first is processing a record.
  */
 export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   /**
@@ -213,8 +214,9 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    * one batch at a time, and the partitions are spread over the free handlers. With `maxWaitMs`,
    * only the partitions that have a backlog are spread, and the others share a batch.
    *
-   * If a handler throws, its unfinished records are delivered again, and `forEachBatch` rejects. It
-   * continues instead if the `signal` of any record in that batch has aborted.
+   * If a handler throws, its unfinished records are delivered again, and `forEachBatch` rejects.
+   * But if the `signal` of any record in that batch has aborted, as when its partition was lost,
+   * `forEachBatch` continues.
    */
   forEachBatch(
     handler: (records: ConsumerRecord[]) => unknown,
@@ -231,7 +233,8 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    *
    * The committed offset is that of a partition's oldest unfinished record. The commit's metadata
    * lists the later records that are finished, so that the next owner skips them. A partition
-   * delivers at most 5,000 records from its oldest unfinished record on, and then waits for it.
+   * delivers at most 5,000 records, counted from its oldest unfinished one, and then waits until
+   * that record is finished.
    */
   forEach(handler: (record: ConsumerRecord) => unknown, options?: ForEachOptions): Promise<void>;
   /**
@@ -244,10 +247,11 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    */
   acknowledge(finished: ConsumerRecord | readonly ConsumerRecord[]): void;
   /**
-   * Leaves records unfinished, and delivers them again after a delay. Records that the ordering
-   * puts after them wait, and all others continue. Neither a rebalance nor `close` waits for the
-   * delay, and the partition's next owner then receives the records at once. Like `acknowledge`, it
-   * ignores a record that has been retried already, or been dropped by a `seek` or a rebalance.
+   * Leaves records unfinished, and delivers them again after a delay. Meanwhile, the later records
+   * of the same partition wait. With `ordering: "key"`, only those with the same key wait, and with
+   * `"unordered"`, none do. Neither a rebalance nor `close` waits for the delay, and the
+   * partition's next owner then receives the records at once. Like `acknowledge`, `retry` ignores a
+   * record that has been retried already, or been dropped by a `seek` or a rebalance.
    *
    * @param options `delayMs` defaults to 1000.
    * @throws {TypeError} If a record is finished already.

@@ -15,9 +15,9 @@ import type { Tasks } from "./tasks.ts";
 
 const MAX_REMEMBERED_FAILURES = 100;
 /**
- * A client normally connects to a broker only when it needs it. But if there are at most this many
- * candidates, it connects to all of them in advance, to save round trips later. Three brokers are
- * the most common cluster. A connection that stays unused closes after `connectionsMaxIdleMs`.
+ * A client normally connects to a broker only when it needs it. But if it might need at most this
+ * many brokers, it connects to all of them in advance, to save round trips later. Three is the most
+ * common cluster size. A connection that stays unused closes after `connectionsMaxIdleMs`.
  */
 const MAX_SPECULATIVE_CONNECTIONS = 3;
 /**

@@ -234,8 +234,9 @@ export class Context<Settings extends ContextSettings> {
     const work = { action: "connect", route: "any" as const };
     return this.retry(work, () =>
       step().catch((error) => {
-        // If the retries count as a stall, its error should name the step that keeps failing, and
-        // so what is missing, such as a topic. The action "connect" would not say that.
+        // If the retries go on for long, the client reports a stall with `work.action`. Use the
+        // action of the step that keeps failing. Unlike "connect", it says what is missing, such as
+        // a topic.
         work.action = error.action ?? work.action;
         throw error;
       }));

@@ -28,9 +28,9 @@ import type { ClientError } from "../errors/client_error.ts";
  */
 const MAX_TRANSFER_MS = 5_000;
 /**
- * If `requestTimeoutMs` is short, a transfer gets less than `MAX_TRANSFER_MS`, so that this many
- * transfers fit into the timeout. The margin is needed because a producer can exceed the limit by
- * up to one batch. With 1, requests on a slow link time out.
+ * A transfer is planned to take at most a third of `requestTimeoutMs`, if that is less than
+ * `MAX_TRANSFER_MS`. The margin is needed because a producer can have up to one batch more in
+ * transit than planned. Without it, that extra batch makes requests on a slow link time out.
  */
 const TRANSFERS_PER_TIMEOUT = 3;
 /**
@@ -41,11 +41,11 @@ const MIN_BYTES = 16_384;
 /**
  * A request up to this size is small: its whole duration counts as latency, and none as transfer.
  *
- * A producer at the lowest limit can have `MIN_BYTES` and one more small batch in flight, and that
- * must count as small. Otherwise the producer would never learn the latency of a slow broker, would
- * stay at the lowest limit, and its records would expire. If large requests counted too, the
- * transfer time on a slow link would be taken for latency, and requests would keep growing until
- * the client is stalled.
+ * A producer that is limited to `MIN_BYTES` in flight can exceed that by one small batch, and the
+ * total must still count as small. Otherwise the producer would never learn the latency of a slow
+ * broker, its limit would never rise, and its records would expire. If large requests counted too,
+ * the transfer time on a slow link would be taken for latency, and requests would keep growing
+ * until the client is stalled.
  */
 const MAX_SMALL_REQUEST_BYTES = 2 * MIN_BYTES;
 
@@ -54,8 +54,9 @@ const MAX_SMALL_REQUEST_BYTES = 2 * MIN_BYTES;
 /**
  * A Fetch response is large enough once its transfer lasts this many round trips. The link is idle
  * for one round trip between two responses, so it is then in use for more than 90 % of the time.
- * With 3, a backlog of 20 MB at a round trip of 400 ms takes about twice as many requests. Without
- * this bound, a Fetch from a nearby broker takes seconds, and a seek has to wait for it.
+ * With 3 instead of 12, a backlog of 20 MB at a round trip of 400 ms takes about twice as many
+ * requests. If responses kept growing beyond this size, a Fetch from a nearby broker would take
+ * seconds, and a seek would have to wait for it.
  */
 const EFFICIENT_ROUND_TRIPS = 12;
 /**
@@ -95,8 +96,8 @@ export class LinkCapacity {
   /**
    * The broker's latency: the duration of the last small request, or of any later request that was
    * faster. Large requests must be able to lower it, because during a backlog there are no small
-   * requests. One slow response would otherwise keep the target time high, and allow long
-   * transfers, until the backlog has gone.
+   * requests. One slow response would otherwise keep `#targetMs` high, and so allow long transfers,
+   * until the backlog has gone.
    */
   #latencyMs = 0;
   /** The shortest that any request has taken, which stands for the round trip. */
@@ -170,9 +171,9 @@ export class LinkCapacity {
     this.#shortestMs = Math.min(this.#shortestMs, durationMs);
     this.#longestMs = Math.max(busyMs, this.#longestMs * DURATION_DECAY);
     const measuredBytes = bytes * this.#targetMs / durationMs;
-    // `measuredBytes` is what this request's rate would carry in the target time. Any request can
-    // raise the limit to that, but only a request that took longer than the target time can lower
-    // it. A small, fast request measures a low rate too, but that does not show that a larger
+    // `measuredBytes` is how much could be transferred in `#targetMs` at this request's rate. Any
+    // request can raise the limit to that, but only a request that took longer than `#targetMs` can
+    // lower it. A small, fast request measures a low rate too, but that does not show that a larger
     // request would be slow.
     const isSlow = busyMs > this.#targetMs;
     if (isSlow || measuredBytes > (this.#maxBytes ?? this.#initialBytes)) {
@@ -181,10 +182,10 @@ export class LinkCapacity {
   }
 
   /**
-   * Falls back to the lowest limit if a request has failed after being in flight for the target
-   * time or longer, because another request of that size would probably time out too. Any other
-   * failure says nothing about the link. It keeps the limit, which would take a distant client
-   * several round trips to regain.
+   * Lowers the limit on the bytes in transit to `MIN_BYTES` if a request has failed after being in
+   * flight for `#targetMs` or longer, because another request of that size would probably time out
+   * too. Any other failure says nothing about the link, so the limit stays as it is. A distant
+   * client would need several round trips to raise it again.
    */
   handleFailure({ sent }: ClientError, durationMs: number, waitMs: number = 0): void {
     const busyMs = durationMs - waitMs;

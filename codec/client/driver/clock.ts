@@ -48,9 +48,9 @@ export function createClientClock(): Clock {
     return globals.performance.now() + offsetMs;
   };
   const schedule: Clock["schedule"] = (delayMs, callback) => {
-    // A test may replace `performance` without `setTimeout`. We check for that here and not in
-    // `nowMs`, because Node's global `performance` is a slow getter, and a consumer calls `nowMs`
-    // for every record.
+    // `nowMs` detects fake timers by a change of `setTimeout`, but a test might replace only
+    // `performance`. We check for that here and not in `nowMs`, because Node's global `performance`
+    // is a slow getter, and a consumer calls `nowMs` for every record.
     if (globals.performance !== performance) adoptGlobals();
     const fire = () => {
       if (timers.delete(timer)) callback();
@@ -84,7 +84,7 @@ export function sleep(clock: Clock, delayMs: number, signal?: AbortSignal): Prom
 
 /**
  * After a pause of the process, timeouts get a grace period (see `DeadlineTimer.startGraceIfLate`).
- * It is as long as the deadline was missed by, but no shorter or longer than these limits.
+ * A deadline that was missed by 200 ms gets 200 ms of grace, and so on, within these limits.
  */
 const MIN_GRACE_MS = 5;
 const MAX_GRACE_MS = 1000;
@@ -134,9 +134,9 @@ export class DeadlineTimer {
    */
   startGraceIfLate(nowMs: number): boolean {
     if (nowMs <= this.#deadlineMs) return false;
-    // A deadline that lies after the last grace period has had no grace period yet. Any other
-    // deadline gets a new one only if we have overshot the end of the last by more than
-    // `MAX_GRACE_MS`, which shows that the process was paused again.
+    // If the deadline is later than `#graceEndMs`, this is its first grace period. Otherwise it has
+    // had one already, and gets another only if that ended more than `MAX_GRACE_MS` ago, which
+    // shows that the process was paused again.
     if (this.#deadlineMs > this.#graceEndMs) this.#graceRenewals = 0;
     else if (nowMs <= this.#graceEndMs + MAX_GRACE_MS) return false;
     else if (++this.#graceRenewals > MAX_GRACE_RENEWALS) return false;

@@ -22,10 +22,10 @@ import { endpointError, type IssuedToken, requestToken } from "../sasl/token_end
 import { type Clock, sleep } from "./clock.ts";
 
 /**
- * A token is due for renewal after this fraction of its lifetime. Only a login renews a token, and
- * a connection logs in again after 0.85 of its session at the earliest, so the token must be due by
- * then. Java's 0.8 is too close. If the broker's clock were a little ahead, it would grant a
- * shorter session, and the next login would come before the token was due and use it again.
+ * A token is due for renewal after this fraction of its lifetime. Tokens are renewed only during a
+ * login, so a token must be due by the time a connection re-authenticates, which is after 85 % of
+ * its session at the earliest. The Java client's 0.8 leaves too little margin: a broker whose clock
+ * is a little ahead grants a shorter session, and the next login would then reuse the old token.
  */
 const RENEWAL_FACTOR = 0.5;
 /**

@@ -156,8 +156,8 @@ class Follower implements ConfigFollower {
   }
 
   /**
-   * Starts polling, beginning with the check for KIP-649. This runs again after each rebootstrap,
-   * because the brokers may then be different ones. The current values stay in effect.
+   * Checks whether the cluster supports KIP-649, and then starts polling. This runs again after
+   * each rebootstrap, because the brokers may be different ones. The current values stay in effect.
    */
   #restart(): void {
     if (this.#run === null || this.#options.enabled === false) return;

@@ -50,9 +50,9 @@ const MAX_TOPICS_PER_LOOKUP = 100;
 
 /**
  * How many unused topics keep their queues and sequence numbers, at about 1 kB for each partition.
- * Beyond this number they are all forgotten, or a producer that writes to ever new topics would
- * leak memory. Forgetting them takes a new epoch, which briefly holds up every partition. With a
- * much lower limit, a producer that merely has some rarely used topics would pay that again and
+ * Beyond this number they are all forgotten, so that a producer that keeps writing to new topics
+ * does not leak memory. Forgetting them requires a new producer epoch, which briefly holds up every
+ * partition. With a much lower limit, a few rarely used topics would cause that delay again and
  * again.
  */
 const MAX_UNUSED_TOPICS = 100;
@@ -251,7 +251,8 @@ export class Accumulator implements QueueOwner {
   /**
    * Tells the cluster client to stop refreshing the metadata of unused topics. A topic is unused if
    * it has no buffered records, and either does not exist or has not been sent to for
-   * `metadataMaxIdleMs`. Its queues are kept, because they hold the sequence numbers.
+   * `metadataMaxIdleMs`. Its `queues` list is emptied, but the queues themselves stay in
+   * `allQueues`, because they hold the sequence numbers.
    */
   releaseUnusedTopics(candidates: Iterable<Topic> = this.#topicsInUse): void {
     const { cluster: { view }, clock, settings, client } = this.context;
@@ -477,9 +478,9 @@ export class Accumulator implements QueueOwner {
   async #lookUp(topics: readonly Topic[]): Promise<void> {
     const { context } = this;
     const { clock, settings } = context;
-    // A topic can need metadata only for batches that are already queued, and so have no waiting
-    // record with a deadline. Check again after this long, which is the soonest that a record that
-    // arrives meanwhile can expire.
+    // If only a topic's queued batches need the metadata, `waiting` is empty and gives us no
+    // deadline. In that case, check again after this long. A record that is sent meanwhile cannot
+    // expire any sooner.
     const maxWaitMs = Math.min(settings.maxBlockMs, settings.deliveryTimeoutMs);
     const getDeadlineMs = () =>
       Math.min(...topics.map(({ waiting }) => waiting[0]?.deadlineMs ?? clock.nowMs() + maxWaitMs));
@@ -513,8 +514,8 @@ export class Accumulator implements QueueOwner {
       const deadlineMs = clock.nowMs() + settings.retryBackoffMaxMs;
       const isDecided = ({ name }: Topic) =>
         findProblem(name) !== "behind" || clock.nowMs() >= deadlineMs;
-      // Handle each topic as soon as its result is known, so that a topic that is "behind" does not
-      // hold up the other topics of the request.
+      // Handle each topic as soon as its result is known, so that a topic that still waits for the
+      // cluster client's refresh does not hold up the other topics of the request.
       for (let open = topics; open.length > 0;) {
         await expireDuring(context.tasks.waitUntil(() => open.some(isDecided), deadlineMs));
         failedAtMs = clock.nowMs();

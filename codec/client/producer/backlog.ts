@@ -34,16 +34,17 @@ import type { PartitionQueue } from "./partition_queue.ts";
 
 /**
  * The "period" is the time within which a buffered record should be delivered. It is a quarter of
- * the delivery timeout, so 30 seconds. With 60 seconds, records expire when a slow link loses half
- * of its speed. With 7.5 seconds, an outage of 20 seconds holds up even a caller that sends little.
+ * the delivery timeout, so 30 seconds. With a period of 60 seconds, records expire when a slow link
+ * loses half of its speed. With a period of 7.5 seconds, an outage of 20 seconds makes callers wait
+ * even if they send few records.
  */
 const PERIODS_PER_TIMEOUT = 4;
 /**
  * A request counts as quick if it takes less than a twentieth of the period: 1.5 seconds. Its
- * partition may then buffer extra bytes for about as long, which is the bonus of rule 2. With a
- * much longer time, the requests on a slow link would earn bonuses too, and records would wait
- * until shortly before they expire. With a tenth of the time, a broker that is 400 ms away would
- * never earn a bonus.
+ * partition then gets a bonus (rule 2): it may buffer extra bytes for about 1.5 seconds. If the
+ * threshold were much higher, the requests on a slow link would earn bonuses too, and records would
+ * wait until shortly before they expire. If it were 150 ms, the requests to a broker that is 400 ms
+ * away would never earn a bonus.
  */
 const QUICK_REQUESTS_PER_PERIOD = 20;
 /**
@@ -58,20 +59,20 @@ const QUICK_REQUESTS_PER_PERIOD = 20;
 const QUICK_REQUESTS_UNTIL_STUCK = 2;
 /**
  * After a quick request, a partition may briefly buffer this many times the request's bytes on top
- * of its usual allowance. That is the bonus of rule 2. Without it, the first 10 MB to a distant
- * broker take six round trips instead of five. With 10, records expire under a small quota: the
- * first requests are quick, because the broker has not begun to throttle, and their bonus admits
- * more than the quota will let through.
+ * of its usual allowance. That is the bonus of rule 2. Without a bonus, the first 10 MB to a
+ * distant broker take six round trips instead of five. With a factor of 10, records expire under a
+ * small quota: the first requests are quick, because the broker has not begun to throttle, and
+ * their bonus admits more than the quota will let through.
  */
 const BONUS_FACTOR = 3;
 /**
- * If a request and its throttle time take longer than this fraction of the period (15 seconds), its
- * batches add proportionally less to their allowances. After 60 seconds, for example, a batch adds
- * a quarter of its size.
+ * An acknowledged batch normally adds its size to the allowance of its partition (rule 1). It adds
+ * proportionally less if the request and its throttle time took longer than 15 seconds, which is
+ * this fraction of the period. If they took 60 seconds, for example, it adds a quarter of its size.
  *
- * A broker acknowledges a batch of any size first, and throttles the producer for it afterwards. If
- * such a batch counted in full, the records behind it would wait up to 25 seconds longer, and some
- * would expire.
+ * Even if a batch is far above the quota, the broker acknowledges it first, and only then throttles
+ * the producer. If such a batch counted in full, the records behind it would wait up to 25 seconds
+ * longer, and some would expire.
  */
 const MAX_COUNTED_PERIODS = 0.5;
 /**
@@ -105,10 +106,10 @@ export class Backlog {
   readonly #quickMs: number;
   readonly #stuckMs: number;
   /**
-   * By how many bytes all partitions together may exceed their allowances (rule 1). It is what a
-   * link with `ASSUMED_UPLOAD_KBPS` carries in a period: 480 kB. With four times as much, records
-   * expire under a small quota. With much less, the producer needs more round trips to reach the
-   * full speed of a distant link.
+   * How many bytes all partitions together may buffer beyond their allowances (rule 1). It is 480
+   * kB, which a link with `ASSUMED_UPLOAD_KBPS` carries in one period of 30 seconds. With four
+   * times as much, records expire under a small quota. With much less, the producer needs more
+   * round trips to reach the full speed of a distant link.
    */
   readonly #maxExcess: number;
   readonly #allowances = new WeakMap<PartitionQueue, Allowance>();

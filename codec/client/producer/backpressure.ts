@@ -2,9 +2,9 @@ import type { Accumulator } from "./accumulator.ts";
 import type { Backlog } from "./backlog.ts";
 
 /**
- * How often a waiting caller checks for space although nothing has happened. Space can appear just
- * because time passes: `Backlog` can stop counting the records of a partition that has been stuck
- * for a few seconds, and no event marks that moment.
+ * How often a waiting caller checks for space in the buffer, even if no event has woken it. Space
+ * can appear just because time passes: `Backlog` can stop counting the records of a partition that
+ * has been stuck for a few seconds, and no event marks that moment.
  */
 const RECHECK_MS = 1_000;
 
@@ -74,10 +74,9 @@ export class Backpressure {
 
   /** Waits until a call of `sendAll` may add a record or has been stopped, and then calls `add`. */
   async waitToSendBulk(call: BulkCall, add: () => void): Promise<void> {
-    // Rule 3: first wait until this call's records take less than is still free in the half of the
-    // buffer that `sendAll` may use. A call with no records in the buffer skips this and goes
-    // straight to the queues. A queue checks only its first caller's condition, so many waiting
-    // calls cost little there.
+    // Rule 3: all calls of `sendAll` share half of the buffer. To leave room for the other calls,
+    // this call first waits until its buffered records are smaller than the unused part of that
+    // half. A call with no buffered records skips this wait.
     const isWithinShare = () =>
       call.isStopped || call.memory === 0 || call.memory < this.#freeBulkMemory;
     while (!isWithinShare()) await waitForChange(this.#accumulator, isWithinShare);
@@ -96,7 +95,10 @@ export class Backpressure {
     return !this.#accumulator.isFull && !this.#backlog.isTooLong();
   }
 
-  /** What the calls of `sendAll` have left of their half of the buffer. */
+  /**
+   * How many more bytes the calls of `sendAll` may buffer. Together they may use half of
+   * `bufferMemory` (rule 2).
+   */
   get #freeBulkMemory(): number {
     return this.#accumulator.context.settings.bufferMemory / 2 - this.#bulkMemory;
   }

@@ -31,16 +31,17 @@ const LARGE_BATCH_SIZE = 1_000_000;
 /**
  * Batches grow once a partition's backlog would take longer than this to send. With a much longer
  * time, a producer that sends at full speed to a nearby broker stays at small batches, which cost
- * more CPU time. With a much shorter time, ordinary bursts become large batches, which share groups
- * and small quotas handle badly.
+ * more CPU time. With a much shorter time, ordinary bursts become large batches, which are bad for
+ * share consumers and for consumers with a small quota (see the top of this file).
  */
 const MAX_DRAIN_MS = 20;
 
 /**
- * If a batch is more than this many times as large as any that the partition has recently had
- * accepted, no further batch is sent until its response arrives. The link may have become slower
- * since it last carried such batches, and five of them in flight would then time out. With a factor
- * of 1, every slightly larger batch would leave a distant link idle for a round trip.
+ * A batch counts as sudden growth if it is more than this many times the size of the largest
+ * recently accepted batch. Its partition then sends nothing more until the response arrives. The
+ * link may have become slower since it last carried such batches, and five of them in flight would
+ * then time out. With a factor of 1, every slightly larger batch would leave a distant link idle
+ * for a round trip.
  */
 const SUDDEN_GROWTH_FACTOR = 2;
 
@@ -110,8 +111,9 @@ export class BatchSizeLimit {
    */
   getForMerging(backlogSize: number, { maxBatchSize, roundTripMs }: LinkEstimate): number {
     const neededSize = backlogSize / this.#batchesPerRoundTrip * roundTripMs / MAX_DRAIN_MS;
-    // Round to the nearest of the sizes that `BufferPool` reuses, because other sizes more than
-    // doubled the allocations. Each of those sizes is about four times the previous size.
+    // Round to the nearest buffer size that `BufferPool` reuses. Without rounding, allocations more
+    // than doubled. The sizes are about a factor of 4 apart, so the nearest is the largest that is
+    // at most twice `neededSize`.
     const roundedSize = Math.max(...BUFFER_SIZES.filter((size) => size <= 2 * neededSize));
     const size = Math.min(roundedSize, maxBatchSize, LARGE_BATCH_SIZE);
     return this.#get(Math.max(size, SMALL_BATCH_SIZE));
@@ -166,8 +168,8 @@ export class BatchSizeLimit {
   }
 
   /**
-   * Returns the `batchSize` option, or `defaultSize` if that is not set, but no more than fits into
-   * a request or than the topic accepts.
+   * Returns the `batchSize` option, or `defaultSize` if that is not set. The result is capped at
+   * `maxRequestSize` and at `topicLimit`.
    */
   #get(defaultSize: number): number {
     const { batchSize = defaultSize, maxRequestSize } = this.#settings;

@@ -101,8 +101,8 @@ export class BulkSend implements BulkCall {
   }
 
   /**
-   * Makes the call fail with `error`, and take no more records. It does nothing if the source has
-   * already ended: the call then succeeds or fails with the records that it has sent.
+   * Makes `sendAll` stop reading its source and fail with `error`. It does nothing if the source
+   * has already ended, so the outcome then depends only on the records that were sent.
    */
   stop(error: ClientError): void {
     if (this.#iterator) this.#fail(error);

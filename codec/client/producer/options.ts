@@ -28,8 +28,8 @@ export interface ProducerOptions extends CommonOptions {
   readonly enableIdempotence?: boolean | undefined;
   /**
    * How long a batch waits for more records, in milliseconds. By default it waits only while its
-   * broker has not responded to an earlier request, and for at most 5 ms. With `acks: 0` it is
-   * 5 ms.
+   * broker has not responded to an earlier request, and for at most 5 ms. With `acks: 0` there are
+   * no responses, and the default is a fixed 5 ms.
    */
   readonly lingerMs?: number | undefined;
   /**
@@ -49,7 +49,8 @@ export interface ProducerOptions extends CommonOptions {
    * The time from `send` until a record fails, including retries, in milliseconds. Default 120000.
    * To leave time for a retry, an idempotent producer lowers its request timeout to half of this
    * time, but not below one second. A `requestTimeoutMs` that you set is kept if it is less than
-   * this time. With transactions, the same applies to `transactionTimeoutMs` if that is shorter.
+   * this time. A transactional producer uses the shorter of this time and `transactionTimeoutMs`
+   * for both rules.
    */
   readonly deliveryTimeoutMs?: number | undefined;
   /** How often a batch is sent again within `deliveryTimeoutMs`. Default 2147483647. */

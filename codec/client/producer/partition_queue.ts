@@ -321,8 +321,9 @@ export class PartitionQueue {
     this.#inFlightCount--;
     if (batch.state === "done") return;
     const { baseOffset, logAppendTimeMs } = acknowledgement;
-    // For a duplicate, Kafka reports the batch's highest timestamp as if it were the log append
-    // time. Ignore such a time, or it would replace the timestamps of all the batch's records.
+    // When Kafka recognises a resent batch as a duplicate, it reports the batch's highest timestamp
+    // as the log append time. Ignore such a time, or it would replace the timestamps of all the
+    // batch's records.
     const isOwnTime = batch.mayBeWritten && Number(logAppendTimeMs) ===
         batch.receipts.reduce((max, { timestamp }) => Math.max(max, timestamp), -1);
     batch.acknowledgement = { baseOffset, logAppendTimeMs: isOwnTime ? -1n : logAppendTimeMs };
@@ -399,11 +400,12 @@ export class PartitionQueue {
     this.#owner.epochs.abandon(this.#producerId);
     // Try to prove that none of our batches is in the log, even if their responses were lost.
     // OUT_OF_ORDER_SEQUENCE_NUMBER shows that the broker knows the producer, but does not have the
-    // oldest batch. If the batch before that has also failed for good (`#isGapFinal`), its missing
-    // sequence numbers have kept every later batch out.
+    // oldest batch. If the batch before that has also failed for good (`#isGapFinal`), it has left
+    // a gap in the sequence numbers, so the broker cannot have accepted any later batch.
     //
-    // The proof fails for a fragment, which was split from a batch that may have been written. The
-    // broker would reject a fragment even if it had its records.
+    // The proof does not hold for a fragment, which was split from a batch that may have been
+    // written. The broker recognises only whole batches as duplicates, so it would return this
+    // error even if the fragment's records were in the log.
     const isBehindGap = this.#isGapFinal &&
       error.errorCode === ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER &&
       !this.#batches.some(({ isFragment, state }) => isFragment || state === "acknowledged");
@@ -412,9 +414,10 @@ export class PartitionQueue {
   }
 
   /**
-   * Returns whether the invalid records that the broker has named can fail at once, without halving
-   * the oldest batch (rule 5). The valid records would then be resent in a new epoch, which
-   * duplicates them if an earlier attempt has written the batch. So one of these must hold:
+   * Returns whether we can fail the records that the broker has named as invalid right away,
+   * instead of isolating them by halving the oldest batch (rule 5). Failing them right away resends
+   * the valid records in a new epoch, which duplicates them if an earlier attempt has written the
+   * batch. So one of these must hold:
    *
    * - No earlier attempt can have written the batch.
    * - The batch has no valid records.
@@ -499,9 +502,11 @@ export class PartitionQueue {
       receipt.reject(error);
     }
     if (producer) this.#owner.epochs.abandon(this.#producerId);
-    // The failed batch may leave a gap in the sequence numbers. No delayed request can fill that
-    // gap if no attempt has reached the log or is on its way (`sent` is "no"), if the broker
-    // rejects the batch's content, or if the batch is itself behind a gap that cannot be filled.
+    // The failed batch may leave a gap in the sequence numbers. The gap is final, meaning that no
+    // delayed request can still write the batch, in any of these cases:
+    // - No attempt has reached the log or is on its way (`sent` is "no").
+    // - The broker rejects the batch's content.
+    // - The batch is itself behind a final gap.
     this.#isGapFinal = producer !== undefined &&
       (sent === "no" || isContentError(cause) || this.#isGapFinal && isSequenceError(cause));
     this.#removeOldest();

@@ -10,8 +10,9 @@
 //   Sender               builds the requests for each broker, and enforces the delivery timeout
 //   TransactionManager   runs a transaction's callback, and commits or aborts
 //
-// The producer does its own retries, and sends each request to a particular broker. The cluster
-// client would retry each call separately, so a later batch could overtake an earlier one.
+// The producer does its own retries, and sends each request to a particular broker. If retries were
+// left to the cluster client, it would retry each request separately, and a later batch could
+// overtake an earlier one.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import {
@@ -69,8 +70,8 @@ import { checkProducerCaps } from "./version_caps.ts";
 /** How often the producer looks for topics that it no longer uses. */
 const TOPIC_CHECK_INTERVAL_MS = 10_000;
 /**
- * `close` aborts a running transaction this long before its time limit, so that the abort has time
- * to finish. With a short limit, it does so after half of the time.
+ * `close` aborts a running transaction this long before its `timeoutMs` runs out, so that the abort
+ * has time to finish. It reserves at most half of `timeoutMs` for that.
  */
 const MAX_ABORT_MS = 1_000;
 const PRODUCER_ID_REQUEST = { transactionalId: null, transactionTimeoutMs: 0 };
@@ -374,8 +375,9 @@ class ProducerImpl {
 }
 
 /**
- * Asks the consumers of these records for the inputs of a transaction. The records of one assigned
- * partition share a `signal`, under which their consumer has registered in `inputFactories`.
+ * Converts the consumed records in a transaction's `input` option to `TransactionInput`s, which
+ * only their consumer can create. The records of one assigned partition share a `signal`, which is
+ * the key to that consumer's function in `inputFactories`.
  */
 function toTransactionInputs(records: readonly object[]): TransactionInput[] {
   return [...groupBy(records, (it) => Object(it).signal)].flatMap(([signal, ofPartition]) => {

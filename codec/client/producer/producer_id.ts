@@ -62,9 +62,9 @@ export class ProducerEpochs {
   }
 
   /**
-   * Tries to make sure that the epoch of `id` is never used again, and returns whether it is over.
-   * An idempotent producer abandons it at once. A transactional producer cannot choose its epoch,
-   * so the result is `false` until its coordinator has issued the next epoch.
+   * Tries to make sure that the epoch of `id` is never used again, and returns whether that is now
+   * certain. An idempotent producer abandons the epoch at once. A transactional producer cannot
+   * choose its epoch, so the result is `false` until its coordinator has issued the next epoch.
    */
   tryEnd(id: ProducerId | undefined): boolean {
     if (this.mode === "transactional") return this.#current !== undefined && id !== this.#current;

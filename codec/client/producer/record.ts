@@ -29,8 +29,9 @@ export interface Receipt {
   readonly deadlineMs: number;
   readonly timestamp: number;
   /**
-   * Whether the record has failed in its batch. An expired record stays in that batch, and fails
-   * again if the batch is split, but the metrics must count it only once.
+   * Whether the record's promise has been rejected after the record was added to a batch. An
+   * expired record stays in its batch, so without this flag the metrics would count its failure
+   * again if the batch is split.
    */
   hasFailed?: boolean;
   resolve(metadata: RecordMetadata): void;
@@ -127,8 +128,8 @@ export function createRecordError(
 }
 
 /**
- * Turns an error of `send` into a `ClientError`. It can be any value, because the application's
- * record can have a getter that throws.
+ * Turns an error of `send` into a `ClientError`. `error` can be any value, because the
+ * application's record can have a getter that throws.
  */
 export function toRecordError(error: unknown): ClientError {
   if (error instanceof ClientError) return error;

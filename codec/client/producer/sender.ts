@@ -29,9 +29,9 @@ export interface SendPolicy {
 interface Entry {
   /**
    * The topic's ID at the moment when the batch was taken for the request. It must not be looked up
-   * after compression, which takes time. If the topic were recreated meanwhile, this batch would
-   * get the new ID and be written, ahead of earlier batches that are rejected for having the old
-   * ID.
+   * after compression, which takes time. If the topic were recreated meanwhile, the broker would
+   * reject earlier batches for their old ID but accept this batch, so records would be written out
+   * of order.
    */
   readonly topicId: string;
   readonly queue: PartitionQueue;
@@ -94,11 +94,11 @@ const REJECTIONS: readonly number[] = /* @__PURE__ */ (() => [
 export const FIRST_ZSTD_VERSION = 7;
 const NO_OFFSET: Acknowledgement = { baseOffset: -1n, logAppendTimeMs: -1n };
 /**
- * The longest that a batch lingers if `lingerMs` is not set. It then lingers only while its broker
- * has a request in flight, as in Nagle's algorithm. Concurrent records still share requests, but a
- * loop that awaits each record is not delayed: on loopback, such a loop is 13 times as fast as with
- * Java's fixed 5 ms. Without this limit, a batch for a distant broker could wait for a whole round
- * trip.
+ * The longest that a batch lingers if `lingerMs` is not set. Without `lingerMs`, a batch lingers
+ * only while its broker has a request in flight, as in Nagle's algorithm, or with `acks: 0`.
+ * Concurrent records still share requests, but a loop that awaits each record's response is not
+ * delayed: on loopback, such a loop is 13 times as fast as with Java's fixed 5 ms. Without this
+ * limit, a batch for a distant broker could wait for a whole round trip.
  */
 const MAX_DEFAULT_LINGER_MS = 5;
 
@@ -229,8 +229,8 @@ export class Sender {
     const batch = this.#findSendable(queue, nowMs);
     if (!batch || this.#getFreeBytes(broker) <= 0) return Infinity;
     const { isFull, flushedId } = this.#accumulator;
-    // With `acks: 0`, always linger. Such a send waits for no response, so a loop that awaits each
-    // send would otherwise never return to the event loop.
+    // With `acks: 0`, linger by default even if no request is in flight. Such a send waits for no
+    // response, so a loop that awaits each send would otherwise never return to the event loop.
     const shouldWait = broker.requestsInFlight > 0 || this.#getAcks() === 0;
     const lingerMs = this.#context.settings.lingerMs ?? (shouldWait ? MAX_DEFAULT_LINGER_MS : 0);
     const lingerEndMs = batch.createdMs + lingerMs;
@@ -307,7 +307,7 @@ export class Sender {
     const isOversized = size > link.getMaxBytes(this.#brokers.size);
     const timeoutMs = isOversized ? link.extendedTimeoutMs : settings.requestTimeoutMs;
     // A broker responds in order, so this request's duration includes the transfer of the earlier
-    // requests in flight. Their bytes therefore count in its measurement too.
+    // requests in flight. So the link's speed is measured with all the bytes in flight.
     broker.bytesInFlight += size;
     const measuredBytes = broker.bytesInFlight;
     const sentMs = clock.nowMs();
@@ -340,9 +340,9 @@ export class Sender {
    * after a failure.
    *
    * Node -1 stands for the partitions without a leader. Nothing can be sent for them, so the result
-   * is always `undefined`, but the call checks that some broker can be used. If no broker accepts
-   * the login, for example, no metadata will ever name a leader. Their records then fail without
-   * waiting for the delivery timeout.
+   * is always `undefined`, but the call checks that some broker can be used. If that check fails
+   * with an error that is not transient, such as a rejected login, the records of those partitions
+   * fail at once. They would otherwise wait for a leader until their delivery timeout.
    */
   async #waitForNode(nodeId: number): Promise<VersionTable | undefined> {
     const context = this.#context;
@@ -484,7 +484,8 @@ export class Sender {
     const { settings, counters } = this.#context;
     const { compressionType, transactionalId = null, requestTimeoutMs: timeoutMs } = settings;
     // Dynamic configuration (KIP-649) can switch to `acks: 0` after a batch has grown beyond the
-    // usual size. Send such a batch with `acks: 1`, or the topic could reject it unnoticed.
+    // usual size. Send such a batch with `acks: 1`. Otherwise, if it is too large for its topic, it
+    // would be lost without an error.
     const isMerged = ({ batch }: Entry) =>
       batch.receipts.length > 1 && batch.size > (settings.batchSize ?? SMALL_BATCH_SIZE);
     const acks = this.#getAcks() || (entries.some(isMerged) ? 1 : 0);

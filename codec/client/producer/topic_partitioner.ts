@@ -15,8 +15,9 @@ import { createRecordError, type OutgoingRecord } from "./record.ts";
  */
 const STALLED_MS = 1_000;
 /**
- * The least that a record takes in a batch besides its key, value and headers. Counting it makes
- * even records without a value move on to another partition in the end.
+ * The fewest bytes that a record takes in a batch besides its key, value and headers. It counts
+ * towards the bytes after which we leave the sticky partition. Otherwise records without a value
+ * would count as 0 bytes, and stick to one partition for ever.
  */
 const MIN_RECORD_SIZE = 7;
 
@@ -117,8 +118,8 @@ export class TopicPartitioner {
 }
 
 /**
- * Wraps bytes in `RecordBytes`: a partitioner that hashes `key.toString()` must see the text,
- * whatever was passed to `send`.
+ * Wraps bytes in `RecordBytes`, whose `toString` decodes UTF-8. A custom partitioner that hashes
+ * `key.toString()` then sees the key's text, whether `send` was given a string or bytes.
  */
 function toView(bytes: Uint8Array | null): RecordBytes | null {
   return bytes && new RecordBytes(bytes.buffer as ArrayBuffer, bytes.byteOffset, bytes.length);

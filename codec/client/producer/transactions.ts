@@ -74,9 +74,9 @@ export class TransactionManager {
     inputs: readonly TransactionInput[],
   ): Promise<Result> {
     // Detect a nested call, made by the callback of the running transaction. If that callback
-    // awaits the call, each waits for the other until the timeout, and `#run` then explains why.
-    // This works only before the callback's first `await`. Afterwards, a nested call looks like any
-    // other.
+    // awaits the call, the two deadlock until the transaction times out. `#run` then fails the
+    // nested call with an error that says that transactions cannot be nested. Only a call made
+    // before the callback's first `await` can be detected.
     const outer = this.#current?.callbackState === "onStack" ? this.#current : undefined;
     const result = this.#queue.then(() => this.#run(callback, inputs, outer));
     for (const input of inputs) input.begin(inputs);
@@ -100,8 +100,8 @@ export class TransactionManager {
   }
 
   /**
-   * Runs one transaction, from waiting for the cleanup of the previous transaction to reporting the
-   * outcome to the consumers of its inputs.
+   * Runs one transaction, once the previous one has ended. `inputs` are the consumed records whose
+   * offsets it commits, and their consumers are told its outcome.
    *
    * @param outer The transaction whose callback has made this call, if the call is nested.
    */
@@ -134,9 +134,9 @@ export class TransactionManager {
         result = await transaction.prepare(callback, inputs);
       } catch (error) {
         this.#setCleanup(this.#abort(transaction));
-        // The abort can show that the producer is unusable, for example because it is fenced.
-        // Report that in place of the original error, but only if that is a `ClientError`. Any
-        // other error is the application's own, from its callback, and must reach the caller.
+        // The abort can show that the producer is unusable, for example because it is fenced. Throw
+        // that fatal error instead of `error`, but only if `error` is a `ClientError`. Anything
+        // else is the application's own error, from its callback, and must reach the caller.
         await this.#waitFor(this.#cleanup).catch((fatal) => {
           if (error instanceof ClientError && isFatal(fatal) && !context.tasks.isClosed) {
             throw fatal;
@@ -164,9 +164,10 @@ export class TransactionManager {
     if (!transaction.hasStarted) return;
     const commit = coordinator.end(true);
     this.#setCleanup(commit.then(
-      // In version 1 of the protocol, the next transaction has the same epoch. A delayed request of
-      // this transaction could start the next, add old offsets to it, or commit it half-way. If
-      // there may be such a request, a new epoch makes the brokers reject it.
+      // In version 1 of the transaction protocol, the next transaction has the same epoch, so a
+      // delayed request of this transaction would count as part of the next. It could open that
+      // transaction, add old offsets to it, or commit it half-way. If there may be such a request,
+      // a new epoch makes the brokers reject it.
       () => this.#renewEpoch(coordinator.mayHaveLateRequests),
       () => this.#abort(transaction),
     ));
@@ -194,8 +195,9 @@ export class TransactionManager {
     const { coordinator, accumulator: { epochs } } = this.#components;
     const cause = await transaction.discard();
     if (!transaction.hasStarted) return;
-    // In version 1 of the protocol, an abort keeps the epoch. A delayed record of this transaction
-    // could then become part of the next, and be committed with it. A new epoch prevents that.
+    // In version 1 of the transaction protocol, an abort keeps the epoch. A delayed record of this
+    // transaction could then become part of the next, and be committed with it. A new epoch
+    // prevents that.
     let needsEpoch = coordinator.version === 1;
     try {
       await coordinator.end(false);
@@ -219,8 +221,8 @@ export class TransactionManager {
   /**
    * Prepares the epoch for the next transaction. If `isNeeded`, it requests a new epoch, provided
    * that the coordinator supports that (KIP-360). It then makes new batches use the coordinator's
-   * latest epoch. That step is needed even without a request, because in version 2 of the protocol
-   * each EndTxn response brings a new epoch.
+   * latest epoch. It does so even if it has requested none, because in version 2 of the transaction
+   * protocol (KIP-890) each EndTxn response brings a new epoch.
    */
   async #renewEpoch(isNeeded: boolean): Promise<void> {
     const { coordinator, accumulator: { epochs } } = this.#components;
@@ -287,7 +289,7 @@ class OpenTransaction implements SendPolicy {
   readonly #deadlineMs: number;
   /**
    * The partitions that have records in this transaction, and whether AddPartitionsToTxn has
-   * registered them. Only version 1 of the protocol needs this.
+   * registered them. Only version 1 of the transaction protocol (before KIP-890) needs this.
    */
   readonly #partitions = new Map<PartitionQueue, "new" | "added">();
   /** The running calls of `sendAll`. */
@@ -331,8 +333,8 @@ class OpenTransaction implements SendPolicy {
   }
 
   /**
-   * Runs the callback, waits until its records are acknowledged, and adds the offsets of the
-   * inputs. It throws if the transaction has to abort.
+   * Runs the callback, waits until its records are acknowledged, and adds the offsets of `inputs`,
+   * the consumed records, to the transaction. It throws if the transaction has to abort.
    */
   async prepare<Result>(
     callback: (transaction: Transaction) => Result | Promise<Result>,
@@ -389,8 +391,9 @@ class OpenTransaction implements SendPolicy {
   }
 
   /**
-   * Tells `Sender` whether it may send a partition's batches. In version 1 of the protocol, a
-   * partition has to be added to the transaction first, and this call starts that.
+   * Tells `Sender` whether it may send a partition's batches. In version 1 of the transaction
+   * protocol, AddPartitionsToTxn has to register the partition first, so this call also starts that
+   * request if it is needed.
    */
   maySend(queue: PartitionQueue): boolean {
     const { coordinator, context } = this.#components;

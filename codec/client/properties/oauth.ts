@@ -70,8 +70,9 @@ export function parseOAuth(reader: SecurityProperties): OAuthClientCredentialsOp
   // As in Java, a property has priority over the JAAS option.
   const take = (option: string, ...names: readonly string[]) => {
     const [name] = names.filter((name) => reader.take(name) !== undefined);
-    // If the option is missing, guess which property the user would set. A file for Java always has
-    // a JAAS config. A file without one is for librdkafka, whose property is the last of `names`.
+    // If none of `names` is set, guess which property an error should name. A file for Java always
+    // has a JAAS config, so name that. A file without one is for librdkafka, whose property is the
+    // last of `names`.
     sources[option] = name ?? (reader.take(JAAS) ? JAAS : names.at(-1)!);
     return name ? reader.take(name) : jaas.get(option)?.trim() || undefined;
   };

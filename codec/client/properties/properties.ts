@@ -66,8 +66,9 @@ function rejectJoinedLines(name: string): void {
 /**
  * Returns the trimmed text of a property. It ignores the object's prototype.
  *
- * @throws {OptionsError} If the text contains another setting, whose password could then appear in
- *   an error or, as part of `client.id`, at the broker.
+ * @throws {OptionsError} If the text contains something like `password=`, a sign that the next line
+ *   of the file was joined to it by accident. The password could otherwise be quoted in an error,
+ *   or be sent to the broker as part of `client.id`.
  */
 export function getProperty(properties: Properties, name: string): string | undefined {
   const value = Object.hasOwn(properties, name) ? properties[name] : undefined;

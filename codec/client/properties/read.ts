@@ -18,8 +18,9 @@ import { VERSION_CAPS_PROPERTY } from "./version_caps.ts";
 /** The options that a properties file can set, for any kind of client. */
 export interface ClientProperties extends ProducerOptions, Omit<ConsumerOptions, "topics"> {
   /**
-   * The file's `bootstrap.servers`. If the file has none, this is absent despite its type, and
-   * connecting throws an `OptionsError` unless you add it after the spread.
+   * The file's `bootstrap.servers`. If the file has none, this is absent despite its type.
+   * Connecting then throws an `OptionsError`, unless you set it yourself, as in
+   * `{ ...properties, bootstrapServers }`.
    */
   readonly bootstrapServers: string | readonly string[];
   /** The file's `bootstrap.controllers`, which only `connectCluster` uses (KIP-919). */

@@ -173,9 +173,10 @@ export class ShareBuffer {
     let entry = this.#findFirst();
     if (entry && !isDecoded(entry)) {
       if (this.#isDecoding) return undefined;
-      // A redelivery, for example, can be sorted ahead of records that are already decoded. If
-      // those fill the memory, there is no room to decode it, so deliver them first. But if only
-      // last deliveries may start, we cannot make room that way, and decode it anyway.
+      // The first record is not decoded yet, but decoded records further back may fill the memory,
+      // for example if a redelivery was sorted ahead of them. Deliver those first, to make room.
+      // With `onlyLastDeliveries` we cannot make room that way, so the first record is decoded
+      // anyway.
       if (!this.#account.budget.mayDecode && !onlyLastDeliveries) {
         entry = this.#entries.find(isDecoded);
       }
@@ -255,9 +256,9 @@ function isDecoded({ lock, content }: Entry): boolean {
 }
 
 /**
- * Sorts records that may be on their last delivery first, and then higher delivery counts. Among
- * equals, the records of small batches come first, because `Queue` releases them if they wait too
- * long, whereas it keeps the records of large batches.
+ * Orders the waiting records: first those that may be on their last delivery attempt, and then by
+ * delivery count, highest first. In a tie, records from small batches come first, because `Queue`
+ * releases them to other members if they wait too long, but keeps those from large batches.
  */
 function compareUrgency(a: Entry, b: Entry): number {
   return Number(b.lock.mayBeLast) - Number(a.lock.mayBeLast) ||

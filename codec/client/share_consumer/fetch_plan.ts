@@ -21,10 +21,10 @@ const LARGE_BATCH_BYTES = 64 << 10;
  */
 const FETCHES_PER_LARGE_BATCH = 4;
 /**
- * If a response would exceed a quota, the broker sends it without its records, but still counts
- * their delivery. We then request one batch at a time, and let `maxBytes` grow by this factor with
- * each response that has only small batches. If `maxBytes` returned to its old value at once, the
- * same records would be left out again and again, until Kafka drops them.
+ * If a response would exceed a quota, the broker leaves out the records, but still counts a
+ * delivery attempt for each. We then request one batch at a time, and let `maxBytes` grow by this
+ * factor with each response that has only small batches. If `maxBytes` returned to its old value at
+ * once, the same records would be left out again and again, until Kafka drops them.
  */
 const RECOVERY_FACTOR = 1.25;
 

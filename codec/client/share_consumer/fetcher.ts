@@ -64,7 +64,8 @@ export class ShareFetcher implements SessionOwner {
    *
    * Brokers whose last response suggests a backlog take turns: only one of them is asked at a time,
    * for all the records that are wanted. If they were asked together, each would return a record
-   * for the same free handler. The extra records would wait, be released, and use up a delivery.
+   * for the same free handler. The extra records would wait and then be released, which counts
+   * towards their delivery limit.
    *
    * A broker without a backlog may not respond until a record arrives, so nobody waits for it. It
    * gets a long poll for an equal share of the wanted records.

@@ -162,9 +162,10 @@ export class ShareMembership {
     // We have no partitions although our metadata shows some. The topic may have been deleted,
     // which a refresh will show.
     context.cluster.refreshMetadata().catch(() => {});
-    // Otherwise the coordinator has yet to store the group's state for those partitions, after
-    // which every member of a share group gets some. Throw a retriable error that names the usual
-    // reason why storing fails. If the wait lasts, this error is reported as a stall.
+    // If the topic does exist, the coordinator has yet to store the group's state for its
+    // partitions. Once that is done, every member of a share group is assigned partitions. Throw a
+    // retriable error that names the usual reason why the state cannot be stored. If the wait goes
+    // on, this error is reported as a stall.
     const problem =
       "the group has assigned no partitions. It needs the topic __share_group_state, " +
       "and so at least share.coordinator.state.topic.replication.factor brokers";

@@ -5,8 +5,8 @@ import { type CommonOptions, CONTEXT_OPTIONS, type ContextSettings } from "../co
 import type { OptionTable, Resolved } from "../machine/options.ts";
 
 /**
- * The options of `connectShareConsumer`. Where a group starts, its isolation level and its lock
- * duration are configs of the group.
+ * The options of `connectShareConsumer`. The offset reset strategy, the isolation level and the
+ * lock duration are not among them, because Kafka stores those in the share group's config.
  *
  * @experimental
  */
@@ -28,8 +28,10 @@ export interface ShareConsumerOptions extends
   readonly maxPollIntervalMs?: number | undefined;
   /**
    * The most records that the consumer fetches ahead for fast handlers, and the default for the
-   * `maxRecords` of a batch. A broker always sends a producer's whole batch, so if that is above 64
-   * KiB, the consumer requests at least a quarter of its records despite this limit. Default 1000.
+   * `maxRecords` of a batch. Large record batches are an exception: a broker sends a whole record
+   * batch even if only some of its records are requested. So for a record batch above 64 KiB, the
+   * consumer requests at least a quarter of its records, even if that exceeds this limit. Default
+   * 1000.
    */
   readonly maxPollRecords?: number | undefined;
   /** The consumer's rack or zone, which the group's assignor receives. Default `""`. */

@@ -48,8 +48,8 @@ interface PartitionListener {
 /** The metric that counts each `AcknowledgeType`, indexed by its value. Gaps are not counted. */
 const COUNTERS = [undefined, "recordsAccepted", "recordsReleased", "recordsRejected"] as const;
 /**
- * The most offsets to take from a response for one partition. It is far more than Kafka locks, and
- * keeps a faulty response from exhausting the heap.
+ * The maximum number of acquired offsets to accept from a response for one partition. Kafka
+ * acquires far fewer at a time. The limit keeps a faulty response from exhausting the heap.
  */
 const MAX_ACQUIRED_OFFSETS = 100_000;
 
@@ -102,8 +102,9 @@ export class SharePartition implements LockOwner {
         locks.push(new Lock(this, offset++, deliveryCount, nowMs, expiresMs));
       }
     }
-    // A broker sends a record's last delivery without any other record of its partition
-    // (KAFKA-17541). So a redelivered record that arrives alone may be on its last delivery.
+    // When a broker delivers a record for the last time that `share.delivery.count.limit` allows,
+    // it sends no other record of that partition with it (KAFKA-17541). So a redelivered record
+    // that arrives alone may be on its last delivery.
     if (locks.length === 1) locks[0]!.mayBeLast = locks[0]!.isRedelivery;
     const repeated = this.#findRepeated(locks);
     // If the broker gives us an offset that we think we still hold, our old lock has ended without

@@ -70,18 +70,20 @@ export class Queue extends RecordSource<Work> {
    */
   readonly #filling = new Set<Request>();
   /**
-   * In explicit mode, the locks of the delivered records that may still need an acknowledgement,
-   * oldest first. The value is the number of bytes to free when the acknowledgement comes. It is 0
-   * while the record's handler runs, because the record is in use until then. When the handler
-   * ends, `#finish` frees an acknowledged record itself, and stores the size of any other here.
+   * In explicit acknowledgement mode, the locks of the delivered records that may still need an
+   * acknowledgement, oldest first. The value is how many bytes of the memory budget `acknowledge`
+   * frees. It is 0 while the handler runs, because the record is still in use. When the handler
+   * ends, `#finish` frees the bytes if the record is acknowledged already, and otherwise stores the
+   * record's size here.
    */
   readonly #unacknowledged = new Map<Lock, number>();
   /** Estimates how many records the handlers finish in `FETCH_AHEAD_MS`. */
   #finishedRecently = new RecentCount(FETCH_AHEAD_MS);
   /**
-   * Estimates how many records the handlers finish in a third of the lock duration. It exists only
-   * once the broker has rejected a lock renewal. We then request no more records of a large batch
-   * than this, so that they all start well before their locks expire.
+   * Estimates how many records the handlers finish in a third of the lock duration. It is set only
+   * once the broker has rejected a lock renewal. It then caps the extra records that we request
+   * when record batches are large (rule 1 at the top of this file), so that they all start well
+   * before their locks expire.
    */
   #finishedPerLock: RecentCount | undefined;
   /** The total number of records in `#running`. */
@@ -120,9 +122,9 @@ export class Queue extends RecordSource<Work> {
   }
 
   /**
-   * Whether there is memory to start another record. Ordinary records stop when the unfinished
-   * records take half of `maxUnfinishedBytes`. A possible last delivery may use the other half,
-   * because Kafka would drop it if it did not start.
+   * Whether there is memory to start another record. Normally no record starts once the unfinished
+   * records take half of `maxUnfinishedBytes`. The other half is for records that may have reached
+   * the group's delivery limit, because Kafka would drop them if they did not start.
    */
   get #hasMemory(): boolean {
     return this.#account.mayTake || this.#buffer.hasLastDeliveries && !this.#isFull;
@@ -170,7 +172,8 @@ export class Queue extends RecordSource<Work> {
     let aheadCount = Math.min(this.#finishedRecently.count, this.#context.settings.maxPollRecords);
     for (const request of this.waiting) {
       // After a handler has thrown, `forEach` waits for the fetches in flight, in case they return
-      // a record on its last delivery. If we kept fetching, it might never end.
+      // a record that Kafka will not deliver again. Start no new fetch, or that wait might never
+      // end.
       if (request.isCancelled()) return 0;
       capacity += request.countFreeSlots() *
         this.#countRecordsPerWork(request);
@@ -199,8 +202,8 @@ export class Queue extends RecordSource<Work> {
 
   /**
    * Counts an offset without a record (a gap) as a record that was finished in no time. The
-   * requests then grow, so that a long run of gaps, such as compaction leaves, takes few round
-   * trips.
+   * handlers then seem faster, so each fetch requests more records, and a long run of gaps in a
+   * compacted topic takes few round trips.
    */
   handleGap(): void {
     this.#finishedRecently.add(1, 0, 1);
@@ -216,9 +219,9 @@ export class Queue extends RecordSource<Work> {
 
   /** Called when the broker has refused to renew locks, as it does if the group forbids that. */
   handleRejectedRenewal(lockTimeoutMs: number): void {
-    // From now on, request no more of a large batch than the handlers finish in a third of the lock
-    // duration. The records have to start before half of the duration is over, because we then
-    // try to renew their locks, and release any waiting record whose renewal is rejected.
+    // Halfway through the lock duration we try to renew a lock, and if that is rejected, we release
+    // the record unless it has started. So from now on, limit the extra records that we request
+    // from a large record batch to what the handlers finish in a third of the lock duration.
     this.#finishedPerLock ??= new RecentCount(lockTimeoutMs / 3);
   }
 
@@ -244,9 +247,10 @@ export class Queue extends RecordSource<Work> {
       // Kafka drops a record that is released on its last delivery, so keep it to the very end.
       if (lock.mayBeLast) return this.#isAbandoned;
       if (this.#isAbandoned || isOver || !this.#subscription.includes(lock.topic)) return true;
-      // Keep a record of a large batch, which another member would have to download again. But
-      // release it once its lock cannot be renewed. It could otherwise start just before the lock
-      // expires, and would then run a second time on another member.
+      // Keep a record from a large record batch, because another member would have to download the
+      // whole batch again. But release the record once its lock cannot be renewed. It could
+      // otherwise start just before the lock expires, and would then run a second time on another
+      // member.
       if (isInLargeBatch) return lock.renewal === "ended";
       return !lock.isRedelivery && lock.sinceMs + this.#maxWaitMs <= overdueMs;
     });
@@ -275,9 +279,10 @@ export class Queue extends RecordSource<Work> {
   async startWork<Result>(request: RecordRequest<Work, Result>): Promise<Result | undefined> {
     const { clock, tasks } = this.#context;
     this.#context.checkRequest("consume");
-    // After a handler has thrown, `forEach` still starts the records that may be on their last
-    // delivery. It gives up if the memory is full and no handler is running. Only `acknowledge`
-    // can free memory then, and the application might not call that until `forEach` has rejected.
+    // After a handler has thrown, `forEach` still starts the records that Kafka might not deliver
+    // again. But it gives up if the memory budget is full and no handler is running, to avoid a
+    // deadlock: only `acknowledge` can free memory then, and the application might not call that
+    // until `forEach` has rejected.
     const mayStartMore = () => this.#mayHaveLastDeliveries && !(this.isIdle && this.#isFull);
     const hasEnded = () => request.isCancelled() && !(request.hasHandler && mayStartMore());
     this.#maxWaitMs = Math.max(this.#maxWaitMs, request.maxWaitMs);

@@ -73,9 +73,9 @@ const MAX_WAIT_WITH_LOCKS_MS = 500;
  */
 const MAX_BACKLOG_FETCH_MS = 1_000;
 /**
- * If a response would exceed a quota, the broker locks its records but sends it without them.
- * Fetching then pauses for one lock duration. If the next response is emptied too, the pause is
- * random, between one and this many lock durations. Members that share a quota would otherwise
+ * If a response would exceed a quota, the broker locks the records but sends an empty response.
+ * Fetching then pauses for one lock duration. If that happens to the next response too, the pause
+ * is random, between one and this many lock durations. Members that share a quota would otherwise
  * resume together, exceed it again, and use up the deliveries of the same records.
  */
 const MAX_PAUSE_IN_LOCK_DURATIONS = 4;
@@ -102,7 +102,8 @@ export class ShareSession {
   #epoch = OPEN_EPOCH;
   /**
    * The group's lock duration, which the broker reports in its responses. Until the first response,
-   * we assume a short duration, so that the first long poll cannot use up much of a lock.
+   * we assume a short duration. That keeps the first fetch's `maxWaitMs` low, which matters because
+   * we count a lock's time from when the fetch was sent.
    */
   #lockTimeoutMs = 4 * MAX_WAIT_WITH_LOCKS_MS;
   /** When the oldest unsent acknowledgement was queued, or `Infinity` if there is none. */
@@ -311,7 +312,8 @@ export class ShareSession {
       minBytes: 1,
       // If one large batch can supply all the records, request 1 byte, for which the broker sends a
       // single batch. With more, each partition could add another large batch to the download. Each
-      // could also add a record on its last delivery, which `close` would have to wait for.
+      // could also add a record on its last delivery attempt. Kafka drops such a record if we
+      // release it, so `close` would have to wait until it is processed.
       maxBytes: maxRecords <= minRecords ? 1 : Math.min(maxBytes, this.#owner.countBytes()),
       maxRecords,
       batchSize: maxRecords,
@@ -365,7 +367,8 @@ export class ShareSession {
    * The broker locks the records and counts their delivery before it checks the quota. If the
    * response would exceed the quota, it is sent without them. We never learn their offsets, so we
    * cannot release them, and have to wait until their locks expire. By then the quota has recovered
-   * too. An earlier fetch would acquire the next records, and use up a delivery of those as well.
+   * too. Fetching any sooner would lock the next records, and waste one of their delivery attempts
+   * as well.
    */
   #pauseForQuota(): void {
     const { clock, random } = this.#owner.context;

@@ -211,8 +211,8 @@ class ShareConsumerImpl {
 
   /**
    * The steps of `close`:
-   * 1. Wait for the records in progress, and for those that may be on their last delivery, which
-   *    Kafka would drop if we released them.
+   * 1. Wait for the records in progress. Also wait for fetched records that may have reached the
+   *    group's delivery limit, because Kafka would drop them if we released them.
    * 2. Release the records that have still not started.
    * 3. Send the last acknowledgements, and leave the group.
    */

@@ -1,8 +1,8 @@
-// Which partitions make up a loop's next batch, and when that batch starts
+// Which partitions make up the next batch for the application, and when that batch starts
 //
 // While a batch waits to fill, its records stay in their partitions' buffers, and `Delivery`
-// selects the partitions again whenever something has changed. So nothing has to be undone if a
-// partition is moved, paused or lost meanwhile. A loop over single records uses the same code, with
+// selects the partitions again whenever something has changed. So nothing has to be undone after a
+// seek, a pause or the loss of a partition. Single records are delivered by the same code, as
 // batches of one record.
 
 import type { AssignedPartition } from "../partition.ts";
@@ -65,8 +65,9 @@ export function findDueMs(
   let hasBacklog = false;
   for (const partition of partitions) {
     const { buffer, error, unfinished, isBehind } = partition;
-    // An error or a retry that is due should not wait. Nor does waiting help if the buffer has been
-    // trimmed to save memory, because its partition is fetched again only once the buffer is empty.
+    // Start at once if there is an error to report, or if a record is due to be retried. Do so too
+    // if the buffer has dropped records to save memory: its partition is not fetched again until
+    // the buffer is empty, so waiting would not help.
     if (error || buffer!.error || buffer!.isTrimmed || unfinished.nextReady) return -Infinity;
     count += buffer!.decodedCount;
     bytes += buffer!.size;
@@ -74,15 +75,16 @@ export function findDueMs(
     startableMs = Math.min(startableMs, Math.max(buffer!.arrivedMs, getFreeMs(partition)));
     hasBacklog ||= isBehind;
   }
-  // When the shared buffer memory is full, a backlog cannot be fetched fast enough to fill the
-  // batch, so the batch starts now. Partitions without a backlog are still fetched, so a batch of
-  // those keeps waiting, unless it holds half of that memory itself.
+  // When the memory that the fetch buffers share is full, partitions with a backlog cannot be
+  // fetched fast enough to fill the batch, so the batch starts now. Partitions that have caught up
+  // are still fetched. So if none has a backlog, the batch keeps waiting, unless the buffers of its
+  // partitions take at least half of the shared memory.
   const isOutOfMemory = budget.fetchableBytes <= 0 &&
     (hasBacklog || bytes >= budget.sharedBufferBytes / 2);
   if (count >= maxRecords || isOutOfMemory) return -Infinity;
-  // With a backlog, the wait counts from when the batch could have started. Its first records may
-  // have arrived long ago, while the handlers were busy, but only a few are fetched ahead. Counting
-  // from their arrival would leave no time to fetch the rest.
+  // With a backlog, `maxWaitMs` counts from when the batch could have started. Its first records
+  // may have arrived long ago, while the handlers were busy, but the consumer prefetches only a
+  // limited amount. Counting from their arrival would leave no time to fetch the rest of the batch.
   return (hasBacklog ? startableMs : arrivedMs) + maxWaitMs;
 }
 

@@ -60,8 +60,8 @@ interface DeliveryHooks {
   /** Is called when a loop has to wait, because there are no records or too few for its batch. */
   onIdleLoop(): void;
   /**
-   * Is called while a loop waits. With `until: "end"`, it starts to close the consumer once all
-   * records are finished, and returns whether it has.
+   * Is called while a loop waits. If the consumer has the option `until: "end"` and all records are
+   * finished, it starts to close the consumer and returns `true`.
    */
   closeIfComplete(): boolean;
 }
@@ -97,8 +97,9 @@ export class Delivery extends RecordSource<Work> {
    */
   readonly #filling = new Map<Request, readonly AssignedPartition[]>();
   /**
-   * Since when each loop has continuously had a free handler. With a backlog, `findDueMs` counts
-   * `maxWaitMs` from when a batch could have started, which depends on this and on `#endedMs`.
+   * The time since which each loop has been able to start another handler. With a backlog, a
+   * batch's `maxWaitMs` counts only from when it could have started: its loop had a free handler,
+   * and the partition's previous batch had ended (`#endedMs`).
    */
   readonly #freeSinceMs = new WeakMap<Request, number>();
   /** When a handler or an iterator last ended its work on each partition. */
@@ -199,8 +200,9 @@ export class Delivery extends RecordSource<Work> {
   }
 
   /**
-   * Returns whether a partition is paused, or is blocked although none of its handlers is running,
-   * as during the delay of a retry. Its buffer is then unlikely to be needed soon.
+   * Returns whether a partition is paused, or cannot start its next record although none of its
+   * handlers is running, for example while a retry is delayed. Its buffer is then unlikely to be
+   * needed soon.
    */
   isSuspended(partition: AssignedPartition): boolean {
     return this.#assignment.isPaused(partition) ||
@@ -232,8 +234,8 @@ export class Delivery extends RecordSource<Work> {
 
   /**
    * Waits for the records in progress of partitions that are about to be released. It waits for
-   * running handlers without a time limit. It waits for acknowledgements for `ACKNOWLEDGE_WAIT_MS`,
-   * or without a limit in the two cases below.
+   * running handlers without a time limit. The wait for acknowledgements is limited to
+   * `ACKNOWLEDGE_WAIT_MS`, except during `close` and with the ordering `"key"` or `"partition"`.
    */
   async waitForRecords(
     partitions: readonly AssignedPartition[],
@@ -354,8 +356,9 @@ export class Delivery extends RecordSource<Work> {
       this.#endedMs.set(partition, this.lastActiveMs);
       const running = this.#running.get(partition.key)!;
       if (running.delete(partitionWork) && running.size === 0) this.#running.delete(partition.key);
-      // If the partition was lost and assigned again meanwhile, it is a new object, which has been
-      // waiting for this work to end.
+      // If the partition was lost and assigned again meanwhile, `current` is a different object
+      // from `partition`. It could not deliver while this work was running, so put it into the
+      // round robin.
       const current = this.#assignment.find(partition);
       if (current) this.#assignment.roundRobin.add(current);
     }
@@ -444,8 +447,9 @@ export class Delivery extends RecordSource<Work> {
    * Like `#mayDeliver`, but also `true` while the partition is being revoked or the consumer is
    * closing, because a batch that was filling still starts then.
    *
-   * After a seek back, `hasStaleList` holds the records back for as long as the group's commit may
-   * list them as finished. `CommitState` explains why.
+   * A commit's metadata can list finished records, which the partition's next owner skips. After a
+   * seek back to such records, `hasStaleList` stops delivery until that list has been removed.
+   * Otherwise, after a crash, the next owner would skip records that have to be processed again.
    */
   #mayTakeFrom(partition: AssignedPartition, nowMs: number): boolean {
     const { buffer, commits, error } = partition;
@@ -498,8 +502,8 @@ export class Delivery extends RecordSource<Work> {
       // when another partition frees some.
       if (memory.mayTake) roundRobin.delete(partition);
       // If records were dropped from this buffer to save memory, they are fetched again only once
-      // the buffer is empty and the partition can deliver. Tell the fetcher that this may be so
-      // now.
+      // the buffer is empty and the partition can deliver. The buffer is empty now, so have the
+      // fetcher check this partition again.
       if (buffer?.isTrimmed && buffer.isEmpty && memory.mayTake) this.#hooks.onBufferChange();
       return false;
     });
@@ -552,9 +556,9 @@ export class Delivery extends RecordSource<Work> {
     const { key, unfinished, memory } = partition;
     const isCopied = this.#running.size * memory.batchBytes > memory.budget.sharedBufferBytes;
     const entries: Entry[] = [];
-    // At the memory limit, take nothing more from the buffer, and only add records that have left
-    // it already, such as retries. Otherwise a batch that keeps being retried would grow each time,
-    // until it had taken the memory of the other partitions.
+    // At the memory limit, take no new records from the partition's buffer. Add only records that
+    // were taken from it earlier, such as retries. Otherwise a batch that keeps being retried would
+    // grow each time, until it had taken the memory of the other partitions.
     while (entries.length < maxRecords && (memory.mayTake || unfinished.nextReady)) {
       const entry = unfinished.start(nowMs, isCopied);
       if (!entry) break;
@@ -598,8 +602,8 @@ export class Delivery extends RecordSource<Work> {
 }
 
 /**
- * For a partition that passes `#hasWork`, returns whether it delivers an error next, and not a
- * record.
+ * Returns whether the next thing that a partition delivers is an error rather than a record. The
+ * partition must have one or the other (see `#hasWork`).
  */
 function hasFailed({ error, unfinished, buffer }: AssignedPartition): boolean {
   return error !== undefined || !unfinished.nextReady && buffer!.isEmpty;

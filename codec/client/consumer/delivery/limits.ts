@@ -40,10 +40,10 @@ export function findRetryStall(assignment: Assignment, overdueMs: number): Clien
 }
 
 /**
- * Like `describeLimit`, but also covers a partition in which the ordering makes all later records
- * wait for a retry. Those records stay in the buffer, so the partition never reaches a limit for
- * unfinished records. It counts as stopped once the waiting records exceed `maxRecordsAhead`, or
- * the log has more records than have been fetched.
+ * Like `describeLimit`, but also covers a partition whose records must be processed in order, and
+ * so all wait behind a record that is being retried. They stay in the buffer, where the limits for
+ * unfinished records do not apply. Such a partition counts as stopped once the waiting records
+ * exceed `maxRecordsAhead`, or the log has more records than have been fetched.
  */
 function describeStop(partition: AssignedPartition): string | undefined {
   const { unfinished, buffer, memory: { budget: { maxRecordsAhead } } } = partition;

@@ -1,5 +1,6 @@
 /**
- * The order in which the partitions that may have records, or an error, are served to the loops.
+ * Decides which partition the application's loops read from next. It holds the partitions that may
+ * have records or an error to deliver.
  *
  * Partitions take turns: after one has been served, it moves to the end. A partition is called live
  * if it had caught up and has just received new records. Live partitions get every second place, so

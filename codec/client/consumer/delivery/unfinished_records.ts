@@ -41,8 +41,9 @@ const retries = /* @__PURE__ */ new WeakMap<FetchedRecord, SetTimer>();
 export interface Schedule {
   /**
    * The `ordering` option of the current loop. It is `undefined` for iterators, for batches, and
-   * for `forEach` without that option. Records are then delivered in offset order. A record waits
-   * for the retry of an earlier record, but not for the acknowledgement of one.
+   * for `forEach` without that option. Records are then delivered in offset order. If a record is
+   * passed to `retry`, the later records wait for it. They do not wait for a record that is merely
+   * unacknowledged.
    */
   ordering: ForEachOptions["ordering"];
 }
@@ -118,9 +119,10 @@ export class UnfinishedRecords {
   }
 
   /**
-   * The highest offset that the consumer has left behind although the application has not asked to
-   * commit it: a loop has finished that record, or a seek has skipped it. `commit(record)` checks
-   * this, so that it does not also commit records that come after `record`.
+   * The highest offset that the consumer has moved past without being asked to commit it, because a
+   * loop has finished the record or a seek has skipped it. Suppose that a loop has finished records
+   * 5 to 7, and the application then commits only record 5. `passedOffset` is 7, which tells
+   * `commit` to stop after record 5 instead of committing everything that is finished.
    */
   get passedOffset(): bigint {
     return this.#passedOffset;
@@ -200,10 +202,12 @@ export class UnfinishedRecords {
   }
 
   /**
-   * Returns the offsets after the oldest unfinished record that a commit may list as finished.
+   * A commit stops at the oldest unfinished record, but its metadata can list later offsets that
+   * are finished. This returns the offsets that are safe to list.
    *
-   * The next owner skips the listed records and repeats the others. It must not repeat an older
-   * record of a key and then skip a newer one, which would leave the key at its old value. So:
+   * The partition's next owner skips the listed records and repeats the others. It must not repeat
+   * an older record of a key and then skip a newer one, which would leave the key at its old value.
+   * So:
    *
    * - A finished record is left out if an earlier record with the same key is not listed.
    * - The gaps in the offsets are listed as finished too. A gap may be a key's older record that
@@ -226,7 +230,7 @@ export class UnfinishedRecords {
       else if (first <= last) ranges.push({ first, last, leaderEpoch });
       first = offset + 1n;
       if (isListed) neededCount = ranges.length;
-      // An unfinished record that was delivered in a batch has no `keyHash` yet, so compute it
+      // An unfinished record from `batches` or `forEachBatch` has no `keyHash` yet, so compute it
       // here. Suppose that records 3 and 4 of a batch have the same key, and the application
       // commits only 4. If 4 were listed, the next owner would repeat 3 and skip 4.
       const hash = batch ? hashKey(record!) : keyHash;
@@ -241,8 +245,8 @@ export class UnfinishedRecords {
   }
 
   /**
-   * Handles `commit(record)`: finishes the record as `finish` does, and allows commits to list it
-   * as finished.
+   * Handles `commit(record)`: finishes the record as `finish` does, and allows it to be listed
+   * among the finished offsets in a commit's metadata.
    */
   commit(record: FetchedRecord): void {
     const entry = FetchedRecord.getEntry(record);
@@ -257,8 +261,8 @@ export class UnfinishedRecords {
   }
 
   /**
-   * Starts the next record, if there is one. It does not check `isBlocked`. The caller does that
-   * before each single record, and before the first record that a batch takes from this partition.
+   * Starts the next record, if there is one. The caller must check `isBlocked` first. When it
+   * collects several records of this partition for a batch, it checks only before the first.
    *
    * @param isCopied Whether to copy the bytes of a record from the buffer, so that it does not keep
    *   its whole record batch in memory.
@@ -371,7 +375,8 @@ export class UnfinishedRecords {
 
   /**
    * Moves records from the buffer to the list, until it finds one that can start. It goes past
-   * records that the previous owner has finished, and past records that have to wait for their key.
+   * records that the partition's previous owner has finished, and past records that have to wait
+   * for an earlier record with the same key.
    */
   #takeFromBuffer(isCopied: boolean): Entry | undefined {
     const { buffer, commits, seekEpoch } = this.#partition;
@@ -436,7 +441,7 @@ export class UnfinishedRecords {
     entry.state = state;
     if (entry.record && (state === "finished" || state === "dropped")) {
       // This record has finished before an older one, so `listCommittable` will need the hash of
-      // its key. Compute that now, before the record is released.
+      // its key. Compute that now, before the entry drops its reference to the record.
       if (entry !== this.#oldest && this.#schedule.ordering !== "unordered") {
         entry.keyHash ??= hashKey(entry.record);
       }

@@ -25,8 +25,8 @@ import type { AssignedPartition } from "../partition.ts";
 import { RESPONSE_OVERHEAD } from "./fetch_buffer.ts";
 
 /**
- * How long to wait after the memory has run out before trimming buffers. Fast handlers free the
- * memory within this time, and then nothing has to be fetched twice.
+ * How long to wait after the memory has run out before dropping buffered records to make room. Fast
+ * handlers free the memory within this time, and then nothing has to be fetched twice.
  */
 const TRIM_DELAY_MS = 100;
 
@@ -58,17 +58,18 @@ export class BufferSpace {
     const { budget } = this.#assignment;
     const { maxPartitionFetchBytes = DEFAULT_PARTITION_BYTES } = this.#context.settings;
     const { bytes, isEmpty, isTrimmed } = partition.buffer!;
-    // A trimmed buffer has given up its memory for other partitions. Do not fill it again until it
-    // is empty and its partition can deliver.
+    // A trimmed buffer has dropped records to free memory for other partitions. Do not fill it
+    // again until it is empty and its partition can deliver.
     if (isTrimmed && !(isEmpty && this.#delivery.mayStart(partition))) return 0;
     const shareBytes = this.#getShare(partition);
-    // Allow a Fetch even if the buffer already holds one full response. The next Fetch is sent as
-    // soon as a response has arrived, before the application has had time to process it.
+    // Allow a Fetch even if the buffer already holds one full response. That is normal when
+    // fetching ahead: we get here as soon as a response has arrived, before the application has
+    // processed it.
     if (budget.fetchableBytes > 0 && bytes <= shareBytes + RESPONSE_OVERHEAD) return shareBytes;
     if (isEmpty && !partition.isBehind) return maxPartitionFetchBytes;
-    // The shared space is not available, so the partition has only its small reserve. Fetch only if
-    // its batches fit into that. A larger response could be dropped to free memory as soon as it
-    // arrives, and be fetched again and again.
+    // The partition cannot use the memory that all partitions share, only the small amount that is
+    // reserved for it. Fetch only if its batches fit into that. A larger response could be dropped
+    // to free memory as soon as it arrives, and be fetched again and again.
     const reservedBytes = budget.reservedBytes - RESPONSE_OVERHEAD;
     const { batchBytes } = partition.memory;
     const mayUseReserve = isEmpty && batchBytes > 0 && batchBytes <= reservedBytes;
@@ -78,8 +79,8 @@ export class BufferSpace {
   /** Returns the `maxBytes` that the memory allows for a Fetch, if this many brokers are in use. */
   getResponseBytes(brokerCount: number): number {
     const { fetchableBytes, maxBufferedBytes } = this.#assignment.budget;
-    // Allow at least an eighth of the limit, even if the shared space is nearly full. Otherwise a
-    // consumer with a backlog would send a request for every single batch.
+    // Allow at least an eighth of `fetchMaxBytes`, even if there is little room in the buffers.
+    // Otherwise a consumer with a backlog would send a request for every single batch.
     return Math.ceil(Math.max(fetchableBytes, maxBufferedBytes / 8) / brokerCount);
   }
 
@@ -95,8 +96,9 @@ export class BufferSpace {
     // trimmed every time, it would never be read.
     const large = this.#listLarge()
       .sort((a, b) => roundRobin.getLastServed(a) - roundRobin.getLastServed(b));
-    // But prefer to spare a buffer that fills the shared space by itself. Trimming it would make
-    // room for a Fetch, which would return the same large batch at once, in an endless loop.
+    // But prefer to spare a buffer that by itself fills the memory that all partitions share.
+    // Trimming it would make room for a Fetch, which would return the same large batch at once, in
+    // an endless loop.
     const kept = large.find(({ buffer }) => buffer!.size >= budget.sharedBufferBytes) ?? large[0];
     const others = large.filter((it) => it !== kept).reverse();
     if (kept) this.#trim(others, budget.maxBufferedBytes + kept.memory.batchBytes);

@@ -13,8 +13,8 @@ import {
 } from "../shared/record.ts";
 
 /**
- * Roughly how many bytes of memory a buffered response takes besides its records. Without counting
- * them, a great many tiny responses could take far more memory than the limit.
+ * Roughly how many bytes of memory a buffered response takes besides its records. If this overhead
+ * were not counted, a great many tiny responses could take far more memory than the limit.
  */
 export const RESPONSE_OVERHEAD = 4096;
 /**
@@ -57,8 +57,8 @@ class ResponseBatches {
   }
 
   /**
-   * Copies the batches out of the response, so that it can be garbage collected. It does nothing if
-   * they make up at least half of the response's memory.
+   * Copies the batches out of the response, so that the response can be garbage collected. Does
+   * nothing if the batches make up at least half of the response's memory.
    */
   detach(): void {
     const records = this.#fetched.records!;
@@ -81,8 +81,9 @@ export class FetchBuffer {
   #fetchOffset: bigint;
   #bytes = 0;
   /**
-   * The size of the decoded batches after decompression. It counts until the handlers are done with
-   * their last record, when `releaseDecoded` is called.
+   * The size of the decoded batches after decompression. These bytes count against the memory
+   * budget until the handlers are done with the last decoded record, and `releaseDecoded` is
+   * called.
    */
   #decodedBytes = 0;
   readonly #responses: ResponseBatches[] = [];
@@ -214,9 +215,9 @@ export class FetchBuffer {
         if (isVisible && (this.decodedCount >= count || newBytes >= maxBytes)) break;
         const decoding = isVisible ? decompressAndRead(batch, options, RecordBytes) : [];
         const records = decoding instanceof Promise ? await decoding : decoding;
-        // During the decompression, `canTake` may have found a record whose `ArrayBuffer` was
-        // transferred, and emptied the buffer. Adding this batch would move the position past that
-        // record.
+        // During the decompression, `canTake` may have emptied this buffer, because the application
+        // had transferred the `ArrayBuffer` of the next record. Adding this batch would move the
+        // position past that undelivered record.
         if (this.#responses[0] !== response) break;
         const size = this.#push(records, ownership, batch.partitionLeaderEpoch, endOffset);
         newBytes += size;

@@ -89,8 +89,8 @@ export class FetchSession {
   }
 
   /**
-   * Returns when a response last showed that a partition has no error, or `-Infinity`. An
-   * incremental response also shows that by leaving the partition out.
+   * Returns the time of the last response if it showed that the partition has no error, and
+   * otherwise `-Infinity`. An incremental response that leaves the partition out counts too.
    */
   getConfirmedMs(partition: AssignedPartition): number {
     return this.#has(partition) && this.#entries.get(partition.key)?.ends
@@ -203,9 +203,9 @@ export class FetchSession {
     for (const key of isFull ? this.#members.keys() : awaited.map(({ key }) => key)) {
       if (results.has(key) || !this.#members.has(key)) continue;
       const ends = isFull ? undefined : this.#entries.get(key)!.ends;
-      // A full response must list every partition, and an incremental response may leave out only
-      // those that the broker has reported before. Otherwise start a new session. The partition's
-      // missing result becomes an error.
+      // The response has left this partition out. That is valid only in an incremental response,
+      // and only if the broker has reported the partition's end offsets before. If it is not valid,
+      // start a new session, and store `undefined`, which `toResult` turns into an error.
       if (!ends) this.#epoch = this.#firstEpoch;
       results.set(key, ends && { ...ends, ...NO_NEWS });
     }

@@ -45,9 +45,9 @@ interface Broker {
   /** When the response to the request in flight is due, or `Infinity` if there is none. */
   dueMs: number;
   /**
-   * How long the response in flight is overdue, not counting any throttle time. `#sweep` adds
-   * `SWEEP_INTERVAL_MS` each time, instead of reading the clock. So the broker is not blamed for a
-   * time in which our process was paused or blocked, and could not read its sockets.
+   * How long the awaited response is overdue, not counting any throttle time. It is not measured
+   * with the clock: each `#sweep` adds `SWEEP_INTERVAL_MS`. That way it leaves out any time in
+   * which our own process was paused or blocked, and could not read its sockets.
    */
   silentMs: number;
   lastFetchMs: number;
@@ -177,9 +177,9 @@ export class Fetcher {
       if (follower) {
         followers.checkLease(partition, this.#getBroker(follower.nodeId).silentMs, nowMs);
       }
-      // Mark the partition as changed two sweeps before its end offset is due for a refresh. If the
-      // partition is being fetched, the next Fetch then confirms the end offset in time, and no
-      // ListOffsets is needed.
+      // An end offset that gets too old is refreshed with ListOffsets. Mark the partition as
+      // changed two sweeps before that is due. If the partition is being fetched, the next Fetch
+      // then confirms the end offset in time, and saves the ListOffsets request.
       const isDue = end.needsRefreshBefore(nowMs + 2 * SWEEP_INTERVAL_MS);
       if (isDue || replicas.follower !== follower) assignment.markChangedSilently(partition);
     }
@@ -191,9 +191,9 @@ export class Fetcher {
    */
   #distribute(partition: AssignedPartition): void {
     const { context: { settings: { groupId } }, assignment, positions } = this.#components;
-    // A partition that has no position waits for `Committer` to look up its committed offset. But
-    // without a group there is no `Committer`, so apply `autoOffsetReset` here. This happens when
-    // the partition has failed with `NO_OFFSET`, and the application's loop has thrown that error.
+    // A `committed` lookup is normally left to `Committer`. Without a group there is no
+    // `Committer`, so apply `autoOffsetReset` here. Such a partition gets here after it has failed
+    // with `NO_OFFSET`, once the error has been thrown to the application and cleared.
     if (groupId === undefined && partition.lookup?.type === "committed" && !partition.error) {
       positions.startWithoutOffset(partition);
     }
@@ -320,9 +320,9 @@ export class Fetcher {
   #getResponseBytes(link: LinkCapacity, brokerCount: number, partitionCount: number): number {
     const { fetchMinBytes, maxPartitionFetchBytes = DEFAULT_PARTITION_BYTES } =
       this.#components.context.settings;
-    // Ask for enough to keep the link busy, or to give each partition `maxPartitionFetchBytes` if
-    // that is more, but no more than that. While a large response is in transit, a seek and any
-    // newer records have to wait.
+    // Ask for the larger of two sizes: enough to keep the network busy, and
+    // `maxPartitionFetchBytes` for each partition. Asking for more would delay seeks and newer
+    // records, which have to wait while a response is in transit.
     const usefulBytes = Math.max(
       link.efficientBytes,
       (partitionCount || 1) * maxPartitionFetchBytes,
@@ -348,8 +348,9 @@ export class Fetcher {
     }
     const options = { maxWaitMs, maxBytes, rackId: followers.getRackId(nodeId, sentMs) };
     const request = session.createRequest();
-    // If a partition has a backlog, the broker normally responds at once, so the whole duration of
-    // the request measures the link. Otherwise up to `maxWaitMs` of it may be spent waiting.
+    // `link` estimates the network's speed from how long the Fetch takes, so it needs to know how
+    // much of that time may be a long poll. If a partition has a backlog, the broker normally
+    // responds at once. Otherwise it can wait for up to `maxWaitMs`.
     const mayWait = context.settings.fetchMinBytes > 1 || !partitions.some((it) => it.isBehind);
     const waitMs = mayWait ? maxWaitMs : 0;
     // A broker returns at least one whole batch, even if it exceeds `maxBytes`. On a slow link that

@@ -27,7 +27,7 @@ const MAX_DELAY_MS = 3_000;
  */
 const SUSPENSION_MS = 30_000;
 /**
- * Replaces `SUSPENSION_MS` if the follower has timed out without responding once. It is longer
+ * Replaces `SUSPENSION_MS` if the follower has timed out without ever responding. It is longer
  * because each new attempt to reach such a follower holds up the records for several seconds.
  */
 const LONG_SUSPENSION_MS = 300_000;
@@ -74,9 +74,10 @@ export class Followers {
       const error = new ClientError("it has not responded", { reason: "STALLED", advice });
       this.abandon(partition, error, nowMs);
     } else if (nowMs >= leaseEndMs && end >= partition.end.offset!) {
-      // Let the leader choose again only if the follower has caught up. A new choice restarts the
-      // time for which `checkEnd` lets a follower lag. With a `metadataMaxAgeMs` below
-      // `MAX_DELAY_MS`, a follower that lags would then never be noticed.
+      // Let the leader choose again only if the follower has caught up. Each choice restarts the
+      // timer with which `checkEnd` detects a lagging follower. If the leader chose again at the
+      // end of every lease, and leases were shorter than `MAX_DELAY_MS`, that timer would never
+      // expire.
       partition.replicas.setFollower(undefined);
     }
   }
@@ -114,8 +115,8 @@ export class Followers {
     if (isLag && nowMs - caughtUpMs <= MAX_DELAY_MS) return;
     partition.replicas.setFollower(undefined);
     if (nowMs < (this.#suspensions.get(leaderId) ?? 0)) return;
-    // Avoid followers for the longer time only if this one has not responded once since the leader
-    // chose it. If it has responded before, it may just be restarting, or reading from a slow disk.
+    // Use `LONG_SUSPENSION_MS` only if this follower has never responded since the leader chose it.
+    // If it has responded before, it may just be restarting, or reading from a slow disk.
     const isSilent = cause.reason === "STALLED" && end < 0n;
     const durationMs = isSilent ? LONG_SUSPENSION_MS : SUSPENSION_MS;
     this.#suspensions.set(leaderId, nowMs + durationMs);

@@ -10,9 +10,11 @@ export type EpochOffset = Pick<PartitionOffset, "offset" | "leaderEpoch">;
 const MAX_EPOCHS = 100;
 
 /**
- * Remembers the leader epochs of the records that have been fetched from a partition since it last
- * moved. A commit includes the epoch of the record before its offset, and a new leader is asked
- * where the last epoch ends, which reveals a truncated log (KIP-320).
+ * Remembers the leader epochs of the records that have been fetched from a partition. An offset
+ * reset, or a seek to an offset that has not been read, starts a new instance.
+ *
+ * The epochs reveal a truncated log (KIP-320). A commit includes the epoch of the record before its
+ * offset, and after a leader change, the consumer asks the new leader where the last epoch ends.
  */
 export class LeaderEpochs {
   /**
@@ -22,9 +24,9 @@ export class LeaderEpochs {
   readonly #start: EpochOffset | undefined;
   #epochs: { readonly leaderEpoch: number; readonly startOffset: bigint }[] = [];
   /**
-   * The highest position that the partition has had at a seek. `#epochs` covers the offsets up to
-   * there, so the application can seek back, and then forward again as far as this offset, without
-   * losing the epochs. A change of `#epochs` resets this to -1.
+   * The furthest position from which the application has called `seek`. `#epochs` covers the
+   * offsets up to there, so the application can seek back, and then forward again as far as this
+   * offset, without losing the epochs. A change of `#epochs` resets this to -1.
    */
   #readOffset = -1n;
   #isReportedTruncated = false;

@@ -88,8 +88,8 @@ export async function listOffsets(
   };
   const { topics } = await context.call(ListOffsets, request, route, timeoutMs);
   const results = indexPartitions(topics);
-  // Only a search by time may find no offset, because every log has a start and an end. If a broker
-  // returns no offset for those, treat that as a retriable error.
+  // A search by timestamp can find no offset, but every log has a start and an end. So if a broker
+  // returns no offset for the start or the end, treat that as a retriable error.
   const searches = new Set(queries.filter(({ timestamp }) => timestamp >= 0n).map(formatPartition));
   for (const [key, it] of results) {
     const isMissing = it.errorCode === ErrorCode.NONE && it.offset < 0n && !searches.has(key);

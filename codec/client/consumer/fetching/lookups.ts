@@ -89,7 +89,8 @@ export class Lookups {
   /**
    * Requests end offsets from the leader with ListOffsets. That keeps the lag up to date for the
    * partitions that send no Fetch to their leader, because they are paused, have a full buffer or
-   * are read from a follower. The end is also needed to check a previous owner's finished offsets.
+   * are read from a follower. The end is also needed to check that the records which the group's
+   * commit lists as finished exist in the log (see `CommitState.checkLogEnd`).
    */
   refreshEnds(
     nodeId: number,
@@ -97,8 +98,9 @@ export class Lookups {
     isFull: (partition: AssignedPartition) => boolean,
   ): Promise<void> {
     const { context, positions, waits } = this.#components;
-    // Cancel the refresh now rather than on success. A refresh that is due comes before any Fetch,
-    // so one that kept failing would stop the fetching.
+    // Mark the refresh of the end offsets as no longer due, even if this request then fails. A due
+    // refresh takes priority over Fetch, so a ListOffsets that kept failing would stop all fetching
+    // of these partitions.
     for (const { end } of partitions) end.cancelRefresh();
     const queries = partitions.map(({ topic, partition, replicas: { leaderEpoch } }) => (
       { topic, partition, leaderEpoch, timestamp: OffsetSpec.LATEST }

@@ -136,8 +136,8 @@ export class Positions {
   }
 
   /**
-   * Remembers where a partition has stopped, so that `"latest"` continues there if it is assigned
-   * again without a committed offset.
+   * Remembers how far the consumer got in a partition that it no longer owns. If the partition is
+   * assigned again and has no committed offset, `autoOffsetReset: "latest"` continues there.
    */
   handleRemoval(partition: AssignedPartition): void {
     const { key, topic, finishedOffset, topicId = this.#context.cluster.view.topicIdOf(topic) } =
@@ -168,8 +168,9 @@ export class Positions {
 
   /**
    * Moves a partition to the offset that OffsetFetch has returned, which is negative if the group
-   * has none. After a transaction with an unknown outcome, the offset also shows whether that
-   * transaction has committed. If it has not, the partition goes back to the transaction's input.
+   * has none. If a transaction that consumed from this partition has an unknown outcome, the offset
+   * also shows whether it has committed. If it has not, the partition goes back to the first record
+   * that the transaction consumed.
    */
   handleCommitted(
     partition: AssignedPartition,
@@ -181,8 +182,9 @@ export class Positions {
     const { commits: { committed }, hasEverSought } = partition;
     if (input && found.offset !== input.end) return partition.continueWith(input.start);
     if (found.offset < 0n) return this.startWithoutOffset(partition);
-    // The group has the transaction's offset. But that proves nothing if the group may have had the
-    // same offset before, as it does when the application has moved back and repeated records.
+    // If the group's offset is the one that the transaction tried to commit (`input.end`), the
+    // transaction has normally committed. But the group may have had that offset already, if the
+    // application has moved back and processed the same records again. Then we cannot tell.
     if (input && (committed === undefined ? hasEverSought : committed === input.end)) {
       const problem = "the outcome of its transaction is unknown, and the group may have had " +
         `offset ${input.end} already before the consumer moved back`;
@@ -196,15 +198,16 @@ export class Positions {
   /** Handles the end of the log, as its leader has reported it in ListOffsets. */
   handleLogEnd(assigned: AssignedPartition, end: bigint): void {
     const { topic, partition, key, commits, stopOffset } = assigned;
-    // If the log now ends before the offset at which `until: "end"` stops, stop earlier. A Fetch
-    // can report a lower end just after an election, but ListOffsets does so only if the records
-    // are really gone (KIP-207).
+    // If the log now ends before the offset at which `until: "end"` stops, stop at the new end.
+    // That is safe because ListOffsets reports a lower end only if the records are really gone
+    // (KIP-207). A Fetch, in contrast, can report too low an end just after an election.
     if (stopOffset !== undefined) assigned.stopAt(end);
     assigned.end.update(end, this.#context.clock.nowMs());
     if (!commits.needsLogEnd || !assigned.buffer) return;
-    // Do not trust a list of finished offsets that reaches beyond the end of the log. Any member
-    // can write such a list, and it would make us skip records that have not been written yet.
-    // Rewinding to the current position drops the list, and makes `Committer` withdraw it.
+    // The metadata of the group's commit lists later offsets that a previous owner has finished,
+    // which we skip. Any member can write that list, so do not trust it if it reaches beyond the
+    // end of the log: we would skip records that have not been written yet. Rewinding to the
+    // current position drops the list, and makes `Committer` withdraw it.
     if (!commits.checkLogEnd(end)) return assigned.rewind(assigned.position!);
     const count = countOffsets(commits.finishedByPreviousOwner);
     const message = `Skipping ${count} offsets of ${key}, which a former owner has finished.`;

@@ -9,10 +9,10 @@ import type { Positions } from "./positions.ts";
 import type { Waits } from "./waits.ts";
 
 /**
- * How long a broker may send only empty responses because of a quota, before the ten seconds start
- * after which `status()` reports a stall. Kafka lets ten seconds' worth of records through at once,
- * and then nothing for up to 20 seconds. Without this allowance, a consumer that reads a backlog at
- * the rate of its quota would be reported as stalled in every such gap.
+ * The extra time before `status()` reports a stall, on top of the usual ten seconds, if a broker
+ * sends empty responses because of a quota. Kafka's quotas let ten seconds' worth of records
+ * through at once, and then nothing for up to 20 seconds. Without this allowance, a consumer that
+ * reads a backlog at the rate of its quota would be reported as stalled in every such gap.
  */
 const USUAL_EMPTIED_MS = 15_000;
 
@@ -37,8 +37,8 @@ export class Responses {
   }
 
   /**
-   * Passes each partition's result to `onResult`, and handles the errors. A result is ignored if
-   * the partition has moved or changed leaders since the request was sent.
+   * Passes each partition's result to `onResult`, and handles the errors. A result is ignored if it
+   * is out of date, for example after a seek or a change of leader since the request was sent.
    *
    * @param dueMs When the response should have arrived.
    * @param onResult Can return an error, which is handled like an error from the broker.

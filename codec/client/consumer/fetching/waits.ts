@@ -59,8 +59,8 @@ export class Waits {
         continue;
       }
       const action = `read ${describePartition(partition)}`;
-      // Stop blaming the quota if the broker has been silent for too long since the throttle ended.
-      // It may have frozen in the meantime.
+      // Stop reporting the quota as the cause of the wait if the throttle time is long over and the
+      // broker has still not responded. The broker may have frozen in the meantime.
       const isOutdated = wait?.error?.reason === "THROTTLED" && silentMs > THROTTLE_GRACE_MS;
       const error = isOutdated ? undefined : wait?.error;
       yield { action, route: { node: sourceId }, sinceMs, error };
@@ -68,9 +68,9 @@ export class Waits {
   }
 
   /**
-   * Returns whether a partition without a leader is worth waiting for. It is not if the consumer
-   * has no group, and a topic that matched its pattern has been deleted. Nothing ever unassigns
-   * that topic, so the consumer would be stalled for ever.
+   * Returns whether a partition without a leader is worth waiting for. The only exception is a
+   * deleted topic that a consumer without a group has subscribed to by pattern. Its partitions stay
+   * assigned, so waiting for their leaders would report the consumer as stalled for ever.
    */
   isLeaderExpected({ topic }: AssignedPartition): boolean {
     const { cluster: { view }, settings } = this.#context;

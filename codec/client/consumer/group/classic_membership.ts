@@ -48,13 +48,14 @@ export class ClassicMembership extends Membership {
   readonly #config: ConfigFollower;
   #memberId = "";
   /**
-   * The generation of the last JoinGroup response. As in Java, heartbeats use it at once. If the
-   * group's leader has stopped, SyncGroup can take a whole session, and heartbeats with the old
-   * generation would be rejected all that time.
+   * The generation of the last JoinGroup response. As in Java, heartbeats use it without waiting
+   * for SyncGroup. If the group's leader has stopped, SyncGroup can take a whole session, and
+   * heartbeats with the old generation would be rejected all that time.
    *
    * Commits and the next JoinGroup use the generation in `identity` instead, which changes only
    * when SyncGroup has succeeded. Kafka does not store a generation before then, so after a
-   * failover the new coordinator would not know this number, and could use it again.
+   * failover the new coordinator would not know this number, and could give it to a later
+   * generation.
    */
   #generationId = -1;
   #needsJoin = true;
@@ -223,9 +224,9 @@ export class ClassicMembership extends Membership {
     await context.tasks.waitFor(this.#config.gate);
     for (let failures = 0;;) {
       // A member normally joins only when `Rebalancer` is idle, that is, after its listeners have
-      // returned and its commits have ended. The exception is a join that has begun and must be
-      // retried. If the consumer is closing, `Rebalancer` may be waiting to commit, and that commit
-      // needs the generation from this join.
+      // returned and its commits have ended. But a member that still has partitions retries a
+      // failed join without waiting, to avoid a deadlock: if the consumer is closing, `Rebalancer`
+      // may be waiting to commit, and that commit needs the generation from this join.
       const canJoin = () =>
         this.#needsJoin && this.isActive &&
         (rebalancer.isSettled || this.isJoining && assignment.size > 0);
@@ -266,8 +267,8 @@ export class ClassicMembership extends Membership {
   async #probeDuring(joining: Promise<void>): Promise<void> {
     const { context } = this.components;
     const { tasks, clock } = context;
-    // Count the wait from the start of the join rather than from the first probe, because even
-    // finding the coordinator may never succeed.
+    // Start the clock for reporting a stall now, and not only at the first ApiVersions request,
+    // because the join can already get stuck while it looks for the coordinator.
     this.startWait(clock.nowMs());
     while (!await tasks.waitFor(joining, clock.nowMs() + PROBE_INTERVAL_MS)) {
       this.startWait(clock.nowMs());
@@ -358,9 +359,10 @@ export class ClassicMembership extends Membership {
     this.#hasOldAssignment = false;
 
     // If we reported a partition as owned in JoinGroup, and it is not in our new assignment, the
-    // leader has given it to nobody until we have released it. We must then join again, so that it
-    // gets an owner (KIP-429). That is so even if we have lost the partition during the join, which
-    // is why this compares with `claimed` and not with what we own now.
+    // leader has left it unassigned so that we can release it first. We must then join again, so
+    // that it gets an owner (KIP-429). We must do so even if we have lost the partition during the
+    // join, so this checks the partitions that we reported (`claimed`), and not those that we own
+    // now.
     const kept = new Set(target.map(formatPartition));
     this.#needsJoin = isOutdated || claimed.some((it) => !kept.has(formatPartition(it)));
     this.isJoining = false;

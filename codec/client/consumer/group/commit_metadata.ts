@@ -13,8 +13,9 @@ import {
 import { isIdentityError } from "./membership.ts";
 
 /**
- * After this many failed requests in a row, commits leave out the list of finished offsets, in case
- * the list is the cause. A broker that cannot handle it may just never respond.
+ * After this many failed OffsetCommit requests in a row, commits are sent without the metadata that
+ * lists finished offsets, in case it is the cause. A broker that cannot handle the metadata might
+ * never respond, instead of returning an error.
  */
 const MAX_FAILURES = 3;
 
@@ -24,6 +25,7 @@ type Send = (offsets: readonly (PartitionOffset & { metadata?: string })[]) => P
 
 /**
  * Writes the list of finished offsets into the metadata field of each commit, and reads it back.
+ * The list names the records beyond the committed offset that have already been processed.
  *
  * The list only saves the next owner from repeating records, so a commit must never fail because of
  * it. If a broker rejects a commit in a way that the list could explain, the commit is sent again
@@ -43,8 +45,9 @@ export class CommitMetadata {
   }
 
   /**
-   * Sends the commits with their lists, and returns the errors of the partitions. If the broker may
-   * have rejected a partition because of its list, a second request follows without that list.
+   * Sends the commits, each with its list of finished offsets as metadata, and returns the errors
+   * by partition. If a partition's list could be why the broker has rejected it, the request is
+   * sent again without that list.
    */
   async commit(commits: readonly PartitionCommit[], send: Send): Promise<Errors> {
     const maxLength = this.#failures < MAX_FAILURES ? this.#maxLength : 0;
@@ -66,8 +69,9 @@ export class CommitMetadata {
     const longest = offsets.filter((it) => rejected.has(formatPartition(it)))
       .reduce((max, { metadata }) => Math.max(max, metadata.length), 0);
     if (longest === 0) return errors;
-    // A broker does not report its size limit, which can apply to one partition or to the whole
-    // request. So after each rejection for size, later lists are a quarter shorter.
+    // A broker does not report its size limit for metadata, which can apply to one partition or to
+    // the whole request. So after each rejection for size, limit our metadata to three quarters of
+    // the longest that was rejected.
     const { OFFSET_METADATA_TOO_LARGE, INVALID_COMMIT_OFFSET_SIZE } = ErrorCode;
     const isTooLarge = (error: ClientError) =>
       hasErrorCode(error, OFFSET_METADATA_TOO_LARGE, INVALID_COMMIT_OFFSET_SIZE);

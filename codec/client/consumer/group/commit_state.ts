@@ -49,8 +49,8 @@ export class CommitState {
   #nextIndex = 0;
   #needsLogEnd = false;
   /**
-   * The highest finished offset that the coordinator may have stored in a list, or `undefined` if
-   * it has no list. A seek back to this offset or an earlier one makes the list stale.
+   * The highest offset that the group's commit may list as finished in its metadata, or `undefined`
+   * if it lists none. A seek back to this offset or an earlier one makes that list stale.
    */
   #lastListed: bigint | undefined;
   #hasStaleList = false;
@@ -70,8 +70,8 @@ export class CommitState {
   }
 
   /**
-   * A commit of a lower offset is skipped, because it would move the group's offset back. A seek
-   * back lowers this limit.
+   * The lowest offset that may be committed. A commit below it is skipped, because it would move
+   * the group's offset back. Seeking back lowers this limit.
    */
   get minOffsetToCommit(): bigint {
     return this.#minOffsetToCommit;
@@ -100,7 +100,8 @@ export class CommitState {
   }
 
   /**
-   * Whether the group's commit may list records as finished that are about to be delivered again.
+   * Whether records are about to be delivered again although the group's commit may still list them
+   * as finished. The partition's next owner would skip them.
    */
   get hasStaleList(): boolean {
     return this.#hasStaleList;
@@ -149,9 +150,10 @@ export class CommitState {
     }
     if (this.#nextIndex === ranges.length || offset < ranges[this.#nextIndex]!.first) return false;
     if (leaderEpoch === ranges[this.#nextIndex]!.leaderEpoch) return true;
-    // The epoch differs, so the log was truncated, and this is not the record that was finished.
-    // Forget the rest of the list. We may already have committed past this record because the list
-    // named it, and the next commit must then be allowed to move the offset back.
+    // The previous owner finished a record with this offset but another epoch, so the log has been
+    // truncated since. Forget its finished records from this offset on. We may already have
+    // committed past this offset, thinking that the record was finished, so allow the next commit
+    // to move the group's offset back.
     if (offset < this.#minOffsetToCommit) this.#minOffsetToCommit = -1n;
     this.#forgetFrom(offset);
     return false;
@@ -162,8 +164,9 @@ export class CommitState {
   }
 
   /**
-   * Notes that the coordinator may have stored this commit's list of finished offsets. It is called
-   * before the request is sent, because even a request that times out may have been applied.
+   * Notes that the coordinator may have stored this commit, whose metadata lists the records that
+   * were finished out of order. It is called before the request is sent, because even a request
+   * that times out may have been applied.
    */
   noteList({ finished, topicId }: PartitionCommit): void {
     const last = finished.at(-1)?.last ?? -1n;
@@ -175,7 +178,8 @@ export class CommitState {
   /**
    * Notes that a commit has succeeded.
    *
-   * @param isCurrent Whether the partition has not moved back since the commit's offset was chosen.
+   * @param isCurrent `false` if there has been a seek, a reset or a rewind since the commit was
+   *   sent.
    */
   handleCommit(commit: PartitionCommit, isCurrent: boolean): void {
     this.#committed = commit;
@@ -183,7 +187,7 @@ export class CommitState {
     if (isCurrent || commit.finished.length === 0) this.forgetList();
     this.noteList(commit);
     // A commit with `metadata` comes from `commitOffsets`, and can have an offset far ahead of the
-    // position. Clear the limit, so that later commits of lower offsets are not skipped.
+    // position. Clear `#minOffsetToCommit`, so that later commits of lower offsets are not skipped.
     if (commit.metadata !== undefined) this.#minOffsetToCommit = -1n;
     else if (isCurrent && !commit.isWithdrawal && commit.offset > this.#minOffsetToCommit) {
       this.#minOffsetToCommit = commit.offset;
@@ -239,8 +243,8 @@ export function compareCommits(a: Extent, b: Extent): bigint {
  * with the finished offsets 3, 4 and 7 becomes offset 5 with the finished offset 7.
  *
  * If a previous owner finished those records, this consumer may not have read them, and the log may
- * have been truncated since. That is safe, because the commit gets the leader epoch that the list
- * has for them, with which the next owner detects a truncation.
+ * have been truncated since. Moving past them is still safe: the commit takes the leader epoch that
+ * was stored with those records, so the next owner can detect the truncation.
  */
 export function advancePastFinished(commit: PartitionCommit): PartitionCommit {
   let { offset, leaderEpoch } = commit;

@@ -57,8 +57,9 @@ interface Commit {
    */
   select(): readonly PartitionCommit[];
   /**
-   * Whether the application has passed specific records or offsets. Such a commit fails if their
-   * topic has been deleted, whereas any other commit just leaves that topic out.
+   * Whether the application has said which records or offsets to commit, as in `commit(records)`.
+   * Such a commit fails if their topic has been deleted, whereas any other commit just leaves that
+   * topic out.
    */
   readonly isNamed: boolean;
   readonly deadlineMs: number;
@@ -158,9 +159,10 @@ export class Committer {
       const partition = this.#assignment.find(it)!;
       return { ...it, owner: partition, seekEpoch: partition.seekEpoch };
     });
-    // Each attempt leaves out the offsets that have become outdated, because the partition has been
-    // removed, has moved, or has committed a later offset. It also leaves out the partitions with
-    // records in an open transaction, because our older offset could overwrite the transaction's.
+    // Each attempt leaves out the offsets that have become outdated: the partition is no longer
+    // assigned, a seek or a reset has changed its position, or a later offset has been committed.
+    // It also leaves out the partitions with records in an open transaction, because our older
+    // offset could overwrite the transaction's.
     await this.#commit(() =>
       entries.filter(({ owner, seekEpoch, offset }) =>
         owner.status !== "removed" && owner.seekEpoch === seekEpoch &&
@@ -183,9 +185,9 @@ export class Committer {
    * As in Java's consumer, an offset is committed again even if it has not changed. An old request
    * that timed out can still arrive and move the offset back, and the repetition repairs that.
    *
-   * The offset is not repeated before the partition's first Fetch, because our topic ID may be out
-   * of date until then. If the topic has been recreated, the offset that we have read from the
-   * group belongs to the new topic, and we would commit it with the ID of the old topic.
+   * The exception is a partition that we have not fetched or committed yet. If its topic has been
+   * recreated and our metadata is out of date, we have the ID of the old topic, but the group's
+   * offset in the new topic. Repeating that offset would commit it with the wrong topic ID.
    */
   #listFinished(partitions: readonly AssignedPartition[]): PartitionCommit[] {
     return partitions.filter((it) => it.position !== undefined && this.exists(it)).flatMap((it) => {
@@ -319,8 +321,9 @@ export class Committer {
     for (;;) {
       await tasks.waitUntil(this.#assignment.watch(isDue));
       if (await this.#report(this.#commit(select))) continue;
-      // A consumer with `partitions` cannot commit while its group has members, which may be for
-      // ever. Make the application's loop throw, rather than wait in silence.
+      // A consumer with the `partitions` option is not a member of its group, so its commits are
+      // rejected while the group has members, which may be for ever. The partition delivers nothing
+      // until this commit succeeds, so make the application's loop throw rather than hang.
       const error = this.#lastError;
       if (hasErrorCode(error, ErrorCode.NON_EMPTY_GROUP)) {
         for (const it of [...this.#assignment].filter(isDue)) {
@@ -555,8 +558,9 @@ export class Committer {
     const isWaiting = ({ lookup, error }: AssignedPartition) =>
       lookup?.type === "committed" && !error;
     const listWaiting = () => [...this.#assignment].filter(isWaiting);
-    // With `partitions`, `connectConsumer` waits for the first OffsetFetch. That request therefore
-    // has a deadline, or connecting could hang. Later requests are retried without a limit.
+    // If the `partitions` option is set, `connectConsumer` waits for the first OffsetFetch. That
+    // request therefore has a deadline, or connecting could hang. Later requests are retried
+    // without a limit.
     const { partitions, retryConnect, defaultApiTimeoutMs } = context.settings;
     const connectMs = partitions && !retryConnect ? defaultApiTimeoutMs : Infinity;
     for (let deadlineMs = context.clock.nowMs() + connectMs;; deadlineMs = Infinity) {
@@ -621,8 +625,8 @@ export class Committer {
  * partition, this returns whether the later `commit` is sent instead of the `earlier` one.
  */
 function replaces(commit: PartitionCommit, earlier: PartitionCommit): boolean {
-  // A withdrawal only serves to remove a stale list of finished offsets. Any other commit
-  // overwrites that list too, so the other commit is sent.
+  // A withdrawal is a commit whose only purpose is to clear a stale list of finished offsets from
+  // the stored commit metadata. An ordinary commit overwrites that metadata too, so it wins.
   if (commit.isWithdrawal || earlier.isWithdrawal) return !commit.isWithdrawal;
   // Only the commits of `commitOffsets` have `metadata`. They may move the offset back on purpose,
   // so if either commit is one, the later wins. Otherwise the commit that is further ahead wins.

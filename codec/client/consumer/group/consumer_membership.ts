@@ -161,9 +161,10 @@ export class ConsumerMembership extends Membership {
   }
 
   /**
-   * Returns the partitions to report as owned in a heartbeat. They include the partitions that are
-   * assigned but not added yet. The coordinator takes any partition that is missing here as
-   * released, and could give it to another member just as this member starts to read it.
+   * Returns the partitions to report as owned in a heartbeat. They include the partitions that the
+   * coordinator has assigned, but that the consumer has not started to read. The coordinator takes
+   * any partition that is missing here as released, and could give it to another member just as
+   * this member starts to read it.
    */
   #listClaims(): { topicId: string; partitions: number[] }[] {
     const claims = new Map(this.#target.map((it) => [it.topicId, new Set(it.partitions)]));

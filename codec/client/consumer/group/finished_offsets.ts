@@ -46,11 +46,13 @@ const CHECKSUM_LENGTH = 9;
 const MAX_NUMBER_BITS = 64;
 
 /**
- * Returns the metadata for ascending ranges, or `""` if there is nothing to skip.
+ * Encodes ascending ranges of finished offsets as the metadata of a commit. Returns `""` if there
+ * is nothing for the partition's next owner to skip.
  *
- * The list ends at the first range that does not fit or has no usable epoch, even if later ranges
- * could be written. Otherwise the next owner might repeat a key's older record from the missing
- * range, and then skip its newer record in a later range.
+ * The list ends at the first range that does not fit or has no usable leader epoch, even if later
+ * ranges could be written. If a range in the middle were missing, the next owner would process its
+ * records again but skip the later ones. A key's older record could then overwrite the result of
+ * its newer record.
  */
 export function encodeFinishedOffsets(
   subject: Subject,

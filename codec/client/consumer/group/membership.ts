@@ -61,8 +61,9 @@ export abstract class Membership implements CommitAuthority {
   #identity: MemberIdentity | undefined;
   #heartbeatDueMs = -Infinity;
   /**
-   * When the last request was sent whose response showed that no rebalance was waiting for this
-   * member. The coordinator's rebalance timeout cannot have started before then.
+   * The last time at which we know that no rebalance was waiting for this member. It is the send
+   * time of the request whose response showed that. The coordinator's rebalance timeout cannot have
+   * started before then.
    */
   #stableMs = -Infinity;
   #sentCount = 0;
@@ -262,8 +263,9 @@ export abstract class Membership implements CommitAuthority {
         this.endWait();
         failures = 0;
         this.#respondedCount = number;
-        // A heartbeat lets `Delivery` go on for at most `maxPollIntervalMs` (see `renewLease`). If
-        // that option is low, send heartbeats more often, or delivery would stop between them.
+        // A successful heartbeat allows records to be delivered for at most another
+        // `maxPollIntervalMs` (see `renewLease`). If that option is low, send heartbeats more
+        // often, or delivery would stop between them.
         const intervalMs = Math.min(this.heartbeatIntervalMs, settings.maxPollIntervalMs / 3);
         this.#heartbeatDueMs = Math.min(this.#heartbeatDueMs, sentMs + intervalMs);
         context.tasks.notify();
@@ -281,10 +283,10 @@ export abstract class Membership implements CommitAuthority {
   }
 
   /**
-   * Is called when the coordinator has rejected a commit because of its identity, `used`. Returns
-   * whether the member has a newer generation or epoch by now. If so, the commit has only raced
-   * with a rebalance, and can be repeated. To find out, this waits for a join that is under way, or
-   * for the response to a new heartbeat.
+   * Is called when the coordinator has rejected the member ID, generation or epoch that a commit
+   * was sent with (`used`). Returns whether the member has a newer generation or epoch by now. If
+   * so, the commit has only raced with a rebalance, and can be repeated. To find out, this waits
+   * for a join that is under way, or for the response to a new heartbeat.
    */
   async #hasNewIdentity(used: MemberIdentity | undefined, deadlineMs: number): Promise<boolean> {
     const sentCount = this.#sentCount;

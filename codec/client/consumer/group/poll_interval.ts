@@ -54,15 +54,16 @@ export async function enforceMaxPollInterval(components: Components): Promise<vo
       : "the application has requested no record";
     const why = `${what} within ${maxPollIntervalMs} ms`;
     const advice = isInListener || busy ? ADVICE.pollTimeout : ADVICE.startLoop;
-    // Commit before leaving, unless a rebalance listener is what is stuck. The listener may still
-    // have to store the results of the finished records, and a commit would lose them.
+    // Commit before leaving, unless a rebalance listener is what is stuck. The listener might not
+    // have stored the results of the finished records yet. After a commit, nobody would process
+    // those records again, so their results could be lost.
     if (!isInListener) {
       await context.tasks.waitFor(committer.flush(), clock.nowMs() + LEAVE_TIMEOUT_MS);
     }
     membership.lose(why, undefined, { reason: "MAX_POLL_EXCEEDED", advice });
     // Give up if the same record keeps timing out. The member would receive it again after each
-    // join, and hold up the group every time. If there is no record to blame, the timeouts count as
-    // the same as long as the loop has not been active in between.
+    // join, and hold up the group every time. If there is no record to blame, count the timeouts
+    // since the loop was last active.
     const work = record ?? `${delivery.lastActiveMs}`;
     timeouts.set(work, (timeouts.get(work) ?? 0) + 1);
     if (timeouts.get(work) === MAX_POLL_TIMEOUTS) {

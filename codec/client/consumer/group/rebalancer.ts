@@ -83,8 +83,8 @@ export class Rebalancer {
   }
 
   /**
-   * Returns whether the application knows of a partition, which it does from the call of
-   * `onPartitionsAssigned` on.
+   * Returns whether the application has been told that a partition is assigned. That is so as soon
+   * as `onPartitionsAssigned` is called with it.
    */
   isAnnounced(partition: AssignedPartition): boolean {
     return !this.#unannounced.has(partition);
@@ -114,8 +114,8 @@ export class Rebalancer {
     const subscribed = partitions.filter(({ topic }) => this.#hooks.isSubscribed(topic));
     this.#target = new Map(subscribed.map((partition) => [formatPartition(partition), partition]));
     this.#removeUnwantedUnannounced();
-    // Stop delivering the partitions that are not in the target now. The step that releases them
-    // may first have to wait for a slow listener, and they may have another owner by then: if a
+    // Immediately stop delivering records of the partitions that we should no longer own. Releasing
+    // them may have to wait for a slow listener, and they could have another owner by then: if a
     // topic was recreated, the coordinator assigns its partitions without waiting for this member.
     const unwanted = this.#listUnwanted();
     for (const partition of unwanted) {

@@ -79,8 +79,9 @@ export function assignSticky(
 }
 
 /**
- * Like `assignSticky`, but `splitTopic` may reserve some partitions of a topic for some of its
- * subscribers. It must return each partition once, with at least one member.
+ * Like `assignSticky`, but `splitTopic` can restrict which subscribers may receive which partitions
+ * of a topic. Its result must contain each partition exactly once, with at least one member that
+ * may receive the partition.
  */
 export function assignAmong(
   members: readonly GroupMember[],
@@ -217,16 +218,18 @@ function findDistances(sources: readonly Vertex[]): void {
 }
 
 /**
- * Returns the `distance` of a share's member if it gets one more partition from the share's pool.
- * That step is free while the member can keep a partition that it owns, and otherwise costs 1.
+ * Returns the total cost (`distance`) of giving `share.member` one more partition from
+ * `share.pool`. This last step is free if the member can keep a partition that it already owns, and
+ * otherwise costs 1.
  */
 function distanceToMember({ pool, count, owned }: Share): number {
   return pool.distance + Number(count >= owned.length);
 }
 
 /**
- * Returns the `distance` of a share's pool if the share's member gives a partition back. That step
- * refunds 1 if the partition was new to the member.
+ * Returns the total cost (`distance`) of refilling `share.pool` by taking a partition back from
+ * `share.member`. If the member did not own that partition before, assigning it has cost 1, which
+ * is now subtracted.
  */
 function distanceToPool({ member, count, owned }: Share): number {
   return count > 0 ? member.distance - Number(count > owned.length) : Infinity;

@@ -130,9 +130,10 @@ export class TransactionInputs {
       end: (outcome) => {
         openInputs.delete(open!);
         if (outcome === "committed") { for (const it of records) partition.unfinished.finish(it); }
-        // The transaction's offset has overwritten the group's commit, including any list of
-        // finished offsets. Forget the list. Otherwise `Committer` might try to remove it from the
-        // coordinator, which it does by committing the older offset again.
+        // The metadata of an earlier commit may have listed the records that were finished out of
+        // order. The transaction has overwritten that commit, so forget the list. Otherwise
+        // `Committer` might try to remove the list by committing the earlier offset again, which
+        // would undo the transaction's offset.
         if (outcome === "committed") partition.commits.forgetList();
         this.#assignment.markChanged([partition]);
         if (partition.status === "removed" || !FetchedRecord.findOwner(first)) return;
@@ -142,8 +143,8 @@ export class TransactionInputs {
             !!FetchedRecord.findOwner(last),
           );
         } else if (outcome === "unknown") {
-          // Ask the coordinator for the committed offset. The transaction has committed if that is
-          // `end`, the highest offset that it has sent for this partition.
+          // Ask the coordinator for the committed offset. If that equals `end`, the transaction's
+          // highest offset for this partition, then the transaction has committed.
           const end = open!.inputs.filter(({ group }) => group === input.group).map((it) =>
             it.offset
           )
@@ -156,8 +157,9 @@ export class TransactionInputs {
           const isWhole = start.offset >= partition.commits.minOffsetToCommit;
           const canKeep = isWhole && FetchedRecord.findOwner(last) && records.every(isIntact);
           // Where fetching continues after the records. `nextOffset` may be past transaction
-          // markers, and normally they need not be read again. But if the partition has moved
-          // since, the log may have been truncated, and may now have records at those offsets.
+          // markers, and normally they need not be read again. But after a seek, offset reset or
+          // rewind, the log may have been truncated, and may now have records where the markers
+          // were.
           const resumeOffset = partition.seekEpoch === seekEpoch ? nextOffset : last.offset + 1n;
           partition.rewind(isWhole ? start.offset : partition.commits.minOffsetToCommit);
           // If possible, put the aborted records back instead of fetching them again. That way

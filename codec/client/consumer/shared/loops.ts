@@ -66,8 +66,8 @@ export function iterateBatches<Work>(
 }
 
 /**
- * Implements `forEachBatch`. `checks` validates the option `signal`. A share consumer leaves it
- * out, because it does not have that option.
+ * Implements `forEachBatch`. `checks` has the validator for the option `signal`. A share consumer
+ * passes no `checks`, because its `forEachBatch` does not have that option.
  */
 export async function runBatchHandlers<Work>(
   source: RecordSource<Work>,

@@ -14,7 +14,7 @@
 // The size of a batch or a record is known only once it is in memory. So it is estimated from the
 // partition's previous batch or record, and a limit can be exceeded by one of them.
 
-/** The limits that have no option. Tests lower them, so that short runs reach them. */
+/** The limits that users cannot configure. Tests lower them, so that short runs reach them. */
 export interface Limits {
   /**
    * How many records a partition may take from its buffer, counted from its oldest unfinished one.
@@ -25,9 +25,10 @@ export interface Limits {
 }
 
 /**
- * A partition keeps an entry for every record after its oldest unfinished one, even for finished
- * records. Without this limit, that list would grow for as long as one record is stuck, and no
- * stall would be reported. A lower limit would let one slow record stop its partition sooner.
+ * How many records a partition may take from its buffer, counted from its oldest unfinished one. It
+ * has to track all of them, even those that are finished. Without this limit, that list would grow
+ * for as long as one record is stuck, and no stall would be reported. A lower limit would let one
+ * slow record stop its partition sooner.
  */
 const MAX_RECORDS_AHEAD = 5_000;
 /**
@@ -38,20 +39,20 @@ const MAX_RECORDS_AHEAD = 5_000;
 const DEFAULT_MAX_BATCH_BYTES = 64 << 20;
 
 /**
- * The fraction of each memory limit (for buffers, and for unfinished records) that any partition
- * can fill. If the whole limit were shared, the first partitions to get stuck would take all of it,
- * and the others could deliver nothing.
+ * The fraction of each memory limit (for buffers, and for unfinished records) that the partitions
+ * share, first come, first served. If the whole limit were shared, the first partitions to get
+ * stuck would take all of it, and the others could deliver nothing.
  */
 const SHARED_PART = 1 / 2;
 /**
- * The fraction of a limit that is kept for making progress.
+ * The fraction of each memory limit that is set aside so that the consumer can always continue.
  *
- * - In the buffers, it is for decoding. Without it, fetched batches could fill the memory and leave
- *   none to decode them. If decoding could use the reserved quarter as well, the buffers would
- *   exceed their limit, and batches would be dropped and fetched again.
- * - For unfinished records, it is for a partition that has none yet. Without it, a record that is
- *   larger than its partition's reserve could not start while a stuck partition fills the shared
- *   half.
+ * - In the limit for buffers, it is for decoding. Without it, fetched batches could fill the memory
+ *   and leave none to decode them. Decoding cannot take `RESERVED_PART` as well, or the buffers
+ *   would exceed their limit, and batches would be dropped and fetched again.
+ * - In the limit for unfinished records, it lets a partition that has no such record start one.
+ *   Without it, a record that exceeds its partition's share of `RESERVED_PART` could not start
+ *   while a stuck partition fills `SHARED_PART`.
  */
 const PROGRESS_PART = 1 / 4;
 /**
@@ -68,10 +69,10 @@ interface Totals {
   decodedBytes: number;
   unfinishedBytes: number;
   /**
-   * The decoded size of the last batch of any partition, divided by its fetched size. It is the
-   * estimate for partitions that have not decoded a batch yet. Without it, each of them would
-   * decode a batch that fits into its reserved memory only while compressed. The records would then
-   * have to be dropped, and fetched again.
+   * The decoded size divided by the fetched size, for the batch that was decoded last. Partitions
+   * that have not decoded a batch yet use this ratio as their estimate. Otherwise they would go by
+   * the compressed size, and decode batches that turn out too large for their reserved memory.
+   * Those records would have to be dropped, and fetched again.
    */
   expansion: number;
 }
@@ -179,8 +180,8 @@ export class MemoryAccount {
     const { mayDecode, maxBufferedBytes, bufferedBytes, reservedBytes } = this.budget;
     const unreservedBytes = maxBufferedBytes * UNRESERVED_PART - bufferedBytes;
     if (mayDecode) return Math.max(unreservedBytes, reservedBytes);
-    // Only the partition's reserve is left. Decoding a larger batch would be wasted, because
-    // `BufferSpace` would drop its records, and they would have to be fetched again.
+    // Only the memory reserved for this partition is left. Do not decode a batch that exceeds it,
+    // because `BufferSpace` would drop its records, and they would have to be fetched again.
     const fitsReserve = this.batchBytes <= reservedBytes && this.#decodedBytes < reservedBytes;
     return fitsReserve ? reservedBytes : 0;
   }
@@ -194,11 +195,12 @@ export class MemoryAccount {
     const limit = this.budget.maxUnfinishedBytes;
     if (total < this.budget.sharedUnfinishedBytes) return true;
     const reservedBytes = limit * RESERVED_PART / accounts;
-    // The next record must fit into the reserve too, and is assumed to be as large as the last.
-    // Otherwise partitions with large records would overshoot into the reserves of the others.
+    // The shared memory is full, so use the memory reserved for this partition. Count the next
+    // record too, assuming that it is as large as the last. Otherwise a partition with large
+    // records would overshoot, and take memory that is reserved for the others.
     if (this.#unfinishedBytes + this.#lastRecordBytes <= reservedBytes) return total < limit;
-    // A record that does not fit can use `PROGRESS_PART`, if the partition has no other unfinished
-    // record.
+    // The record exceeds the partition's reserved memory. It can still start if the partition has
+    // no other unfinished record, and the memory that is not reserved has room.
     return this.#unfinishedBytes === 0 && total < limit * UNRESERVED_PART;
   }
 
@@ -216,9 +218,9 @@ export class MemoryAccount {
   }
 
   /**
-   * Notes the size of a batch before and after decoding. Their ratio counts as at least 1. After a
-   * seek into the middle of a batch only its last records are kept, which would make the estimate
-   * for the next batch too low.
+   * Notes the size of a batch before and after decoding. Their ratio is used to estimate the next
+   * batch's decoded size. It is raised to at least 1, because after a seek into the middle of a
+   * batch only the last records are kept, which would make the estimate too low.
    */
   measureBatch(bytes: number, decodedBytes: number): void {
     this.#batchBytes = bytes;

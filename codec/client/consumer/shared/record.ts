@@ -10,13 +10,15 @@ import { previewRecord } from "./preview.ts";
 /**
  * Links delivered records to their partition, and shows whether they can still be committed.
  *
- * In a consumer, all records that a partition decodes between two seeks share one of these objects,
- * which is the partition's `seekEpoch`. A seek sets `end`, which links to the next object. Suppose
- * that record 7 has been delivered. After a seek to 5 it can no longer be committed, because it
- * will be delivered again, but after a seek to 9 it can. A seek to the start, the end or a time has
- * no known offset yet, so it makes all earlier deliveries invalid.
+ * In a consumer, all records that a partition decodes between two seeks share one
+ * `RecordOwnership`. The partition keeps the current one in `seekEpoch`. A seek sets its `end`,
+ * which links to the next `RecordOwnership`.
  *
- * In a share consumer, each record has its own object, which is its `Lock`.
+ * Suppose that record 7 has been delivered. After a seek to 5 it can no longer be committed,
+ * because it will be delivered again, but after a seek to 9 it can. A seek to the start, the end or
+ * a time has no known offset yet, so no record that was delivered before it can be committed.
+ *
+ * In a share consumer, each record has a separate `RecordOwnership`: its `Lock`.
  */
 export interface RecordOwnership {
   readonly owner: TopicPartition;
@@ -155,8 +157,8 @@ export class FetchedRecord implements ConsumerRecord {
   }
 
   /**
-   * Returns a record's entry. It has none while it is in its buffer, or after `copy` has replaced
-   * it.
+   * Returns the `Entry` that tracks a record. Returns `undefined` if the record is still in the
+   * fetch buffer, or if `copy` has moved the entry to a copy of the record.
    */
   static getEntry(record: FetchedRecord): Entry | undefined {
     return record.#entry;

@@ -183,10 +183,10 @@ export abstract class RecordSource<Work> {
   }
 
   /**
-   * Runs the loop of `forEach` or `forEachBatch`, and keeps `hasLoop` true until it ends. Just
-   * after its handlers have returned, such a loop has no record and is not yet waiting for one. If
-   * it seemed to have ended at that moment, a rebalance would stop waiting for acknowledgements,
-   * and could hand over a partition while one of its keys is still in progress.
+   * Runs the loop of `forEach` or `forEachBatch`, and keeps `hasLoop` true until it ends. Otherwise
+   * `hasLoop` would briefly be false after the handlers have returned and before the loop requests
+   * more records. At that moment a rebalance would stop waiting for acknowledgements, and could
+   * hand over a partition while one of its keys is still in progress.
    */
   async runHandlerLoop(run: () => Promise<void>): Promise<void> {
     this.#handlerLoopCount++;

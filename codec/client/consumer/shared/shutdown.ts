@@ -6,9 +6,9 @@ import type { RecordSource } from "./record_source.ts";
 
 const DEFAULT_TIMEOUT_MS = 10_000;
 /**
- * How much of the time limit of `close` is kept for committing and leaving the group, however long
- * the records in progress take. At most half of the time limit is kept, so with a limit of 4
- * seconds, it is 2.
+ * `close` stops waiting for the records in progress this long before its deadline, so that it has
+ * time to commit and to leave the group. It never reserves more than half of its timeout, so with a
+ * timeout of 4 seconds, it reserves 2.
  */
 export const LEAVE_TIMEOUT_MS = 5_000;
 

@@ -31,8 +31,9 @@ const MISSING_TOPIC_WAIT_MS = 2_000;
  */
 export function prepareConsumer(client: ClusterClientImpl, settings: SubscriberSettings): void {
   const { groupId } = settings;
-  // Topics are requested by name before any pattern is matched. A Metadata request for all
-  // topics silently leaves out those that are denied, so they would seem not to exist.
+  // Request only the named topics at first, even if there are patterns too. A pattern needs a
+  // Metadata request for all topics, whose response silently leaves out denied topics. A named
+  // topic that is denied would then seem not to exist.
   client.useTopics(new TopicFilter(settings).names);
   if (groupId !== undefined) client.connectAhead({ coordinator: "group", key: groupId });
 }
@@ -114,11 +115,12 @@ export class Subscription {
   }
 
   /**
-   * Keeps the metadata of more topics up to date, besides the subscribed ones:
+   * Keeps the metadata of `topics` up to date, even if the consumer does not subscribe to them.
+   * `purpose` says which topics they are:
    *
-   * - `"group"`: the leader of a classic group assigns the topics of all members.
-   * - `"assignment"`: a topic that `subscribe` has removed still needs its last commit, and commits
-   *   leave out the topics that are missing from the metadata.
+   * - `"group"`: the topics of all members, which the leader of a classic group has to assign.
+   * - `"assignment"`: the assigned topics. After `subscribe` has removed a topic, its offsets still
+   *   have to be committed, and a commit leaves out any topic that is missing from the metadata.
    */
   watch(purpose: "group" | "assignment", topics: readonly string[]): void {
     this.#watched[purpose] = topics;
@@ -185,8 +187,9 @@ export class Subscription {
     };
     checkOpen();
     try {
-      // Topics are requested by name before any pattern is matched. A Metadata request for all
-      // topics silently leaves out those that are denied, so they would seem not to exist.
+      // Request the named topics first. A pattern needs a Metadata request for all topics, whose
+      // response silently leaves out denied topics. A named topic that is denied would then seem
+      // not to exist.
       const current = new Set(this.#topics);
       const names = filter.names.filter((topic) => !current.has(topic));
       if (names.length > 0) await this.#refresh(names, startMs);
@@ -259,8 +262,9 @@ export class Subscription {
   async #connect(): Promise<void> {
     const { client, clock, cluster, settings } = this.#context;
     const startMs = clock.nowMs();
-    // The connection for metadata is chosen before those to the leaders are opened. Otherwise it
-    // would always be a leader's, where Metadata requests wait behind the long polls of Fetch.
+    // Connect to an arbitrary broker first, and only then to the leaders. In the other order,
+    // Metadata requests would always use a leader's connection, and wait there behind the long
+    // polls of Fetch.
     const connecting = client.waitForReachableBroker(settings.defaultApiTimeoutMs);
     const leaders = cluster.listLeaders(this.listPartitions());
     if (settings.groupId === undefined || settings.partitions) cluster.connectAhead(leaders);
