@@ -1,10 +1,11 @@
-// Module hooks that let Node 20 import the TypeScript sources without a build.
+// Module hooks that let Node import the TypeScript sources without a build. They are synchronous,
+// so that both of Node's ways to install hooks accept them.
 
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
-import { transform, version } from "esbuild";
+import { transformSync, version } from "esbuild";
 
 const OPTIONS = { loader: "ts", target: "node20.20", sourcemap: "inline", sourcesContent: false };
 
@@ -22,19 +23,19 @@ export function resolve(specifier, context, next) {
 }
 
 /** Compiles `.ts` files with esbuild. */
-export async function load(url, context, next) {
+export function load(url, context, next) {
   if (!new URL(url).pathname.endsWith(".ts")) return next(url, context);
-  return { format: "module", source: await compile(fileURLToPath(url)), shortCircuit: true };
+  return { format: "module", source: compile(fileURLToPath(url)), shortCircuit: true };
 }
 
 /** Caches the output on disk by content hash, because many test processes load the same files. */
-async function compile(sourcefile) {
+function compile(sourcefile) {
   const text = readFileSync(sourcefile, "utf8");
   const options = { ...OPTIONS, sourcefile };
   const hash = createHash("sha256").update(JSON.stringify([version, options])).update(text);
   const file = cache + hash.digest("hex");
   if (existsSync(file)) return readFileSync(file, "utf8");
-  const { code } = await transform(text, options);
+  const { code } = transformSync(text, options);
   writeFileSync(`${file}.${process.pid}`, code);
   renameSync(`${file}.${process.pid}`, file); // Atomic, so no process reads a partial file.
   return code;
