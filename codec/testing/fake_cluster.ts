@@ -30,7 +30,12 @@ import { toPartitionKey } from "./groups/assignors.ts";
 import type { FakeDelivery } from "./groups/share_partition.ts";
 import { type StableGroupOptions, waitForStableGroup } from "./groups/wait_for_stable_group.ts";
 import { applyRetention, compactLog } from "./log/log_cleaner.ts";
-import { type FakeNodeOptions, pickOptions, validateNodeId } from "./node_options.ts";
+import {
+  type FakeNodeOptions,
+  omitUndefined,
+  pickOptions,
+  validateNodeId,
+} from "./node_options.ts";
 import {
   appendRecords,
   type FakeRecord,
@@ -145,7 +150,7 @@ export class FakeCluster extends ClusterState {
       this.#controllers.push(
         new FakeController({
           ...shared,
-          ...node,
+          ...omitUndefined(node),
           nodeId,
           host,
           ...peer ? { peer } : { cluster: this },
@@ -156,7 +161,7 @@ export class FakeCluster extends ClusterState {
     const replicationFactor = Math.min(MAX_DEFAULT_REPLICATION_FACTOR, this.#brokers.length) || 1;
     populateCluster(this, {
       ...options,
-      topics: topics.map((topic) => ({ replicationFactor, ...topic })),
+      topics: topics.map((topic) => ({ replicationFactor, ...omitUndefined(topic) })),
     });
   }
 
@@ -508,7 +513,7 @@ export class FakeCluster extends ClusterState {
     }
     const broker = new FakeBroker({
       ...this.#nodeDefaults,
-      ...options,
+      ...omitUndefined(options),
       cluster: this,
       nodeId,
       host,

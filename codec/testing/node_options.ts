@@ -128,6 +128,11 @@ export function validateNodeId(nodeId: number): void {
   validateOptions({ nodeId }, { nodeId: required(anId) });
 }
 
+/** Copies the options that are not `undefined`, so that a spread of them keeps the defaults. */
+export function omitUndefined<Options extends object>(options: Options): Options {
+  return pickOptions(options, Object.keys(options) as (keyof Options)[]);
+}
+
 /** Copies the named options that are not `undefined`, to pass them on to another constructor. */
 export function pickOptions<Options extends object, Name extends keyof Options>(
   options: Options,

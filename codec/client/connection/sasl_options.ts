@@ -3,6 +3,7 @@ import {
   aBoolean,
   aFunction,
   anObject,
+  anyValue,
   aString,
   type Check,
   type Checks,
@@ -162,7 +163,8 @@ export function isAuthenticator(sasl: object): sasl is SaslAuthenticator {
 
 /** Returns whether `sasl` has OAuth client credentials, with which the client requests tokens. */
 export function hasClientCredentials(sasl: SaslOptions): sasl is OAuthClientCredentialsOptions {
-  return sasl.mechanism === "OAUTHBEARER" && !("token" in sasl) && !isAuthenticator(sasl);
+  return sasl.mechanism === "OAUTHBEARER" && (sasl as OAuthBearerOptions).token === undefined &&
+    !isAuthenticator(sasl);
 }
 
 /**
@@ -174,8 +176,11 @@ export function validateSasl(sasl: SaslOptions): SaslOptions {
   const expected = `${
     oneOf(...MECHANISMS.keys()).expected
   } (another mechanism needs a start() method)`;
-  if (checks) throwOnErrors(findOptionIssues(sasl, checks, "sasl"));
-  else throwOnErrors([invalidOption("sasl.mechanism", expected, sasl.mechanism)]);
+  if (!checks) throw new OptionsError([invalidOption("sasl.mechanism", expected, sasl.mechanism)]);
+  // An option of another mechanism, such as `token`, counts as left out if it is `undefined`.
+  const unset = Object.entries(sasl).filter(([, value]) => value === undefined);
+  const ignored = Object.fromEntries(unset.map(([name]) => [name, anyValue]));
+  throwOnErrors(findOptionIssues(sasl, { ...ignored, ...checks }, "sasl"));
   return sasl;
 }
 

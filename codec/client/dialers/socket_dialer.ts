@@ -63,6 +63,8 @@ export function socketDialer(tls: TlsOptions = {}): Dialer & Required<Pick<Diale
     rejectUnauthorized: true, // Otherwise NODE_TLS_REJECT_UNAUTHORIZED could turn it off.
   };
   return {
+    // A setting that is `undefined` counts too. With `{ ca: process.env.CA }`, the caller wants TLS
+    // even if the variable is not set, and must not get a plaintext connection instead.
     requiresTls: Object.keys(tls).length > 0,
     ...(!isDeno() && { resolve }),
     async open({ host, address, port }, signal) {

@@ -92,7 +92,7 @@ export interface RedirectTarget {
   readonly tls?:
     | "original"
     | "target"
-    | { readonly serverName?: string; readonly verifyName?: string }
+    | { readonly serverName?: string | undefined; readonly verifyName?: string | undefined }
     | undefined;
 }
 

@@ -20,7 +20,7 @@ import {
   toNodeList,
 } from "../fake_cluster.ts";
 import type { FakeSession } from "../session/fake_session.ts";
-import { type FakeNodeOptions, NODE_CHECKS } from "../node_options.ts";
+import { type FakeNodeOptions, NODE_CHECKS, omitUndefined } from "../node_options.ts";
 import { ReadScheduler } from "./read_scheduler.ts";
 import { ConnectionMemory, serveSocket, type TrafficObserver } from "./serve_socket.ts";
 import { type Address, TcpListeners } from "../../platform/tcp_listeners.ts";
@@ -131,7 +131,7 @@ export async function startObservedCluster(
         host: node.host ?? host,
         port: node.port ?? (firstPort === 0 ? 0 : firstPort + i),
       });
-      listening.push({ ...advertise(address, advertisedHost), ...node, ...address });
+      listening.push({ ...advertise(address, advertisedHost), ...omitUndefined(node), ...address });
     }
     return listening;
   };
@@ -175,7 +175,11 @@ class TcpCluster extends FakeCluster {
   }
 
   override addBroker(options: FakeNodeOptions = {}): FakeBroker {
-    const broker = super.addBroker({ host: this.#network.host, port: 0, ...options });
+    const broker = super.addBroker({
+      host: this.#network.host,
+      port: 0,
+      ...omitUndefined(options),
+    });
     this.#updateListeners();
     return broker;
   }
