@@ -63,7 +63,11 @@ export interface ConsumerOptions extends CommonOptions {
    * partition had when the consumer connected.
    */
   readonly until?: "end" | undefined;
-  /** The consumer group. Without one, the consumer reads all partitions and commits nothing. */
+  /**
+   * The consumer group. Without one, the consumer reads all partitions and commits nothing. Unlike
+   * other options, it is rejected if it is present but `undefined`. Otherwise an environment
+   * variable that is not set would make every instance of a service read all records.
+   */
   readonly groupId?: string | undefined;
   /** `"classic"` (the default), or `"consumer"` for the protocol of Kafka 4.0 (KIP-848). */
   readonly groupProtocol?: "classic" | "consumer" | undefined;
@@ -133,9 +137,9 @@ export interface ConsumerOptions extends CommonOptions {
    * its group, for rack-aware assignment. Default `""`, which is no rack.
    */
   readonly clientRack?: string | undefined;
-  /** The bytes that a broker collects before it responds to a Fetch. Default 1. */
+  /** The bytes that a broker collects before it responds to a Fetch. 0 means 1. Default 1. */
   readonly fetchMinBytes?: number | undefined;
-  /** How long a broker waits for `fetchMinBytes`. Default 500 ms. */
+  /** How long a broker waits for `fetchMinBytes`. 0 means 1 ms. Default 500 ms. */
   readonly fetchMaxWaitMs?: number | undefined;
   /**
    * The memory for records that have been fetched and not yet delivered. It can be exceeded by one
@@ -196,6 +200,16 @@ export type ConsumerContext = Context<ConsumerSettings>;
 
 /** The Java consumer's default `max.partition.fetch.bytes`. */
 export const DEFAULT_PARTITION_BYTES = 1_048_576;
+
+/**
+ * Accepts 0 as Java does, but uses 1. With a `fetchMinBytes` or `fetchMaxWaitMs` of 0, a broker
+ * responds at once even if it has no records, so an idle consumer would fetch in a busy loop. With
+ * `memoryDial`, that loop would never let a timer run.
+ */
+const aFetchLimit = /* @__PURE__ */ (() => ({
+  ...anInteger(0),
+  convert: (value: number) => Math.max(value, 1),
+}))();
 
 export const anOffset: Check = {
   expected: "an offset as a bigint",
@@ -268,8 +282,8 @@ export const CONSUMER_OPTIONS: OptionTable<ConsumerSettings> = /* @__PURE__ */ (
       "read_committed",
     ),
     clientRack: property("client.rack", aProtocolString, ""),
-    fetchMinBytes: property("fetch.min.bytes", anInteger(1), 1),
-    fetchMaxWaitMs: property("fetch.max.wait.ms", anInteger(1), 500),
+    fetchMinBytes: property("fetch.min.bytes", aFetchLimit, 1),
+    fetchMaxWaitMs: property("fetch.max.wait.ms", aFetchLimit, 500),
     fetchMaxBytes: property("fetch.max.bytes", anInteger(1), 50 << 20),
     maxPartitionFetchBytes: property("max.partition.fetch.bytes", anInteger(1)),
     checkCrcs: property("check.crcs", aBoolean, true),

@@ -441,3 +441,11 @@ for (const [i, release] of RELEASES.entries()) {
     }, runRelease(release));
   });
 }
+
+scenario("a fetchMaxWaitMs and fetchMinBytes of 0 do not cause a busy loop", async (t) => {
+  const reader = await t.start({ fetchMaxWaitMs: 0, fetchMinBytes: 0 });
+  await t.sleep(100);
+  t.append(1);
+  await t.untilEqual(() => reader.records.length, 1);
+  expect(reader.requests("Fetch").at(-1)).toMatchObject({ maxWaitMs: 1, minBytes: 1 });
+});

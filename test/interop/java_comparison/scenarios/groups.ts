@@ -490,21 +490,11 @@ const PROPERTIES: readonly Scenario[] = [
         do: "openConsumer",
         by: "a",
         properties: { "fetch.max.wait.ms": 0 },
-        differs: {
-          row: "A `fetchMaxWaitMs` or `fetchMinBytes` of 0",
-          java: "ok",
-          ours: "error CONFIG",
-        },
       },
       {
         do: "openConsumer",
         by: "b",
         properties: { "fetch.min.bytes": 0 },
-        differs: {
-          row: "A `fetchMaxWaitMs` or `fetchMinBytes` of 0",
-          java: "ok",
-          ours: "error CONFIG",
-        },
       },
     ],
   },
