@@ -143,7 +143,7 @@ describe("the packed package", () => {
 
   it("works in Jest without configuration", async () => {
     const output = await project.run(`${TOOLCHAINS}/.bin/jest`, "--rootDir=jest");
-    expect(output).toMatch(/Tests: +3 passed, 3 total/);
+    expect(output).toMatch(/Tests: +4 passed, 4 total/);
   });
 
   // Many sources share a file, so one statement that a bundler must keep would reach all of these.

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { connectCluster, connectProducer } from "kafka-wire";
+import { connectCluster, connectConsumer, connectProducer, ErrorCode } from "kafka-wire";
 import { ListGroups } from "kafka-wire/messages/list-groups";
 import { FakeCluster, memoryDial } from "kafka-wire/testing";
 
@@ -63,6 +63,26 @@ for (const [style, names] of Object.entries(STYLES)) {
     });
   });
 }
+
+it("with Vitest's default fake timers, a retry and a consumer group wait for them", async () => {
+  vi.useFakeTimers();
+  const advanceFor = async <Result>(promise: Promise<Result>) =>
+    (await Promise.all([promise, vi.advanceTimersByTimeAsync(10_000)]))[0];
+  const producer = await connectProducer(getOptions());
+  await producer.send(RECORD);
+  kafka.injectFault({ kind: "error", api: "Produce", errorCode: ErrorCode.NOT_ENOUGH_REPLICAS });
+  const retried = producer.send(RECORD);
+  expect(await Promise.race([retried, vi.advanceTimersByTimeAsync(1).then(() => "waits")]))
+    .toBe("waits");
+  expect((await advanceFor(retried)).offset).toBe(1n);
+  await producer.close();
+
+  const consumer = await connectConsumer({ ...getOptions(), groupId: "g", topics: ["t"] });
+  const records = consumer[Symbol.asyncIterator]();
+  expect((await advanceFor(records.next())).value?.offset).toBe(0n);
+  await records.return!();
+  await advanceFor(consumer.close());
+});
 
 it("fake timers drive the timeouts of a client that connected before they were on", async () => {
   const client = await connectCluster(getOptions());
