@@ -184,12 +184,15 @@ describe("the packed package", () => {
 
 describe("an application in TypeScript", () => {
   const tsc6 = resolve("node_modules/.bin/tsc");
+  /** The oldest version that docs/guide/runtimes.md promises. */
   const tsc5 = `${TOOLCHAINS}/.bin/tsc`;
   const DOM = "--target es2022 --lib es2022,dom";
   const NODE = `--types node --typeRoots ${resolve("node_modules/@types")}`;
+  const EXACT = "--exactOptionalPropertyTypes";
   const SETTINGS: [name: string, tsc: string, extension: string, options: string][] = [
     ["for a bundler", tsc6, "ts", `${DOM} --module esnext --moduleResolution bundler`],
     ["as an ES module with Node's types", tsc6, "ts", `--lib esnext --module nodenext ${NODE}`],
+    ["as an ES module with the oldest compiler", tsc5, "ts", `${DOM} --module nodenext ${EXACT}`],
     ["as CommonJS with node16 resolution", tsc5, "cts", `${DOM} --module node16`],
     ["as CommonJS with node10 resolution", tsc5, "cts", `${DOM} --module commonjs`],
   ];
@@ -201,6 +204,13 @@ describe("an application in TypeScript", () => {
       expect(await project.run("node", `typed.${extension.replace("ts", "js")}`)).toBe("done\n");
     });
   }
+
+  it("is compiled with the oldest version that the guide names", async () => {
+    const [, version] = /TypeScript (\S+) or later/.exec(
+      readFileSync("docs/guide/runtimes.md", "utf8"),
+    )!;
+    expect(await project.run(tsc5, "--version")).toContain(`Version ${version}.`);
+  });
 
   it("closes a producer and a consumer with `await using`", async () => {
     const options = "--strict --target es2022 --lib es2022,esnext.disposable,dom --module nodenext";
