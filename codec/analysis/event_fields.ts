@@ -91,7 +91,8 @@ export function getExpandedBody(event: FrameEvent): Struct | undefined {
 /** Returns a coordinator record with its subscriptions and assignments decoded. */
 export function expandCoordinatorRecord(record: CoordinatorRecord): CoordinatorRecord {
   const { name, value } = record;
-  return { ...record, value: value && expandConsumerProtocol(name, value as Struct) };
+  const expanded: object | null = value && expandConsumerProtocol(name, value as object as Struct);
+  return { ...record, value: expanded } as CoordinatorRecord;
 }
 
 /**

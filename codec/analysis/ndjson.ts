@@ -1,4 +1,4 @@
-import type { CaptureEvent } from "../capture/event.ts";
+import type { CaptureEvent, MessageEventBase } from "../capture/event.ts";
 import { formatEndpoint } from "../capture/format.ts";
 import { mapIfChanged } from "../capture/map_if_changed.ts";
 import type { CaptureTime } from "../capture/packet.ts";
@@ -104,7 +104,8 @@ function getFlatFields(event: FrameEvent, { client, server }: KnownConnection): 
 export function formatEventAsJson(event: CaptureEvent): string {
   if (event.kind !== "message") return stringify(convertStruct(event));
   const message = getExpandedBody(event);
-  return stringify(convertStruct(message === event.message ? event : { ...event, message }));
+  const fields: MessageEventBase = event; // A spread of the whole union is slow to compile.
+  return stringify(convertStruct(message === fields.message ? fields : { ...fields, message }));
 }
 
 function stringify(value: object): string {

@@ -1,6 +1,7 @@
 // The events that a capture decodes to.
 
-import type { BatchEvent, RecordEvent } from "../protocol/records/mod.ts";
+import type { ApiName, MessageTypes } from "../protocol/catalog/message_types.ts";
+import type { BatchEvent, MetadataRecord, RecordEvent } from "../protocol/records/mod.ts";
 import type { FieldIssue, SegmentWarningEvent } from "../protocol/records/segment_event.ts";
 import type { DecodeReason, Path } from "../protocol/wire/mod.ts";
 import type { CaptureTime, TcpEndpoint } from "./packet.ts";
@@ -139,10 +140,42 @@ export type RequestSubject = NonNullable<FrameEventBase["request"]>;
 /** Something unusual about a frame. */
 export type FrameFlag = FrameEventBase["flags"][number];
 
-/** A request or response that was decoded, or whose body the `decode` option skipped. */
-export interface MessageEvent extends FrameEventBase {
+/**
+ * A request or response that was decoded, or whose body the `decode` option skipped. Test `apiName`
+ * and `direction` to narrow the type of `message`. {@linkcode MessageEventBase} lists the fields.
+ *
+ * The type arguments select some of the events, as in `MessageEvent<"Metadata", "response">`.
+ */
+export type MessageEvent<Name extends ApiName = ApiName, Side extends Direction = Direction> =
+  Name extends unknown
+    ? Side extends unknown
+      ? MessageEventBase<Name, Side, Masked<MessageTypes[`${Name}${Capitalize<Side>}`]>>
+    : never
+    : never;
+
+/**
+ * A message as a capture shows it, in which a bytes field may be replaced by the string `«n bytes»`.
+ * The `data` in `unknownTaggedFields` and `invalidText` may be replaced too. Its type does not say
+ * so, because you could then not pass a captured Metadata response on as a `MetadataResponse`.
+ */
+export type Masked<Message> = {
+  [Field in keyof Message]: Field extends "unknownTaggedFields" | "invalidText" ? Message[Field]
+    : NonNullable<Message[Field]> extends Uint8Array ? Message[Field] | string
+    : Masked<Message[Field]>;
+};
+
+/** The fields of a {@linkcode MessageEvent}. */
+export interface MessageEventBase<
+  Name extends string = string,
+  Side extends Direction = Direction,
+  Message = object,
+> extends FrameEventBase {
   /** The type of the event. */
   readonly kind: "message";
+  /** Whether the message is a request or a response. */
+  readonly direction: Side;
+  /** Kafka's name for the API, such as `Metadata`. */
+  readonly apiName: Name;
   /** The API key. */
   readonly apiKey: number;
   /** The version of the body. */
@@ -152,7 +185,7 @@ export interface MessageEvent extends FrameEventBase {
    * replaced by the string `«n bytes»`. Absent if the `decode` option skipped the body, or if
    * `masked` is `"body"`.
    */
-  readonly message?: object;
+  readonly message?: Message;
   /** The number of bytes after the last field, if there are any. */
   readonly trailingBytes?: number;
   /** The contents of the non-empty `records` fields, in message order. */
@@ -207,7 +240,12 @@ export interface LogBatchEvent extends Omit<BatchEvent, "bytes" | "block"> {
  * A record in a log segment or snapshot. Without `showRecords`, the key, the value and the header
  * values are replaced by the string `«n bytes»`. Kafka's own records are decoded either way.
  */
-export interface LogRecordEvent extends Omit<RecordEvent, "key" | "value" | "headers"> {
+export interface LogRecordEvent
+  extends Omit<RecordEvent, "key" | "value" | "headers" | "metadata"> {
+  /** For the metadata log, the decoded record or, if decoding failed, its undecoded body. */
+  readonly metadata?:
+    | Masked<MetadataRecord>
+    | Exclude<RecordEvent["metadata"], MetadataRecord | undefined>;
   /** The key, or null if the record has none. */
   readonly key: Uint8Array | string | null;
   /** The value, or null for a tombstone. */

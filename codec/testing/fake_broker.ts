@@ -1,3 +1,4 @@
+import type { ApiName, MessageTypes } from "../protocol/catalog/message_types.ts";
 import { ConfigResourceType } from "../protocol/enums.ts";
 import { findApi } from "../protocol/frame/headers.ts";
 import type { BrokerRegistrationRequest } from "../protocol/messages/broker-registration.ts";
@@ -46,6 +47,28 @@ export interface FakeBrokerOptions extends FakeNodeOptions {
    */
   readonly maxLogBytes?: number | undefined;
 }
+
+/**
+ * A request that a fake broker has received. Test `apiName`, such as `"Metadata"`, to narrow the
+ * type of `body`, which is the decoded message.
+ */
+export type FakeRequest =
+  & {
+    /** The API key. */
+    readonly apiKey: number;
+    /** The version of the request. */
+    readonly apiVersion: number;
+    /** The number with which the client matches the response to the request. */
+    readonly correlationId: number;
+    /** The `client.id` in the request's header. */
+    readonly clientId: string | null;
+  }
+  & {
+    [Name in ApiName]: {
+      readonly apiName: Name;
+      readonly body: MessageTypes[`${Name}Request`] | (Name extends "ApiVersions" ? null : never);
+    };
+  }[ApiName];
 
 const TOPIC_CHECKS: Checks<FakeTopicInit> = {
   name: required(aString),
@@ -150,15 +173,8 @@ export class FakeBroker {
    * The most recent requests, oldest first, up to 1,000 requests or 16 MiB. `body` is the decoded
    * message, including any credentials, or `null` for an unsupported version of ApiVersions.
    */
-  get requests(): readonly {
-    readonly apiName: string;
-    readonly apiKey: number;
-    readonly apiVersion: number;
-    readonly correlationId: number;
-    readonly clientId: string | null;
-    readonly body: unknown;
-  }[] {
-    return this.#requests;
+  get requests(): readonly FakeRequest[] {
+    return this.#requests as readonly FakeRequest[];
   }
 
   /** Why the broker closed connections, other than for an injected fault. Keeps the last 100. */

@@ -32,7 +32,7 @@ export {
   type StartClusterOptions,
 } from "./network/start_cluster.ts";
 export { FakeCluster, type FakeClusterOptions } from "./fake_cluster.ts";
-export { FakeBroker, type FakeBrokerOptions } from "./fake_broker.ts";
+export { FakeBroker, type FakeBrokerOptions, type FakeRequest } from "./fake_broker.ts";
 export { FakeController, type FakeControllerOptions } from "./fake_controller.ts";
 export type { FakeNodeOptions } from "./node_options.ts";
 export { memoryDial } from "./network/memory.ts";

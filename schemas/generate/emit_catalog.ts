@@ -30,6 +30,7 @@ export function emitEntry(files: readonly MessageFile[]): string {
 
 // Look up messages and error codes
 export * from "./registry.ts";
+export type { ApiName, MessageTypes } from "./message_types.ts";
 export { createRegistry, type Registry } from "../wire/mod.ts";
 export { findShape } from "./shapes.ts";
 export { type ErrorCodeInfo, findErrorCode } from "./error_codes.ts";
@@ -51,6 +52,7 @@ export function emitRegistry(files: readonly MessageFile[]): string {
   return template(`
 import { createRegistry, type MessageCodec, type Registry } from "../wire/mod.ts";
 ${imports}
+import type { MessageTypes } from "./message_types.ts";
 
 /** The codecs of all messages, sorted by name. */
 export const messages: readonly MessageCodec[] = ${formatArray(names)};
@@ -59,9 +61,35 @@ export const messages: readonly MessageCodec[] = ${formatArray(names)};
 export const registry: Registry = /* @__PURE__ */ createRegistry(messages);
 
 /** Returns the codec for a message name such as \`"MetadataResponse"\`, or \`undefined\`. */
+export function findMessage<Name extends keyof MessageTypes>(
+  name: Name,
+): MessageCodec<MessageTypes[Name], object> | undefined;
+/** Returns the codec for a name that is known only at run time, or \`undefined\`. */
+export function findMessage(name: string): MessageCodec | undefined;
 export function findMessage(name: string): MessageCodec | undefined {
   return messages.find((codec) => codec.name === name);
 }`);
+}
+
+/** Emits `catalog/message_types.ts`. */
+export function emitMessageTypes(files: readonly MessageFile[]): string {
+  const { imports, names } = importFromAll(files, (name) => name);
+  return template(`
+${imports.replaceAll("import {", "import type {")}
+
+/**
+ * The type of every decoded message, by the name of its schema. The types of captured messages,
+ * internal records and a fake broker's requests are derived from it. To include the messages of
+ * your own schemas, add them to this interface in a \`declare module "kafka-wire/messages"\` block.
+ */
+export interface MessageTypes {
+${names.map((name) => `  /** See {@linkcode ${name}}. */\n  ${name}: ${name};`).join("\n")}
+}
+
+/** The name of an API whose request and response are in {@linkcode MessageTypes}. */
+export type ApiName = {
+  [Name in keyof MessageTypes]: Name extends \`\${infer Api}Request\` ? Api : never;
+}[keyof MessageTypes];`);
 }
 
 /** Emits `catalog/shapes.ts`. */

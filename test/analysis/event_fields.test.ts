@@ -80,7 +80,9 @@ describe("RequestSubjects", () => {
     const subjects = new RequestSubjects();
     const groupId = "g".repeat(30_000);
     const headers = Array.from({ length: 1_000 }, () => ({}));
-    for (const header of headers) subjects.add(header, { message: { groupId } });
+    for (const header of headers) {
+      subjects.add(header, { apiName: "Heartbeat", message: { groupId } });
+    }
     expect(subjects.take(headers[0]!)).toBeUndefined();
     expect(subjects.take(headers[900]!)?.groups).toEqual([groupId]);
   });

@@ -6,11 +6,13 @@ import {
   decodeCapture,
   type GapEvent,
   type MessageEvent,
+  type MessageEventBase,
   type SaslEvent,
   type TcpConnectionEvent,
   type UndecodableEvent,
 } from "../../codec/capture/mod.ts";
 import { registry } from "../../codec/protocol/catalog/mod.ts";
+import type { MetadataRecord } from "../../codec/protocol/records/mod.ts";
 import { readRepoFile } from "../support/read_file.ts";
 
 export function timeAt(
@@ -25,7 +27,7 @@ export function byteRange(length: number, missing = 0): MessageEvent["range"] {
 }
 
 /** Returns a Metadata v12 request from client "etl" on connection 0. */
-export function request(message: object, overrides: Partial<MessageEvent> = {}): MessageEvent {
+export function request(message: object, overrides: Partial<MessageEventBase> = {}): MessageEvent {
   const { apiKey = 3, version = 12 } = overrides;
   return {
     kind: "message",
@@ -44,11 +46,11 @@ export function request(message: object, overrides: Partial<MessageEvent> = {}):
     issues: [],
     message,
     ...overrides,
-  };
+  } as MessageEvent;
 }
 
 /** Returns the response to `request()`, 300 µs later. */
-export function response(message: object, overrides: Partial<MessageEvent> = {}): MessageEvent {
+export function response(message: object, overrides: Partial<MessageEventBase> = {}): MessageEvent {
   return request(message, {
     id: 3,
     direction: "response",
@@ -180,7 +182,8 @@ export function metadataRecord(
   data: object,
   overrides: Partial<LogRecord> = {},
 ): LogRecord {
-  return record({ metadata: { type: 2, version: 0, name, data }, ...overrides });
+  const metadata = { type: 2, version: 0, name, data } as MetadataRecord;
+  return record({ metadata, ...overrides });
 }
 
 /** Returns the events of a capture that was recorded against Kafka 4.4. */

@@ -8,7 +8,7 @@ import { findShape, messages } from "kafka-wire/messages";
 import { batch, connectionEvent, record, request, response, undecodable } from "./events.ts";
 
 const messageJson = (message: object) =>
-  /"message":(.*)}$/.exec(formatEventAsJson({ ...request({}), message }))![1];
+  /"message":(.*)}$/.exec(formatEventAsJson(request(message)))![1];
 
 describe("formatEventAsJson", () => {
   it("writes the properties in order on one line", () => {
@@ -32,13 +32,9 @@ describe("formatEventAsJson", () => {
       partition: 3,
       batches: [{ ...batch({ baseOffset: 72n }), kind: undefined, id: undefined }],
     }];
-    const line = formatEventAsJson({
-      ...request({}),
-      apiKey: 0,
-      apiName: "Produce",
-      version: 9,
-      records,
-    });
+    const line = formatEventAsJson(
+      request({}, { apiKey: 0, apiName: "Produce", version: 9, records }),
+    );
     const event = JSON.parse(line);
     expect([event.apiKey, event.version, event.header.correlationId]).toEqual([0, 9, 1]);
     const { path, topic, partition, batches: [{ baseOffset, kind }] } = event.records[0];

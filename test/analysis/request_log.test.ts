@@ -30,7 +30,7 @@ function event(
     issues: [],
     ...(message && { message }),
     ...more,
-  };
+  } as MessageEvent;
 }
 
 const topicId = "r3IRhpJiTnOM9i0B4tRT5g";

@@ -1,5 +1,5 @@
 import { Summary } from "kafka-wire/analysis";
-import { type CaptureEvent, decodeCapture, type MessageEvent } from "kafka-wire/capture";
+import { type CaptureEvent, decodeCapture, type MessageEventBase } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
 import { createStatistics } from "../../codec/capture/statistics.ts";
 import { describe, expect, it } from "vitest";
@@ -30,7 +30,7 @@ class Recorder {
 
   /** Adds a request and its response. */
   exchange(
-    fields: Partial<MessageEvent>,
+    fields: Partial<MessageEventBase>,
     requestBody: object,
     responseBody: object,
     latencyMs = 1,
@@ -62,19 +62,19 @@ function createHeader(apiKey: number, apiVersion: number, clientId: string | nul
   return { apiKey, apiVersion, correlationId: 1, clientId, headerVersion: 1 };
 }
 
-const produce = (version: number, clientId: string | null = "etl"): Partial<MessageEvent> => ({
+const produce = (version: number, clientId: string | null = "etl"): Partial<MessageEventBase> => ({
   apiKey: 0,
   apiName: "Produce",
   version,
   header: createHeader(0, version, clientId),
 });
-const fetch = (version: number, clientId: string | null = "etl"): Partial<MessageEvent> => ({
+const fetch = (version: number, clientId: string | null = "etl"): Partial<MessageEventBase> => ({
   apiKey: 1,
   apiName: "Fetch",
   version,
   header: createHeader(1, version, clientId),
 });
-const metadata = (version: number, clientId: string | null = "etl"): Partial<MessageEvent> => ({
+const metadata = (version: number, clientId: string | null = "etl"): Partial<MessageEventBase> => ({
   version,
   header: createHeader(3, version, clientId),
 });

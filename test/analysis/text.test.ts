@@ -3,6 +3,7 @@ import type { DecodeError } from "kafka-wire";
 import { EventFormatter, type EventFormatterOptions } from "kafka-wire/analysis";
 import type { CaptureEvent, UndecodableEvent } from "kafka-wire/capture";
 import { decodeMetadataResponse, encodeMetadataResponse } from "kafka-wire/messages/metadata";
+import type { CoordinatorRecord } from "../../codec/protocol/records/mod.ts";
 import {
   batch,
   byteRange,
@@ -427,7 +428,7 @@ describe("EventFormatter with a log segment", () => {
       message: "EndTxnMarker",
       version: 0,
       data: { coordinatorEpoch: 3 },
-    };
+    } as const;
     const offsets = {
       type: 1,
       name: "OffsetCommit",
@@ -438,8 +439,8 @@ describe("EventFormatter with a log segment", () => {
     expect(formatEvents([
       controlBatch,
       record({ control }),
-      record({ coordinator: { ...offsets, value: { offset: 126n } } }),
-      record({ coordinator: { ...offsets, value: null, version: null } }),
+      record({ coordinator: { ...offsets, value: { offset: 126n } } as CoordinatorRecord }),
+      record({ coordinator: { ...offsets, value: null, version: null } as CoordinatorRecord }),
       record({ metadata: { type: 99, version: 0, body: Uint8Array.of(1, 2, 255) } }),
       record({ key: "«5 bytes»", value: null, headers }),
       record({

@@ -21,5 +21,8 @@ export const LEASE_SCHEMAS: Readonly<Record<string, string>> = {
 /** Adds the field `Zone` to the brokers of MetadataResponse. */
 export const ZONE_OVERLAY: string = overlay!;
 
+/** Adds the Lease API to the types of a capture's events. */
+export const DECLARATION: string = /^declare module [^]*?^}/m.exec(guide)![0];
+
 /** Serves and calls the Lease API. */
 export const PROGRAM: string = findBlocks("ts")[0]!;

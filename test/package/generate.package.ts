@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import process from "node:process";
 import { describe, expect, it } from "vitest";
-import { LEASE_SCHEMAS, PROGRAM, ZONE_OVERLAY } from "../docs/custom_schemas.ts";
+import { DECLARATION, LEASE_SCHEMAS, PROGRAM, ZONE_OVERLAY } from "../docs/custom_schemas.ts";
 import { Project } from "./project.ts";
 
 /** Calls the API through a dialer that copies both directions, and decodes the copies. */
@@ -11,6 +11,9 @@ import { decodeStreams } from "kafka-wire/capture";
 import { createRegistry, messages } from "kafka-wire/messages";
 import { FakeBroker, memoryDial } from "kafka-wire/testing";
 import { Lease, LeaseRequestCodec, LeaseResponseCodec, LeaseServer } from "./generated/lease.ts";
+import type { LeaseRequest, LeaseResponse } from "./generated/lease.ts";
+
+${DECLARATION}
 
 const broker = new FakeBroker();
 broker.on(LeaseServer, ({ resource }) => ({ errorCode: 0, token: "key-to-" + resource }));
@@ -39,6 +42,7 @@ const streams = { requests: new Blob(sent), responses: new Blob(received) };
 for await (const event of decodeStreams(streams, registry)) {
   if (event.kind === "message" && event.apiName === "Lease") {
     console.log(JSON.stringify(event.message));
+    if (event.direction === "request") event.message?.resource satisfies string | undefined;
   }
 }
 `;

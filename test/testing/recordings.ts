@@ -1,6 +1,6 @@
 // Reads the recorded traffic between clients and a Kafka 4.4.0 cluster.
 
-import { type CaptureEvent, decodeCapture, type MessageEvent } from "kafka-wire/capture";
+import { type CaptureEvent, decodeCapture, type MessageEventBase } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
 import type { FakeTopicInit } from "kafka-wire/testing";
 import { readRepoFile } from "../support/read_file.ts";
@@ -21,12 +21,15 @@ export interface Exchange {
   readonly responseFrame: Uint8Array | undefined;
 }
 
+/** A message, or a frame that could not be decoded. */
+type Frame = Omit<MessageEventBase, "kind" | "apiName"> & { readonly apiName?: string };
+
 /** Returns the exchanges of a recording in request order. */
 export async function readExchanges(name: string): Promise<Exchange[]> {
   const bytes = new Blob([await readRepoFile(`test/fixtures/captures/broker-4.4/${name}`)]);
   const ports = new Map<number, number>();
-  const responses = new Map<number | undefined, MessageEvent>();
-  const requests: MessageEvent[] = [];
+  const responses = new Map<number | undefined, Frame>();
+  const requests: Frame[] = [];
   const options = { redact: false, keepRaw: "always" } as const;
   for await (const event of decodeCapture(bytes, registry, options)) {
     if (event.kind === "connection" && event.server) ports.set(event.connection, event.server.port);
@@ -47,7 +50,7 @@ export async function readExchanges(name: string): Promise<Exchange[]> {
 }
 
 /** Also accepts frames that could not be decoded, such as requests of unknown versions. */
-function isFrame(event: CaptureEvent): event is MessageEvent {
+function isFrame(event: CaptureEvent): event is CaptureEvent & Frame {
   const isOuter = (event.kind === "message" || event.kind === "undecodable") && !event.enclosedBy;
   return isOuter && event.rawBytes !== undefined;
 }

@@ -1,12 +1,20 @@
 // Emits events in capture order, even if an event cannot be completed until later packets arrive.
 
-import type { CaptureEvent, MessageEvent, UndecodableEvent, WarningEvent } from "../event.ts";
+import type {
+  CaptureEvent,
+  MessageEvent,
+  MessageEventBase,
+  UndecodableEvent,
+  WarningEvent,
+} from "../event.ts";
 import type { CaptureTime } from "../packet.ts";
 
 /** An event that does not have its ID yet. */
-export type Draft<E = CaptureEvent> = E extends CaptureEvent ? Omit<E, "id"> : never;
+export type Draft<E = Exclude<CaptureEvent, MessageEvent> | MessageEventBase> = E extends unknown
+  ? Omit<E, "id">
+  : never;
 
-export type FrameDraft = Draft<MessageEvent | UndecodableEvent>;
+export type FrameDraft = Draft<MessageEventBase | UndecodableEvent>;
 
 /** A warning without its time and connection. `count` defaults to 1. */
 export type Warning =

@@ -6,7 +6,13 @@ import { traceMessage } from "../../protocol/inspect/mod.ts";
 import type { FieldIssue } from "../../protocol/records/segment_event.ts";
 import { omitTagLimit } from "../../protocol/records/record_content.ts";
 import { DecodeError, type MessageCodec, type Registry } from "../../protocol/wire/mod.ts";
-import type { ByteRange, Direction, FrameFlag, MessageEvent, UndecodableEvent } from "../event.ts";
+import type {
+  ByteRange,
+  Direction,
+  FrameFlag,
+  MessageEventBase,
+  UndecodableEvent,
+} from "../event.ts";
 import { captureLimits, type CaptureOptions, type DecoderLimits } from "../options.ts";
 import type { CaptureTime, Mutable } from "../packet.ts";
 import { type Body, decodeBody } from "./body.ts";
@@ -266,8 +272,8 @@ export class FrameDecoder {
     frame: Frame,
     info: FrameInfo,
     trailingBytes: number,
-  ): Mutable<Draft<MessageEvent>> {
-    const event = createEvent<MessageEvent>("message", frame, info, trailingBytes);
+  ): Mutable<Draft<MessageEventBase>> {
+    const event = createEvent<MessageEventBase>("message", frame, info, trailingBytes);
     event.issues = [];
     if (this.#keepRaw === "always") event.rawBytes = frame.bytes;
     return event;
@@ -339,7 +345,7 @@ function isRequestHeader(
  * Creates an event with the fields that all frames have; the caller adds the others. This runs for
  * every frame, so it assigns the optional fields rather than spreading them, which is much slower.
  */
-function createEvent<E extends MessageEvent | UndecodableEvent>(
+function createEvent<E extends MessageEventBase | UndecodableEvent>(
   kind: E["kind"],
   frame: Frame,
   { direction, header, api, version, bodyStart, flags, latencyMs }: FrameInfo,
@@ -350,7 +356,7 @@ function createEvent<E extends MessageEvent | UndecodableEvent>(
   addTransportFlags(frame, flags);
   if (trailingBytes > 0) flags.push("trailing-bytes");
   if (api && isRemoved(api, version)) flags.push("deprecated-version");
-  const event: Partial<Mutable<Omit<MessageEvent, "kind">>> & { kind: string } = {
+  const event: Partial<Mutable<Omit<MessageEventBase, "kind">>> & { kind: string } = {
     kind,
     connection,
     direction,

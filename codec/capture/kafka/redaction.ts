@@ -8,7 +8,10 @@ import { recordFields } from "../../protocol/catalog/field_locations.ts";
 import { type SecretField, secrets as kafkaSecrets } from "../../protocol/catalog/secrets.ts";
 import { type Span, traceMessage } from "../../protocol/inspect/mod.ts";
 import { findFieldSpans } from "../../protocol/inspect/find_spans.ts";
-import { decodeMetadataRecord } from "../../protocol/records/metadata_record.ts";
+import {
+  decodeMetadataRecord,
+  type MetadataRecord,
+} from "../../protocol/records/metadata_record.ts";
 import type { LogRecord } from "../../protocol/records/mod.ts";
 import type { DecodedContent } from "../../protocol/records/record_content.ts";
 import { type MessageCodec, type Registry, ZERO_UUID } from "../../protocol/wire/mod.ts";
@@ -429,7 +432,7 @@ function redactRecordContent(
   if (metadata === undefined) return {};
   if ("data" in metadata) {
     const data = redactFields(registry.record(metadata.type)!, metadata.data);
-    return { metadata: { ...metadata, data } };
+    return { metadata: { ...metadata, data } as MetadataRecord };
   }
   return { metadata: { ...metadata, body: new Uint8Array(metadata.body.length).fill(ASTERISK) } };
 }

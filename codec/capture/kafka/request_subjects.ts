@@ -2,7 +2,7 @@
 // Heartbeat and SyncGroup, do not name their group or topics.
 
 import { CoordinatorType } from "../../protocol/enums.ts";
-import type { MessageEvent, RequestSubject } from "../event.ts";
+import type { MessageEventBase, RequestSubject } from "../event.ts";
 import type { Mutable } from "../packet.ts";
 import { expandConsumerProtocol } from "./consumer_protocol.ts";
 import type { Struct } from "./fields.ts";
@@ -28,7 +28,7 @@ export class RequestSubjects {
   #bytes = 0;
 
   /** Stores the subject of a request under its header. The message must already be redacted. */
-  add(header: object, request: Pick<MessageEvent, "apiName" | "message" | "topicNames">): void {
+  add(header: object, request: Pick<MessageEventBase, "apiName" | "message" | "topicNames">): void {
     const message = request.message as Struct | undefined;
     if (message === undefined || message["acks"] === 0) return;
     const subject = readSubject(
@@ -61,7 +61,7 @@ export class RequestSubjects {
 
 function readSubject(
   message: Struct,
-  topicNames: MessageEvent["topicNames"],
+  topicNames: MessageEventBase["topicNames"],
 ): RequestSubject | undefined {
   const names = new Set<string>();
   visitTopics(message, (name, id) => names.add(name ?? topicNames?.[id!] ?? id!));

@@ -472,6 +472,7 @@ import {
   WriteTxnMarkersResponseCodec,
 } from "../messages/write-txn-markers.ts";
 import { ZkMigrationStateRecordCodec } from "../messages/zk-migration-state-record.ts";
+import type { MessageTypes } from "./message_types.ts";
 
 /** The codecs of all messages, sorted by name. */
 export const messages: readonly MessageCodec[] = [
@@ -770,6 +771,11 @@ export const messages: readonly MessageCodec[] = [
 export const registry: Registry = /* @__PURE__ */ createRegistry(messages);
 
 /** Returns the codec for a message name such as `"MetadataResponse"`, or `undefined`. */
+export function findMessage<Name extends keyof MessageTypes>(
+  name: Name,
+): MessageCodec<MessageTypes[Name], object> | undefined;
+/** Returns the codec for a name that is known only at run time, or `undefined`. */
+export function findMessage(name: string): MessageCodec | undefined;
 export function findMessage(name: string): MessageCodec | undefined {
   return messages.find((codec) => codec.name === name);
 }

@@ -1,23 +1,34 @@
 // Control records: transaction markers (KIP-98) and KRaft's own records (KIP-595).
 
+import type { EndTxnMarker } from "../messages/end-txn-marker.ts";
+import type { KRaftVersionRecord } from "../messages/kraft-version-record.ts";
+import type { LeaderChangeMessage } from "../messages/leader-change-message.ts";
+import type { SnapshotFooterRecord } from "../messages/snapshot-footer-record.ts";
+import type { SnapshotHeaderRecord } from "../messages/snapshot-header-record.ts";
+import type { VotersRecord } from "../messages/voters-record.ts";
 import { toDataView } from "../wire/bytes.ts";
 import { DecodeError, type Registry } from "../wire/mod.ts";
 import type { LogRecord } from "./batch.ts";
 import { decodeAfterPrefix, readInt16Prefix, unknownTypeError } from "./prefixed.ts";
 
-/** A decoded record of a control batch. */
-export interface ControlRecord {
-  /** The ID of Kafka's `ControlRecordType`, such as 0 for abort and 1 for commit. */
-  readonly type: number;
-  /** The name of the type, such as `ABORT` or `LEADER_CHANGE`. */
-  readonly name: string;
-  /** The name of the value's schema, such as `LeaderChangeMessage`. */
-  readonly message: string;
-  /** The version stored in the value. */
-  readonly version: number;
-  /** The decoded value. */
-  readonly data: object;
-}
+/** A decoded record of a control batch. Test `name` to narrow the type of `data`. */
+export type ControlRecord =
+  & {
+    /** The ID of Kafka's `ControlRecordType`, such as 0 for abort and 1 for commit. */
+    readonly type: number;
+    /** The name of the value's schema, such as `LeaderChangeMessage`. */
+    readonly message: string;
+    /** The version stored in the value. */
+    readonly version: number;
+  }
+  & (
+    | { readonly name: "ABORT" | "COMMIT"; readonly data: EndTxnMarker }
+    | { readonly name: "LEADER_CHANGE"; readonly data: LeaderChangeMessage }
+    | { readonly name: "SNAPSHOT_HEADER"; readonly data: SnapshotHeaderRecord }
+    | { readonly name: "SNAPSHOT_FOOTER"; readonly data: SnapshotFooterRecord }
+    | { readonly name: "KRAFT_VERSION"; readonly data: KRaftVersionRecord }
+    | { readonly name: "KRAFT_VOTERS"; readonly data: VotersRecord }
+  );
 
 /** The name and value schema of each control record type, indexed by ID. */
 export const CONTROL_RECORD_TYPES: readonly (readonly [name: string, message: string])[] = [
@@ -59,7 +70,7 @@ export function decodeControlRecord(
   const data = type >= FIRST_KRAFT_TYPE
     ? codec.decode(record.value!, 0)
     : decodeAfterPrefix(2, codec, record.value!.subarray(2), version);
-  return { type, name, message, version, data };
+  return { type, name, message, version, data } as ControlRecord;
 }
 
 /**

@@ -1,22 +1,30 @@
 // The records of `__consumer_offsets`, `__transaction_state` and `__share_group_state`.
 
+import type { MessageTypes } from "../catalog/message_types.ts";
 import type { Registry } from "../wire/mod.ts";
 import type { LogRecord } from "./batch.ts";
 import { decodeAfterPrefix, readInt16Prefix, unknownTypeError } from "./prefixed.ts";
 
-/** A decoded record of the group, transaction or share coordinator. */
-export interface CoordinatorRecord {
-  /** The record type ID. Each coordinator has its own numbering. */
-  readonly type: number;
-  /** The name of the key schema without the `Key` suffix, such as `OffsetCommit`. */
-  readonly name: string;
-  /** The decoded key. */
-  readonly key: object;
-  /** The version of the value, or `null` for a tombstone. */
-  readonly version: number | null;
-  /** The decoded value, or `null` for a tombstone. */
-  readonly value: object | null;
-}
+/**
+ * A decoded record of the group, transaction or share coordinator. `name` is the name of the key's
+ * schema without the `Key` suffix, such as `OffsetCommit`. Test it to narrow the types of the
+ * decoded `key` and `value`. The value of a tombstone is `null`.
+ */
+export type CoordinatorRecord =
+  & {
+    /** The record type ID. Each coordinator has its own numbering. */
+    readonly type: number;
+    /** The version of the value, or `null` for a tombstone. */
+    readonly version: number | null;
+  }
+  & {
+    [Key in keyof MessageTypes]: Key extends `${infer Name}Key` ? {
+        readonly name: Name;
+        readonly key: MessageTypes[Key];
+        readonly value: MessageTypes[`${Name}Value` & keyof MessageTypes] | null;
+      }
+      : never;
+  }[keyof MessageTypes];
 
 /**
  * Decodes a record of `__consumer_offsets` (`"group"`), `__transaction_state` (`"transaction"`) or
@@ -35,8 +43,10 @@ export function decodeCoordinatorRecord(
   if (codecs === undefined) throw unknownTypeError("CoordinatorRecord", "key", 0, type);
   const name = codecs.key.name.replace(/Key$/, "");
   const decodedKey = decodeAfterPrefix(2, codecs.key, key!.subarray(2), 0);
-  if (value === null) return { type, name, key: decodedKey, version: null, value: null };
+  if (value === null) {
+    return { type, name, key: decodedKey, version: null, value: null } as CoordinatorRecord;
+  }
   const version = readInt16Prefix("CoordinatorRecord", "value", value);
   const decoded = decodeAfterPrefix(2, codecs.value, value.subarray(2), version);
-  return { type, name, key: decodedKey, version, value: decoded };
+  return { type, name, key: decodedKey, version, value: decoded } as CoordinatorRecord;
 }

@@ -1,6 +1,7 @@
 // The record values of the KRaft metadata log (KIP-631): a frame version, a record type, a record
 // version, and the record itself.
 
+import type { MessageTypes } from "../catalog/message_types.ts";
 import {
   type Bytes,
   type DecodeOptions,
@@ -24,17 +25,22 @@ export interface MetadataFrame {
   readonly body: Uint8Array;
 }
 
-/** A decoded record of the KRaft metadata log. */
-export interface MetadataRecord {
-  /** The record type ID, such as 0 for RegisterBrokerRecord. */
-  readonly type: number;
-  /** The record version. */
-  readonly version: number;
-  /** The name of the record's schema, such as `RegisterBrokerRecord`. */
-  readonly name: string;
-  /** The decoded record. */
-  readonly data: object;
-}
+/**
+ * A decoded record of the KRaft metadata log. `name` is the name of its schema, such as
+ * `RegisterBrokerRecord`. Test it to narrow the type of `data`, which has the record's fields.
+ */
+export type MetadataRecord =
+  & {
+    /** The record type ID, such as 0 for RegisterBrokerRecord. */
+    readonly type: number;
+    /** The record version. */
+    readonly version: number;
+  }
+  & {
+    [Name in keyof MessageTypes]: Name extends `${string}Record`
+      ? { readonly name: Name; readonly data: MessageTypes[Name] }
+      : never;
+  }[keyof MessageTypes];
 
 const SUBJECT = "MetadataRecord";
 const FRAME_VERSION = 1;
@@ -87,7 +93,7 @@ export function decodeMetadataRecord(
   const codec = registry.record(type);
   if (codec === undefined) throw unknownTypeError(SUBJECT, "type", 1, type);
   const data = decodeAfterPrefix(value.length - body.length, codec, body, version, options);
-  return { type, version, name: codec.name, data };
+  return { type, version, name: codec.name, data } as MetadataRecord;
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import type { Conclusion } from "../../analysis/diagnosis/format_diagnosis.ts";
 import type { Finding } from "../../analysis/diagnosis/types.ts";
+import type { CaptureLimits } from "../../capture/options.ts";
 
 /** The options of `decodeCapture` that the user can change. */
 export interface ReadOptions {
@@ -14,7 +15,7 @@ export interface ReadOptions {
   readonly decode: "all" | "headers";
   /** The topic of log segments. By default, it is detected. */
   readonly topic?: string;
-  readonly limits?: Readonly<Record<string, number>>;
+  readonly limits?: CaptureLimits;
 }
 
 /** A part of a capture, in seconds from the first packet. */

@@ -251,7 +251,7 @@ describe("Topic IDs", () => {
     expect(responseEvent!.topicNames).toEqual({ [topicId(1)]: "topic-1" });
     expect(responseEvent!.records![0]).toMatchObject({ topic: "topic-1", partition: 0 });
     const [{ topicId: id }] =
-      (responseEvent!.message as { responses: [{ topicId: string }] }).responses;
+      (responseEvent!.message as object as { responses: [{ topicId: string }] }).responses;
     expect(id).toBe(topicId(1));
   });
 

@@ -54,18 +54,18 @@ export class ClusterCollector {
     const { server } = connection;
     const responder = server ? `${server.address}:${server.port}` : event.connection;
     const origin = { responder, nowMs };
-    const { clusterId } = event.message as { clusterId?: string | null };
+    const clusterId = "clusterId" in event.message ? event.message.clusterId : null;
     if (clusterId) this.#clusterIds.set(connection, clusterId);
-    if (event.apiKey === ApiKey.Metadata) {
+    if (event.apiName === "Metadata") {
       // Metadata before v2 has no cluster ID, but an earlier response on the connection may have
       // had one.
       const response = {
         ...event.message,
         clusterId: clusterId ?? this.#clusterIds.get(connection) ?? null,
       };
-      this.#addMetadata(response as MetadataResponse, origin);
-    } else if (event.apiKey === ApiKey.DescribeCluster) {
-      this.#addDescribeCluster(event.message as DescribeClusterResponse, origin);
+      this.#addMetadata(response, origin);
+    } else if (event.apiName === "DescribeCluster") {
+      this.#addDescribeCluster(event.message, origin);
     }
   }
 

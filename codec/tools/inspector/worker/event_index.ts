@@ -20,6 +20,7 @@ import type {
   LogBatchEvent,
   LogRecordEvent,
   MessageEvent,
+  MessageEventBase,
   TcpConnectionEvent,
   UndecodableEvent,
 } from "../../../capture/event.ts";
@@ -301,7 +302,7 @@ export class EventIndex {
   }
 
   /** Adds a request to its member's list. A new member may learn its ID only from the response. */
-  #addMemberRequest(requestRow: number, { message = {} }: MessageEvent): void {
+  #addMemberRequest(requestRow: number, { message = {} }: MessageEventBase): void {
     const { memberId, sessionTimeoutMs } = message as Partial<JoinGroupRequest>;
     if (sessionTimeoutMs) this.columns.sessionTimeoutMs.set(requestRow, sessionTimeoutMs);
     if (!memberId) return;

@@ -5,7 +5,7 @@ import type { Struct } from "../../../analysis/event_fields.ts";
 import type { CaptureSummary } from "../../../analysis/summary/types.ts";
 import { formatName } from "../../../analysis/text/strings.ts";
 import type { TopicIds } from "../../../analysis/traffic/topic_ids.ts";
-import type { MessageEvent } from "../../../capture/event.ts";
+import type { MessageEvent, MessageEventBase } from "../../../capture/event.ts";
 import { limitName, visitTopics } from "../../../capture/kafka/resources.ts";
 
 const MAX_TOPICS = 100_000;
@@ -26,7 +26,7 @@ export class Topics {
   }
 
   /** Stores the IDs and names in a message. */
-  add({ message = {}, topicNames, masked }: MessageEvent): void {
+  add({ message = {}, topicNames, masked }: MessageEventBase): void {
     if (masked) return; // Its names are placeholders.
     visitTopics(message as Struct, (name, id) => {
       if (id) this.#store(id, name);
