@@ -182,10 +182,10 @@ describe("the site", () => {
       return route.abort();
     });
     await hosted.goto(`${base}index.html`);
-    const chart = hosted.locator(".col-content img");
-    expect(await chart.evaluate((image: HTMLImageElement) => image.naturalWidth)).toBeGreaterThan(
-      0,
-    );
+    const widths = await hosted.locator(".col-content img")
+      .evaluateAll((images: HTMLImageElement[]) => images.map((it) => it.naturalWidth));
+    expect(widths).toHaveLength(2);
+    expect(widths).not.toContain(0);
     await openSearch(hosted);
     await search(["linger.ms"], hosted);
     await hosted.locator("#tsd-search-results a").first().click();
@@ -261,8 +261,8 @@ describe("a page of the site", () => {
       await page.emulateMedia({ colorScheme });
       const example = page.locator("pre").first();
       return await Promise.all(
-        ["import", '"kafka-wire"', "12"].map((text) =>
-          example.getByText(text, { exact: true }).evaluate((token) =>
+        ["import", '"kafka-wire"', "connectProducer"].map((text) =>
+          example.getByText(text, { exact: true }).last().evaluate((token) =>
             getComputedStyle(token).color
           )
         ),

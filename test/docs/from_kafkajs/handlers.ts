@@ -98,7 +98,7 @@ export const HANDLERS: Comparison[] = [
   },
   {
     name: "the same key in two topics runs concurrently",
-    covers: ["the same key in two topics runs concurrently"],
+    covers: ["the same key in different topics can still run at the same time"],
     prepare: (side) =>
       Promise.all([side.createTopic(1, 2), side.createTopic(1, 2, side.otherTopic)]),
     async kafkajs(side) {
@@ -129,7 +129,7 @@ export const HANDLERS: Comparison[] = [
     name: "a backlog that is grouped by partition runs four at a time, and each batch is committed",
     covers: [
       "`consumer.forEachBatch(handler)`",
-      "If your code needs one partition at a time, group them",
+      "If your code needs one partition at a time, group the records",
       "kafkajs also commits after each batch",
     ],
     prepare: (side) => side.createTopic(8).then(() => side.append(4, { value: "x".repeat(1_000) })),
@@ -151,7 +151,7 @@ export const HANDLERS: Comparison[] = [
   {
     name:
       "with maxWaitMs, partitions without a backlog share a batch, and so do not run concurrently",
-    covers: ["partitions without a backlog share one batch"],
+    covers: ["puts all partitions without a backlog in one batch"],
     prepare: (side) => side.createTopic(8, 4),
     kafkajs: (side) => runFourBatches(side),
     async kafkaWire(side) {
@@ -168,7 +168,7 @@ export const HANDLERS: Comparison[] = [
   },
   {
     name: "a handler that throws keeps the progress before its record",
-    covers: ["If a handler throws, `forEach` rejects"],
+    covers: ["kafkajs retries and restarts, but `forEach` rejects"],
     prepare: (side) => side.createTopic(1, 5),
     async kafkajs(side) {
       await runUntilCrash(side, {
@@ -186,7 +186,7 @@ export const HANDLERS: Comparison[] = [
   ...(["nothing", "acknowledge", "commit"] as const).map((call): Comparison => ({
     name: `a batch handler that calls ${call} and then throws keeps only what it has finished`,
     covers: [
-      "One that throws has finished only what it has committed or acknowledged",
+      "only the records that it has committed or acknowledged are finished",
       '`acknowledge` each record, with `acknowledgementMode: "explicit"`',
     ],
     prepare: (side) => side.createTopic(1, 5),

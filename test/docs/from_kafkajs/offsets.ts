@@ -156,7 +156,7 @@ export const OFFSETS: Comparison[] = [
   },
   {
     name: "a commit of a batch's last record covers only its partition",
-    covers: ["its last record marks the end of only its own partition"],
+    covers: ["you cannot commit it by the offset of its last record"],
     prepare: (side) => side.createTopic(3, 4),
     async kafkajs(side) {
       const consumer = await side.connectKafkajsConsumer();
@@ -318,7 +318,10 @@ export const OFFSETS: Comparison[] = [
   },
   {
     name: "only one of two topics is read from the beginning, and only once",
-    covers: ["For `fromBeginning: true` on only some topics", 'where `false` is `"latest"`'],
+    covers: [
+      "If only some of your topics have `fromBeginning: true`",
+      'where `false` is `"latest"`',
+    ],
     prepare: (side) =>
       Promise.all([side.createTopic(1, 3), side.createTopic(1, 3, side.otherTopic)]),
     async kafkajs(side) {
