@@ -36,3 +36,17 @@ export function describeBug(error: unknown): string {
   const message = error instanceof Error ? error.message : error;
   return `Internal error (this is a bug in kafka-wire): ${message}`;
 }
+
+/**
+ * Returns what to tell the user if an error means that a package is not installed. That can only
+ * happen in a clone, because the published CLI bundles its packages.
+ */
+export function describeMissingPackage(error: unknown): string | undefined {
+  const { code, message } = Object(error);
+  if (code !== "ERR_MODULE_NOT_FOUND" && code !== "MODULE_NOT_FOUND") return undefined;
+  // The first text in quotes is what was imported. A path or a URL would be one of our own files.
+  const name = /^[^"']*["']((?:@[\w-]+\/)?\w[\w.-]*)["'/]/.exec(message)?.[1];
+  if (name === undefined) return undefined;
+  return `the development package ${name} is not installed. ` +
+    "Run `deno task setup` or `npm ci` in your clone of kafka-wire";
+}

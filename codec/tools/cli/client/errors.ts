@@ -8,7 +8,7 @@ import type { Option } from "../../../client/machine/options.ts";
 import { PRODUCER_OPTIONS } from "../../../client/producer/options.ts";
 import { OptionsError } from "../../../protocol/options/options_error.ts";
 import { DecodeError, EncodeError } from "../../../protocol/wire/mod.ts";
-import { describeBug, ExitStatus } from "../errors.ts";
+import { describeBug, describeMissingPackage, ExitStatus } from "../errors.ts";
 
 /** The library's advice in the terms of a shell. An entry is empty if only a program can follow it. */
 const SHELL_ADVICE: Record<typeof ADVICE[keyof typeof ADVICE], string> = {
@@ -90,6 +90,10 @@ export function explainError(error: unknown): { lines: string[]; status: number 
     return { lines: new OptionsError(issues).message.split("\n"), status: ExitStatus.USAGE };
   }
   if (error instanceof EncodeError) return { lines: [error.message], status: ExitStatus.USAGE };
+  const missing = describeMissingPackage(error);
+  if (missing) {
+    return { lines: [`Cannot run the command: ${missing}.`], status: ExitStatus.FAILURE };
+  }
   // Deno's error for a missing permission names the flag that grants it.
   const { name, message } = Object(error);
   const isClear = error instanceof DecodeError || name === "NotCapable";

@@ -4,6 +4,7 @@
 
 import type { X509Certificate } from "node:crypto";
 import { type BinaryStore, JKS_MAGIC } from "../../../../client/properties/security_properties.ts";
+import { describeMissingPackage } from "../../errors.ts";
 import { readJks } from "./jks.ts";
 import { passwordError, Pkcs12Store, type Store, StoreError } from "./pkcs12.ts";
 
@@ -22,7 +23,10 @@ export function convertStore({ kind, contents, password, keyPassword }: BinarySt
     return exportKeyAndChain(store, password, keyPassword);
   } catch (error) {
     if (error instanceof StoreError) throw error;
-    throw new StoreError("it is damaged, or is neither a PEM file nor a JKS or PKCS12 store");
+    throw new StoreError(
+      describeMissingPackage(error) ??
+        "it is damaged, or is neither a PEM file nor a JKS or PKCS12 store",
+    );
   }
 }
 

@@ -1,0 +1,66 @@
+// Runs the README's command for Deno in a copy of the sources, without node_modules or Node.
+
+import { spawnSync } from "node:child_process";
+import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { DENO, Program } from "../../support/program.ts";
+
+const [, flags, main] = /^deno (run .+) (\S+) serve$/m.exec(readFileSync("README.md", "utf8"))!;
+
+/** The copy is outside the repository, because Deno also looks for packages in parent folders. */
+function createClone() {
+  const folder = mkdtempSync(join(tmpdir(), "clone-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const name of ["codec", "schemas", "mod.ts", "deno.json", "package.json", "tsconfig.json"]) {
+    cpSync(name, join(folder, name), { recursive: true });
+  }
+  const env = { PATH: "", DENO_DIR: join(folder, "cache"), DENO_NO_UPDATE_CHECK: "1" };
+  const toArgs = (
+    command: string,
+  ) => [...flags!.split(" "), join(folder, main!), ...command.split(" ")];
+  return {
+    start: (command: string) => new Program(DENO, toArgs(command), env),
+    run: (command: string, input = "") =>
+      spawnSync(DENO, toArgs(command), { env, input, encoding: "utf8", timeout: 60_000 }),
+  };
+}
+
+describe("the CLI in a fresh clone with only Deno", () => {
+  it("decodes a capture, serves a cluster, and writes and reads a record with zstd", async () => {
+    const { start, run } = createClone();
+    expect(run("decode codec/tools/cli/example.pcap"))
+      .toMatchObject({ status: 0, stdout: expect.stringContaining("ApiVersions v5"), stderr: "" });
+
+    const server = start("serve --port 0");
+    onTestFinished(() => server.kill("SIGKILL"));
+    while (server.lines.length === 0) {
+      server.throwIfFailed();
+      await sleep(20);
+    }
+    const target = `-b ${server.lines[0]} -t orders`;
+    const line = `${"paid".repeat(100)}\n`;
+    expect(run(`produce ${target} --command-property compression.type=zstd`, line).status).toBe(0);
+    expect(run(`consume ${target} --until-end`)).toMatchObject({ status: 0, stdout: line });
+    await server.interrupt();
+  });
+
+  it("names a missing package, and a task that installs it", () => {
+    const { run } = createClone();
+    const { tasks } = JSON.parse(readFileSync("deno.json", "utf8"));
+    const commands = {
+      ws: "tunnel --listen 0 --allow-origin none --allow-broker 127.0.0.1:1",
+      "node-forge": "topics -b 127.0.0.1:1 --command-property security.protocol=SSL " +
+        "--command-property ssl.truststore.location=test/fixtures/stores/keytool-trust.p12",
+    };
+    for (const [name, command] of Object.entries(commands)) {
+      const { status, stderr } = run(command);
+      expect(status).toBeGreaterThan(0);
+      expect(stderr).toContain(`the development package ${name} is not installed`);
+      const task = /`deno task (\w+)`/.exec(stderr)![1]!;
+      expect(tasks[task]).toMatch(/npm@\d+\.\d+\.\d+ ci --ignore-scripts$/);
+    }
+  });
+});
