@@ -8,13 +8,21 @@ export interface Socket {
   readonly destroyed: boolean;
   readonly localAddress?: string | undefined;
   readonly localPort?: number | undefined;
+  readonly _handle?: { readonly _nativeTcpHandle?: TcpHandle | null } | null;
   on(event: string, listener: (value: never) => void): this;
   emit(event: "data", chunk: Uint8Array): unknown;
+  isPaused(): boolean;
   pause(): this;
   resume(): this;
   write(bytes: Uint8Array, done: (error?: unknown) => void): unknown;
   end(done: (error?: unknown) => void): unknown;
   destroy(): unknown;
+}
+
+/** The TCP connection beneath a TLS socket on Deno. */
+interface TcpHandle {
+  readStart(): unknown;
+  readStop(): unknown;
 }
 
 /** The parts of `node:crypto` that check a client certificate. */
@@ -61,4 +69,20 @@ export function canShareReadBuffer(): boolean {
 
 export function isDeno(): boolean {
   return "Deno" in globalThis;
+}
+
+/**
+ * Makes a TLS socket on Deno stop reading from the network while it is paused. Deno otherwise keeps
+ * reading and buffers without limit (see `read_stop` in its ext/node/ops/tls_wrap.rs), so a proxy
+ * would hold every response that its client has not read.
+ *
+ * No public API reaches the TCP handle. On a socket without this private field, nothing changes.
+ */
+export function enforceBackpressure(socket: Socket): void {
+  const update = () => {
+    const tcpHandle = socket._handle?._nativeTcpHandle;
+    if (socket.isPaused()) tcpHandle?.readStop();
+    else tcpHandle?.readStart();
+  };
+  socket.on("pause", update).on("resume", update);
 }

@@ -1,5 +1,6 @@
 import {
   canShareReadBuffer,
+  enforceBackpressure,
   getSocketModule,
   hasSockets,
   isDeno,
@@ -200,6 +201,7 @@ async function waitUntilOpen(
   const duplex = toDuplex(socket);
   const opened = new Promise((resolve, reject) => socket.on(event, resolve).on("error", reject));
   await abortable(signal, opened, () => socket.destroy());
+  enforceBackpressure(socket);
   sockets.set(duplex.readable, socket).set(duplex.writable, socket);
   return duplex;
 }

@@ -66,6 +66,11 @@ describe("socketDialer", () => {
     expect(results.read).toMatchObject({ read: 64 * MB, intact: true });
   });
 
+  it("applies backpressure to reads over TLS, which Deno itself does not", () => {
+    expect(results.readTls.early).toBeLessThan(32 * MB);
+    expect(results.readTls).toMatchObject({ read: 64 * MB, intact: true });
+  });
+
   it("settles a blocked write on close, and flushes it on a graceful close", () => {
     expect(results.close).toEqual([0, 8 * MB]);
   });

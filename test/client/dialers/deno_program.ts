@@ -32,6 +32,7 @@ console.log(JSON.stringify({
   reset: await probe.useAfterReset(),
   write: await probe.writeToSlowReader(),
   read: await probe.readSlowly(),
+  readTls: await probe.readSlowly({ tls: true }),
   close: [await probe.closeDuringWrite(), await probe.closeGracefully()],
   connectFailures: [
     await probe.connectFailure("closed"),

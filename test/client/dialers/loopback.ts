@@ -34,16 +34,31 @@ export async function startServers(): Promise<{ ports: Ports; stop(): Promise<vo
       accept(socket);
       if (!paused.has(socket)) socket.resume(); // A paused socket never emits "end".
     });
-  const tlsEcho = (certificate: string) =>
+  const tls = (certificate: string, accept: (socket: Socket) => unknown) =>
     createTlsServer({ key: readPem("key"), cert: readPem(certificate) }, (socket) => {
       stats.serverName = socket.servername || null;
-      socket.on("error", () => {}).pipe(socket);
+      accept(socket.on("error", () => {}).resume());
     }).on("tlsClientError", () => {}).on("connection", track);
+  const echo = (socket: Socket) => socket.pipe(socket);
+  /** Sends 64 MB as fast as the client reads them. */
+  const flood = (socket: Socket) => {
+    const chunk = Buffer.alloc(MB, "flood");
+    const write = () => {
+      while (stats.flooded < 64 * MB) {
+        stats.flooded += MB;
+        if (!socket.write(chunk)) return;
+      }
+      socket.off("drain", write).end();
+    };
+    stats.flooded = 0;
+    socket.on("drain", write);
+    write();
+  };
 
   const servers = {
-    echo: tcp((socket) => socket.pipe(socket)),
-    tls: tlsEcho("cert"),
-    expired: tlsEcho("expired"),
+    echo: tcp(echo),
+    tls: tls("cert", echo),
+    expired: tls("expired", echo),
     http: tcp((socket) => socket.write("HTTP/1.1 400 Bad Request\r\n\r\n")),
     hangup: tcp((socket) => socket.once("data", () => socket.end())),
     reset: tcp((socket) => socket.once("data", () => socket.resetAndDestroy())),
@@ -60,20 +75,8 @@ export async function startServers(): Promise<{ ports: Ports; stop(): Promise<vo
       silent.clear();
       socket.end();
     }),
-    /** Sends 64 MB as fast as the client reads them. */
-    flood: tcp((socket) => {
-      const chunk = Buffer.alloc(MB, "flood");
-      const write = () => {
-        while (stats.flooded < 64 * MB) {
-          stats.flooded += MB;
-          if (!socket.write(chunk)) return;
-        }
-        socket.off("drain", write).end();
-      };
-      stats.flooded = 0;
-      socket.on("drain", write);
-      write();
-    }),
+    flood: tcp(flood),
+    tlsFlood: tls("cert", flood),
     stats: tcp((socket) => socket.end(JSON.stringify({ ...stats, open: sockets.size - 1 }))),
   };
   const ports: Record<string, number> = { closed: await findFreePort() };

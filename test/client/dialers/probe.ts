@@ -25,6 +25,7 @@ export type Server =
   | "sink"
   | "release"
   | "flood"
+  | "tlsFlood"
   | "stats"
   | "closed";
 
@@ -170,8 +171,10 @@ export class Probe {
   }
 
   /** Reads 64 MB. `early` is the number of bytes that the server wrote while reading was paused. */
-  async readSlowly(): Promise<{ early: number; read: number; intact: boolean }> {
-    const duplex = await this.open("flood");
+  async readSlowly(
+    { tls = false } = {},
+  ): Promise<{ early: number; read: number; intact: boolean }> {
+    const duplex = await (tls ? this.openTls("tlsFlood") : this.open("flood"));
     const reader = duplex.readable.getReader();
     let next = await reader.read();
     const early = await whenStable(async () => (await this.stats()).flooded);
