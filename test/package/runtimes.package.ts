@@ -7,6 +7,7 @@ import { promisify } from "node:util";
 import { build as vite, createLogger } from "vite";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { startCluster } from "../../codec/testing/mod.ts";
+import { openBlackHole } from "../interop/black_hole.ts";
 import { goldenBodies, listGoldenFiles } from "../support/golden.ts";
 import { toHex } from "../support/hex.ts";
 import { normalizeJson } from "../support/json_text.ts";
@@ -36,6 +37,17 @@ function startKafka(): ReturnType<typeof startCluster> {
 async function runServer(runtime: string, ...args: readonly string[]): Promise<unknown> {
   await using kafka = await startKafka();
   return JSON.parse(await project.run(runtime, ...args, "server.js", kafka.bootstrapServers));
+}
+
+/** Starts a tunnel with a long connect timeout, and returns its URL. */
+async function startTunnel(origin: string, brokers: string): Promise<string> {
+  const program = new Program(`${folder}/node_modules/.bin/kafka-wire`, [
+    ...["tunnel", "--listen", "0", "--connect-timeout", "30000"],
+    ...["--allow-origin", origin, "--allow-broker", brokers],
+  ]);
+  onTestFinished(() => program.kill("SIGKILL"));
+  const line = await new Promise<string>((resolve) => program.onLine = resolve);
+  return /ws:\/\/[\d.:]+/.exec(line)![0];
 }
 
 type Bundler = (entry: string) => Promise<{ page: string; warnings: readonly unknown[] }>;
@@ -153,17 +165,29 @@ describe("the installed package", () => {
     await using kafka = await startKafka();
     const { bootstrapServers } = kafka;
     const { page } = await BUNDLERS["esbuild"]!("tunnel_page.js");
-    const startTunnel = async (origin: string) => {
-      const program = new Program(`${folder}/node_modules/.bin/kafka-wire`, [
-        ...["tunnel", "--listen", "0"],
-        ...["--allow-origin", origin, "--allow-broker", bootstrapServers],
-      ]);
-      onTestFinished(() => program.kill("SIGKILL"));
-      const line = await new Promise<string>((resolve) => program.onLine = resolve);
-      const tunnel = /ws:\/\/[\d.:]+/.exec(line)![0];
+    const result = await openPage("Chromium", folder, async (origin) => {
+      const tunnel = await startTunnel(origin, bootstrapServers);
       return `${page}?${new URLSearchParams({ tunnel, bootstrapServers })}`;
-    };
-    expect(await openPage("Chromium", folder, startTunnel)).toEqual(EXPECTED.records);
+    });
+    expect(result).toEqual(EXPECTED.records);
+  });
+
+  it("reaches two brokers in Chromium while its tunnel waits for a silent third", async () => {
+    await using kafka = await startCluster({
+      brokers: 3,
+      topics: [{ name: "orders", partitions: 3 }],
+    });
+    const blackHole = await openBlackHole();
+    onTestFinished(() => blackHole.close());
+    const silent = `127.0.0.1:${blackHole.port}`;
+    for (const partition of [0, 1, 2]) kafka.setLeader("orders", partition, partition + 1);
+    const [leader = "", bootstrapServers = ""] = kafka.bootstrapServers.split(",");
+    const { page } = await BUNDLERS["esbuild"]!("silent_broker_page.js");
+    const events = await openPage("Chromium", folder, async (origin) => {
+      const tunnel = await startTunnel(origin, `${kafka.bootstrapServers},${silent}`);
+      return `${page}?${new URLSearchParams({ tunnel, bootstrapServers, leader, silent })}`;
+    });
+    expect(events).toEqual(["sent to 1", "sent to 2", "CONNECT_TIMEOUT"]);
   });
 
   for (const [name, bundle] of Object.entries(BUNDLERS)) {

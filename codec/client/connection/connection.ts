@@ -8,6 +8,10 @@
 // from `redirecting` to `sasl` and is limited by the setup timeout; `tcp` is also limited by the
 // connect timeout. `negotiating` sends ApiVersions under the ordinary request timeout.
 //
+// The socket to a tunnel can open before the tunnel has reached the broker. We must move on all the
+// same, because a broker sends nothing until it has a request. But until its first bytes arrive, the
+// connect timeout keeps running, and a failure counts as a failure of `tcp`.
+//
 // A failure closes the socket, fails the requests in flight and leads to `backoff`, which ends in
 // `idle`. The connection never reconnects without a command. `close` leads from any state to
 // `closed`, which is final.
@@ -207,6 +211,8 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
   private connectTimeoutMs = 0;
   private timings: Partial<Record<ConnectionPhase, number>> = {};
   private remote = "";
+  /** The socket is open, but nothing shows yet that it leads to the broker. */
+  private isAwaitingBroker = false;
 
   private isProbing = false;
 
@@ -395,6 +401,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
       case "openFailed":
         return this.fail(openFailure(report.code, addresses.target.host));
       case "secured":
+        this.confirmConnect();
         return this.startHandshake("secured");
       case "secureFailed":
         return this.fail(tlsFailure(report, addresses.target.verifyName));
@@ -557,7 +564,8 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
 
   /** Continues with TLS if it is still needed, and otherwise with the Kafka handshake. */
   private handleOpened({ attempt, remote, secured }: InputOf<"opened">): void {
-    this.engine.timers.clear("connectTimeout");
+    if (this.options.transport?.confirmsConnect === false) this.isAwaitingBroker = true;
+    else this.confirmConnect();
     this.remote = remote;
     this.requests.open(attempt);
     if (secured || !this.options.tls) return this.startHandshake("opened");
@@ -569,6 +577,12 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     const { serverName, verifyName } = this.addresses.target;
     this.engine.emit({ type: "secure", serverName, verifyName, attempt });
     this.enter("tls", "opened");
+  }
+
+  /** Stops the connect timeout, because the broker has been reached. */
+  private confirmConnect(): void {
+    this.isAwaitingBroker = false;
+    this.engine.timers.clear("connectTimeout");
   }
 
   // The Kafka handshake
@@ -686,6 +700,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
   /** Processes every frame that these bytes complete. */
   private receive(bytes: Uint8Array): void {
     if (bytes.length === 0) return;
+    if (this.isAwaitingBroker) this.confirmConnect();
     const { requests, session } = this;
     this.restartIdleTimer();
     requests.pushBytes(bytes);
@@ -742,6 +757,8 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
       // certificate. So a rejected certificate can show up here, as a socket that closes with a TLS
       // alert.
       this.fail({ ...rejection, action });
+    } else if (this.isAwaitingBroker && code !== undefined) {
+      this.fail(openFailure(code, this.addresses.target.host));
     } else if (this.state === "ready" && (!this.isBusy || this.isProbing)) {
       const message = "the broker closed an idle connection";
       this.fail({ reason: "PEER_IDLE_CLOSE", code, message, action });
@@ -755,7 +772,8 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
    * requests, `disconnected` and `hint`.
    */
   private fail(failure: Failure): void {
-    const { engine, history, state } = this;
+    const { engine, history } = this;
+    const state = this.isAwaitingBroker ? "tcp" : this.state;
     failure = this.session.explain(failure);
     const { reason } = failure;
     const kind = FAILURE_KINDS[reason];
@@ -864,6 +882,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     }
     this.session.clear();
     this.isProbing = false;
+    this.isAwaitingBroker = false;
     for (const timer of next === "closed" ? TIMERS : ATTEMPT_TIMERS) engine.timers.clear(timer);
     this.enter(next, cause);
   }

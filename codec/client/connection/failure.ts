@@ -93,6 +93,9 @@ const NOT_TLS_CODES = ["ERR_SSL_WRONG_VERSION_NUMBER", "InvalidContentType"];
  */
 const DNS_CODES = ["ENOTFOUND", "EAI_AGAIN"];
 
+/** `kafka-wire tunnel` closes a WebSocket with 4504 when the tunnel's connect timeout expires. */
+const TUNNEL_TIMEOUT_CODE = "CLOSE_4504";
+
 export function dnsFailure(code: string, host: string): Failure {
   return {
     reason: "DNS_FAILED",
@@ -103,6 +106,10 @@ export function dnsFailure(code: string, host: string): Failure {
 
 export function openFailure(code: string, host: string): Failure {
   if (DNS_CODES.includes(code)) return { ...dnsFailure(code, host), action: "none" };
+  if (code === TUNNEL_TIMEOUT_CODE) {
+    const message = "the tunnel's connect timeout expired";
+    return { reason: "CONNECT_TIMEOUT", code, message, action: "none" };
+  }
   let reason: FailureReason = "UNREACHABLE";
   if (REFUSED_CODES.includes(code)) reason = "CONNECT_REFUSED";
   else if (RESET_CODES.includes(code)) reason = "PEER_RESET";

@@ -130,6 +130,12 @@ export interface TransportCapabilities {
   readonly tls?: "upgrade" | "with-open" | undefined;
   /** Set to `false` if the transport cannot override the TLS server name or the name to verify. */
   readonly tlsNames?: boolean | undefined;
+  /**
+   * Set to `false` if a socket can open before the broker has been reached, as with a tunnel. The
+   * connect timeout then runs until the broker's first bytes arrive, and a socket error before that
+   * is a failure to connect.
+   */
+  readonly confirmsConnect?: boolean | undefined;
 }
 
 /** The options that identify the broker. The connections of a cluster share all the others. */
@@ -184,6 +190,7 @@ export const SHARED_OPTIONS: OptionTable<SharedSettings> = /* @__PURE__ */ (() =
     resolve: aBoolean,
     tls: oneOf("upgrade", "with-open"),
     tlsNames: aBoolean,
+    confirmsConnect: aBoolean,
   }),
   connectTimeoutMs: property("connect.timeout.ms", nullable(anInteger(1)), 5_000),
   connectTimeoutMaxMs: property(

@@ -39,7 +39,7 @@ const DRAIN_POLL_MS = 5;
 /**
  * Returns a dialer that reaches brokers through a WebSocket tunnel, for example from a browser. The
  * tunnel must relay the bytes of the broker's TCP connection as binary messages, as
- * `kafka-wire tunnel` does.
+ * `kafka-wire tunnel` does. `connectTimeoutMs` covers the time until the broker first responds.
  *
  * With `tls: true` the URL must use `wss:`, and the tunnel's certificate is verified instead of the
  * broker's. WebSockets have no backpressure for reading, so received data is buffered without limit
@@ -69,7 +69,11 @@ export function webSocketDialer(
     );
   }
   return {
-    capabilities: { tlsNames: false },
+    // A tunnel may accept the WebSocket before it has reached the broker. We cannot wait for it to
+    // report success, because a plain relay never would. Nor can we ask whether it will: Chromium
+    // fails the handshake if a relay ignores a subprotocol, and the URL may be signed. So the
+    // broker's first response serves as the report, which works with every relay.
+    capabilities: { tlsNames: false, confirmsConnect: false },
     async open(target, signal) {
       const url = getUrl({ ...target, host: bracketIPv6(target.host) });
       if (target.tls && !/^wss:/i.test(url)) {

@@ -275,3 +275,31 @@ describe("timerDelayMs", () => {
     expect(delays).toEqual([500, 1, 1, 1, 2, 2_147_483_647]);
   });
 });
+
+describe("Connection with a socket that opens before the broker has been reached", () => {
+  const transport = { confirmsConnect: false };
+  const sasl = { mechanism: "PLAIN", username: "alice", password: "secret" };
+
+  it("applies the connect timeout while the broker is silent, with or without SASL", () => {
+    for (const login of [{}, { sasl, tls: false }]) {
+      const conn = openConnection({ transport, ...login });
+      expect(waitForFailure(conn)).toEqual(["CONNECT_TIMEOUT", 5_000]);
+      expect(conn.last("disconnected")).toMatchObject({ phase: "tcp", setupFailures: 1 });
+    }
+  });
+
+  it("stops the connect timeout at the broker's first byte", () => {
+    const conn = openConnection({ transport });
+    conn.report("received", { bytes: new Uint8Array(1) });
+    expect(waitForFailure(conn)[0]).toBe("REQUEST_TIMEOUT");
+  });
+
+  it("reports a socket error as a failure to connect only before that byte", () => {
+    for (const [length, reason] of [[0, "UNREACHABLE"], [1, "PEER_CLOSED"]] as const) {
+      const conn = openConnection({ transport });
+      conn.report("received", { bytes: new Uint8Array(length) });
+      conn.report("peerClosed", { code: "CLOSE_1011" });
+      expect(conn.last("disconnected").reason).toBe(reason);
+    }
+  });
+});

@@ -33,9 +33,9 @@ describe("webSocketDialer with Deno's WebSocket and a real tunnel", () => {
     expect([results.reset, results.text]).toEqual(["CLOSE_4000", "TEXT_FRAME"].map(failed));
   });
 
-  it("lets connectBroker distinguish a refused tunnel from an unencrypted one", () => {
+  it("lets connectBroker distinguish a broker that refuses from an unencrypted tunnel", () => {
     expect(results.connectFailures).toEqual([
-      ["UNREACHABLE", "CLOSE_0"], // Deno uses code 0 for a socket that never opened.
+      ["UNREACHABLE", "CLOSE_4502"],
       ["DIALER_UNSUPPORTED", "NOT_ENCRYPTED"],
     ]);
   });

@@ -96,7 +96,9 @@ describe("webSocketDialer.open", () => {
 
   it("leaves DNS and TLS to the tunnel", () => {
     const { capabilities, resolve, secure } = dialer;
-    expect({ capabilities, resolve, secure }).toEqual({ capabilities: { tlsNames: false } });
+    expect({ capabilities, resolve, secure }).toEqual({
+      capabilities: { tlsNames: false, confirmsConnect: false },
+    });
   });
 
   it("requires a wss: URL when the target needs TLS", async () => {

@@ -44,7 +44,10 @@ describe("the tunnel", () => {
       expect(await getStatuses(unlisted)).toEqual(unlisted.map(() => 403));
       // These pass the check, and then find the port closed.
       const listed = ["LocalHost.:1", "[0:0:0:0:0:0:0:1]:1", "%5B::1%5D:1"];
-      expect(await getStatuses(listed)).toEqual([502, 502, 502]);
+      for (const target of listed) {
+        const client = new WebSocket(`${fixture.tunnel.url}/${target}`, { origin: ORIGIN });
+        expect((await once(client, "close"))[0]).toBe(4502);
+      }
       expect(fixture.brokerConnections).toBe(0);
     }));
 
@@ -73,6 +76,33 @@ describe("the tunnel", () => {
       expect((await closed)[0][0]).toBe(1001);
       frozen.terminate();
     }));
+});
+
+describe("a client of the tunnel", () => {
+  const hang = () => new Promise<never>(() => {});
+  const refuse = () => Promise.reject({ code: "ECONNREFUSED" });
+  for (
+    const [when, dial, clientMs, tunnelMs, reason] of [
+      ["the broker refuses", refuse, null, null, "UNREACHABLE"],
+      ["its own timeout expires", hang, 50, null, "CONNECT_TIMEOUT"],
+      ["the tunnel's timeout expires", hang, null, 1, "CONNECT_TIMEOUT"],
+    ] as const
+  ) {
+    it(`fails to connect with ${reason} when ${when}`, async () => {
+      const broker = { host: "127.0.0.1", port: 9092 };
+      const tunnel = await startTunnel({
+        listen: { host: "127.0.0.1", port: 0 },
+        origins: [undefined],
+        brokers: [broker],
+        settings: { dialer: dial, connectTimeoutMs: tunnelMs },
+        log() {},
+      });
+      onTestFinished(() => tunnel.close());
+      const dialer = webSocketDialer(WebSocket, () => `${tunnel.url}/127.0.0.1:9092`);
+      await expect(connectBroker({ ...broker, dialer, connectTimeoutMs: clientMs }))
+        .rejects.toMatchObject({ reason, phase: "tcp" });
+    });
+  }
 });
 
 describe("the tunnel, with TLS settings,", () => {

@@ -87,6 +87,8 @@ it("a tunnel that logs in releases a silent broker 30 seconds after its client h
   onTestFinished(() => tunnel.close());
   const client = new WebSocket(`${tunnel.url}/localhost:9092`);
   await once(client, "open");
+  client.send(request(0));
+  await once(client, "message"); // The tunnel has logged in.
   broker.disconnect("silence");
   shortenTimers(30_000);
   // The tunnel stops reading after about 1,000 requests.

@@ -4,6 +4,11 @@
 // is the only thing that keeps other sites out. It also defeats DNS rebinding: a page whose name has
 // been rebound to this address still has its own origin. The server therefore ignores the Host
 // header, which a reverse proxy may change, and serves nothing over plain HTTP.
+//
+// The server accepts a WebSocket before it connects to the broker, and reports a failure to connect
+// with a close code. Browsers perform one handshake at a time with an address (RFC 6455, section
+// 4.1), and delay further handshakes after one has failed. If the handshake depended on the broker,
+// one broker that is down would hold up the connections to all others.
 
 import { once } from "node:events";
 import { createServer, type IncomingMessage } from "node:http";
@@ -41,8 +46,16 @@ export interface Tunnel {
 }
 
 /** The close codes of RFC 6455, section 7.4. Applications may define those from 4000. */
-const CloseCode = { NORMAL: 1000, GOING_AWAY: 1001, NOT_BINARY: 1003, BROKER_FAILED: 4000 };
-const HttpStatus = { FORBIDDEN: 403, UPGRADE_REQUIRED: 426, BAD_GATEWAY: 502, UNAVAILABLE: 503 };
+const CloseCode = {
+  NORMAL: 1000,
+  GOING_AWAY: 1001,
+  NOT_BINARY: 1003,
+  BROKER_FAILED: 4000,
+  // These two are named after the HTTP statuses 502 and 504.
+  BAD_GATEWAY: 4502,
+  GATEWAY_TIMEOUT: 4504,
+};
+const HttpStatus = { FORBIDDEN: 403, UPGRADE_REQUIRED: 426, UNAVAILABLE: 503 };
 
 /** Together with `MAX_MESSAGE_BYTES`, this bounds the memory use. */
 const MAX_CONNECTIONS = 1_000;
@@ -55,14 +68,10 @@ export async function startTunnel(options: TunnelOptions): Promise<Tunnel> {
   const brokers = new Map(options.brokers.map((it) => [toBrokerKey(it.host, `${it.port}`), it]));
   const clientSockets = new Set<Socket>();
   const links = new Set<BrokerLink>();
-  const accepted = new WeakMap<IncomingMessage, (webSocket: WebSocket) => void>();
 
-  /**
-   * Checks the origin and the target, and connects to the broker before accepting the WebSocket.
-   * A broker that is down then causes a failure to connect rather than a disconnect.
-   */
+  /** Checks the origin, the target and the number of connections. */
   function verify(request: IncomingMessage, done: (isAccepted: boolean, status?: number) => void) {
-    const { headers: { origin }, url: path = "", socket: client } = request;
+    const { headers: { origin }, url: path = "" } = request;
     const reject = (status: number, reason: string) => {
       log(`Rejected a connection to ${quote(path.slice(1))}: ${reason}.`);
       done(false, status);
@@ -71,33 +80,27 @@ export async function startTunnel(options: TunnelOptions): Promise<Tunnel> {
       const subject = origin === undefined ? 'it has no origin, and "none"' : quote(origin);
       return reject(HttpStatus.FORBIDDEN, `${subject} is not in --allow-origin`);
     }
-    // The socket uses the operator's spelling of the address, never the client's.
-    const target = brokers.get(parsePath(path));
-    if (!target) return reject(HttpStatus.FORBIDDEN, "it is not in --allow-broker");
+    if (!brokers.has(parsePath(path))) {
+      return reject(HttpStatus.FORBIDDEN, "it is not in --allow-broker");
+    }
     if (links.size >= MAX_CONNECTIONS) {
       return reject(HttpStatus.UNAVAILABLE, `${MAX_CONNECTIONS} connections are open`);
     }
+    done(true);
+  }
 
+  function accept(webSocket: WebSocket, { url: path = "" }: IncomingMessage) {
+    // The socket uses the operator's spelling of the address, never the client's.
+    const target = brokers.get(parsePath(path))!;
     const link = new BrokerLink({ ...settings, ...target });
-    const close = () => {
+    links.add(link);
+    const relay = {
+      brokerName: formatAddress(target),
+      maxFrameBytes: settings.receiveMaxFrameBytes,
+    };
+    serve(webSocket, link, relay, log).finally(() => {
       link.close();
       links.delete(link);
-    };
-    links.add(link);
-    client.once("close", close);
-    link.open().then(() => {
-      accepted.set(request, (webSocket) => {
-        client.off("close", close); // The broker still has to receive what is left.
-        const relay = {
-          brokerName: formatAddress(target),
-          maxFrameBytes: settings.receiveMaxFrameBytes,
-        };
-        serve(webSocket, link, relay, log).finally(close);
-      });
-      done(true);
-    }, (error) => {
-      if (!client.destroyed) log(describeFailure(error));
-      done(false, HttpStatus.BAD_GATEWAY);
     });
   }
 
@@ -116,7 +119,7 @@ export async function startTunnel(options: TunnelOptions): Promise<Tunnel> {
     clientSockets.add(socket.once("close", () => clientSockets.delete(socket)));
   });
   server.on("upgrade", (request, socket, head) => {
-    webSockets.handleUpgrade(request, socket, head, (socket) => accepted.get(request)!(socket));
+    webSockets.handleUpgrade(request, socket, head, accept);
   });
   await once(server.listen(listen.port, listen.host), "listening");
   server.on("error", ({ message }) => log(`Cannot accept a connection: ${message}`));
@@ -137,7 +140,7 @@ export async function startTunnel(options: TunnelOptions): Promise<Tunnel> {
   };
 }
 
-/** Forwards the traffic of one WebSocket, and closes it at the end. */
+/** Connects to the broker, forwards the traffic of one WebSocket, and closes it at the end. */
 async function serve(
   webSocket: WebSocket,
   link: BrokerLink,
@@ -153,22 +156,39 @@ async function serve(
   let timer: ReturnType<typeof setTimeout> | undefined;
   const linger = () => timer = setTimeout(() => link.close(), LINGER_MS).unref();
   webSocket.once("close", linger);
-  let code = CloseCode.NORMAL;
+  const code = await forward(client, link, options, log);
+  clearTimeout(timer);
+  webSocket.off("close", linger).removeAllListeners("message").resume(); // The client's close frame must be read.
+  webSocket.close(code);
+}
+
+/** Opens the link and forwards traffic until the connection is over. Returns the close code. */
+async function forward(
+  client: Duplex,
+  link: BrokerLink,
+  options: RelayOptions,
+  log: (line: string) => void,
+): Promise<number> {
+  try {
+    await link.open();
+  } catch (error) {
+    const failure = error as ClientError;
+    if (failure.reason !== "CLOSED") log(describeFailure(failure));
+    return failure.reason === "CONNECT_TIMEOUT" ? CloseCode.GATEWAY_TIMEOUT : CloseCode.BAD_GATEWAY;
+  }
   try {
     // A login must be renewed between two requests, so the tunnel then has to read them.
     await (link.hasLogin ? new Relay(client, link, options).run() : copyBytes(client, link));
+    return CloseCode.NORMAL;
   } catch (error) {
-    code = CloseCode.BROKER_FAILED;
     const reason = Object(error).code;
     log(
       error instanceof ClientError
         ? describeFailure(error)
         : `The connection to ${options.brokerName} failed: ${reason}`,
     );
+    return CloseCode.BROKER_FAILED;
   }
-  clearTimeout(timer);
-  webSocket.off("close", linger).removeAllListeners("message").resume(); // The client's close frame must be read.
-  webSocket.close(code);
 }
 
 function toDuplex(webSocket: WebSocket): Duplex {
