@@ -449,7 +449,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         // `disconnected`, so look ahead and record the failure now.
         const disconnect = connection.peekDisconnect();
         if (disconnect && !connection.isRetired && !isRoutine(disconnect.reason)) {
-          this.#health.recordFailure(connection.nodeId, disconnect, this.#engine.nowMs);
+          this.#health.recordFailure(connection, disconnect, this.#engine.nowMs);
         }
         const node = this.#cache.findNode(connection.nodeId);
         return node && connection.retarget(node);

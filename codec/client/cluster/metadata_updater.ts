@@ -85,6 +85,12 @@ export class MetadataUpdater extends ClusterComponents {
     const selected = this.#selectConnection();
     if (typeof selected === "object") return this.#send(selected);
     if (selected === "wait") return;
+    // Unlike Java, first try the other addresses of the nodes. A rebootstrap would start again with
+    // the first address, so a client might never get past one that is silent.
+    const hasUntriedAddress = this.cache.knownNodes.some(({ id }) =>
+      !this.health.isDown(id) && this.pool.find(id)?.hasAnotherAddress
+    );
+    if (hasUntriedAddress) return;
     if (this.rebootstrap("no-node")) this.maybeRefresh();
     else if (this.#nextRebootstrapMs > nowMs) {
       this.engine.wakeBy("rebootstrap", this.#nextRebootstrapMs);

@@ -102,6 +102,10 @@ export class NodeConnection {
     return this.#machine.throttledUntilMs;
   }
 
+  get hasAnotherAddress(): boolean {
+    return this.#machine.hasAnotherAddress;
+  }
+
   get load(): ConnectionLoad {
     return this.#machine.load(this.#engine.nowMs);
   }

@@ -1,6 +1,15 @@
 import type { FailureDetail } from "../connection/effects.ts";
 import { type Disconnected, RejectedLogins } from "../connection/rejected_logins.ts";
 import type { FailureReason } from "../machine/failure.ts";
+import type { NodeConnection } from "./node_connection.ts";
+
+/** The failures in which no server has responded at an address. */
+const NOT_REACHED: readonly FailureReason[] = [
+  "DNS_FAILED",
+  "CONNECT_REFUSED",
+  "UNREACHABLE",
+  "CONNECT_TIMEOUT",
+];
 
 /** Why a connection to a node failed. */
 export interface NodeFailure {
@@ -59,8 +68,9 @@ export class NodeHealth {
   }
 
   /**
-   * Returns whether a connection to the node has failed, and no connection to any node has become
-   * ready since. The cluster emits `allNodesDown` when every node is down.
+   * Returns whether a connection to the node has failed with no address left to try, and no
+   * connection to any node has become ready since. The cluster emits `allNodesDown` when every node
+   * is down.
    */
   isDown(nodeId: number): boolean {
     return this.#down.has(nodeId);
@@ -139,11 +149,14 @@ export class NodeHealth {
     }
   }
 
-  recordFailure(nodeId: number, event: Disconnected, nowMs: number): void {
+  recordFailure(connection: NodeConnection, event: Disconnected, nowMs: number): void {
+    const { nodeId, hasAnotherAddress } = connection;
     const { reason, detail } = event;
     const isFinal = this.#rejectedLogins.recordFailure(nodeId, event, nowMs);
     this.#failures.set(nodeId, { reason, detail, isFinal });
-    this.#down.add(nodeId);
+    // One address that cannot be reached says little about the node. For example, `localhost` can
+    // resolve to ::1 first, while the broker listens only on 127.0.0.1.
+    if (!hasAnotherAddress || !NOT_REACHED.includes(reason)) this.#down.add(nodeId);
     this.recordAttempt(nodeId, nowMs);
     if (reason !== "CLUSTER_MISMATCH") this.#foreignSinceMs.delete(nodeId);
     if (isFinal) this.#failedFinally.add(nodeId);

@@ -42,15 +42,22 @@ export class BootstrapFailures {
   handleEvent(event: MachineEvent): Failure | undefined {
     if (event.type === "allNodesDown") this.#areAllDown = true;
     else if (event.type === "ready") this.#areAllDown = false;
-    else if (event.type === "disconnected") {
-      const { host, port } = event.detail.advertised;
-      this.#failures.delete(`${host}:${port}`);
-      this.#failures.set(`${host}:${port}`, event);
-    }
+    else if (event.type === "disconnected") this.#record(event);
     const isRetried = this.#retryConnect &&
       [...this.#failures.values()].some(({ reason }) => isRetriable(reason));
     if (!this.#areAllDown || isRetried) return undefined;
     return { reason: "ALL_NODES_DOWN", problem: "no bootstrap server is usable" };
+  }
+
+  #record(event: Disconnected): void {
+    const { advertised: { host, port }, dialled } = event.detail;
+    const key = `${host}:${port}`;
+    // Many names have an IPv6 address to which this host has no route. That must not hide what has
+    // happened at the name's other address.
+    const earlier = this.#failures.get(key)?.detail.dialled;
+    if (event.reason === "UNREACHABLE" && earlier && earlier.host !== dialled?.host) return;
+    this.#failures.delete(key);
+    this.#failures.set(key, event);
   }
 
   /**

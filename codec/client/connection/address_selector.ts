@@ -54,6 +54,12 @@ interface SocketAddress {
 
 const KEEP: RedirectDecision = { type: "keep" };
 
+/**
+ * How many addresses may fail before a node counts as down. A redirector that returns a different
+ * list each time would otherwise never run out of them.
+ */
+const MAX_ADDRESSES = 10;
+
 /** Why an attempt is rejected if the redirect rules leave no address to connect to. */
 export const ALL_ADDRESSES_REJECTED = "the rules exclude every address of the host";
 
@@ -103,6 +109,12 @@ export class AddressSelector {
   /** The index of `target` among the candidates. */
   get targetIndex(): number {
     return this.candidateIndex;
+  }
+
+  /** Whether `advance` has moved on to another address, and not back to the first. */
+  get hasAnotherAddress(): boolean {
+    return (this.addressIndex > 0 || this.candidateIndex > 0) &&
+      this.history.failedAttempts < MAX_ADDRESSES;
   }
 
   private get redirector(): Redirector | null {

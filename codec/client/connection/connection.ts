@@ -286,6 +286,11 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     return this.requests.throttledUntilMs;
   }
 
+  /** @internal Whether the attempt after the current backoff will try another address. */
+  get hasAnotherAddress(): boolean {
+    return this.state === "backoff" && this.addresses.hasAnotherAddress;
+  }
+
   /** @internal Returns how busy the connection is, for choosing the least loaded node. */
   load(nowMs: number): ConnectionLoad {
     const { state, requests, options } = this;
