@@ -2,6 +2,7 @@
 
 import { fetchMetadata } from "../client/admin/metadata.ts";
 import type { BrokerClient, BrokerClientOptions } from "../client/cluster_client/broker_client.ts";
+import { findCertificateAdvice } from "../client/errors/advice.ts";
 import { toClientError } from "../client/errors/causes.ts";
 import { ClientError } from "../client/errors/client_error.ts";
 import { formatAddress } from "../client/machine/address.ts";
@@ -81,6 +82,11 @@ function describeUnreachable(address: string, error: ClientError): Obstacle | un
   const { phase, reason } = error;
   const detail = describeProblem(error);
   const common = { kind: "unreachable-bootstrap-server", address, detail } as const;
+  if (reason === "DIALER_UNSUPPORTED") {
+    const advice = "Correct that, and check again. This says nothing about the broker.";
+    const step = phase === "tls" ? "tls" : "dns";
+    return { ...common, step, state: "cannot be checked from this runtime", advice };
+  }
   if (phase === "resolve" || reason === "DNS_FAILED") {
     const advice = "Check the spelling. The name of a container or a Kubernetes service " +
       "resolves only inside its own network.";
@@ -139,7 +145,10 @@ function describeRejection(
     detail: describeProblem(error),
   } as const;
   if (reason === "TLS_IDENTITY") {
-    const { state, advice } = describeCertificate(tlsProblem);
+    const state = describeCertificate(tlsProblem);
+    const advice = findCertificateAdvice(error) ??
+      "Add its root authority to ssl.truststore.location, and any intermediate authority that " +
+        "the broker does not send. Also check that no certificate has expired.";
     const detail = describeProblem(error, certificateProblem);
     return { ...common, step: "tls", subject: "certificate of", state, detail, advice };
   }
@@ -161,22 +170,10 @@ function describeRejection(
   return { ...common, step: "login", subject: "login at", state: "has failed", advice };
 }
 
-function describeCertificate(
-  problem: ClientError["tlsProblem"],
-): { state: string; advice: string } {
-  if (problem === "wrongHost") {
-    const advice = "Connect by a name in the certificate, or add this one to its subject " +
-      "alternative names.";
-    return { state: "is for another host", advice };
-  }
-  if (problem === "expired" || problem === "notYetValid") {
-    const advice = "Renew the certificate in the broker's key store, or correct the clock of " +
-      "this host.";
-    return { state: problem === "expired" ? "has expired" : "is not valid yet", advice };
-  }
-  const advice = "Add the authority that has issued it to ssl.truststore.location. The broker " +
-    "must send any intermediate certificates.";
-  return { state: "is not trusted", advice };
+function describeCertificate(problem: ClientError["tlsProblem"]): string {
+  if (problem === "wrongHost") return "is for another host";
+  if (problem === "expired") return "has expired";
+  return problem === "notYetValid" ? "is not valid yet" : "is not trusted";
 }
 
 export function describeMisroute(address: string, detail: string): Obstacle {

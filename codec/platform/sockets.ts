@@ -16,7 +16,7 @@ export interface Socket {
   resume(): this;
   write(bytes: Uint8Array, done: (error?: unknown) => void): unknown;
   end(done: (error?: unknown) => void): unknown;
-  destroy(): unknown;
+  destroy(error?: unknown): unknown;
 }
 
 /** The TCP connection beneath a TLS socket on Deno. */
@@ -25,10 +25,29 @@ interface TcpHandle {
   readStop(): unknown;
 }
 
-/** The parts of `node:crypto` that check a client certificate. */
-interface Keys {
-  createPrivateKey(options: { key: string; passphrase?: string | undefined }): PrivateKey;
-  X509Certificate: new (pem: string) => { checkPrivateKey(key: PrivateKey): boolean };
+/** A certificate that a server has sent, as `checkServerIdentity` receives it. */
+export interface PeerCertificate {
+  readonly raw?: Uint8Array;
+  readonly subjectaltname?: string;
+  readonly issuerCertificate?: PeerCertificate;
+}
+
+export interface TlsSocket extends Socket {
+  getPeerCertificate(withChain: boolean): PeerCertificate;
+}
+
+/** The parts of an `X509Certificate` that the library uses. */
+export interface Certificate {
+  readonly raw: Uint8Array;
+  readonly subject: string;
+  readonly issuer: string;
+  readonly ca: boolean;
+  readonly validFrom: string;
+  readonly validTo: string;
+  readonly publicKey: object;
+  checkIssued(issuer: Certificate): boolean;
+  checkPrivateKey(key: PrivateKey): boolean;
+  verify(publicKey: object): boolean;
 }
 
 export interface PrivateKey {
@@ -42,11 +61,16 @@ interface SocketModules {
     lookup(host: string, options: object): Promise<{ readonly address: string }[]>;
   };
   "node:tls": {
-    connect(options: object): Socket;
-    checkServerIdentity(name: string, certificate: unknown): Error | undefined;
+    connect(options: object): TlsSocket;
+    checkServerIdentity(name: string, certificate: PeerCertificate): Error | undefined;
   };
-  "node:stream": { Duplex: { fromWeb(streams: object): Socket } };
-  "node:crypto": Keys;
+  "node:stream": {
+    Duplex: new (methods: object) => Socket & { push(chunk: Uint8Array | null): void };
+  };
+  "node:crypto": {
+    createPrivateKey(options: { key: string; passphrase?: string | undefined }): PrivateKey;
+    X509Certificate: new (pemOrDer: string | Uint8Array) => Certificate;
+  };
 }
 
 /** Returns whether the runtime has Node's sockets, as Node, Deno and Bun do. */
@@ -67,8 +91,37 @@ export function canShareReadBuffer(): boolean {
   return !["Deno", "Bun", "WebSocketPair"].some((name) => name in globalThis);
 }
 
-export function isDeno(): boolean {
-  return "Deno" in globalThis;
+/** The parts of the global `Deno` that the library uses. */
+export interface DenoNamespace {
+  readonly version?: { readonly deno: string };
+  /** Some hosted variants of Deno cannot be asked for their permissions. */
+  readonly permissions?: {
+    querySync?(permission: { name: "net" }): { readonly state: string; readonly partial?: boolean };
+  };
+  connect(options: { hostname: string; port: number; signal: AbortSignal }): Promise<{
+    readonly readable: ReadableStream<Uint8Array>;
+    readonly writable: WritableStream<Uint8Array>;
+    setNoDelay(isEnabled: boolean): void;
+    setKeepAlive(isEnabled: boolean): void;
+    close(): void;
+  }>;
+}
+
+export function findDeno(): DenoNamespace | undefined {
+  return Reflect.get(globalThis, "Deno");
+}
+
+/** Returns `false` on Deno, unless it has `--allow-net` without a list of hosts. */
+export function mayConnectAnywhere(): boolean {
+  const deno = findDeno();
+  if (!deno) return true;
+  const permission = deno.permissions?.querySync?.({ name: "net" });
+  return permission?.state === "granted" && !permission.partial;
+}
+
+/** Returns the version of Deno or Bun, or `undefined` if that is not the current runtime. */
+export function findVersion(runtime: "Deno" | "Bun"): string | undefined {
+  return runtime === "Deno" ? findDeno()?.version?.deno : Reflect.get(globalThis, "Bun")?.version;
 }
 
 /**

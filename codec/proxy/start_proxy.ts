@@ -1,6 +1,6 @@
 import { ClientError } from "../client/errors/client_error.ts";
 import type { Dialer, Duplex } from "../client/dialers/dialer.ts";
-import { toDuplex } from "../client/dialers/socket_dialer.ts";
+import { toDuplex } from "../client/dialers/socket_streams.ts";
 import { formatAddress } from "../client/machine/address.ts";
 import { type AsyncDisposal, makeDisposable } from "../client/cluster_client/client.ts";
 import { copyOptions, pickOptions, resolveOptions } from "../client/machine/options.ts";

@@ -2,7 +2,8 @@
 
 import { execFileSync } from "node:child_process";
 import { createPrivateKey } from "node:crypto";
-import { writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { connectBroker, connectCluster } from "../../mod.ts";
@@ -13,14 +14,17 @@ import { DENO, run, runDeno } from "../client/dialers/run.ts";
 import { readPem } from "../support/pem.ts";
 import { Broker, CLUSTER_ID } from "./broker.ts";
 import { eventually } from "./eventually.ts";
+import { createAuthority } from "./security/authority.ts";
 import { Issuer } from "./security/issuer.ts";
 import { PASSPHRASE, type Report, runLogins, type Setup } from "./security/logins.ts";
 import { testOAuth } from "./security/oauth.ts";
 
+const authorityFolder = mkdtempSync(join(tmpdir(), "kafka-wire-"));
+const authority = createAuthority(authorityFolder);
 const issuer = await Issuer.start();
 const broker = await Broker.start({
   ...issuer.brokerEnvironment,
-  KAFKA_EXTRA: `${issuer.brokerEnvironment.KAFKA_EXTRA}\n` +
+  KAFKA_EXTRA: `${issuer.brokerEnvironment.KAFKA_EXTRA}\n${authority.properties}\n` +
     "listener.name.sasl_plaintext.scram-sha-256.connections.max.reauth.ms=3000",
 });
 
@@ -28,6 +32,7 @@ const encryption = { cipher: "aes-256-cbc", passphrase: PASSPHRASE };
 const setup: Setup = {
   ports: broker.ports,
   ca: broker.ca,
+  privateAuthority: authority.tls,
   cert: readPem("client"),
   untrustedCert: readPem("cert"),
   key: `${
@@ -43,6 +48,7 @@ const LOGINS = [
   "a delegation token",
   "a client certificate over TLSv1.2",
   "a client certificate over TLSv1.3",
+  "an authority from openssl and a client certificate from keytool",
   "a redirect from a name in the certificate",
   "another name without verifyHostname",
 ];
@@ -219,6 +225,7 @@ testOAuth(broker, issuer);
 
 it("the test broker shuts down and stops listening", async () => {
   await Promise.all([broker.stop(), issuer.stop()]);
+  rmSync(authorityFolder, { recursive: true });
   await expect(connectBroker({ host: "127.0.0.1", port: broker.port }))
     .rejects.toThrow("ECONNREFUSED");
 });

@@ -14,7 +14,8 @@ export const ADVICE = {
   checkHost: "Check the host name, or add a redirect rule.",
   checkAddress: "Check the address and the network, or add a redirect rule.",
   checkListener: "Check that the port is a Kafka listener that matches the tls and sasl options.",
-  checkAuthorities: "Check the host name and the trusted certificate authorities (tls.ca).",
+  checkAuthorities:
+    "The trust store (tls.ca) needs the root authority of the broker's certificate, and any intermediate authority that the broker does not send. Also check that no certificate has expired.",
   checkCertificate: "Check the client's certificate (tls.cert and tls.key).",
   checkRoute: "Check the route against client.view().",
   checkPartition: "Check the record's partition, or omit it.",
@@ -57,7 +58,6 @@ const BY_REASON: { readonly [Reason in ClientErrorReason]?: string } = /* @__PUR
   CONNECT_TIMEOUT: ADVICE.connectTimeout,
   SETUP_TIMEOUT: ADVICE.setupTimeout,
   TLS_HANDSHAKE: ADVICE.checkListener,
-  TLS_IDENTITY: ADVICE.checkAuthorities,
   SASL_UNSUPPORTED: "Use a mechanism that the listener enables.",
   TOKEN_UNAVAILABLE: "Check the service that issues the tokens.",
   AUTH_FAILED: "Check the credentials.",
@@ -104,6 +104,31 @@ const BY_ERROR_CODE: { readonly [code: number]: string } = /* @__PURE__ */ (() =
     "A member with the same instance ID has not left the group. If it has crashed, the ID is free when its session expires, by default after 45 s. If it is still running, give each consumer its own ID.",
 }))();
 
+const CHECK_DATES =
+  "Renew the certificate of the broker or of its authority, or correct the clock of this host.";
+
+/**
+ * The advice for a broker's certificate, by the error's `code` or else by its `tlsProblem`. The
+ * codes are those of dialers/deno_certificates.ts.
+ */
+const BY_CERTIFICATE_PROBLEM: { readonly [problem: string]: string } = {
+  wrongHost:
+    "Connect by a name in the certificate, or add this one to its subject alternative names.",
+  expired: CHECK_DATES,
+  notYetValid: CHECK_DATES,
+  CERT_VERSION_1:
+    "Deno cannot verify a certificate of X.509 version 1. Issue the broker's certificate again, with a subjectAltName.",
+  CERT_UNVERIFIABLE:
+    "Deno cannot verify this chain, and the server may be an impostor. If Kafka's tools accept it, upgrade Deno, or name the authority's PEM file in the environment variable DENO_CERT instead of using a trust store.",
+};
+
+/** Returns the advice for a rejected certificate, unless its authority is simply unknown. */
+export function findCertificateAdvice(
+  { code = "", tlsProblem = "untrusted" }: Pick<ErrorDetails, "code" | "tlsProblem">,
+): string | undefined {
+  return BY_CERTIFICATE_PROBLEM[code] ?? BY_CERTIFICATE_PROBLEM[tlsProblem];
+}
+
 /**
  * These reasons usually result from another failure, such as a refused connection. If an error
  * names that other failure in `lastFailure`, it gets the advice for the other failure.
@@ -135,6 +160,11 @@ export function findAdvice(failure: ErrorDetails): string | undefined {
   if (/^(Type|Reference|Range|Syntax)Error$/.test(code)) {
     return "The dialer threw this error. Check its code.";
   }
+  // Workers have one code for all failures of TLS, and no trust store that could be changed.
+  if (code === "TLS_FAILED") {
+    return "Check that the listener uses TLS, and has a valid certificate for this host from a public authority.";
+  }
+  if (root === "TLS_IDENTITY") return findCertificateAdvice(failure) ?? ADVICE.checkAuthorities;
   if (root === "AUTH_FAILED") {
     if (code === "TOO_MANY_LOGINS") {
       return "The broker limits how often clients log in. Reuse clients, and try again later.";

@@ -19,12 +19,14 @@ type Security = Pick<BrokerClientOptions, "tls" | "sasl">;
 
 /** The broker's listeners and the PEM files to use, as JSON that can be passed to a process. */
 export interface Setup {
-  readonly ports: Readonly<Record<"saslPlaintext" | "saslSsl" | "mutualTls", number>>;
+  readonly ports: Readonly<Record<"ssl" | "saslPlaintext" | "saslSsl" | "mutualTls", number>>;
   readonly ca: string;
   readonly cert: string;
   readonly untrustedCert: string;
   /** The key of both certificates, encrypted with {@linkcode PASSPHRASE}. */
   readonly key: string;
+  /** The settings for the listener of authority.ts. */
+  readonly privateAuthority: TlsOptions;
 }
 
 export interface Outcome {
@@ -96,6 +98,10 @@ export async function runLogins(setup: Setup): Promise<Report> {
     await logInWithTls("no client certificate", { ca });
     await logInWithTls("an untrusted client certificate", { ...tls, cert: untrustedCert });
   }
+  await logIn("an authority from openssl and a client certificate from keytool", ports.ssl, {
+    tls: setup.privateAuthority,
+    sasl: { mechanism: "SCRAM-SHA-512", username: "alice", password: "alice-secret" },
+  });
   await logIn("a redirect from a name in the certificate", ports.mutualTls, { tls }, "localhost");
   await logIn("a redirect from another name", ports.mutualTls, { tls }, "other.example");
   const unverified = { tls: { ...tls, verifyHostname: false } };

@@ -18,7 +18,7 @@ const SHELL_ADVICE: Record<typeof ADVICE[keyof typeof ADVICE], string> = {
   [ADVICE.checkListener]:
     "Check that the port is a Kafka listener that matches security.protocol in --command-config.",
   [ADVICE.checkAuthorities]:
-    "Check the host name and the trusted certificate authorities (ssl.truststore.location).",
+    "The trust store (ssl.truststore.location) needs the root authority of the broker's certificate, and any intermediate authority that the broker does not send. Also check that no certificate has expired.",
   [ADVICE.checkCertificate]: "Check the client's certificate (ssl.keystore.location).",
   [ADVICE.checkRoute]: "Check --node.",
   [ADVICE.checkPartition]: "Use --ignore-partition to choose one by key.",

@@ -2,13 +2,13 @@
 // capture on the proxy's machine would have, including the proxy's own logins, but without TLS.
 
 import { createSocket } from "node:dgram";
-import { lookup } from "node:dns/promises";
 import { once } from "node:events";
 import type { Direction } from "../../../capture/event.ts";
 import type { CaptureTime, TcpConnection, TcpEndpoint } from "../../../capture/packet.ts";
 import { elapsedMs } from "../../../capture/time.ts";
 import type { Dialer, DialTarget, Duplex } from "../../../client/dialers/dialer.ts";
-import { findSocket, type socketDialer } from "../../../client/dialers/socket_dialer.ts";
+import { resolveHost, type socketDialer } from "../../../client/dialers/socket_dialer.ts";
+import { findSocket } from "../../../client/dialers/socket_streams.ts";
 import { parseHost } from "../../../client/redirect/host.ts";
 import { now, type TrafficLog } from "../traffic_log.ts";
 import type { CaptureFile } from "./capture_file.ts";
@@ -46,9 +46,8 @@ export class Recorder {
   wrapDialer(dialer: ReturnType<typeof socketDialer>, usesTls: boolean): Dialer {
     const recordings = new WeakMap<Duplex, Recording>();
     return {
-      // Packets need IP addresses, which the dialer does not look up itself on Deno.
-      resolve: async (host) =>
-        (await lookup(host, { all: true, verbatim: true })).map(({ address }) => address),
+      // Packets need IP addresses, which the dialer does not always look up itself on Deno.
+      resolve: resolveHost,
       open: async (target, signal) => {
         const start = now();
         const socket = await dialer.open(target, signal).catch(async (error) => {

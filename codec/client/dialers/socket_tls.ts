@@ -1,0 +1,158 @@
+// Starts TLS with `node:tls`, which Deno and Bun imitate with rules of their own.
+
+import {
+  type Certificate,
+  findDeno,
+  findVersion,
+  getSocketModule,
+  type PeerCertificate,
+  type PrivateKey,
+} from "../../platform/sockets.ts";
+import { OptionsError } from "../../protocol/options/options_error.ts";
+import { findOptionIssues, throwOnErrors } from "../../protocol/options/validate.ts";
+import { ClientError } from "../errors/client_error.ts";
+import { settingError } from "../machine/options.ts";
+import { checkChain, checkHost, hideUnreadableChain } from "./deno_certificates.ts";
+import type { Dialer } from "./dialer.ts";
+import { findSocket, toSocket, waitUntilOpen } from "./socket_streams.ts";
+import { TLS_CHECKS, type TlsOptions, toText, untrustedCertificate } from "./tls.ts";
+
+/**
+ * The oldest releases whose `node:tls` passes our tests. Most earlier ones trust other authorities
+ * besides `ca`, or ignore `minVersion`. Even without any settings, some accept a certificate for
+ * another host if the broker's address is an IP address. So they get no TLS at all.
+ */
+const OLDEST_WITH_TLS = [["Deno", "2.8.0"], ["Bun", "1.4.5"]] as const;
+
+/**
+ * Returns the `secure` method of a dialer with these settings.
+ *
+ * @throws {OptionsError} If a setting is unknown or invalid, or the key cannot be used.
+ */
+export function createTlsStarter(tls: TlsOptions): Required<Dialer>["secure"] {
+  throwOnErrors(findOptionIssues(tls, TLS_CHECKS, "tls"));
+  const { servername, verifyHostname = true, minVersion = "TLSv1.2", maxVersion = "TLSv1.3" } = tls;
+  if (minVersion > maxVersion) throw tlsError("minVersion", "it is newer than tls.maxVersion");
+  const outdated = findOutdatedRuntime();
+  if (outdated) return () => Promise.reject(outdated);
+  const ca = tls.ca ? [tls.ca].flat().map(toText) : undefined;
+  const trustedOnDeno = ca && findDeno() && parseTrustStore(ca);
+  const settings = {
+    // Java trusts each certificate in the store, whereas OpenSSL by default insists on a root.
+    ...(ca && { ca, allowPartialTrustChain: true }),
+    ...loadClientCertificate(tls),
+    minVersion,
+    maxVersion,
+    rejectUnauthorized: true, // Otherwise NODE_TLS_REJECT_UNAUTHORIZED could turn it off.
+  };
+  return async (duplex, { serverName, verifyName }, signal) => {
+    const { checkServerIdentity, connect } = getSocketModule("node:tls");
+    const tcpSocket = findSocket(duplex) ?? toSocket(duplex);
+    if (tcpSocket.destroyed) {
+      // ECONNRESET is also what Node reports if the socket closes during the handshake.
+      const error = new Error("The connection closed before the TLS handshake.");
+      throw Object.assign(error, { code: "ECONNRESET" });
+    }
+    const socket = connect({
+      ...settings,
+      socket: tcpSocket,
+      servername: servername ?? serverName ?? undefined,
+      checkServerIdentity(_: string, peer: PeerCertificate) {
+        const error = trustedOnDeno && checkChain(peer, trustedOnDeno);
+        if (error || !verifyHostname) return error;
+        return (findDeno() ? checkHost : checkServerIdentity)(servername ?? verifyName, peer);
+      },
+    });
+    if (findDeno()) hideUnreadableChain(socket);
+    return await waitUntilOpen(socket, "secureConnect", signal).catch((error) => {
+      throw isCertificateError(error?.code) ? untrustedCertificate(error.code, error) : error;
+    });
+  };
+}
+
+/** Returns the error for a runtime that is too old for TLS. */
+function findOutdatedRuntime(): ClientError | undefined {
+  const toNumber = (version: string) =>
+    (/(\d+)\.(\d+)\.(\d+)/.exec(version) ?? []).slice(1)
+      .reduce((sum, part) => 1_000 * sum + Number(part), 0);
+  for (const [runtime, oldest] of OLDEST_WITH_TLS) {
+    const version = findVersion(runtime);
+    if (version === undefined || toNumber(version) >= toNumber(oldest)) continue;
+    const message = `${runtime} ${version} does not verify TLS connections reliably. ` +
+      `Upgrade to ${runtime} ${oldest} or later.`;
+    return new ClientError(message, { reason: "DIALER_UNSUPPORTED", code: "RUNTIME_TOO_OLD" });
+  }
+  return undefined;
+}
+
+/**
+ * Returns the blocks of one kind. A file can hold a key, several certificates and comments, as
+ * `openssl pkcs12` writes it, but Deno's `node:crypto` expects a single block.
+ */
+function findPemBlocks(file: string | Uint8Array, kind: "CERTIFICATE" | "PRIVATE KEY"): string[] {
+  return toText(file).match(new RegExp(`-----BEGIN (\\w* ?${kind}-----).*?-----END \\1`, "gs")) ??
+    [];
+}
+
+function parseTrustStore(files: readonly string[]): Certificate[] {
+  const { X509Certificate } = getSocketModule("node:crypto");
+  try {
+    return findPemBlocks(files.join("\n"), "CERTIFICATE").map((pem) => new X509Certificate(pem));
+  } catch {
+    throw tlsError("ca", "one of its certificates is damaged");
+  }
+}
+
+/**
+ * Returns the client's certificate and its decrypted key. It checks both before connecting, because
+ * a TLS handshake with a bad key would fail without naming the cause.
+ */
+function loadClientCertificate(
+  { cert, key, passphrase }: TlsOptions,
+): { cert?: string; key?: string } {
+  if (cert === undefined && key === undefined && passphrase === undefined) return {};
+  if (key === undefined) throw tlsError("key", "it is required with a certificate or a passphrase");
+  if (cert === undefined) throw tlsError("cert", "it is required with a private key");
+  const [keyPem = ""] = findPemBlocks(key, "PRIVATE KEY");
+  const [certificatePem = ""] = findPemBlocks(cert, "CERTIFICATE");
+  const isEncrypted = /-----BEGIN ENCRYPTED|,ENCRYPTED/.test(keyPem);
+  if (isEncrypted && passphrase === undefined) {
+    throw tlsError("passphrase", "it is required because the key is encrypted (ssl.key.password)");
+  }
+  const { createPrivateKey, X509Certificate } = getSocketModule("node:crypto");
+  let privateKey: PrivateKey;
+  try {
+    privateKey = createPrivateKey({ key: keyPem, ...(isEncrypted && { passphrase }) });
+  } catch {
+    if (!isEncrypted) throw tlsError("key", "the private key is damaged or of an unknown type");
+    throw tlsError(
+      "passphrase",
+      "it does not decrypt the key. If it is correct, this runtime lacks the key's cipher: " +
+        "run `openssl pkcs8 -topk8 -v2 aes-256-cbc -in key.pem -out new-key.pem`",
+    );
+  }
+  let certificate: Certificate;
+  try {
+    certificate = new X509Certificate(certificatePem);
+  } catch {
+    throw tlsError("cert", "the certificate is damaged");
+  }
+  if (!certificate.checkPrivateKey(privateKey)) {
+    throw tlsError("key", "it does not belong to the first certificate of the chain");
+  }
+  return { cert: toText(cert), key: privateKey.export({ type: "pkcs8", format: "pem" }) };
+}
+
+function tlsError(option: keyof TlsOptions, message: string): OptionsError {
+  return new OptionsError([settingError("RANGE", `tls.${option}`, message)]);
+}
+
+/**
+ * Matches Node's `ERR_TLS_CERT_*` codes and OpenSSL's verification codes, such as
+ * `CERT_HAS_EXPIRED`, but not `ECONNRESET` or `ERR_SSL_WRONG_VERSION_NUMBER`.
+ */
+function isCertificateError(code: unknown): boolean {
+  if (typeof code !== "string") return false;
+  if (code === "UNSPECIFIED") return true; // Node has no code for violated name constraints.
+  return code.startsWith("ERR_") ? code.startsWith("ERR_TLS_CERT") : /^[A-Z]+_/.test(code);
+}
