@@ -12,6 +12,14 @@ const architecture = process.arch === "arm64" ? "aarch64" : process.arch;
 /** Without its install script, the `bun` package does not link the binary of this platform. */
 export const BUN: string = `${TOOLCHAINS}/@oven/bun-${process.platform}-${architecture}/bin/bun`;
 
+/** The oldest supported releases. They are installed only on Linux for x64. */
+export const OLDEST = {
+  deno: `${TOOLCHAINS}/deno-oldest/deno`,
+  denoWithTls: `${TOOLCHAINS}/deno-oldest-tls/deno`,
+  bun: `${TOOLCHAINS}/bun-oldest/bin/bun`,
+  bunWithTls: `${TOOLCHAINS}/bun-oldest-tls/bin/bun`,
+};
+
 /** A new project outside the repository, with the packed package and the files in `application`. */
 export class Project {
   readonly folder: string = mkdtempSync(join(tmpdir(), "project-"));

@@ -13,7 +13,7 @@ import { toHex } from "../support/hex.ts";
 import { normalizeJson } from "../support/json_text.ts";
 import { Program } from "../support/program.ts";
 import { createPage, openPage } from "./browser.ts";
-import { BUN, Project, TOOLCHAINS } from "./project.ts";
+import { BUN, OLDEST, Project, TOOLCHAINS } from "./project.ts";
 
 const files = [...listGoldenFiles("kafka"), "pod"];
 const vectors = (await Promise.all(files.map(goldenBodies))).flat()
@@ -46,7 +46,7 @@ async function startTunnel(origin: string, brokers: string): Promise<string> {
     ...["--allow-origin", origin, "--allow-broker", brokers],
   ]);
   onTestFinished(() => program.kill("SIGKILL"));
-  const line = await new Promise<string>((resolve) => program.onLine = resolve);
+  const line = await program.nextLine();
   return /ws:\/\/[\d.:]+/.exec(line)![0];
 }
 
@@ -97,6 +97,14 @@ describe("the installed package", () => {
 
   it("works on Bun", async () => {
     expect(await runServer(BUN)).toEqual(EXPECTED);
+  });
+
+  it("works on the oldest Deno", async () => {
+    expect(await runServer(OLDEST.deno, "run", "-RN")).toEqual(EXPECTED);
+  });
+
+  it("works on the oldest Bun", async () => {
+    expect(await runServer(OLDEST.bun)).toEqual(EXPECTED);
   });
 
   for (const hasNodeCompat of [false, true]) {

@@ -50,7 +50,15 @@ export function it(name: string, body: () => unknown): void {
   globals.Deno.test([...suiteNames, name].join(" > "), () => runWithReport(body));
 }
 
+it.sequential = it;
+
 /** Lets Deno type-check the Node tests that use it. Portable tests must not call it. */
 export function onTestFinished(_cleanUp: () => unknown): void {
   throw new Error("onTestFinished() is not available on Deno.");
 }
+
+/** Like `onTestFinished`, these hooks are only for type-checking. */
+export function beforeAll(_hook: () => unknown, _timeoutMs?: number): void {
+  throw new Error("beforeAll() and afterAll() are not available on Deno.");
+}
+export const afterAll = beforeAll;

@@ -52,6 +52,17 @@ export class Program {
     return this;
   }
 
+  /** Returns the next line of standard output, in place of `onLine`. Rejects if the program exits. */
+  nextLine(): Promise<string> {
+    return new Promise((resolve, reject) => {
+      this.onLine = resolve;
+      this.#closed.then(
+        () => reject(new Error(`The program has exited:\n${this.#stderr}`)),
+        reject,
+      );
+    });
+  }
+
   /** Closes standard input, waits for a successful exit and returns the output. */
   async finish(): Promise<string[]> {
     this.#child.stdin!.end();
