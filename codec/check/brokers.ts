@@ -176,6 +176,10 @@ async function explainListener(
   const title = `Broker ${nodeId} advertises ${address}, but ${subject} ${obstacle.state}`;
   const detail = `${obstacle.detail} A client uses a bootstrap server only to fetch the ` +
     "advertised addresses, and then connects to those.";
+  if (obstacle.isLocal) {
+    const { detail, advice } = obstacle;
+    return { kind: "unreachable-advertised-listener", severity: "error", title, detail, advice };
+  }
   // The address is right if a broker there has rejected the client, or is only slow.
   if (obstacle.kind === "authentication-failure" || obstacle.kind === "unresponsive-broker") {
     return { kind: obstacle.kind, severity: "error", title, detail, advice: obstacle.advice };

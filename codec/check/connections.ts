@@ -29,6 +29,8 @@ export interface Obstacle extends Omit<Problem, "severity" | "title"> {
   readonly state: string;
   /** The step that has failed. The earlier ones have passed. */
   readonly step: "dns" | "tcp" | "tls" | "login";
+  /** The cause is in this process, such as a missing permission, and not at the address. */
+  readonly isLocal?: boolean;
 }
 
 export function isObstacle(result: Contact | Obstacle): result is Obstacle {
@@ -36,7 +38,7 @@ export function isObstacle(result: Contact | Obstacle): result is Obstacle {
 }
 
 export function toProblem(obstacle: Obstacle, severity: Problem["severity"]): Problem {
-  const { subject, address, state, ...problem } = obstacle;
+  const { subject, address, state, isLocal: _, ...problem } = obstacle;
   return { ...problem, severity, title: `${subject ? `The ${subject} ` : ""}${address} ${state}` };
 }
 
@@ -85,7 +87,7 @@ function describeUnreachable(address: string, error: ClientError): Obstacle | un
   if (reason === "DIALER_UNSUPPORTED") {
     const advice = "Correct that, and check again. This says nothing about the broker.";
     const step = phase === "tls" ? "tls" : "dns";
-    return { ...common, step, state: "cannot be checked from this runtime", advice };
+    return { ...common, step, state: "cannot be checked from this runtime", advice, isLocal: true };
   }
   if (phase === "resolve" || reason === "DNS_FAILED") {
     const advice = "Check the spelling. The name of a container or a Kubernetes service " +

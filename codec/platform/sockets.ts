@@ -97,6 +97,7 @@ export interface DenoNamespace {
   /** Some hosted variants of Deno cannot be asked for their permissions. */
   readonly permissions?: {
     querySync?(permission: { name: "net" }): { readonly state: string; readonly partial?: boolean };
+    requestSync?(permission: { name: "net"; host: string }): { readonly state: string };
   };
   connect(options: { hostname: string; port: number; signal: AbortSignal }): Promise<{
     readonly readable: ReadableStream<Uint8Array>;

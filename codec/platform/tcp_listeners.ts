@@ -1,4 +1,5 @@
 import { findBuiltin } from "./builtins.ts";
+import { findDeno } from "./sockets.ts";
 import type { AcceptedSocket } from "./tcp_server.ts";
 
 /** The parts of a `net.Server` that the library uses. */
@@ -57,6 +58,7 @@ export class TcpListeners {
       );
     }
     try {
+      requirePermission({ host, port });
       // Without `exclusive`, the workers of a node:cluster would all get the same port.
       await new Promise<void>((resolve, reject) => {
         server.on("error", reject).listen({ host, port, exclusive: true }, resolve);
@@ -100,6 +102,17 @@ export class TcpListeners {
     );
     await Promise.all(closings);
   }
+}
+
+/** Without the permission, Deno's `listen` would throw later, where nothing can catch it. */
+function requirePermission({ host, port }: Address): void {
+  const name = host.includes(":") ? `[${host}]` : host;
+  const permission = findDeno()?.permissions?.requestSync?.({
+    name: "net",
+    host: `${name}:${port}`,
+  });
+  if (!permission || permission.state === "granted") return;
+  throw new Error(`Deno has no permission. Add --allow-net=${name} to its flags`);
 }
 
 function toKey({ host, port }: Address): string {

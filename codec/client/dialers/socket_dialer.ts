@@ -112,6 +112,6 @@ function explainPermission(cause: unknown, flag: string): unknown {
   const { name, code } = Object(cause);
   // Deno reports EPERM if it may not look up a host name.
   if (name !== "NotCapable" && (code !== "EPERM" || mayConnectAnywhere())) return cause;
-  const message = `Deno has no permission to connect. Run it with ${flag}.`;
+  const message = `Deno has no permission to connect. Add ${flag} to its flags.`;
   return new ClientError(message, { reason: "DIALER_UNSUPPORTED", code: "NotCapable", cause });
 }

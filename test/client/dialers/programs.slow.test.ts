@@ -38,5 +38,5 @@ it("Deno needs no permission until it connects, and then names the missing one",
     "--no-prompt",
     "test/client/dialers/no_permission_program.ts",
   ]);
-  expect(output).toMatch(/^DIALER_UNSUPPORTED .* --allow-net=127\.0\.0\.1:9092\.\n$/);
+  expect(output).toMatch(/^DIALER_UNSUPPORTED .* --allow-net=127\.0\.0\.1:9092 to its flags\.\n$/);
 });

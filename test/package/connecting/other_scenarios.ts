@@ -168,7 +168,7 @@ export const LOGINS: Scenarios = {
 const withoutPermission = (host: string, flag: string): Scenario => ({
   on: ["list of hosts"],
   client: { host },
-  outcome: new RegExp(`^DIALER_UNSUPPORTED.* Run it with --allow-net=${flag}:\\d+\\.$`),
+  outcome: new RegExp(`^DIALER_UNSUPPORTED.* Add --allow-net=${flag}:\\d+ to its flags\\.$`),
 });
 
 export const MISSING_FEATURES: Scenarios = {
@@ -179,6 +179,11 @@ export const MISSING_FEATURES: Scenarios = {
     on: ["list of hosts"],
     client: { host: "unlisted.test", program: "check" },
     outcome: /cannot be checked from this runtime.* --allow-net=unlisted\.test:\d+/,
+  },
+  "names the permission for the port of a proxy": {
+    on: ["list of hosts"],
+    client: { program: "proxy" },
+    outcome: /^ListenError.* Add --allow-net=127\.0\.0\.1 to its flags/,
   },
   "names the permission for a token endpoint": {
     on: ["list of hosts"],

@@ -23,6 +23,9 @@ export function convertStore({ kind, contents, password, keyPassword }: BinarySt
     return exportKeyAndChain(store, password, keyPassword);
   } catch (error) {
     if (error instanceof StoreError) throw error;
+    if (Object(error).code === "ERR_NOT_IMPLEMENTED") {
+      throw new StoreError("this runtime is too old to read it. Deno needs version 2.8 or later");
+    }
     throw new StoreError(
       describeMissingPackage(error) ??
         "it is damaged, or is neither a PEM file nor a JKS or PKCS12 store",
