@@ -9,7 +9,10 @@ import { hang, track } from "../../support/promises.ts";
 type Hosts = Record<string, readonly string[]>;
 
 /** Returns how connecting has ended after `limitMs`, and how many addresses were tried. */
-async function connect(hosts: Hosts, { limitMs = 3_000, toBroker = false, seed = 1 } = {}) {
+async function connect(
+  hosts: Hosts,
+  { limitMs = 3_000, toBroker = false, seed = 1, redirector = "" } = {},
+) {
   const clock = new VirtualClock();
   const dial = memoryDial(new FakeBroker(), { clock });
   const tried = new Set<string>();
@@ -22,7 +25,7 @@ async function connect(hosts: Hosts, { limitMs = 3_000, toBroker = false, seed =
       return code === "silent" ? hang() : Promise.reject({ code });
     },
   };
-  const options = { dialer, clock, seed, onEvent() {} };
+  const options = { dialer, clock, seed, ...redirector && { redirector }, onEvent() {} };
   const bootstrapServers = Object.keys(hosts).filter((host) => host !== "localhost").map((host) =>
     `${host}:9092`
   );
@@ -91,5 +94,11 @@ describe("a client without retryConnect", () => {
       outcome: "PEER_RESET",
       tried: 1,
     });
+  });
+
+  it("tries the next target of a redirect if the first does not resolve", async () => {
+    const redirector = "a => unknown | b";
+    expect(await connect({ a: [], unknown: [], b: ["ok"] }, { toBroker: true, redirector }))
+      .toEqual({ outcome: "resolved", tried: 1 });
   });
 });

@@ -302,4 +302,19 @@ describe("Connection with a socket that opens before the broker has been reached
       expect(conn.last("disconnected").reason).toBe(reason);
     }
   });
+
+  it("does not report a later attempt's failed lookup as a failure of tcp", () => {
+    const conn = openConnection({ transport });
+    waitForFailure(conn);
+    conn.tickAtDeadline();
+    conn.step({ type: "connect" });
+    conn.report("resolveFailed", { code: "ENOTFOUND" });
+    expect(conn.last("disconnected")).toMatchObject({ reason: "DNS_FAILED", phase: "resolve" });
+  });
+
+  it("stops the connect timeout after a TLS handshake with the broker", () => {
+    const conn = openConnection({ transport, tls: true });
+    conn.report("secured", {});
+    expect(waitForFailure(conn)[0]).toBe("REQUEST_TIMEOUT");
+  });
 });

@@ -9,6 +9,7 @@ import {
   bitString,
   ECDSA_WITH_SHA256,
   element,
+  Extension,
   type Identity,
   issue,
   issueAuthority,
@@ -80,5 +81,11 @@ describe("the check of certificates on Deno", () => {
       return judge(...[issue(issuers[0]!), ...issuers].map(toDer));
     };
     expect([judgeLength(10), judgeLength(11)]).toEqual(["accepted", "CERT_UNVERIFIABLE"]);
+  });
+
+  it("refuses an intermediate whose key may not sign certificates", () => {
+    const extensions = [Extension.authority, Extension.onlyForHandshakes];
+    const issuer = issueAuthority(root, "issuer", { extensions });
+    expect(judge(toDer(issue(issuer)), toDer(issuer))).toBe("CERT_UNVERIFIABLE");
   });
 });
