@@ -120,7 +120,10 @@ export function formatKey({ keys }: Identity): string {
 }
 
 function encodeName(commonName: string): Buffer {
-  return sequence(element(0x31, sequence(oid("550403"), element(0x0c, commonName))));
+  // Old authorities have a T61String in Latin-1, where new ones have a UTF8String.
+  const tag = /^[ -~]*$/.test(commonName) ? 0x0c : 0x14;
+  const text = element(tag, Buffer.from(commonName, "latin1"));
+  return sequence(element(0x31, sequence(oid("550403"), text)));
 }
 
 function encodeDay(days: number): Buffer {

@@ -86,7 +86,8 @@ export class MetadataUpdater extends ClusterComponents {
     if (typeof selected === "object") return this.#send(selected);
     if (selected === "wait") return;
     // Unlike Java, first try the other addresses of the nodes. A rebootstrap would start again with
-    // the first address, so a client might never get past one that is silent.
+    // the first address, so a client might never get past one that is silent. A node that is down
+    // has no address left or has failed in another way, and must not delay the rebootstrap.
     const hasUntriedAddress = this.cache.knownNodes.some(({ id }) =>
       !this.health.isDown(id) && this.pool.find(id)?.hasAnotherAddress
     );

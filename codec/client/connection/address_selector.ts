@@ -55,8 +55,8 @@ interface SocketAddress {
 const KEEP: RedirectDecision = { type: "keep" };
 
 /**
- * How many addresses may fail before a node counts as down. A redirector that returns a different
- * list each time would otherwise never run out of them.
+ * After this many failed attempts, a node counts as down even if it has more addresses. A redirector
+ * that returns a different list each time would otherwise never run out of them.
  */
 const MAX_ADDRESSES = 10;
 

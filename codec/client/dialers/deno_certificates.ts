@@ -132,10 +132,11 @@ function hasTrustedPath(peer: PeerCertificate, trusted: readonly Certificate[]):
   const reached = new Set([own!]);
   for (const certificate of reached) {
     const isIssuer = (issuer: Certificate) =>
-      certificate.issuer === issuer.subject && holds(() => certificate.verify(issuer.publicKey));
+      holds(() => certificate.issuer === issuer.subject && certificate.verify(issuer.publicKey));
     if (anchors.some(isIssuer)) return true;
     for (const issuer of intermediates.filter(isIssuer)) {
-      // This also requires that the issuer's key may sign certificates.
+      // This also requires that the issuer's key may sign certificates. It is too strict for the
+      // trust store, because it fails for an old root that has no key identifier.
       if (certificate.checkIssued(issuer)) reached.add(issuer);
     }
   }
