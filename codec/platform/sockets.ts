@@ -6,6 +6,7 @@ import { findBuiltin } from "./builtins.ts";
 /** The parts of a `net.Socket` that a client uses. */
 export interface Socket {
   readonly destroyed: boolean;
+  readonly writableLength: number;
   readonly localAddress?: string | undefined;
   readonly localPort?: number | undefined;
   readonly _handle?: { readonly _nativeTcpHandle?: TcpHandle | null } | null;

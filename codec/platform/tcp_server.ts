@@ -7,7 +7,6 @@ export interface AcceptedSocket extends Socket {
   readonly remoteAddress?: string | undefined;
   readonly remotePort?: number | undefined;
   readonly readableLength: number;
-  readonly writableLength: number;
   readonly writableNeedDrain: boolean;
   read(size: number): Uint8Array | null;
   write(bytes: Uint8Array, done?: (error?: unknown) => void): unknown;

@@ -1,9 +1,16 @@
 // Converts between Node's sockets and the web streams that dialers exchange.
 
-import { enforceBackpressure, getSocketModule, type Socket } from "../../platform/sockets.ts";
+import {
+  enforceBackpressure,
+  findDeno,
+  findVersion,
+  getSocketModule,
+  type Socket,
+} from "../../platform/sockets.ts";
 import { abortable } from "./abortable.ts";
 import type { Duplex } from "./dialer.ts";
 import { pushDuplex } from "./push_duplex.ts";
+import { release } from "./release.ts";
 
 /** The socket behind each stream that `waitUntilOpen` has returned. */
 const sockets = /* @__PURE__ */ new WeakMap<ReadableStream | WritableStream, Socket>();
@@ -56,12 +63,31 @@ export function toSocket(duplex: Duplex): Socket {
       reader.read().then(({ value }) => socket.push(value ?? null))
         .catch((error) => socket.destroy(error));
     },
-    write: (bytes: Uint8Array, _: string, done: Done) => void writer.write(bytes).then(done, done),
+    write(bytes: Uint8Array, _: string, done: Done) {
+      if (bytes.length === 0) done();
+      else writer.write(bytes).then(done, done);
+    },
     final: (done: Done) => void writer.close().then(done, done),
     destroy(error: unknown, done: Done) {
-      Promise.allSettled([writer.abort(error), reader.cancel(error)]);
+      Promise.allSettled([writer.abort(error), reader.cancel(error), release(duplex)]);
       done(error);
     },
   });
   return socket;
+}
+
+/** Passes backpressure between a TLS socket and the result of `toSocket`, as Node does by itself. */
+export function linkBackpressure(secured: Socket, plain: Socket): void {
+  // Deno would keep reading while it is paused, and then miss the end of the stream.
+  if (findDeno()) secured.on("pause", () => plain.pause()).on("resume", () => plain.resume());
+  else if (findVersion("Bun") === undefined) return;
+  // Deno and Bun can report a write as done while it is still queued, so closing would lose requests
+  // that have no response. An empty write completes after all earlier ones, by which time Deno may
+  // have queued the next part.
+  const write = secured.write.bind(secured);
+  secured.write = (bytes, done) =>
+    write(bytes, function waitUntilFlushed(error) {
+      if (error || plain.writableLength === 0) done(error);
+      else plain.write(new Uint8Array(0), waitUntilFlushed);
+    });
 }

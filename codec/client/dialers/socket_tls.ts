@@ -14,7 +14,7 @@ import { ClientError } from "../errors/client_error.ts";
 import { settingError } from "../machine/options.ts";
 import { checkChain, checkHost, hideUnreadableChain } from "./deno_certificates.ts";
 import type { Dialer } from "./dialer.ts";
-import { findSocket, toSocket, waitUntilOpen } from "./socket_streams.ts";
+import { findSocket, linkBackpressure, toSocket, waitUntilOpen } from "./socket_streams.ts";
 import { TLS_CHECKS, type TlsOptions, toText, untrustedCertificate } from "./tls.ts";
 
 /**
@@ -64,9 +64,11 @@ export function createTlsStarter(tls: TlsOptions): Required<Dialer>["secure"] {
       },
     });
     if (findDeno()) hideUnreadableChain(socket);
-    return await waitUntilOpen(socket, "secureConnect", signal).catch((error) => {
+    const secured = await waitUntilOpen(socket, "secureConnect", signal).catch((error) => {
       throw isCertificateError(error?.code) ? untrustedCertificate(error.code, error) : error;
     });
+    if (!findSocket(duplex)) linkBackpressure(socket, tcpSocket);
+    return secured;
   };
 }
 

@@ -3,6 +3,7 @@ import type { ConnectionAction, TlsNames } from "../connection/effects.ts";
 import type { ConnectionReport } from "../connection/inputs.ts";
 import type { Dialer, Duplex } from "../dialers/dialer.ts";
 import { type DirectWrite, findDirectWrite, readDirectly } from "../dialers/push_duplex.ts";
+import { ignoreErrors, release } from "../dialers/release.ts";
 import type { SaslExchange } from "../connection/sasl_authenticator.ts";
 
 /** A report without its `attempt` field, which the driver adds. */
@@ -216,30 +217,6 @@ function notADuplex(method: string): Report {
   const message =
     `the dialer's ${method}() must return { readable, writable } streams that are not locked`;
   return { type: "unsupported", code: "NOT_A_DUPLEX", message };
-}
-
-const released = /* @__PURE__ */ new WeakSet<Duplex>();
-
-/**
- * Closes a duplex, at most once. This cannot close a stream that is locked, so `Transport.abort`
- * also closes the reader and the writer that it holds.
- */
-async function release(duplex: Duplex): Promise<void> {
-  if (Object(duplex) !== duplex || released.has(duplex)) return;
-  released.add(duplex);
-  await Promise.all([
-    ignoreErrors(() => duplex.readable.cancel()),
-    ignoreErrors(() => duplex.writable.abort()),
-    ignoreErrors(() => duplex.close?.()),
-  ]);
-}
-
-async function ignoreErrors(cleanUp: () => unknown): Promise<void> {
-  try {
-    await cleanUp();
-  } catch {
-    // The connection is being discarded, so the error is ignored.
-  }
 }
 
 interface ErrorInfo {

@@ -67,8 +67,10 @@ describe("socketDialer", () => {
   });
 
   it("applies backpressure to reads over TLS, which Deno itself does not", () => {
-    expect(results.readTls.early).toBeLessThan(32 * MB);
-    expect(results.readTls).toMatchObject({ read: 64 * MB, intact: true });
+    for (const result of results.readTls) {
+      expect(result.early).toBeLessThan(32 * MB);
+      expect(result).toMatchObject({ read: 64 * MB, intact: true });
+    }
   });
 
   it("settles a blocked write on close, and flushes it on a graceful close", () => {

@@ -7,6 +7,10 @@ import { LOCALHOST, type Ports, Probe } from "./probe.ts";
 const [ports, ca] = JSON.parse(Deno.args[0]!) as [Ports, string];
 const probe = new Probe(socketDialer({ ca }), ports);
 const withoutCa = new Probe(socketDialer(), ports);
+const overStreams = new Probe({
+  open: ({ host, port }) => Deno.connect({ hostname: host, port }),
+  secure: socketDialer({ ca }).secure,
+}, ports);
 const otherName = { serverName: "other.example", verifyName: "other.example" };
 
 console.log(JSON.stringify({
@@ -32,7 +36,7 @@ console.log(JSON.stringify({
   reset: await probe.useAfterReset(),
   write: await probe.writeToSlowReader(),
   read: await probe.readSlowly(),
-  readTls: await probe.readSlowly({ tls: true }),
+  readTls: [await probe.readSlowly({ tls: true }), await overStreams.readSlowly({ tls: true })],
   close: [await probe.closeDuringWrite(), await probe.closeGracefully()],
   connectFailures: [
     await probe.connectFailure("closed"),

@@ -3,6 +3,7 @@
 import { once } from "node:events";
 import process from "node:process";
 import { createInterface } from "node:readline";
+import { setTimeout as sleep } from "node:timers/promises";
 import { connect as connectTls } from "node:tls";
 import { checkCluster } from "kafka-wire/check";
 import { socketDialer } from "kafka-wire/client-parts";
@@ -46,6 +47,33 @@ const PROGRAMS = {
     const outcome = await connect({ host, port });
     await proxy.close();
     if (outcome !== "connected") throw errors[0];
+  },
+  async "slow streams"({ bootstrapServers, tls }) {
+    const [host, port] = bootstrapServers.split(":");
+    const { open, secure } = socketDialer(tls);
+    const { signal } = new AbortController();
+    const socket = await open({ host, address: "127.0.0.1", port: Number(port) }, signal);
+    const writer = socket.writable.getWriter();
+    let written = 0;
+    const writable = new WritableStream({
+      async write(bytes) {
+        await sleep(10);
+        await writer.write(bytes);
+        written += bytes.length;
+      },
+    });
+    const names = { serverName: host, verifyName: host };
+    const secured = await secure({ ...socket, writable }, names, signal);
+    // The server's session tickets arrive during the first write, which makes Deno finish it early.
+    const securedWriter = secured.writable.getWriter();
+    let problem;
+    for (const size of [5_000, 100_000]) {
+      written = 0;
+      await securedWriter.write(new Uint8Array(size).fill(2, 1)); // Part of one long request
+      if (written < size) problem = `Only ${written} of ${size} bytes were written`;
+    }
+    secured.close(); // The server waits for this to reach `socket.close`.
+    return problem;
   },
   async "node:tls"({ bootstrapServers, tls }) {
     const [host, port] = bootstrapServers.split(":");

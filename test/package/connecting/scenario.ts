@@ -59,7 +59,7 @@ export interface Client {
   /** Replaces the runtime's usual dialer. */
   readonly dialer?: "own streams" | "Deno.startTls" | "none";
   /** Replaces the client by another user of TLS. */
-  readonly program?: "check" | "proxy" | "node:tls";
+  readonly program?: "check" | "proxy" | "slow streams" | "node:tls";
 }
 
 /** An outcome that is not Node's. */

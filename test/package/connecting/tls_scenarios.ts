@@ -234,6 +234,9 @@ export const CERTIFICATES: Scenarios = {
     CONNECTED,
     PUBLIC,
   ),
+  "waits for a dialer's own streams to take a write, and closes them": meet([honest], CONNECTED, {
+    client: { program: "slow streams" },
+  }),
   "presents a client certificate": meet([honest], CONNECTED, { ...ANY_RELEASE, ...MUTUAL }),
 
   "accepts an IP address": meet([numbered], CONNECTED, BY_ADDRESS),
@@ -367,7 +370,10 @@ const constrained = issueAuthority(top, "constrained", limited(Extension.onlyFor
 export const TRUST_STORES: Scenarios = {
   "has the root": trust([top], [broker, middle], CONNECTED),
   "has the root, which the broker sends too": trust([top], [broker, middle, top], CONNECTED),
-  "has the root among others": trust([stranger, top, namesake], [broker, middle], CONNECTED),
+  "has the root among others": trust([issueAuthority(null, "Müller"), top, namesake], [
+    broker,
+    middle,
+  ], CONNECTED),
   "has the root of a chain in disorder": trust([top], [broker, top, stranger, middle], CONNECTED),
   "has the intermediate that the broker omits": trust([top, middle], [broker], CONNECTED),
   "lacks the intermediate that the broker omits": trust([top], [broker], NEEDS_ROOT),
