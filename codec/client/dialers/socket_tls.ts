@@ -7,6 +7,7 @@ import {
   getSocketModule,
   type PeerCertificate,
   type PrivateKey,
+  type TlsSocket,
 } from "../../platform/sockets.ts";
 import { OptionsError } from "../../protocol/options/options_error.ts";
 import { findOptionIssues, throwOnErrors } from "../../protocol/options/validate.ts";
@@ -64,12 +65,21 @@ export function createTlsStarter(tls: TlsOptions): Required<Dialer>["secure"] {
       },
     });
     if (findDeno()) hideUnreadableChain(socket);
+    else omitIssuers(socket);
     const secured = await waitUntilOpen(socket, "secureConnect", signal).catch((error) => {
       throw isCertificateError(error?.code) ? untrustedCertificate(error.code, error) : error;
     });
     if (!findSocket(duplex)) linkBackpressure(socket, tcpSocket);
     return secured;
   };
+}
+
+/**
+ * After it has verified the chain, Node lists the issuers for `checkServerIdentity`, which does not
+ * need them. It would loop for ever if two authorities in the trust store have signed each other.
+ */
+function omitIssuers(socket: TlsSocket): void {
+  socket.getPeerCertificate = socket.getPeerCertificate.bind(socket, false);
 }
 
 /** Returns the error for a runtime that is too old for TLS. */

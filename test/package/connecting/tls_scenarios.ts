@@ -444,6 +444,13 @@ export const TRUST_STORES: Scenarios = {
     middle,
     reissueTop(stranger),
   ], CONNECTED),
+  "has two authorities that have signed each other": {
+    ...trust([reissueTop(stranger), issueAuthority(top, "stranger", { keys: stranger.keys })], [
+      broker,
+      middle,
+    ], CONNECTED),
+    on: ["Node", "Java"], // Deno hangs, as the guide to runtimes says.
+  },
   "has a root whose cross-signed copy has expired": trust([top], [
     broker,
     middle,
