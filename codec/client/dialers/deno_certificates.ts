@@ -50,16 +50,19 @@ interface Element {
  * part must come from a trusted authority, and the rest must have the only form that DER allows.
  * Deno then parses the certificate, and verifies the handshake itself.
  *
- * That is not enough for an intermediate authority. The server can wrap its certificate in junk,
- * which Deno removes before it shows us the chain. So we also check the dates and the extended key
- * usage of what the server has sent, and refuse name constraints there, which we cannot check.
+ * That is not enough for an intermediate authority. The server can embed the real certificate as PEM
+ * in a malformed one. Deno's verifier then compares only names, and we see only the real
+ * certificate. So we also check the dates and the extended key usage of what the server has sent,
+ * and reject name constraints there, which we cannot check.
  */
 export function checkChain(
   peer: PeerCertificate,
   trusted: readonly Certificate[],
 ): Error | undefined {
-  if (holds(() => isVersion1(peer.raw!))) return refuse("CERT_VERSION_1");
-  return holds(() => hasTrustedPath(peer, trusted)) ? undefined : refuse("CERT_UNVERIFIABLE");
+  if (passes(() => isVersion1(peer.raw!))) return certificateError("CERT_VERSION_1");
+  return passes(() => hasTrustedPath(peer, trusted))
+    ? undefined
+    : certificateError("CERT_UNVERIFIABLE");
 }
 
 /**
@@ -75,7 +78,7 @@ export function checkHost(host: string, peer: PeerCertificate): Error | undefine
     const subjectaltname = names.flatMap(formatName).join(", ");
     return getSocketModule("node:tls").checkServerIdentity(host, { ...peer, subjectaltname });
   } catch {
-    return refuse("CERT_UNVERIFIABLE");
+    return certificateError("CERT_UNVERIFIABLE");
   }
 }
 
@@ -92,7 +95,7 @@ function formatName({ tag, contents }: Element): string[] {
 
 /**
  * Deno parses all that the server has sent in order to call `checkServerIdentity`, and an exception
- * there would end the process. With this, it passes an empty certificate, which both checks refuse.
+ * there would end the process. With this, it passes an empty certificate, which both checks reject.
  */
 export function hideUnreadableChain(socket: TlsSocket): void {
   const getPeerCertificate = socket.getPeerCertificate.bind(socket);
@@ -105,12 +108,12 @@ export function hideUnreadableChain(socket: TlsSocket): void {
   };
 }
 
-function refuse(code: string): Error {
-  return Object.assign(new Error("Deno cannot verify it safely"), { code });
+function certificateError(code: string): Error {
+  return Object.assign(new Error("Deno cannot verify the certificate safely"), { code });
 }
 
 /** Treats an exception as a failed check. Malformed input and unknown algorithms both throw. */
-function holds(check: () => boolean): boolean {
+function passes(check: () => boolean): boolean {
   try {
     return check();
   } catch {
@@ -125,14 +128,14 @@ function hasTrustedPath(peer: PeerCertificate, trusted: readonly Certificate[]):
   // A broker's own certificate in the store must not vouch for other hosts. Version 1 has no way
   // to mark an authority, so Java and OpenSSL take a trusted one for an authority if it is a root.
   const anchors = trusted.filter((it) =>
-    it.ca || holds(() => isVersion1(it.raw) && it.issuer === it.subject)
+    it.ca || passes(() => isVersion1(it.raw) && it.issuer === it.subject)
   );
-  const intermediates = others.filter((it) => it.ca && holds(() => isUsable(it)));
+  const intermediates = others.filter((it) => it.ca && passes(() => isUsable(it)));
   // The chain can be in any order, and have several paths. The loop also visits what it adds.
   const reached = new Set([own!]);
   for (const certificate of reached) {
     const isIssuer = (issuer: Certificate) =>
-      holds(() => certificate.issuer === issuer.subject && certificate.verify(issuer.publicKey));
+      passes(() => certificate.issuer === issuer.subject && certificate.verify(issuer.publicKey));
     if (anchors.some(isIssuer)) return true;
     for (const issuer of intermediates.filter(isIssuer)) {
       // This also requires that the issuer's key may sign certificates. It is too strict for the
@@ -158,7 +161,7 @@ function readChain(peer: PeerCertificate): Certificate[] {
   });
 }
 
-/** Returns whether a certificate may be on the path, whoever has signed it. */
+/** Checks a certificate's encoding, version, dates and extensions, but not its signature. */
 function isUsable({ raw, validFrom, validTo }: Certificate): boolean {
   const fields = readSignedFields(raw);
   if (fields[0]!.tag !== Tag.VERSION || !isEqual(fields[0]!.contents, VERSION_3)) return false;

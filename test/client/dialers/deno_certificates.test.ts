@@ -28,7 +28,7 @@ function link([raw, ...rest]: readonly Uint8Array[]): PeerCertificate {
   return { raw: raw!, ...rest.length > 0 && { issuerCertificate: link(rest) } };
 }
 
-function judge(...chain: readonly Uint8Array[]): string {
+function verify(...chain: readonly Uint8Array[]): string {
   return Object(checkChain(link(chain), trusted)).code ?? "accepted";
 }
 
@@ -58,34 +58,34 @@ const ALTERATIONS: Record<string, Required<Template>["assemble"]> = {
 
 describe("the check of certificates on Deno", () => {
   for (const [alteration, assemble] of Object.entries(ALTERATIONS)) {
-    it(`refuses a copy with ${alteration}`, () => {
-      expect(judge(toDer(issue(root, { assemble })))).toBe("CERT_UNVERIFIABLE");
+    it(`rejects a copy with ${alteration}`, () => {
+      expect(verify(toDer(issue(root, { assemble })))).toBe("CERT_UNVERIFIABLE");
     });
   }
 
   it("accepts a certificate, but no copy in which one byte has changed", () => {
     const der = toDer(issue(root));
-    expect(judge(der)).toBe("accepted");
+    expect(verify(der)).toBe("accepted");
     const change = (at: number) => der.map((byte, i) => i === at ? byte ^ 0x80 : byte);
-    expect([...der.keys()].filter((at) => judge(change(at)) === "accepted")).toEqual([]);
+    expect([...der.keys()].filter((at) => verify(change(at)) === "accepted")).toEqual([]);
   });
 
-  it("refuses a server without a readable certificate", () => {
+  it("rejects a server without a readable certificate", () => {
     expect(checkChain({}, trusted)).toMatchObject({ code: "CERT_UNVERIFIABLE" });
   });
 
   it("follows a chain of ten certificates, but not of eleven", () => {
-    const judgeLength = (length: number) => {
+    const verifyLength = (length: number) => {
       const issuers: Identity[] = [];
       for (let i = 1; i < length; i++) issuers.unshift(issueAuthority(issuers[0] ?? root, `${i}`));
-      return judge(...[issue(issuers[0]!), ...issuers].map(toDer));
+      return verify(...[issue(issuers[0]!), ...issuers].map(toDer));
     };
-    expect([judgeLength(10), judgeLength(11)]).toEqual(["accepted", "CERT_UNVERIFIABLE"]);
+    expect([verifyLength(10), verifyLength(11)]).toEqual(["accepted", "CERT_UNVERIFIABLE"]);
   });
 
-  it("refuses an intermediate whose key may not sign certificates", () => {
+  it("rejects an intermediate whose key may not sign certificates", () => {
     const extensions = [Extension.authority, Extension.onlyForHandshakes];
     const issuer = issueAuthority(root, "issuer", { extensions });
-    expect(judge(toDer(issue(issuer)), toDer(issuer))).toBe("CERT_UNVERIFIABLE");
+    expect(verify(toDer(issue(issuer)), toDer(issuer))).toBe("CERT_UNVERIFIABLE");
   });
 });

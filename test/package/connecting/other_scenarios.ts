@@ -204,13 +204,13 @@ export const MISSING_FEATURES: Scenarios = {
     client: { dialer: "none" },
     outcome: /^OptionsError.* In a browser, pass webSocketDialer/,
   },
-  "refuses TLS settings that it cannot apply": {
+  "rejects TLS settings that it cannot apply": {
     on: ["workerd", "Chromium"],
     server: { chain: [honest] },
     client: { tls: { ca: root.pem } },
     outcome: /^OptionsError.* only the sockets of Node, Deno and Bun take TLS settings/,
   },
-  "refuses an unencrypted tunnel if tls is set": {
+  "rejects an unencrypted tunnel if tls is set": {
     on: ["Chromium"],
     server: { chain: [honest] },
     client: { tls: true },

@@ -326,12 +326,12 @@ const DENO_NEEDS_VERSION_3: Difference = {
   on: "Deno",
   outcome:
     /^TLS_IDENTITY.* version 1\. Issue the broker's certificate again, with a subjectAltName/,
-  reason: "Deno refuses a broker's certificate of X.509 version 1.",
+  reason: "Deno rejects a broker's certificate of X.509 version 1.",
 };
 const DENO_CANNOT_VERIFY: Difference = {
   on: "Deno",
   outcome: /^TLS_IDENTITY.* upgrade Deno, .* DENO_CERT/,
-  reason: "With `tls.ca`, Deno refuses some rare kinds of authority.",
+  reason: "With `tls.ca`, Deno rejects some rare kinds of authority.",
 };
 const DENO_NEEDS_ISSUER: Difference = {
   on: "Deno",
