@@ -434,7 +434,7 @@ describe("a group without an offset for one of its partitions", () => {
     expect([a.offsets(0), a.offsets(1), b.records]).toEqual([range(0, 4), range(0, 3), []]);
   });
 
-  scenario("goes back to its first end if it commits only after a rebalance", async (t) => {
+  scenario("stores its first commit, although another member has come and gone", async (t) => {
     const options = { ...latest, enableAutoCommit: false };
     const a = await t.start(options);
     t.append(3);
@@ -444,9 +444,9 @@ describe("a group without an offset for one of its partitions", () => {
     await b.consumer.close();
     t.append(1);
     await t.untilEqual(() => a.offsets().at(-1), 3);
-    await expect(a.consumer.commit(a.records.at(-1))).rejects.toThrow(/deliver it again/);
+    await a.consumer.commit(a.records.at(-1));
     await t.sleep(1_000);
-    expect(a.offsets()).toEqual([...range(0, 4), ...range(0, 4)]);
+    expect([a.offsets(), t.committed()]).toEqual([range(0, 4), 4]);
   });
 
   scenario("starts although that partition has no leader, and skips no new record", async (t) => {

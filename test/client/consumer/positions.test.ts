@@ -1,5 +1,5 @@
 import { describe, expect } from "vitest";
-import { type ConsumerOptions, ErrorCode } from "kafka-wire";
+import { type Consumer, type ConsumerOptions, type ConsumerRecord, ErrorCode } from "kafka-wire";
 import {
   type Deployment,
   ONE_PARTITION,
@@ -24,6 +24,11 @@ async function rebalance(t: Deployment, reader: Reader): Promise<void> {
   t.fail("Heartbeat", ErrorCode.REBALANCE_IN_PROGRESS);
   await t.until(() => reader.events("assigned").length > length, 5_000);
   await t.sleep(1_000);
+}
+
+async function runTransaction(t: Deployment, input: ConsumerRecord[]): Promise<void> {
+  const producer = await t.connectProducer({ transactionalId: "copy" });
+  await producer.transaction(() => {}, { input });
 }
 
 describe("the first position without a group", () => {
@@ -111,41 +116,78 @@ describe('a member with "latest" that has not committed', () => {
     return reader;
   }
 
-  scenario("goes back to its first end at its first commit() after a rebalance", async (t) => {
-    const reader = await readThree(t);
-    await rebalance(t, reader);
-    await reader.consumer.commit();
-    await t.sleep(1_000);
-    expect([reader.offsets(), t.committed()]).toEqual([[1, 2, 3, 1, 2, 3], undefined]);
-  }, ONE_PARTITION);
-
-  scenario("goes back there at its first transaction after a rebalance", async (t) => {
-    const producer = await t.connectProducer({ transactionalId: "copy" });
-    const reader = await t.connect(LATEST);
-    t.append(2);
-    t.sleep(1_000).then(() => rebalance(t, reader)).then(() => t.append(1));
-    for await (const input of reader.consumer.batches()) {
-      if (reader.records.push(...input) === 2) continue;
-      await producer.transaction(() => {}, { input }).catch(() => {});
-      if (t.committed() === 3) break;
-    }
-    expect(reader.offsets()).toEqual([0, 1, 2, 0, 1, 2]);
-  }, ONE_PARTITION);
-
-  const reasons: Record<string, (t: Deployment, reader: Reader) => Promise<unknown>> = {
-    "there was no rebalance": async () => {},
-    "the group has got an offset": (t, reader) => (t.setCommitted(4), rebalance(t, reader)),
-    "it has sought": (t, reader) => rebalance(t, reader).then(() => reader.consumer.seek(P0, 4n)),
+  const ways: Record<string, (t: Deployment, reader: Reader) => Promise<unknown>> = {
+    "commit()": (_, { consumer }) => consumer.commit(),
+    "commit(record)": (_, { consumer, records }) => consumer.commit(records.at(-1)),
+    commitOffsets: (_, { consumer }) => consumer.commitOffsets([{ ...P0, offset: 5n }]),
+    transaction: (t, { records }) => runTransaction(t, records.slice(-1)),
   };
-  for (const [name, prepare] of Object.entries(reasons)) {
-    scenario(`does not go back at its first commit if ${name}`, async (t) => {
+  for (const [name, commit] of Object.entries(ways)) {
+    scenario(`stays where it is at its first ${name} after a rebalance`, async (t) => {
       const reader = await readThree(t);
-      await prepare(t, reader);
+      await rebalance(t, reader);
       t.append(1);
       await t.untilEqual(() => reader.records.length, 4, 2_000);
-      await reader.consumer.commit();
+      await commit(t, reader);
       await t.sleep(1_000);
       expect([reader.offsets(), t.committed()]).toEqual([[1, 2, 3, 4], 5]);
+    }, ONE_PARTITION);
+  }
+
+  scenario("goes back once for transactions whose input is from before a rebalance", async (t) => {
+    const reader = await readThree(t);
+    await rebalance(t, reader);
+    for (const input of [reader.records.slice(0, 2), reader.records.slice(2)]) {
+      await expect(runTransaction(t, input)).rejects.toMatchObject({ reason: "NOT_ASSIGNED" });
+      await t.sleep(1_000);
+      expect(reader.offsets()).toEqual([1, 2, 3, 1, 2, 3]);
+    }
+  }, ONE_PARTITION);
+
+  scenario("goes back for such input after another partition has been committed", async (t) => {
+    const reader = await readThree(t);
+    await rebalance(t, reader);
+    await reader.consumer.commitOffsets([{ ...P1, offset: 0n }]);
+    await expect(runTransaction(t, reader.records)).rejects.toThrow(/no longer owns/);
+    await t.sleep(1_000);
+    expect(reader.offsets()).toEqual([1, 2, 3, 1, 2, 3]);
+  });
+
+  scenario("lets no later transaction commit past such input", async (t) => {
+    const reader = await readThree(t);
+    await rebalance(t, reader);
+    t.append(1);
+    await t.untilEqual(() => reader.records.length, 4, 2_000);
+    const producer = await t.connectProducer({ transactionalId: "slow" });
+    const [input, later] = [reader.records.slice(0, 3), reader.records.slice(3)];
+    producer.transaction(() => t.sleep(5_000));
+    const queued = expect(producer.transaction(() => {}, { input })).rejects.toThrow();
+    await expect(runTransaction(t, later)).rejects.toMatchObject({ reason: "STALE_RECORD" });
+    await queued;
+    expect([reader.offsets(), t.committed()]).toEqual([[1, 2, 3, 4, 1, 2, 3, 4], undefined]);
+  }, ONE_PARTITION);
+
+  scenario("does not go back for such input if it has come again already", async (t) => {
+    const reader = await readThree(t, { acknowledgementMode: "explicit" });
+    t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
+    await t.untilEqual(() => reader.records.length, 6);
+    await expect(runTransaction(t, reader.records.slice(0, 3))).rejects.toThrow(/no longer owns/);
+    await runTransaction(t, reader.records.slice(3, 6));
+    expect([reader.offsets(), t.committed()]).toEqual([[1, 2, 3, 1, 2, 3], 4]);
+  }, ONE_PARTITION);
+
+  const reasons: Record<string, (consumer: Consumer) => unknown> = {
+    "the group has an offset": (consumer) => consumer.commitOffsets([{ ...P0, offset: 2n }]),
+    "it has sought": (consumer) => consumer.seek(P0, 4n),
+  };
+  for (const [name, prepare] of Object.entries(reasons)) {
+    scenario(`does not go back for such input if ${name}`, async (t) => {
+      const reader = await readThree(t);
+      await rebalance(t, reader);
+      await prepare(reader.consumer);
+      await expect(runTransaction(t, reader.records)).rejects.toThrow(/no longer owns/);
+      await t.sleep(1_000);
+      expect(reader.offsets()).toEqual([1, 2, 3]);
     }, ONE_PARTITION);
   }
 

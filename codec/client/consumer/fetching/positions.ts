@@ -7,7 +7,6 @@ import { ZERO_UUID } from "../../../protocol/wire/mod.ts";
 import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
 import { ADVICE } from "../../errors/advice.ts";
 import { ClientError, isTransient } from "../../errors/client_error.ts";
-import type { Assignment } from "../assignment.ts";
 import { countOffsets, type FinishedRange } from "../group/finished_offsets.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition, Lookup } from "../partition.ts";
@@ -50,7 +49,9 @@ export class Positions {
    * How far the consumer got in the partitions that it no longer owns (see `handleRemoval`). It
    * becomes `undefined` for good when the application first commits (see `expectCommits`).
    */
-  #stops: Map<string, Start> | undefined = new Map();
+  #stops: Map<string, Start & { readonly end: EpochOffset }> | undefined = new Map();
+  /** The partitions that have started at an entry of `#stops`, and at which offset. */
+  readonly #resumed = new WeakMap<AssignedPartition, bigint>();
 
   static async load(
     context: ConsumerContext,
@@ -129,10 +130,12 @@ export class Positions {
    * its group, and the first records of every new partition (KAFKA-12478).
    */
   #startAtFirstEnd(partition: AssignedPartition): void {
-    const { topicId, end } = this.#stops?.get(partition.key) ?? this.#ends.get(partition.key) ?? {};
+    const stop = this.#stops?.get(partition.key);
+    const { topicId, end } = stop ?? this.#ends.get(partition.key) ?? {};
     const isSameTopic =
       topicId === (this.#context.cluster.view.topicIdOf(partition.topic) ?? topicId);
     partition.continueWith(isSameTopic && end || { type: "start" });
+    if (isSameTopic && stop) this.#resumed.set(partition, stop.end.offset);
   }
 
   /**
@@ -152,18 +155,25 @@ export class Positions {
    * With `"latest"`, a partition that is assigned again without a committed offset normally resumes
    * where this consumer stopped (see `handleRemoval`). That is wrong for an application that
    * commits for itself: it may discard its uncommitted work in a rebalance, and expects to receive
-   * those records again. So the first call turns the resuming off, and restarts any partition that
-   * has been resumed already.
+   * those records again. So the first call turns the resuming off.
+   *
+   * A partition that has been resumed already stays where it is. Moving it back would make this
+   * very commit fail, and if the application then restarted, it would skip to the new end.
    */
-  expectCommits(assignment: Assignment): void {
-    const stops = this.#stops;
+  expectCommits(): void {
     this.#stops = undefined;
-    if (!stops?.size) return;
-    for (const partition of assignment) {
-      const isResumed = stops.has(partition.key) && partition.commits.committed === undefined;
-      if (isResumed && !partition.hasEverSought) partition.restart({ type: "committed" });
-    }
-    assignment.markChanged();
+  }
+
+  /**
+   * Is called for a transaction whose input, at `offset`, is from before the partition was assigned
+   * again. That transaction will abort, and its input must be delivered again. So if the partition
+   * has been resumed past the input, it goes back to where it would have started otherwise.
+   */
+  handleRevokedInput(partition: AssignedPartition, offset: bigint): void {
+    const hasSkipped = offset < (this.#resumed.get(partition) ?? -1n);
+    if (!hasSkipped || partition.commits.committed !== undefined || partition.hasEverSought) return;
+    this.#resumed.delete(partition);
+    partition.restart({ type: "committed" });
   }
 
   /**

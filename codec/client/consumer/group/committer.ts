@@ -121,7 +121,7 @@ export class Committer {
    * a partition is lost before its offset has been stored.
    */
   async commitFinished(): Promise<void> {
-    this.#positions.expectCommits(this.#assignment);
+    this.#positions.expectCommits();
     // Leave out the partitions whose `onPartitionsAssigned` has not returned, unless the
     // application has called `seek` on them. Their position may come from `autoOffsetReset`, and if
     // it were committed, the listener could no longer see that the group has no offset.
@@ -207,7 +207,7 @@ export class Committer {
    */
   async commitRecords(records: readonly FetchedRecord[]): Promise<void> {
     const last = records.reduce((a, b) => a.offset > b.offset ? a : b);
-    this.#positions.expectCommits(this.#assignment);
+    this.#positions.expectCommits();
     const partition = getOwner(this.#assignment, last);
     for (const record of records) partition.unfinished.commit(record);
     // Records can be committed out of order, so `requestedOffset` only ever rises here. If record 7
@@ -232,7 +232,7 @@ export class Committer {
     { metadata = "", ...chosen }: OffsetToCommit,
     owned: AssignedPartition | undefined,
   ): Promise<void> {
-    this.#positions.expectCommits(this.#assignment);
+    this.#positions.expectCommits();
     const signal = owned?.signal;
     await this.#commitNamed(owned, () => {
       // The coordinator does not check who owns a partition. It would accept this commit, and

@@ -53,6 +53,13 @@ export class TransactionInputs {
     inputFactories.set(partition.signal, (given) => {
       const records = [...new Set(given as readonly FetchedRecord[])]
         .sort((a, b) => Number(a.offset - b.offset));
+      this.#positions.expectCommits();
+      const current = this.#assignment.find(partition);
+      if (current && current !== partition) {
+        // Do not wait for the abort, because a later transaction could commit past the records.
+        this.#positions.handleRevokedInput(current, records[0]!.offset);
+        this.#assignment.markChanged([current]);
+      }
       const runs: FetchedRecord[][] = [];
       for (const [i, record] of records.entries()) {
         if (i > 0 && FetchedRecord.areConsecutive(records[i - 1]!, record)) {
@@ -92,7 +99,6 @@ export class TransactionInputs {
       begin: (inputs) => {
         open = { first, inputs, isCommitting: false };
         openInputs.add(open);
-        this.#positions.expectCommits(this.#assignment);
         if (!this.#context.settings.enableAutoCommit) return;
         // Automatic commits cannot be combined with transactions, and failing only the transaction
         // is not enough. A loop that catches the error and continues would have all its input
