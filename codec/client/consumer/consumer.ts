@@ -211,7 +211,10 @@ class ConsumerImpl {
       isSubscribed: (topic) => subscription.includes(topic),
       onAdded: (partitions) => {
         watchAssignment();
-        if (!this.#group) { for (const partition of partitions) positions.start(partition); }
+        for (const partition of partitions) {
+          if (!this.#group) positions.start(partition);
+          else if (!this.#group.membership) partition.setProvisional(true);
+        }
         applyMetadata(partitions);
         // Connect to the leaders now, while the committed offsets are still being fetched.
         context.cluster.connectAhead(context.cluster.listLeaders(partitions));
@@ -238,7 +241,7 @@ class ConsumerImpl {
     membership?.start();
     if (groupId !== undefined) {
       const authority = membership ?? new NonMember(context);
-      const committer = new Committer(context, assignment, authority, positions, fetcher);
+      const committer = new Committer({ ...components, authority, positions, fetcher });
       const inputs = new TransactionInputs(context, assignment, authority, positions, committer);
       this.#group = { membership, committer, inputs };
     }

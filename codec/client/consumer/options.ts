@@ -50,8 +50,8 @@ export interface ConsumerOptions extends CommonOptions {
   readonly topics?: readonly (string | RegExp)[] | undefined;
   /**
    * The partitions to read instead of `topics`, like Java's `assign`. With a `groupId`, the
-   * consumer starts at the group's offsets and commits to the group, but does not join it. Without
-   * a `groupId`, each partition can have its own `from`.
+   * consumer commits to the group, but does not join it. It starts at the offsets that the group
+   * has when the first loop starts. Without a `groupId`, each partition can have its own `from`.
    */
   readonly partitions?:
     | readonly (TopicPartition & { readonly from?: Position | undefined })[]
@@ -166,7 +166,8 @@ export interface ConsumerOptions extends CommonOptions {
   readonly decompressors?: { readonly [codec in CompressionCodec]?: Decompress } | undefined;
   /**
    * Is called with new partitions, before any of their records is delivered. `assignment()` then
-   * has their committed offsets.
+   * has their committed offsets. With `partitions` and a `groupId`, it is called again for a
+   * partition whose offset has changed between connecting and the first loop, unless it was sought.
    */
   readonly onPartitionsAssigned?: RebalanceListener | undefined;
   /**

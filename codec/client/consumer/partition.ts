@@ -100,6 +100,8 @@ export class AssignedPartition implements TopicPartition {
   #stopOffset: bigint | undefined;
   #isSought = false;
   #hasEverSought = false;
+  #hasUncommittedSeek = false;
+  #isProvisional = false;
   #hasUsedOffset = false;
   #topicId: string | undefined;
   #confirmedMs = -Infinity;
@@ -138,6 +140,11 @@ export class AssignedPartition implements TopicPartition {
 
   activate(): void {
     if (this.#status === "starting") this.#status = "active";
+  }
+
+  /** Holds back the records until `onPartitionsAssigned` has been called again. */
+  deactivate(): void {
+    if (this.#status === "active") this.#status = "starting";
   }
 
   revoke(): void {
@@ -191,7 +198,7 @@ export class AssignedPartition implements TopicPartition {
     this.#controller = createSharedController();
     this.#endSeekEpoch(-1n);
     this.unfinished.dropFrom(-1n);
-    this.commits.handleNewTopic();
+    this.commits.forgetCommit();
     old.abort(reason);
   }
 
@@ -210,6 +217,28 @@ export class AssignedPartition implements TopicPartition {
    */
   get awaitsOffset(): boolean {
     return this.#lookup?.type === "committed" && this.#error?.reason !== "NO_OFFSET";
+  }
+
+  /**
+   * Whether the position may be out of date. A consumer with `partitions` and a `groupId` reads the
+   * group's offsets while it connects, but the instance that it replaces may still be committing.
+   * So it reads them again when its first loop starts, and fetches nothing until then.
+   */
+  get isProvisional(): boolean {
+    return this.#isProvisional;
+  }
+
+  /**
+   * Whether a loop has to wait until the group's offset has been read again. A `NO_OFFSET` error
+   * waits too, because the group may have an offset by now. Any other error is thrown first.
+   */
+  get needsCurrentOffset(): boolean {
+    return this.#isProvisional && this.#status === "active" &&
+      (!this.#error || this.#error.reason === "NO_OFFSET");
+  }
+
+  setProvisional(isProvisional: boolean): void {
+    this.#isProvisional = isProvisional;
   }
 
   /** Whether a seek to the start, the end or a time is still waiting for its offset. */
@@ -254,6 +283,11 @@ export class AssignedPartition implements TopicPartition {
   /** Whether `seek` has ever been called on the partition. */
   get hasEverSought(): boolean {
     return this.#hasEverSought;
+  }
+
+  /** Whether no commit has stored the position since the last `seek`. */
+  get hasUncommittedSeek(): boolean {
+    return this.#hasUncommittedSeek;
   }
 
   /** For `until: "end"`, the offset at which the partition is complete. */
@@ -387,6 +421,7 @@ export class AssignedPartition implements TopicPartition {
     this.#hasUsedOffset = true;
     this.commits.noteList(commit);
     return () => {
+      if (commit.offset === this.position) this.#hasUncommittedSeek = false;
       // A new signal means that the topic has been created again meanwhile. The commit was for the
       // old topic, so it is ignored.
       if (seekEpoch.signal === this.signal) {
@@ -418,7 +453,7 @@ export class AssignedPartition implements TopicPartition {
 
   /** Implements `seek`: drops all unfinished records, and continues at `target`. */
   seek(target: Position): void {
-    this.#hasEverSought = true;
+    this.#hasEverSought = this.#hasUncommittedSeek = true;
     if (typeof target === "string") return this.restart({ type: target, isSeek: true });
     if (typeof target !== "bigint") {
       return this.restart({ type: "time", timestamp: BigInt(target.getTime()), isSeek: true });

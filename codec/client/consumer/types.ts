@@ -170,7 +170,8 @@ export interface PartitionProgress extends TopicPartition {
    * The lowest offset that is still to be delivered. Records in progress count as delivered, but a
    * record that awaits a retry does not. During `onPartitionsRevoked`, and while no loop is
    * running, it is the offset of the oldest unfinished record instead, and so is safe to store as
-   * the place to continue.
+   * the place to continue. With `partitions` and a `groupId`, it is provisional until the first
+   * loop, which reads the group's offsets again.
    */
   readonly position: bigint | undefined;
   /**

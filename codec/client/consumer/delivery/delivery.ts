@@ -109,6 +109,7 @@ export class Delivery extends RecordSource<Work> {
    */
   #failed = new WeakSet<AssignedPartition>();
   #leaseEndMs = Infinity;
+  #hasStarted = false;
 
   constructor(context: ConsumerContext, assignment: Assignment, hooks: DeliveryHooks) {
     super(context);
@@ -127,6 +128,11 @@ export class Delivery extends RecordSource<Work> {
   get busySinceMs(): number {
     if (this.hasLoop) return this.findBusiest()?.sinceMs ?? this.#context.clock.nowMs();
     return this.lastActiveMs;
+  }
+
+  /** Whether a loop has ever requested records, as Java's first `poll` does. */
+  get hasStarted(): boolean {
+    return this.#hasStarted;
   }
 
   get isIdle(): boolean {
@@ -263,6 +269,8 @@ export class Delivery extends RecordSource<Work> {
   async startWork<Result>(request: RecordRequest<Work, Result>): Promise<Result | undefined> {
     const { clock, tasks } = this.#context;
     this.#context.checkRequest("consume");
+    if (!this.#hasStarted) this.#assignment.markChanged();
+    this.#hasStarted = true;
     this.waiting.add(request);
     if (!this.#freeSinceMs.has(request)) this.#freeSinceMs.set(request, clock.nowMs());
     tasks.notify();
@@ -436,7 +444,7 @@ export class Delivery extends RecordSource<Work> {
    * paused, while it is being added or revoked, or once the consumer is closing.
    */
   #mayDeliver(partition: AssignedPartition, nowMs: number): boolean {
-    const isOpen = partition.status === "active" ||
+    const isOpen = partition.status === "active" && !partition.needsCurrentOffset ||
       // A partition stays `starting` until its committed offset has been read. If reading it fails,
       // the loop must still receive that error.
       partition.status === "starting" && partition.error !== undefined && partition.awaitsOffset;

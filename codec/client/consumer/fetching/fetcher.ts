@@ -254,9 +254,11 @@ export class Fetcher {
       }
       ready.push(partition);
       if (nodeId !== leaderId) continue;
+      // No Fetch reports the end of a provisional partition, but `assignment()` should have its lag.
+      const lacksLag = buffer && partition.isProvisional && end.offset === undefined;
       if (lookup && lookup.type !== "committed") unknown.push(partition);
       else if (partition.needsValidation) unconfirmed.push(partition);
-      else if (partition.commits.needsLogEnd) outdated.push(partition);
+      else if (partition.commits.needsLogEnd || lacksLag) outdated.push(partition);
       else if (buffer && end.scheduleRefresh(nowMs) <= nowMs) outdated.push(partition);
     }
     if (nodeId < 0) {
@@ -283,8 +285,9 @@ export class Fetcher {
     const open: AssignedPartition[] = [];
     let hasFull = false;
     for (const partition of partitions) {
-      const { buffer, replicas: { sourceId }, isFetched } = partition;
-      if (!buffer || sourceId !== nodeId || isFetched || assignment.isPaused(partition)) {
+      const { buffer, replicas: { sourceId }, isFetched, isProvisional } = partition;
+      const isIdle = isFetched || isProvisional || assignment.isPaused(partition);
+      if (!buffer || sourceId !== nodeId || isIdle) {
         session.delete(partition);
         pending.delete(partition);
         continue;

@@ -7,6 +7,7 @@ import { ZERO_UUID } from "../../../protocol/wire/mod.ts";
 import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
 import { ADVICE } from "../../errors/advice.ts";
 import { ClientError, isTransient } from "../../errors/client_error.ts";
+import type { PartitionCommit } from "../group/commit_state.ts";
 import { countOffsets, type FinishedRange } from "../group/finished_offsets.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition, Lookup } from "../partition.ts";
@@ -203,6 +204,34 @@ export class Positions {
     }
     partition.continueWith(found);
     partition.commits.startFrom({ ...partition.describeOffset(found.offset), finished }, metadata);
+  }
+
+  /**
+   * Compares a provisional partition with the commit that the group has now, whose offset is
+   * negative if there is none. Returns whether the partition has to start again from that commit,
+   * in which case the caller passes it to `handleCommitted`.
+   */
+  restartIfOutdated(
+    partition: AssignedPartition,
+    found: PartitionCommit,
+    metadata: string,
+  ): boolean {
+    const { commits, position } = partition;
+    const isCurrent = found.offset < 0n
+      ? commits.committed === undefined
+      : found.offset === position && commits.compare(found) === 0n && metadata === commits.metadata;
+    if (isCurrent) return false;
+    commits.forgetCommit();
+    if (!partition.hasEverSought) {
+      partition.restart({ type: "committed" });
+      return true;
+    }
+    // A seek keeps its position. Treat it as if it had come after this commit, whose list of
+    // finished offsets may therefore have to be withdrawn.
+    if (found.offset >= 0n) commits.startFrom(found, metadata);
+    commits.handleRewind(position ?? -1n);
+    commits.handleMove();
+    return false;
   }
 
   /** Handles the end of the log, as its leader has reported it in ListOffsets. */

@@ -218,7 +218,7 @@ export class CommitState {
     this.#forgetFrom(-1n);
   }
 
-  handleNewTopic(): void {
+  forgetCommit(): void {
     this.#committed = this.#metadata = undefined;
     this.forgetList();
   }

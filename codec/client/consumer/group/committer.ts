@@ -17,6 +17,7 @@ import {
   findFailures,
 } from "../../errors/response_errors.ts";
 import type { Assignment } from "../assignment.ts";
+import type { Delivery } from "../delivery/delivery.ts";
 import type { Fetcher } from "../fetching/fetcher.ts";
 import { describeReadError, getResult } from "../fetching/leader_requests.ts";
 import type { Positions } from "../fetching/positions.ts";
@@ -28,6 +29,7 @@ import { CommitMetadata } from "./commit_metadata.ts";
 import { advancePastFinished, compareCommits, type PartitionCommit } from "./commit_state.ts";
 import { toApplicationMetadata } from "./finished_offsets.ts";
 import { isIdentityError } from "./membership.ts";
+import type { Rebalancer } from "./rebalancer.ts";
 import { createCommitError, getOwner } from "./stale_records.ts";
 
 /** The first version of OffsetFetch that can wait for open transactions (KIP-447). */
@@ -67,6 +69,16 @@ interface Commit {
   reject(error: unknown): void;
 }
 
+interface CommitComponents {
+  readonly context: ConsumerContext;
+  readonly assignment: Assignment;
+  readonly authority: CommitAuthority;
+  readonly positions: Positions;
+  readonly fetcher: Fetcher;
+  readonly delivery: Delivery;
+  readonly rebalancer: Rebalancer;
+}
+
 /**
  * Reads the committed offsets of newly assigned partitions, and sends the consumer's commits: the
  * automatic commits, those that the application requests, and the last commit in a rebalance.
@@ -81,6 +93,8 @@ export class Committer {
   readonly #authority: CommitAuthority;
   readonly #positions: Positions;
   readonly #fetcher: Fetcher;
+  readonly #delivery: Delivery;
+  readonly #rebalancer: Rebalancer;
   readonly #groupId: string;
   readonly #coordinator: Route;
   readonly #metadata: CommitMetadata;
@@ -90,14 +104,11 @@ export class Committer {
   #deferredCount = 0;
   #lastError: ClientError | undefined;
 
-  constructor(
-    context: ConsumerContext,
-    assignment: Assignment,
-    authority: CommitAuthority,
-    positions: Positions,
-    fetcher: Fetcher,
-  ) {
+  constructor(components: CommitComponents) {
+    const { context, assignment, authority, positions, fetcher, delivery, rebalancer } = components;
     this.#fetcher = fetcher;
+    this.#delivery = delivery;
+    this.#rebalancer = rebalancer;
     this.#context = context;
     this.#assignment = assignment;
     this.#authority = authority;
@@ -188,12 +199,22 @@ export class Committer {
    * The exception is a partition that we have not fetched or committed yet. If its topic has been
    * recreated and our metadata is out of date, we have the ID of the old topic, but the group's
    * offset in the new topic. Repeating that offset would commit it with the wrong topic ID.
+   *
+   * A provisional position is never repeated either, because that would undo the progress of the
+   * instance that is still reading. It is committed only if this consumer has chosen it.
    */
   #listFinished(partitions: readonly AssignedPartition[]): PartitionCommit[] {
     return partitions.filter((it) => it.position !== undefined && this.exists(it)).flatMap((it) => {
       const selected = it.selectFinished();
+      if (it.isProvisional) return it.hasUncommittedSeek || this.#isFirstEnd(it) ? selected : [];
       return it.hasUsedOffset || it.commits.compare(selected) !== 0n ? selected : [];
     });
+  }
+
+  /** Returns whether a position is provisional, and comes from `autoOffsetReset: "latest"`. */
+  #isFirstEnd({ isProvisional, hasEverSought, commits }: AssignedPartition): boolean {
+    return isProvisional && !hasEverSought && commits.committed === undefined &&
+      this.#context.settings.autoOffsetReset === "latest";
   }
 
   /** Returns whether the partition is in the current metadata. */
@@ -314,7 +335,7 @@ export class Committer {
     const { tasks, settings } = this.#context;
     const isDue = (it: AssignedPartition) =>
       it.commits.hasStaleList && it.status === "active" && it.buffer !== undefined &&
-      !it.awaitsTransaction && this.exists(it);
+      !it.awaitsTransaction && !it.isProvisional && this.exists(it);
     const select = () =>
       [...this.#assignment].filter(isDue)
         .map((it) => it.commits.selectWithdrawal(it.describeOffset(it.finishedOffset!)));
@@ -408,7 +429,12 @@ export class Committer {
       try {
         await this.#authority.commitAsMember(async (member, timeoutMs) => {
           try {
-            await this.confirmTopics([...this.#selectOffsets().values()].flat());
+            const offsets = [...this.#selectOffsets().values()].flat();
+            await this.confirmTopics(offsets);
+            // Another instance may have committed since we found that the group had no offset.
+            const unsure = offsets.flatMap((it) => this.#assignment.find(it) ?? [])
+              .filter((it) => this.#isFirstEnd(it) && it.status !== "starting");
+            if (unsure.length > 0) await this.#fetch(unsure, timeoutMs);
             attempted = this.#selectOffsets();
             await this.#send(attempted, member, timeoutMs);
           } catch (error) {
@@ -555,8 +581,8 @@ export class Committer {
 
   async #fetchWhenNeeded(): Promise<never> {
     const context = this.#context;
-    const isWaiting = ({ lookup, error }: AssignedPartition) =>
-      lookup?.type === "committed" && !error;
+    const isWaiting = ({ lookup, error, needsCurrentOffset }: AssignedPartition) =>
+      lookup?.type === "committed" && !error || needsCurrentOffset && this.#delivery.hasStarted;
     const listWaiting = () => [...this.#assignment].filter(isWaiting);
     // If the `partitions` option is set, `connectConsumer` waits for the first OffsetFetch. That
     // request therefore has a deadline, or connecting could hang. Later requests are retried
@@ -585,6 +611,8 @@ export class Committer {
     const context = this.#context;
     if (partitions.length === 0) return;
     const lookups = partitions.map(({ lookup }) => lookup);
+    // Only a request that is sent after the first loop has started makes a position final.
+    const { hasStarted } = this.#delivery;
     const route = this.#coordinator;
     const { versions } = await context.client.ready(route, { timeoutMs });
     const request = {
@@ -600,9 +628,9 @@ export class Committer {
     if (response.errorCode !== ErrorCode.NONE) throw createResponseError(response.errorCode);
     const results = indexPartitions(response.topics);
     let retriedError: ClientError | undefined;
+    const moved: AssignedPartition[] = [];
     for (const [i, partition] of partitions.entries()) {
-      const { lookup } = partition;
-      if (lookup !== lookups[i] || lookup?.type !== "committed") continue;
+      if (partition.lookup !== lookups[i] || partition.status === "removed") continue;
       const result = getResult(results, partition);
       if (result instanceof ClientError) {
         if (isTransient(result)) retriedError = describeReadError(partition, result);
@@ -610,11 +638,19 @@ export class Committer {
       } else {
         const { committedOffset: offset, committedLeaderEpoch: leaderEpoch } = result;
         const list = partition.commits.listsFinished ? result.metadata : null;
-        const finished = this.#metadata.read(partition.describeOffset(offset), list);
+        const found = { ...partition.describeOffset(offset), leaderEpoch };
+        const finished = this.#metadata.read(found, list);
         const metadata = toApplicationMetadata(result.metadata);
+        if (partition.isProvisional && partition.status !== "starting") {
+          const commit = { ...found, finished };
+          if (this.#positions.restartIfOutdated(partition, commit, metadata)) moved.push(partition);
+          if (hasStarted) partition.setProvisional(false);
+        }
+        if (partition.lookup?.type !== "committed") continue;
         this.#positions.handleCommitted(partition, { offset, leaderEpoch }, finished, metadata);
       }
     }
+    if (moved.length > 0) this.#rebalancer.announceAgain(moved);
     this.#assignment.markChanged();
     if (retriedError) throw retriedError;
   }

@@ -125,6 +125,15 @@ export class Rebalancer {
     this.#start();
   }
 
+  /**
+   * Calls `onPartitionsAssigned` again for partitions whose provisional position has changed. The
+   * application may have loaded state that belongs to the old position.
+   */
+  announceAgain(partitions: readonly AssignedPartition[]): void {
+    for (const partition of partitions) partition.deactivate();
+    this.#start();
+  }
+
   /** Drops all partitions at once, without a commit. Other members may own them already. */
   lose(error: ClientError): void {
     this.#target = new Map();
@@ -214,7 +223,7 @@ export class Rebalancer {
    * because of an error does not hold up the others.
    */
   #listAnnounceable(): AssignedPartition[] {
-    const all = [...this.#unannounced];
+    const all = [...this.#assignment].filter(({ status }) => status === "starting");
     const hasListener = this.#context.settings.onPartitionsAssigned !== undefined;
     if (hasListener && all.some(({ awaitsOffset, error }) => awaitsOffset && !error)) return [];
     return all.filter(({ awaitsOffset }) => !awaitsOffset);
