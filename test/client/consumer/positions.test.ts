@@ -1,5 +1,7 @@
 import { describe, expect } from "vitest";
 import { type Consumer, type ConsumerOptions, type ConsumerRecord, ErrorCode } from "kafka-wire";
+import { MetadataServer } from "kafka-wire/messages/metadata";
+import { ZERO_UUID } from "../../../codec/protocol/wire/mod.ts";
 import {
   type Deployment,
   ONE_PARTITION,
@@ -24,6 +26,14 @@ async function rebalance(t: Deployment, reader: Reader): Promise<void> {
   t.fail("Heartbeat", ErrorCode.REBALANCE_IN_PROGRESS);
   await t.until(() => reader.events("assigned").length > length, 5_000);
   await t.sleep(1_000);
+}
+
+function hideTopicIds(t: Deployment, isHidden: () => boolean): void {
+  t.on(MetadataServer, (request, next) => {
+    const response = next(request)!;
+    const topics = response.topics!.map((it) => ({ ...it, topicId: ZERO_UUID }));
+    return isHidden() ? { ...response, topics } : response;
+  });
 }
 
 async function runTransaction(t: Deployment, input: ConsumerRecord[]): Promise<void> {
@@ -209,6 +219,31 @@ describe('a member with "latest" that has not committed', () => {
     });
     await t.sleep(4_000);
     expect(reader.offsets()).toEqual([0, 1, 1, 2]);
+  }, ONE_PARTITION);
+
+  for (const hadIds of [false, true]) {
+    scenario(`repeats nothing if topic IDs ${hadIds ? "vanish" : "appear"}`, async (t) => {
+      let hasIds = hadIds;
+      hideTopicIds(t, () => !hasIds);
+      const onPartitionsRevoked = () => void t.sleep(1).then(() => hasIds = !hadIds);
+      const reader = await readThree(t, { metadataMaxAgeMs: 500, onPartitionsRevoked });
+      t.cluster.injectFault({ kind: "slow", api: "JoinGroup", delayMs: 2_000 });
+      await rebalance(t, reader);
+      t.append(1);
+      await t.sleep(1_000);
+      expect(reader.offsets()).toEqual([1, 2, 3, 4]);
+    }, ONE_PARTITION);
+  }
+
+  scenario("starts a topic at its beginning if it is replaced after it got an ID", async (t) => {
+    t.append(2);
+    hideTopicIds(t, () => t.clock.nowMs() < 500);
+    t.cluster.injectFault({ kind: "slow", api: "JoinGroup", delayMs: 5_000 });
+    const reader = await t.start({ ...LATEST, metadataMaxAgeMs: 500 });
+    await t.sleep(2_000);
+    replaceTopic(t, 3);
+    await t.sleep(10_000);
+    expect(reader.offsets()).toEqual([0, 1, 2]);
   }, ONE_PARTITION);
 
   scenario("starts a topic at its beginning if it is replaced during a rebalance", async (t) => {

@@ -22,7 +22,7 @@ type LeaderLookup = Exclude<Lookup, { readonly type: "committed" }>;
  */
 interface Start {
   readonly topic: string;
-  readonly topicId: string | undefined;
+  topicId: string | undefined;
   readonly end: EpochOffset | Lookup;
 }
 
@@ -133,8 +133,11 @@ export class Positions {
   #startAtFirstEnd(partition: AssignedPartition): void {
     const stop = this.#stops?.get(partition.key);
     const { topicId, end } = stop ?? this.#ends.get(partition.key) ?? {};
-    const isSameTopic =
-      topicId === (this.#context.cluster.view.topicIdOf(partition.topic) ?? topicId);
+    const currentId = this.#context.cluster.view.topicIdOf(partition.topic) ?? topicId;
+    // A topic gets its ID during the upgrade to Kafka 2.8, and for a while only some brokers report
+    // it. So a zero ID on either side is no sign of a new topic. A topic that was missing is one.
+    const isSameTopic = topicId === currentId ||
+      topicId !== undefined && [topicId, currentId].includes(ZERO_UUID);
     partition.continueWith(isSameTopic && end || { type: "start" });
     if (isSameTopic && stop) this.#resumed.set(partition, stop.end.offset);
   }
@@ -289,6 +292,10 @@ export class Positions {
   /** Copies the topic IDs and the leaders from the metadata to these partitions. */
   applyMetadata(partitions: Iterable<AssignedPartition>): void {
     const { cluster: { view }, clock } = this.#context;
+    // Once a topic has got an ID, a later change of that ID shows that it was recreated.
+    for (const start of [...this.#ends.values(), ...this.#stops?.values() ?? []]) {
+      if (start.topicId === ZERO_UUID) start.topicId = view.topicIdOf(start.topic) ?? ZERO_UUID;
+    }
     for (const [topic, ofTopic] of groupBy(partitions, ({ topic }) => topic)) {
       const topicId = view.topicIdOf(topic) ?? ZERO_UUID;
       const leaders = new Map(view.partitionsOf(topic).map((it) => [it.partition, it]));
