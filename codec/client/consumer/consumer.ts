@@ -223,6 +223,7 @@ class ConsumerImpl {
         watchAssignment();
         this.#group?.membership?.handleSettled();
       },
+      checkProvisional: async () => await this.#group?.committer.checkProvisional(),
       commit: async () => await this.#group?.committer.flush(),
     });
     this.#rebalancer = rebalancer;

@@ -233,7 +233,7 @@ export class AssignedPartition implements TopicPartition {
    * waits too, because the group may have an offset by now. Any other error is thrown first.
    */
   get needsCurrentOffset(): boolean {
-    return this.#isProvisional && this.#status === "active" &&
+    return this.#isProvisional && this.#status !== "removed" &&
       (!this.#error || this.#error.reason === "NO_OFFSET");
   }
 
@@ -421,7 +421,8 @@ export class AssignedPartition implements TopicPartition {
     this.#hasUsedOffset = true;
     this.commits.noteList(commit);
     return () => {
-      if (commit.offset === this.position) this.#hasUncommittedSeek = false;
+      const hasPosition = commit.metadata === undefined && !commit.isWithdrawal;
+      if (hasPosition && seekEpoch === this.#seekEpoch) this.#hasUncommittedSeek = false;
       // A new signal means that the topic has been created again meanwhile. The commit was for the
       // old topic, so it is ignored.
       if (seekEpoch.signal === this.signal) {

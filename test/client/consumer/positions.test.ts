@@ -163,6 +163,19 @@ describe('a member with "latest" that has not committed', () => {
     expect(reader.offsets()).toEqual([1, 2, 3, 1, 2, 3]);
   });
 
+  scenario(
+    "goes back no further than to such input, because older records may be gone",
+    async (t) => {
+      const reader = await readThree(t);
+      await rebalance(t, reader);
+      t.log().deleteBefore(2n);
+      await expect(runTransaction(t, reader.records.slice(2))).rejects.toThrow(/no longer owns/);
+      await t.sleep(1_000);
+      expect(reader.offsets()).toEqual([1, 2, 3, 3]);
+    },
+    ONE_PARTITION,
+  );
+
   scenario("lets no later transaction commit past such input", async (t) => {
     const reader = await readThree(t);
     await rebalance(t, reader);
@@ -207,6 +220,17 @@ describe('a member with "latest" that has not committed', () => {
     await expect(reader.consumer.commit()).rejects.toThrow(/INVALID_COMMIT_OFFSET_SIZE/);
     await rebalance(t, reader);
     expect(reader.offsets()).toEqual([1, 2, 3, 1, 2, 3]);
+  }, ONE_PARTITION);
+
+  scenario("leaves its records to its replacement if resetOffsets came first", async (t) => {
+    await (await t.connectAdmin()).resetOffsets("g", { topic: "orders", to: "end" });
+    const first = await t.start(LATEST);
+    t.append(4);
+    await t.untilEqual(() => first.records.length, 4);
+    await first.consumer.close();
+    const next = await t.start(LATEST);
+    await t.sleep(5_000);
+    expect(next.offsets()).toEqual([0, 1, 2, 3]);
   }, ONE_PARTITION);
 
   scenario("repeats its unfinished record after a rebalance", async (t) => {

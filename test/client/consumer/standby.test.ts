@@ -91,11 +91,19 @@ describe("the first loop of a standby", () => {
     t.setCommitted(1);
     const { reader, loaded } = await connectStandby(t, {}, 2_000);
     const seen: unknown[] = [];
-    reader.read(({ offset }) => seen.push([offset, [...loaded]]));
-    await t.sleep(1_000);
     t.setCommitted(2);
+    reader.read(({ offset }) => seen.push([offset, [...loaded]]));
     await t.sleep(5_000);
     expect(seen).toEqual([[2n, [1n, 2n]]]);
+  });
+
+  scenario("ignores the end that a later standby commits while its listener runs", async (t) => {
+    const { reader } = await connectStandby(t, { autoOffsetReset: "latest" }, 3_000);
+    reader.read();
+    t.append(2);
+    await connectStandby(t, { autoOffsetReset: "latest" });
+    await t.sleep(4_000);
+    expect(reader.offsets()).toEqual([0, 1]);
   });
 
   scenario("starts when its iterator first requests a record", async (t) => {
@@ -240,6 +248,51 @@ describe("a standby without a loop", () => {
     consumer.seek(P0, 0n);
     await t.sleep(6_000);
     expect(reader.requests("OffsetCommit")).toEqual([]);
+  });
+
+  scenario("repeats no offset after its loop has ended, but commits a seek", async (t) => {
+    t.append(3);
+    const { consumer } = await connectStandby(t);
+    for await (const { offset } of consumer) if (offset === 1n) break;
+    await t.untilEqual(() => t.committed(), 1);
+    t.setCommitted(3);
+    await t.sleep(12_000);
+    expect(t.committed()).toBe(3);
+    consumer.seek(P0, 1n);
+    await consumer.close();
+    expect(t.committed()).toBe(1);
+  });
+
+  const closings: Record<string, [(t: Deployment) => unknown, unknown[]]> = {
+    "if it is alone": [() => {}, [["save", [P0, P1]]]],
+    "except where the group has moved on": [
+      (t) => t.setCommitted(0, 1),
+      [["save", [P0]], ["discard", [P1]]],
+    ],
+    "unless it cannot read the offsets": [
+      (t) => t.fail("OffsetFetch", ErrorCode.UNSTABLE_OFFSET_COMMIT),
+      [["discard", [P0, P1]]],
+    ],
+  };
+  for (const [name, [prepare, expected]] of Object.entries(closings)) {
+    scenario(`lets its listener save state when it closes, ${name}`, async (t) => {
+      const calls: unknown[] = [];
+      const { consumer } = await connectStandby(t, {
+        partitions: [P0, P1],
+        onPartitionsRevoked: (partitions, _, { signal }) =>
+          calls.push([signal.aborted ? "discard" : "save", partitions]),
+      });
+      prepare(t);
+      await consumer.close();
+      expect(calls).toEqual(expected);
+    });
+  }
+
+  scenario("reports that it cannot reach any broker", async (t) => {
+    const { reader, consumer } = await connectStandby(t);
+    reader.isolate();
+    await t.sleep(90_000);
+    expect(consumer.status().state).toBe("stalled");
   });
 
   scenario("knows its lag, fetches nothing and is not stalled by a past error", async (t) => {

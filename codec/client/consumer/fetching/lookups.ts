@@ -108,8 +108,9 @@ export class Lookups {
     const sending = listOffsets(context, { node: nodeId }, queries);
     // A successful response normally shows that a partition is not stalled. But if its Fetch keeps
     // failing, a successful ListOffsets must not hide that. The exception is a partition with a
-    // full buffer, which needs no Fetch at the moment.
-    const isProgress = (it: AssignedPartition) => !waits.hasFailed(it) || isFull(it);
+    // full buffer or a provisional position, which needs no Fetch at the moment.
+    const isProgress = (it: AssignedPartition) =>
+      !waits.hasFailed(it) || isFull(it) || it.isProvisional;
     const onResult = (it: AssignedPartition, end: EpochOffset) =>
       positions.handleLogEnd(it, end.offset);
     return this.#apply(partitions, sending, onResult, isProgress);

@@ -171,13 +171,13 @@ export class Positions {
   /**
    * Is called for a transaction whose input, at `offset`, is from before the partition was assigned
    * again. That transaction will abort, and its input must be delivered again. So if the partition
-   * has been resumed past the input, it goes back to where it would have started otherwise.
+   * has been resumed past the input, it goes back.
    */
   handleRevokedInput(partition: AssignedPartition, offset: bigint): void {
     const hasSkipped = offset < (this.#resumed.get(partition) ?? -1n);
     if (!hasSkipped || partition.commits.committed !== undefined || partition.hasEverSought) return;
-    this.#resumed.delete(partition);
-    partition.restart({ type: "committed" });
+    this.#resumed.set(partition, offset);
+    partition.rewind(offset);
   }
 
   /**

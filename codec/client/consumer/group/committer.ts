@@ -200,14 +200,17 @@ export class Committer {
    * recreated and our metadata is out of date, we have the ID of the old topic, but the group's
    * offset in the new topic. Repeating that offset would commit it with the wrong topic ID.
    *
-   * A provisional position is never repeated either, because that would undo the progress of the
-   * instance that is still reading. It is committed only if this consumer has chosen it.
+   * A consumer with the `partitions` option repeats nothing while it has no loop, because that
+   * could undo the progress of another instance. It commits a provisional position only if it has
+   * chosen that position itself.
    */
   #listFinished(partitions: readonly AssignedPartition[]): PartitionCommit[] {
+    const isStandby = this.#context.settings.partitions && !this.#delivery.hasLoop;
     return partitions.filter((it) => it.position !== undefined && this.exists(it)).flatMap((it) => {
       const selected = it.selectFinished();
       if (it.isProvisional) return it.hasUncommittedSeek || this.#isFirstEnd(it) ? selected : [];
-      return it.hasUsedOffset || it.commits.compare(selected) !== 0n ? selected : [];
+      const mayRepeat = isStandby ? it.hasUncommittedSeek : it.hasUsedOffset;
+      return mayRepeat || it.commits.compare(selected) !== 0n ? selected : [];
     });
   }
 
@@ -318,6 +321,14 @@ export class Committer {
     }
     await tasks.waitUntil(() => this.#deferredCount === 0, deadlineMs);
     await this.#waitForPending();
+  }
+
+  /** Finds out which provisional positions are outdated. If that fails, it assumes that all are. */
+  async checkProvisional(): Promise<void> {
+    const partitions = [...this.#assignment].filter((it) => it.isProvisional && !it.hasEverSought);
+    await this.#fetch(partitions, this.#context.settings.requestTimeoutMs).catch(() => {
+      for (const partition of partitions) this.#rebalancer.markOutdated(partition);
+    });
   }
 
   #commitAutomatically(): Promise<boolean> {
@@ -433,7 +444,7 @@ export class Committer {
             await this.confirmTopics(offsets);
             // Another instance may have committed since we found that the group had no offset.
             const unsure = offsets.flatMap((it) => this.#assignment.find(it) ?? [])
-              .filter((it) => this.#isFirstEnd(it) && it.status !== "starting");
+              .filter((it) => this.#isFirstEnd(it));
             if (unsure.length > 0) await this.#fetch(unsure, timeoutMs);
             attempted = this.#selectOffsets();
             await this.#send(attempted, member, timeoutMs);
@@ -581,8 +592,9 @@ export class Committer {
 
   async #fetchWhenNeeded(): Promise<never> {
     const context = this.#context;
-    const isWaiting = ({ lookup, error, needsCurrentOffset }: AssignedPartition) =>
-      lookup?.type === "committed" && !error || needsCurrentOffset && this.#delivery.hasStarted;
+    const isWaiting = (it: AssignedPartition) =>
+      it.lookup?.type === "committed" && !it.error ||
+      it.needsCurrentOffset && this.#delivery.hasStarted && this.#rebalancer.isAnnounced(it);
     const listWaiting = () => [...this.#assignment].filter(isWaiting);
     // If the `partitions` option is set, `connectConsumer` waits for the first OffsetFetch. That
     // request therefore has a deadline, or connecting could hang. Later requests are retried
@@ -628,7 +640,6 @@ export class Committer {
     if (response.errorCode !== ErrorCode.NONE) throw createResponseError(response.errorCode);
     const results = indexPartitions(response.topics);
     let retriedError: ClientError | undefined;
-    const moved: AssignedPartition[] = [];
     for (const [i, partition] of partitions.entries()) {
       if (partition.lookup !== lookups[i] || partition.status === "removed") continue;
       const result = getResult(results, partition);
@@ -641,16 +652,16 @@ export class Committer {
         const found = { ...partition.describeOffset(offset), leaderEpoch };
         const finished = this.#metadata.read(found, list);
         const metadata = toApplicationMetadata(result.metadata);
-        if (partition.isProvisional && partition.status !== "starting") {
-          const commit = { ...found, finished };
-          if (this.#positions.restartIfOutdated(partition, commit, metadata)) moved.push(partition);
+        if (partition.isProvisional && this.#rebalancer.isAnnounced(partition)) {
+          if (this.#positions.restartIfOutdated(partition, { ...found, finished }, metadata)) {
+            this.#rebalancer.markOutdated(partition);
+          }
           if (hasStarted) partition.setProvisional(false);
         }
         if (partition.lookup?.type !== "committed") continue;
         this.#positions.handleCommitted(partition, { offset, leaderEpoch }, finished, metadata);
       }
     }
-    if (moved.length > 0) this.#rebalancer.announceAgain(moved);
     this.#assignment.markChanged();
     if (retriedError) throw retriedError;
   }

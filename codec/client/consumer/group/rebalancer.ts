@@ -14,6 +14,8 @@ interface RebalanceHooks {
   onAdded(partitions: readonly AssignedPartition[]): void;
   /** Is called when there are no more partitions to release or add. */
   onSettled(): void;
+  /** Reads the offsets of provisional partitions again, and calls `markOutdated` as needed. */
+  checkProvisional(): Promise<void>;
   /** Makes the last commit before partitions are released. It does not throw if that fails. */
   commit(): Promise<void>;
 }
@@ -46,6 +48,8 @@ export class Rebalancer {
   readonly #lost: TopicPartition[] = [];
   /** The added partitions that `onPartitionsAssigned` has not been called with yet. */
   readonly #unannounced = new Set<AssignedPartition>();
+  /** The partitions whose provisional position has changed since they were announced. */
+  readonly #outdated = new Set<AssignedPartition>();
   /** The partitions that have been passed to `onPartitionsRevoked`, and are not removed yet. */
   #releasing: readonly AssignedPartition[] = [];
   /**
@@ -126,12 +130,12 @@ export class Rebalancer {
   }
 
   /**
-   * Calls `onPartitionsAssigned` again for partitions whose provisional position has changed. The
-   * application may have loaded state that belongs to the old position.
+   * Has `onPartitionsAssigned` called again for a partition whose provisional position has changed.
+   * The application may have loaded state that belongs to the old position.
    */
-  announceAgain(partitions: readonly AssignedPartition[]): void {
-    for (const partition of partitions) partition.deactivate();
-    this.#start();
+  markOutdated(partition: AssignedPartition): void {
+    partition.deactivate();
+    this.#outdated.add(partition);
   }
 
   /** Drops all partitions at once, without a commit. Other members may own them already. */
@@ -223,7 +227,7 @@ export class Rebalancer {
    * because of an error does not hold up the others.
    */
   #listAnnounceable(): AssignedPartition[] {
-    const all = [...this.#assignment].filter(({ status }) => status === "starting");
+    const all = [...this.#unannounced, ...this.#outdated].filter((it) => it.status === "starting");
     const hasListener = this.#context.settings.onPartitionsAssigned !== undefined;
     if (hasListener && all.some(({ awaitsOffset, error }) => awaitsOffset && !error)) return [];
     return all.filter(({ awaitsOffset }) => !awaitsOffset);
@@ -231,7 +235,8 @@ export class Rebalancer {
 
   async #announceWhenKnown(): Promise<never> {
     const isDue = () =>
-      this.#unannounced.size > 0 && !this.#isRunning && this.#listAnnounceable().length > 0;
+      this.#unannounced.size + this.#outdated.size > 0 && !this.#isRunning &&
+      this.#listAnnounceable().length > 0;
     for (;;) {
       await this.#context.tasks.waitUntil(isDue);
       this.#start();
@@ -253,12 +258,15 @@ export class Rebalancer {
   async #announce(): Promise<void> {
     const added = this.#listAnnounceable();
     if (added.length === 0) return;
-    for (const partition of added) this.#unannounced.delete(partition);
+    for (const partition of added) {
+      this.#unannounced.delete(partition);
+      this.#outdated.delete(partition);
+    }
     const partitions = listPartitions(added);
     const message = `Assigned ${partitions.map(formatPartition).join(", ")}.`;
     this.#context.emit({ type: "assigned", level: "info", message, partitions });
     await this.#call("onPartitionsAssigned", partitions);
-    for (const partition of added) partition.activate();
+    for (const partition of added) if (!this.#outdated.has(partition)) partition.activate();
     this.#assignment.markChanged();
   }
 
@@ -267,16 +275,26 @@ export class Rebalancer {
     const isLost = () => revoked[0]!.status === "removed";
     for (const partition of revoked) partition.revoke();
     await this.#delivery.waitForRecords(revoked, () => this.#isClosing || isLost());
-    this.#releasing = revoked;
+    // A standby must not save its old state over that of the instance which has read the partition
+    // meanwhile. So the listeners see such a partition as lost.
+    if (this.#context.settings.onPartitionsRevoked) await this.#hooks.checkProvisional();
+    const outdated = revoked.filter((it) => this.#outdated.has(it));
+    this.#releasing = revoked.filter((it) => !this.#outdated.has(it));
     // Call the listener before the commit, because it may still have to store the results of the
     // records that the commit covers.
-    if (!isLost()) await this.#call("onPartitionsRevoked", partitions);
+    if (!isLost() && this.#releasing.length > 0) {
+      await this.#call("onPartitionsRevoked", listPartitions(this.#releasing));
+    }
     if (!isLost()) await this.#hooks.commit();
     this.#releasing = [];
     if (isLost()) return;
     this.#reportAbandoned(revoked);
     const reason = createRevokedError();
     for (const partition of revoked) this.#assignment.remove(partition, reason);
+    if (outdated.length > 0) {
+      for (const lost of listPartitions(outdated)) this.#lost.push(lost);
+      this.#controller.abort(reason);
+    }
     const message = `Revoked ${partitions.map(formatPartition).join(", ")}.`;
     this.#context.emit({ type: "revoked", level: "info", message, partitions });
   }
