@@ -36,6 +36,8 @@ export const ADVICE = {
   recordSize: "Increase maxRequestSize.",
   bufferSize: "Increase bufferMemory.",
   allowIdempotence: "Check the ACLs of this client's principal, or set enableIdempotence to false.",
+  raiseMessageFormat:
+    "Raise the topic's message.format.version to 0.11.0 or later. A producer without transactions can instead set enableIdempotence to false.",
   changeCompression: "Choose another compressionType.",
   skipRecords: "To skip records, call seek().",
   seek: "Call seek() to continue.",
@@ -44,7 +46,8 @@ export const ADVICE = {
     "All members need a common assignor in partitionAssignmentStrategy, and the group must not be a share group.",
   changeInstanceId: "Another running consumer has the same groupInstanceId.",
   removeInstanceId: "Remove groupInstanceId, or use Kafka 2.3 or later.",
-  useClassicProtocol: 'Set groupProtocol to "classic", or use Kafka 4.0 or later.',
+  useClassicProtocol:
+    'Set groupProtocol to "classic", or use Kafka 4.0 or later with KIP-848 enabled.',
   raiseCap: "Raise or remove that cap in maxApiVersions.",
 } as const;
 
@@ -90,6 +93,7 @@ const BY_ERROR_CODE: { readonly [code: number]: string } = /* @__PURE__ */ (() =
   [ErrorCode.INVALID_TOPIC_EXCEPTION]: "Check the name of the topic.",
   [ErrorCode.NOT_ENOUGH_REPLICAS]: CHECK_REPLICAS,
   [ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND]: CHECK_REPLICAS,
+  [ErrorCode.UNSUPPORTED_FOR_MESSAGE_FORMAT]: ADVICE.raiseMessageFormat,
   [ErrorCode.NON_EMPTY_GROUP]:
     "Stop its consumers first. One that has crashed is a member until its session times out.",
   [ErrorCode.TOPIC_AUTHORIZATION_FAILED]: CHECK_ACLS,

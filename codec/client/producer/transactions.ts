@@ -1,7 +1,7 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { describePartition, formatPartition } from "../cluster/partitions.ts";
-import { ClientError, hasErrorCode } from "../errors/client_error.ts";
+import { ClientError, type ClientErrorReason, hasErrorCode } from "../errors/client_error.ts";
 import { addContext, describeCause, toClientError } from "../errors/causes.ts";
 import type { TransactionInput, TransactionOutcome } from "../context/transaction_input.ts";
 import type { Accumulator } from "./accumulator.ts";
@@ -212,8 +212,9 @@ export class TransactionManager {
       needsEpoch = true;
     }
     if (epochs.current === undefined && !coordinator.canRenewEpoch) {
-      const why = "Brokers before Kafka 2.5 cannot continue after a failed write (KIP-360).";
-      throw this.#createFatalError(cause, "UNSUPPORTED_VERSION", why);
+      const advice = "Brokers before Kafka 2.5 cannot continue after a failed write (KIP-360). " +
+        "Close this producer, and connect a new one with the same transactional ID.";
+      throw this.#createFatalError(cause, "UNSUPPORTED_VERSION", advice);
     }
     await this.#renewEpoch(needsEpoch);
   }
@@ -241,20 +242,21 @@ export class TransactionManager {
    */
   #failStep(error: unknown, step: () => Promise<void>): never {
     if (hasErrorCode(error, ...FENCING_ERRORS)) {
-      const why = "Another producer may have that ID, or a transaction has timed out.";
-      throw this.#createFatalError(error, "PRODUCER_FENCED", why);
+      const advice =
+        "Another producer may have that ID, or a transaction has timed out. Close this producer.";
+      throw this.#createFatalError(error, "PRODUCER_FENCED", advice);
     }
     this.#failedStep = step;
     throw addContext("end a transaction", toClientError(error), { sent: "no" });
   }
 
-  #createFatalError(cause: ClientError, reason: ClientError["reason"], why: string): ClientError {
+  #createFatalError(cause: ClientError, reason: ClientErrorReason, advice: string): ClientError {
     const { settings, tasks: { isClosed } } = this.#components.context;
     if (isClosed) return cause;
     return addContext(
       `use the transactional ID ${JSON.stringify(settings.transactionalId)} any longer`,
       cause,
-      { reason, sent: "no", advice: `${why} Close this producer.` },
+      { reason, sent: "no", advice },
     );
   }
 

@@ -442,6 +442,18 @@ for (const [i, release] of RELEASES.entries()) {
   });
 }
 
+scenario(
+  "a consumer advises the classic protocol if KIP-848 is turned off",
+  async (t) => {
+    t.fail("ConsumerGroupHeartbeat", "UNSUPPORTED_VERSION");
+    await expect(t.connect(KIP_848).then(({ consumer }) => consumer.forEach(() => {}))).rejects
+      .toMatchObject({
+        reason: "UNSUPPORTED_VERSION",
+        advice: expect.stringContaining('Set groupProtocol to "classic"'),
+      });
+  },
+);
+
 scenario("a fetchMaxWaitMs and fetchMinBytes of 0 do not cause a busy loop", async (t) => {
   const reader = await t.start({ fetchMaxWaitMs: 0, fetchMinBytes: 0 });
   await t.sleep(100);

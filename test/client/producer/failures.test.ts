@@ -43,6 +43,13 @@ describe("an idempotent producer", () => {
       }));
   }
 
+  it("advises turning idempotence off if the topic's message format is too old", () =>
+    withProducer({ cluster: runRelease("2.1.1") }, async (t) => {
+      t.fail("Produce", "UNSUPPORTED_FOR_MESSAGE_FORMAT");
+      const error = await catchClientError(t.producer.send(ORDER));
+      expect(error.advice).toMatch(/message\.format\.version.*enableIdempotence to false/);
+    }));
+
   it("takes a new epoch when the broker has forgotten it", () =>
     withProducer({ cluster: runRelease("2.1.1"), batchSize: 0 }, async (t) => {
       await t.send("a");

@@ -567,7 +567,9 @@ describe("a transactional producer", () => {
         for (const work of ["a", writeAndThrow, "b"]) await transact(t.producer, work);
         t.fail("Produce", "INVALID_RECORD");
         const error = await catchClientError(t.producer.transaction((it) => write(it, "x")));
-        expect(error.message).toContain("INVALID_RECORD");
+        expect(error.message).toMatch(
+          isOld ? /INVALID_RECORD.*connect a new one/ : "INVALID_RECORD",
+        );
         expect(await transact(t.producer, "c"))
           .toBe(isOld ? "UNSUPPORTED_VERSION no" : "committed");
         expect(await t.readLog()).toBe(isOld ? "ab" : "abc");

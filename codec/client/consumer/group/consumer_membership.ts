@@ -41,12 +41,7 @@ export class ConsumerMembership extends Membership {
   /** @throws {ClientError} If the brokers do not have this protocol. */
   static async checkSupport({ client }: MembershipComponents["context"]): Promise<void> {
     const { versions } = await client.ready("any");
-    if (versions[ApiKey.ConsumerGroupHeartbeat]) return;
-    throw new ClientError("the broker does not support it (KIP-848)", {
-      reason: "UNSUPPORTED_VERSION",
-      action: 'use the group protocol "consumer"',
-      advice: ADVICE.useClassicProtocol,
-    });
+    if (!versions[ApiKey.ConsumerGroupHeartbeat]) throw createUnsupportedError();
   }
 
   protected override get sessionTimeoutMs(): number {
@@ -133,6 +128,8 @@ export class ConsumerMembership extends Membership {
       this.requestHeartbeat();
       return false;
     }
+    // A broker can advertise the API while the protocol is turned off, as Kafka 3.7 does.
+    if (errorCode === ErrorCode.UNSUPPORTED_VERSION) throw createUnsupportedError(errorCode);
     if (errorCode !== ErrorCode.NONE) throw createResponseError(errorCode, errorMessage);
     this.#memberId = memberId ?? this.#memberId;
     if (memberEpoch !== this.#memberEpoch) context.counters.rebalances++;
@@ -198,4 +195,13 @@ export class ConsumerMembership extends Membership {
     rebalancer.setTarget(flattenPartitions(topics));
     return topics.length === this.#target.length;
   }
+}
+
+function createUnsupportedError(errorCode?: number): ClientError {
+  return new ClientError("the broker does not support it (KIP-848)", {
+    reason: "UNSUPPORTED_VERSION",
+    action: 'use the group protocol "consumer"',
+    advice: ADVICE.useClassicProtocol,
+    errorCode,
+  });
 }

@@ -43,6 +43,8 @@ const SHELL_ADVICE: Record<typeof ADVICE[keyof typeof ADVICE], string> = {
   [ADVICE.bufferSize]: "Increase buffer.memory.",
   [ADVICE.allowIdempotence]:
     "Check the ACLs of this client's principal, or set enable.idempotence to false.",
+  [ADVICE.raiseMessageFormat]:
+    "Raise the topic's message.format.version to 0.11.0 or later. A producer can instead set enable.idempotence to false.",
   [ADVICE.changeCompression]: "Choose another compression.type.",
   [ADVICE.skipRecords]: "To skip records, use --partition and --offset.",
   [ADVICE.seek]: "Use --partition and --offset to continue.",
@@ -51,7 +53,8 @@ const SHELL_ADVICE: Record<typeof ADVICE[keyof typeof ADVICE], string> = {
     "All members need a common assignor in partition.assignment.strategy, and the group must not be a share group.",
   [ADVICE.changeInstanceId]: "Another running consumer has the same group.instance.id.",
   [ADVICE.removeInstanceId]: "Remove group.instance.id, or use Kafka 2.3 or later.",
-  [ADVICE.useClassicProtocol]: "Set group.protocol to classic, or use Kafka 4.0 or later.",
+  [ADVICE.useClassicProtocol]:
+    "Set group.protocol to classic, or use Kafka 4.0 or later with KIP-848 enabled.",
   [ADVICE.raiseCap]: "Raise or remove that cap in max.api.versions.",
 };
 
