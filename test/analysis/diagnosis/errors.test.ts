@@ -64,6 +64,33 @@ function miss(times: number[], until: number) {
     );
 }
 
+/** A client creates or deletes a topic half a second into the capture. */
+function change(
+  api: "CreateTopics" | "DeleteTopics",
+  { name = "order", client = "app", errorCode = 0 } = {},
+): Stage {
+  const results = [{ name, errorCode, errorMessage: null }];
+  const request = { topics: [], topicNames: [name], timeoutMs: 0 };
+  return (s) =>
+    s.bootstrap(ONE, client).call(0.5, api, 2, request, { topics: results, responses: results });
+}
+
+function describeGroup(
+  api: "ConsumerGroupDescribe" | "ShareGroupDescribe",
+  errorCode: number,
+): Stage {
+  const group = {
+    groupId: "g",
+    groupState: "",
+    groupEpoch: 0,
+    assignmentEpoch: 0,
+    assignorName: "",
+    members: [],
+  };
+  const response = { throttleTimeMs: 0, groups: [{ ...group, errorCode }] };
+  return (s) => s.bootstrap().call(1, api, 1, { groupIds: ["g"] }, response);
+}
+
 function createTopic(link: Link, time: number, errorCode: number): Link {
   const topics = [{ name: "t", errorCode, errorMessage: null }];
   return link.call(time, "CreateTopics", 2, { topics: [], timeoutMs: 0 }, { topics });
@@ -159,6 +186,14 @@ describeCases("a fatal error code", {
   "names no setting that the capture lacks": [
     (s) => new Consumer(s).heartbeat(1, ErrorCode.INVALID_SESSION_TIMEOUT),
     `${ERROR}…responses to Heartbeat. |`,
+  ],
+  "is accepted if a tool finds that a kind of group is turned off": [all(
+    describeGroup("ConsumerGroupDescribe", ErrorCode.UNSUPPORTED_VERSION),
+    describeGroup("ShareGroupDescribe", ErrorCode.UNSUPPORTED_VERSION),
+  )],
+  "is an error if a group cannot be described for another reason": [
+    describeGroup("ShareGroupDescribe", ErrorCode.INVALID_REQUEST),
+    ERROR,
   ],
   "is accepted if a tool finds that there is no authorizer": [
     (s) => describeAcls(s, ErrorCode.SECURITY_DISABLED),
@@ -378,6 +413,31 @@ describeCases("a topic that does not exist", {
     ERROR,
   ],
   "is resolved by a lookup that succeeds": [(s) => lookUp(miss([1, 2], 5)(s), 3, "order", 0)],
+  "is accepted while a client waits for the topic that it has created": [
+    all(change("CreateTopics"), miss([1, 2], 5)),
+  ],
+  "is accepted while a client confirms that it has deleted the topic": [
+    all(change("DeleteTopics"), miss([9, 10], 20)),
+  ],
+  "is an error if that client still looks for it 10 s later": [
+    all(change("DeleteTopics"), miss([11, 12], 20)),
+    ERROR,
+  ],
+  "is an error if another client has deleted it": [
+    all(change("DeleteTopics", { client: "tool" }), miss([1, 2], 5)),
+    ERROR,
+  ],
+  "is an error if the client has created another topic": [
+    all(change("CreateTopics", { name: "logs" }), miss([1, 2], 5)),
+    ERROR,
+  ],
+  "is an error if the client has failed to create it": [
+    all(
+      change("CreateTopics", { errorCode: ErrorCode.THROTTLING_QUOTA_EXCEEDED }),
+      miss([1, 2], 5),
+    ),
+    ERROR,
+  ],
   "is resolved if another client finds it": [(s) => {
     const link = s.lastUntil(9).connect(0, BROKER, { client: "early" });
     for (const time of [1, 2]) lookUp(link, time, "orders", ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);

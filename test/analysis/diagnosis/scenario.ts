@@ -329,8 +329,8 @@ export class Link {
     return this.call(time, "InitProducerId", 4, fields, response);
   }
 
-  endTransaction(time: number, transactionalId: string, errorCode = 0): this {
-    const request = { transactionalId, producerId: 7n, producerEpoch: 0, committed: true };
+  endTransaction(time: number, transactionalId: string, errorCode = 0, committed = true): this {
+    const request = { transactionalId, producerId: 7n, producerEpoch: 0, committed };
     return this.call(time, "EndTxn", 3, request, { throttleTimeMs: 0, errorCode });
   }
 

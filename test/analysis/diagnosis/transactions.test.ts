@@ -3,7 +3,7 @@ import { all, describeCases } from "./cases.ts";
 import { Consumer } from "./consumer.ts";
 import { BROKER, every, type Link, ONE, type Scenario } from "./scenario.ts";
 
-const { PRODUCER_FENCED, INVALID_PRODUCER_EPOCH } = ErrorCode;
+const { PRODUCER_FENCED, INVALID_PRODUCER_EPOCH, INVALID_TXN_STATE } = ErrorCode;
 const IN_TRANSACTION = { transactionalId: "t", sequence: 0 };
 
 /** Starts a producer, whose transaction begins at offset 100 half a second later. */
@@ -45,6 +45,40 @@ describeCases("fenced-producer", {
     begin(s).endTransaction(5, "t", PRODUCER_FENCED);
     for (const time of [2, 3]) s.bootstrap(ONE, "tool").initProducer(time, "t");
   }, "error fenced-producer: The producer with transactional ID t was fenced by another one"],
+  "accepts the abort of a transaction that the coordinator has not begun": [
+    (s) =>
+      begin(s).endTransaction(2, "t").endTransaction(3, "t", INVALID_TXN_STATE, false)
+        .endTransaction(13, "t"),
+  ],
+  "does not accept the commit of such a transaction": [
+    (s) => begin(s).endTransaction(2, "t").endTransaction(3, "t", INVALID_TXN_STATE),
+    "error fenced-producer…INVALID_TXN_STATE",
+  ],
+  "does not accept another error for that abort": [
+    (s) => begin(s).endTransaction(2, "t").endTransaction(3, "t", PRODUCER_FENCED, false),
+    "error fenced-producer…PRODUCER_FENCED",
+  ],
+  "does not accept a rejected abort of a transaction with records": [
+    (s) => begin(s).endTransaction(3, "t", INVALID_TXN_STATE, false),
+    "error fenced-producer…INVALID_TXN_STATE",
+  ],
+  "does not infer a timeout that is longer than the producer has existed": [
+    (s) => begin(s).endTransaction(60, "t", INVALID_PRODUCER_EPOCH).endTransaction(70, "t"),
+    "error fenced-producer…was fenced |…neither a second producer nor a timeout",
+  ],
+  "says that it has inferred a timeout, if it has not seen the transaction begin": [
+    (s) =>
+      begin(s).endTransaction(2, "t").endTransaction(61, "t", INVALID_PRODUCER_EPOCH)
+        .endTransaction(70, "t"),
+    "error fenced-producer…timed out |…It could abort and go on",
+  ],
+  "infers a timeout for a producer that started before the capture": [
+    (s) =>
+      s.resume().endTransaction(2, "t", INVALID_PRODUCER_EPOCH).initProducer(3, "t", {
+        producerId: 7n,
+      }).endTransaction(4, "t"),
+    "error fenced-producer…timed out |…It could abort and go on",
+  ],
   "accepts a restart": [all((s) => begin(s), (s) => begin(s, "app", 5))],
   "leaves a producer without transactions to error-responses": [
     (s) => s.bootstrap().produce(1, { errorCode: INVALID_PRODUCER_EPOCH }),

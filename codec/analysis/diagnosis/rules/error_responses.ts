@@ -47,6 +47,16 @@ const IGNORED_APIS: ReadonlySet<number | undefined> = new Set([
   // A client uses this API to find out whether it may get its configs from the broker (KIP-649).
   ApiKey.ListConfigResources,
 ]);
+/**
+ * The errors from which a client learns what a broker offers: its versions (KIP-511), an authorizer,
+ * and the kinds of group, whose APIs an admin client tries in turn.
+ */
+const PROBE_ERRORS: ReadonlyMap<number | undefined, number> = new Map([
+  [ApiKey.ApiVersions, ErrorCode.UNSUPPORTED_VERSION],
+  [ApiKey.DescribeAcls, ErrorCode.SECURITY_DISABLED],
+  [ApiKey.ConsumerGroupDescribe, ErrorCode.UNSUPPORTED_VERSION],
+  [ApiKey.ShareGroupDescribe, ErrorCode.UNSUPPORTED_VERSION],
+]);
 
 const LEADER_ERRORS = getErrorFamily(ErrorCode.NOT_LEADER_OR_FOLLOWER);
 const SIZE_ERRORS = getErrorFamily(ErrorCode.MESSAGE_TOO_LARGE);
@@ -81,19 +91,21 @@ export class ErrorResponses extends Rule {
   readonly check = "error codes";
   /** The streaks by API and client, and then by error code and resource. */
   readonly #streaks = this.createTable<string, Table<string, Streak>>();
+  /** When a client last created or deleted a topic, by client and topic. */
+  readonly #changes = this.createTable<string, { time: number }>(10_000);
 
   onResponse(connection: Connection, response: Response): void {
     const { id, body, errors, event: { apiKey, apiName } } = response;
     if (body === undefined || IGNORED_APIS.has(apiKey)) return;
+    if (apiKey === ApiKey.CreateTopics || apiKey === ApiKey.DeleteTopics) {
+      this.#addChanges(response);
+    }
     if (errors.length === 0 && this.#streaks.size === 0) return;
     const key = `${apiName} ${connection.client}`;
     for (const error of errors) {
       const { code } = error;
       if (getErrorFamily(code).impact === "routine" || isFencingError(response, code)) continue;
-      // These two errors are normal: one negotiates versions (KIP-511), and the other means that
-      // the cluster has no authorizer.
-      if (apiKey === ApiKey.ApiVersions && code === ErrorCode.UNSUPPORTED_VERSION) continue;
-      if (apiKey === ApiKey.DescribeAcls && code === ErrorCode.SECURITY_DISABLED) continue;
+      if (PROBE_ERRORS.get(apiKey) === code || this.#isAwaitingChange(response, error)) continue;
       const create = () => new Table<string, Streak>(this.traffic.budget, MAX_STREAKS_PER_CLIENT);
       addError(this.#streaks.getOrAdd(key, create), response, error);
     }
@@ -138,6 +150,21 @@ export class ErrorResponses extends Rule {
         : { ...conclude(`client ${client}`, obstacle, findSilence(requests)), isRequired };
     });
     return [...reports, ...verdicts];
+  }
+
+  #addChanges({ connection, body, time }: Response): void {
+    for (const { name, errorCode } of (body!["topics"] ?? body!["responses"]) as Struct[]) {
+      const key = `${connection.client} ${formatName(`${name}`)}`;
+      if (errorCode === ErrorCode.NONE) this.#changes.getOrAdd(key, () => ({ time })).time = time;
+    }
+  }
+
+  /** After it creates or deletes a topic, an admin client polls until all brokers know of that. */
+  #isAwaitingChange({ connection, event, time }: Response, error: ResponseError): boolean {
+    const change = this.#changes.get(`${connection.client} ${formatName(error.topic ?? "")}`);
+    return event.apiKey === ApiKey.Metadata &&
+      error.code === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION &&
+      change !== undefined && time - change.time < MIN_RESOLVED_SECONDS;
   }
 
   /** Returns a sentence for each list of assignors that members offered, and for the group's. */

@@ -63,10 +63,12 @@ class Producer {
   readonly errors = new Names();
   /** The first topics that it has written to, escaped. */
   readonly topics = new Set<string>();
-  cause: "replaced" | "timeout" | undefined;
+  cause: "replaced" | "timeout" | "inferredTimeout" | undefined;
   timeoutMs = Infinity;
   /** When the open transaction began. */
   openedAt: number | undefined;
+  /** Whether its latest request is an abort. */
+  isAborting = false;
 }
 
 /** A period in which the last stable offset of a partition stood still below its end. */
@@ -82,9 +84,11 @@ export class Transactions extends Rule {
   readonly #holds = new Map<PartitionLog, Hold>();
 
   onRequest(connection: Connection, request: Request, event: FrameEvent): void {
-    const { transactionalId, producerId, transactionTimeoutMs } = getFrameBody(event) ?? {};
+    const { transactionalId, producerId, transactionTimeoutMs, committed } = getFrameBody(event) ??
+      {};
     if (typeof transactionalId !== "string" || transactionalId === "") return;
     const producer = this.#producers.getOrAdd(formatName(transactionalId), () => new Producer());
+    producer.isAborting = committed === false;
     if (request.apiKey === ApiKey.Produce) producer.openedAt ??= request.time;
     for (const { topic } of request.batches) {
       if (producer.topics.size < MAX_TOPICS) producer.topics.add(topic);
@@ -104,16 +108,19 @@ export class Transactions extends Rule {
     if (producer === undefined) return;
     const error = errors.find(({ code }) => FENCING_ERRORS.has(code));
     const hasRival = producer.starts.count > (isMidstream ? 0 : 1);
+    const { openedAt, timeoutMs, isAborting, starts, fencing } = producer;
+    // A producer may abort before AddPartitionsToTxn has succeeded. There is nothing to abort then.
+    if (error?.code === ErrorCode.INVALID_TXN_STATE && isAborting && openedAt === undefined) return;
     if (error) {
-      const { openedAt = time, timeoutMs } = producer;
-      producer.fencing.add(response);
+      fencing.add(response);
       producer.errors.add(error.name);
-      if (time - openedAt >= timeoutMs / 1_000) producer.cause ??= "timeout";
+      if (time - (openedAt ?? time) >= timeoutMs / 1_000) producer.cause ??= "timeout";
       else if (hasRival) producer.cause ??= "replaced";
     } else if (event.apiKey === ApiKey.EndTxn && errors.length === 0) {
       // A fenced producer that can still end its transaction had timed out. A replaced one could
       // not.
-      if (producer.fencing.count > 0 && !hasRival) producer.cause ??= "timeout";
+      const isOldEnough = starts.count === 0 || fencing.end - starts.start >= timeoutMs / 1_000;
+      if (fencing.count > 0 && !hasRival && isOldEnough) producer.cause ??= "inferredTimeout";
       producer.openedAt = undefined;
     }
   }
@@ -160,24 +167,24 @@ export class Transactions extends Rule {
 
 function describeFencing([id, producer]: [string, Producer]): Report {
   const { cause, starts, fencing, errors, topics, timeoutMs } = producer;
-  const reason = { replaced: " by another one with that ID", timeout: " because it timed out" };
+  const reason = cause === "replaced" ? " by another one with that ID" : " because it timed out";
   return {
     kind: "fenced-producer",
     severity: "error",
-    title: `The producer with transactional ID ${id} was fenced${cause ? reason[cause] : ""}`,
+    title: `The producer with transactional ID ${id} was fenced${cause ? reason : ""}`,
     detail: joinSentences(
       `${fencing.clients.after("client")} received ${errors} ${formatTimes(fencing.count)}.`,
       cause === "replaced"
         ? `${starts.clients.after("client")} called InitProducerId for this ID ` +
           `${formatTimes(starts.count)}. Each call aborts the transaction of the producer before.`
         : cause
-        ? timeoutMs === Infinity
+        ? cause === "inferredTimeout"
           ? "It could abort and go on, which is possible after a timeout and not after a takeover."
           : `The transaction was open for longer than its timeout of ${formatNumber(timeoutMs)} ms.`
         : "The capture shows neither a second producer nor a timeout.",
     ),
     advice: joinSentences(
-      cause !== "timeout" && "Give each running instance its own transactional.id.",
+      (!cause || cause === "replaced") && "Give each running instance its own transactional.id.",
       cause !== "replaced" && "Keep transactions shorter than transaction.timeout.ms, or raise it.",
     ),
     evidence: new Evidence().merge(fencing).merge(cause === "replaced" ? starts : fencing),
