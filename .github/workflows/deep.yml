@@ -1,4 +1,5 @@
-# Runs the long fuzzers, simulations and tests against real brokers.
+# Runs the long fuzzers, simulations and tests against real brokers, including the earlier releases
+# of Kafka and the rolling upgrade in docs/reference/compatibility.md.
 name: Deep
 
 on:

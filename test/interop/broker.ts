@@ -163,6 +163,7 @@ export class Cluster extends Nodes {
   }
 }
 
-function createDirectory(): Promise<string> {
+/** Creates a directory for nodes, where stop_leftovers.ts finds it. */
+export function createDirectory(): Promise<string> {
   return mkdtemp(join(process.env["KAFKA_STATES"] ?? tmpdir(), "kafka-wire-"));
 }

@@ -16,7 +16,10 @@ export default function setup(): () => void {
   return () => {
     for (const name of readdirSync(folder)) {
       const env = { ...process.env, KAFKA_STATE: join(folder, name) };
-      spawnSync("bash", ["test/interop/broker.sh", "down"], { env });
+      // Each script acts only on a directory that it has set up.
+      for (const script of ["broker.sh", "old_broker.sh"]) {
+        spawnSync("bash", [`test/interop/${script}`, "down"], { env });
+      }
     }
     rmSync(folder, { recursive: true });
   };

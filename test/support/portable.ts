@@ -45,8 +45,8 @@ export function describe(name: string, body: () => unknown): void {
 /** Deno runs the tests of a file one after another. */
 describe.concurrent = describe;
 
-/** Registers a test with `Deno.test`. */
-export function it(name: string, body: () => unknown): void {
+/** Registers a test with `Deno.test`, which has no time limit. */
+export function it(name: string, body: () => unknown, _timeoutMs?: number): void {
   globals.Deno.test([...suiteNames, name].join(" > "), () => runWithReport(body));
 }
 
