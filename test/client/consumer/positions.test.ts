@@ -214,11 +214,26 @@ describe('a member with "latest" that has not committed', () => {
     }, ONE_PARTITION);
   }
 
-  scenario("reads the records of a failed commit again after a rebalance", async (t) => {
+  for (const [name, commit] of Object.entries(ways)) {
+    scenario(`reads the records of a failed ${name} again after a rebalance`, async (t) => {
+      const reader = await readThree(t);
+      t.fail("OffsetCommit", ErrorCode.INVALID_COMMIT_OFFSET_SIZE);
+      t.fail("TxnOffsetCommit", ErrorCode.INVALID_COMMIT_OFFSET_SIZE);
+      await expect(commit(t, reader)).rejects.toThrow(/INVALID_COMMIT_OFFSET_SIZE/);
+      await t.sleep(1_000);
+      const { length } = reader.records;
+      await rebalance(t, reader);
+      expect(reader.offsets().slice(length)).toEqual([1, 2, 3]);
+    }, ONE_PARTITION);
+  }
+
+  scenario("repeats the input of a transaction that begins in mid-rebalance", async (t) => {
     const reader = await readThree(t);
-    t.fail("OffsetCommit", ErrorCode.INVALID_COMMIT_OFFSET_SIZE);
-    await expect(reader.consumer.commit()).rejects.toThrow(/INVALID_COMMIT_OFFSET_SIZE/);
-    await rebalance(t, reader);
+    t.cluster.injectFault({ kind: "slow", api: "JoinGroup", delayMs: 2_000 });
+    const rebalancing = rebalance(t, reader);
+    await t.untilEqual(() => reader.owned.length, 0);
+    await expect(runTransaction(t, reader.records)).rejects.toThrow(/no longer owns/);
+    await rebalancing;
     expect(reader.offsets()).toEqual([1, 2, 3, 1, 2, 3]);
   }, ONE_PARTITION);
 
@@ -258,6 +273,17 @@ describe('a member with "latest" that has not committed', () => {
       expect(reader.offsets()).toEqual([1, 2, 3, 4]);
     }, ONE_PARTITION);
   }
+
+  scenario("starts a topic without an ID at its beginning after it was missing", async (t) => {
+    hideTopicIds(t, () => true);
+    const reader = await readThree(t, { metadataMaxAgeMs: 500 });
+    t.cluster.deleteTopic("orders");
+    await t.untilEqual(() => reader.owned.length, 0);
+    t.cluster.createTopic({ name: "orders" });
+    t.append(6);
+    await t.sleep(10_000);
+    expect(reader.offsets()).toEqual([1, 2, 3, ...range(0, 6)]);
+  }, ONE_PARTITION);
 
   scenario("starts a topic at its beginning if it is replaced after it got an ID", async (t) => {
     t.append(2);

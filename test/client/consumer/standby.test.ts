@@ -250,6 +250,30 @@ describe("a standby without a loop", () => {
     expect(reader.requests("OffsetCommit")).toEqual([]);
   });
 
+  for (const target of [undefined, 1n]) {
+    scenario(`sends a single commit with "latest" and a seek to ${target}`, async (t) => {
+      t.append(2);
+      const options = { ...MANUAL, autoOffsetReset: "latest" } as const;
+      const { reader, consumer } = await connectStandby(t, options);
+      if (target) consumer.seek(P0, target);
+      await consumer.commit();
+      await consumer.commit();
+      expect(reader.requests("OffsetCommit")).toHaveLength(1);
+    });
+  }
+
+  scenario("still commits a seek after the commit of another offset", async (t) => {
+    t.append(4);
+    const { consumer } = await connectStandby(t, MANUAL);
+    consumer.seek(P0, 3n);
+    t.cluster.injectFault({ kind: "slow", api: "OffsetCommit", delayMs: 1_000 });
+    t.sleep(500).then(() => consumer.seek(P0, 1n));
+    await consumer.commit();
+    await consumer.commitOffsets([{ ...P0, offset: 2n }]);
+    await consumer.commit();
+    expect(t.committed()).toBe(1);
+  });
+
   scenario("repeats no offset after its loop has ended, but commits a seek", async (t) => {
     t.append(3);
     const { consumer } = await connectStandby(t);
@@ -304,4 +328,36 @@ describe("a standby without a loop", () => {
     await t.sleep(70_000);
     expect([reader.requests("Fetch"), reader.events("stalled")]).toEqual([[], []]);
   });
+});
+
+describe("a standby that has taken over", () => {
+  scenario("repairs an offset that a late request has moved back", async (t) => {
+    t.append(2);
+    await t.start(CHOSEN);
+    await t.sleep(6_000);
+    t.setCommitted(1);
+    await t.untilEqual(() => t.committed(), 2, 6_000);
+  });
+
+  scenario("lets its listener save state without reading the offsets again", async (t) => {
+    const aborts: boolean[] = [];
+    const { reader, consumer } = await connectStandby(t, {
+      onPartitionsRevoked: (_, __, { signal }) => aborts.push(signal.aborted),
+    });
+    t.setCommitted(0);
+    reader.read();
+    await t.sleep(1_000);
+    t.fail("OffsetFetch", ErrorCode.UNSTABLE_OFFSET_COMMIT);
+    await consumer.close();
+    expect(aborts).toEqual([false]);
+  });
+});
+
+scenario("an ordinary close does not abort the signal of the listeners", async (t) => {
+  const signals: AbortSignal[] = [];
+  const { consumer } = await connectStandby(t, {
+    onPartitionsRevoked: (_, __, { signal }) => signals.push(signal),
+  });
+  await consumer.close();
+  expect(signals.map(({ aborted }) => aborted)).toEqual([false]);
 });
