@@ -9,12 +9,15 @@ import {
   connectCluster,
   connectConsumer,
   connectProducer,
+  type Consumer,
   type ConsumerOptions,
 } from "../../mod.ts";
 import { FindCoordinator, OffsetFetch } from "../../codec/protocol/catalog/mod.ts";
+import { range } from "../support/lists.ts";
 import { Program } from "../support/program.ts";
 import { callUntilSuccess } from "../support/until_success.ts";
 import { Broker, Cluster } from "./broker.ts";
+import { Copiers } from "./deployments/copiers.ts";
 import { type Loop, Service, type Work } from "./deployments/service.ts";
 import { eventually } from "./eventually.ts";
 import { JavaClients } from "./mixed_groups/java_clients.ts";
@@ -243,6 +246,63 @@ describe("after a close with one busy key and handlers of 100 ms", () => {
     await finish(service);
     expect(service.finished.slice(length).sort()).toEqual(expected.sort());
   });
+});
+
+describe("the guide's exactly-once loop copies every record once", () => {
+  const bootstrapServers = `127.0.0.1:${cluster.ports[0]}`;
+
+  for (const [name, protocol] of Object.entries(PROTOCOLS)) {
+    for (const survivor of ["new", "old"]) {
+      const event = survivor === "new" ? "replaces another" : "is rolled back";
+      it(`with "latest", if an instance ${event} before the first record (${name})`, async () => {
+        const topic = `latest-${name}-${survivor}`;
+        await using copiers = await Copiers.create(bootstrapServers, topic, PARTITIONS);
+        await copiers.write(range(100, 110)); // "latest" must leave these out.
+        const options = { ...protocol, topics: [topic], autoOffsetReset: "latest" } as const;
+        const awaitPartitions = (consumer: Consumer, count: number) =>
+          eventually(() => expect(consumer.assignment()).toHaveLength(count), TIMEOUT_MS);
+
+        const first = await copiers.connect(options);
+        await copiers.startLoop(first, `${topic}-1`);
+        await awaitPartitions(first, PARTITIONS);
+        const second = await copiers.connect(options);
+        await copiers.startLoop(second, `${topic}-2`);
+        await awaitPartitions(second, PARTITIONS / 2);
+        const [leaving, staying] = survivor === "new" ? [first, second] : [second, first];
+        await leaving.close();
+        await awaitPartitions(staying, PARTITIONS);
+
+        await copiers.write(range(100));
+        await copiers.awaitCommits(staying);
+        expect(await copiers.finish()).toEqual({ copies: range(100), errors: [] });
+      });
+    }
+  }
+
+  for (const autoOffsetReset of ["earliest", "latest"] as const) {
+    for (const before of [0, 30]) {
+      const when = `a replacement connects after ${before} records`;
+      it(`with partitions and "${autoOffsetReset}", if ${when} and takes over later`, async () => {
+        const topic = `overlap-${autoOffsetReset}-${before}`;
+        await using copiers = await Copiers.create(bootstrapServers, topic, PARTITIONS);
+        const partitions = range(PARTITIONS).map((partition) => ({ topic, partition }));
+        const first = await copiers.connect({ partitions, autoOffsetReset });
+        await copiers.startLoop(first, topic);
+        await copiers.write(range(before));
+        await copiers.awaitCommits(first);
+
+        const second = await copiers.connect({ partitions, autoOffsetReset });
+        await copiers.write(range(before, 70));
+        await copiers.awaitCommits(first);
+        // The first instance keeps running, until it finds that this has fenced its producer.
+        await copiers.startLoop(second, topic);
+        await copiers.write(range(70, 100));
+        await copiers.awaitCommits(second);
+        await copiers.awaitEnd(first);
+        expect(await copiers.finish()).toEqual({ copies: range(100), errors: ["PRODUCER_FENCED"] });
+      });
+    }
+  }
 });
 
 it("the test cluster shuts down and its directory is removed", async () => {
