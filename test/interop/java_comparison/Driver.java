@@ -10,6 +10,7 @@ import java.util.*;
 import java.util.concurrent.*;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.*;
 import org.apache.kafka.clients.producer.*;
 import org.apache.kafka.common.*;
@@ -129,7 +130,7 @@ public class Driver {
           producer.beginTransaction();
           if (command.has("input")) {
             var input = (ConsumerClient) CLIENTS.get(command.get("input").asText());
-            producer.sendOffsetsToTransaction(input.inProgress.nextOffsets(), input.consumer.groupMetadata());
+            producer.sendOffsetsToTransaction(input.getNextOffsets(), input.consumer.groupMetadata());
           }
         }
         case "commitTransaction" -> {
@@ -250,7 +251,11 @@ public class Driver {
         case "pause" -> consumer.pause(Set.of(partition));
         case "resume" -> consumer.resume(Set.of(partition));
         case "commit" -> consumer.commitSync();
-        case "commitRecords" -> consumer.commitSync(inProgress.nextOffsets());
+        case "commitRecords" -> consumer.commitSync(getNextOffsets());
+        case "commitFirstRecord" -> {
+          long offset = inProgress.records(partition).get(0).offset();
+          consumer.commitSync(Map.of(partition, new OffsetAndMetadata(offset + 1)));
+        }
         case "commitOffset" -> {
           var offset = new OffsetAndMetadata(command.get("offset").asLong(), command.path("metadata").asText(""));
           consumer.commitSync(Map.of(partition, offset));
@@ -266,6 +271,13 @@ public class Driver {
         default -> throw new UnsupportedOperationException(command.toString());
       }
       return null;
+    }
+
+    /** Depending on timing, `nextOffsets` also has partitions without records. This leaves them out. */
+    Map<TopicPartition, OffsetAndMetadata> getNextOffsets() {
+      var offsets = new HashMap<>(inProgress.nextOffsets());
+      offsets.keySet().retainAll(inProgress.partitions());
+      return offsets;
     }
 
     void seek(TopicPartition partition, JsonNode to) {
@@ -371,6 +383,15 @@ public class Driver {
 
     public Object run(JsonNode command) throws Exception {
       switch (command.get("do").asText()) {
+        case "listOffset" -> {
+          var partition = getPartition(command);
+          var time = OffsetSpec.forTimestamp(command.get("time").asLong());
+          return admin.listOffsets(Map.of(partition, time)).partitionResult(partition).get().offset();
+        }
+        case "resetOffset" -> {
+          var offsets = Map.of(getPartition(command), new OffsetAndMetadata(command.get("offset").asLong()));
+          admin.alterConsumerGroupOffsets(command.get("group").asText(), offsets).all().get();
+        }
         case "describeOffset" -> {
           var offsets = admin.listConsumerGroupOffsets(command.get("group").asText());
           var found = offsets.partitionsToOffsetAndMetadata().get().get(getPartition(command));

@@ -61,7 +61,12 @@ const PRODUCER_STEPS: readonly Step["do"][] = [
   "abortTransaction",
 ];
 
-const ADMIN_STEPS: readonly Step["do"][] = ["openAdmin", "describeOffset"];
+const ADMIN_STEPS: readonly Step["do"][] = [
+  "openAdmin",
+  "listOffset",
+  "resetOffset",
+  "describeOffset",
+];
 
 /** The properties of a client, unless its step sets them. */
 const DEFAULTS: { readonly [kind in OpenClient["kind"]]: Properties } = {
@@ -168,6 +173,8 @@ class Interpreter {
     switch (step.do) {
       case "createTopic":
         return await stage.createTopic(step.topic, step.partitions ?? 1, step.configs);
+      case "deleteTopic":
+        return await stage.admin.deleteTopics([step.topic]);
       case "addPartition":
         return await stage.addPartition(step.topic);
       case "write":
@@ -246,10 +253,13 @@ class Interpreter {
       }
       case "position":
       case "committed":
+      case "listOffset":
       case "lag":
         return `${await this.#run(by, step) ?? "none"}`;
       case "metadata":
         return formatMetadata(await this.#run<string | null>(by, step));
+      case "resetOffset":
+        return void await this.#run(by, { group: "~group", ...step });
       case "describeOffset": {
         const found = await this.#run<GroupOffset | null>(by, { group: "~group", ...step });
         return found ? `${found.offset} ${formatMetadata(found.metadata)}` : "none";

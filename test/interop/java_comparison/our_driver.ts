@@ -234,6 +234,7 @@ class ConsumerClient {
       case "seek":
         return consumer.seek(place, toPosition(command.to));
       case "position": {
+        if (command.isSingleCall) return toNumber(findProgress().position);
         const deadlineMs = Date.now() + (command.timeoutMs ?? DEFAULT_TIMEOUT_MS);
         while (findProgress().position === undefined && Date.now() < deadlineMs) await sleep(10);
         return toNumber(findProgress().position);
@@ -253,6 +254,8 @@ class ConsumerClient {
         return await consumer.commit();
       case "commitRecords":
         return await consumer.commit(this.inProgress);
+      case "commitFirstRecord":
+        return await consumer.commit(this.inProgress[0]!);
       case "commitOffset": {
         const { offset, metadata } = command;
         return await consumer.commitOffsets([{ ...place, offset: BigInt(offset), metadata }]);
@@ -330,6 +333,15 @@ class AdminClient {
 
   async run(command: FullCommand): Promise<unknown> {
     switch (command.do) {
+      case "listOffset": {
+        const offsets = await this.#admin.listOffsets(command.topic, new Date(command.time));
+        return Number(offsets[command.partition]!.offset);
+      }
+      case "resetOffset": {
+        const { group, topic, partition, offset } = command;
+        const offsets = [{ topic, partition, offset: BigInt(offset) }];
+        return void await this.#admin.resetOffsets(group!, offsets);
+      }
       case "describeOffset": {
         const { offsets } = await this.#admin.describeGroup(command.group!);
         const { committed, metadata } = offsets

@@ -10,8 +10,10 @@ import { JavaDriver } from "./java_driver.ts";
 import { OurDriver } from "./our_driver.ts";
 import { countRows, listIgnoredProperties } from "./page.ts";
 import { isIgnored } from "./properties.ts";
+import { ADMIN_SCENARIOS } from "./scenarios/admin.ts";
 import { ASSIGN_SCENARIOS } from "./scenarios/assign.ts";
 import { COMMIT_SCENARIOS } from "./scenarios/commits.ts";
+import { DEPLOYMENT_SCENARIOS } from "./scenarios/deployments.ts";
 import { GROUP_SCENARIOS } from "./scenarios/groups.ts";
 import { POSITION_SCENARIOS } from "./scenarios/positions.ts";
 import { PRODUCER_SCENARIOS } from "./scenarios/producer.ts";
@@ -28,8 +30,10 @@ const SCENARIOS = {
   "groups": GROUP_SCENARIOS,
   "changes of the subscription": SUBSCRIBE_SCENARIOS,
   "assigned partitions with a group": ASSIGN_SCENARIOS,
+  "deployments": DEPLOYMENT_SCENARIOS,
   "transactions": TRANSACTION_SCENARIOS,
   "the share consumer": SHARE_SCENARIOS,
+  "the admin client": ADMIN_SCENARIOS,
 };
 
 export async function declareRound(options: { isDeep: boolean; seeds: number }): Promise<void> {

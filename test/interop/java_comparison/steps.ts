@@ -68,8 +68,8 @@ export type ConsumerCommand =
   /** Ends the work on the records in progress with an exception. */
   | { readonly do: "fail" }
   | { readonly do: "seek"; readonly to: number | "start" | "end" | { readonly time: number } }
-  /** Returns `null` if the position is not known in time. */
-  | { readonly do: "position"; readonly timeoutMs?: number }
+  /** Returns `null` if the position is not known in time. We ask repeatedly, unless `isSingleCall`. */
+  | { readonly do: "position"; readonly timeoutMs?: number; readonly isSingleCall?: true }
   /** The committed offset, as the client reports it. */
   | { readonly do: "committed" }
   /** The metadata of that offset. */
@@ -83,6 +83,8 @@ export type ConsumerCommand =
   | { readonly do: "commit" }
   /** Commits the records in progress. */
   | { readonly do: "commitRecords" }
+  /** Commits only the first of the records in progress. */
+  | { readonly do: "commitFirstRecord" }
   | { readonly do: "commitOffset"; readonly offset: number; readonly metadata?: string }
   /** Waits for the event of an automatic commit that has failed, and throws its error. Java has none. */
   | { readonly do: "awaitCommitFailure" }
@@ -98,6 +100,10 @@ export type ConsumerCommand =
 /** What a driver does with an admin client. Unless `by` names another, that is the client "admin". */
 export type AdminCommand =
   | { readonly do: "openAdmin"; readonly properties?: Properties }
+  /** The offset of a time, from `listOffsets`. */
+  | { readonly do: "listOffset"; readonly time: number }
+  /** Sets the offset of `~group`, with `alterConsumerGroupOffsets` and `resetOffsets`. */
+  | { readonly do: "resetOffset"; readonly offset: number; readonly group?: string }
   /** The offset of `~group` with its metadata, from `listConsumerGroupOffsets` and `describeGroup`. */
   | { readonly do: "describeOffset"; readonly group?: string };
 
@@ -135,6 +141,7 @@ export type BrokerStep =
     readonly partitions?: number;
     readonly configs?: { readonly [name: string]: string };
   }
+  | { readonly do: "deleteTopic" }
   | { readonly do: "addPartition" }
   /** Appends one batch. The timestamp of each record is `START_TIME` plus 1000 times its offset. */
   | { readonly do: "write"; readonly count: number }

@@ -182,6 +182,24 @@ const SCENARIOS: readonly Scenario[] = [
     ],
   },
   {
+    name: "a commit of a record after that of a later one",
+    records: [4],
+    steps: [
+      ...join(BATCHES),
+      { do: "take" },
+      { do: "commitRecords" },
+      { do: "commitFirstRecord" },
+      {
+        do: "groupOffsets",
+        differs: {
+          row: "`commit(record)` does not lower",
+          java: "orders-0 at 1",
+          ours: "orders-0 at 4",
+        },
+      },
+    ],
+  },
+  {
     name: "a commit of a record goes below an explicit offset",
     records: [5],
     steps: [
@@ -350,6 +368,24 @@ const SCENARIOS: readonly Scenario[] = [
       { do: "seek", to: { time: START_TIME + 3_000 } },
       { do: "close" },
       { do: "groupOffsets" },
+    ],
+  },
+  {
+    name: "the first position of latest, before an automatic commit is due",
+    records: [3],
+    isDeep: true,
+    steps: [
+      ...join({ ...AUTO_COMMIT, "auto.offset.reset": "latest" }),
+      { do: "position" },
+      { do: "poll", timeoutMs: 3_000 },
+      {
+        do: "groupOffsets",
+        differs: {
+          row: 'With `"latest"` and automatic commits',
+          java: "none",
+          ours: "orders-0 at 3",
+        },
+      },
     ],
   },
   {

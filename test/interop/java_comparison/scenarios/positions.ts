@@ -373,6 +373,59 @@ const RESETS: readonly Scenario[] = [
     }],
   },
   {
+    name: "auto.offset.reset in capitals",
+    steps: [{
+      do: "openConsumer",
+      properties: { "auto.offset.reset": "EARLIEST" },
+      differs: { row: "The keywords in properties", java: "error CONFIG", ours: "ok" },
+    }],
+  },
+  {
+    name: "the position in the listener, without a committed offset",
+    records: [3],
+    isDeep: true,
+    steps: [
+      {
+        do: "openConsumer",
+        listeners: { assigned: [{ do: "position", isSingleCall: true }, { do: "position" }] },
+      },
+      { do: "rebalance" },
+      {
+        do: "listenerCalls",
+        differs: {
+          row: "`position` is `undefined`",
+          java: "assigned(orders-0) 0 0",
+          ours: "assigned(orders-0) ok 0",
+        },
+      },
+    ],
+  },
+  ...[2, 5].map((count): Scenario => ({
+    name: `latest, with a topic that is recreated with ${count} records`,
+    isDeep: true,
+    steps: [
+      {
+        do: "openConsumer",
+        partitions: [0],
+        properties: { "auto.offset.reset": "latest", "allow.auto.create.topics": false },
+      },
+      { do: "position" },
+      { do: "write", count: 3 },
+      { do: "read" },
+      { do: "deleteTopic" },
+      { do: "createTopic" },
+      { do: "write", count },
+      {
+        do: "read",
+        differs: {
+          row: "A topic that is deleted and created again",
+          java: count < 3 ? "nothing" : "orders-0: 3 4",
+          ours: count < 3 ? "orders-0: 0 1" : "orders-0: 0 1 2 3 4",
+        },
+      },
+    ],
+  })),
+  {
     name: "by_duration",
     steps: [{
       do: "openConsumer",

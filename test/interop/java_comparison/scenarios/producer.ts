@@ -26,6 +26,22 @@ export const PRODUCER_SCENARIOS: readonly Scenario[] = [
     ],
   },
   {
+    name: "a key with half a surrogate pair",
+    records: [0, 0, 0, 0, 0],
+    steps: [
+      { do: "openProducer" },
+      {
+        do: "send",
+        records: ["a\ud83d", "a?", "a\ufffd"].map((key) => ({ key, value: "v" })),
+        differs: {
+          row: "Half a surrogate pair",
+          java: "3@0 at now, 3@1 at now, 2@0 at now",
+          ours: "2@0 at now, 3@0 at now, 2@1 at now",
+        },
+      },
+    ],
+  },
+  {
     name: "null and empty keys, values and headers stay distinct",
     steps: [
       { do: "openProducer" },

@@ -199,6 +199,17 @@ const CONSUMERS: readonly Scenario[] = [
     ],
   })),
   {
+    name: "the position after the last record before a marker",
+    isDeep: true,
+    steps: [
+      ...COMMIT_AND_ABORT,
+      ...join(),
+      { do: "read", count: 2 },
+      { do: "position", differs: { row: "`position` can pass", java: "2", ours: "5" } },
+      { do: "read" },
+    ],
+  },
+  {
     name: "the default of isolation.level",
     steps: [...COMMIT_AND_ABORT, ...join({ "isolation.level": null }), {
       do: "read",
