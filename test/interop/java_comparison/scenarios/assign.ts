@@ -11,6 +11,8 @@ const HAS_MEMBERS: Difference = {
   ours: "error NON_EMPTY_GROUP",
 };
 
+const BEFORE_LOOP = "With `partitions`, automatic commits and `commit()` before the first loop";
+
 function assign(properties: Properties = {}, by = "consumer"): Step {
   return { do: "openConsumer", by, partitions: [0], properties };
 }
@@ -64,6 +66,86 @@ const ALONE: readonly Scenario[] = [
       { do: "commit" },
       { do: "groupOffsets" },
       { do: "read" },
+    ],
+  },
+  {
+    name: "the group's offset changes between a call of position and the first poll",
+    records: [5],
+    isDeep: true,
+    steps: [
+      assign({}, "first"),
+      { do: "commitOffset", by: "first", offset: 1 },
+      { do: "openConsumer", partitions: [0], listeners: { assigned: [{ do: "committed" }] } },
+      { do: "position" },
+      { do: "commitOffset", by: "first", offset: 3 },
+      {
+        do: "take",
+        differs: {
+          row: "With `partitions` and a `groupId`, a position is provisional",
+          java: "orders-0: 1",
+          ours: "orders-0: 3",
+        },
+      },
+      {
+        do: "listenerCalls",
+        differs: {
+          row: "With `partitions`, `onPartitionsAssigned`",
+          java: "none",
+          ours: "assigned(orders-0) 1, assigned(orders-0) 3",
+        },
+      },
+    ],
+  },
+  {
+    name: "a seek is committed twice before the first poll",
+    records: [5],
+    isDeep: true,
+    steps: [
+      assign(),
+      { do: "seek", to: 1 },
+      { do: "commit" },
+      { do: "groupOffsets" },
+      assign({}, "other"),
+      { do: "commitOffset", by: "other", offset: 3 },
+      { do: "commit" },
+      {
+        do: "groupOffsets",
+        differs: { row: BEFORE_LOOP, java: "orders-0 at 1", ours: "orders-0 at 3" },
+      },
+      { do: "read", count: 1 },
+      { do: "commit" },
+      { do: "groupOffsets" },
+    ],
+  },
+  {
+    name: "latest, with a commit before the first poll",
+    records: [3],
+    isDeep: true,
+    steps: [
+      assign({ "auto.offset.reset": "latest" }),
+      { do: "commit" },
+      { do: "groupOffsets", differs: { row: BEFORE_LOOP, java: "none", ours: "orders-0 at 3" } },
+    ],
+  },
+  {
+    name: "it closes after its loop has ended and another consumer has committed",
+    records: [5],
+    isDeep: true,
+    steps: [
+      assign(AUTO_COMMIT),
+      { do: "read", count: 1 },
+      { do: "commit" },
+      assign({}, "other"),
+      { do: "commitOffset", by: "other", offset: 3 },
+      { do: "close" },
+      {
+        do: "groupOffsets",
+        differs: {
+          row: "With `partitions`, an offset that has not changed",
+          java: "orders-0 at 1",
+          ours: "orders-0 at 3",
+        },
+      },
     ],
   },
   {

@@ -357,9 +357,31 @@ const RESETS: readonly Scenario[] = [
       {
         do: "read",
         differs: {
-          row: '`"latest"` means the end at the time of connecting',
+          row: 'With `"latest"`, a partition that returns',
           java: "nothing",
           ours: "orders-0: 0 1",
+        },
+      },
+    ],
+  },
+  {
+    name: "latest, with a partition that returns after another has been committed",
+    records: [1, 0],
+    isDeep: true,
+    steps: [
+      ...join({ "auto.offset.reset": "latest" }),
+      { do: "position" },
+      { do: "write", count: 2 },
+      { do: "read" },
+      { do: "commitOffset", partition: 1, offset: 0 },
+      { do: "removeMember" },
+      { do: "rebalance" },
+      {
+        do: "read",
+        differs: {
+          row: 'With `"latest"`, a partition that returns',
+          java: "nothing",
+          ours: "orders-0: 1 2",
         },
       },
     ],
