@@ -4,12 +4,13 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import process from "node:process";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { AlterClientQuotas } from "../../codec/protocol/messages/alter-client-quotas.ts";
 import { DeleteRecords } from "../../codec/protocol/messages/delete-records.ts";
 import { connectProducer } from "../../mod.ts";
 import { range } from "../support/lists.ts";
 import { OutboxTest } from "./postgres/outbox.ts";
 import { SinkTest } from "./postgres/sink.ts";
-import { Stage, stop, stopServers, until, untilFailed } from "./postgres/stage.ts";
+import { type Instance, Stage, stop, stopServers, until, untilFailed } from "./postgres/stage.ts";
 
 /** The statements at whose reply a member of the sink is frozen. */
 const FREEZING_POINTS = {
@@ -34,6 +35,17 @@ function repeat(step: () => Promise<unknown>): () => Promise<void> {
   };
   onTestFinished(end);
   return end;
+}
+
+/** Starts a relay with 600 rows, and a quota that makes its first transaction take over 20 seconds. */
+async function startThrottledRelay(t: OutboxTest, ...properties: string[]): Promise<Instance> {
+  const relay = await t.stage.start("relay.ts", { properties });
+  const entity = [{ entityType: "client-id", entityName: relay.name }];
+  const ops = [{ key: "producer_byte_rate", value: 100_000, remove: false }];
+  await t.stage.admin.call(AlterClientQuotas, { entries: [{ entity, ops }] });
+  (await relay.proxy.holdReply("FROM outbox ORDER BY")).deliver();
+  await t.add(...range(600).map((it) => `a${it}`.padEnd(12_000)));
+  return relay;
 }
 
 for (const protocol of ["classic", "consumer"] as const) {
@@ -317,6 +329,44 @@ describe("the outbox", () => {
     const next = await t.start();
     await t.untilEmpty();
     await until(async () => expect((await t.read()).map(({ id }) => id)).toEqual(range(1, 101)));
+    await stop(next);
+  });
+
+  it("gets each row once if a quota makes a transaction outlast idle_session_timeout", async () => {
+    const t = await OutboxTest.create();
+    const relay = await startThrottledRelay(t, "transaction.timeout.ms=120000");
+    await sleep(21_000);
+    expect(await t.stage.query("SELECT id FROM outbox")).toHaveLength(600);
+    await until(async () =>
+      expect(await t.stage.query("SELECT FROM outbox WHERE id = 1")).toEqual([])
+    );
+    await t.untilEmpty();
+    await until(async () => expect((await t.read()).map(({ id }) => id)).toEqual(range(1, 601)));
+    await stop(relay);
+  });
+
+  it("gets a new relay if the active one freezes during a slow transaction", async () => {
+    const t = await OutboxTest.create();
+    const frozen = await startThrottledRelay(t);
+    (await frozen.proxy.holdReply("SELECT 1")).deliver();
+    frozen.program.signal("SIGSTOP");
+    const next = await t.start();
+    await t.untilActive(next);
+    await t.untilEmpty();
+
+    frozen.program.signal("SIGCONT");
+    await untilFailed(frozen, /exited with 1/);
+    await until(async () => expect((await t.read()).map(({ id }) => id)).toEqual(range(1, 601)));
+    await stop(next);
+  });
+
+  it("gets a new relay if the active one cannot send its rows within transaction.timeout.ms", async () => {
+    const t = await OutboxTest.create();
+    const slow = await startThrottledRelay(t, "transaction.timeout.ms=10000");
+    const next = await t.start();
+    await untilFailed(slow, /transactionTimeoutMs/);
+    await t.untilEmpty();
+    await until(async () => expect((await t.read()).map(({ id }) => id)).toEqual(range(1, 601)));
     await stop(next);
   });
 

@@ -21,12 +21,21 @@ const db = new pg.Client({
 });
 db.on("error", (error) => console.warn(`The connection has failed: ${error}`));
 
+/** Waits for Kafka, with a query every 5 seconds so that Postgres does not end the idle session. */
+async function keepSessionDuring<T>(work: Promise<T>): Promise<T> {
+  const done = work.then(() => true);
+  while (!await Promise.race([done, sleep(5_000, false, { ref: false })])) {
+    await db.query("SELECT 1");
+  }
+  return work;
+}
+
 async function relay(): Promise<void> {
   // Connecting fences the previous relay, so that it cannot write old rows after newer ones.
-  const producer = await connectProducer({
+  const producer = await keepSessionDuring(connectProducer({
     ...readClientProperties(KAFKA_CONFIG),
     transactionalId: TRANSACTIONAL_ID,
-  });
+  }));
   try {
     while (!isStopping) {
       // A lower ID can be committed later, so do not continue after the last ID that was sent.
@@ -39,7 +48,7 @@ async function relay(): Promise<void> {
         { topic, key, value, headers: { ...headers, "outbox-id": String(id) } }
       ));
       // If one record fails, the transaction also takes back the later ones.
-      await producer.transaction((transaction) => transaction.sendAll(records));
+      await keepSessionDuring(producer.transaction((transaction) => transaction.sendAll(records)));
       await db.query("DELETE FROM outbox WHERE id = ANY($1)", [rows.map(({ id }) => id)]);
     }
   } finally {
