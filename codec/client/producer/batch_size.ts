@@ -68,6 +68,7 @@ export class BatchSizeLimit {
   readonly #batchesPerRoundTrip: number;
   #topicLimit = Infinity;
   #acceptedSize = SMALL_BATCH_SIZE;
+  #provenSize = SMALL_BATCH_SIZE;
   #appendSize = SMALL_BATCH_SIZE;
 
   constructor(settings: ProducerSettings) {
@@ -92,6 +93,11 @@ export class BatchSizeLimit {
    */
   get acceptedSize(): number {
     return this.#acceptedSize;
+  }
+
+  /** Like `acceptedSize`, but without the margin of `ACCEPTED_RECORD_FACTOR`. */
+  get provenSize(): number {
+    return this.#provenSize;
   }
 
   /** The size at which a batch takes no more records. */
@@ -144,12 +150,13 @@ export class BatchSizeLimit {
    * have become slower meanwhile, or the topic's size limit lower.
    */
   handleIdle(): void {
-    this.#acceptedSize = SMALL_BATCH_SIZE;
+    this.#acceptedSize = this.#provenSize = SMALL_BATCH_SIZE;
   }
 
   handleAccepted(size: number, recordCount: number): void {
     const factor = recordCount === 1 ? ACCEPTED_RECORD_FACTOR : 1;
     this.#acceptedSize = Math.max(factor * size, this.#acceptedSize);
+    this.#provenSize = Math.max(size, this.#provenSize);
   }
 
   /**
@@ -164,7 +171,7 @@ export class BatchSizeLimit {
   handleTooLarge(size: number, recordCount: number): void {
     this.#topicLimit = recordCount === 1 ? size - 1 : size >> 1;
     // The topic's limit may have been lowered, so earlier batches prove nothing any more.
-    this.#acceptedSize = SMALL_BATCH_SIZE;
+    this.#acceptedSize = this.#provenSize = SMALL_BATCH_SIZE;
   }
 
   /**

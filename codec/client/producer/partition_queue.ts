@@ -33,7 +33,8 @@
 // 7. A record above 16 KiB that is larger than any recently accepted batch may be too large for the
 //    topic. It gets a batch of its own, and no later batch is sent until its response arrives.
 //    Otherwise, if that response were lost and the retry rejected, the valid records in the same
-//    batch and behind it would all have to fail as possibly written.
+//    batch and behind it would all have to fail as possibly written. A record that is only
+//    slightly larger holds nothing back, but a batch that starts with it takes no smaller records.
 // 8. A batch that is much larger than the recent batches also holds back later batches until its
 //    response arrives. The link may have become slow, and several such batches would time out.
 
@@ -187,7 +188,7 @@ export class PartitionQueue {
     if (!last && nowMs > this.#progressMs + MAX_IDLE_MS) this.#sizeLimit.handleIdle();
     const { forAppending: maxSize, acceptedSize } = this.#sizeLimit;
     const sizeBefore = last?.size ?? 0;
-    const mayShare = last && !this.#hasUntriedSize(last) &&
+    const mayShare = last && !this.#mayBeOversized(last) &&
       estimateBatchSize(record) <= acceptedSize;
     if (mayShare && last.tryAppend(record, receipt, maxSize)) {
       this.#adjustBacklog(last.size - sizeBefore, 1);
@@ -208,11 +209,16 @@ export class PartitionQueue {
   }
 
   /**
-   * Returns whether a batch is a single record that is larger than any recently accepted batch, and
-   * so has to be sent alone (rule 7).
+   * Returns whether a batch is a single record that is clearly larger than any recently accepted
+   * batch, and so has to be sent alone (rule 7).
    */
   #hasUntriedSize({ size, receipts }: ProducerBatch): boolean {
     return receipts.length === 1 && size > this.#sizeLimit.acceptedSize;
+  }
+
+  /** Like `#hasUntriedSize`, but also true for a record that is only slightly larger. */
+  #mayBeOversized({ size, receipts }: ProducerBatch): boolean {
+    return receipts.length === 1 && size > this.#sizeLimit.provenSize;
   }
 
   /**
@@ -303,7 +309,11 @@ export class PartitionQueue {
     const start = batches.indexOf(batch) + 1;
     let end = start;
     for (let size = batch.size; size < maxSize && this.#isMergeable(batches[end]); end++) {
-      size += batches[end]!.size;
+      const next = batches[end]!;
+      // Rule 7: if the first record is too large, only records that are too large may fail with it.
+      const isRecordAsLarge = next.receipts.length === 1 && next.size >= batch.size;
+      if (this.#mayBeOversized(batch) && !isRecordAsLarge) break;
+      size += next.size;
     }
     return batches.slice(start, end);
   }

@@ -585,7 +585,7 @@ describe("a batch that is too large for its topic", () => {
     }));
 });
 
-describe("a record that is larger than any batch its partition has accepted", () => {
+describe("a record that may be too large for its topic", () => {
   const cluster = { topics: [{ name: "orders", configs: { "max.message.bytes": "25000" } }] };
   const large = "x".repeat(30_000);
 
@@ -607,6 +607,56 @@ describe("a record that is larger than any batch its partition has accepted", ()
         expect(await sendWithLostResponses(t, ["b", large, ..."cd"]))
           .toEqual([1, "MESSAGE_TOO_LARGE maybe", 2, 3]);
         expect(t.listBatches().map(({ count }) => count)).toEqual([1, 1, 1, 1, 1, 2]);
+      }));
+  }
+
+  describe("and is only slightly larger than an accepted record", () => {
+    const cluster = { topics: [{ name: "orders", configs: { "max.message.bytes": "100000" } }] };
+    const [accepted, oversized] = ["a".repeat(96_000), "x".repeat(102_000)];
+    const small = range(100).map((i) => `${i},`);
+    const cases = {
+      "small records behind it": [oversized, ...small],
+      "small records around it": ["b", oversized, ...small],
+      "valid record of nearly its size": [oversized, "b".repeat(98_000)],
+      "small records behind two of its kind": [oversized, oversized, ...small],
+    };
+
+    for (const options of [{}, { batchSize: 500_000 }]) {
+      for (const [name, values] of Object.entries(cases)) {
+        it(`fails no ${name} after a lost response, with ${JSON.stringify(options)}`, () =>
+          withProducer({ cluster, ...options }, async (t) => {
+            t.network.setLink({ latencyMs: 200 });
+            await t.send([accepted]);
+            const outcomes = await sendWithLostResponses(t, values);
+            const valid = values.filter((it) => it !== oversized);
+            expect(outcomes.filter((_, i) => values[i] !== oversized))
+              .toEqual(range(1, valid.length + 1));
+            expect(await t.readLog()).toBe(accepted + valid.join(""));
+          }));
+      }
+    }
+
+    it("fails the batch behind it after a lost response if that batch is too large as well", () =>
+      withProducer({ cluster, batchSize: 500_000 }, async (t) => {
+        await t.send([accepted]);
+        expect(await sendWithLostResponses(t, [oversized, accepted, accepted]))
+          .toEqual(range(3).map(() => expect.stringMatching(/ maybe$/)));
+        expect(await t.send("b")).toEqual([1]);
+      }));
+  });
+
+  const exceptions = [
+    { name: "is below 16 KiB", earlier: "a", size: 2_000 },
+    { name: "has just been lowered", earlier: large + large, size: 30_000 },
+  ];
+  for (const { name, earlier, size } of exceptions) {
+    it(`fails the rest of its batch after a lost response if the limit ${name}`, () =>
+      withProducer({ batchSize: 100_000 }, async (t) => {
+        await t.send([earlier]);
+        configure(t, { "max.message.bytes": `${size}` });
+        expect(await sendWithLostResponses(t, ["x".repeat(size), "b"]))
+          .toEqual(["MESSAGE_TOO_LARGE maybe", "OUT_OF_ORDER_SEQUENCE_NUMBER maybe"]);
+        expect(await t.send("c")).toEqual([1]);
       }));
   }
 
