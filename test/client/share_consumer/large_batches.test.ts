@@ -112,6 +112,28 @@ describe("a share consumer with large batches", () => {
     expect(seen.some(({ deliveryCount }) => deliveryCount === 5)).toBe(true);
   }, ONE_PARTITION);
 
+  scenario(
+    "gets up to a quarter of a batch one by one after a restart of forEachBatch",
+    async (site) => {
+      await configure(site);
+      appendLargeBatch(site, 200);
+      const sizes: number[] = [];
+      const handle = (records: ConsumerRecord[]) => {
+        sizes.push(records.length);
+        return site.sleep(200);
+      };
+      const first = await site.connectShareConsumer();
+      void first.forEachBatch(handle, { maxRecords: 10 });
+      await site.untilEqual(() => sizes.length, 2, 5_000);
+      await first.close();
+      const second = await site.connectShareConsumer();
+      void second.forEachBatch(handle, { maxRecords: 10 });
+      await site.untilEqual(() => second.metrics().recordsAccepted, 180);
+      expect(sizes).toEqual([10, 10, ...Array(40).fill(1), ...Array(14).fill(10)]);
+    },
+    ONE_PARTITION,
+  );
+
   scenario("gets no more last deliveries at a time than close can start", async (site) => {
     await configure(site);
     for (const partition of range(0, 6)) appendBatch(site, 40, 2_000, partition);
@@ -254,6 +276,26 @@ describe("a share consumer with a quota", () => {
     expect(records.filter(({ deliveryCount }) => deliveryCount > 2)).toEqual([]);
     expect(events("stalled")).toEqual([]);
   }, ONE_PARTITION);
+
+  for (const [concurrency, jobMs] of [[1, 50], [1, 500], [1, 15_000], [10, 5_000]] as const) {
+    scenario(
+      `keeps ${concurrency} handlers of ${jobMs} ms busy with the guide's quota`,
+      async (site) => {
+        await configure(site, { "share.heartbeat.interval.ms": "5000" });
+        const jobsPerSecond = concurrency * 1_000 / jobMs;
+        site.cluster.setQuota("worker", {
+          consumerByteRate: 2 * 16_384 * Math.max(jobsPerSecond, 1),
+        });
+        for (const _ of range(0, 5)) appendBatch(site, 148, 100); // Just under 16 KiB each.
+        const { read, records, events } = await connect(site, WORKER);
+        read(() => site.sleep(jobMs), concurrency);
+        await site.sleep(30_000);
+        expect(records.length).toBeGreaterThan(0.95 * 30 * jobsPerSecond);
+        expect(events("abandoned")).toEqual([]);
+      },
+      ONE_PARTITION,
+    );
+  }
 
   scenario("drops no job if six workers share it", async (site) => {
     await configure(site, { "share.heartbeat.interval.ms": "5000" });
