@@ -1,10 +1,12 @@
 import { CLIENT_RESOURCE_TYPE } from "../../client/dynamic_config/keys.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
 import { DescribeConfigsServer } from "../../protocol/messages/describe-configs.ts";
 import { IncrementalAlterConfigsServer } from "../../protocol/messages/incremental-alter-configs.ts";
 import { ListConfigResourcesServer } from "../../protocol/messages/list-config-resources.ts";
 import { anInteger, anObject, validateOptions } from "../../protocol/options/validate.ts";
 import type { FakeBroker } from "../fake_broker.ts";
+import { toAccessError } from "../security/access.ts";
 import { ClientConfigStore } from "./client_config_store.ts";
 
 /**
@@ -41,9 +43,10 @@ export function enableClientConfigs(
     const listsAll = resourceTypes.length === 0 && context.apiVersion > 0;
     if (!listsAll && !resourceTypes.includes(resourceType)) return context.next(request);
     const otherTypes = resourceTypes.filter((type) => type !== resourceType);
+    const errorCode = context.access.checkCluster(AclOperation.DESCRIBE_CONFIGS);
     const others = listsAll || otherTypes.length > 0
       ? context.next({ ...request, resourceTypes: otherTypes })!
-      : { throttleTimeMs: 0, errorCode: ErrorCode.NONE, configResources: [] };
+      : { throttleTimeMs: 0, errorCode, configResources: [] };
     if (others.errorCode !== ErrorCode.NONE) return others;
     const clients = store.listClientIds().map((resourceName) => ({ resourceType, resourceName }));
     return { ...others, configResources: [...others.configResources, ...clients] };
@@ -53,18 +56,24 @@ export function enableClientConfigs(
     const resources = request.resources.filter((it) => !isClient(it));
     const response = context.next({ ...request, resources })!;
     const others = response.results.values();
-    const results = request.resources.map((it) =>
-      isClient(it) ? store.describe(it, request) : others.next().value!
-    );
+    const denial = toAccessError(context.access.checkCluster(AclOperation.DESCRIBE_CONFIGS));
+    const results = request.resources.map((it) => {
+      if (!isClient(it)) return others.next().value!;
+      if (denial) return { ...denial, resourceType, resourceName: it.resourceName, configs: [] };
+      return store.describe(it, request);
+    });
     return { ...response, results };
   });
   broker.on(IncrementalAlterConfigsServer, (request, context) => {
     const resources = request.resources.filter((it) => !isClient(it));
     const response = context.next({ ...request, resources })!;
     const others = response.responses.values();
-    const responses = request.resources.map((it) =>
-      isClient(it) ? store.alter(it, request) : others.next().value!
-    );
+    const denial = toAccessError(context.access.checkCluster(AclOperation.ALTER_CONFIGS));
+    const responses = request.resources.map((it) => {
+      if (!isClient(it)) return others.next().value!;
+      if (denial) return { ...denial, resourceType, resourceName: it.resourceName };
+      return store.alter(it, request);
+    });
     return { ...response, responses };
   });
   return store;
