@@ -73,8 +73,8 @@ export class Session implements Caller {
   #deadlineMs: number;
 
   constructor(settings: CheckSettings) {
-    const { sasl, clock } = settings;
-    this.settings = { ...settings, ...sasl && { sasl: shareToken(sasl, clock) } };
+    const { sasl, clock, socketConnectionSetupTimeoutMs: setupMs } = settings;
+    this.settings = { ...settings, ...sasl && { sasl: shareToken(sasl, clock, setupMs) } };
     this.#timeoutMs = settings.timeoutMs ?? DEFAULT_TIMEOUT_MS;
     this.#deadlineMs = settings.clock.nowMs() + this.#timeoutMs;
   }

@@ -15,6 +15,7 @@ import { CONNECTION_OPTIONS, NODE_OPTIONS } from "../client/connection/options.t
 import type { Dialer, DialTarget, Duplex } from "../client/dialers/dialer.ts";
 import { pushDuplex, type PushEvents } from "../client/dialers/push_duplex.ts";
 import { formatAddress } from "../client/machine/address.ts";
+import { resolveOptions } from "../client/machine/options.ts";
 import type { BrokerClientOptions } from "../client/cluster_client/broker_client.ts";
 import { createClientClock } from "../client/driver/clock.ts";
 import { Driver } from "../client/driver/driver.ts";
@@ -26,7 +27,7 @@ import {
   resolveClientOptions,
   toMachineOptions,
 } from "../client/cluster_client/options.ts";
-import type { LinkSettings } from "./options.ts";
+import { LINK_OPTIONS, type LinkSettings } from "./options.ts";
 
 /** A broker as its cluster advertises it. */
 export type LinkTarget = Pick<
@@ -49,8 +50,8 @@ export function validateLinkSettings(settings: LinkSettings): void {
 
 /** Returns valid settings in a form with which all links use one OAuth token. */
 export function shareLinkToken(settings: LinkSettings): LinkSettings {
-  const { sasl } = settings;
-  return { ...settings, ...sasl && { sasl: shareToken(sasl, createClientClock()) } };
+  const { sasl, socketConnectionSetupTimeoutMs: setupMs } = resolveOptions(settings, LINK_OPTIONS);
+  return { ...settings, ...sasl && { sasl: shareToken(sasl, createClientClock(), setupMs) } };
 }
 
 /** A byte stream to a broker, for the requests of another program. */

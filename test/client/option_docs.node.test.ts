@@ -39,6 +39,13 @@ function parseDefault(text: string): unknown {
   return literal && JSON.parse(literal);
 }
 
+/** Returns an option's value if no option is set. One computed default can depend on another. */
+function getDefault(table: AnyTable, name: string): unknown {
+  const defaultValue = table[name]?.defaultValue;
+  const settings = new Proxy({}, { get: (_, other: string) => getDefault(table, other) });
+  return typeof defaultValue === "function" ? defaultValue(settings, {}) : defaultValue;
+}
+
 for (const [folder, type, table] of TABLES) {
   describe(`the docstrings of ${type}`, () => {
     const docstrings = readDocstrings(folder, type);
@@ -54,11 +61,7 @@ for (const [folder, type, table] of TABLES) {
         if (typeof defaultValue !== "function") {
           expect([name, documented]).toEqual([name, defaultValue]);
         } else if (documented !== undefined) {
-          const defaults = Object.entries(table).map(([name, row]) => [name, row.defaultValue]);
-          expect([name, documented]).toEqual([
-            name,
-            defaultValue(Object.fromEntries(defaults), {}),
-          ]);
+          expect([name, documented]).toEqual([name, getDefault(table, name)]);
         }
       }
     });

@@ -7,6 +7,7 @@ import {
   ClientConfigStore,
   enableClientConfigs,
   type FakeClusterOptions,
+  memoryDial,
 } from "kafka-wire/testing";
 import { toClientOptions } from "../../codec/client/properties/read.ts";
 import { Deployment, ONE_PARTITION } from "../support/kit.ts";
@@ -65,6 +66,16 @@ describe("connect.timeout.ms", () => {
         await sending;
       }));
   }
+
+  it("allows a TCP handshake that takes longer than the usual setup timeouts", () =>
+    new Deployment({ ...ONE_PARTITION, brokers: 1 }).run(async (deployment) => {
+      const dial = memoryDial(deployment.cluster.brokers, { clock: deployment.clock });
+      const producer = await deployment.connectProducer({
+        ...toClientOptions({ "connect.timeout.ms": "45000" }),
+        dialer: (target, signal) => deployment.sleep(40_000).then(() => dial(target, signal)),
+      });
+      expect(await producer.send({ topic: "orders", value: "a" })).toMatchObject({ offset: 0n });
+    }));
 });
 
 describe("broker.redirector", () => {
@@ -227,6 +238,28 @@ describe("dynamic configuration", () => {
       expect(listRequests(deployment, consumer, "JoinGroup")).toHaveLength(joins);
       expect(values).toEqual(["before", "after"]);
     }));
+
+  for (const strategy of ["range", "cooperative-sticky"] as const) {
+    it(`keeps a ${strategy} member whose new session is shorter than its old heartbeat interval`, () =>
+      run(async (deployment, store) => {
+        const lost: unknown[] = [];
+        const consumer = await deployment.connectConsumer({
+          ...shop,
+          groupId: "billing",
+          partitionAssignmentStrategy: [strategy],
+          heartbeatIntervalMs: 14_000,
+          enableAutoCommit: false,
+          onPartitionsLost: (partitions) => void lost.push(partitions),
+        });
+        collect(consumer);
+        await deployment.until(() => consumer.assignment().length > 0);
+        store.put("shop", "session.timeout.ms", "6000");
+        store.put("shop", "heartbeat.interval.ms", "1000");
+        expect(await measureHeartbeats(deployment, consumer)).toBe(1);
+        expect(listSessionTimeouts(deployment, consumer)).toEqual([45_000, 6_000]);
+        expect(lost).toEqual([]);
+      }));
+  }
 
   it("rolls back a session timeout that the coordinator rejects, and does not try it again", () =>
     run(async (deployment, store) => {

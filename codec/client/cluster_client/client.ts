@@ -163,9 +163,9 @@ export class BaseClient {
     this.stalls = new StallMonitor(settings.clock, this.emit);
     this.#settings = settings;
     this.machine = machine;
-    const onRenewalFailed = (error: ClientError) =>
+    const onTokenWarning = (error: ClientError) =>
       this.emit({ type: "retrying", level: "warn", error });
-    const config = { ...settings, onRenewalFailed };
+    const config = { ...settings, onTokenWarning };
     this.driver = new Driver(machine, config, (event: MachineEvent) => this.#handleEvent(event));
   }
 

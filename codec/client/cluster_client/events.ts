@@ -46,7 +46,7 @@ export type ClientEvent =
      * is repeated every minute.
      */
     | { readonly type: "requestsDropped"; readonly api: string; readonly version: number }
-    /** A request to a broker or for an OAuth token has failed, and will be sent again. */
+    /** A request has failed and will be sent again, or a request for an OAuth token is slow. */
     | { readonly type: "retrying"; readonly error: ClientError }
     /**
      * Something that the client is trying to do has made no progress for ten seconds, and `error`

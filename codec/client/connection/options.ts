@@ -90,9 +90,15 @@ export interface ConnectionOptions {
    * Lets the connect timeout double after each failure, up to this value. By default it is fixed.
    */
   readonly connectTimeoutMaxMs?: number | undefined;
-  /** The time allowed for redirection, DNS, TCP, TLS and SASL together (KIP-601). Default 10000. */
+  /**
+   * The time allowed for redirection, DNS, TCP, TLS and SASL together (KIP-601). Default 10000, or
+   * twice `connectTimeoutMs` if that is more.
+   */
   readonly socketConnectionSetupTimeoutMs?: number | undefined;
-  /** The setup timeout doubles after each failure, up to this value. Default 30000. */
+  /**
+   * The setup timeout doubles after each failure, up to this value. Default 30000, but at least
+   * `socketConnectionSetupTimeoutMs`, and at least twice the longest connect timeout.
+   */
   readonly socketConnectionSetupTimeoutMaxMs?: number | undefined;
   /** The time to wait for a response before the connection is closed. Default 30000. */
   readonly requestTimeoutMs?: number | undefined;
@@ -170,6 +176,11 @@ function isUnparsedRules(value: unknown): boolean {
     typeof value === "object" && value !== null && typeof Object(value).evaluate !== "function";
 }
 
+/** Returns a setup timeout that outlasts a connect timeout, with time for jitter, TLS and SASL. */
+function toSetupTimeoutMs(connectTimeoutMs: number | null): number {
+  return Math.min(2 * (connectTimeoutMs ?? 0), MAX_TIMEOUT_MS);
+}
+
 export const SHARED_OPTIONS: OptionTable<SharedSettings> = /* @__PURE__ */ (() => ({
   seed: required({ expected: "an integer", test: Number.isSafeInteger }),
   clientId: property("client.id", nullable(aProtocolString), "kafka-wire"),
@@ -201,12 +212,15 @@ export const SHARED_OPTIONS: OptionTable<SharedSettings> = /* @__PURE__ */ (() =
   socketConnectionSetupTimeoutMs: property(
     "socket.connection.setup.timeout.ms",
     anInteger(1),
-    10_000,
+    ({ connectTimeoutMs }: SharedSettings) => Math.max(10_000, toSetupTimeoutMs(connectTimeoutMs)),
   ),
   socketConnectionSetupTimeoutMaxMs: property(
     "socket.connection.setup.timeout.max.ms",
     anInteger(1),
-    30_000,
+    ({ socketConnectionSetupTimeoutMs, connectTimeoutMs, connectTimeoutMaxMs }: SharedSettings) => {
+      const longestConnectMs = connectTimeoutMs === null ? null : connectTimeoutMaxMs;
+      return Math.max(30_000, socketConnectionSetupTimeoutMs, toSetupTimeoutMs(longestConnectMs));
+    },
   ),
   requestTimeoutMs: property("request.timeout.ms", anInteger(1), 30_000),
   connectionsMaxIdleMs: property(

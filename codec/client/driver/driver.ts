@@ -32,8 +32,9 @@ export interface DriverConfig {
   readonly dialer: Dialer;
   readonly clock: Clock;
   readonly sasl?: SaslOptions | undefined;
-  /** Called if an OAuth token could not be renewed, while the old token is still valid. */
-  readonly onRenewalFailed?: (error: ClientError) => void;
+  readonly socketConnectionSetupTimeoutMs: number;
+  /** Called if a request for an OAuth token is slow, or fails while the old token is valid. */
+  readonly onTokenWarning?: (error: ClientError) => void;
 }
 
 type Action = ConnectionAction & { readonly connection?: string };
@@ -74,8 +75,9 @@ export class Driver<Input, Event extends MachineEvent> {
   ) {
     this.#machine = machine;
     this.#config = config;
-    this.#sasl = config.sasl && shareToken(config.sasl, config.clock, config.onRenewalFailed);
-    this.#timer = new DeadlineTimer(config.clock, () => {
+    const { sasl, clock, socketConnectionSetupTimeoutMs, onTokenWarning } = config;
+    this.#sasl = sasl && shareToken(sasl, clock, socketConnectionSetupTimeoutMs, onTokenWarning);
+    this.#timer = new DeadlineTimer(clock, () => {
       this.handle({ type: "tick" } as Input);
       afterInput();
     });

@@ -42,12 +42,17 @@ const DEFAULT_LIFETIME_MS = 60_000;
  */
 const RENEWAL_WAIT_MS = 1_000;
 /**
- * The timeout of a request to the token endpoint. All logins share one request, so a request that
- * hangs blocks them for this long. With 8 seconds or more, a connection's setup timeout or the
- * first stall warning could come first, and neither would name the endpoint as the cause. With 5
- * seconds or less, the request would time out while the resolver waits to repeat a lost DNS query.
+ * A request to the token endpoint gets this fraction of the setup timeout. All logins share one
+ * request, so a request that hangs blocks them for that long. With 0.8 or more, jitter could make
+ * a connection's setup timeout come first, and its error does not name the endpoint.
  */
-const REQUEST_TIMEOUT_MS = 7_000;
+const REQUEST_TIMEOUT_FACTOR = 0.7;
+/**
+ * The least time that a request gets. With 5 seconds or less, it would time out while the resolver
+ * waits to repeat a lost DNS query. A request that has more time causes a warning at this point,
+ * because the stall warning that follows at 10 seconds does not name the endpoint.
+ */
+const SLOW_REQUEST_MS = 7_000;
 /**
  * The pause after a failed request to the endpoint, which doubles up to `MAX_BACKOFF_MS`. All
  * connections share it. Otherwise each of their retries would send another request.
@@ -59,15 +64,17 @@ const MAX_BACKOFF_MS = 5_000;
  * Replaces OAuth's client credentials by a `TokenCache`, and returns other options as they are. The
  * result is a valid `sasl` option, with which several clients share one token.
  *
- * @param onRenewalFailed Called if a renewal fails while the old token is still valid. Logins then
- *   succeed with the old token, so the failure would otherwise go unnoticed.
+ * @param setupTimeoutMs The setup timeout of the connections that log in.
+ * @param onWarning Called for problems that fail no login, and would otherwise go unnoticed: a slow
+ *   request, or a renewal that fails while the old token is still valid.
  */
 export function shareToken(
   sasl: SaslOptions,
   clock: Clock,
-  onRenewalFailed: (error: ClientError) => void = () => {},
+  setupTimeoutMs: number,
+  onWarning: (error: ClientError) => void = () => {},
 ): SaslLogin {
-  return hasClientCredentials(sasl) ? new TokenCache(sasl, clock, onRenewalFailed) : sasl;
+  return hasClientCredentials(sasl) ? new TokenCache(sasl, clock, setupTimeoutMs, onWarning) : sasl;
 }
 
 interface CachedToken {
@@ -82,7 +89,8 @@ export class TokenCache implements SaslAuthenticator {
   readonly mechanism = "OAUTHBEARER";
   readonly #options: OAuthClientCredentialsOptions;
   readonly #clock: Clock;
-  readonly #onRenewalFailed: (error: ClientError) => void;
+  readonly #timeoutMs: number;
+  readonly #onWarning: (error: ClientError) => void;
   #token: CachedToken | undefined;
   #request: TokenRequest | undefined;
   /**
@@ -94,11 +102,16 @@ export class TokenCache implements SaslAuthenticator {
   constructor(
     options: OAuthClientCredentialsOptions,
     clock: Clock,
-    onRenewalFailed: (error: ClientError) => void,
+    setupTimeoutMs: number,
+    onWarning: (error: ClientError) => void,
   ) {
     this.#options = options;
     this.#clock = clock;
-    this.#onRenewalFailed = onRenewalFailed;
+    this.#timeoutMs = Math.max(
+      Math.round(REQUEST_TIMEOUT_FACTOR * setupTimeoutMs),
+      SLOW_REQUEST_MS,
+    );
+    this.#onWarning = onWarning;
   }
 
   start(signal: AbortSignal): SaslExchange {
@@ -142,7 +155,14 @@ export class TokenCache implements SaslAuthenticator {
 
   #startRequest(): TokenRequest {
     const getAgeMs = startStopwatch(this.#clock);
-    return new TokenRequest(this.#options, this.#clock, (outcome) => {
+    const cancelWarning = this.#clock.schedule(SLOW_REQUEST_MS, () => {
+      if (this.#timeoutMs === SLOW_REQUEST_MS) return; // The request fails now instead.
+      const { reason, problem } = createTimeoutError(this.#options, SLOW_REQUEST_MS);
+      const outcome = "The client is still waiting for it.";
+      this.#onWarning(createFailureError("get a token", { reason, problem, outcome }));
+    });
+    return new TokenRequest(this.#options, this.#clock, this.#timeoutMs, (outcome) => {
+      cancelWarning();
       this.#request = undefined;
       if (outcome === "abandoned") return;
       if (outcome instanceof Error) return this.#recordFailure(outcome);
@@ -159,7 +179,7 @@ export class TokenCache implements SaslAuthenticator {
     if (!this.#hasUsableToken) return;
     const { reason, problem } = error;
     const outcome = "The current token is used until it expires.";
-    this.#onRenewalFailed(createFailureError("renew the token", { reason, problem, outcome }));
+    this.#onWarning(createFailureError("renew the token", { reason, problem, outcome }));
   }
 }
 
@@ -186,14 +206,15 @@ class TokenRequest {
   constructor(
     options: OAuthClientCredentialsOptions,
     clock: Clock,
+    timeoutMs: number,
     onEnd: (outcome: Outcome) => void,
   ) {
     const { signal } = this.#controller;
     this.#onEnd = onEnd;
     this.overdue = sleep(clock, RENEWAL_WAIT_MS, signal);
     this.outcome = new Promise((resolve) => this.#resolve = resolve);
-    this.#cancelTimeout = clock.schedule(REQUEST_TIMEOUT_MS, () => {
-      this.#end(endpointError(options, `has not responded within ${REQUEST_TIMEOUT_MS} ms`));
+    this.#cancelTimeout = clock.schedule(timeoutMs, () => {
+      this.#end(createTimeoutError(options, timeoutMs));
     });
     requestToken(options, signal).then(this.#end, this.#end);
   }
@@ -216,6 +237,10 @@ class TokenRequest {
     this.#onEnd(outcome);
     this.#resolve(outcome);
   };
+}
+
+function createTimeoutError(options: OAuthClientCredentialsOptions, waitedMs: number): ClientError {
+  return endpointError(options, `has not responded within ${waitedMs} ms`);
 }
 
 /**

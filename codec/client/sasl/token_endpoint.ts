@@ -13,7 +13,7 @@ import { isBearerToken } from "./oauth_bearer.ts";
 /** A token as the endpoint has issued it. */
 export interface IssuedToken {
   readonly text: string;
-  /** How long the token is valid, or `undefined` if that is unknown. */
+  /** How long the token is valid: 0 or less if it has expired, or `undefined` if unknown. */
   readonly lifetimeMs: number | undefined;
 }
 
@@ -55,10 +55,12 @@ export async function requestToken(
   if (!isBearerToken(text)) {
     throw endpointError(options, `responded with HTTP status ${status}, but without a valid token`);
   }
-  // Prefer `expires_in`, which some endpoints send as a string. The token's `exp` claim is only the
-  // fallback, because it is an absolute time and this host's clock may be wrong.
-  const lifetimesMs = [1000 * Number(body["expires_in"]), readExpiryMs(text) - Date.now()];
-  return { text, lifetimeMs: lifetimesMs.find((ms) => ms > 0 && ms < Infinity) };
+  // Either lifetime can be too long: `expires_in` if a gateway has cached the response, and the
+  // token's `exp` claim if this host's clock is behind. Renewing early only costs a request, so the
+  // shorter lifetime applies. Some endpoints send `expires_in` as a string.
+  const lifetimesMs = [1000 * parseFloat(`${body["expires_in"]}`), readExpiryMs(text) - Date.now()]
+    .filter(Number.isFinite);
+  return { text, lifetimeMs: lifetimesMs.length > 0 ? Math.min(...lifetimesMs) : undefined };
 }
 
 /** Returns an error about the endpoint. It names only the host, because a URL can contain a key. */
@@ -119,7 +121,7 @@ function parseJson(text: string): Json {
 function readExpiryMs(token: string): number {
   const claims = (token.split(".")[1] ?? "").replaceAll("-", "+").replaceAll("_", "/");
   const bytes = parseBase64(claims.padEnd(4 * Math.ceil(claims.length / 4), "="));
-  return 1000 * Number(parseJson(new TextDecoder().decode(bytes))["exp"]);
+  return 1000 * parseFloat(`${parseJson(new TextDecoder().decode(bytes))["exp"]}`);
 }
 
 function toStatusError(

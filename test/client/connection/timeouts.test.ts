@@ -48,6 +48,22 @@ describe("Connection connect and setup timeouts", () => {
       expect(waitForFailure(paused)).toEqual([reason, 50]);
     });
   }
+  for (const connectTimeoutMs of [9_000, 20_000, 60_000, 2 ** 31 - 1]) {
+    it(`allow a connect timeout of ${connectTimeoutMs} ms without any other option`, () => {
+      for (let seed = 1; seed <= 16; seed++) {
+        const conn = dial(new ConnectionHarness({ connectTimeoutMs, seed }));
+        expect(waitForFailure(conn)).toEqual(["CONNECT_TIMEOUT", connectTimeoutMs]);
+      }
+    });
+  }
+  it("keep a setup timeout or a maximum that is set below the connect timeout", () => {
+    for (const options of [{ socketConnectionSetupTimeoutMs: 8_000 }, NO_JITTER]) {
+      const conn = dial(new ConnectionHarness({ ...options, connectTimeoutMs: 20_000 }));
+      const [reason, ms] = waitForFailure(conn);
+      expect(reason).toBe("SETUP_TIMEOUT");
+      expect(ms).toBeLessThanOrEqual(10_000);
+    }
+  });
   it("leave only the setup timeout if connectTimeoutMs is null", () => {
     const conn = dial(new ConnectionHarness({ ...NO_JITTER, connectTimeoutMs: null }));
     expect(waitForFailure(conn)).toEqual(["SETUP_TIMEOUT", 10_000]);
@@ -79,6 +95,18 @@ describe("Connection after repeated failures", () => {
       { connectTimeoutMs: 1_000, connectTimeoutMaxMs: 4_000 },
       timeout,
       [[800, 1_200], [1_600, 2_400], [3_200, 4_000], [3_200, 4_000]],
+    ],
+    [
+      "lets the connect timeout grow beyond 30 seconds",
+      { connectTimeoutMs: 10_000, connectTimeoutMaxMs: 80_000 },
+      timeout,
+      [[8_000, 12_000], [16_000, 24_000], [32_000, 48_000], [64_000, 80_000]],
+    ],
+    [
+      "keeps a setup timeout of more than 30 seconds",
+      { connectTimeoutMs: null, socketConnectionSetupTimeoutMs: 60_000 },
+      timeout,
+      Array(2).fill([60_000, 60_000]),
     ],
     [
       "doubles the setup timeout (KIP-601)",

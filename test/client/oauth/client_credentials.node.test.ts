@@ -1,5 +1,6 @@
 // test/interop/security/oauth.ts repeats the main cases with a real endpoint and a real broker.
 
+import { Buffer } from "node:buffer";
 import { inspect } from "node:util";
 import { describe, expect } from "vitest";
 import { type ClusterClient, OptionsError } from "kafka-wire";
@@ -20,6 +21,7 @@ import {
   SECRET,
 } from "./endpoint.ts";
 
+const SETUP_TIMEOUT_MS = 10_000;
 const SECRETS = new RegExp(`s3cret|t0ken|${btoa(`orders:${SECRET}`).slice(0, 16)}`);
 
 function callAllNodes(client: ClusterClient, timeoutMs = 60_000): Promise<unknown> {
@@ -40,6 +42,12 @@ async function keepBusy(t: OAuthDeployment, client: ClusterClient, untilMs: numb
 async function logIn(cache: object): Promise<string> {
   const exchange = (cache as SaslAuthenticator).start(new AbortController().signal);
   return new TextDecoder().decode((await exchange.respond(null)).token);
+}
+
+/** Returns a JWT whose claims, in base64url, have several of both "-" and "_". */
+function createJwt(remainingSeconds: number): string {
+  const claims = { n: "??????>>>>>>", exp: Math.floor(Date.now() / 1000) + remainingSeconds };
+  return `e30.${Buffer.from(JSON.stringify(claims)).toString("base64url")}.x`;
 }
 
 function listWarnings(t: OAuthDeployment): string[] {
@@ -70,18 +78,26 @@ describe("the token of a client", () => {
     expect(t.logins.at(-1)).not.toBe("t0ken-1");
   });
 
-  const claims = () => btoa(`{"n":"??>>","exp":${Math.floor(Date.now() / 1000) + 400}}`);
-  const toJwt = () =>
-    `e30.${claims().replaceAll("/", "_").replaceAll("+", "-").replace(/=+$/, "")}.x`;
   const LIFETIMES: [name: string, getFields: () => object, lifetimeMs: number][] = [
     ["expires_in as a string", () => ({ expires_in: "400" }), 400_000],
-    ["exp if expires_in is missing", () => ({ expires_in: null, access_token: toJwt() }), 400_000],
+    [
+      "exp if expires_in is missing",
+      () => ({ expires_in: null, access_token: createJwt(400) }),
+      400_000,
+    ],
+    ["exp if that is shorter", () => ({ expires_in: 3600, access_token: createJwt(400) }), 400_000],
+    [
+      "expires_in if that is shorter",
+      () => ({ expires_in: 400, access_token: createJwt(3600) }),
+      400_000,
+    ],
+    ["a minute if expires_in is empty", () => ({ expires_in: "" }), 60_000],
     ["a minute if nothing states it", () => ({ expires_in: undefined }), 60_000],
   ];
   for (const [name, getFields, lifetimeMs] of LIFETIMES) {
     scenario(`has the lifetime of ${name}`, async (t) => {
       t.respond = () => t.issue(getFields());
-      const cache = shareToken(SASL, t.clock);
+      const cache = shareToken(SASL, t.clock, SETUP_TIMEOUT_MS);
       const counts: number[] = [];
       for (const part of [0.01, 0.4, 0.2]) {
         await t.sleep(part * lifetimeMs);
@@ -89,6 +105,20 @@ describe("the token of a client", () => {
         counts.push(t.requests.length);
       }
       expect(counts).toEqual([1, 1, 2]);
+    });
+  }
+
+  const EXPIRED = {
+    "expires_in is 0": () => ({ expires_in: 0 }),
+    "exp has passed": () => ({ expires_in: 3600, access_token: createJwt(-5) }),
+  };
+  for (const [name, getFields] of Object.entries(EXPIRED)) {
+    scenario(`is used for only one login if ${name}`, async (t) => {
+      const cache = shareToken(SASL, t.clock, SETUP_TIMEOUT_MS);
+      t.respond = () => t.issue(getFields());
+      expect(await logIn(cache)).toContain(`Bearer ${[...t.expiries.keys()][0]}`);
+      t.respond = undefined;
+      expect(await logIn(cache)).toContain("Bearer t0ken-2");
     });
   }
 
@@ -131,7 +161,7 @@ describe("an outage of the token endpoint", () => {
   }
 
   scenario("fails no login in the pause after a request while the token is valid", async (t) => {
-    const cache = shareToken(SASL, t.clock);
+    const cache = shareToken(SASL, t.clock, SETUP_TIMEOUT_MS);
     const first = await logIn(cache);
     t.respond = OUTAGES["responds with 503"];
     await t.sleep(0.6 * LIFETIME_MS);
@@ -142,7 +172,7 @@ describe("an outage of the token endpoint", () => {
   scenario(
     "has pauses of at most five seconds, which start short again the next time",
     async (t) => {
-      const cache = shareToken(SASL, t.clock);
+      const cache = shareToken(SASL, t.clock, SETUP_TIMEOUT_MS);
       for (const [failures, pauseMs] of [[10, 5_000], [1, 100]] as const) {
         t.respond = OUTAGES["responds with 503"];
         for (let i = 0; i < failures; i++) {
@@ -204,7 +234,7 @@ describe("an outage of the token endpoint", () => {
 
   scenario("continues a request when only one of its connections ends", async (t) => {
     t.respond = () => t.sleep(3_000).then(() => t.issue());
-    const cache = shareToken(SASL, t.clock) as SaslAuthenticator;
+    const cache = shareToken(SASL, t.clock, SETUP_TIMEOUT_MS) as SaslAuthenticator;
     const [first, second] = [new AbortController(), new AbortController()];
     const logins = [first, second].map(({ signal }) => cache.start(signal).respond(null));
     first.abort();
@@ -260,6 +290,20 @@ describe("connecting", () => {
     });
   }
 
+  scenario("waits for a slow endpoint if the setup timeout allows it", async (t) => {
+    t.respond = () => t.sleep(40_000).then(() => t.issue());
+    await t.connectProducer({ ...LOGIN, socketConnectionSetupTimeoutMs: 60_000 });
+    expect(t.requests.length).toBe(1);
+    expect(listWarnings(t)[0]).toMatch(/login.example.com has not responded .* still waiting/);
+  });
+
+  scenario("names an endpoint that hangs before a longer setup timeout expires", async (t) => {
+    t.respond = () => hang();
+    const options = { ...LOGIN, socketConnectionSetupTimeoutMs: 20_000 };
+    const error = await catchClientError(t.connectBroker(options));
+    expect(error.problem).toContain("login.example.com has not responded within 14000 ms");
+  });
+
   scenario("hides an error code that repeats the secret, or a part of it", async (t) => {
     for (const code of ["plain_words", "wrong_plain_words", "plain"]) {
       t.respond = () => json(401, { error: code });
@@ -270,7 +314,7 @@ describe("connecting", () => {
   });
 
   scenario("sends the extensions to the broker", async (t) => {
-    const cache = shareToken({ ...SASL, extensions: { pool: "p" } }, t.clock);
+    const cache = shareToken({ ...SASL, extensions: { pool: "p" } }, t.clock, SETUP_TIMEOUT_MS);
     expect(await logIn(cache)).toBe("n,,\x01auth=Bearer t0ken-1\x01pool=p\x01\x01");
   });
 
@@ -278,8 +322,8 @@ describe("connecting", () => {
     "sends trimmed credentials, URL-encoded on request, and follows no redirect",
     async (t) => {
       const sasl = { ...SASL, clientSecret: `${SECRET}\n`, scope: "a:b c" };
-      await logIn(shareToken(sasl, t.clock));
-      await logIn(shareToken({ ...sasl, headerUrlencode: true }, t.clock));
+      await logIn(shareToken(sasl, t.clock, SETUP_TIMEOUT_MS));
+      await logIn(shareToken({ ...sasl, headerUrlencode: true }, t.clock, SETUP_TIMEOUT_MS));
       const request = (secret: string, scope: string) => ({
         headers: { authorization: `Basic ${btoa(`orders:${secret}`)}` },
         body: `grant_type=client_credentials&scope=${scope}`,
@@ -294,7 +338,7 @@ describe("connecting", () => {
 
   scenario("uses an ID token if there is no access token, as Java does", async (t) => {
     t.respond = () => json(200, { id_token: "t0ken" });
-    expect(await logIn(shareToken(SASL, t.clock))).toContain("Bearer t0ken");
+    expect(await logIn(shareToken(SASL, t.clock, SETUP_TIMEOUT_MS))).toContain("Bearer t0ken");
   });
 
   const INVALID: [change: object, setting: string][] = [
@@ -316,13 +360,30 @@ describe("connecting", () => {
 });
 
 describe("checkCluster", () => {
-  const check = ({ cluster: { brokers, bootstrapServers }, clock }: OAuthDeployment) =>
-    checkCluster({ ...LOGIN, bootstrapServers, clock, dialer: memoryDial(brokers, { clock }) });
+  const check = (
+    { cluster: { brokers, bootstrapServers }, clock }: OAuthDeployment,
+    options = {},
+  ) =>
+    checkCluster({
+      ...LOGIN,
+      ...options,
+      bootstrapServers,
+      clock,
+      dialer: memoryDial(brokers, { clock }),
+    });
 
   scenario("uses one token for all brokers", async (t) => {
     expect((await check(t)).findings.filter(({ severity }) => severity === "error")).toEqual([]);
     expect(t.logins.length).toBeGreaterThan(2);
     expect(t.requests.length).toBe(1);
+  });
+
+  scenario("waits for the endpoint as the client would, within its own timeout", async (t) => {
+    t.respond = () => t.sleep(8_000).then(() => t.issue());
+    const options = { socketConnectionSetupTimeoutMs: 30_000 };
+    expect((await check(t, options)).findings[0]!.title).toContain("gets no OAuth token");
+    const { findings } = await check(t, { ...options, timeoutMs: 60_000 });
+    expect(findings.filter(({ severity }) => severity === "error")).toEqual([]);
   });
 
   const FINDINGS: [name: string, OAuthDeployment["respond"], title: string, advice: string][] = [

@@ -366,6 +366,8 @@ export class ClassicMembership extends Membership {
     const kept = new Set(target.map(formatPartition));
     this.#needsJoin = isOutdated || claimed.some((it) => !kept.has(formatPartition(it)));
     this.isJoining = false;
+    // The next heartbeat was scheduled for the old session, and may be too late for a shorter one.
+    if (sessionTimeoutMs < this.sessionTimeoutMs) this.requestHeartbeat();
     this.#joined = { topics, sessionTimeoutMs };
     this.setIdentity({ memberId, generation: generationId });
     this.renewLease(sentMs, true);

@@ -162,10 +162,6 @@ function readOptions(args: Arguments, table: AnyTable, defaults: Properties): Cl
   const [timeoutMs] = args.getIntegers("timeout", 1, MAX_INT32);
   return {
     defaultApiTimeoutMs: DEFAULT_TIMEOUT_MS,
-    // The setup timeout includes the connect timeout, and must not cut a longer one short.
-    ...(connectTimeoutMs !== undefined && {
-      socketConnectionSetupTimeoutMs: Math.min(connectTimeoutMs + 10_000, MAX_INT32),
-    }),
     ...settings,
     ...(servers !== undefined && { bootstrapServers: servers }),
     ...(controllers !== undefined && { bootstrapControllers: controllers }),
