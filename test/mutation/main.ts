@@ -16,6 +16,7 @@ const SOURCES = listFiles("codec/client", /\.ts$/);
 const NODE_TESTS = [
   "test/client/cluster_client/credentials.node.test.ts",
   "test/client/connection/credentials.node.test.ts",
+  "test/client/oauth/client_credentials.node.test.ts",
   "test/client/properties.node.test.ts",
   "test/client/tracing.node.test.ts",
 ];

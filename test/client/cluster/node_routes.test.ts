@@ -80,6 +80,19 @@ describe("Leader hints (KIP-951)", () => {
     });
   }
 
+  it("move a call that is waiting for the old leader to accept a connection", () => {
+    const h = startCluster({}, [1, 2, 3]).connect(2, 3).kill(1, "blackHole").run(1_000);
+    const waiting = h.patchMetadata(() => ({ brokers: [] })).call(LEADER, FETCH);
+    h.finish(moveReplica(h, 2).call({ node: 3 }, FETCH));
+    expect(h.servedBy(waiting, 20)).toBe(2);
+  });
+
+  it("replace the connection to a new leader whose address has changed", () => {
+    const h = startCluster().connect(1, 2).moveNode(2, "new.test");
+    h.finish(moveReplica(h, 2).call({ node: 1 }, FETCH));
+    expect(h.connect(2).dials.at(-1)).toContain("new.test:9092");
+  });
+
   it("redirect calls with a leader route without a backoff or a refresh", () => {
     const h = moveReplica(startCluster().connect(1, 2), 2);
     h.patchMetadata(() => ({ brokers: [] }));

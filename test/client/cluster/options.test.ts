@@ -241,3 +241,9 @@ describe("parseBootstrapList", () => {
     ]);
   });
 });
+
+it("Cluster says which bootstrap server has an invalid host", () => {
+  const create = (bootstrapServers: string) => () => new Cluster({ bootstrapServers, seed: 1 });
+  expect(create("10.0.0.256:9092")).toThrow("the value has no valid IPv4 address");
+  expect(create("b1:9092,b 2:9092")).toThrow("entry 2 of 2 has no valid host name");
+});

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { ClusterOptions } from "kafka-wire/client-parts";
 import { Metadata } from "kafka-wire/messages/metadata";
 import {
+  BOOTSTRAP,
   CLUSTER_ID,
   ClusterHarness,
   COORDINATOR,
@@ -50,6 +51,26 @@ describe("Cluster rebootstrap when no node is available (KIP-899)", () => {
     expect(h.refresh().requestRefresh().run(10_000).events("rebootstrapped")).toEqual([]);
   });
 
+  for (
+    const [reason, connectTimeoutMs, dials] of [["CONNECT_TIMEOUT", 1_000, 2], [
+      "SETUP_TIMEOUT",
+      null,
+      1,
+    ]] as const
+  ) {
+    it(`${dials > 1 ? "waits" : "does not wait"} for a node's second address after ${reason}`, () => {
+      // Node 2 has one address, and stays in its backoff.
+      const redirector = "b1.test => first.test | second.test";
+      const h = new ClusterHarness({ redirector, connectTimeoutMs, reconnectBackoffMs: 20_000 }, {
+        nodes: [1, 2],
+      });
+      h.setMode("blackHole", "first.test:9092", "second.test:9092").setMode("down", 2);
+      h.start().kill(BOOTSTRAP).requestRefresh().runUntilNext("rebootstrapped");
+      expect(h.disconnects.filter((it) => it.endsWith(reason))).toHaveLength(dials);
+      expect(h.events("rebootstrapped")).toEqual([{ cause: "no-node" }]);
+    });
+  }
+
   it("backs off from 1 to 30 seconds while nothing is reachable, and resolves the host each time", () => {
     const h = loseNodes(start().setMode("down")).run(HOUR_MS / 4);
     const delays = intervals(h.times("rebootstrapped"));
@@ -65,6 +86,12 @@ describe("Cluster rebootstrap when no node is available (KIP-899)", () => {
     const h = loseNodes(start().setMode("down")).run(200_000).setMode("normal");
     const lostMs = h.runUntilNext("nodesChanged").setMode("down", 1, 2).requestRefresh().now;
     expect(h.runUntilNext("rebootstrapped").now - lostMs).toBeLessThanOrEqual(1_000);
+  });
+
+  it("starts with short pauses again in the next outage", () => {
+    const h = loseNodes(start().setMode("down")).run(200_000).setMode("normal");
+    h.runUntilNext("nodesChanged").setMode("down").requestRefresh().runUntilNext("rebootstrapped");
+    expect(h.measure(() => h.runUntilNext("rebootstrapped"))).toBeLessThan(10_000);
   });
 });
 

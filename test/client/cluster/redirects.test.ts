@@ -122,6 +122,18 @@ describe("Changing the redirector of a cluster", () => {
       .toEqual(["n:1/main.2 gw1.test:9092", "n:1/main.3 b1.test:9092"]);
   });
 
+  it("replaces a connection if the new redirector is asynchronous", () => {
+    const h = start(null).connect(1);
+    h.handle({ type: "setRedirector", redirector: () => Promise.resolve(null) });
+    expect(h.states.get("n:1/main")).toBe("closed");
+  });
+
+  it("closes a connection that the new rules reject", () => {
+    expect(setRules(start(null).connect(1), "b1.test => reject").states.get("n:1/main")).toBe(
+      "closed",
+    );
+  });
+
   it("moves queued calls from a connection attempt to the new target", () => {
     const h = start(null).setMode("blackHole", 1);
     const id = h.call({ node: 1 });

@@ -110,6 +110,27 @@ describe("a cluster client", () => {
       }]);
     }));
 
+  it("keeps the caller's topic ID even if it has cached another for that name", () =>
+    withClient("cluster", async (world, client) => {
+      await world.run(client.call(Produce, produce(), { route }));
+      const stale = produce({ name: "orders", topicId: "AAAAAAAAAAAAAAAAAAAABw" });
+      const request = { ...stale, topicData: [...stale.topicData, ...produce().topicData] };
+      const { responses } = await world.run(client.call(Produce, request, { retries: 0 }));
+      expect(responses.map(({ partitionResponses }) => partitionResponses[0]!.errorCode).sort())
+        .toEqual([ErrorCode.NONE, ErrorCode.UNKNOWN_TOPIC_ID]);
+    }));
+
+  it("looks up an ID if another topic of the request has no name", () =>
+    withClient("cluster", async (world, client) => {
+      const { topicId } = world.cluster.createTopic({ name: "other" });
+      const topicData = [...produce().topicData, ...produce({ topicId }).topicData];
+      const { responses } = await world.run(client.call(Produce, { ...produce(), topicData }));
+      expect(responses.map(({ partitionResponses }) => partitionResponses[0]!.errorCode)).toEqual([
+        0,
+        0,
+      ]);
+    }));
+
   it("throws instead of sending a zero ID or an empty name", () =>
     withClient("cluster", async (world, client) => {
       const { topicId } = world.cluster.topic("orders")!;
@@ -219,8 +240,16 @@ describe("createSendCommand", () => {
       const versions = { [DeleteTopics.key]: { min, max: 6 } };
       return createSendCommand(DeleteTopics, { id: 1, message: { topicNames: ["t"] }, versions });
     };
-    expect(create(1).apiVersion).toBe(5);
+    expect([create(1).apiVersion, create(5).apiVersion]).toEqual([5, 5]);
     expect(() => create(6)).toThrow("Use topics instead");
+  });
+
+  it("moves the topics of DeleteTopics to topicNames in version 5, unless both are set", () => {
+    const versions = { [DeleteTopics.key]: { min: 1, max: 5 } };
+    const encode = (message: object) =>
+      createSendCommand(DeleteTopics, { id: 1, message, versions }).body;
+    expect(encode({ topics: [{ name: "t" }] })).toEqual(encode({ topicNames: ["t"] }));
+    expect(() => encode({ topics: [{ name: "t" }], topicNames: ["u"] })).toThrow(EncodeError);
   });
 
   it("knows every API in which IDs replace topic names", () => {

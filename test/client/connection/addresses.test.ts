@@ -109,6 +109,11 @@ describe("Connection address selection", () => {
     const conn = failOpen(dial(new ConnectionHarness({ addressFamily: 4 }), ["10.0.0.1"]));
     expect(conn.last("disconnected").detail.message).not.toMatch(/excluded/);
   });
+  it("names the dialled address only in the failure of the attempt that has dialled it", () => {
+    const conn = failOpen(dial(new ConnectionHarness()));
+    expect(conn.last("disconnected").detail.message).toContain("dialled 10.0.0.1:9092");
+    expect(dial(conn, []).last("disconnected").detail.message).not.toContain("dialled");
+  });
   it("passes the host name to a transport that resolves names itself", () => {
     const conn = new ConnectionHarness({ transport: { resolve: false } });
     expect(withoutSeq(conn.step({ type: "connect" }))).toEqual([
@@ -137,6 +142,11 @@ describe("Connection retarget command", () => {
       setupFailures: 1,
       detail: { advertised: { host: "b9.internal", port: 9093 } },
     });
+  });
+  it("continues with the next address if only the rack has changed", () => {
+    const conn = failOpen(dial(new ConnectionHarness(), ["10.0.0.1", "10.0.0.2"]));
+    conn.step({ type: "retarget", host: "b1.internal", port: 9092, rack: "r2" });
+    expect(dialledAddresses(dial(conn))).toEqual(["10.0.0.1", "10.0.0.2"]);
   });
   it("treats a change of port as a new address", () => {
     const conn = failOpen(dial(new ConnectionHarness()));
@@ -171,6 +181,24 @@ describe("Connection with a redirector", () => {
     expect(calls).toBe(1);
     dial(conn);
     expect(calls).toBe(2);
+  });
+  it("does not dial the remaining addresses of a host that the redirector no longer chooses", () => {
+    const conn = new ConnectionHarness({ redirector: ({ attempt }) => TO(`gw${attempt}.test`) });
+    failOpen(dial(conn, ["10.0.0.1", "10.0.0.2"]));
+    expect(dialledAddresses(dial(conn, ["10.0.0.9"]))).toEqual(["10.0.0.1", "10.0.0.9"]);
+  });
+  it("skips no address because the redirector has timed out", () => {
+    const conn = new ConnectionHarness({
+      redirector: ({ attempt }) => attempt === 2 ? Promise.resolve(null) : null,
+    });
+    failOpen(dial(conn, ["10.0.0.1", "10.0.0.2", "10.0.0.3"]));
+    dial(conn).tickAtDeadline();
+    expect(dialledAddresses(dial(conn))).toEqual(["10.0.0.1", "10.0.0.2"]);
+  });
+  it("says so if the rules exclude an advertised IP address", () => {
+    const redirector = "10.0.0.0/8 & stage:address => reject";
+    const conn = dial(new ConnectionHarness({ host: "10.0.0.1", redirector }));
+    expect(conn.last("disconnected").detail.message).toContain("exclude every address");
   });
   it("parses rules as the clients do", () => {
     for (

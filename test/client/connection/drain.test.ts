@@ -1,5 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { type ConnectionHarness, effectTypes, inFlight } from "../../support/connection_harness.ts";
+import {
+  ConnectionHarness,
+  dial,
+  effectTypes,
+  inFlight,
+} from "../../support/connection_harness.ts";
 
 describe("Connection drain command", () => {
   const FAILED = "draining>closed requestFailed";
@@ -45,5 +50,9 @@ describe("Connection drain command", () => {
     conn.send(1, { expectResponse: false });
     expect(effectTypes(conn.step({ type: "drain" }))).toBe("write ready>draining");
     expect(effectTypes(conn.flush())).toBe("completed close draining>closed drained closed");
+  });
+  it("closes a connection that is not ready at once", () => {
+    const conn = dial(new ConnectionHarness());
+    expect(effectTypes(conn.step({ type: "drain" }))).toBe("abort tcp>closed closed");
   });
 });

@@ -81,6 +81,8 @@ const FAILURES: Record<string, readonly (readonly [string, Act, FailureReason, s
     ["ConnectionRefused", openFails("ConnectionRefused"), "CONNECT_REFUSED", "moves hint"],
     ["ECONNRESET", openFails("ECONNRESET"), "PEER_RESET", "moves hint"],
     ["ConnectionReset", openFails("ConnectionReset"), "PEER_RESET", "moves hint"],
+    ["ENOTFOUND", openFails("ENOTFOUND"), "DNS_FAILED", "moves hint"],
+    ["a tunnel's timeout", openFails("CLOSE_4504"), "CONNECT_TIMEOUT", "moves hint"],
     ["EHOSTUNREACH", openFails("EHOSTUNREACH"), "UNREACHABLE", "moves hint"],
     ["EPIPE", openFails("EPIPE"), "UNREACHABLE", "moves hint"],
     ["a close", closes(), "PEER_CLOSED", "moves hint"],
@@ -129,6 +131,13 @@ const FAILURES: Record<string, readonly (readonly [string, Act, FailureReason, s
   ready: [
     ["a timeout", waits, "REQUEST_TIMEOUT", "abort hint"],
     ["a close", closes(), "PEER_CLOSED", "hint"],
+    [
+      "a close during a probe",
+      (c) => (c.respond(1), c.step({ type: "probe" }), closes()(c)),
+      "PEER_IDLE_CLOSE",
+      "",
+    ],
+    ["a second opened report", (c) => c.opened(), "PROTOCOL_ERROR", "abort hint"],
     ["an unknown error", closes("whatever"), "PEER_CLOSED", "hint"],
     ["a half close", halfCloses, "PEER_CLOSED", "close hint"],
     ["ConnectionReset", closes("ConnectionReset"), "PEER_RESET", "hint"],
@@ -245,4 +254,35 @@ describe("Connection requests in flight", () => {
         .toEqual([1, 2, 3].map((id) => ({ ...failed, id, flushed: id < 3 })));
     });
   }
+  it("names the timeout that has expired, and not that of an older request", () => {
+    const conn = inFlight(1);
+    conn.sendAndFlush(2, { timeoutMs: 70 });
+    conn.tickAtDeadline();
+    expect(conn.last("disconnected").detail.message).toContain("timed out after 70 ms");
+  });
+});
+
+describe("Connection commands in the wrong state", () => {
+  const WRONG_STATE = { ok: false, reason: "WRONG_STATE" };
+
+  it("are rejected while it connects", () => {
+    const conn = connectionIn("tcp");
+    expect(conn.send(1)).toEqual({ ok: false, reason: "NOT_READY" });
+    expect(conn.handle({ type: "connect", asap: true })).toEqual(WRONG_STATE);
+    expect(conn.handle({ type: "probe" })).toEqual(WRONG_STATE);
+    expect(conn.handle({ type: "retarget", host: "b2", port: 9092 })).toEqual(WRONG_STATE);
+    expect(conn.handle({ type: "fail", id: 1, detail: "invalid" })).toEqual(WRONG_STATE);
+    expect(conn.pollAll()).toEqual([]);
+  });
+  it("are rejected while it waits for a response", () => {
+    const conn = inFlight(1);
+    expect(conn.handle({ type: "probe" })).toEqual(WRONG_STATE);
+    conn.step({ type: "drain" });
+    expect(conn.send(2)).toEqual({ ok: false, reason: "DRAINING" });
+  });
+  it("report no disconnect or change of state while it is idle", () => {
+    const conn = new ConnectionHarness();
+    expect(conn.step({ type: "reset", reason: "test" })).toEqual([]);
+    expect(conn.step({ type: "retarget", host: "b2", port: 9092 })).toEqual([]);
+  });
 });

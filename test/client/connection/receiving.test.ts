@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { concat } from "../../support/bytes.ts";
+import { concat, utf8 } from "../../support/bytes.ts";
 import {
   type ConnectionHarness,
   dial,
@@ -213,5 +213,16 @@ describe("Connection response matching", () => {
     conn.pollAll();
     expect(withoutSeq(conn.flush())).toEqual([{ type: "completed", id: 2 }]);
     expect(effectTypes(conn.respond(1))).toBe("response");
+  });
+  it("gives advice that fits the protocol of a server that is not Kafka", () => {
+    const problems = ["\x15\x03\x03\x00\x02\x02\x50", "HTTP/1.1 400"].map((text) => {
+      const conn = openConnection();
+      conn.receive(utf8(text));
+      return conn.last("disconnected").detail.connectionProblem;
+    });
+    expect(problems).toEqual([
+      "the server responded with TLS; the client does not use TLS",
+      "the server responded with HTTP; check the host and port",
+    ]);
   });
 });

@@ -374,6 +374,7 @@ describe("Connection reauthentication (KIP-368)", () => {
     expect(due(conn)).toBe(2_000);
     conn.tickAtDeadline();
     expect(conn.last("disconnected")).toMatchObject({ reason: "SETUP_TIMEOUT", phase: "ready" });
+    expect(conn.last("disconnected").detail.message).toContain("reauthentication timed out");
   });
   it("counts a disconnect during the exchange as a failure", () => {
     const conn = plainConnection({}, 10_000n);
@@ -421,6 +422,30 @@ describe("Connection reauthentication (KIP-368)", () => {
     expect(conn.lastRequest(SaslHandshakeServer).body.mechanism).toBe("PLAIN");
     expect(conn.send(1)).toEqual({ ok: false, reason: "REAUTHENTICATING" });
   });
+  it("is repeated at once if its response is read too late, but not twice in a row", () => {
+    const conn = plainConnection({}, 5_000n);
+    conn.tickAtDeadline();
+    const accepted = [1, 2].map((id) => {
+      conn.replyHandshake();
+      conn.now += 6_000;
+      conn.replyToken({ sessionLifetimeMs: 5_000n });
+      return conn.send(id).ok;
+    });
+    expect(accepted).toEqual([false, true]);
+  });
+  it("leaves nothing behind after a disconnect, so that a rejected login is fatal again", () => {
+    const conn = plainConnection({}, 10_000n);
+    conn.tickAtDeadline();
+    conn.report("peerClosed", {});
+    dial(conn).opened();
+    conn.replyVersions();
+    conn.replyHandshake();
+    conn.replyToken({ errorCode: 58 });
+    expect([conn.last("disconnected").reason, conn.allOf("requestFailed")]).toEqual([
+      "AUTH_FAILED",
+      [],
+    ]);
+  });
   it("is cancelled by a drain while it is waiting", () => {
     const conn = plainConnection({}, 10_000n);
     conn.sendAndFlush(1);
@@ -434,4 +459,24 @@ describe("Connection reauthentication (KIP-368)", () => {
     conn.tickAt(9_500);
     expect(effectTypes(conn.step({ type: "drain" }))).toBe("close ready>closed drained closed");
   });
+});
+
+it("Connection reports both of a broker's reasons for rejecting a token, without repetition", () => {
+  const problems = ["wrong audience", "invalid_token", null].map((errorMessage) => {
+    const conn = saslConnection({ sasl: { mechanism: "OAUTHBEARER" } });
+    conn.report("saslToken", { round: 0, token: utf8("first") });
+    conn.replyToken({ authBytes: utf8("invalid_token") });
+    conn.replyToken({ errorCode: 58, errorMessage });
+    return conn.last("disconnected").detail.connectionProblem;
+  });
+  expect(problems).toEqual(
+    ["; wrong audience", "", ""].map((it) =>
+      `the broker rejected the token: invalid_token${it} (error 58)`
+    ),
+  );
+});
+
+it("Connection asks the driver for the token of PLAIN if it has no password", () => {
+  const conn = saslConnection({ sasl: { mechanism: "PLAIN" } });
+  expect(conn.last("evaluateChallenge")).toMatchObject({ mechanism: "PLAIN", round: 0 });
 });

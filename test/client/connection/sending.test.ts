@@ -196,4 +196,16 @@ describe("Connection request encoding and tracking", () => {
       timedOut: true,
     }]);
   });
+  it("writes all four bytes of a correlation ID", () => {
+    const conn = withCorrelationId(0x01020304);
+    conn.sendAndFlush(1);
+    expect([...conn.last("write").bytes.subarray(8, 12)]).toEqual([1, 2, 3, 4]);
+  });
+  it("drops a response to a request that expects none, but fails for any later ID", () => {
+    const conn = readyConnection();
+    conn.sendAndFlush(1, { expectResponse: false });
+    expect(conn.respond(1)).toEqual([]);
+    conn.respond(2);
+    expect(conn.last("disconnected").detail.code).toBe("UNSOLICITED");
+  });
 });

@@ -41,6 +41,13 @@ describe("Connection throttling (KIP-219)", () => {
     expect(conn.tickAt(100 + 50 + 20 - 1)).toEqual([]);
     expect(effectTypes(conn.tickAt(conn.now + 1))).toContain("requestFailed");
   });
+  it("starts the next request's timeout when the throttle ends, not at the previous response", () => {
+    const conn = inFlight(2, { requestTimeoutMs: 100 });
+    conn.step({ type: "throttle", throttleMs: 500 });
+    conn.respond(1);
+    expect(conn.tickAt(500 + 100 - 1)).toEqual([]);
+    expect(effectTypes(conn.tickAt(500 + 100))).toContain("requestFailed");
+  });
   it("applies the throttle time of an ApiVersions response from version 2, also before SASL", () => {
     for (const options of [{}, PLAIN]) {
       const counts = [1, 2, 3].map((max) => {
@@ -51,5 +58,13 @@ describe("Connection throttling (KIP-219)", () => {
       });
       expect(counts).toEqual([0, 1, 1]);
     }
+  });
+  it("keeps the deadline for the end of a throttle after reconnecting", () => {
+    const conn = readyConnection();
+    conn.step({ type: "throttle", throttleMs: 5_000 });
+    conn.report("peerClosed", {});
+    dial(conn).opened();
+    conn.replyVersions();
+    expect(conn.machine.deadlineMs).toBe(5_000);
   });
 });

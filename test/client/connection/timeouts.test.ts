@@ -68,6 +68,14 @@ describe("Connection connect and setup timeouts", () => {
     const conn = dial(new ConnectionHarness({ ...NO_JITTER, connectTimeoutMs: null }));
     expect(waitForFailure(conn)).toEqual(["SETUP_TIMEOUT", 10_000]);
   });
+  it("report how long the latest attempt has taken, and where it was", () => {
+    const conn = dial(new ConnectionHarness({ ...NO_JITTER, connectTimeoutMs: null }));
+    waitForFailure(conn);
+    waitForFailure(dial(conn));
+    expect(conn.last("disconnected").detail.connectionProblem).toBe(
+      'connection setup timed out after 10000 ms in state "tcp"',
+    );
+  });
   it("limit SASL in place of the request timeout", () => {
     const conn = saslConnection({ ...NO_JITTER, requestTimeoutMs: 10 });
     conn.report("saslToken", { round: 0, token: new Uint8Array(1) });
@@ -146,6 +154,28 @@ describe("Connection after repeated failures", () => {
     expect(reason).toBe("CONNECT_TIMEOUT");
     expect(ms).toBeLessThanOrEqual(1_200);
   });
+  it("starts with the shortest backoff again once it has been ready", () => {
+    const conn = new ConnectionHarness();
+    for (let i = 0; i < 5; i++) backoff(dial(conn));
+    dial(conn).opened();
+    conn.replyVersions();
+    conn.sendAndFlush(1);
+    expect(backoff(conn)).toBeLessThanOrEqual(60);
+  });
+  for (const end of ["has started", "was cancelled"]) {
+    it(`does not connect by itself after a queued attempt that ${end}`, () => {
+      const conn = dial(new ConnectionHarness({ host: "10.0.0.1" }));
+      waitForFailure(conn);
+      conn.step({ type: "connect", asap: true });
+      if (end === "was cancelled") {
+        conn.step({ type: "reset", reason: "test" });
+        dial(conn);
+      }
+      waitForFailure(conn);
+      conn.tickAtDeadline();
+      expect([conn.state, conn.attempt]).toEqual(["idle", 2]);
+    });
+  }
   it("backs off for different times with different seeds", () => {
     const waits = Array.from(
       { length: 20 },

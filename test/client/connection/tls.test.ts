@@ -94,3 +94,30 @@ describe("Connection TLS names", () => {
       .toThrow(expect.objectContaining({ name: "OptionsError", issues }));
   });
 });
+
+describe("Connection TLS errors", () => {
+  const CERTIFICATE_ERRORS = {
+    CERT_HAS_EXPIRED: "expired",
+    CERT_NOT_YET_VALID: "notYetValid",
+    SELF_SIGNED_CERT_IN_CHAIN: "untrusted",
+  };
+  for (const [code, tlsProblem] of Object.entries(CERTIFICATE_ERRORS)) {
+    it(`classify ${code} as ${tlsProblem}`, () => {
+      const conn = openConnection(TLS);
+      conn.report("secureFailed", { code, authentication: true });
+      expect(conn.last("disconnected").detail.tlsProblem).toBe(tlsProblem);
+    });
+  }
+  const ALERTS = {
+    ERR_SSL_TLSV1_ALERT_PROTOCOL_VERSION: "TLS versions",
+    ERR_SSL_TLSV1_UNRECOGNIZED_NAME: "server name",
+    ERR_SSL_SSLV3_ALERT_BAD_CERTIFICATE: "client certificate",
+  };
+  for (const [code, hint] of Object.entries(ALERTS)) {
+    it(`point to the ${hint} after ${code}`, () => {
+      const conn = openConnection(TLS);
+      conn.report("secureFailed", { code });
+      expect(conn.last("disconnected").detail.message).toContain(hint);
+    });
+  }
+});

@@ -95,6 +95,11 @@ describe("Connection version negotiation", () => {
       .toEqual({ ok: false, reason: "UNSUPPORTED_VERSION", min: 5, max: 9 });
     expect(conn.send(1, { apiVersion: 5 }).ok).toBe(true);
   });
+  it("retries with the broker's version of ApiVersions, even if other APIs are listed first", () => {
+    const conn = openConnection();
+    conn.replyVersions({ 0: { min: 0, max: 7 }, 18: { min: 0, max: 2 } }, 35, 0);
+    expect(requestedVersion(conn)).toBe(2);
+  });
 });
 
 describe("Connection cluster and node check (KIP-1242)", () => {

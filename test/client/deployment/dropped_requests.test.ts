@@ -45,6 +45,17 @@ describe("a broker that keeps dropping one kind of request", () => {
     }
   }
 
+  it("is reported if it drops the client's own Metadata requests", async () => {
+    const { site, warnings, onEvent } = setUp();
+    const client = await site.connectCluster({ onEvent, metadataMaxAgeMs: 1_000 });
+    site.cluster.injectFault({ kind: "close", api: "Metadata", ...ALWAYS });
+    while (site.clock.nowMs() < 25_000) {
+      await site.clock.run(client.call(ListGroups, {}, { idempotent: true }));
+      await site.clock.advance(500);
+    }
+    expect(warnings).toMatchObject([{ api: "Metadata" }]);
+  });
+
   it("is reported by a producer, and again after a minute", async () => {
     const { site, warnings, onEvent } = setUp();
     const producer = await site.connectProducer({ onEvent });

@@ -16,7 +16,7 @@ import {
   VirtualClock,
 } from "kafka-wire/testing";
 import { ClusterWorld } from "../cluster_client/worlds.ts";
-import { MANAGED, type Role, SESSION, STATIC } from "./config_harness.ts";
+import { LOCKED, MANAGED, type Role, SESSION, STATIC } from "./config_harness.ts";
 
 const MAX_AGE_MS = 300_000;
 const PROBE = "ListConfigResources";
@@ -179,6 +179,40 @@ describe("followConfig", () => {
     expect(fixture.follower.values.acks).toBe(-1);
     await fixture.end();
   });
+  it("tries again after its retry backoff if a call has timed out", async () => {
+    const fixture = new Fixture();
+    fixture.store.put("shop", "acks", "all");
+    const repair = fixture.broker.injectFault({ kind: "silence", api: DESCRIBE, times: Infinity });
+    await fixture.start("producer", { retryBackoffMs: 50_000, retryBackoffMaxMs: 50_000 });
+    await fixture.clock.advance(59_000);
+    repair();
+    await fixture.clock.advance(41_000);
+    expect(fixture.events).toEqual([]);
+    await fixture.clock.advance(20_000);
+    expect(fixture.follower.values.acks).toBe(-1);
+    await fixture.end();
+  });
+  it("says in its events what has changed, what is ignored and what has failed", async () => {
+    const lines: string[] = [];
+    for (const [config, acks] of [[STATIC, "all"], [LOCKED, "1"]] as const) {
+      const fixture = new Fixture();
+      fixture.store.put("shop", "acks", acks);
+      if (config === LOCKED) {
+        fixture.broker.injectFault({ kind: "error", api: DESCRIBE, errorCode: 31 });
+      }
+      await fixture.start("producer", {
+        config,
+        onEvent: ({ level, message }) => level !== "debug" && lines.push(`${level}: ${message}`),
+      });
+      await fixture.poll();
+      await fixture.end();
+    }
+    expect(lines).toEqual([
+      "info: Dynamic configuration: acks has changed from 1 to all.",
+      "warn: Dynamic configuration: DescribeConfigs failed with error code 31.",
+      "info: Dynamic configuration: acks is ignored, because enable.idempotence is true.",
+    ]);
+  });
   it("polls at most once a millisecond", async () => {
     const fixture = await new Fixture().start("producer", { enabled: true, metadataMaxAgeMs: 0 });
     await fixture.clock.advance(5);
@@ -195,22 +229,17 @@ describe("followConfig", () => {
 });
 
 describe("followConfig with enabled: auto", () => {
-  const denying = new FakeBroker();
-  denying.injectFault({ kind: "error", api: PROBE, errorCode: 31 });
   for (
-    const [problem, broker, requests, reason] of [
-      ["does not know the resource type", new FakeBroker(), [PROBE], "unsupported"],
-      ["denies the probe", denying, [PROBE], "denied"],
-      ["lacks the API", new FakeBroker({ versions: { [PROBE]: null } }), [], "unsupported"],
-      [
-        "has only version 0",
-        new FakeBroker({ versions: { [PROBE]: { min: 0, max: 0 } } }),
-        [],
-        "unsupported",
-      ],
+    const [problem, versions, requests, reason] of [
+      ["does not know the resource type", {}, [PROBE], "unsupported"],
+      ["denies the probe", {}, [PROBE], "denied"],
+      ["lacks the API", { [PROBE]: null }, [], "unsupported"],
+      ["has only version 0", { [PROBE]: { min: 0, max: 0 } }, [], "unsupported"],
     ] as const
   ) {
     it(`stops quietly if the broker ${problem}`, async () => {
+      const broker = new FakeBroker({ versions });
+      if (reason === "denied") broker.injectFault({ kind: "error", api: PROBE, errorCode: 31 });
       const fixture = await new Fixture(broker).start("consumer", { clientIdGenerated: true });
       await fixture.poll();
       expect(fixture.requests).toEqual(requests);
@@ -255,6 +284,12 @@ describe("followConfig with enabled: true", () => {
     expect(fixture.isGateOpen).toBe(true);
     await fixture.poll();
     expect([fixture.requests, fixture.eventTypes]).toEqual([[DESCRIBE], ["warning", "disabled"]]);
+    await fixture.end();
+  });
+  it("stops if the broker lacks DescribeConfigs", async () => {
+    const broker = new FakeBroker({ versions: { [DESCRIBE]: null } });
+    const fixture = await new Fixture(broker).start("producer", { enabled: true });
+    expect(fixture.eventTypes).toEqual(["warning", "disabled"]);
     await fixture.end();
   });
   it("opens the gate when the first response has been applied", async () => {
@@ -344,6 +379,34 @@ it("followConfig probes again after a cluster client rebootstraps, and stops whe
   expect(follower.values.acks).toBe(0);
   await world.end();
   expect([follower.values.acks, clock.pending]).toEqual([-1, 0]);
+});
+
+it("followConfig polls no more often after a rebootstrap, and tries a rejected value again", async () => {
+  const world = await new ClusterWorld().begin({ metadataRecoveryRebootstrapTriggerMs: 10_000 });
+  const { client, clock, brokers } = world;
+  const countPolls = () =>
+    [1, 2, 3].flatMap((id) => world.requests(id)).filter((it) => it === DESCRIBE).length;
+  for (const broker of brokers) enableClientConfigs(broker).put("shop", SESSION, "10000");
+  const follower = followConfig(client, {
+    clientId: "shop",
+    role: "consumer",
+    config: {},
+    clock,
+    onEvent() {},
+  });
+  await clock.advance(1_000);
+  follower.joinRejected(ErrorCode.INVALID_SESSION_TIMEOUT);
+
+  const repairs = brokers.map((broker) => broker.injectFault({ kind: "refuse", times: Infinity }));
+  for (const broker of brokers) broker.disconnect();
+  client.refreshMetadata().catch(() => {});
+  await clock.advance(15_000);
+  for (const repair of repairs) repair();
+  await clock.advance(60_000);
+  expect([follower.values.sessionTimeoutMs, countPolls()]).toEqual([10_000, 2]);
+  await clock.advance(MAX_AGE_MS);
+  expect(countPolls()).toBe(3);
+  await world.end();
 });
 
 describe("followConfig with invalid arguments", () => {

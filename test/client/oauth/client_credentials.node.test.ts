@@ -232,6 +232,16 @@ describe("an outage of the token endpoint", () => {
     expect(t.requests[1]!.signal.aborted).toBe(true);
   });
 
+  scenario("requests a token again after all connections of a request have ended", async (t) => {
+    t.respond = () => t.requests.length === 1 ? hang() : t.issue();
+    const cache = shareToken(SASL, t.clock, SETUP_TIMEOUT_MS) as SaslAuthenticator;
+    const connection = new AbortController();
+    const login = cache.start(connection.signal).respond(null);
+    connection.abort(new Error("disconnected"));
+    await expect(login).rejects.toThrow("disconnected");
+    expect(await logIn(cache)).toContain("Bearer t0ken-2");
+  });
+
   scenario("continues a request when only one of its connections ends", async (t) => {
     t.respond = () => t.sleep(3_000).then(() => t.issue());
     const cache = shareToken(SASL, t.clock, SETUP_TIMEOUT_MS) as SaslAuthenticator;
@@ -263,6 +273,7 @@ describe("connecting", () => {
     ["TOKEN_UNAVAILABLE", "has not responded within 7000 ms", () => hang()],
     ["TOKEN_UNAVAILABLE", "status 408", () => json(408, null)],
     ["TOKEN_UNAVAILABLE", "status 429", () => json(429, [])],
+    ["TOKEN_UNAVAILABLE", "status 500", () => json(500, {})],
     ["TOKEN_UNAVAILABLE", "status 502", () => new Response(endless(), { status: 502 })],
     ["TOKEN_UNAVAILABLE", "200, but without a valid token", () => new Response("t0ken")],
     [
@@ -287,6 +298,7 @@ describe("connecting", () => {
       expect(inspect([error, events], { depth: null })).not.toMatch(SECRETS);
       expect([t.requests.length, t.logins]).toEqual([1, []]);
       expect(events).not.toContainEqual(expect.objectContaining({ type: "stalled" }));
+      expect(events).not.toContainEqual(expect.objectContaining({ type: "retrying" }));
     });
   }
 
@@ -325,7 +337,12 @@ describe("connecting", () => {
       await logIn(shareToken(sasl, t.clock, SETUP_TIMEOUT_MS));
       await logIn(shareToken({ ...sasl, headerUrlencode: true }, t.clock, SETUP_TIMEOUT_MS));
       const request = (secret: string, scope: string) => ({
-        headers: { authorization: `Basic ${btoa(`orders:${secret}`)}` },
+        method: "POST",
+        headers: {
+          accept: "application/json",
+          authorization: `Basic ${btoa(`orders:${secret}`)}`,
+          "content-type": "application/x-www-form-urlencoded",
+        },
         body: `grant_type=client_credentials&scope=${scope}`,
         redirect: "manual",
       });
@@ -336,6 +353,11 @@ describe("connecting", () => {
     },
   );
 
+  scenario("sends no scope unless one is set", async (t) => {
+    await t.connectBroker(LOGIN);
+    expect(t.requests[0]!.body).toBe("grant_type=client_credentials");
+  });
+
   scenario("uses an ID token if there is no access token, as Java does", async (t) => {
     t.respond = () => json(200, { id_token: "t0ken" });
     expect(await logIn(shareToken(SASL, t.clock, SETUP_TIMEOUT_MS))).toContain("Bearer t0ken");
@@ -345,6 +367,10 @@ describe("connecting", () => {
     [{ tokenEndpointUrl: "file:///s3cret" }, "tokenEndpointUrl"],
     [{ tokenEndpointUrl: "login.example.com/s3cret" }, "tokenEndpointUrl"],
     [{ tokenEndpointUrl: "https://orders:s3cret@login.example.com" }, "tokenEndpointUrl"],
+    [{ tokenEndpointUrl: "https://s3cret@login.example.com" }, "tokenEndpointUrl"],
+    [{ tokenEndpointUrl: "https://:s3cret@login.example.com" }, "tokenEndpointUrl"],
+    [{ extensions: { pool: "p", auth: "s3cret" } }, "extensions"],
+    [{ extensions: { pool: undefined } }, "extensions"],
     [{ clientSecret: undefined }, "clientSecret"],
     [{ token: () => "t0ken" }, "tokenEndpointUrl"],
   ];
