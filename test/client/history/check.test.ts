@@ -71,6 +71,12 @@ describe("checkHistory, for producers", () => {
     expect(check("a", [...both, truncate("b", 1)])).toEqual([]);
   });
 
+  it("excuses only the records that compaction has removed", () => {
+    const events = [...both, { type: "compacted", removed: [{ id: "b", offset: 1 }] } as const];
+    expect(check("a", events)).toEqual([]);
+    expect(check("", events)).toEqual(["lost"]);
+  });
+
   it("finds duplicated and reordered records of idempotent producers only", () => {
     const swapped = (more = {}) => [...write("a", 1, more), ...write("b", 0, more)];
     expect(check("abb", both)).toEqual(["duplicated"]);

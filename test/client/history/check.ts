@@ -43,7 +43,9 @@ function checkWrites({ events, logs }: History, report: Report): void {
   const acknowledged = new Map(select(events, "acknowledged").map((it) => [it.id, it]));
   const failed = new Map(select(events, "failed").map((it) => [it.id, it.sent]));
   const outcomes = new Map(select(events, "transactionEnded").map((it) => [it.transaction, it]));
-  const truncated = new Set(select(events, "truncated").flatMap((it) => it.removed).map(getId));
+  const removed = new Set(
+    select(events, "truncated", "compacted").flatMap((it) => it.removed).map(getId),
+  );
   const written = new Map<string, string[]>();
   const generations = new Map<string, number | undefined>();
   const committed = new Set<string>();
@@ -79,7 +81,7 @@ function checkWrites({ events, logs }: History, report: Report): void {
     if (places.length > 0 && failed.get(id) === "no") {
       report("failedButWritten", `${id} failed with sent: "no", but is at ${places}`);
     }
-    if (truncated.has(id)) continue;
+    if (removed.has(id)) continue;
     if (ack && ack.offset >= 0 && places.length > 0) {
       const place = formatPlace(ack, ack.offset);
       if (!places.includes(place)) report("wrongOffset", `${id} is at ${places}, not ${place}`);

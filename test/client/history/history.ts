@@ -234,6 +234,8 @@ export type Observation =
     readonly endOffset: number;
     readonly removed: readonly Entry[];
   } & Partition
+  /** Compaction has removed these records from the logs. Only the rules for writes allow for that. */
+  | { readonly type: "compacted"; readonly removed: readonly Entry[] }
   | { readonly type: "deleted"; readonly topic: string }
   | { readonly type: "limited"; readonly topic: string; readonly maxMessageBytes: number }
   | { readonly type: "blocked" } & Obstacle

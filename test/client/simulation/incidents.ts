@@ -5,6 +5,7 @@ import { errorCodes } from "../../../codec/protocol/catalog/error_codes.ts";
 import { ConfigResourceType } from "../../../codec/protocol/enums.ts";
 import type { Fault } from "../../../codec/testing/mod.ts";
 import type { Socket } from "../../support/network.ts";
+import { formatPlace } from "../history/history.ts";
 import { GROUP, INPUT, OTHER, type Process, toJson, type World } from "./world.ts";
 
 export const RETRIABLE_CODES: readonly number[] = errorCodes.filter(({ retriable }) => retriable)
@@ -279,12 +280,24 @@ export const SHARE_INCIDENTS: Readonly<Record<string, (world: World) => unknown>
     ]);
     return inject(world, { kind: "error", api: "ShareGroupHeartbeat", errorCode, times: 1 });
   },
-  compactedLog({ cluster, isCompacted }) {
+  compactedLog(world) {
+    const { cluster, isCompacted } = world;
     if (!cluster.topic(INPUT)) return;
+    const list = () =>
+      world.inputPartitions.flatMap((it) =>
+        world.readLog(it).records.map(({ id, offset }) => ({
+          id,
+          offset,
+          place: formatPlace(it, offset),
+        }))
+      );
+    const before = list();
     const setPolicy = (policy: string) =>
       cluster.configs.set(ConfigResourceType.TOPIC, INPUT, { "cleanup.policy": policy });
     setPolicy("compact");
     cluster.compact(INPUT, Number.MAX_SAFE_INTEGER);
     if (!isCompacted) setPolicy("delete");
+    const kept = new Set(list().map(({ place }) => place));
+    world.record({ type: "compacted", removed: before.filter(({ place }) => !kept.has(place)) });
   },
 };

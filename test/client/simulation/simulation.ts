@@ -98,8 +98,7 @@ export async function simulate(
   const { events, problems, seen } = world;
   const logs = world.readLogs();
   const violations = [
-    // The records that compaction has removed would seem lost.
-    ...seen.has("incident:compactedLog") ? [] : checkHistory({ events, logs, groups }),
+    ...checkHistory({ events, logs, groups }),
     ...queue?.check(logs) ?? [],
   ];
   return { events, problems, seen, violations };
