@@ -12,11 +12,11 @@ describe("The simulation finds a client that", () => {
 
   for (const [i, bug] of BUGS.entries()) {
     it(bug.name, async () => {
-      const { activate, createPlan, simulate } = await (planting ??= plantBugs());
+      const { activate, PLANS, simulate } = await (planting ??= plantBugs());
       activate(i);
       let isFound = false;
       for (let seed = 1; seed <= LAST_SEED && !isFound; seed++) {
-        const plan = { ...createPlan(seed), ...bug.focus };
+        const plan = { ...PLANS[bug.series ?? "faults"](seed), ...bug.focus };
         if (!bug.isRelevant(plan)) continue;
         const { violations, problems } = await simulate(seed, undefined, plan);
         isFound = violations.some(({ kind }) => bug.kinds.includes(kind)) ||

@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import type { Violation } from "../history/history.ts";
 import type { QueueViolation } from "../history/queue_history.ts";
-import type { Plan } from "./simulation.ts";
+import type { Plan, Series } from "./simulation.ts";
 
 type Problem =
   | "no progress"
@@ -37,6 +37,8 @@ export interface Bug {
   readonly wrong: string;
   /** The run must have one of these violations, or a problem with these words. */
   readonly kinds: readonly (Violation["kind"] | QueueViolation["kind"] | Problem)[];
+  /** Default `"faults"`. */
+  readonly series?: Series;
   /** Skips the seeds in which the bug is unlikely to matter. */
   isRelevant(plan: Plan): boolean;
   /** Replaces parts of each seed's plan, for a bug that would otherwise need very many runs. */

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import { CHANGES } from "./changes.ts";
+import { COMBINATIONS } from "./deployments.ts";
 import { SESSION_ERRORS } from "./fetch_incidents.ts";
 import { RETRIABLE_CODES } from "./incidents.ts";
 import { LARGE_WRITES } from "./large_writes.ts";
@@ -81,6 +82,26 @@ describe(`Producers and consumers in ${LAST_CI_SEED} simulated runs`, () => {
     for (let seed = 1; seed <= 8; seed++) {
       expect(await simulate(seed)).toEqual(await simulate(seed));
     }
+  });
+});
+
+describe(`A service in ${COMBINATIONS.length} simulated deployments`, () => {
+  let report: ReturnType<typeof simulateSeeds> | undefined;
+  const getReport = () => report ??= simulateSeeds(1, COMBINATIONS.length, "deployments");
+
+  it("processes its records, and throws only in an instance that has been fenced", async () => {
+    expect((await getReport()).failures).toEqual([]);
+  });
+
+  it("meets every step and outcome", async () => {
+    const { seen } = await getReport();
+    const expected = `
+      step:join step:standBy step:leave step:replace step:subscribe member:static fenced
+      stopOld:beforeConnecting stopOld:beforeLoop stopOld:afterLoop
+      connectFirst:producer connectFirst:consumer aborted:planned aborted:NOT_ASSIGNED
+      standby:commit standby:seekStored standby:endStored
+    `.trim().split(/\s+/);
+    expect(expected.filter((name) => !seen.has(name))).toEqual([]);
   });
 });
 

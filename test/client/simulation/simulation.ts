@@ -10,6 +10,7 @@ import { type Group, type HistoryEvent, select, type Violation } from "../histor
 import type { QueueViolation } from "../history/queue_history.ts";
 import { CHANGES } from "./changes.ts";
 import { copy } from "./copier.ts";
+import { Deployment, type Service, SERVICES } from "./deployments.ts";
 import { LINK_INCIDENTS, NARROW_KBPS, sendBacklog } from "./distance.ts";
 import { FETCH_INCIDENTS } from "./fetch_incidents.ts";
 import { consume } from "./group_member.ts";
@@ -88,7 +89,9 @@ export async function simulate(
   process.on("unhandledRejection", reportProblem);
   const groups: Group[] = [];
   const queue = plan.reader === "share" ? new WorkQueue(world, plan) : undefined;
-  const running = plan.hasLargeBatches
+  const running = plan.service
+    ? new Deployment(world, plan.service).run()
+    : plan.hasLargeBatches
     ? runLargeBatches(world)
     : runPhases(world, plan, groups, queue);
   await world.clock.run(running).catch(reportProblem);
@@ -105,25 +108,41 @@ export async function simulate(
 }
 
 /** Returns what the seeds have exercised, and a description of each one that has failed. */
-export async function simulateSeeds(first: number, last: number) {
+export async function simulateSeeds(first: number, last: number, series: Series = "faults") {
   const seen = new Set<string>();
   const failures: string[] = [];
   for (let seed = first; seed <= last; seed++) {
-    const run = await simulate(seed);
+    const run = await simulate(seed, undefined, PLANS[series](seed));
     for (const name of run.seen) seen.add(name);
     const found = [...run.problems, ...run.violations.map((it) => `${it.kind}: ${it.message}`)];
     if (found.length === 0) continue;
-    const command = `npx deno run -A test/client/simulation/main.ts ${seed}`;
+    const command = `npx deno run -A test/client/simulation/main.ts ${series} ${seed}`;
     failures.push(`Seed ${seed}: ${found.slice(0, 3).join("; ")}. To trace it, run: ${command}`);
   }
   return { seen, failures };
 }
 
 /** Returns the main choices of a seed, so that a test can select seeds without running them. */
-export function createPlan(seed: number) {
+function createPlan(seed: number) {
   const plan = chooseWorkload(seed);
   return { ...plan, subscription: chooseSubscription(seed, plan) };
 }
+
+function createDeploymentPlan(seed: number): Plan {
+  const service = SERVICES[(seed - 1) % SERVICES.length];
+  const plain = {
+    reader: "none",
+    subscription: "fixed",
+    isUneven: false,
+    link: undefined,
+  } as const;
+  return { ...createPlan(seed), ...UNDISTURBED, ...plain, service };
+}
+
+/** The two series of runs. Each has its own seeds, which start at 1. */
+export const PLANS = { faults: createPlan, deployments: createDeploymentPlan };
+
+export type Series = keyof typeof PLANS;
 
 /** Returns whether the members keep their topics, call `subscribe`, or have `partitions`. */
 function chooseSubscription(
@@ -156,6 +175,7 @@ function chooseWorkload(seed: number) {
     isUndisturbed: false,
     isUneven: false,
     hasLargeBatches: false,
+    service: undefined as Service | undefined,
     link: undefined as { latencyMs: number; kbps: number } | undefined,
     // Only with a `link`.
     isHealthy: false,

@@ -1,14 +1,20 @@
 import { describe, expect, it } from "vitest";
+import { COMBINATIONS } from "../../client/simulation/deployments.ts";
 import { LAST_CI_SEED, simulateSeeds } from "../../client/simulation/simulation.ts";
 
-const SEEDS = 20_000;
+const SERIES = [
+  { series: "faults", lastCiSeed: LAST_CI_SEED, count: 20_000 },
+  { series: "deployments", lastCiSeed: COMBINATIONS.length, count: 5_000 },
+] as const;
 const SEEDS_PER_TEST = 1_000;
 
 describe("Simulated producers and consumers", () => {
-  for (let first = LAST_CI_SEED + 1; first <= LAST_CI_SEED + SEEDS; first += SEEDS_PER_TEST) {
-    const last = first + SEEDS_PER_TEST - 1;
-    it(`keep their guarantees for seeds ${first} to ${last}`, async () => {
-      expect((await simulateSeeds(first, last)).failures).toEqual([]);
-    });
+  for (const { series, lastCiSeed, count } of SERIES) {
+    for (let first = lastCiSeed + 1; first <= lastCiSeed + count; first += SEEDS_PER_TEST) {
+      const last = first + SEEDS_PER_TEST - 1;
+      it(`keep their guarantees through ${series}, for seeds ${first} to ${last}`, async () => {
+        expect((await simulateSeeds(first, last, series)).failures).toEqual([]);
+      });
+    }
   }
 });
