@@ -26,6 +26,11 @@ type Problem =
   | "wrong offset"
   | "too much memory"
   | "out of order"
+  | "without a fault"
+  | "without a loop"
+  | "never processed"
+  | "copied twice"
+  | "has not stored"
   | "at a healthy cluster";
 
 export interface Bug {
@@ -65,6 +70,10 @@ const subscribesInGroup = (plan: Plan) => subscribes(plan) && !isShare(plan);
 const readsDuring = (name: string) => (plan: Plan) => hasConsumer(plan) && has(plan, name);
 const sharesDuring = (name: string) => (plan: Plan) => isShare(plan) && has(plan, name);
 const tailsDuring = (name: string) => (plan: Plan) => isTail(plan) && has(plan, name);
+const hasPartitions = ({ service }: Plan) => service?.kind === "partitions";
+const joinsAtEnd = (loop: string) => ({ service }: Plan) =>
+  service?.loop === loop && service.autoOffsetReset === "latest" && !service.hasOffsets &&
+  service.kind !== "partitions";
 
 export const BUGS: readonly Bug[] = [
   {
@@ -972,6 +981,97 @@ export const BUGS: readonly Bug[] = [
     kinds: ["wastedDelivery"],
     isRelevant: isUndisturbedShare,
     focus: { handlers: "uneven", subscription: "changing" },
+  },
+  {
+    name: "takes a resumed partition back at its first transaction",
+    file: "consumer/group/transaction_inputs.ts",
+    correct: "this.#assignment.find(partition)",
+    wrong: "(this.#positions.handleRevokedInput(partition, -1n), this.#assignment.find(partition))",
+    kinds: ["without a fault"],
+    series: "deployments",
+    isRelevant: joinsAtEnd("transaction"),
+  },
+  {
+    name: "takes a resumed partition back at its first commit",
+    file: "consumer/group/committer.ts",
+    correct: "records.reduce((a, b) => a.offset > b.offset ? a : b)",
+    wrong:
+      "(this.#positions.handleRevokedInput(this.#assignment.find(records[0]), -1n), records.at(-1))",
+    kinds: ["without a fault"],
+    series: "deployments",
+    isRelevant: joinsAtEnd("commitRecord"),
+  },
+  {
+    name: "resumes a partition past the input of its first transaction",
+    file: "consumer/group/transaction_inputs.ts",
+    correct: "current !== partition",
+    wrong: "false",
+    kinds: ["never processed"],
+    series: "deployments",
+    isRelevant: joinsAtEnd("transactionOnTimer"),
+  },
+  {
+    name: "keeps resuming partitions after its first transaction",
+    file: "consumer/group/transaction_inputs.ts",
+    correct: "this.#positions.expectCommits()",
+    wrong: "undefined",
+    kinds: ["never processed"],
+    series: "deployments",
+    isRelevant: joinsAtEnd("transactionOnTimer"),
+  },
+  {
+    name: "starts its first loop at the offsets that it read while connecting",
+    file: "consumer/group/committer.ts",
+    correct: "this.#positions.restartIfOutdated(partition, { ...found, finished }, metadata)",
+    wrong: "false",
+    kinds: ["copied twice"],
+    series: "deployments",
+    isRelevant: hasPartitions,
+  },
+  {
+    name: "starts its first loop at another offset than its listener has seen",
+    file: "consumer/group/rebalancer.ts",
+    correct: 'this.#call("onPartitionsAssigned", partitions)',
+    wrong: "this.firstCall ??= this.#call('onPartitionsAssigned', partitions)",
+    kinds: ["out of order"],
+    series: "deployments",
+    isRelevant: hasPartitions,
+  },
+  {
+    name: "commits its position before its first loop",
+    file: "consumer/group/committer.ts",
+    correct: "it.hasUncommittedSeek || this.#isFirstEnd(it)",
+    wrong: "true",
+    kinds: ["without a loop"],
+    series: "deployments",
+    isRelevant: hasPartitions,
+  },
+  {
+    name: "commits a seek again and again before its first loop",
+    file: "consumer/partition.ts",
+    correct: "commit.metadata === undefined && !commit.isWithdrawal",
+    wrong: "false",
+    kinds: ["without a loop"],
+    series: "deployments",
+    isRelevant: hasPartitions,
+  },
+  {
+    name: 'does not commit where "latest" starts before its first loop',
+    file: "consumer/group/committer.ts",
+    correct: "isProvisional && !hasEverSought",
+    wrong: "false",
+    kinds: ["has not stored"],
+    series: "deployments",
+    isRelevant: hasPartitions,
+  },
+  {
+    name: 'commits where "latest" starts although the group has an offset by now',
+    file: "consumer/group/committer.ts",
+    correct: "unsure.length > 0",
+    wrong: "false",
+    kinds: ["without a loop"],
+    series: "deployments",
+    isRelevant: hasPartitions,
   },
 ];
 
