@@ -87,12 +87,14 @@ async function runSteps(session: Session, clientId: string | undefined): Promise
   // consumers were denied a topic and left.
   const consumed = groupId === undefined ? [] : group?.isSubscribed ? group.topics : names;
   const partitions =
-    await session.attempt("Topics", () => checkTopics(session, names, consumed, nodes)) ?? [];
+    await session.attempt("Topics", () => checkTopics(session, names, new Set(consumed), nodes)) ??
+      [];
   const clientIds = [clientId, ...group?.members.map((member) => member.clientId) ?? []];
   await session.attempt("Quotas", () => checkQuotas(session, clientIds));
 
   const progress = `The progress of group ${groupId}`;
-  const read = partitions.filter(({ topic }) => group?.topics.includes(topic));
+  const groupTopics = new Set(group?.topics);
+  const read = partitions.filter(({ topic }) => groupTopics.has(topic));
   if (names.length === 0) {
     session.skip("Permissions and transactions", "unknown", "no topic was named");
   }

@@ -121,15 +121,16 @@ function checkSettings(session: Session): void {
  * those of topics that it no longer reads.
  */
 async function findTopics(session: Session, group: Group): Promise<ReadingGroup> {
-  const named = session.settings.topics;
+  const named = new Set(session.settings.topics);
   const subscribed = group.members.flatMap((member) =>
     member.topics.concat(member.partitions.map(({ topic }) => topic))
   );
   const isSubscribed = subscribed.length > 0;
   const committed = isSubscribed ? [] : (await findCommitted(session, group)).map((it) => it.topic);
-  const candidates = [subscribed, committed.filter((it) => named.includes(it)), committed];
+  const candidates = [subscribed, committed.filter((it) => named.has(it)), committed];
   const topics = [...new Set(candidates.find((it) => it.length > 0) ?? named)];
-  const unread = named.filter((it) => !topics.includes(it));
+  const read = new Set(topics);
+  const unread = [...named].filter((it) => !read.has(it));
   if (unread.length > 0) {
     session.report({
       kind: "unread-topic",

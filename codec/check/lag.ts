@@ -107,7 +107,8 @@ export async function checkLag(
   const limitMs = getCommitLimitMs(session.settings);
   const overdue = still.filter(({ stillMs }) => stillMs >= limitMs);
   // A consumer can work through the backlog of one partition before it turns to the next.
-  let stuck = overdue.filter(({ owner }) => !moving.some((it) => it.owner === owner));
+  const busy = new Set(moving.map(({ owner }) => owner));
+  let stuck = overdue.filter(({ owner }) => !busy.has(owner));
   let doubt = overdue.length > 0
     ? "Its member is working through the backlog of another partition"
     : "A consumer that commits rarely looks the same, and the check could not wait longer";

@@ -40,7 +40,7 @@ type Configs = ReadonlyMap<string, string | null>;
 export async function checkTopics(
   session: Session,
   names: readonly string[],
-  consumed: readonly string[],
+  consumed: ReadonlySet<string>,
   nodes: readonly ClusterNode[],
 ): Promise<LedPartition[]> {
   const { versions } = session.bootstrap;
@@ -58,7 +58,7 @@ export async function checkTopics(
     if (topic.errorCode) await reportMissing(session, name, topic.errorCode);
     else {
       describeTopic(session, name, topic.partitions.length, configs.get(name));
-      checkPermissions(session, name, topic.topicAuthorizedOperations, consumed.includes(name));
+      checkPermissions(session, name, topic.topicAuthorizedOperations, consumed.has(name));
     }
   }
   if (partitions.length > 0) checkReplicas(session, partitions, configs, nodes);

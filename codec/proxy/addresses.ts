@@ -58,10 +58,11 @@ export function removeUnknownAddresses(
   { unknown }: AddressFields,
   brokers: readonly Endpoint[],
 ): boolean {
+  const decoder = new TextDecoder();
   let hasChanged = false;
   for (const struct of unknown) {
     const kept = struct.unknownTaggedFields.filter(({ data }) => {
-      const text = new TextDecoder().decode(data);
+      const text = decoder.decode(data);
       return !brokers.some(({ host }) => host !== "" && text.includes(host));
     });
     hasChanged ||= kept.length < struct.unknownTaggedFields.length;

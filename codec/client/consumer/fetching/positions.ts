@@ -41,6 +41,8 @@ export class Positions {
   readonly #context: ConsumerContext;
   /** The keys of the partitions that existed when the consumer connected. */
   readonly #firstKeys: ReadonlySet<string>;
+  /** The `from` of each entry of the option `partitions`, by key. */
+  readonly #ownStarts: ReadonlyMap<string, ConsumerContext["settings"]["from"]>;
   /**
    * The end of each partition at the time when the consumer subscribed to its topic. It is looked
    * up only for `autoOffsetReset: "latest"`, `from: "end"` and `until`.
@@ -65,6 +67,9 @@ export class Positions {
 
   private constructor(context: ConsumerContext, first: readonly TopicPartition[]) {
     this.#firstKeys = new Set(first.map(formatPartition));
+    // If a partition is listed twice, its first entry counts.
+    const listed = [...context.settings.partitions ?? []].reverse();
+    this.#ownStarts = new Map(listed.map((it) => [formatPartition(it), it.from]));
     this.#context = context;
   }
 
@@ -100,11 +105,8 @@ export class Positions {
 
   /** Sets the first position of a partition, for a consumer without a group. */
   start(partition: AssignedPartition): void {
-    const { partitions, from, until } = this.#context.settings;
-    const own = partitions?.find((it) =>
-      it.topic === partition.topic && it.partition === partition.partition
-    );
-    const position = own?.from ?? from;
+    const { from, until } = this.#context.settings;
+    const position = this.#ownStarts.get(partition.key) ?? from;
     if (until) partition.stopAt((this.#ends.get(partition.key)!.end as EpochOffset).offset);
     if (position === undefined) this.startWithoutOffset(partition);
     else if (position === "end") this.#startAtFirstEnd(partition);

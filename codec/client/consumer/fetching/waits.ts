@@ -76,6 +76,6 @@ export class Waits {
   isLeaderExpected({ topic }: AssignedPartition): boolean {
     const { cluster: { view }, settings } = this.#context;
     return settings.groupId !== undefined || !!settings.until ||
-      view.errorCodeOf(topic) !== undefined || view.topics.includes(topic);
+      view.errorCodeOf(topic) !== undefined || view.topicIdOf(topic) !== undefined;
   }
 }

@@ -403,9 +403,10 @@ export class ClassicMembership extends Membership {
         .map((it) => ({ ...it, metadata: it.memberMetadata })),
     );
     if (!previous) return false;
+    const previousTopics = new Set(previous.topics);
     const owned = new Set(
       members.flatMap((it) => listAssigned(it.memberAssignment) ?? [])
-        .filter(({ topic }) => this.#countPartitions(topic) > 0 && previous.topics.includes(topic))
+        .filter(({ topic }) => this.#countPartitions(topic) > 0 && previousTopics.has(topic))
         .map(formatPartition),
     );
     const existing = subscription.listPartitions();

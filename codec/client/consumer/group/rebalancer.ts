@@ -148,7 +148,9 @@ export class Rebalancer {
     // If the application has no `onPartitionsLost`, `onPartitionsRevoked` is called instead. Leave
     // out the partitions that it has just been called with, or it would receive them twice.
     const reported = new Set(this.#context.settings.onPartitionsLost ? [] : this.#releasing);
-    this.#lost.push(...listPartitions(owned.filter((it) => !reported.has(it))));
+    for (const lost of listPartitions(owned.filter((it) => !reported.has(it)))) {
+      this.#lost.push(lost);
+    }
     this.#context.emit({ type: "lost", level: "warn", partitions, error });
     for (const partition of owned) this.#assignment.remove(partition, error);
     this.#controller.abort(error);
