@@ -336,11 +336,13 @@ describe("the proxy closes only the affected connection, and reports why,", () =
   it("if a request exceeds a limit of the decoder, without advising a larger frame", async () => {
     const { connect, errors } = await startScriptedProxy();
     const [client] = await connect();
-    const unknownTaggedFields = [{ tag: 99, data: new Uint8Array(200_000) }];
+    const data = new Uint8Array();
+    const unknownTaggedFields = Array.from({ length: 1_000_001 }, (_, tag) => ({ tag, data }));
     const message = { topics: null, unknownTaggedFields };
     client.send(encodeRequestFrame(Metadata, { correlationId: 1 }, message, 12));
     expect(await client.readFrame()).toBeUndefined();
-    expect(errors).toEqual([expect.not.stringContaining("receiveMaxFrameBytes")]);
+    expect(errors).toEqual([expect.stringContaining("more than 1000000 elements")]);
+    expect(errors[0]).not.toMatch(/receiveMaxFrameBytes|limits\./);
   });
 
   it("if a response has more brokers than it has ports for", async () => {

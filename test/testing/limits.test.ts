@@ -34,6 +34,12 @@ describe("A request to a fake broker", () => {
     ]);
   });
 
+  it("counts the elements of short lists of partitions too", () => {
+    const topicPartitions = Array(6_000).fill({ topic: "a", partitions: Array(8).fill(0) });
+    expect(() => call(new FakeBroker(), ElectLeaders, { electionType: 0, topicPartitions }))
+      .toThrow("more than 50000 elements");
+  });
+
   it("can have strings of 16,000 characters", () => {
     const broker = new FakeBroker();
     expect(elect(broker, "x".repeat(16_000), 1).replicaElectionResults).toHaveLength(1);

@@ -48,18 +48,19 @@ it("--limit applies to log segments", async () => {
   }
 });
 
-it("a message with too many tagged fields names no limit, because none can be set", async () => {
+it("a message with too many tagged fields names a limit that can be raised", async () => {
   const unknownTaggedFields = Array.from(
-    { length: 1_025 },
-    (_, tag) => ({ tag, data: new Uint8Array(0) }),
+    { length: 2_000 },
+    (_, tag) => ({ tag, data: new Uint8Array(1) }),
   );
   const header = { correlationId: 1, clientId: "shop" };
   const frame = encodeRequestFrame(Metadata, header, { topics: [], unknownTaggedFields }, 12);
   const valid = encodeRequestFrame(Metadata, header, { topics: [] }, 12);
   const a = Uint8Array.of(...valid, ...valid, ...frame);
   const { out } = await runCli(["decode", "a"], { a });
-  expect(out).toContain("unknown tagged fields");
-  expect(out).not.toContain("limits.");
+  expect(out).toContain("(limits.budget)");
+  const raised = await runCli(["decode", "a", "--limit", "budget=1000000"], { a });
+  expect([raised.status, raised.out]).toEqual([0, expect.not.stringContaining("limits.")]);
 });
 
 it("--limit rejects an unknown name with a suggestion", async () => {

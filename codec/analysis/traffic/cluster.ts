@@ -16,8 +16,8 @@ import type { Response } from "./connections.ts";
 import { Evidence, type Moment, type Server, Table } from "./evidence.ts";
 
 const MAX_BROKERS = 1_000;
-const MAX_NAMES = 20_000;
-const MAX_PARTITIONS = 200_000;
+/** Also the limit on topics, because each topic of a large cluster may have only one partition. */
+const MAX_PARTITIONS = 250_000;
 const MAX_REPLICAS = 10;
 const MAX_HISTORY = 10_000;
 const IPV4_ADDRESS = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(?:\.(?!$)|$)){4}$/;
@@ -92,8 +92,8 @@ export class ObservedCluster {
   constructor(budget: MemoryBudget) {
     this.#budget = budget;
     this.listeners = new Table(budget, MAX_BROKERS);
-    this.#topics = new Table(budget, MAX_NAMES);
-    this.#topicIds = new Table(budget, MAX_NAMES);
+    this.#topics = new Table(budget, MAX_PARTITIONS);
+    this.#topicIds = new Table(budget, MAX_PARTITIONS);
     this.#members = new Table(budget, 100);
     this.#nodeIds = new Table(budget, 2 * MAX_BROKERS);
   }

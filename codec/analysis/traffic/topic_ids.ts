@@ -6,11 +6,11 @@
 // contradiction rules the pair out. A name gets an ID once that is clearly its best one, and no
 // other name has as good a claim to it. A wrong name is worse than none, so a tie stays open.
 
+import { MAX_TOPICS } from "../../capture/kafka/topic_names.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import type { MemoryBudget } from "../summary/counting.ts";
 import { Table } from "./evidence.ts";
 
-const MAX_IDS = 20_000;
 const MAX_PAIRS = 2_500;
 /** The score that a pair of a topic ID and a name needs to be accepted. */
 const MIN_SCORE = 2;
@@ -27,18 +27,20 @@ interface Pair {
 }
 
 export class TopicIds {
-  readonly #names: Table<string, { name?: string; isInferred?: boolean }>;
+  readonly #names: Table<string, { name?: string }>;
   readonly #identifiedNames = new Set<string>();
   readonly #scores = new Map<string, Pair>();
-  #unnamedCount = 0;
+  readonly #unnamed = new Set<string>();
+  /** The names that were only inferred, by ID. */
+  readonly #inferred = new Map<string, string>();
 
   constructor(budget: MemoryBudget) {
-    this.#names = new Table(budget, MAX_IDS);
+    this.#names = new Table(budget, MAX_TOPICS);
   }
 
   /** Whether any ID lacks a name. */
   get hasUnnamed(): boolean {
-    return this.#unnamedCount > 0;
+    return this.#unnamed.size > 0;
   }
 
   /** Returns the name of a topic that is specified by its name or ID, or else that ID. */
@@ -57,25 +59,25 @@ export class TopicIds {
   }
 
   listUnnamed(): string[] {
-    return [...this.#names].flatMap(([id, { name }]) => name === undefined ? id : []);
+    return [...this.#unnamed];
   }
 
   /** Returns the names that were only inferred. */
   listInferred(): string[] {
-    return [...this.#names.values()].flatMap(({ name, isInferred }) => isInferred ? name! : []);
+    return [...this.#inferred.values()];
   }
 
   /** Adds an ID that a message has in place of a name. */
   addId(id: string): void {
     if (this.#names.has(id)) return;
     this.#names.getOrAdd(id, () => ({}));
-    if (this.#names.has(id)) this.#unnamedCount++;
+    if (this.#names.has(id)) this.#unnamed.add(id);
   }
 
   /** Adds a name that a message has stated. If another one was inferred for the ID, returns that. */
   addName(id: string, name: string): string | undefined {
-    const { name: known, isInferred } = this.#names.get(id) ?? {};
-    if (known !== undefined && !isInferred) return undefined;
+    const known = this.#names.get(id)?.name;
+    if (known !== undefined && !this.#inferred.has(id)) return undefined;
     const wrongName = known === name ? undefined : known;
     if (wrongName !== undefined) this.#identifiedNames.delete(wrongName);
     this.#setName([id, name], false);
@@ -102,8 +104,10 @@ export class TopicIds {
   }
 
   #setName([id, name]: TopicIdentity, isInferred: boolean): void {
-    if (this.isUnnamed(id)) this.#unnamedCount--;
-    Object.assign(this.#names.getOrAdd(id, () => ({})), { name, isInferred });
+    this.#unnamed.delete(id);
+    if (isInferred) this.#inferred.set(id, name);
+    else this.#inferred.delete(id);
+    this.#names.getOrAdd(id, () => ({})).name = name;
     if (this.#names.has(id)) this.#identifiedNames.add(name);
     for (const [key, pair] of this.#scores) {
       if (pair.id === id || pair.name === name) this.#scores.delete(key);

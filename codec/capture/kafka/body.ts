@@ -32,7 +32,7 @@ export function decodeBody(
     }) as Struct;
     // A codec that was written by hand may not use the reader.
     if (!reader) return { bytes, message, trailingBytes: 0, isPlain: false };
-    const isPlain = !reader.hasBinaryString && reader.unknownTags === 0;
+    const isPlain = !reader.hasBinaryString && !reader.hasUnknownTags;
     return { bytes, message, trailingBytes: reader.end - reader.position, isPlain };
   } catch (error) {
     if (error instanceof DecodeError) return error;
@@ -42,10 +42,12 @@ export function decodeBody(
 
 class BodyReader extends Reader {
   hasBinaryString = false;
+  hasUnknownTags = false;
 
   override take(n: number, kind: string): number {
     const start = super.take(n, kind);
     if (kind === "string") this.hasBinaryString ||= isBinaryUtf8(this, start, start + n);
+    else if (kind === "unknown") this.hasUnknownTags = true;
     return start;
   }
 }

@@ -4,7 +4,6 @@ import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { type ApiInfo, isRemoved } from "../../protocol/frame/mod.ts";
 import { traceMessage } from "../../protocol/inspect/mod.ts";
 import type { FieldIssue } from "../../protocol/records/segment_event.ts";
-import { omitTagLimit } from "../../protocol/records/record_content.ts";
 import { DecodeError, type MessageCodec, type Registry } from "../../protocol/wire/mod.ts";
 import type {
   ByteRange,
@@ -246,7 +245,7 @@ export class FrameDecoder {
     const event = this.#createUndecodable(frame, info, frame.holeCause ?? "malformed");
     if (partial) event.partial = partial;
     const hasOwnWording = problem !== `expected ${expected}, found ${found}`;
-    const wording = hasOwnWording && { problem: omitTagLimit(problem) };
+    const wording = hasOwnWording && { problem };
     const failedAt = { reason, path, offset, expected, found, ...wording };
     if (!frame.holeCause) event.failedAt = failedAt;
     if (!this.#redact) return event;

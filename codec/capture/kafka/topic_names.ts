@@ -17,7 +17,8 @@ export const METADATA_TOPIC = "__cluster_metadata";
 /** Kafka's `Uuid.METADATA_TOPIC_ID`. */
 const METADATA_TOPIC_ID = "AAAAAAAAAAAAAAAAAAAAAQ";
 const TOPIC_RECORD_TYPE = 2;
-const MAX_TOPICS = 100_000;
+/** One Metadata response can list every topic of a cluster, so this must exceed their number. */
+export const MAX_TOPICS = 250_000;
 
 export class TopicNames {
   readonly #byId = new Map([[METADATA_TOPIC_ID, METADATA_TOPIC]]);

@@ -7,6 +7,7 @@ import {
   EncodeError,
   isBytes,
 } from "../../protocol/wire/mod.ts";
+import { FIXED_LIMITS } from "../../protocol/wire/limits.ts";
 import type { VersionTable } from "./effects.ts";
 import type { SendCommand } from "./inputs.ts";
 import { findUnsupportedValue, suggestAlternative } from "./old_brokers.ts";
@@ -148,6 +149,7 @@ export function describeUnsupportedApi(
 export const LENIENT_DECODING: DecodeOptions = {
   allowTrailingBytes: true,
   replaceInvalidUtf8: true,
+  limits: FIXED_LIMITS,
 };
 
 /**

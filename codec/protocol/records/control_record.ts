@@ -68,7 +68,7 @@ export function decodeControlRecord(
     record.value,
   );
   const data = type >= FIRST_KRAFT_TYPE
-    ? codec.decode(record.value!, 0)
+    ? decodeAfterPrefix(0, codec, record.value!, 0)
     : decodeAfterPrefix(2, codec, record.value!.subarray(2), version);
   return { type, name, message, version, data } as ControlRecord;
 }

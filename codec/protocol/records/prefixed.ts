@@ -1,6 +1,7 @@
 // Helpers for Kafka's internal records, whose keys and values start with a type or a version.
 
 import { toDataView } from "../wire/bytes.ts";
+import { FIXED_LIMITS } from "../wire/limits.ts";
 import {
   DecodeError,
   type DecodeOptions,
@@ -25,13 +26,16 @@ export function readInt16Prefix(subject: string, field: string, bytes: Uint8Arra
   });
 }
 
-/** Decodes the body after a prefix. Error offsets include the `prefixSize` bytes of the prefix. */
+/**
+ * Decodes the body after a prefix. Error offsets include the `prefixSize` bytes of the prefix.
+ * Without `options`, errors name no limit, because a log's limits do not reach inside its records.
+ */
 export function decodeAfterPrefix<T extends object>(
   prefixSize: number,
   codec: MessageCodec<T>,
   body: Uint8Array,
   version: number,
-  options?: DecodeOptions,
+  options: DecodeOptions = { limits: FIXED_LIMITS },
 ): T {
   try {
     return codec.decode(body, version, options);

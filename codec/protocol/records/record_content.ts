@@ -69,11 +69,5 @@ function tryReadFrame({ value }: LogRecord): Pick<DecodedContent, "metadata"> {
 /** Converts a `DecodeError` to an issue below the path `parent`. Rethrows any other error. */
 export function toFieldIssue(parent: Path, error: unknown): FieldIssue {
   if (!(error instanceof DecodeError)) throw error;
-  const what = omitTagLimit(error.message);
-  return { path: [...parent, ...error.path], offset: error.offset, what, error };
-}
-
-/** Removes the name of a limit on tagged fields, which readers of logs and captures cannot set. */
-export function omitTagLimit(message: string): string {
-  return message.replace(/ \(limits\.unknownTag\w*\)/, "");
+  return { path: [...parent, ...error.path], offset: error.offset, what: error.message, error };
 }

@@ -6,6 +6,12 @@ export const COMPACT = true;
 export const CLASSIC = false;
 /** The maximum length of a string in bytes, in either form. */
 export const MAX_STRING = 32_767;
+/**
+ * The longest array of int32 that does not count towards `limits.elements`. Replica lists would
+ * use up that limit at 140,000 partitions. A higher limit is no alternative, because clients and
+ * tools build much more from a struct than the budget charges for it.
+ */
+export const MAX_UNCOUNTED_INT32S = 8;
 /** The default of many int64 fields. V8 allocates a new bigint each time that it evaluates `-1n`. */
 export const MINUS_ONE = -1n;
 
@@ -28,6 +34,8 @@ export const VIEW_COST = 256;
 /** The cost of an unknown tagged field without data, and with a view of its data. */
 export const EMPTY_TAG_COST = 84;
 export const TAG_COST = 310;
+/** The cost of adding the array `unknownTaggedFields` to a struct, excluding its elements. */
+export const TAG_LIST_COST = 256;
 /** The cost of an array, excluding its elements. */
 export const LIST_COST = 48;
 /** The cost of one array slot. */

@@ -1,7 +1,7 @@
 /**
  * Limits on what one decode call may allocate, as a defence against hostile input.
  *
- * Exceeding `budget` throws a `DecodeError` with reason `"limit-memory"`. The other limits use
+ * Exceeding `budget` throws a `DecodeError` with reason `"limit-memory"`. Exceeding `elements` gives
  * reason `"limit"`. A limit of `NaN` behaves like 0.
  */
 export interface DecodeLimits {
@@ -13,18 +13,17 @@ export interface DecodeLimits {
   readonly budget?: number | undefined;
   /**
    * The total number of array elements and unknown tagged fields. The default is 1,000,000. Values
-   * above 16,000,000 are treated as 16,000,000.
+   * above 16,000,000 are treated as 16,000,000. A non-nullable array of up to eight int32 values,
+   * such as a partition's replicas, does not count.
    */
   readonly elements?: number | undefined;
-  /** The number of unknown tagged fields in one struct. The default is 1,024. */
-  readonly unknownTagsPerStruct?: number | undefined;
-  /** The number of unknown tagged fields in the message. The default is 4,096. */
-  readonly unknownTags?: number | undefined;
-  /** The size of one unknown tagged field, in bytes. The default is 131,072. */
-  readonly unknownTagSize?: number | undefined;
-  /** The total size of unknown tagged fields, in bytes. The default is 1,048,576. */
-  readonly unknownTagBytes?: number | undefined;
 }
+
+/** The highest values that the limits can have. */
+export const MAX_LIMITS = { budget: 1_073_741_824, elements: 16_000_000 } as const;
+
+/** The default limits, for a caller whose users cannot change them. Its errors name no option. */
+export const FIXED_LIMITS: DecodeLimits = {};
 
 /** Returns the default of `limits.budget` for an input of `length` bytes. */
 export function defaultBudget(length: number): number {
@@ -33,5 +32,5 @@ export function defaultBudget(length: number): number {
 
 /** Returns the value of `limits.elements` that is in effect. */
 export function getMaxElements({ elements = 1_000_000 }: DecodeLimits): number {
-  return Math.min(elements, 16_000_000) || 0;
+  return Math.min(elements, MAX_LIMITS.elements) || 0;
 }

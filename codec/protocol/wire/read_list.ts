@@ -1,6 +1,6 @@
 // Readers for arrays. The count is checked against the remaining input before any allocation.
 
-import { GROWTH_COST, LIST_COST, SLOT_COST } from "./constants.ts";
+import { GROWTH_COST, LIST_COST, MAX_UNCOUNTED_INT32S, SLOT_COST } from "./constants.ts";
 import type { Key } from "./cursor.ts";
 import { createLengthError, readInt32, readUvarint } from "./read.ts";
 import type { Reader } from "./reader.ts";
@@ -39,7 +39,7 @@ export function orNull<T>(n: number, read: (n: number) => T): T | null {
  */
 export function allocateList<T>(r: Reader, n: number, cost: number): T[] {
   if (n === 0) return EMPTY as never[]; // The caller has no elements to store.
-  r.charge(LIST_COST + n * cost, n);
+  r.charge(LIST_COST + n * cost + (n > 4 ? GROWTH_COST : 0), n);
   return n > 4 ? [] : [null, null, null, null].slice(0, n) as T[];
 }
 
@@ -63,12 +63,12 @@ export function readInt32s(r: Reader, key: Key, compact: boolean): readonly numb
 
 /**
  * Array literals are allocated in one step and without spare capacity. This function is
- * deliberately just over V8's inlining limit (475 bytes of bytecode against 460), which leaves the
+ * deliberately just over V8's inlining limit (460 bytes of bytecode), which leaves the
  * caller's inlining budget for its other fields.
  */
 function readInt32Elements(r: Reader, start: number, n: number): readonly number[] {
   if (n < 0 || n * 4 > r.end - r.position) throw createLengthError(r, start, n, "array", 4);
-  r.charge(LIST_COST + n * SLOT_COST, n);
+  r.charge(LIST_COST + n * SLOT_COST, n > MAX_UNCOUNTED_INT32S ? n : 0);
   const p = r.take(n * 4, "[]int32");
   if (n === 1) return [r.view.getInt32(p)];
   if (n === 2) return [r.view.getInt32(p), r.view.getInt32(p + 4)];

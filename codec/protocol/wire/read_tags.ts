@@ -1,19 +1,8 @@
 // Readers for the tagged fields (KIP-482) at the end of a struct.
 
-import { EMPTY_TAG_COST, TAG_COST } from "./constants.ts";
+import { EMPTY_TAG_COST, TAG_COST, TAG_LIST_COST } from "./constants.ts";
 import { createLengthError, emptyBytes, readUvarintBits } from "./read.ts";
-import { createLimitError, formatByteCount, type Reader, type TaggedField } from "./reader.ts";
-
-const TAG_LIMITS = {
-  unknownTagsPerStruct: { defaultMax: 1_024, scope: "the struct", unit: "unknown tagged fields" },
-  unknownTags: { defaultMax: 4_096, scope: "the message", unit: "unknown tagged fields" },
-  unknownTagSize: { defaultMax: 131_072, scope: "an unknown tagged field", unit: "bytes" },
-  unknownTagBytes: {
-    defaultMax: 1_048_576,
-    scope: "the message",
-    unit: "bytes of unknown tagged fields",
-  },
-};
+import { formatByteCount, type Reader, type TaggedField } from "./reader.ts";
 
 /** Reads a known tagged field into `m`. Returns `false` if this version does not define `tag`. */
 export type TagReader<T> = (r: Reader, m: T, tag: number, version: number) => boolean;
@@ -67,20 +56,14 @@ function readTagSection<T extends TaggedStruct>(
     }
     r.at("taggedFields");
   }
+  // An array that has grown has room for 16 more elements, and its copy has none. A vendor may add
+  // a field to every partition, and that room would then be a third of what the fields take.
+  m.unknownTaggedFields &&= m.unknownTaggedFields.slice();
 }
 
 function readUnknownTag(r: Reader, tag: number, size: number, fields: TaggedField[]): void {
-  checkLimit(r, "unknownTagsPerStruct", fields.length + 1);
-  checkLimit(r, "unknownTags", ++r.unknownTags);
-  checkLimit(r, "unknownTagSize", size);
-  checkLimit(r, "unknownTagBytes", r.unknownTagBytes += size);
+  if (fields.length === 0) r.charge(TAG_LIST_COST, 0);
   r.charge(size === 0 ? EMPTY_TAG_COST : TAG_COST, 1);
   const p = r.take(size, "unknown");
   fields.push({ tag, data: size === 0 ? emptyBytes(r) : r.bytes.subarray(p, p + size) });
-}
-
-function checkLimit(r: Reader, limit: keyof typeof TAG_LIMITS, n: number): void {
-  const { defaultMax, scope, unit } = TAG_LIMITS[limit];
-  const { [limit]: max = defaultMax } = r.limits;
-  if (!(n <= max)) throw createLimitError(r, limit, `${scope} has more than ${max} ${unit}`);
 }

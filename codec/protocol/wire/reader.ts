@@ -1,6 +1,12 @@
 import { Cursor, type Key } from "./cursor.ts";
 import { DecodeError, type DecodeReason, type Path } from "./errors.ts";
-import { type DecodeLimits, defaultBudget, getMaxElements } from "./limits.ts";
+import {
+  type DecodeLimits,
+  defaultBudget,
+  FIXED_LIMITS,
+  getMaxElements,
+  MAX_LIMITS,
+} from "./limits.ts";
 
 /** A tagged field (KIP-482) that the schema does not define in this version. */
 export interface TaggedField {
@@ -66,10 +72,6 @@ export class Reader extends Cursor {
   declare budget: number;
   /** The number of elements that may still be read. */
   declare elements: number;
-  /** The number of unknown tagged fields read so far. */
-  declare unknownTags: number;
-  /** The total size of the unknown tagged fields read so far. */
-  declare unknownTagBytes: number;
   /** The strings replaced so far, or `undefined` if this reader rejects invalid UTF-8. */
   declare readonly invalid: InvalidText[] | undefined;
   /** The array shared by all empty bytes fields of this message, created on first use. */
@@ -94,9 +96,9 @@ export class Reader extends Cursor {
     this.end = bytes.byteLength;
     this.limits = options.limits ?? {};
     const { budget = defaultBudget(this.end) } = this.limits;
-    this.budget = Math.min(budget, 2 ** 30) || 0;
+    this.budget = Math.min(budget, MAX_LIMITS.budget) || 0;
     this.elements = getMaxElements(this.limits);
-    this.position = this.unknownTags = this.unknownTagBytes = 0;
+    this.position = 0;
     this.empty = undefined;
     this.invalid = what && options.replaceInvalidUtf8 ? [] : undefined;
   }
@@ -149,19 +151,16 @@ function createTruncatedError(r: Reader, n: number, kind: string): DecodeError {
   return r.error("truncated", r.position, expected, formatByteCount(r.end - r.position));
 }
 
+/** Creates the error for an exceeded limit. It names the option only if that can be raised. */
 function createChargeError(r: Reader): DecodeError {
-  if (r.budget < 0) return createLimitError(r, "budget", "the message needs too much memory");
-  const problem = `the message has more than ${getMaxElements(r.limits)} elements`;
-  return createLimitError(r, "elements", problem);
-}
-
-/** Creates the error for an exceeded limit. */
-export function createLimitError(
-  r: Reader,
-  limit: keyof DecodeLimits,
-  problem: string,
-): DecodeError {
-  const reason = limit === "budget" ? "limit-memory" : "limit";
+  const { budget = 0 } = r.limits;
+  const elements = getMaxElements(r.limits);
+  const [limit, value, reason, problem] = r.budget < 0
+    ? ["budget", budget, "limit-memory", "the message needs too much memory"] as const
+    : ["elements", elements, "limit", `the message has more than ${elements} elements`] as const;
+  if (r.limits === FIXED_LIMITS || value >= MAX_LIMITS[limit]) {
+    return r.error(reason, r.position, "", "", problem);
+  }
   const option = `limits.${limit}`;
   return r.error(reason, r.position, `at most ${option}`, "more", `${problem} (${option})`);
 }

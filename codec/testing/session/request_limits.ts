@@ -7,6 +7,7 @@ import { DecodeError } from "../../protocol/wire/errors.ts";
 import { FakeBrokerError } from "../fake_broker_error.ts";
 
 const MAX_ELEMENTS = 50_000;
+const TOO_MANY_ELEMENTS = `its arrays have more than ${MAX_ELEMENTS} elements`;
 const MAX_CHARACTERS = 8_000_000;
 /** The limit on a string. V8 hashes one above 16,383 characters by its length, which slows maps. */
 const MAX_STRING_LENGTH = 16_000;
@@ -31,7 +32,7 @@ export function readRequest(
   } catch (error) {
     const isTooLarge = error instanceof DecodeError && error.expected.endsWith("limits.elements");
     if (!isTooLarge) throw error;
-    throw createLimitError(api.name, `its arrays have more than ${MAX_ELEMENTS} elements`);
+    throw createLimitError(api.name, TOO_MANY_ELEMENTS);
   }
 }
 
@@ -43,6 +44,7 @@ export function readRequest(
 function measureBody(apiName: string, body: unknown): number {
   let bytes = 0;
   let characters = 0;
+  let elements = 0; // The decoder does not count short lists of partition indexes.
   function visit(item: unknown, outerLength: number): void {
     const fields = typeof item === "object" && item ? Object.entries(item) : [["", item] as const];
     let length = outerLength;
@@ -57,8 +59,11 @@ function measureBody(apiName: string, body: unknown): number {
     bytes += ELEMENT_BYTES + length - outerLength;
     characters += length;
     for (const [, field] of fields) {
-      if (Array.isArray(field)) { for (const element of field) visit(element, length); }
-      else if (field?.constructor === Object) visit(field, length);
+      if (Array.isArray(field)) {
+        elements += field.length;
+        if (elements > MAX_ELEMENTS) throw createLimitError(apiName, TOO_MANY_ELEMENTS);
+        for (const element of field) visit(element, length);
+      } else if (field?.constructor === Object) visit(field, length);
     }
   }
   visit(body, 0);

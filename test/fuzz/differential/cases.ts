@@ -40,7 +40,7 @@ function withFirstTagTwice(bytes: Uint8Array, countAt: number): Uint8Array {
   return withVarint(splice(bytes, end, 0, first), countAt, value + 1);
 }
 
-/** Appends 1,024 unknown tags, which is the limit per struct, to the existing ones. */
+/** Appends 1,024 unknown tags to the existing ones. */
 function withTooManyTags(bytes: Uint8Array, countAt: number): Uint8Array {
   const { value, end } = varintAt(bytes, countAt);
   let last = end;

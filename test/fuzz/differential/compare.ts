@@ -73,7 +73,6 @@ function explainOurRejection(
   const differences = [
     ...normalized.differences,
     ...explainInvalidText(normalized.message),
-    ...explainTagLimit(target, normalized.message),
   ];
   if (kafka.consumed < bytes.length) differences.push(DIFFERENCES.trailing);
   if (differences.length === 0) {
@@ -89,11 +88,6 @@ function explainInvalidText(message: Message): Difference[] {
     const isSurrogate = (byte: number, i: number) => byte === 0xed && data[i + 1]! >> 5 === 0b101;
     return data.some(isSurrogate) ? DIFFERENCES.surrogate : DIFFERENCES.utf8;
   });
-}
-
-function explainTagLimit(target: MessageVersion, message: Message): Difference[] {
-  const isOver = findUnknownTags(getShape(target), message).some(({ tags }) => tags.length > 1024);
-  return isOver ? [DIFFERENCES.limit] : [];
 }
 
 function compareContent(target: MessageVersion, decoded: Decoded, kafka: Accepted): Difference[] {

@@ -15,7 +15,6 @@ export const DIFFERENCES = {
   nan: "Kafka preserves the payload of a float64 NaN",
   otherCompactNull: "Kafka reads any other compact length above 2^31 as null",
   otherClassicNull: "Kafka reads any other negative length as null",
-  limit: "Kafka does not limit the unknown tags of a struct",
   pod: "Kafka 4.4 treats the Pod field of KIP-1095 as an unknown tag",
 } as const;
 

@@ -30,10 +30,9 @@ const MAX_UINT32 = 2 ** 32 - 1;
 const MAX_STEPS = 1000;
 const UNUSED_TAG = 99;
 
-/** Accepts invalid text and many tags without normalizing. compare.ts accounts for both. */
+/** Accepts invalid text without normalizing. compare.ts accounts for it. */
 export const LENIENT: DecodeOptions = {
   replaceInvalidUtf8: true,
-  limits: { unknownTagsPerStruct: 4096 },
 };
 
 /** Returns the message or the `DecodeError`. Other errors are thrown. */

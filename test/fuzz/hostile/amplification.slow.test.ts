@@ -55,6 +55,17 @@ describe("a decoded message", () => {
     expect(costs.filter(({ excess }) => excess > 0)).toEqual([]);
   });
 
+  it("retains at most 64 KiB plus 32 times its size, for a tag on each tiny struct", async () => {
+    const target = getMessageVersion(getCodec("MetadataRequest"), 9);
+    const costs = await measureBodies([0, 1, 2, 5, 6].map((size) => {
+      const topic = { name: "", unknownTaggedFields: [{ tag: 9, data: new Uint8Array(size) }] };
+      const body = target.codec.encode({ topics: new Array(10_000).fill(topic) }, 9);
+      return [`tags of ${size} bytes`, target, body];
+    }));
+    expect(costs.filter(({ excess }) => excess > 0)).toEqual([]);
+    expect(costs.at(-1)!.ratio).toBeGreaterThan(0);
+  });
+
   it("is rejected if it consists of tiny JoinGroup members, which exceed that on Node 24", () => {
     const target = getMessageVersion(getCodec("JoinGroupResponse"), 9);
     const [field] = findArrayFields([target]);
@@ -101,7 +112,7 @@ function measureBodies(bodies: readonly NamedBody[]): Promise<Cost[]> {
   });
 }
 
-/** Returns bodies with as many unknown tagged fields as one struct and one message may have. */
+/** Returns bodies with many unknown tagged fields in a few structs. */
 function createTaggedBodies(size: number): NamedBody[] {
   const addTags = (target: MessageVersion, message: Message, sections: number): NamedBody => {
     const body = withTags(target, target.codec.encode(message, target.version), sections, size);

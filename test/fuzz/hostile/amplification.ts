@@ -208,7 +208,7 @@ function findExceededLimit(
 }
 
 /**
- * Fills the first `sections` tagged sections of a body with 1,024 unknown fields (the limit) of
+ * Fills the first `sections` tagged sections of a body with 1,024 unknown fields of
  * `size` bytes each. All have the same one-byte tag, which decoders accept.
  */
 export function withTags(

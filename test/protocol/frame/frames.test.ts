@@ -404,12 +404,9 @@ describe("frame decode options", () => {
     const frame = fromHex("00000012 003c0001 00000007 ffff 01 05 02 aabb 00 01 00");
     const decode = (limits: DecodeOptions["limits"]) => () =>
       decodeRequestFrame(DescribeClusterServer, frame, { limits: limits! });
-    decode({ unknownTags: 1, unknownTagSize: 2 })();
-    for (const limits of [{ unknownTags: 0 }, { unknownTagSize: 1 }]) {
-      const error = catchDecodeError(decode(limits));
-      expect([error.reason, error.path]).toEqual(["limit", ["taggedFields"]]);
-      expect([15, 16, 17]).toContain(error.offset); // tag, size, value
-    }
+    decode({ elements: 1 })();
+    const error = catchDecodeError(decode({ elements: 0 }));
+    expect([error.reason, error.path, error.offset]).toEqual(["limit", ["taggedFields"], 17]);
     expect(catchDecodeError(decode({ budget: 1 })).reason).toBe("limit-memory");
   });
 });

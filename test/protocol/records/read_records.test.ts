@@ -336,13 +336,15 @@ describe("readRecords() limits", () => {
       }
     };
     const list = 48;
+    const spareCapacity = 96;
     expect(measureCost(1, "0c000000010100")).toBe(list + 152);
-    expect(measureCost(8, eight)).toBe(list + 8 * 152);
+    expect(measureCost(8, eight)).toBe(list + spareCapacity + 8 * 152);
     expect(measureCost(1, "1000000002ff02ff00")).toBe(list + 152 + 2 * 208);
     expect(measureCost(1, "0c000000000000")).toBe(list + 152);
     expect(measureCost(1, "140000000101" + "04" + "0001" + "0001")).toBe(2 * list + 152 + 2 * 56);
     expect(measureCost(1, "160000000101" + "02" + "0461" + "61" + "02" + "ff"))
       .toBe(2 * list + 152 + 56 + 26 + 208);
+    expect(measureCost(1, "120000000101" + "02" + "0261" + "01")).toBe(2 * list + 152 + 56 + 25);
   });
   it("allow many small headers but reject those with the highest memory amplification", () => {
     const recordsWith = (header: string, n: number) => {

@@ -10,6 +10,10 @@ import {
   decodeMetadataResponse,
   encodeMetadataResponse,
 } from "kafka-wire/messages/metadata";
+import {
+  decodeOffsetCommitResponse,
+  encodeOffsetCommitResponse,
+} from "kafka-wire/messages/offset-commit";
 import { decodeRequestHeader } from "kafka-wire/messages/request-header";
 import { decodeResponseHeader, encodeResponseHeader } from "kafka-wire/messages/response-header";
 import { concat } from "../../support/bytes.ts";
@@ -84,6 +88,14 @@ describe("DecodeLimits.elements", () => {
     expect(listed(999_999)).toBe("ok");
     expect(listed(1_000_000)).toBe("ok");
     expect(listed(1_000_001)).toBe("limit");
+  });
+  it("counts an array of int32 only if it has more than eight elements", () => {
+    const decode = (n: number, elements: number) => {
+      const topics = [{ name: "a", partitionIndexes: new Array<number>(n).fill(7) }];
+      const body = encodeDescribeProducersRequest({ topics }, 0);
+      return outcome(() => decodeDescribeProducersRequest(body, 0, { limits: { elements } }));
+    };
+    expect([decode(8, 1), decode(9, 9), decode(9, 10)]).toEqual(["ok", "limit", "ok"]);
   });
   it("can be lowered and raised", () => {
     expect([2, 3, 4].map((n) => listed(n, { elements: 3 }))).toEqual([
@@ -189,13 +201,8 @@ function findMinBudget(decode: (budget: number) => string, end = "ok"): number {
   return accepted;
 }
 
-describe("DecodeLimits.unknownTagsPerStruct", () => {
-  it("defaults to exactly 1,024", () => {
-    expect([1023, 1024, 1025].map((n) => header(tagged(n, 3)))).toEqual(
-      ["ok", "ok", "limit"],
-    );
-  });
-  it("is within the default budget for distinct tags of one byte each", () => {
+describe("the default limits", () => {
+  it("accept a struct with 1,024 distinct tags of one byte each", () => {
     const unknownTaggedFields = Array.from(
       { length: 1_024 },
       (_, tag) => ({ tag, data: Uint8Array.of(1) }),
@@ -203,73 +210,25 @@ describe("DecodeLimits.unknownTagsPerStruct", () => {
     const sent = { correlationId: 1, unknownTaggedFields };
     expect(decodeResponseHeader(encodeResponseHeader(sent, 1), 1)).toEqual(sent);
   });
-  it("can be lowered and raised", () => {
-    const decode = (n: number, unknownTagsPerStruct: number) =>
-      header(tagged(n, 3), { unknownTagsPerStruct });
-    expect([2, 3, 4].map((n) => decode(n, 3))).toEqual(["ok", "ok", "limit"]);
-    expect(decode(1025, 1025)).toBe("ok");
+  it("accept an unknown tagged field on each of the smallest partitions, whatever its size", () => {
+    for (const size of [0, 1, 200]) {
+      const unknownTaggedFields = [{ tag: 9, data: new Uint8Array(size) }];
+      const partition = { partitionIndex: 0, errorCode: 0, unknownTaggedFields };
+      const topics = [{ name: "a", partitions: new Array(10_000).fill(partition) }];
+      const decoded = decodeOffsetCommitResponse(encodeOffsetCommitResponse({ topics }, 9), 9);
+      expect(decoded.topics[0]!.partitions[9_999]).toEqual(partition);
+    }
   });
-  it("applies to each struct separately", () => {
-    expect(metadata(brokers([3, 3, 3], 1), { unknownTagsPerStruct: 3 })).toBe("ok");
-    expect(metadata(brokers([3, 4, 3], 1), { unknownTagsPerStruct: 3 })).toBe("limit");
-  });
-});
-
-describe("DecodeLimits.unknownTags", () => {
-  it("defaults to exactly 4,096 per message", () => {
-    const at = (last: number) => metadata(brokers([1024, 1024, 1024, last, 1], 2), LARGE_BUDGET);
-    expect([1022, 1023, 1024].map(at)).toEqual(["ok", "ok", "limit"]);
-  });
-  it("can be lowered and raised", () => {
-    expect(metadata(brokers([1, 1], 1), { unknownTags: 2 })).toBe("ok");
-    expect(metadata(brokers([1, 2], 1), { unknownTags: 2 })).toBe("limit");
-    const all = brokers([1024, 1024, 1024, 1024, 1024], 2);
-    expect(metadata(all, { ...LARGE_BUDGET, unknownTags: 5120 })).toBe("ok");
+  it("reject a message that consists of tiny unknown tagged fields", () => {
+    expect(header(tagged(2_000, 1))).toBe("limit-memory");
   });
 });
-
-describe("DecodeLimits.unknownTagSize", () => {
-  it("defaults to exactly 131,072 bytes", () => {
-    expect([131_071, 131_072, 131_073].map((size) => header(tagged(1, size)))).toEqual(
-      ["ok", "ok", "limit"],
-    );
-  });
-  it("can be lowered and raised", () => {
-    const decode = (size: number, unknownTagSize: number) =>
-      header(tagged(1, size), { unknownTagSize });
-    expect([2, 3, 4].map((size) => decode(size, 3))).toEqual(["ok", "ok", "limit"]);
-    expect(decode(131_073, 131_073)).toBe("ok");
-  });
-});
-
-describe("DecodeLimits.unknownTagBytes", () => {
-  it("defaults to exactly 1,048,576 bytes per message", () => {
-    expect(header(tagged(8, 131_072))).toBe("ok");
-    expect(header(joinedTags(8, 131_072, 0))).toBe("ok");
-    expect(header(joinedTags(8, 131_072, 1))).toBe("limit");
-  });
-  it("can be lowered and raised", () => {
-    const decode = (count: number, unknownTagBytes: number) =>
-      header(tagged(count, 5), { unknownTagBytes });
-    expect([1, 2, 3].map((count) => decode(count, 10))).toEqual(["ok", "ok", "limit"]);
-    expect(header(joinedTags(8, 131_072, 1), { unknownTagBytes: 1_048_577 })).toBe("ok");
-  });
-});
-
-/** Like `tagged`, with one more field of `last` bytes. */
-function joinedTags(count: number, size: number, last: number): Uint8Array {
-  const bytes = tagged(count, size);
-  const at = NO_TAGS.length;
-  bytes[at] = count + 1;
-  return concat(bytes, Uint8Array.of(101, ...varint(last)), new Uint8Array(last).fill(7));
-}
 
 describe("DecodeLimits", () => {
   const NOT_NUMBERS = [NaN, null, "", "x", {}];
 
   it("behave like 0 if they are not numbers", () => {
-    const keys = ["budget", "elements", "unknownTagsPerStruct", "unknownTags", "unknownTagSize"];
-    for (const key of [...keys, "unknownTagBytes"]) {
+    for (const key of ["budget", "elements"]) {
       for (const value of NOT_NUMBERS) {
         const reason = key === "budget" ? "limit-memory" : "limit";
         expect([key, value, header(tagged(1, 1), { [key]: value })]).toEqual([key, value, reason]);
@@ -277,35 +236,43 @@ describe("DecodeLimits", () => {
     }
   });
   it("fall back to their defaults if they are undefined", () => {
-    const limits = { budget: undefined, elements: undefined, unknownTagsPerStruct: undefined };
+    const limits = { budget: undefined, elements: undefined };
     expect(header(tagged(5, 1), limits as never)).toBe("ok");
-    expect(header(tagged(1_025, 0), limits as never)).toBe("limit");
+    expect(header(tagged(2_000, 1), limits as never)).toBe("limit-memory");
   });
   it("accept a message that allocates nothing even if they are NaN", () => {
-    for (const key of ["budget", "elements", "unknownTags"]) {
+    for (const key of ["budget", "elements"]) {
       expect(header(tagged(0, 0), { [key]: NaN })).toBe("ok");
     }
   });
   it("produce an error that names the field and the exceeded limit", () => {
     const limits: Record<keyof DecodeLimits, [max: number, problem: string]> = {
-      budget: [400, "the message needs too much memory"],
+      budget: [600, "the message needs too much memory"],
       elements: [1, "the message has more than 1 elements"],
-      unknownTagsPerStruct: [1, "the struct has more than 1 unknown tagged fields"],
-      unknownTags: [1, "the message has more than 1 unknown tagged fields"],
-      unknownTagSize: [0, "an unknown tagged field has more than 0 bytes"],
-      unknownTagBytes: [1, "the message has more than 1 bytes of unknown tagged fields"],
     };
     for (const [name, [max, problem]] of Object.entries(limits)) {
-      const offset = name === "unknownTagSize" ? 13 : 16; // the first field, or the second
       expect(errorMessage(() => decodeRequestHeader(tagged(2, 1), 2, { limits: { [name]: max } })))
         .toBe(
-          `Cannot decode RequestHeader.taggedFields at byte ${offset}: ` +
-            `${problem} (limits.${name})`,
+          `Cannot decode RequestHeader.taggedFields at byte 16: ${problem} (limits.${name})`,
         );
     }
   });
+  it("are not named in the error if they cannot be raised any further", () => {
+    const bytes = new Uint8Array(64_000_032);
+    const decode = (count: number, limits: DecodeLimits) => {
+      bytes.set(varint(count + 1));
+      return errorMessage(() => decodeMetadataRequest(bytes, 9, { limits }));
+    };
+    expect(decode(16_000_001, { ...LARGE_BUDGET, elements: 16_000_000 })).toMatch(
+      /16000000 elements$/,
+    );
+    expect(decode(16_000_001, { ...LARGE_BUDGET, elements: 15_999_999 }))
+      .toMatch(/\(limits.elements\)$/);
+    expect(decode(32_000_000, LARGE_BUDGET)).toMatch(/too much memory$/);
+    expect(decode(32_000_000, { budget: 2 ** 30 - 1 })).toMatch(/\(limits.budget\)$/);
+  });
   it("are not modified by decoding", () => {
-    const limits = Object.freeze({ elements: 5, budget: 100_000, unknownTags: 3 });
+    const limits = Object.freeze({ elements: 5, budget: 100_000 });
     for (let i = 0; i < 3; i++) expect(header(tagged(2, 1), limits)).toBe("ok");
   });
   it("accept a message with only empty arrays when elements is 0", () => {

@@ -89,12 +89,11 @@ describe("encoding unknownTaggedFields", () => {
     expect(list.map(({ tag }) => tag)).toEqual([300, 2, 9]);
   });
   it("handles sizes on both sides of each varint boundary", () => {
-    const limits = { unknownTagSize: 2 ** 31, unknownTagBytes: 2 ** 31 };
     for (const size of [0, 127, 128, 16_383, 16_384, 131_072, 2_097_152]) {
       const data = new Uint8Array(size).fill(3);
       const header = { requestApiKey: 3, requestApiVersion: 13, correlationId: 1, clientId: null };
       const bytes = encodeRequestHeader({ ...header, unknownTaggedFields: [{ tag: 1, data }] }, 2);
-      const [only] = decodeRequestHeader(bytes, 2, { limits }).unknownTaggedFields!;
+      const [only] = decodeRequestHeader(bytes, 2).unknownTaggedFields!;
       expect(sameBytes(only!.data, data)).toBe(true);
       expect(bytes.length).toBe(12 + varint(size).length + size);
     }

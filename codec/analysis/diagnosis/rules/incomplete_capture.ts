@@ -81,7 +81,7 @@ export class IncompleteCapture extends Rule {
     if (isIncomplete) {
       flaws.push([
         "Some of the traffic was left out to limit memory use.",
-        "Diagnose a shorter capture.",
+        "Diagnose a shorter capture, or one with fewer clients.",
       ]);
     }
     const advice = new Set(flaws.map(([, advice]) => advice));

@@ -7,8 +7,8 @@ import { formatName } from "../../../analysis/text/strings.ts";
 import type { TopicIds } from "../../../analysis/traffic/topic_ids.ts";
 import type { MessageEvent, MessageEventBase } from "../../../capture/event.ts";
 import { limitName, visitTopics } from "../../../capture/kafka/resources.ts";
+import { MAX_TOPICS } from "../../../capture/kafka/topic_names.ts";
 
-const MAX_TOPICS = 100_000;
 /** What can be a topic ID in a text, unless its field is named or its name follows it. */
 const BARE_ID = /(?<![\w-]|topicId=)[\w-]{22}(?!\()/g;
 
