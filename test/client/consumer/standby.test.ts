@@ -118,6 +118,21 @@ describe("the first loop of a standby", () => {
     await iterator.return!();
   });
 
+  scenario("does not rely on an OffsetFetch that was sent before it started", async (t) => {
+    t.append(1);
+    const { reader, consumer } = await connectStandby(t, { ...MANUAL, autoOffsetReset: "latest" });
+    t.append(3);
+    t.setCommitted(2);
+    t.cluster.injectFault({ kind: "slow", api: "OffsetFetch", delayMs: 1_000 });
+    const committing = consumer.commit(); // First checks whether the group still has no offset.
+    await t.sleep(500);
+    t.setCommitted(3);
+    reader.read();
+    await committing;
+    await t.sleep(1_000);
+    expect([reader.offsets(), t.committed()]).toEqual([[3], 3]);
+  });
+
   scenario("is the only loop that reads the offsets", async (t) => {
     t.append(3);
     const { reader, consumer } = await connectStandby(t, MANUAL);

@@ -179,6 +179,26 @@ describe("followConfig", () => {
     expect(fixture.follower.values.acks).toBe(-1);
     await fixture.end();
   });
+  it("returns to its shortest backoff once an outage has ended", async () => {
+    const fixture = new Fixture();
+    const { broker, clock, store } = fixture;
+    const fault = { kind: "silence", api: DESCRIBE, times: Infinity } as const;
+    const repairFirst = broker.injectFault(fault);
+    await fixture.start("producer", { retryBackoffMs: 10_000, retryBackoffMaxMs: 200_000 });
+    await clock.advance(600_000);
+    repairFirst();
+    await fixture.poll();
+
+    store.put("shop", "acks", "all");
+    const repairSecond = broker.injectFault(fault);
+    const { length } = fixture.requests;
+    for (let i = 0; i < 330 && fixture.requests.length === length; i++) await clock.advance(1_000);
+    await clock.advance(61_000); // The poll that has just started times out.
+    repairSecond();
+    await clock.advance(20_000);
+    expect(fixture.follower.values.acks).toBe(-1);
+    await fixture.end();
+  });
   it("tries again after its retry backoff if a call has timed out", async () => {
     const fixture = new Fixture();
     fixture.store.put("shop", "acks", "all");

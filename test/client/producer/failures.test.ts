@@ -660,6 +660,14 @@ describe("a record that may be too large for its topic", () => {
       }));
   }
 
+  it("fails no record behind it if the limit was lowered while its partition was idle", () =>
+    withProducer({ batchSize: 100_000 }, async (t) => {
+      await t.send([large + large]);
+      configure(t, { "max.message.bytes": "25000" });
+      await t.sleep(11_000);
+      expect(await sendWithLostResponses(t, [large, "b"])).toEqual(["MESSAGE_TOO_LARGE maybe", 1]);
+    }));
+
   it("travels alone again once a rejection shows that the topic's limit has been lowered", () =>
     withProducer({ batchSize: 100_000 }, async (t) => {
       await t.send([large + large]);

@@ -32,6 +32,11 @@ describe("scram", () => {
     expect(second.slice(-36)).not.toBe(first.slice(-36));
   });
 
+  it("escapes every comma and equals sign in a user name", async () => {
+    const exchange = startScram({ ...rfc7677, username: "CN=a,OU=b,O=c" }, "abc");
+    expect(await respond(exchange, null)).toBe("n,,n=CN=3Da=2COU=3Db=2CO=3Dc,r=abc");
+  });
+
   it("marks a delegation token with the tokenauth extension", async () => {
     const exchange = startScram({ ...rfc7677, delegationToken: true }, "abc");
     expect(await respond(exchange, null)).toBe("n,,n=user,r=abc,tokenauth=true");

@@ -323,6 +323,23 @@ describe("a share consumer with a quota", () => {
     expect(events("abandoned")).toHaveLength(1);
   }, ONE_PARTITION);
 
+  scenario("does not exceed it again after a time without records", async (site) => {
+    await configure(site);
+    site.cluster.setQuota("worker", { consumerByteRate: 15_000 });
+    for (const _ of range(0, 2)) appendBatch(site, 1, 100_000);
+    const { consumer, records, events } = await connect(site, WORKER);
+    void consumer.forEachBatch((batch) => {
+      records.push(...batch);
+      return site.sleep(13_000);
+    });
+    await site.untilEqual(() => records.length, 2, 60_000);
+    await site.sleep(30_000);
+    expect(events("abandoned")).toHaveLength(1);
+    for (const _ of range(0, 3)) appendBatch(site, 1, 100_000);
+    await site.untilEqual(() => records.length, 5, 90_000);
+    expect(events("abandoned")).toHaveLength(1);
+  }, ONE_PARTITION);
+
   scenario("does not exceed it again and again with the same small batches", async (site) => {
     await configure(site, { "share.heartbeat.interval.ms": "5000" });
     site.cluster.setQuota("worker", { consumerByteRate: 30_000 });
