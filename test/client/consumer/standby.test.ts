@@ -33,6 +33,19 @@ async function finishAllBut(t: Deployment, stuck: bigint): Promise<void> {
   active.consumer.pause();
 }
 
+/** Makes the next OffsetFetch return an error for partition 0. */
+function failFirstOffset(t: Deployment, errorCode: number): void {
+  let count = 0;
+  t.on(OffsetFetchServer, (request, next) => {
+    const response = structuredClone(next(request)!);
+    const [topic] = response.groups?.[0]?.topics ?? response.topics!;
+    if (count++ === 0) {
+      Object.assign(topic!.partitions!.find((it) => it.partitionIndex === 0)!, { errorCode });
+    }
+    return response;
+  });
+}
+
 describe("the first loop of a standby", () => {
   for (const autoOffsetReset of ["earliest", "latest", "none"] as const) {
     for (const before of [undefined, 1n, 3n]) {
@@ -193,13 +206,7 @@ describe("the first loop of a standby", () => {
     const { reader } = await connectStandby(t);
     t.setCommitted(2);
     const errorCode = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
-    let count = 0;
-    t.on(OffsetFetchServer, (request, next) => {
-      const response = structuredClone(next(request)!);
-      const [topic] = response.groups?.[0]?.topics ?? response.topics!;
-      if (count++ === 0) Object.assign(topic!.partitions![0]!, { errorCode });
-      return response;
-    });
+    failFirstOffset(t, errorCode);
     await expect(reader.read()).rejects.toMatchObject({ ...P0, errorCode });
     reader.read();
     await t.sleep(1_000);
@@ -307,6 +314,10 @@ describe("a standby without a loop", () => {
     "except where the group has moved on": [
       (t) => t.setCommitted(0, 1),
       [["save", [P0]], ["discard", [P1]]],
+    ],
+    "except where the offset is denied": [
+      (t) => failFirstOffset(t, ErrorCode.TOPIC_AUTHORIZATION_FAILED),
+      [["save", [P1]], ["discard", [P0]]],
     ],
     "unless it cannot read the offsets": [
       (t) => t.fail("OffsetFetch", ErrorCode.UNSTABLE_OFFSET_COMMIT),

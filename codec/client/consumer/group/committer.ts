@@ -323,12 +323,14 @@ export class Committer {
     await this.#waitForPending();
   }
 
-  /** Finds out which provisional positions are outdated. If that fails, it assumes that all are. */
+  /** Finds out which provisional positions are outdated. One that cannot be checked counts too. */
   async checkProvisional(): Promise<void> {
     const partitions = [...this.#assignment].filter((it) => it.isProvisional && !it.hasEverSought);
-    await this.#fetch(partitions, this.#context.settings.requestTimeoutMs).catch(() => {
-      for (const partition of partitions) this.#rebalancer.markOutdated(partition);
-    });
+    const unchecked = await this.#fetch(partitions, this.#context.settings.requestTimeoutMs).then(
+      () => partitions.filter(({ error }) => error && error.reason !== "NO_OFFSET"),
+      () => partitions,
+    );
+    for (const partition of unchecked) this.#rebalancer.markOutdated(partition);
   }
 
   #commitAutomatically(): Promise<boolean> {
