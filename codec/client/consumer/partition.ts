@@ -421,6 +421,7 @@ export class AssignedPartition implements TopicPartition {
     this.#hasUsedOffset = true;
     this.commits.noteList(commit);
     return () => {
+      // `commitOffsets` and the withdrawal of a list store an offset other than the position.
       const hasPosition = commit.metadata === undefined && !commit.isWithdrawal;
       if (hasPosition && seekEpoch === this.#seekEpoch) this.#hasUncommittedSeek = false;
       // A new signal means that the topic has been created again meanwhile. The commit was for the

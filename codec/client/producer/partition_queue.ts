@@ -310,7 +310,8 @@ export class PartitionQueue {
     let end = start;
     for (let size = batch.size; size < maxSize && this.#isMergeable(batches[end]); end++) {
       const next = batches[end]!;
-      // Rule 7: if the first record is too large, only records that are too large may fail with it.
+      // Rule 7: the first record may be too large. Merge it only with single records that are at
+      // least as large, because those would be rejected anyway.
       const isRecordAsLarge = next.receipts.length === 1 && next.size >= batch.size;
       if (this.#mayBeOversized(batch) && !isRecordAsLarge) break;
       size += next.size;

@@ -9,7 +9,7 @@ export const MAX_STRING = 32_767;
 /**
  * The longest array of int32 that does not count towards `limits.elements`. Replica lists would
  * use up that limit at 140,000 partitions. A higher limit is no alternative, because clients and
- * tools build much more from a struct than the budget charges for it.
+ * tools use much more memory for a struct than the budget charges for it.
  */
 export const MAX_UNCOUNTED_INT32S = 8;
 /** The default of many int64 fields. V8 allocates a new bigint each time that it evaluates `-1n`. */

@@ -22,7 +22,10 @@ export interface DecodeLimits {
 /** The highest values that the limits can have. */
 export const MAX_LIMITS = { budget: 1_073_741_824, elements: 16_000_000 } as const;
 
-/** The default limits, for a caller whose users cannot change them. Its errors name no option. */
+/**
+ * The default limits, for a caller whose users cannot change them. With this very object, and not a
+ * copy of it, errors name no option.
+ */
 export const FIXED_LIMITS: DecodeLimits = {};
 
 /** Returns the default of `limits.budget` for an input of `length` bytes. */

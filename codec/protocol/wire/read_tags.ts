@@ -56,8 +56,8 @@ function readTagSection<T extends TaggedStruct>(
     }
     r.at("taggedFields");
   }
-  // An array that has grown has room for 16 more elements, and its copy has none. A vendor may add
-  // a field to every partition, and that room would then be a third of what the fields take.
+  // Copy the array to free V8's spare capacity of 16 elements. A vendor may add a field to every
+  // partition, and that capacity would then be a third of the fields' memory.
   m.unknownTaggedFields &&= m.unknownTaggedFields.slice();
 }
 

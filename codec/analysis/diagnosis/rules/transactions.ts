@@ -118,7 +118,7 @@ export class Transactions extends Rule {
       else if (hasRival) producer.cause ??= "replaced";
     } else if (event.apiKey === ApiKey.EndTxn && errors.length === 0) {
       // A fenced producer that can still end its transaction had timed out. A replaced one could
-      // not.
+      // not. But a producer that is younger than its timeout cannot have timed out.
       const isOldEnough = starts.count === 0 || fencing.end - starts.start >= timeoutMs / 1_000;
       if (fencing.count > 0 && !hasRival && isOldEnough) producer.cause ??= "inferredTimeout";
       producer.openedAt = undefined;

@@ -137,7 +137,8 @@ export class Positions {
     const { topicId, end } = stop ?? this.#ends.get(partition.key) ?? {};
     const currentId = this.#context.cluster.view.topicIdOf(partition.topic) ?? topicId;
     // A topic gets its ID during the upgrade to Kafka 2.8, and for a while only some brokers report
-    // it. So a zero ID on either side is no sign of a new topic. A topic that was missing is one.
+    // it. So a zero ID on either side is no sign of a new topic. A topic that was missing from the
+    // metadata counts as new.
     const isSameTopic = topicId === currentId ||
       topicId !== undefined && [topicId, currentId].includes(ZERO_UUID);
     partition.continueWith(isSameTopic && end || { type: "start" });

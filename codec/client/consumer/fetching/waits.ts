@@ -53,8 +53,7 @@ export class Waits {
       const sinceMs = Math.min(wait?.sinceMs ?? Infinity, dueMs);
       if (sinceMs > nowMs) continue;
       const isIdle = status === "revoking" || partition.error || partition.isFetched ||
-        lookup?.type === "committed" ||
-        this.#assignment.isPaused(partition);
+        lookup?.type === "committed" || this.#assignment.isPaused(partition);
       if (isIdle || sourceId < 0 && !this.isLeaderExpected(partition)) {
         this.#waits.delete(partition);
         continue;

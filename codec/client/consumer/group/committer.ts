@@ -201,8 +201,8 @@ export class Committer {
    * offset in the new topic. Repeating that offset would commit it with the wrong topic ID.
    *
    * A consumer with the `partitions` option repeats nothing while it has no loop, because that
-   * could undo the progress of another instance. It commits a provisional position only if it has
-   * chosen that position itself.
+   * could undo the progress of another instance. It commits a provisional position only after a
+   * seek, or if `"latest"` has chosen it for a group without an offset.
    */
   #listFinished(partitions: readonly AssignedPartition[]): PartitionCommit[] {
     const isStandby = this.#context.settings.partitions && !this.#delivery.hasLoop;

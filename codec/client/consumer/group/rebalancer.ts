@@ -130,8 +130,8 @@ export class Rebalancer {
   }
 
   /**
-   * Has `onPartitionsAssigned` called again for a partition whose provisional position has changed.
-   * The application may have loaded state that belongs to the old position.
+   * Schedules another call of `onPartitionsAssigned` for a partition whose provisional position has
+   * changed. The application may have loaded state that belongs to the old position.
    */
   markOutdated(partition: AssignedPartition): void {
     partition.deactivate();
