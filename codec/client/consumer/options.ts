@@ -126,7 +126,8 @@ export interface ConsumerOptions extends CommonOptions {
   /**
    * Where to read a partition that has no valid offset: from its start (`"earliest"`, the default,
    * unlike Java's), from the end that it had when the consumer connected or subscribed
-   * (`"latest"`), or not at all (`"none"`), which makes the loop throw.
+   * (`"latest"`), or not at all (`"none"`), which makes the loop throw. If a fetch finds an offset
+   * out of range, `"latest"` means the end at that time.
    */
   readonly autoOffsetReset?: "earliest" | "latest" | "none" | undefined;
   /** `"read_committed"` (the default, unlike Java's) hides open and aborted transactions. */

@@ -1,8 +1,8 @@
 /**
  * Limits on what one decode call may allocate, as a defence against hostile input.
  *
- * Exceeding `budget` throws a `DecodeError` with reason `"limit-memory"`. Exceeding `elements` gives
- * reason `"limit"`. A limit of `NaN` behaves like 0.
+ * Exceeding `budget` throws a `DecodeError` with reason `"limit-memory"`. For `elements`, the
+ * reason is `"limit"`. A limit of `NaN` behaves like 0.
  */
 export interface DecodeLimits {
   /**

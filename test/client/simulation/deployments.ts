@@ -17,7 +17,7 @@ export const COMBINATIONS = (["latest", "earliest", "none"] as const).flatMap((a
   )
 );
 
-/** In these, no rebalance or no committed offset tells an instance how far the others have come. */
+/** The combinations in which a partition changes owners without a rebalance or an offset. */
 const RISKY = COMBINATIONS.filter(({ kind, autoOffsetReset, hasOffsets }) =>
   kind === "partitions" || autoOffsetReset === "latest" && !hasOffsets
 );
