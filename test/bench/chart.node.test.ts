@@ -12,7 +12,7 @@ describe("the chart of the benchmarks", () => {
     expect(sorted.length).toBeGreaterThan(10);
     expect(labels.filter((label) => cases.some(({ name }) => name === label)))
       .toEqual(sorted.map(({ name }) => name));
-    expect(labels.filter((label) => /^\d+\.\d\d×$/.test(label)).slice(-cases.length))
-      .toEqual(sorted.map(({ ratio }) => `${ratio.toFixed(2)}×`));
+    expect(labels.filter((label) => /^≈?\d+\.\d\d?×$/.test(label)).slice(-cases.length))
+      .toEqual(sorted.map(({ label }) => label));
   });
 });

@@ -6,19 +6,20 @@ import { readClientRatios } from "./ratios.ts";
 
 const WIDTH = 560;
 const ROW_HEIGHT = 25;
-const MARGIN = { top: 96, right: 16, bottom: 32, left: 284 };
+const MARGIN = { top: 116, right: 16, bottom: 32, left: 284 };
 const COLORS = {
   background: { light: "#ffffff", dark: "#0d1117" },
   text: { light: "#1f2328", dark: "#f0f6fc" },
   note: { light: "#59636e", dark: "#9198a1" },
   better: { light: "#0969da", dark: "#4493f8" },
+  unclear: { light: "#afb8c1", dark: "#656c76" },
   worse: { light: "#bc4c00", dark: "#f0883e" },
 };
 
 /** Returns an SVG with a bar for each case of the clients on Node, from the best to the worst. */
 export function drawChart(page: string): string {
   const cases = readClientRatios(page).toSorted((a, b) => b.ratio - a.ratio);
-  const { background, text, note, better, worse } = COLORS;
+  const { background, text, note, better, unclear, worse } = COLORS;
   // On a logarithmic axis, half as good is as long a bar as twice as good. A third of
   // each side is left for the labels.
   const extent = 1.5 * Math.max(1, ...cases.map(({ ratio }) => Math.abs(Math.log2(ratio))));
@@ -31,11 +32,12 @@ export function drawChart(page: string): string {
     textStyle: { fontFamily: "Helvetica, Arial, sans-serif" },
     title: {
       text: "kafka-wire against the best of four other JavaScript clients",
-      subtext: "That client's CPU time per record divided by kafka-wire's. Node, local broker.",
+      subtext: "That client's CPU time per record divided by kafka-wire's. Node, local broker.\n" +
+        "A grey bar is a difference within the spread between rounds.",
       left: 8,
       top: 10,
       textStyle: { color: text.light, fontSize: 17 },
-      subtextStyle: { color: note.light, fontSize: 14 },
+      subtextStyle: { color: note.light, fontSize: 14, lineHeight: 19 },
     },
     graphic: [
       { x: center - 10, align: "right", text: "← uses more CPU", fill: worse.light },
@@ -70,10 +72,10 @@ export function drawChart(page: string): string {
       silent: true,
       barWidth: 15,
       label: { show: true, color: text.light, fontSize: 13 },
-      data: cases.map(({ ratio }) => ({
+      data: cases.map(({ ratio, label }) => ({
         value: Math.log2(ratio),
-        itemStyle: { color: (ratio < 1 ? worse : better).light },
-        label: { position: ratio < 1 ? "left" : "right", formatter: `${ratio.toFixed(2)}×` },
+        itemStyle: { color: (label.startsWith("≈") ? unclear : ratio < 1 ? worse : better).light },
+        label: { position: ratio < 1 ? "left" : "right", formatter: label },
       })),
     },
   });

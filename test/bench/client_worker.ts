@@ -5,14 +5,9 @@ import { Socket } from "node:net";
 import process from "node:process";
 import { setTimeout as sleep } from "node:timers/promises";
 import { createKey, createValue, list, readId } from "./data.ts";
-import type { Library, Sample } from "./measure.ts";
-import {
-  type Acks,
-  CLIENTS,
-  type Handler,
-  type OutgoingRecord,
-  type Subscription,
-} from "./peers/clients.ts";
+import type { Sample } from "./measure.ts";
+import type { Acks, Handler, OutgoingRecord, Subscription, Target, Usage } from "./peers/client.ts";
+import { loadClient } from "./peers/load.ts";
 
 /** A topic whose values have the IDs from 0 to `count - 1`. */
 interface Backlog {
@@ -24,8 +19,6 @@ interface Backlog {
 interface Transfer {
   readonly count: number;
   readonly limitMs: number;
-  /** The local port that leads to the broker over the link. */
-  readonly forwarderPort: number;
 }
 
 /** How far a transfer got. The times are those of `Date.now()`, and include connecting. */
@@ -33,22 +26,23 @@ interface Progress {
   /** The records that were acknowledged or received. */
   readonly done: number;
   readonly startedAtMs: number;
+  /** When the last of those records was. */
   readonly endedAtMs: number;
 }
 
 export type Workload =
-  | { kind: "produce"; recordsPerCall: number; concurrency: number }
+  | { kind: "produce" }
   | { kind: "await" }
   | { kind: "firstRecords" }
   | { kind: "consume"; count: number }
   | { kind: "trickle" }
   | { kind: "latency" }
-  | { kind: "sendBacklog"; acks: Acks; recordsPerCall: number } & Transfer
+  | { kind: "sendBacklog"; acks: Acks } & Transfer
   | { kind: "readBacklog" } & Transfer;
 
 export interface Job {
-  readonly library: Library;
-  readonly brokers: string[];
+  readonly usage: Usage;
+  readonly target: Target;
   readonly workload: Workload;
   /** The topics to use. Only `firstRecords` has more than one. */
   readonly topics: readonly string[];
@@ -72,13 +66,11 @@ export interface Outcome {
 
 /** With a request for each record, the compiler needs this many times as long to finish. */
 const SLOW_WARM_UP = 2;
-/** How many calls of a backlog are outstanding, in a library that has no backpressure. */
-const BACKLOG_CALLS = 6;
 
 const job: Job = JSON.parse(process.argv[2]!);
-const { library, brokers, workload, backlogs, valueBytes, warmUpMs, sampleMs, coldCount } = job;
+const { usage, target, workload, backlogs, valueBytes, warmUpMs, sampleMs, coldCount } = job;
 const topic = job.topics[0]!;
-const client = await CLIENTS[library]();
+const client = await loadClient(target, usage);
 let sent = 0;
 
 /** Verifies that each record arrives once and with its size. */
@@ -131,7 +123,7 @@ process.stdout.write(`\n${JSON.stringify(outcome)}`, () => process.exit());
 function run(): Promise<Sample | Sample[] | Progress> {
   switch (workload.kind) {
     case "produce":
-      return measureProducer(workload.recordsPerCall, workload.concurrency);
+      return measureProducer(...usage.calls!);
     case "await":
       return measureAwaitedSends();
     case "firstRecords":
@@ -161,15 +153,14 @@ function prepareRecords(): () => OutgoingRecord {
 }
 
 function consume(topic: string, from: Subscription["from"], { handle }: Receiver) {
-  return client.consume({ brokers, topics: [topic], groupId: crypto.randomUUID(), from }, handle);
+  return client.consume({ topics: [topic], groupId: crypto.randomUUID(), from }, handle);
 }
 
-async function measureProducer(perCall: number, concurrency: number) {
-  const producer = await client.connectProducer(brokers);
-  const sendOne = producer.enqueue ?? producer.send;
+async function measureProducer(concurrency: number, perCall: number) {
+  const producer = await client.connectProducer("all");
   const createRecord = prepareRecords();
   const send = perCall === 1
-    ? () => sendOne(createRecord())
+    ? () => producer.send(createRecord())
     : () => producer.sendAll(list(perCall, createRecord));
 
   /** Starts calls for `ms`, waits for all of them, and returns the number of records. */
@@ -191,7 +182,7 @@ async function measureProducer(perCall: number, concurrency: number) {
 }
 
 async function measureAwaitedSends(): Promise<Sample[]> {
-  const producer = await client.connectProducer(brokers);
+  const producer = await client.connectProducer("all");
   const createRecord = prepareRecords();
   async function send(count: number): Promise<number> {
     for (let i = 0; i < count; i++) await producer.send(createRecord());
@@ -205,7 +196,7 @@ async function measureAwaitedSends(): Promise<Sample[]> {
 
 /** Sends one record to each topic, all at once. */
 async function measureFirstRecords(): Promise<Sample> {
-  const producer = await client.connectProducer(brokers);
+  const producer = await client.connectProducer("all");
   const createRecord = prepareRecords();
   await producer.send(createRecord());
   const records = job.topics.map((topic) => ({ ...createRecord(), topic }));
@@ -258,8 +249,7 @@ function trackSockets(): Socket[] {
 }
 
 async function measureLatency(): Promise<Sample[]> {
-  const producer = await client.connectProducer(brokers);
-  const sendOne = producer.enqueue ?? producer.send;
+  const producer = await client.connectProducer("all");
   const sentAt: number[] = [];
   const latencies: number[] = [];
   const receiver = new Receiver(100_000, (id) => latencies.push(performance.now() - sentAt[id]!));
@@ -267,7 +257,7 @@ async function measureLatency(): Promise<Sample[]> {
   function send(): Promise<unknown> {
     const record = { topic, key: createKey(sent), value: createValue(sent, valueBytes) };
     sentAt[sent++] = performance.now();
-    return sendOne(record);
+    return producer.send(record);
   }
 
   /** Sends one record per millisecond, and waits until all have arrived. */
@@ -300,39 +290,29 @@ async function measureLatency(): Promise<Sample[]> {
 
 /** Times `start`, which connects a client and reports the records that are done. */
 function measureTransfer(
-  { count, limitMs, forwarderPort }: Transfer,
+  { count, limitMs }: Transfer,
   start: (onDone: (count: number) => void) => Promise<unknown>,
 ): Promise<Progress> {
-  redirectSockets(forwarderPort);
   const startedAtMs = Date.now();
+  let endedAtMs = startedAtMs;
   let done = 0;
   return new Promise((resolve, reject) => {
-    const end = () => resolve({ done, startedAtMs, endedAtMs: Date.now() });
+    const end = () => resolve({ done, startedAtMs, endedAtMs });
     setTimeout(end, limitMs);
     start((records) => {
       done += records;
+      endedAtMs = Date.now();
       if (done === count) end();
     }).catch(reject);
   });
 }
 
-/** Connects every socket to `port`. A broker could not advertise another port to each client. */
-function redirectSockets(port: number): void {
-  Socket.prototype.connect = new Proxy(Socket.prototype.connect, {
-    apply(connect, socket, args) {
-      const [target, ...rest] = args.flat(); // `net.connect` passes its arguments as one array.
-      const redirected = typeof target === "object" ? { ...target, port } : port;
-      return Reflect.apply(connect, socket, [redirected, ...rest.filter(Boolean)]);
-    },
-  });
-}
-
 /** Sends as fast as the library accepts records. One that fails or expires ends the process. */
 async function sendBacklog(
-  { acks, count, recordsPerCall }: Extract<Workload, { kind: "sendBacklog" }>,
+  { acks, count }: Extract<Workload, { kind: "sendBacklog" }>,
   onDone: (count: number) => void,
 ): Promise<void> {
-  const { ready, send, sendAll } = await client.connectProducer(brokers, acks);
+  const { ready, send, sendAll } = await client.connectProducer(acks);
   const createRecord = prepareRecords();
   if (ready) {
     while (sent < count) {
@@ -341,7 +321,8 @@ async function sendBacklog(
     }
     return;
   }
-  await Promise.all(list(BACKLOG_CALLS, async () => {
+  const [calls, recordsPerCall] = usage.calls ?? [1, 1];
+  await Promise.all(list(calls, async () => {
     while (sent < count) {
       const size = Math.min(recordsPerCall, count - sent);
       await sendAll(list(size, createRecord));

@@ -1,10 +1,6 @@
-// Measures complete producers and consumers on a real broker. Each run is a new process.
+// Measures complete producers and consumers with a real broker on the same machine.
 
-import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
-import process from "node:process";
-import { promisify } from "node:util";
-import type { Job, Outcome, Workload } from "./client_worker.ts";
+import type { Job, Workload } from "./client_worker.ts";
 import {
   createBacklog,
   createTopics,
@@ -14,49 +10,52 @@ import {
   type Topics,
 } from "./kafka.ts";
 import {
-  APPLICATION,
-  compare,
-  type Library,
+  ClientFailure,
+  OPTIONAL_CLIENTS,
   type Row,
+  runContest,
   type Runtime,
+  type Sample,
   type Settings,
-  takeTurns,
 } from "./measure.ts";
-import { CLIENTS } from "./peers/clients.ts";
+import type { Usage } from "./peers/client.ts";
+import * as usages from "./usages.ts";
+import { Workers } from "./workers.ts";
 
-/** How long to measure. `scale` multiplies the sizes of the backlogs. */
+/** How long to measure. `scale` multiplies the sizes of the backlogs and the warm-up of the JVM. */
 const EFFORT = {
-  full: { warmUpMs: 1_000, sampleMs: 750, coldCount: 2_000, rounds: 3, scale: 1 },
+  full: { warmUpMs: 1_000, sampleMs: 1_000, coldCount: 2_000, rounds: 5, scale: 1 },
   quick: { warmUpMs: 100, sampleMs: 150, coldCount: 200, rounds: 1, scale: 0.1 },
 };
-/** To save time, a peer runs only once if it needs this many times the CPU of the best peer. */
-const FAR_BEHIND = 1.25;
-const RUN_TIMEOUT_MS = 60_000;
+/** How long Java's client runs each case before the first round. */
+const JVM_WARM_UP_MS = 15_000;
 
-const EACH: Workload = { kind: "produce", recordsPerCall: 1, concurrency: 5_000 };
-const BULK: Workload = { kind: "produce", recordsPerCall: 1_000, concurrency: 5 };
+type Layout = Parameters<typeof createTopics>[1];
+type Case = [name: string, valueBytes: number, Workload, readonly Usage[], layout?: Layout];
+
+const SEND: Workload = { kind: "produce" };
+const TRICKLE: Workload = { kind: "trickle" };
 const WIDE = { partitions: 1_000 };
+const MANY_TOPICS = { topics: 1_000, partitions: 1 };
 /**
  * The topics of a `layout` serve all runs, because creating them takes seconds. Those cases come
  * last, so that the broker does not have their partitions during the others.
  */
-const CASES: readonly [name: string, valueBytes: number, workload: Workload, layout?: Layout][] = [
-  ["send each, 100 B", 100, EACH],
-  ["send 1,000 per call, 100 B", 100, BULK],
-  ["send 1,000 per call, 1 kB", 1_000, BULK],
-  ["await each send, 100 B", 100, { kind: "await" }],
-  ["consume, 100 B", 100, { kind: "consume", count: 500_000 }],
-  ["consume, 1 kB", 1_000, { kind: "consume", count: 150_000 }],
-  ["send to handler, 100 B", 100, { kind: "latency" }],
-  ["consume 90 per second", 100, { kind: "trickle" }, {}],
-  ["consume 90 per second, 1,000 partitions", 100, { kind: "trickle" }, WIDE],
-  ["send 1,000 per call, 100 B, 1,000 partitions", 100, BULK, WIDE],
-  ["first send to 1,000 topics", 100, { kind: "firstRecords" }, { topics: 1_000, partitions: 1 }],
+const CASES: readonly Case[] = [
+  ["send each, 100 B", 100, SEND, usages.SEND_EACH],
+  ["send in bulk, 100 B", 100, SEND, usages.SEND_IN_BULK],
+  ["send in bulk, 1 kB", 1_000, SEND, usages.SEND_IN_BULK],
+  ["await each send, 100 B", 100, { kind: "await" }, usages.DEFAULTS],
+  ["consume, 100 B", 100, { kind: "consume", count: 500_000 }, usages.CONSUME],
+  ["consume, 1 kB", 1_000, { kind: "consume", count: 150_000 }, usages.CONSUME],
+  ["send to handler, 100 B", 100, { kind: "latency" }, usages.SEND_TO_HANDLER],
+  ["consume 90 per second", 100, TRICKLE, usages.DEFAULTS, {}],
+  ["consume 90 per second, 1,000 partitions", 100, TRICKLE, usages.DEFAULTS, WIDE],
+  ["send in bulk, 1,000 partitions", 100, SEND, usages.SEND_IN_BULK, WIDE],
+  ["first send to 1,000 topics", 100, { kind: "firstRecords" }, usages.SEND_TO_TOPICS, MANY_TOPICS],
 ];
 
-type Layout = Parameters<typeof createTopics>[1];
-
-/** Measures the selected cases on every runtime, and throws unless every record arrived. */
+/** Measures the selected cases on every runtime, and checks that every record arrives. */
 export async function* measureClients(settings: Settings): AsyncGenerator<Row> {
   const cases = CASES.filter(([name]) => name.includes(settings.only));
   if (cases.length === 0) return;
@@ -65,9 +64,10 @@ export async function* measureClients(settings: Settings): AsyncGenerator<Row> {
   const servers = await provideKafka(brokerStack);
   // Otherwise, the first library would share the processor with the JVM's compiler.
   brokerStack.use(await createBacklog(servers, 100_000 * scale, 1_000));
+  const workers = brokerStack.use(new Workers());
 
   const layouts = new Map<Layout, Topics>();
-  for (const [name, valueBytes, workload, layout] of cases) {
+  for (const [name, valueBytes, workload, allUsages, layout] of cases) {
     await using stack = new AsyncDisposableStack();
     const backlogs = [];
     if (workload.kind === "consume") {
@@ -83,89 +83,46 @@ export async function* measureClients(settings: Settings): AsyncGenerator<Row> {
     }
     const shared = layouts.get(layout);
     if (workload.kind === "trickle") stack.use(await startTrickle(servers, shared!, valueBytes));
-    const job = { ...durations, brokers: servers.split(","), valueBytes, workload, backlogs };
+    const target = { brokers: servers.split(","), clientId: "bench" };
+    const job = { ...durations, target, valueBytes, workload, backlogs };
     for (const runtime of settings.runtimes) {
-      const outcomes = await sample(
-        workload.kind === "trickle" ? 1 : rounds, // A round takes several seconds.
-        (library) => run(runtime, { ...job, library }, shared),
+      const selected = allUsages.filter(({ library }) =>
+        settings.clients.includes(library) &&
+        (runtime.name === "Node" || !OPTIONAL_CLIENTS.some((it) => it === library))
       );
-      const isTwofold = outcomes.get("kafka-wire")![0]!.samples.length > 1;
-      for (const [phase, suffix] of (isTwofold ? [", cold", ", warm"] : [""]).entries()) {
-        const samples = [...outcomes].map(([library, rounds]) =>
-          [library, rounds.map(({ samples }) => samples[phase]!)] as const
-        );
-        const results = compare(new Map(samples));
+      const contenders = selected.map((usage) => ({
+        library: usage.library,
+        usage: usages.describeUsage(usage),
+        run: () => run(workers, runtime, { ...job, usage }, shared),
+      }));
+      const java = contenders.filter(({ library }) => library === "Java");
+      const warmAtMs = performance.now() + JVM_WARM_UP_MS * scale;
+      while (java.length > 0 && performance.now() < warmAtMs) await runContest(1, java);
+
+      const phases = await runContest(rounds, contenders);
+      for (const [phase, results] of phases.entries()) {
+        const suffix = phases.length > 1 ? [", cold", ", warm"][phase] : "";
         yield { section: "clients", name: name + suffix, runtime: runtime.name, results };
       }
     }
   }
 }
 
-/** Returns each library's outcome of each round. That of a peer which is far behind is repeated. */
-function sample(rounds: number, run: (library: Library) => Promise<Outcome>) {
-  const firsts = new Map<Library, Outcome>();
-  const isFarBehind = ({ samples }: Outcome) =>
-    samples.every(({ cpuMicros }, phase) =>
-      [...firsts].some(([library, other]) =>
-        library !== "kafka-wire" && cpuMicros > FAR_BEHIND * other.samples[phase]!.cpuMicros
-      )
-    );
-  const samplers = (Object.keys(CLIENTS) as Library[]).map((library) =>
-    [library, async () => {
-      const first = firsts.get(library);
-      if (first && library !== "kafka-wire" && isFarBehind(first)) return first;
-      const outcome = await run(library);
-      if (!first) firsts.set(library, outcome);
-      return outcome;
-    }] as const
-  );
-  return takeTurns(rounds, new Map(samplers));
-}
-
 async function run(
+  workers: Workers,
   runtime: Runtime,
   job: Omit<Job, "topics" | "partitions">,
   shared: Topics | undefined,
-): Promise<Outcome> {
+): Promise<readonly Sample[]> {
   await using stack = new AsyncDisposableStack();
   // A new topic for each run frees the disk.
   const { names: topics, partitions, countRecords } = shared ??
-    stack.use(await createTopics(job.brokers.join()));
+    stack.use(await createTopics(job.target.brokers.join()));
   const countBefore = shared ? await countRecords() : 0;
-  const outcome = await runWorker(runtime, { ...job, topics, partitions });
-  if (outcome.sent > 0) {
-    const count = await countRecords() - countBefore;
-    assert.equal(count, outcome.sent, `${job.library} lost or repeated records`);
+  const { samples, sent } = await workers.run(runtime, { ...job, topics, partitions });
+  if (sent > 0) {
+    const written = await countRecords() - countBefore;
+    if (written !== sent) throw new ClientFailure(`The log has ${written} of ${sent} records`);
   }
-  return outcome;
-}
-
-/** A client has thrown an error, failed a check or not finished. */
-export class WorkerError extends Error {
-  /** The cause in one line. */
-  readonly reason: string;
-
-  constructor(subject: string, output: string) {
-    super(`${subject}: ${output}`);
-    this.reason = output.trim().split("\n").at(-1)!;
-  }
-}
-
-/** Runs a job in a new process. */
-export async function runWorker(
-  { name, command }: Runtime,
-  job: Job,
-  { timeoutMs = RUN_TIMEOUT_MS, signal }: { timeoutMs?: number; signal?: AbortSignal } = {},
-): Promise<Outcome> {
-  const env = { ...process.env, NODE_NO_WARNINGS: "1" };
-  const { stdout } = await promisify(execFile)(
-    command[0]!,
-    [...command.slice(1), "client_worker.js", JSON.stringify(job)],
-    { cwd: APPLICATION, env, timeout: timeoutMs, signal },
-  ).catch((error) => {
-    if (error.signal === "SIGINT" || signal?.aborted) throw new Error("The run was interrupted");
-    const output = error.killed ? `Not all records arrived within ${timeoutMs} ms` : error.stderr;
-    throw new WorkerError(`${job.library} failed on ${name}`, output);
-  });
-  return JSON.parse(stdout.split("\n").at(-1)!);
+  return samples;
 }

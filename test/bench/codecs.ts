@@ -6,7 +6,6 @@ import { createInterface } from "node:readline";
 import { BATCH_CASES } from "./batches.ts";
 import {
   APPLICATION,
-  compare,
   type Row,
   type Runtime,
   type Sample,
@@ -37,7 +36,7 @@ export async function* measureCodecs(settings: Settings): AsyncGenerator<Row> {
           await worker.run(name, isFirst ? firstWarmUpMs : warmUpMs);
           samplers.set(library, () => worker.run(name, sampleMs));
         }
-        const results = compare(await takeTurns(rounds, samplers));
+        const results = await takeTurns(rounds, samplers);
         yield { section, name, runtime: runtime.name, results };
       }
     }

@@ -1,30 +1,30 @@
-// Measures producers and consumers whose broker is far away. Each run has a process and a simulated
-// link of its own, so that several can run at once.
+// Measures producers and consumers whose broker is far away. Each run has a simulated link of its
+// own, so that several can run at once.
 
-import type { Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { connectConsumer } from "kafka-wire";
-import { Fetch, Produce } from "kafka-wire/messages";
-import { FrameReader } from "../../codec/protocol/frame/mod.ts";
 import { Forwarder } from "../interop/cluster/forwarder.ts";
-import { Link, type LinkOptions } from "../support/link.ts";
-import { runWorker, WorkerError } from "./clients.ts";
+import type { LinkOptions } from "../support/link.ts";
+import { findFreePort } from "../support/ports.ts";
+import { list } from "./data.ts";
 import { createBacklog, createTopics, startBroker, type Topics } from "./kafka.ts";
-import type { Library, Runtime, Settings } from "./measure.ts";
-import { type Acks, CLIENTS, supportsAcks } from "./peers/clients.ts";
-
-/** The results of one case. A library that lacks the case's options has none. */
-export interface DistanceRow {
-  readonly table: "wide" | "narrow" | "firstRecord";
-  readonly name: string;
-  readonly results: ReadonlyMap<Library, DistanceResult>;
-}
-
-/** Round trips in the table `firstRecord`, and otherwise records per second. */
-export type DistanceResult = { readonly value: number } | { readonly failure: string };
+import {
+  ClientFailure,
+  type Contender,
+  type Result,
+  type Row,
+  runContest,
+  type Runtime,
+  type Sample,
+  type Settings,
+} from "./measure.ts";
+import type { Acks, Usage } from "./peers/client.ts";
+import { Relay } from "./relay.ts";
+import * as usages from "./usages.ts";
+import { Workers } from "./workers.ts";
 
 interface Case {
-  readonly table: DistanceRow["table"];
+  readonly section: "wide" | "narrow" | "firstRecord";
   readonly name: string;
   readonly link: LinkOptions;
   /** The producer's setting. A case without it is a consumer's. */
@@ -35,11 +35,17 @@ interface Case {
   readonly limitMs: number;
 }
 
+/** `scale` multiplies the sizes of the backlogs. */
+const EFFORT = {
+  full: { rounds: 3, jvmWarmUps: 10, scale: 1 },
+  quick: { rounds: 1, jvmWarmUps: 1, scale: 0.1 },
+};
 const VALUE_BYTES = 1_000;
 const WIDE_BITS_PER_SECOND = 50_000_000;
+const WARM_UP_LINK = { roundTripMs: 0, bitsPerSecond: 1e10 };
 /** The longer the round trip, the less a busy processor matters, and the more run at once. */
 const DISTANCES = [
-  { roundTripMs: 400, concurrency: 5 },
+  { roundTripMs: 400, concurrency: 6 },
   { roundTripMs: 80, concurrency: 3 },
   { roundTripMs: 10, concurrency: 2 },
 ];
@@ -58,7 +64,7 @@ const CASES: readonly Case[] = [
     [1, 6].flatMap((partitions) =>
       DISTANCES.toReversed().map(({ roundTripMs }): Case => ({
         ...role,
-        table: "wide",
+        section: "wide",
         name: `${role.name}, ${partitions} partition${
           partitions > 1 ? "s" : ""
         }, ${roundTripMs} ms`,
@@ -72,7 +78,7 @@ const CASES: readonly Case[] = [
   // This backlog takes 160 s, which is longer than the default delivery timeout of 120 s.
   ...ROLES.map((role): Case => ({
     ...role,
-    table: "narrow",
+    section: "narrow",
     name: `${role.name}, 256 kbit/s`,
     link: { roundTripMs: 80, bitsPerSecond: 256_000 },
     partitions: 6,
@@ -81,7 +87,7 @@ const CASES: readonly Case[] = [
   })),
   ...[{ name: "send", acks: "all" } as const, { name: "consume" }].map((role): Case => ({
     ...role,
-    table: "firstRecord",
+    section: "firstRecord",
     name: `${role.name} the first record`,
     link: { roundTripMs: 400, bitsPerSecond: WIDE_BITS_PER_SECOND },
     partitions: 1,
@@ -90,133 +96,130 @@ const CASES: readonly Case[] = [
   })),
 ];
 
-/** Measures the selected cases on Node. A client that fails has the reason as its result. */
-export async function measureDistance(settings: Settings): Promise<DistanceRow[]> {
+/** Measures the selected cases on Node. */
+export async function* measureDistance(settings: Settings): AsyncGenerator<Row> {
   const runtime = settings.runtimes.find(({ name }) => name === "Node");
-  const scale = settings.effort === "quick" ? 0.1 : 1;
-  const cases = CASES.filter(({ name }) => name.includes(settings.only)).map((it) => ({
-    ...it,
-    count: Math.ceil(it.count * scale),
-    results: new Map<Library, DistanceResult>(),
-  }));
-  if (!runtime || cases.length === 0) return [];
+  const { rounds, jvmWarmUps, scale } = EFFORT[settings.effort];
+  const cases = CASES.filter(({ name }) => name.includes(settings.only))
+    .map((it) => ({ ...it, count: Math.ceil(it.count * scale) }));
+  if (!runtime || cases.length === 0) return;
 
   await using stack = new AsyncDisposableStack();
-  const brokerPort = await startBroker(stack);
-  const servers = `127.0.0.1:${brokerPort}`;
-  const backlogs = new Map<Case, Topics>();
-  for (const it of cases.filter(({ acks }) => acks === undefined)) {
-    backlogs.set(it, stack.use(await createBacklog(servers, it.count, VALUE_BYTES, it.partitions)));
+  const relay = new Relay();
+  const relayPort = await findFreePort();
+  const servers = `127.0.0.1:${relayPort}`;
+  const broker = await startBroker(stack, `advertised.listeners=PLAINTEXT://${servers}`);
+  const forwarder = await Forwarder.start(
+    broker.port,
+    (...ends) => relay.carry(...ends),
+    relayPort,
+  );
+  stack.defer(() => forwarder.stop());
+  const backlogs = new Map<string, Topics>();
+  for (const { name, count, partitions } of cases.filter(({ acks }) => acks === undefined)) {
+    backlogs.set(name, stack.use(await createBacklog(servers, count, VALUE_BYTES, partitions)));
   }
   await startCoordinator(servers);
-  const { signal } = stack.adopt(new AbortController(), (it) => it.abort());
+  const environment = { runtime, servers, relay, backlogs, workers: stack.use(new Workers()) };
 
-  async function runAll(selected: typeof cases, concurrency = Infinity): Promise<void> {
-    const runs = selected.flatMap((it) =>
-      (Object.keys(CLIENTS) as Library[])
-        .filter((library) => supportsAcks(library, it.acks ?? "all"))
-        .map((library) => [it, library] as const)
-    );
-    const queue = runs.values();
-    await Promise.all(
-      runs.slice(0, concurrency).map(async () => {
-        for (const [it, library] of queue) {
-          await using runStack = new AsyncDisposableStack();
-          const topic = backlogs.get(it) ??
-            runStack.use(await createTopics(servers, { partitions: it.partitions }));
-          it.results.set(
-            library,
-            await run(it, library, { runtime: runtime!, brokerPort, topic, signal }),
-          );
-        }
-      }),
-    );
+  const listContenders = (it: Case): Contender[] =>
+    listUsages(it).filter(({ library }) => settings.clients.includes(library)).map((usage) => ({
+      library: usage.library,
+      usage: usages.describeUsage(usage),
+      run: async () => [await run(it, usage, environment)],
+    }));
+  // One case of each kind warms up the JVMs of Java's client and of the broker.
+  for (const [it] of Map.groupBy(cases, ({ acks }) => acks).values()) {
+    const contenders = listContenders({ ...it!, link: WARM_UP_LINK });
+    await runContest(jvmWarmUps, contenders.filter(({ library }) => library === "Java"));
   }
 
-  const { firstRecord = [], narrow = [], wide = [] } = Object.groupBy(cases, (it) => it.table);
-  async function runWideCases(): Promise<void> {
+  const results = new Map<Case, Result[]>();
+  const { firstRecord = [], narrow = [], wide = [] } = Object.groupBy(cases, (it) => it.section);
+  async function runCases(selected: readonly Case[], concurrency: number): Promise<void> {
+    const queue = selected.values();
+    await Promise.all(list(concurrency, async () => {
+      for (const it of queue) {
+        results.set(it, (await runContest(rounds, listContenders(it))).flat());
+      }
+    }));
+  }
+  /** A narrow link takes minutes but little CPU time, so all clients run once and together. */
+  async function runNarrowCase(it: Case): Promise<void> {
+    const contests = listContenders(it).map((contender) => runContest(1, [contender]));
+    results.set(it, (await Promise.all(contests)).flat(2));
+  }
+  async function runOtherCases(): Promise<void> {
     if (narrow.length > 0) await sleep(START_MS);
+    await runCases(firstRecord, 2);
     for (const { roundTripMs, concurrency } of DISTANCES) {
-      await runAll(wide.filter(({ link }) => link.roundTripMs === roundTripMs), concurrency);
+      await runCases(wide.filter(({ link }) => link.roundTripMs === roundTripMs), concurrency);
     }
   }
-  await runAll(firstRecord, 2);
-  // The narrow links take minutes but little CPU time.
-  await Promise.all([runAll(narrow), runWideCases()]);
-  return cases;
+  await Promise.all([...narrow.map(runNarrowCase), runOtherCases()]);
+  for (const it of cases) {
+    yield { section: it.section, name: it.name, runtime: runtime.name, results: results.get(it)! };
+  }
+}
+
+function listUsages({ section, acks, partitions }: Case): readonly Usage[] {
+  switch (section) {
+    case "wide":
+      return acks ? usages.listWideLinkProducers(acks, partitions) : usages.WIDE_LINK_CONSUMERS;
+    case "narrow":
+      return acks ? usages.listNarrowLinkProducers(acks) : usages.NARROW_LINK_CONSUMERS;
+    case "firstRecord":
+      return usages.FIRST_RECORD;
+  }
 }
 
 interface Environment {
   readonly runtime: Runtime;
-  readonly brokerPort: number;
-  readonly topic: Topics;
-  readonly signal: AbortSignal;
+  readonly servers: string;
+  readonly relay: Relay;
+  readonly workers: Workers;
+  /** The topic of each consumer's case, by the name of the case. */
+  readonly backlogs: ReadonlyMap<string, Topics>;
 }
 
 async function run(
-  { table, link: linkOptions, acks, partitions, count, limitMs }: Case,
-  library: Library,
-  { runtime, brokerPort, topic, signal }: Environment,
-): Promise<DistanceResult> {
-  const link = new Link(linkOptions);
-  let firstRequestAtMs = Infinity;
-  const forwarder = await Forwarder.start(brokerPort, (client, broker) => {
-    link.carry(client, broker);
-    onFirstProduceOrFetch(client, () => firstRequestAtMs = Math.min(firstRequestAtMs, Date.now()));
-  });
-  // Most peers put a whole call in one request, and 1,000 records would outlast their timeouts.
-  const recordsPerCall = table === "narrow" ? 100 : 1_000;
-  const transfer = { count, limitMs, forwarderPort: forwarder.port };
-  try {
-    const { sent, progress } = await runWorker(runtime, {
-      library,
-      brokers: [`127.0.0.1:${brokerPort}`],
-      workload: acks === undefined
-        ? { kind: "readBacklog", ...transfer }
-        : { kind: "sendBacklog", ...transfer, acks, recordsPerCall },
-      topics: topic.names,
-      partitions,
-      valueBytes: VALUE_BYTES,
-      backlogs: [],
-      warmUpMs: 0,
-      sampleMs: 0,
-      coldCount: 0,
-    }, { timeoutMs: limitMs + GRACE_MS, signal });
-    const { done, startedAtMs, endedAtMs } = progress!;
-    if (done < (table === "wide" ? 1 : count)) {
-      return { failure: `${done} of ${count} records arrived within ${limitMs / 1_000} s` };
-    }
-    if (firstRequestAtMs === Infinity) throw new Error(`${library} did not use the link`);
-    if (acks !== undefined) {
-      const written = await topic.countRecords();
-      if (written < done || written > sent) {
-        return {
-          failure: `The log has ${written} records, of ${sent} sent and ${done} acknowledged`,
-        };
-      }
-    }
-    return table === "firstRecord"
-      ? { value: (endedAtMs - startedAtMs) / linkOptions.roundTripMs }
-      : { value: 1_000 * done / (endedAtMs - firstRequestAtMs) };
-  } catch (error) {
-    if (!(error instanceof WorkerError)) throw error;
-    return { failure: error.reason };
-  } finally {
-    await forwarder.stop();
+  { section, name, link, acks, partitions, count, limitMs }: Case,
+  usage: Usage,
+  { runtime, servers, relay, workers, backlogs }: Environment,
+): Promise<Sample> {
+  await using stack = new AsyncDisposableStack();
+  const topic = backlogs.get(name) ?? stack.use(await createTopics(servers, { partitions }));
+  const route = relay.addRoute(link);
+  const { sent, progress } = await workers.run(runtime, {
+    usage,
+    target: { brokers: [servers], clientId: route.clientId },
+    workload: acks === undefined
+      ? { kind: "readBacklog", count, limitMs }
+      : { kind: "sendBacklog", count, limitMs, acks },
+    topics: topic.names,
+    partitions,
+    valueBytes: VALUE_BYTES,
+    backlogs: [],
+    warmUpMs: 0,
+    sampleMs: 0,
+    coldCount: 0,
+  }, limitMs + GRACE_MS);
+  const { done, startedAtMs, endedAtMs } = progress!;
+  if (done < (section === "wide" ? 1 : count)) {
+    throw new ClientFailure(`${done} of ${count} records arrived within ${limitMs / 1_000} s`);
   }
-}
-
-function onFirstProduceOrFetch(client: Socket, notify: () => void): void {
-  const reader = new FrameReader();
-  client.on("data", function read(bytes: Uint8Array) {
-    reader.push(bytes);
-    for (let frame = reader.next(); frame; frame = reader.next()) {
-      const apiKey = new DataView(frame.buffer, frame.byteOffset).getInt16(4);
-      if (apiKey !== Produce.key && apiKey !== Fetch.key) continue;
-      client.off("data", read);
-      return notify();
+  if (!route.firstTransferAtMs) throw new Error(`${usage.library} did not use the link`);
+  if (acks !== undefined) {
+    const written = await topic.countRecords();
+    if (written < done || written > sent) {
+      throw new ClientFailure(
+        `The log has ${written} records, of ${sent} sent and ${done} acknowledged`,
+      );
     }
-  });
+  }
+  return section === "firstRecord"
+    ? { roundTrips: (endedAtMs - startedAtMs) / link.roundTripMs }
+    : { wallMicros: 1_000 * (endedAtMs - route.firstTransferAtMs) / done };
 }
 
 /** A new broker creates its offsets topic for the first group, which has to retry meanwhile. */

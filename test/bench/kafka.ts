@@ -12,31 +12,32 @@ import { createKey, createValue, list } from "./data.ts";
 const timeoutMs = 60_000;
 
 /** By default, broker.sh limits the JIT compiler and the heap to start quickly. */
-const ENVIRONMENT = {
-  KAFKA_HEAP: "1g",
-  KAFKA_JVM_ARGS: "-XX:TieredStopAtLevel=4",
-  KAFKA_EXTRA: [
-    "log.segment.delete.delay.ms=0",
-    // A new share group gets its partitions with a later heartbeat.
-    "group.share.min.heartbeat.interval.ms=1000",
-    "group.share.heartbeat.interval.ms=1000",
-  ].join("\n"),
-};
+const ENVIRONMENT = { KAFKA_HEAP: "1g", KAFKA_JVM_ARGS: "-XX:TieredStopAtLevel=4" };
+const PROPERTIES = [
+  "log.segment.delete.delay.ms=0",
+  // A new share group gets its partitions with a later heartbeat.
+  "group.share.min.heartbeat.interval.ms=1000",
+  "group.share.heartbeat.interval.ms=1000",
+];
 
 /** Returns `KAFKA_BOOTSTRAP`, or the address of a broker that runs until `stack` is disposed of. */
 export async function provideKafka(stack: AsyncDisposableStack): Promise<string> {
   if (process.env["KAFKA_BOOTSTRAP"]) return process.env["KAFKA_BOOTSTRAP"];
-  return `127.0.0.1:${await startBroker(stack)}`;
+  return `127.0.0.1:${(await startBroker(stack)).port}`;
 }
 
-/** Returns the port of a broker that runs until `stack` is disposed of. */
-export async function startBroker(stack: AsyncDisposableStack): Promise<number> {
-  const broker = await Broker.start(ENVIRONMENT);
+/** Returns a broker that runs until `stack` is disposed of. */
+export async function startBroker(
+  stack: AsyncDisposableStack,
+  ...properties: string[]
+): Promise<Broker> {
+  const KAFKA_EXTRA = [...PROPERTIES, ...properties].join("\n");
+  const broker = await Broker.start({ ...ENVIRONMENT, KAFKA_EXTRA });
   // Ctrl-C does not reach the broker. It ends the workers, and their failure stops the broker.
   const ignore = () => {};
   process.on("SIGINT", ignore);
   stack.defer(() => broker.stop().then(() => void process.off("SIGINT", ignore)));
-  return broker.port;
+  return broker;
 }
 
 /** Creates topics with one replica. The first is called `name`. Disposal deletes them. */

@@ -1,11 +1,17 @@
-// Alternates the libraries, and turns their samples into results.
+// Alternates the libraries, finds the best usage of each, and compares their samples.
 
-export type Library =
-  | "kafka-wire"
-  | "@platformatic/kafka"
-  | "kafkajs"
-  | "kafka-ts"
-  | "@kafkats/client";
+export const JAVASCRIPT_CLIENTS = [
+  "kafka-wire",
+  "@platformatic/kafka",
+  "kafkajs",
+  "kafka-ts",
+  "@kafkats/client",
+] as const;
+
+/** These are measured only if they are installed, and each is compared separately. */
+export const OPTIONAL_CLIENTS = ["Confluent", "Java"] as const;
+
+export type Library = typeof JAVASCRIPT_CLIENTS[number] | typeof OPTIONAL_CLIENTS[number];
 
 /** The folder of an application that has installed kafka-wire and can import the peers. */
 export const APPLICATION = "test/bench/peers/build";
@@ -20,6 +26,7 @@ export interface Runtime {
 /** What to measure, and for how long. */
 export interface Settings {
   readonly runtimes: readonly Runtime[];
+  readonly clients: readonly Library[];
   readonly effort: "full" | "quick";
   /** Cases run only if their name contains this text. */
   readonly only: string;
@@ -27,7 +34,9 @@ export interface Settings {
 
 /** The cost of one message or record. Lower is better for every field. */
 export interface Sample {
-  readonly cpuMicros: number;
+  /** The CPU time of all threads of the process. */
+  readonly cpuMicros?: number;
+  /** The inverse of the throughput. */
   readonly wallMicros?: number;
   /** The peak resident memory of the process. */
   readonly peakBytes?: number;
@@ -36,48 +45,177 @@ export interface Sample {
   /** Percentiles of the time from sending a record to receiving it. */
   readonly p50Micros?: number;
   readonly p99Micros?: number;
+  /** The time from before the import until the first acknowledgement. */
+  readonly startMicros?: number;
+  /** The time until the first record, divided by the link's round-trip time. */
+  readonly roundTrips?: number;
 }
 
-/** A library's median sample, and its CPU time as a multiple of kafka-wire's. */
-export interface Result extends Sample {
+export type Metric = keyof Sample;
+
+/** What one usage of a library cost in each round that it ran. */
+export interface Result {
   readonly library: string;
-  readonly cpuRatio: number;
+  /** The API, size of call and options, unless the library is used in the obvious way. */
+  readonly usage?: string;
+  /** Empty after a failure. */
+  readonly samples: readonly Sample[];
+  readonly failure?: string;
 }
 
 /** The results of one case on one runtime, with kafka-wire's first. */
 export interface Row {
-  readonly section: "clients" | "messages" | "batches" | "imports" | "captures";
+  readonly section:
+    | "clients"
+    | "coldStart"
+    | "wide"
+    | "narrow"
+    | "firstRecord"
+    | "messages"
+    | "batches"
+    | "captures";
   readonly name: string;
   readonly runtime: string;
   readonly results: readonly Result[];
 }
 
 /** Samples the libraries in turns, so that a temporary slowdown affects all of them. */
-export async function takeTurns<T>(
+export async function takeTurns(
   rounds: number,
-  samplers: ReadonlyMap<string, () => Promise<T>>,
-): Promise<Map<string, T[]>> {
-  const order = [...samplers];
-  const samples = new Map(order.map(([library]) => [library, [] as T[]]));
+  samplers: ReadonlyMap<string, () => Promise<Sample>>,
+): Promise<Result[]> {
+  const results = [...samplers.keys()].map((library) => ({ library, samples: [] as Sample[] }));
   for (let round = 0; round < rounds; round++) {
-    for (const [library, sample] of order) samples.get(library)!.push(await sample());
-    order.push(order.shift()!);
+    for (const it of rotate(results, round)) it.samples.push(await samplers.get(it.library)!());
   }
-  return samples;
+  return results;
 }
 
-/** Returns the result of each library, from its sample of each round. */
-export function compare(samples: ReadonlyMap<string, readonly Sample[]>): Result[] {
-  const own = samples.get("kafka-wire")!;
-  return [...samples].map(([library, rounds]) => {
-    const metrics = Object.keys(rounds[0]!) as (keyof Sample)[];
-    const medians = metrics.map((metric) => [metric, median(rounds.map((it) => it[metric]!))]);
-    const cpuRatio = median(rounds.map((it, round) => it.cpuMicros / own[round]!.cpuMicros));
-    return { ...Object.fromEntries(medians), library, cpuRatio };
+/** One usage of a library. */
+export interface Contender {
+  readonly library: Library;
+  readonly usage: string;
+  /** Returns a sample for each phase of the case, such as a cold and a warm one. */
+  run(): Promise<readonly Sample[]>;
+}
+
+/** A client has thrown an error, failed a check or not finished. */
+export class ClientFailure extends Error {}
+
+/** The metrics that decide who runs again. Memory and traffic change little between rounds. */
+const TIMES = ["cpuMicros", "wallMicros", "p50Micros", "startMicros", "roundTrips"] as const;
+/** In the second round, this many run again, in case the best had a bad first round. */
+const SECOND_ROUND_PLACES = 3;
+/** A contender that needs this many times as long as the best has no second chance. */
+const FAR_BEHIND = 1.5;
+
+/**
+ * Runs contenders in turns, and returns their results for each phase. All run in the first round.
+ * Repeating all of them would take hours, so the later rounds are for kafka-wire and for whichever
+ * rivals have the best medians so far.
+ *
+ * @throws {ClientFailure} If kafka-wire fails. The failure of a rival is part of its result.
+ */
+export async function runContest(
+  rounds: number,
+  contenders: readonly Contender[],
+): Promise<Result[][]> {
+  const runs = new Map(contenders.map((it) => [it, [] as (readonly Sample[])[]]));
+  const failures = new Map<Contender, string>();
+  const listResults = (phase: number) =>
+    contenders.map((it): Result => {
+      const { library, usage } = it;
+      return failures.has(it)
+        ? { library, usage, samples: [], failure: failures.get(it)! }
+        : { library, usage, samples: runs.get(it)!.map((samples) => samples[phase]!) };
+    });
+
+  let phases: Result[][] = [];
+  for (let round = 0; round < rounds; round++) {
+    const places = round === 1 ? SECOND_ROUND_PLACES : 1;
+    const running = contenders.filter((_, index) =>
+      round === 0 || phases.some((results) => isAmongBest(results[index]!, results, places))
+    );
+    for (const contender of rotate(running, round)) {
+      try {
+        runs.get(contender)!.push(await contender.run());
+      } catch (error) {
+        if (!(error instanceof ClientFailure) || contender.library === "kafka-wire") throw error;
+        failures.set(contender, error.message);
+      }
+    }
+    const phaseCount = [...runs.values()].flat()[0]?.length ?? 1;
+    phases = Array.from({ length: phaseCount }, (_, phase) => listResults(phase));
+  }
+  return phases;
+}
+
+function isAmongBest(result: Result, results: readonly Result[], places: number): boolean {
+  const group = results.filter((it) => getGroup(it) === getGroup(result));
+  return TIMES.some((metric) => {
+    const best = rank(group, metric).slice(0, places);
+    return best.includes(result) &&
+      getMedian(result, metric) <= FAR_BEHIND * getMedian(best[0]!, metric);
   });
 }
 
-/** Returns the median of an odd number of values. */
-function median(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[values.length >> 1]!;
+/** kafka-wire is compared with the best of its peers, and with each optional client. */
+export type Group = "kafka-wire" | "peers" | typeof OPTIONAL_CLIENTS[number];
+
+function getGroup({ library }: Result): Group {
+  return (["kafka-wire", ...OPTIONAL_CLIENTS] as const).find((it) => it === library) ?? "peers";
+}
+
+export interface Comparison {
+  /** The result with the best median. */
+  readonly rival: Result;
+  /** The rival's median divided by kafka-wire's. */
+  readonly ratio: number;
+  /** The best round of any rival divided by kafka-wire's worst. */
+  readonly lowest: number;
+  /** The rival's worst round divided by kafka-wire's best. */
+  readonly highest: number;
+  /** It is unclear unless the difference is larger than the spread between rounds. */
+  readonly verdict: "ahead" | "unclear" | "behind";
+}
+
+/** Compares kafka-wire with the best of a group, if any of it has a result. */
+export function compare(
+  results: readonly Result[],
+  metric: Metric,
+  group: Group = "peers",
+): Comparison | undefined {
+  const rivals = rank(results.filter((it) => getGroup(it) === group), metric);
+  const [own, rival] = [results[0]!, rivals[0]];
+  if (!rival) return undefined;
+  const ownValues = listValues(own, metric);
+  const ratio = getMedian(rival, metric) / getMedian(own, metric);
+  const lowest = Math.min(...rivals.flatMap((it) => listValues(it, metric))) /
+    Math.max(...ownValues);
+  const highest = Math.max(...listValues(rival, metric)) / Math.min(...ownValues);
+  const verdict = lowest > 1 ? "ahead" : highest < 1 ? "behind" : "unclear";
+  return { rival, ratio, lowest, highest, verdict };
+}
+
+/** Returns the results that have a metric, from the best median to the worst. */
+export function rank(results: readonly Result[], metric: Metric): Result[] {
+  return results.filter((it) => hasMetric(it, metric))
+    .sort((a, b) => getMedian(a, metric) - getMedian(b, metric));
+}
+
+export function hasMetric(result: Result, metric: Metric): boolean {
+  return listValues(result, metric).length > 0;
+}
+
+export function getMedian(result: Pick<Result, "samples">, metric: Metric): number {
+  const values = listValues(result, metric).sort((a, b) => a - b);
+  return (values[(values.length - 1) >> 1]! + values[values.length >> 1]!) / 2;
+}
+
+function listValues({ samples }: Pick<Result, "samples">, metric: Metric): number[] {
+  return samples.flatMap((it) => it[metric] ?? []);
+}
+
+function rotate<T>(items: readonly T[], steps: number): T[] {
+  return items.map((_, index) => items[(index + steps) % items.length]!);
 }

@@ -1,13 +1,18 @@
 // Formats the results for the terminal and for the documentation.
 
-import type { DistanceResult, DistanceRow } from "./distance.ts";
-import type { Library, Result, Row, Sample } from "./measure.ts";
-import { CLIENTS } from "./peers/clients.ts";
-
-type Metric = keyof Sample;
-
-const LIBRARIES = Object.keys(CLIENTS) as Library[];
-const DISTANCE_SECTION = /^## Distant brokers\n.*?(?=^## )/ms;
+import {
+  compare,
+  type Comparison,
+  getMedian,
+  type Group,
+  hasMetric,
+  JAVASCRIPT_CLIENTS,
+  type Metric,
+  OPTIONAL_CLIENTS,
+  rank,
+  type Result,
+  type Row,
+} from "./measure.ts";
 
 const METRICS: Record<Metric, [name: string, format: (value: number) => string]> = {
   cpuMicros: ["CPU time", formatTime],
@@ -16,144 +21,173 @@ const METRICS: Record<Metric, [name: string, format: (value: number) => string]>
   networkBytes: ["traffic", (bytes) => `${formatNumber(bytes)} B`],
   p50Micros: ["median latency", formatTime],
   p99Micros: ["p99 latency", formatTime],
+  startMicros: ["time", formatTime],
+  roundTrips: ["round trips", (count) => count.toFixed(1)],
 };
+const ALL_METRICS = Object.keys(METRICS) as Metric[];
+const ALL_CLIENTS = [...JAVASCRIPT_CLIENTS, ...OPTIONAL_CLIENTS];
 
-/** Formats a row for the terminal, with every metric of every library. */
+/** Formats a row for the terminal: the medians of every usage, and the rounds of the first metric. */
 export function formatRow({ name, runtime, results }: Row): string {
   const lines = results.map((result) => {
-    const values = Object.entries(METRICS).filter(([metric]) => metric in result)
-      .map(([metric, [name, format]]) => `${name} ${format(result[metric as Metric]!).padEnd(10)}`);
-    return `  ${result.library.padEnd(20)} ${formatRatio(result.cpuRatio).padEnd(7)} ${
-      values.join(" ")
-    }`;
+    const { library, usage = "", samples, failure } = result;
+    const title = `  ${library} ${usage.replaceAll("`", "")}`.trimEnd();
+    if (failure !== undefined) return `${title}\n    failed: ${failure}`;
+    const metrics = ALL_METRICS.filter((it) => hasMetric(result, it));
+    const first = metrics[0]!;
+    const ratio = formatRatio(getMedian(result, first) / getMedian(results[0]!, first));
+    const medians = metrics.map((it) => `${METRICS[it][0]} ${formatMedian(result, it)}`);
+    medians[0] += ` (${samples.map((it) => METRICS[first][1](it[first]!)).join(", ")})`;
+    return `${title}\n    ${ratio}× ${medians.join(", ")}`;
   });
   return [`${name} (${runtime})`, ...lines].join("\n");
 }
 
-/** Fills the page's template with the results on loopback. {@linkcode updateDistance} does the rest. */
+/** Fills the placeholders of the page's template. */
 export function formatPage(template: string, rows: readonly Row[], environment: string): string {
-  const sections = Object.groupBy(rows, (it) => it.section);
-  const { clients = [], messages = [], batches = [], imports = [], captures = [] } = sections;
-  const contests: [subject: string, rows: Row[], metric: Metric][] = [
-    ...(Object.keys(METRICS) as Metric[]).map((
-      metric,
-    ): [string, Row[], Metric] => [
-      "Clients",
-      clients.filter(({ results }) => metric in results[0]!),
-      metric,
-    ]),
-    ["Messages", messages, "cpuMicros"],
-    ["Record batches", batches, "cpuMicros"],
-    ["Import", imports, "cpuMicros"],
-    ["Captures", captures, "cpuMicros"],
-  ];
-  const values: Record<string, string> = {
-    summary: formatTable(
-      ["Comparison", "Best in", "Weakest case", "Strongest case"],
-      contests.map(([subject, rows, metric]) => summarize(subject, rows, metric)),
-    ),
-    clients: formatCases(clients),
-    traffic: formatCases(clients.filter((it) => "networkBytes" in it.results[0]!), "networkBytes"),
-    messages: formatCases(messages),
-    batches: formatCases(batches),
-    imports: formatCases(imports),
-    captures: formatCases(captures),
-    environment,
+  const select = (section: Row["section"]) => rows.filter((it) => it.section === section);
+  const clients = select("clients");
+  const notes = new UsageNotes();
+  // The functions run in the order of the page, which is the order of the notes' numbers.
+  const parts: Record<string, () => string> = {
+    summary: () =>
+      formatTable(["Comparison", "Ahead", "Within the spread", "Behind", "Weakest case"], [
+        ...ALL_METRICS.flatMap((metric) => summarize("JavaScript clients", clients, metric)),
+        ...summarize("JavaScript clients, cold start", select("coldStart"), "startMicros"),
+        ...summarize("JavaScript clients at a distance", select("wide"), "wallMicros"),
+        ...OPTIONAL_CLIENTS.flatMap((name) => [
+          ...summarize(name, clients, "cpuMicros", name),
+          ...summarize(name, clients, "wallMicros", name),
+          ...summarize(`${name} at a distance`, select("wide"), "wallMicros", name),
+        ]),
+        ...summarize("Messages", select("messages"), "cpuMicros"),
+        ...summarize("Record batches", select("batches"), "cpuMicros"),
+        ...summarize("Captures", select("captures"), "cpuMicros"),
+      ]),
+    clients: () => formatByRuntime(clients, "cpuMicros", notes),
+    traffic: () => formatByRuntime(clients, "networkBytes", notes),
+    optionalCpu: () => formatByGroup(clients, "cpuMicros", notes),
+    optionalThroughput: () => formatByGroup(clients, "wallMicros", notes),
+    coldStart: () => formatByRuntime(select("coldStart"), "startMicros", notes),
+    wide: () => formatByGroup(select("wide"), "wallMicros", notes, ["peers", ...OPTIONAL_CLIENTS]),
+    narrow: () => formatByClient(select("narrow"), "wallMicros", notes),
+    firstRecord: () => formatByClient(select("firstRecord"), "roundTrips", notes),
+    messages: () => formatByRuntime(select("messages"), "cpuMicros", notes),
+    batches: () => formatByRuntime(select("batches"), "cpuMicros", notes),
+    captures: () => formatByRuntime(select("captures"), "cpuMicros", notes),
+    usages: () => notes.format(),
+    failures: () => formatFailures(rows),
+    environment: () => environment,
   };
-  return fill(template, values);
+  return template.replace(/{{(\w+)}}/g, (_, name) => parts[name]!());
 }
 
-/** Replaces the page's section on distant brokers with that of the template, and fills it. */
-export function updateDistance(
-  page: string,
-  template: string,
-  rows: readonly DistanceRow[],
-  environment: string,
-): string {
-  if (!DISTANCE_SECTION.test(page)) throw new Error("The page has no section on distant brokers");
-  const { wide = [], narrow = [], firstRecord = [] } = Object.groupBy(rows, (it) => it.table);
-  const section = fill(DISTANCE_SECTION.exec(template)![0], {
-    wide: formatDistance(wide),
-    narrow: formatDistance(narrow),
-    firstRecord: formatDistance(firstRecord),
-    distanceEnvironment: environment,
-  });
-  return page.replace(DISTANCE_SECTION, () => section);
-}
+/** Numbers the usages that the tables refer to. */
+class UsageNotes {
+  readonly #notes: string[] = [];
 
-/** Formats a table with a column for each library, and lists the reasons of the failures. */
-export function formatDistance(rows: readonly DistanceRow[]): string {
-  const table = formatTable(
-    ["Case", ...LIBRARIES, "Ratio"],
-    rows.map((row) => [
-      row.name,
-      ...LIBRARIES.map((library) => formatDistanceResult(row, row.results.get(library))),
-      formatDistanceRatio(row),
-    ]),
-  );
-  const failures = rows.flatMap(({ name, results }) =>
-    LIBRARIES.flatMap((library) => {
-      const result = results.get(library);
-      return result && "failure" in result
-        ? `- ${library} in _${name}_: \`\` ${result.failure} \`\``
-        : [];
-    })
-  );
-  return failures.length > 0 ? `${table}\n\n${failures.join("\n")}` : table;
-}
-
-function formatDistanceResult({ table }: DistanceRow, result: DistanceResult | undefined): string {
-  if (!result) return "–";
-  if ("failure" in result) return "failed";
-  return table === "firstRecord" ? result.value.toFixed(1) : formatNumber(result.value);
-}
-
-function formatDistanceRatio({ table, results }: DistanceRow): string {
-  const costs = new Map<Library, number>();
-  for (const [library, result] of results) {
-    if ("value" in result) {
-      costs.set(library, table === "firstRecord" ? result.value : 1 / result.value);
-    }
+  /** Returns a reference to append to a cell, or "" if the library has its defaults. */
+  cite({ library, usage }: Result): string {
+    if (!usage) return "";
+    const note = `${library}: ${usage}`;
+    if (!this.#notes.includes(note)) this.#notes.push(note);
+    return ` [${this.#notes.indexOf(note) + 1}]`;
   }
-  const own = costs.get("kafka-wire");
-  costs.delete("kafka-wire");
-  if (own === undefined || costs.size === 0) return "–";
-  const ratio = Math.min(...costs.values()) / own;
-  return ratio < 1 ? `**${formatRatio(ratio)}**` : formatRatio(ratio);
+
+  format(): string {
+    return this.#notes.map((note, index) => `${index + 1}. ${note}`).join("\n");
+  }
 }
 
-function fill(template: string, values: Readonly<Record<string, string>>): string {
-  return template.replace(/{{(\w+)}}/g, (placeholder, name) => values[name] ?? placeholder);
+/** Returns a line of the summary, or none if the group has no such results. */
+function summarize(
+  subject: string,
+  rows: readonly Row[],
+  metric: Metric,
+  group?: Group,
+): string[][] {
+  const cases = rows.flatMap((row) => {
+    const comparison = compare(row.results, metric, group);
+    return comparison ? { ...row, ...comparison } : [];
+  }).sort((a, b) => a.ratio - b.ratio);
+  if (cases.length === 0) return [];
+  const counts = ["ahead", "unclear", "behind"]
+    .map((verdict) => `${cases.filter((it) => it.verdict === verdict).length}`);
+  const { ratio, name, runtime } = cases[0]!;
+  return [[
+    `${subject}: ${METRICS[metric][0]}`,
+    ...counts,
+    `${formatRatio(ratio)}× ${name} (${runtime})`,
+  ]];
 }
 
-/** Returns the peer that does best, with its cost as a multiple of kafka-wire's. */
-function findBestPeer({ results: [own, ...peers] }: Row, metric: Metric) {
-  const getRatio = (it: Result) =>
-    metric === "cpuMicros" ? it.cpuRatio : it[metric]! / own![metric]!;
-  const [best] = peers.toSorted((a, b) => getRatio(a) - getRatio(b));
-  return { library: best!.library, ratio: getRatio(best!) };
-}
-
-function summarize(subject: string, rows: readonly Row[], metric: Metric): string[] {
-  const cases = rows.map((row) => ({ ...row, ...findBestPeer(row, metric) }))
-    .sort((a, b) => a.ratio - b.ratio);
-  const wins = cases.filter(({ ratio }) => ratio >= 1).length;
-  const extremes = [cases[0]!, cases.at(-1)!]
-    .map(({ ratio, name, runtime }) => `${formatRatio(ratio)} ${name} (${runtime})`);
-  return [`${subject}, ${METRICS[metric][0]}`, `${wins} of ${cases.length}`, ...extremes];
-}
-
-function formatCases(rows: readonly Row[], metric: Metric = "cpuMicros"): string {
+/** Formats a table with kafka-wire's result and the best peer's ratio on each runtime. */
+function formatByRuntime(allRows: readonly Row[], metric: Metric, notes: UsageNotes): string {
+  const rows = allRows.filter(({ results }) => hasMetric(results[0]!, metric));
   const runtimes = [...new Set(rows.map(({ runtime }) => runtime))];
-  const cases = [...Map.groupBy(rows, ({ name }) => name)].map(([name, rows]) => [
+  const cases = [...new Set(rows.map(({ name }) => name))].map((name) => [
     name,
-    ...rows.flatMap((row) => {
-      const { library, ratio } = findBestPeer(row, metric);
-      const text = `${formatRatio(ratio)} vs. ${library}`;
-      return [METRICS[metric][1](row.results[0]![metric]!), ratio < 1 ? `**${text}**` : text];
-    }),
+    ...rows.filter((it) => it.name === name).flatMap(({ results }) => [
+      formatMedian(results[0]!, metric),
+      formatComparison(compare(results, metric), notes),
+    ]),
   ]);
   return formatTable(["Case", ...runtimes.flatMap((name) => [name, "Ratio"])], cases);
+}
+
+/** Formats a table with kafka-wire's result and the ratio of each group. */
+function formatByGroup(
+  rows: readonly Row[],
+  metric: Metric,
+  notes: UsageNotes,
+  groups: readonly Group[] = OPTIONAL_CLIENTS,
+): string {
+  const cases = rows.flatMap(({ name, results }) => {
+    const comparisons = groups.map((group) => compare(results, metric, group));
+    if (!comparisons.some(Boolean)) return [];
+    const cells = comparisons.map((it) => formatComparison(it, notes));
+    return [[name, formatMedian(results[0]!, metric), ...cells]];
+  });
+  if (cases.length === 0) return "These clients were not installed.";
+  const titles = groups.map((it) => it === "peers" ? "Best JavaScript client" : it);
+  return formatTable(["Case", "kafka-wire", ...titles], cases);
+}
+
+/** Formats a table with the result of each client's best usage. */
+function formatByClient(rows: readonly Row[], metric: Metric, notes: UsageNotes): string {
+  const cases = rows.map(({ name, results }) => [
+    name,
+    ...ALL_CLIENTS.map((library) => {
+      const usages = results.filter((it) => it.library === library);
+      const [best] = rank(usages, metric);
+      if (best) return formatMedian(best, metric) + notes.cite(best);
+      return usages.length > 0 ? "failed" : "–";
+    }),
+  ]);
+  return formatTable(["Case", ...ALL_CLIENTS], cases);
+}
+
+function formatComparison(comparison: Comparison | undefined, notes: UsageNotes): string {
+  if (!comparison) return "–";
+  const { rival, ratio, lowest, highest, verdict } = comparison;
+  const text = `${verdict === "unclear" ? "≈" : ""}${formatRatio(ratio)}×`;
+  const marked = ratio < 1 ? `**${text}**` : text;
+  const name = OPTIONAL_CLIENTS.some((it) => it === rival.library) ? "" : ` ${rival.library}`;
+  return `${marked} (${formatRatio(lowest)}–${formatRatio(highest)})${name}${notes.cite(rival)}`;
+}
+
+function formatFailures(rows: readonly Row[]): string {
+  const lines = rows.flatMap(({ name, runtime, results }) =>
+    results.filter((it) => it.failure !== undefined).map(({ library, usage, failure }) =>
+      `- ${library}${usage ? ` with ${usage}` : ""} failed in _${name}_ on ${runtime}: ` +
+      `\`\` ${failure} \`\``
+    )
+  );
+  return lines.join("\n") || "No client failed in this run.";
+}
+
+function formatMedian(result: Result, metric: Metric): string {
+  return METRICS[metric][1](getMedian(result, metric));
 }
 
 function formatTable(header: readonly string[], rows: readonly (readonly string[])[]): string {
@@ -164,7 +198,7 @@ function formatTable(header: readonly string[], rows: readonly (readonly string[
 /** Rounds down, so that a loss never appears as 1.00×. */
 function formatRatio(ratio: number): string {
   const digits = ratio < 10 ? 2 : 1;
-  return `${(Math.floor(ratio * 10 ** digits) / 10 ** digits).toFixed(digits)}×`;
+  return (Math.floor(ratio * 10 ** digits) / 10 ** digits).toFixed(digits);
 }
 
 function formatTime(micros: number): string {

@@ -2,19 +2,28 @@
 
 import * as esbuild from "esbuild";
 import { spawnSync } from "node:child_process";
-import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { arch, availableParallelism, cpus, type } from "node:os";
 import process from "node:process";
 import { parseArgs } from "node:util";
+import { measureCaptures } from "./captures.ts";
 import { drawChart } from "./chart.ts";
 import { measureClients } from "./clients.ts";
 import { measureCodecs } from "./codecs.ts";
+import { measureColdStarts } from "./cold_start.ts";
 import { measureDistance } from "./distance.ts";
-import { APPLICATION, type Row, type Runtime, type Settings } from "./measure.ts";
-import { CLIENTS } from "./peers/clients.ts";
-import { measureCaptures, measureImports } from "./processes.ts";
-import { formatDistance, formatPage, formatRow, updateDistance } from "./report.ts";
+import {
+  APPLICATION,
+  JAVASCRIPT_CLIENTS,
+  OPTIONAL_CLIENTS,
+  type Row,
+  type Runtime,
+  type Settings,
+} from "./measure.ts";
+import { formatPage, formatRow } from "./report.ts";
+import { findConfluentClient, findJavaClient, getKafkaVersion } from "./workers.ts";
 
+const RESULTS = "build/bench.json";
 const PAGE = "docs/reference/performance.md";
 const CHART = "docs/reference/performance.svg";
 const MIN_NODE = 22;
@@ -24,63 +33,74 @@ const { values } = parseArgs({
     only: { type: "string", default: "" },
     runtime: { type: "string", default: "" },
     quick: { type: "boolean", default: false },
-    distance: { type: "boolean", default: false },
+    rival: { type: "string", default: "" },
+    page: { type: "boolean", default: false },
   },
 });
-const node = findNode();
-const deno = {
-  name: "Deno",
-  version: Deno.version.deno,
-  // The repository's deno.json would map kafka-wire to the sources.
-  command: [Deno.execPath(), "run", "--allow-all", "--config=deno.json"],
-};
-const settings: Settings = {
-  runtimes: [node, deno].filter(({ name }) => name.toLowerCase().includes(values.runtime)),
-  only: values.only,
-  effort: values.quick ? "quick" : "full",
-};
+const isFullRun = !values.only && !values.runtime && !values.rival && !values.quick;
+if (!values.page) await measure();
+if (isFullRun) {
+  const { rows, environment } = JSON.parse(readFileSync(RESULTS, "utf8"));
+  const page = formatPage(readFileSync("test/bench/page.md", "utf8"), rows, environment);
+  writeFileSync(PAGE, page);
+  writeFileSync(CHART, drawChart(page));
+  console.log(`\nWrote ${PAGE} and ${CHART} from ${RESULTS}`);
+}
 
-await createApplication();
-const rows: Row[] = [];
-// The captures come first, so that the run fails at once if tshark is missing.
-const localCases = [measureCaptures, measureImports, measureClients, measureCodecs];
-for (const measure of values.distance ? [] : localCases) {
-  for await (const row of measure(settings)) {
-    console.log(formatRow(row));
-    rows.push(row);
+async function measure(): Promise<void> {
+  const node = findNode();
+  const deno = {
+    name: "Deno",
+    version: Deno.version.deno,
+    // The repository's deno.json would map kafka-wire to the sources.
+    command: [Deno.execPath(), "run", "--allow-all", "--config=deno.json"],
+  };
+  const versions = { Confluent: findConfluentClient(node), Java: findJavaClient() };
+  for (const name of OPTIONAL_CLIENTS.filter((it) => !versions[it])) {
+    console.log(`${name}'s client is not installed, and is left out. See test/bench/README.md.`);
+  }
+  const installed = OPTIONAL_CLIENTS.filter((it) => versions[it]);
+  const settings: Settings = {
+    runtimes: [node, deno].filter(({ name }) => name.toLowerCase().includes(values.runtime)),
+    clients: [...JAVASCRIPT_CLIENTS, ...installed].filter((name) =>
+      name === "kafka-wire" || name.toLowerCase().includes(values.rival.toLowerCase())
+    ),
+    only: values.only,
+    effort: values.quick ? "quick" : "full",
+  };
+
+  await createApplication();
+  const rows: Row[] = [];
+  // The captures come first, so that the run fails at once if tshark is missing.
+  const parts = [
+    measureCaptures,
+    measureColdStarts,
+    measureClients,
+    measureCodecs,
+    measureDistance,
+  ];
+  for (const measurePart of parts) {
+    for await (const row of measurePart(settings)) {
+      console.log(formatRow(row));
+      rows.push(row);
+    }
+  }
+  if (rows.length === 0) throw new Error(`No case matches ${process.argv.slice(2).join(" ")}`);
+  if (isFullRun) {
+    const environment = describeEnvironment(settings, installed.map((it) => versions[it]!));
+    mkdirSync("build", { recursive: true });
+    writeFileSync(RESULTS, JSON.stringify({ rows, environment }));
   }
 }
-const distanceRows = await measureDistance(settings);
-if (distanceRows.length > 0) console.log(formatDistance(distanceRows));
-else if (rows.length === 0) throw new Error(`No case matches ${process.argv.slice(2).join(" ")}`);
-if (distanceRows.some(({ results }) => "failure" in results.get("kafka-wire")!)) {
-  process.exitCode = 1;
-}
 
-if (!values.only && !values.runtime && !values.quick) {
-  const template = readFileSync("test/bench/page.md", "utf8");
-  const page = values.distance ? readFileSync(PAGE, "utf8") : formatPage(
-    template,
-    rows,
-    describeEnvironment(settings.runtimes, process.env["KAFKA_BOOTSTRAP"]),
-  );
-  writeFileSync(PAGE, updateDistance(page, template, distanceRows, describeEnvironment([node])));
-  writeFileSync(CHART, drawChart(page));
-  console.log(`\nWrote ${PAGE} and ${CHART}`);
-}
-
-function describeEnvironment(runtimes: readonly Runtime[], existingCluster?: string): string {
-  const { KAFKA_LIB = "build/kafka-lib" } = process.env;
-  const broker = existingCluster
+function describeEnvironment({ runtimes }: Settings, optionalClients: readonly string[]): string {
+  const broker = process.env["KAFKA_BOOTSTRAP"]
     ? "an existing cluster"
-    : `one local Kafka ${
-      /kafka-clients-([\d.]+)\.jar/.exec(readdirSync(KAFKA_LIB).join())![1]
-    } broker`;
+    : `one local Kafka ${getKafkaVersion()} broker`;
   const { devDependencies } = JSON.parse(readFileSync("test/bench/peers/package.json", "utf8"));
   const versions = [
-    ...Object.entries(devDependencies).filter(([name]) => name in CLIENTS).map((entry) =>
-      entry.join(" ")
-    ),
+    ...JAVASCRIPT_CLIENTS.slice(1).map((name) => `${name} ${devDependencies[name]}`),
+    ...optionalClients,
     ...runtimes.map(({ name, version }) => `${name} ${version}`),
   ];
   const machine = `${cpus()[0]?.model}, ${availableParallelism()} cores, ${type()} on ${arch()}`;
@@ -109,7 +129,7 @@ async function createApplication(): Promise<void> {
   writeFileSync(`${APPLICATION}/package.json`, '{ "type": "module" }');
   writeFileSync(`${APPLICATION}/deno.json`, '{ "nodeModulesDir": "manual", "lock": false }');
   await esbuild.build({
-    entryPoints: ["test/bench/codec_worker.ts", "test/bench/client_worker.ts"],
+    entryPoints: ["codec", "client", "cold_start"].map((name) => `test/bench/${name}_worker.ts`),
     outdir: APPLICATION,
     bundle: true,
     packages: "external",

@@ -1,12 +1,12 @@
 // Compares the CPU time for each record of the built package's share consumer with that of Java's.
 
-import { readdirSync } from "node:fs";
 import process from "node:process";
 import { setTimeout as sleep } from "node:timers/promises";
 import { connectAdmin } from "kafka-wire";
 import { Program } from "../support/program.ts";
 import { createBacklog, provideKafka } from "./kafka.ts";
-import { compare, type Sample, takeTurns } from "./measure.ts";
+import { getMedian, type Sample, takeTurns } from "./measure.ts";
+import { getClassPath } from "./workers.ts";
 
 const CASES = [{ valueBytes: 100, count: 500_000 }, { valueBytes: 1_000, count: 250_000 }];
 /** The samples are printed in their order, which shows whether they still fall. */
@@ -14,15 +14,13 @@ const WARM_UP_ROUNDS = 3;
 const ROUNDS = 5;
 const scale = process.argv.includes("--quick") ? 0.2 : 1;
 
-const { NODE_24 = "node", KAFKA_LIB = "build/kafka-lib" } = process.env;
+const { NODE_24 = "node" } = process.env;
 await using stack = new AsyncDisposableStack();
 const bootstrapServers = await provideKafka(stack);
 const admin = stack.use(await connectAdmin({ bootstrapServers }));
 stack.defer(async () => void await Program.killAll());
 
-const jars = readdirSync(KAFKA_LIB).filter((name) => /^(kafka-clients|slf4j-api)-/.test(name));
-const classPath = jars.map((name) => `${KAFKA_LIB}/${name}`).join(":");
-const java = ["-cp", classPath, "test/bench/ShareWorker.java", bootstrapServers];
+const java = ["-cp", getClassPath(), "test/bench/ShareWorker.java", bootstrapServers];
 // Java's default mode locks whole batches. kafka-wire always uses the other one.
 const workers = new Map([
   ["kafka-wire", new Program(NODE_24, ["test/bench/share_worker.ts", bootstrapServers])],
@@ -37,15 +35,16 @@ for (const { valueBytes, count: fullCount } of CASES) {
     [...workers].map(([name, worker]) => [name, () => read(worker, topic.name, count)]),
   );
   await takeTurns(WARM_UP_ROUNDS, samplers);
-  const samples = await takeTurns(ROUNDS, samplers);
+  const results = await takeTurns(ROUNDS, samplers);
   console.log(`${count} records of ${valueBytes} B, median of ${ROUNDS} rounds:`);
-  for (const { library, cpuMicros, wallMicros, cpuRatio } of compare(samples)) {
-    const all = samples.get(library)!.map((it) => it.cpuMicros.toFixed(2)).join(" ");
+  for (const result of results) {
+    const cpuMicros = getMedian(result, "cpuMicros");
+    const ratio = getMedian(results[0]!, "cpuMicros") / cpuMicros;
+    const all = result.samples.map((it) => it.cpuMicros!.toFixed(2)).join(" ");
     console.log(
-      `  ${library.padEnd(22)} ${cpuMicros.toFixed(2)} µs of CPU (${all}), ` +
-        `${wallMicros!.toFixed(2)} µs elapsed. kafka-wire needs ${
-          (1 / cpuRatio).toFixed(2)
-        }× that CPU`,
+      `  ${result.library.padEnd(22)} ${cpuMicros.toFixed(2)} µs of CPU (${all}), ` +
+        `${getMedian(result, "wallMicros").toFixed(2)} µs elapsed. ` +
+        `kafka-wire needs ${ratio.toFixed(2)}× that CPU`,
     );
   }
 }

@@ -31,8 +31,8 @@ export class Link {
   }
 
   /** Carries the bytes of a new connection, after one round trip for the TCP handshake. */
-  carry(client: Socket, server: Socket): void {
-    const handshake = sleep(this.#roundTripMs);
+  carry(client: Socket, server: Socket, openedAtMs = performance.now()): void {
+    const handshake = sleepUntil(openedAtMs + this.#roundTripMs);
     this.#upstream.carry(client, server, handshake);
     this.#downstream.carry(server, client, handshake);
   }

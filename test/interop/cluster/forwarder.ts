@@ -13,10 +13,10 @@ export class Forwarder {
   readonly #server: Server;
   readonly #sockets: Set<Socket> = new Set();
 
-  static async start(target: number, carry: Carry = pipe): Promise<Forwarder> {
+  static async start(target: number, carry: Carry = pipe, port = 0): Promise<Forwarder> {
     const server = createServer({ noDelay: true });
     const forwarder = new Forwarder(server, target, carry);
-    server.listen(0, "127.0.0.1");
+    server.listen(port, "127.0.0.1");
     await once(server, "listening");
     return forwarder;
   }

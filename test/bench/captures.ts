@@ -1,5 +1,4 @@
-// Measures what needs a new process each time: importing each library, and printing a capture with
-// `kafka-wire decode` and with tshark.
+// Measures printing a capture with `kafka-wire decode` and with tshark.
 
 import assert from "node:assert/strict";
 import { execFile, spawnSync } from "node:child_process";
@@ -17,43 +16,9 @@ import { ConfigResourceType, ConfigSource } from "kafka-wire/messages";
 import { concat } from "../support/bytes.ts";
 import { conversation, pcapFile, timeAt } from "../support/capture_writer.ts";
 import { type ClusterSize, createMetadata, getTopicName, list } from "./data.ts";
-import {
-  APPLICATION,
-  compare,
-  type Row,
-  type Sample,
-  type Settings,
-  takeTurns,
-} from "./measure.ts";
-import { CLIENTS } from "./peers/clients.ts";
+import { APPLICATION, type Row, type Sample, type Settings, takeTurns } from "./measure.ts";
 
-const EFFORT = {
-  full: { importRounds: 9, captureRounds: 3, captureMegabytes: 50 },
-  quick: { importRounds: 3, captureRounds: 1, captureMegabytes: 5 },
-};
-
-/** It imports nothing else, so that each library pays for the built-in modules that it loads. */
-const IMPORT_SCRIPT = `const start = process.cpuUsage();
-await import(process.argv[2]);
-const { user, system } = process.cpuUsage(start);
-console.log(JSON.stringify({ cpuMicros: user + system }));`;
-
-/** Measures the import of each library on every runtime. */
-export async function* measureImports(settings: Settings): AsyncGenerator<Row> {
-  const name = "import the package";
-  if (!name.includes(settings.only)) return;
-  writeFileSync(`${APPLICATION}/import.js`, IMPORT_SCRIPT);
-  for (const runtime of settings.runtimes) {
-    const samplers = new Map<string, () => Promise<Sample>>();
-    for (const library of Object.keys(CLIENTS)) {
-      const command = [...runtime.command, "import.js", library];
-      samplers.set(library, async () => JSON.parse((await run(command)).stdout));
-    }
-    await takeTurns(1, samplers); // Fills the caches of the file system and of Deno.
-    const results = compare(await takeTurns(EFFORT[settings.effort].importRounds, samplers));
-    yield { section: "imports", name, runtime: runtime.name, results };
-  }
-}
+const EFFORT = { full: { rounds: 5, megabytes: 50 }, quick: { rounds: 1, megabytes: 5 } };
 
 /** Returns the frames of a request and its response. */
 type Exchange = (correlationId: number) => [request: Uint8Array, response: Uint8Array];
@@ -75,16 +40,16 @@ export async function* measureCaptures(settings: Settings): AsyncGenerator<Row> 
   const cases = Object.entries(CAPTURES).filter(([name]) => name.includes(settings.only));
   if (cases.length === 0) return;
   const tshark = `tshark ${findTsharkVersion()}`;
-  const { captureRounds, captureMegabytes } = EFFORT[settings.effort];
+  const { rounds, megabytes } = EFFORT[settings.effort];
   const decode = ["node_modules/kafka-wire/dist/kafka-wire.js", "decode", "traffic.pcap"];
   for (const [name, exchanges] of cases) {
-    const count = writeCapture(`${APPLICATION}/traffic.pcap`, exchanges, captureMegabytes * 1e6);
+    const count = writeCapture(`${APPLICATION}/traffic.pcap`, exchanges, megabytes * 1e6);
     for (const runtime of settings.runtimes) {
       const samplers = new Map([
         ["kafka-wire", () => print([...runtime.command, ...decode], OWN_LINE, count)],
         [tshark, () => print(["tshark", "-n", "-r", "traffic.pcap"], TSHARK_LINE, count)],
       ]);
-      const results = compare(await takeTurns(captureRounds, samplers));
+      const results = await takeTurns(rounds, samplers);
       yield { section: "captures", name, runtime: runtime.name, results };
     }
   }

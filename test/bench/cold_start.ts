@@ -1,0 +1,62 @@
+// Measures what a script or a short-lived function waits for: the time from before the import to
+// the first acknowledged record, in a new process.
+
+import assert from "node:assert/strict";
+import { connectProducer } from "kafka-wire";
+import type { ColdStartJob } from "./cold_start_worker.ts";
+import { createKey, createValue } from "./data.ts";
+import { createUsedTopics, startBroker } from "./kafka.ts";
+import { getMedian, type Row, runContest, type Sample, type Settings } from "./measure.ts";
+import { COLD_START, describeUsage } from "./usages.ts";
+import { Workers } from "./workers.ts";
+
+/** A round is the median of several processes, so the one that fills the caches does not count. */
+const EFFORT = {
+  full: { rounds: 5, processes: 7, brokerWarmUps: 300 },
+  quick: { rounds: 1, processes: 3, brokerWarmUps: 30 },
+};
+const CASES = [{ name: "cold start", hasTls: false }, {
+  name: "cold start with TLS",
+  hasTls: true,
+}];
+
+/** Measures the selected cases on every runtime, and throws unless every record arrived. */
+export async function* measureColdStarts(settings: Settings): AsyncGenerator<Row> {
+  const cases = CASES.filter(({ name }) => name.includes(settings.only));
+  if (cases.length === 0) return;
+  const { rounds, processes, brokerWarmUps } = EFFORT[settings.effort];
+  await using stack = new AsyncDisposableStack();
+  const { port, ports, ca } = await startBroker(stack);
+  const topic = stack.use(await createUsedTopics(`127.0.0.1:${port}`, {}));
+  const workers = stack.use(new Workers());
+  const record = { topic: topic.name, key: createKey(0), value: createValue(0, 100) };
+  const usages = COLD_START.filter(({ library }) => settings.clients.includes(library));
+
+  for (const { name, hasTls } of cases) {
+    const bootstrapServers = `127.0.0.1:${hasTls ? ports.ssl : port}`;
+    const target = { brokers: [bootstrapServers], clientId: "bench", ...hasTls && { ca } };
+    // Only the client is meant to be cold.
+    for (let i = 0; i < brokerWarmUps; i++) {
+      await using producer = await connectProducer({ bootstrapServers, tls: hasTls && { ca } });
+      await producer.send(record);
+    }
+    for (const runtime of settings.runtimes) {
+      const contenders = usages.map((usage) => ({
+        library: usage.library,
+        usage: describeUsage(usage),
+        async run() {
+          const job: ColdStartJob = { usage, target, record };
+          const countBefore = await topic.countRecords();
+          const samples: Sample[] = [];
+          while (samples.length < processes) {
+            samples.push(await workers.runScript(runtime, "cold_start_worker.js", job));
+          }
+          assert.equal(await topic.countRecords() - countBefore, processes, usage.library);
+          return [{ startMicros: getMedian({ samples }, "startMicros") }];
+        },
+      }));
+      const [results] = await runContest(rounds, contenders);
+      yield { section: "coldStart", name, runtime: runtime.name, results: results! };
+    }
+  }
+}

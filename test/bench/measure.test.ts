@@ -1,0 +1,88 @@
+import { describe, expect, it } from "vitest";
+import {
+  ClientFailure,
+  compare,
+  type Contender,
+  type Library,
+  type Result,
+  runContest,
+  type Sample,
+} from "./measure.ts";
+
+function result(library: Library, ...times: number[]): Result {
+  return { library, samples: times.map((cpuMicros) => ({ cpuMicros })) };
+}
+
+/** Returns a contender with a sample or an error for each run. The last is repeated. */
+function contender(library: Library, ...runs: (Sample | Error)[]): Contender {
+  return {
+    library,
+    usage: "",
+    run() {
+      const next = runs.length > 1 ? runs.shift()! : runs[0]!;
+      return next instanceof Error ? Promise.reject(next) : Promise.resolve([next]);
+    },
+  };
+}
+
+async function countRuns(...contenders: Contender[]): Promise<number[]> {
+  return (await runContest(5, contenders)).flat().map(({ samples }) => samples.length);
+}
+
+describe("compare", () => {
+  const own = result("kafka-wire", 8, 10, 12);
+
+  it("divides the best median of the peers by kafka-wire's", () => {
+    const rival = result("kafka-ts", 18, 22);
+    expect(compare([own, result("kafkajs", 30), rival], "cpuMicros"))
+      .toEqual({ rival, ratio: 2, lowest: 1.5, highest: 2.75, verdict: "ahead" });
+  });
+
+  it("claims no lead if any round of any peer was as good as kafka-wire's worst", () => {
+    const results = [own, result("kafkajs", 12, 30, 30), result("kafka-ts", 20, 20, 20)];
+    expect(compare(results, "cpuMicros")).toMatchObject({ ratio: 2, verdict: "unclear" });
+  });
+
+  it("compares each optional client separately", () => {
+    const results = [own, result("kafkajs", 30), result("Java", 5)];
+    expect(compare(results, "cpuMicros")).toMatchObject({ ratio: 3 });
+    expect(compare(results, "cpuMicros", "Java")).toMatchObject({ ratio: 0.5, verdict: "behind" });
+    expect(compare(results, "cpuMicros", "Confluent")).toBeUndefined();
+  });
+});
+
+describe("runContest", () => {
+  const own = contender("kafka-wire", { cpuMicros: 100, wallMicros: 100 });
+
+  it("repeats kafka-wire and the best of each group by each metric", async () => {
+    expect(
+      await countRuns(
+        own,
+        contender("kafkajs", { cpuMicros: 1, wallMicros: 9 }),
+        contender("kafkajs", { cpuMicros: 5, wallMicros: 5 }),
+        contender("kafka-ts", { cpuMicros: 9, wallMicros: 1 }),
+        contender("Confluent", { cpuMicros: 50, wallMicros: 50 }),
+      ),
+    ).toEqual([5, 5, 1, 5, 5]);
+  });
+
+  it("finds the best rival although its first round was bad", async () => {
+    const unlucky = contender("kafka-ts", { cpuMicros: 12 }, { cpuMicros: 7 });
+    expect(await countRuns(own, contender("kafkajs", { cpuMicros: 10 }), unlucky)).toEqual([
+      5,
+      2,
+      5,
+    ]);
+  });
+
+  it("reports the failure of a rival, and discards its samples", async () => {
+    const rival = contender("kafkajs", { cpuMicros: 1 }, new ClientFailure("lost a record"));
+    const [results] = await runContest(3, [own, rival]);
+    expect(results![1]).toMatchObject({ samples: [], failure: "lost a record" });
+  });
+
+  it("rejects if kafka-wire fails", async () => {
+    const failure = new ClientFailure("lost a record");
+    await expect(runContest(1, [contender("kafka-wire", failure)])).rejects.toBe(failure);
+  });
+});
