@@ -111,6 +111,11 @@ describe("the packed package", () => {
     expect(listLoadedFiles("dist/esm/messages/fetch.js")).toHaveLength(2);
   });
 
+  it("loads only ASCII for the clients, which V8 stores with one byte per character", () => {
+    const files = listLoadedFiles("dist/esm/index.js");
+    expect(files.filter((file) => /\P{ASCII}/u.test(read(file)))).toEqual([]);
+  });
+
   it("does not load the clients to start the CLI or to decode a capture", () => {
     const files = ["dist/kafka-wire.js", "dist/cli/decode.js"].flatMap(listLoadedFiles);
     expect(files).toContain("dist/esm/internal/client/redirect.js");

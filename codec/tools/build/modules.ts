@@ -66,12 +66,22 @@ export async function buildCommand(outfile: string): Promise<void> {
   for (const { fileName, code } of files) {
     // The library is not minified, so that its stack traces are readable.
     const text = fileName.startsWith("esm/")
-      ? code
+      ? escapeNonAscii(code)
       : minifySync(fileName, code, { module: true }).code;
     if (fileName === command) write(outfile, header + text, 0o755);
     else write(`${dirname(outfile)}/${fileName}`, text);
   }
   writePackageType(`${dirname(outfile)}/esm`, "module");
+}
+
+/**
+ * Replaces characters such as "…" by escapes. A single such character makes V8 store the whole file
+ * with two bytes per character. Importing `kafka-wire` would then need 0.8 MB more memory, and take
+ * a little longer on Deno.
+ */
+function escapeNonAscii(code: string): string {
+  const escapeUnit = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
+  return code.replace(/[\u0080-\uffff]/g, escapeUnit);
 }
 
 /**
