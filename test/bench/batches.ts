@@ -11,13 +11,13 @@ import {
   createRecords,
   type SampleRecord,
 } from "./data.ts";
-import { kafkajs, kafkaTs, platformatic } from "./peers/mod.ts";
+import { kafkajs, kafkaTs, kafkatsClient, platformatic } from "./peers/mod.ts";
 
 const CODECS = ["none", "lz4", "snappy", "gzip"] as const;
 type Codec = typeof CODECS[number];
 
-/** kafkajs needs another package for lz4 and snappy. */
-const KAFKAJS_CODECS: Partial<Record<Codec, number>> = { none: 0, gzip: 1 };
+/** kafkajs and @kafkats/client take Kafka's IDs, and need other packages for lz4 and snappy. */
+const CODEC_IDS: Partial<Record<Codec, number>> = { none: 0, gzip: 1 };
 
 export const BATCH_CASES: CodecCase[] = [createWriteCase, createReadCase].flatMap((createCase) =>
   BATCH_SHAPES.flatMap((shape) => CODECS.map((codec) => createCase(shape, codec)))
@@ -29,14 +29,15 @@ interface ReadRecord {
   readonly value: Uint8Array | string | null;
 }
 
-type Write = () => Uint8Array | Promise<Uint8Array>;
+type Write = () => platformatic.Writer | Uint8Array | Promise<Uint8Array>;
 type Read = (bytes: Buffer) => readonly ReadRecord[] | Promise<readonly ReadRecord[]>;
 
 function createWriteCase(shape: BatchShape, codec: Codec): CodecCase {
   const verify = (prepare: (records: SampleRecord[]) => Write) => async () => {
     const records = createRecords(shape);
     const run = prepare(records);
-    const bytes = Buffer.from(await run());
+    const written = await run();
+    const bytes = written instanceof platformatic.Writer ? written.buffer : Buffer.from(written);
     assert.deepEqual([...readBatches(bytes)].map((batch) => batch.codec), [codec]);
     assertSameRecords(await readWithPlatformatic(bytes), records);
     return run;
@@ -47,7 +48,10 @@ function createWriteCase(shape: BatchShape, codec: Codec): CodecCase {
     setups: {
       "kafka-wire": verify((records) => () => encodeBatch({ codec, records })),
       "@platformatic/kafka": verify((records) => () => writeWithPlatformatic(records, codec)),
-      ...codec in KAFKAJS_CODECS && { kafkajs: verify((it) => writeWithKafkajs(it, codec)) },
+      ...codec in CODEC_IDS && {
+        "kafkajs": verify((records) => writeWithKafkajs(records, codec)),
+        "@kafkats/client": verify((records) => writeWithKafkatsClient(records, codec)),
+      },
       ...codec === "none" && { "kafka-ts": verify(writeWithKafkaTs) },
     },
   };
@@ -56,7 +60,7 @@ function createWriteCase(shape: BatchShape, codec: Codec): CodecCase {
 function createReadCase(shape: BatchShape, codec: Codec): CodecCase {
   const verify = (read: Read) => async () => {
     const records = createRecords(shape);
-    const bytes = writeWithPlatformatic(records, codec);
+    const bytes = writeWithPlatformatic(records, codec).buffer;
     assertSameRecords(await read(bytes), records);
     return () => read(bytes);
   };
@@ -66,7 +70,10 @@ function createReadCase(shape: BatchShape, codec: Codec): CodecCase {
     setups: {
       "kafka-wire": verify(readWithKafkaWire),
       "@platformatic/kafka": verify(readWithPlatformatic),
-      ...codec in KAFKAJS_CODECS && { kafkajs: verify(readWithKafkajs()) },
+      ...codec in CODEC_IDS && {
+        "kafkajs": verify(readWithKafkajs()),
+        "@kafkats/client": verify(readWithKafkatsClient),
+      },
       "kafka-ts": verify(readWithKafkaTs()),
     },
   };
@@ -83,9 +90,10 @@ function readWithKafkaWire(bytes: Buffer): ReturnType<Read> {
   return openBatch(batch!);
 }
 
-function writeWithPlatformatic(records: SampleRecord[], compression: Codec): Buffer {
+/** Leaves the batch in pieces, because the client joins them only once, for the whole request. */
+function writeWithPlatformatic(records: SampleRecord[], compression: Codec): platformatic.Writer {
   const messages = records as platformatic.MessageRecord[]; // Their topics are not needed here.
-  return platformatic.createRecordsBatch(messages, { compression }).buffer;
+  return platformatic.createRecordsBatch(messages, { compression });
 }
 
 function readWithPlatformatic(bytes: Buffer): ReadRecord[] {
@@ -100,7 +108,7 @@ function writeWithKafkajs(records: SampleRecord[], codec: Codec): Write {
   ));
   return async () => {
     const batch = await RecordBatch({
-      compression: KAFKAJS_CODECS[codec],
+      compression: CODEC_IDS[codec],
       firstTimestamp: BASE_TIMESTAMP,
       maxTimestamp: BASE_TIMESTAMP + records.length - 1,
       lastOffsetDelta: records.length - 1,
@@ -151,4 +159,17 @@ function readWithKafkaTs(): Read {
     );
     return batch.records;
   };
+}
+
+function writeWithKafkatsClient(records: SampleRecord[], codec: Codec): Write {
+  const batch = kafkatsClient.createRecordBatch(records, 0n, records[0]!.timestamp);
+  const options = { compression: CODEC_IDS[codec]! };
+  return () => kafkatsClient.encodeRecordBatch(batch, options);
+}
+
+/** Reads as its consumer does with `checkCrcs: false`. The other peers never verify checksums. */
+async function readWithKafkatsClient(bytes: Buffer): Promise<ReadRecord[]> {
+  const decoder = new kafkatsClient.Decoder(bytes);
+  const options = { assumeSequentialOffsets: true, verifyCrc: false };
+  return (await kafkatsClient.decodeRecordBatchFrom(decoder, options)).records;
 }

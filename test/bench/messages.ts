@@ -9,7 +9,7 @@ import {
 } from "kafka-wire/messages/fetch";
 import { decodeMetadataResponse, encodeMetadataResponse } from "kafka-wire/messages/metadata";
 import { type ClusterSize, type CodecCase, createMetadata, getTopicName, list } from "./data.ts";
-import { kafkajs, kafkaTs, platformatic } from "./peers/mod.ts";
+import { kafkajs, kafkaTs, kafkatsClient, platformatic } from "./peers/mod.ts";
 
 const TOPICS = list(10, getTopicName);
 const PARTITIONS = list(10, (partition) => ({ partition, offset: BigInt(5e9 + partition) }));
@@ -61,11 +61,23 @@ function encodeFetch(): CodecCase {
     ...request,
     topics: TOPICS.map((topicName) => ({ topicName, partitions })),
   };
+  const kafkatsClientRequest = {
+    ...request,
+    topics: TOPICS.map((topic) => ({
+      topic,
+      partitions: partitions.map(({ partition, currentLeaderEpoch, fetchOffset }) => (
+        { partitionIndex: partition, currentLeaderEpoch, fetchOffset, partitionMaxBytes: MAX_BYTES }
+      )),
+    })),
+  };
+  const expected = Buffer.from(encodeFetchRequest(request, 11));
+  // An encoder that accepts a size gets the final one, so that its buffer never has to grow.
+  const size = expected.length;
   const createKafkajsRequest = kafkajs("protocol/requests/fetch/v11/request");
   const { Encoder } = kafkaTs("utils/encoder");
   const { FETCH_V11 } = kafkaTs("api/fetch/v11");
   const verify = (encode: () => Uint8Array | Promise<Uint8Array>) => async () => {
-    assert.deepEqual(Buffer.from(await encode()), Buffer.from(encodeFetchRequest(request, 11)));
+    assert.deepEqual(Buffer.from(await encode()), expected);
     return encode;
   };
   const setups = {
@@ -74,7 +86,12 @@ function encodeFetch(): CodecCase {
       platformatic.fetchV11.createRequest(500, 1, MAX_BYTES, 0, 0, -1, topics, [], "").buffer
     ),
     "kafkajs": verify(async () => (await createKafkajsRequest(kafkajsRequest).encode()).buffer),
-    "kafka-ts": verify(() => FETCH_V11.request(new Encoder(), kafkaTsRequest).value()),
+    "kafka-ts": verify(() => FETCH_V11.request(new Encoder(size), kafkaTsRequest).value()),
+    "@kafkats/client": verify(() => {
+      const encoder = new kafkatsClient.Encoder(size);
+      kafkatsClient.requests.encodeFetchRequest(encoder, 11, kafkatsClientRequest);
+      return encoder.toBuffer();
+    }),
   };
   return { name: "encode Fetch v11, 100 partitions", setups };
 }
@@ -91,6 +108,9 @@ function decodeMetadata(size: ClusterSize, version: 6 | 12): CodecCase {
     ...version === 6 &&
       { kafkajs: verify(kafkajs("protocol/requests/metadata/v6/response").decode) },
     "kafka-ts": verify(decodeWithKafkaTs("metadata", version)),
+    "@kafkats/client": verify((bytes) =>
+      kafkatsClient.responses.decodeMetadataResponse(new kafkatsClient.Decoder(bytes), version)
+    ),
   };
   return { name: `decode Metadata v${version}, ${size}`, setups };
 }
@@ -115,6 +135,9 @@ function decodeFetch(): CodecCase {
     ),
     "kafkajs": verify(kafkajs("protocol/requests/fetch/v11/response").decode),
     "kafka-ts": verify(decodeWithKafkaTs("fetch", 11)),
+    "@kafkats/client": verify((bytes) =>
+      kafkatsClient.responses.decodeFetchResponse(new kafkatsClient.Decoder(bytes), 11)
+    ),
   };
   return { name: "decode Fetch v11, 100 empty partitions", setups };
 }

@@ -3,6 +3,7 @@
 
 import { createRequire } from "node:module";
 
+export * as kafkatsClient from "@kafkats/client";
 export * as platformatic from "@platformatic/kafka";
 
 const require = createRequire(import.meta.url);
