@@ -14,9 +14,13 @@ import {
 } from "./measure.ts";
 import { MESSAGE_CASES } from "./messages.ts";
 
-/** How long to measure. The first warm-up of a process is longer, because nothing is compiled yet. */
+/**
+ * How long to measure. The first warm-up of a process is longer, because nothing is compiled yet.
+ * A sample must be long enough to include its share of garbage collection. With 50 ms, much of that
+ * work falls between the samples, or into the few that the median ignores.
+ */
 const EFFORT = {
-  full: { firstWarmUpMs: 1_500, warmUpMs: 300, sampleMs: 50, rounds: 7 },
+  full: { firstWarmUpMs: 1_500, warmUpMs: 300, sampleMs: 300, rounds: 5 },
   quick: { firstWarmUpMs: 300, warmUpMs: 100, sampleMs: 20, rounds: 3 },
 };
 
