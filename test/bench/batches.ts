@@ -104,13 +104,13 @@ function writeWithKafkajs(records: SampleRecord[], codec: Codec): Write {
   const { RecordBatch } = kafkajs("protocol/recordBatch/v0");
   const Record = kafkajs("protocol/recordBatch/record/v0");
   const inputs = records.map(({ key, value }, i) => (
-    { key, value, offsetDelta: i, timestampDelta: i }
+    { key, value, offsetDelta: i, timestampDelta: 0 }
   ));
   return async () => {
     const batch = await RecordBatch({
       compression: CODEC_IDS[codec],
       firstTimestamp: BASE_TIMESTAMP,
-      maxTimestamp: BASE_TIMESTAMP + records.length - 1,
+      maxTimestamp: BASE_TIMESTAMP,
       lastOffsetDelta: records.length - 1,
       records: inputs.map((input) => Record(input)),
     });
@@ -140,7 +140,7 @@ function writeWithKafkaTs(records: SampleRecord[]): Write {
     baseSequence: -1,
     records: records.map(({ key, value }, i) => ({
       attributes: 0,
-      timestampDelta: BigInt(i),
+      timestampDelta: 0n,
       offsetDelta: i,
       key: `${key}`,
       value: `${value}`,

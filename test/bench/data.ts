@@ -27,7 +27,10 @@ export interface SampleRecord {
   readonly timestamp: bigint;
 }
 
-/** Creates records whose values are JSON text, truncated to the size. */
+/**
+ * Creates records whose values are JSON text, truncated to the size. They share a timestamp, like
+ * the records of a burst. Timestamps that are far apart would slow down only the peers.
+ */
 export function createRecords({ count, valueBytes }: BatchShape): SampleRecord[] {
   return list(count, (i) => {
     const items = list(valueBytes / 10, (k) => ({ sku: (i * 31 + k * 17) % 10_007, qty: k % 5 }));
@@ -35,7 +38,7 @@ export function createRecords({ count, valueBytes }: BatchShape): SampleRecord[]
     return {
       key: Buffer.from(`key-${i}`),
       value: Buffer.from(order.slice(0, valueBytes)),
-      timestamp: BigInt(BASE_TIMESTAMP + i),
+      timestamp: BigInt(BASE_TIMESTAMP),
     };
   });
 }
