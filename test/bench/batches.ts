@@ -11,13 +11,17 @@ import {
   createRecords,
   type SampleRecord,
 } from "./data.ts";
-import { kafkajs, kafkaTs, kafkatsClient, platformatic } from "./peers/mod.ts";
+import { kafkajs, kafkaTs, kafkatsClient, lz4, platformatic, snappy } from "./peers/mod.ts";
 
 const CODECS = ["none", "lz4", "snappy", "gzip"] as const;
 type Codec = typeof CODECS[number];
 
-/** kafkajs and @kafkats/client take Kafka's IDs, and need other packages for lz4 and snappy. */
-const CODEC_IDS: Partial<Record<Codec, number>> = { none: 0, gzip: 1 };
+const CODEC_IDS: Record<Codec, number> = { none: 0, gzip: 1, snappy: 2, lz4: 3 };
+
+// kafkajs and @kafkats/client need other packages for lz4 and snappy. The latter would find these
+// packages itself, but call their asynchronous functions, which take more CPU time.
+registerCodec("lz4", lz4.compressFrameSync, lz4.decompressFrameSync);
+registerCodec("snappy", snappy.compressSync, (bytes) => snappy.uncompressSync(bytes) as Buffer);
 
 export const BATCH_CASES: CodecCase[] = [createWriteCase, createReadCase].flatMap((createCase) =>
   BATCH_SHAPES.flatMap((shape) => CODECS.map((codec) => createCase(shape, codec)))
@@ -31,6 +35,18 @@ interface ReadRecord {
 
 type Write = () => platformatic.Writer | Uint8Array | Promise<Uint8Array>;
 type Read = (bytes: Buffer) => readonly ReadRecord[] | Promise<readonly ReadRecord[]>;
+type Transform = (bytes: Buffer) => Buffer;
+
+function registerCodec(codec: Codec, compress: Transform, decompress: Transform): void {
+  kafkajs("protocol/message/compression").Codecs[CODEC_IDS[codec]] = () => ({
+    compress: (encoder: { buffer: Buffer }) => compress(encoder.buffer),
+    decompress,
+  });
+  kafkatsClient.compressionCodecs.register(CODEC_IDS[codec], {
+    compress: (bytes) => Promise.resolve(compress(bytes)),
+    decompress: (bytes) => Promise.resolve(decompress(bytes)),
+  });
+}
 
 function createWriteCase(shape: BatchShape, codec: Codec): CodecCase {
   const verify = (prepare: (records: SampleRecord[]) => Write) => async () => {
@@ -48,10 +64,8 @@ function createWriteCase(shape: BatchShape, codec: Codec): CodecCase {
     setups: {
       "kafka-wire": verify((records) => () => encodeBatch({ codec, records })),
       "@platformatic/kafka": verify((records) => () => writeWithPlatformatic(records, codec)),
-      ...codec in CODEC_IDS && {
-        "kafkajs": verify((records) => writeWithKafkajs(records, codec)),
-        "@kafkats/client": verify((records) => writeWithKafkatsClient(records, codec)),
-      },
+      "kafkajs": verify((records) => writeWithKafkajs(records, codec)),
+      "@kafkats/client": verify((records) => writeWithKafkatsClient(records, codec)),
       ...codec === "none" && { "kafka-ts": verify(writeWithKafkaTs) },
     },
   };
@@ -70,10 +84,8 @@ function createReadCase(shape: BatchShape, codec: Codec): CodecCase {
     setups: {
       "kafka-wire": verify(readWithKafkaWire),
       "@platformatic/kafka": verify(readWithPlatformatic),
-      ...codec in CODEC_IDS && {
-        "kafkajs": verify(readWithKafkajs()),
-        "@kafkats/client": verify(readWithKafkatsClient),
-      },
+      "kafkajs": verify(readWithKafkajs()),
+      "@kafkats/client": verify(readWithKafkatsClient),
       "kafka-ts": verify(readWithKafkaTs()),
     },
   };
@@ -163,7 +175,7 @@ function readWithKafkaTs(): Read {
 
 function writeWithKafkatsClient(records: SampleRecord[], codec: Codec): Write {
   const batch = kafkatsClient.createRecordBatch(records, 0n, records[0]!.timestamp);
-  const options = { compression: CODEC_IDS[codec]! };
+  const options = { compression: CODEC_IDS[codec] };
   return () => kafkatsClient.encodeRecordBatch(batch, options);
 }
 

@@ -5,6 +5,8 @@ import { createRequire } from "node:module";
 
 export * as kafkatsClient from "@kafkats/client";
 export * as platformatic from "@platformatic/kafka";
+export * as lz4 from "lz4-napi";
+export * as snappy from "snappy";
 
 const require = createRequire(import.meta.url);
 
