@@ -31,6 +31,14 @@ const CAPTURES: Record<string, readonly Exchange[]> = {
 const CONNECTIONS = 8;
 const PCAP_HEADER_BYTES = 24;
 
+/** The quickest way that we found to a line for each message. `-Y kafka` and `-T fields` are slower. */
+const TSHARK = [
+  ["tshark", "-n"],
+  ["-o", "gui.column.format:Info,%i"],
+  ["-o", "tcp.analyze_sequence_numbers:FALSE"],
+  ["-o", "tcp.calculate_timestamps:FALSE"],
+].flat();
+
 /** The lines of the messages that were decoded. A failure has another text after the message's name. */
 const OWN_LINE = /[→←] (Metadata|DescribeConfigs) v.* (all topics|brokers=|resources=|\(configs=)/g;
 const TSHARK_LINE = /Kafka (Metadata|DescribeConfigs) v\d+ (Request|Response) *$/gm;
@@ -47,7 +55,7 @@ export async function* measureCaptures(settings: Settings): AsyncGenerator<Row> 
     for (const runtime of settings.runtimes) {
       const samplers = new Map([
         ["kafka-wire", () => print([...runtime.command, ...decode], OWN_LINE, count)],
-        [tshark, () => print(["tshark", "-n", "-r", "traffic.pcap"], TSHARK_LINE, count)],
+        [tshark, () => print([...TSHARK, "-r", "traffic.pcap"], TSHARK_LINE, count)],
       ]);
       const results = await takeTurns(rounds, samplers);
       yield { section: "captures", name, runtime: runtime.name, results };
