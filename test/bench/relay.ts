@@ -11,23 +11,27 @@ import { Link, type LinkOptions } from "../support/link.ts";
 export class Route {
   readonly clientId: string = crypto.randomUUID().slice(0, 8);
   readonly #link: Link;
+  readonly #roundTripMs: number;
   #firstTransferAtMs: number | undefined;
 
   constructor(options: LinkOptions) {
     this.#link = new Link(options);
+    this.#roundTripMs = options.roundTripMs;
   }
 
-  /** When the client sent its first Produce or Fetch request, by `Date.now()`. */
+  /** When the first Produce or Fetch request began to cross the link, by `Date.now()`. */
   get firstTransferAtMs(): number | undefined {
     return this.#firstTransferAtMs;
   }
 
   carry(client: Socket, broker: Socket, openedAtMs: number): void {
     this.#link.carry(client, broker, openedAtMs);
-    watchRequests(client, (frame) => {
+    // The local socket connects at once, so a request may still have to wait for the handshake.
+    const connectedAtMs = openedAtMs + this.#roundTripMs - performance.now() + Date.now();
+    watchRequests(client, (frame, startedAtMs) => {
       const { apiKey } = peekRequestFrame(frame);
       if (apiKey !== Produce.key && apiKey !== Fetch.key) return "continue";
-      this.#firstTransferAtMs ??= Date.now();
+      this.#firstTransferAtMs ??= Math.max(startedAtMs, connectedAtMs);
       return "stop";
     });
   }
@@ -60,14 +64,22 @@ export class Relay {
   }
 }
 
-function watchRequests(client: Socket, onFrame: (frame: Uint8Array) => "continue" | "stop"): void {
+/** Reports when each request started, because the link carries a large one before it is complete. */
+function watchRequests(
+  client: Socket,
+  onFrame: (frame: Uint8Array, startedAtMs: number) => "continue" | "stop",
+): void {
   const reader = new FrameReader();
+  let startedAtMs: number | undefined;
   client.on("data", function read(bytes: Uint8Array) {
+    startedAtMs ??= Date.now();
     reader.push(bytes);
     for (let frame = reader.next(); frame; frame = reader.next()) {
-      if (onFrame(frame) === "continue") continue;
-      client.off("data", read);
-      return;
+      if (onFrame(frame, startedAtMs ?? Date.now()) === "stop") {
+        client.off("data", read);
+        return;
+      }
+      startedAtMs = undefined;
     }
   });
 }
