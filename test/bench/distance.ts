@@ -165,11 +165,13 @@ export async function* measureDistance(settings: Settings): AsyncGenerator<Row> 
 function listUsages({ section, acks, partitions }: Case): readonly Usage[] {
   switch (section) {
     case "wide":
-      return acks ? usages.listWideLinkProducers(acks, partitions) : usages.WIDE_LINK_CONSUMERS;
+      return acks
+        ? usages.listWideLinkProducers(acks, partitions)
+        : usages.listWideLinkConsumers(partitions);
     case "narrow":
       return acks ? usages.listNarrowLinkProducers(acks) : usages.NARROW_LINK_CONSUMERS;
     case "firstRecord":
-      return usages.FIRST_RECORD;
+      return acks ? usages.FIRST_RECORD_PRODUCERS : usages.FIRST_RECORD_CONSUMERS;
   }
 }
 

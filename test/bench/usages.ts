@@ -87,38 +87,70 @@ export function listWideLinkProducers(acks: Acks, partitions: number): Usage[] {
     "kafkajs": [{ calls }],
     "kafka-ts": acks === "all" ? [{ calls }] : [],
     "@kafkats/client": [{ calls }],
-    "Confluent": [{ calls: [20, 1_000], producer: { "linger.ms": 50 } }],
+    "Confluent": [{
+      calls: [20, 1_000],
+      producer: { "linger.ms": 500, "batch.size": MIB, "message.max.bytes": MIB },
+    }],
     "Java": [{ producer: { "batch.size": 1_000_000 } }],
   });
 }
 
-/** Most peers put a whole call in one request, and 1,000 records would outlast their timeouts. */
+/**
+ * One fetch for the whole backlog needs the fewest round trips. If those are short, some clients do
+ * better with smaller fetches, because they decode one while the next is on its way.
+ */
+export function listWideLinkConsumers(partitions: number): Usage[] {
+  const whole = 32 * MIB;
+  const trySizes = (option: string) =>
+    [whole, 6 * MIB / partitions].map((bytes) => ({ consumer: { [option]: bytes } }));
+  return listUsages({
+    "@platformatic/kafka": trySizes("maxBytesPerPartition"),
+    "kafkajs": [{ consumer: { maxBytesPerPartition: whole, maxBytes: whole } }],
+    "kafka-ts": trySizes("partitionMaxBytes"),
+    "@kafkats/client": [{ consumer: { maxBytesPerPartition: whole, maxRecords: 5_000 } }],
+    "Confluent": trySizes("max.partition.fetch.bytes"),
+    "Java": [{ consumer: { "max.partition.fetch.bytes": whole } }],
+  });
+}
+
+/** Long enough for the whole backlog to cross the narrow link in one request or response. */
+const LONG_TIMEOUT_MS = 240_000;
+
+/** Confluent's and Java's clients fill the link with small requests too. */
 export function listNarrowLinkProducers(acks: Acks): Usage[] {
-  const choices = [{ calls: [6, 100] }] as const;
+  const calls = [1, 5_000] as const;
+  const choices = [{ calls, client: { requestTimeout: LONG_TIMEOUT_MS } }];
   return listUsages({
     "@platformatic/kafka": choices,
     "kafkajs": choices,
     "kafka-ts": acks === "all" ? choices : [],
-    "@kafkats/client": choices,
-    "Confluent": choices,
+    "@kafkats/client": [{ calls, client: { requestTimeoutMs: LONG_TIMEOUT_MS } }],
+    "Confluent": [{ calls: [6, 100] }],
     "Java": [{ calls: [600, 1] }],
   });
 }
 
-export const WIDE_LINK_CONSUMERS = listConsumers(32 * MIB);
+export const NARROW_LINK_CONSUMERS = listUsages({
+  "@platformatic/kafka": [{ client: { requestTimeout: LONG_TIMEOUT_MS } }],
+  "kafkajs": [{
+    client: { requestTimeout: LONG_TIMEOUT_MS },
+    consumer: { sessionTimeout: LONG_TIMEOUT_MS },
+  }],
+  "kafka-ts": [{ client: { requestTimeout: LONG_TIMEOUT_MS } }],
+  "@kafkats/client": [{ client: { requestTimeoutMs: LONG_TIMEOUT_MS } }],
+  "Confluent": [{ consumer: { "socket.timeout.ms": LONG_TIMEOUT_MS } }],
+  "Java": [{ consumer: { "request.timeout.ms": LONG_TIMEOUT_MS } }],
+});
 
-/** With their default fetch sizes, a response would outlast their timeouts. */
-export const NARROW_LINK_CONSUMERS = listConsumers(64 * KIB);
+export const FIRST_RECORD_PRODUCERS = listUsages({
+  "Confluent": [{}, { api: "KafkaJS" }],
+  "Java": [{}],
+});
 
-function listConsumers(partitionBytes: number): Usage[] {
-  return listUsages({
-    "@platformatic/kafka": [{ consumer: { maxBytesPerPartition: partitionBytes } }],
-    "kafkajs": [{ consumer: { maxBytesPerPartition: partitionBytes, maxBytes: 50 * MIB } }],
-    "kafka-ts": [{ consumer: { partitionMaxBytes: partitionBytes } }],
-    "@kafkats/client": [{ consumer: { maxBytesPerPartition: partitionBytes } }],
-    "Confluent": [{ consumer: { "max.partition.fetch.bytes": partitionBytes } }],
-    "Java": [{ consumer: { "max.partition.fetch.bytes": partitionBytes } }],
-  });
-}
-
-export const FIRST_RECORD = listUsages({ "Confluent": [{}], "Java": [{}] });
+/** Joining a group takes one request with the protocol of KIP-848, and three with the classic one. */
+export const FIRST_RECORD_CONSUMERS = listUsages({
+  "@platformatic/kafka": [{ consumer: { groupProtocol: "consumer" } }],
+  "kafka-ts": [{ consumer: { groupProtocol: "consumer" } }],
+  "Confluent": [{}, { consumer: { "group.protocol": "consumer" } }],
+  "Java": [{ consumer: { "group.protocol": "consumer" } }],
+});
