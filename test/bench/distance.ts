@@ -43,10 +43,10 @@ const EFFORT = {
 const VALUE_BYTES = 1_000;
 const WIDE_BITS_PER_SECOND = 50_000_000;
 const WARM_UP_LINK = { roundTripMs: 0, bitsPerSecond: 1e10 };
-/** The longer the round trip, the less a busy processor matters, and the more run at once. */
+/** With more cases at once, the clients that need the most CPU time lose throughput on two cores. */
 const DISTANCES = [
-  { roundTripMs: 400, concurrency: 6 },
-  { roundTripMs: 80, concurrency: 3 },
+  { roundTripMs: 400, concurrency: 3 },
+  { roundTripMs: 80, concurrency: 2 },
   { roundTripMs: 10, concurrency: 2 },
 ];
 /** How long the processes on the narrow links keep the processor busy while they start. */
@@ -129,7 +129,7 @@ export async function* measureDistance(settings: Settings): AsyncGenerator<Row> 
       run: async () => [await run(it, usage, environment)],
     }));
   // One case of each kind warms up the JVMs of Java's client and of the broker.
-  for (const [it] of Map.groupBy(cases, ({ acks }) => acks).values()) {
+  for (const [it] of Map.groupBy(cases, ({ section, acks }) => `${section} ${acks}`).values()) {
     const contenders = listContenders({ ...it!, link: WARM_UP_LINK });
     await runContest(jvmWarmUps, contenders.filter(({ library }) => library === "Java"));
   }
@@ -149,14 +149,15 @@ export async function* measureDistance(settings: Settings): AsyncGenerator<Row> 
     const contests = listContenders(it).map((contender) => runContest(1, [contender]));
     results.set(it, (await Promise.all(contests)).flat(2));
   }
-  async function runOtherCases(): Promise<void> {
+  async function runWideCases(): Promise<void> {
     if (narrow.length > 0) await sleep(START_MS);
-    await runCases(firstRecord, 2);
     for (const { roundTripMs, concurrency } of DISTANCES) {
       await runCases(wide.filter(({ link }) => link.roundTripMs === roundTripMs), concurrency);
     }
   }
-  await Promise.all([...narrow.map(runNarrowCase), runOtherCases()]);
+  // These times include the client's start, which any other work would slow down.
+  await runCases(firstRecord, 1);
+  await Promise.all([...narrow.map(runNarrowCase), runWideCases()]);
   for (const it of cases) {
     yield { section: it.section, name: it.name, runtime: runtime.name, results: results.get(it)! };
   }
