@@ -46,12 +46,12 @@ const CASES: readonly Case[] = [
   ["send in bulk, 100 B", 100, SEND, usages.SEND_IN_BULK],
   ["send in bulk, 1 kB", 1_000, SEND, usages.SEND_IN_BULK],
   ["await each send, 100 B", 100, { kind: "await" }, usages.DEFAULTS],
-  ["consume, 100 B", 100, { kind: "consume", count: 500_000 }, usages.CONSUME],
-  ["consume, 1 kB", 1_000, { kind: "consume", count: 150_000 }, usages.CONSUME],
+  ["consume, 100 B", 100, { kind: "consume", count: 500_000 }, usages.listLocalConsumers(100)],
+  ["consume, 1 kB", 1_000, { kind: "consume", count: 150_000 }, usages.listLocalConsumers(1_000)],
   ["send to handler, 100 B", 100, { kind: "latency" }, usages.SEND_TO_HANDLER],
   ["consume 90 per second", 100, TRICKLE, usages.DEFAULTS, {}],
   ["consume 90 per second, 1,000 partitions", 100, TRICKLE, usages.DEFAULTS, WIDE],
-  ["send in bulk, 1,000 partitions", 100, SEND, usages.SEND_IN_BULK, WIDE],
+  ["send in bulk, 1,000 partitions", 100, SEND, usages.SEND_TO_PARTITIONS, WIDE],
   ["first send to 1,000 topics", 100, { kind: "firstRecords" }, usages.SEND_TO_TOPICS, MANY_TOPICS],
 ];
 

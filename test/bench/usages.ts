@@ -34,47 +34,89 @@ export const DEFAULTS = listUsages({});
 
 export const COLD_START = listUsages({ "@kafkats/client": [{}, { api: "require" }] });
 
-/** kafkajs and @kafkats/client cannot combine calls, whatever their options. */
+/** With -1, the operating system sizes a socket's buffer, as it does for the other clients. */
+const JAVA_PRODUCER = { "batch.size": 128 * KIB, "send.buffer.bytes": -1 };
+
+const CONFLUENT_IN_BULK = {
+  api: "flush",
+  calls: [1, 10_000],
+  producer: { "linger.ms": 50, "delivery.report.only.error": true },
+} as const;
+
+/**
+ * At most 5,000 records are outstanding. kafkajs and @kafkats/client cannot combine calls into a
+ * batch, whatever their options, and a long queue of calls only slows them down.
+ */
 export const SEND_EACH = listUsages({
-  "@platformatic/kafka": [1_000, 2_500].map((batchSize) => ({
+  "kafka-wire": [{ calls: [5_000, 1] }],
+  "@platformatic/kafka": [250, 2_500].map((batchSize) => ({
     api: "asStream",
+    calls: [2 * batchSize, 1],
     producer: { batchSize, batchTime: 0, highWaterMark: 5_000 },
   })),
-  "kafka-ts": [1_000, 5_000].map((maxBatchSize) => ({ producer: { maxBatchSize } })),
-  "Confluent": [{}, { api: "KafkaJS" }],
-  "Java": [{}, { producer: { "batch.size": 256 * KIB } }],
-}).map((usage): Usage => ({ calls: [5_000, 1], ...usage }));
+  "kafkajs": [{ calls: [200, 1] }],
+  "kafka-ts": [{ calls: [5_000, 1], producer: { maxBatchSize: 2_500 } }],
+  "@kafkats/client": [{ calls: [200, 1] }],
+  "Confluent": [{ calls: [5_000, 1] }],
+  "Java": [{ calls: [5_000, 1], producer: JAVA_PRODUCER }],
+});
 
-/** At most 10,000 records are outstanding. */
+/** At most 10,000 records are outstanding. Small calls often need less CPU than large ones. */
 export const SEND_IN_BULK = listUsages({
   "kafka-wire": [{ calls: [5, 1_000] }],
-  "@platformatic/kafka": [{ calls: [5, 1_000] }, { calls: [2, 5_000] }],
-  "kafkajs": [{ calls: [5, 1_000] }, { calls: [2, 5_000] }],
-  "kafka-ts": [{ calls: [5, 1_000] }, { calls: [2, 5_000] }],
-  "@kafkats/client": [{ calls: [5, 1_000] }, { calls: [2, 5_000] }],
-  "Confluent": [{ calls: [10, 1_000] }, { api: "KafkaJS", calls: [10, 1_000] }],
-  "Java": [{ calls: [10_000, 1] }, { calls: [10_000, 1], producer: { "batch.size": 256 * KIB } }],
+  "@platformatic/kafka": [{ calls: [2, 250] }, { calls: [5, 1_000] }],
+  "kafkajs": [{ calls: [2, 1_000] }],
+  "kafka-ts": [{ calls: [2, 500] }, { calls: [2, 2_000] }],
+  "@kafkats/client": [{ calls: [2, 500] }, { calls: [5, 1_000] }],
+  "Confluent": [CONFLUENT_IN_BULK],
+  "Java": [{ calls: [10_000, 1], producer: JAVA_PRODUCER }],
+});
+
+/** The limit is the same. A call is spread over 1,000 batches, so the largest is the best. */
+export const SEND_TO_PARTITIONS = listUsages({
+  "kafka-wire": [{ calls: [5, 1_000] }],
+  "@platformatic/kafka": [{ calls: [1, 10_000] }, { calls: [2, 5_000] }],
+  "kafkajs": [{ calls: [1, 10_000] }],
+  "kafka-ts": [{ calls: [1, 10_000] }, { calls: [2, 5_000] }],
+  // Otherwise, it starts a timer for each batch.
+  "@kafkats/client": [{ calls: [1, 10_000], producer: { lingerMs: 0 } }],
+  "Confluent": [CONFLUENT_IN_BULK],
+  // It allocates each batch in full, so large batches would exhaust its buffer.
+  "Java": [5, 20].map((ms) => ({
+    calls: [10_000, 1],
+    producer: { ...JAVA_PRODUCER, "batch.size": 4 * KIB, "linger.ms": ms },
+  })),
 });
 
 export const SEND_TO_TOPICS = listUsages({
-  "@kafkats/client": [{}, { client: { maxInFlightRequests: 100 } }],
+  "@kafkats/client": [{ client: { maxInFlightRequests: 1_000 }, producer: { lingerMs: 0 } }],
 });
 
 export const SEND_TO_HANDLER = listUsages({
   "@platformatic/kafka": [{}, { api: "asStream", producer: { batchTime: 0 } }],
 });
 
-export const CONSUME = listUsages({
-  "@platformatic/kafka": [MIB, 4 * MIB].map((maxBytes) => ({ consumer: { maxBytes } })),
-  "kafkajs": [{}, { consumer: { maxBytesPerPartition: 256 * KIB } }],
-  "kafka-ts": [{}, { consumer: { partitionMaxBytes: 256 * KIB } }],
-  "@kafkats/client": [
-    { consumer: { maxRecords: 5_000 } },
-    { consumer: { maxRecords: 5_000, maxBytesPerPartition: 256 * KIB } },
-  ],
-  "Confluent": [{}, { api: "KafkaJS", consumer: { "js.consumer.max.batch.size": -1 } }],
-  "Java": [{}, { consumer: { "max.poll.records": 5_000, "receive.buffer.bytes": -1 } }],
-});
+/**
+ * The JavaScript clients need the least CPU if a response has a few thousand records at most, so
+ * their fetch sizes depend on the size of a value.
+ */
+export function listLocalConsumers(valueBytes: number): Usage[] {
+  const [small, large] = valueBytes < 1_000 ? [64 * KIB, 256 * KIB] : [512 * KIB, MIB];
+  const java = { "max.poll.records": 5_000, "receive.buffer.bytes": -1, "check.crcs": false };
+  return listUsages({
+    "@platformatic/kafka": [2 * small, 4 * small].map((maxBytes) => ({ consumer: { maxBytes } })),
+    "kafkajs": [{ consumer: { maxBytesPerPartition: small } }],
+    "kafka-ts": [{ consumer: { partitionMaxBytes: large } }],
+    "@kafkats/client": [small, large].map((maxBytesPerPartition) => ({
+      consumer: { maxRecords: 5_000, maxBytesPerPartition },
+    })),
+    "Confluent": [{ consumer: { "fetch.wait.max.ms": 10 } }],
+    "Java": [
+      { consumer: java },
+      { consumer: { ...java, "max.partition.fetch.bytes": 4 * MIB, "fetch.max.wait.ms": 10 } },
+    ],
+  });
+}
 
 /**
  * Most rivals have one batch of a partition in flight, so the largest call is the best. The
@@ -142,10 +184,7 @@ export const NARROW_LINK_CONSUMERS = listUsages({
   "Java": [{ consumer: { "request.timeout.ms": LONG_TIMEOUT_MS } }],
 });
 
-export const FIRST_RECORD_PRODUCERS = listUsages({
-  "Confluent": [{}, { api: "KafkaJS" }],
-  "Java": [{}],
-});
+export const FIRST_RECORD_PRODUCERS = listUsages({ "Confluent": [{}], "Java": [{}] });
 
 /** Joining a group takes one request with the protocol of KIP-848, and three with the classic one. */
 export const FIRST_RECORD_CONSUMERS = listUsages({

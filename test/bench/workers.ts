@@ -16,6 +16,8 @@ import { CONFLUENT_FOLDER, CONFLUENT_PACKAGE } from "./peers/confluent.ts";
 
 const { KAFKA_LIB = "build/kafka-lib" } = process.env;
 const RUN_TIMEOUT_MS = 60_000;
+/** With a heap that still has to grow, single rounds take several times as long as the others. */
+const JVM_FLAGS = ["-XX:+UseParallelGC", "-Xms1g", "-XX:+AlwaysPreTouch"];
 
 /**
  * A JavaScript client gets a new process for each job. Java's client runs all jobs in one JVM,
@@ -66,7 +68,7 @@ export class Workers implements Disposable {
   }
 
   async #startJava(): Promise<number> {
-    const args = ["-XX:+UseParallelGC", "-cp", getClassPath(), "test/bench/ClientWorker.java"];
+    const args = [...JVM_FLAGS, "-cp", getClassPath(), "test/bench/ClientWorker.java"];
     const child = spawn("java", args);
     this.#abort.signal.addEventListener("abort", () => child.kill());
     const errors = text(child.stderr);

@@ -7,23 +7,23 @@ export const CONFLUENT_PACKAGE = "@confluentinc/kafka-javascript";
 /** Where it is installed. `npm ci` would delete it from the folder of the other peers. */
 export const CONFLUENT_FOLDER = "build/confluent";
 const RECORDS_PER_CONSUME = 1_000;
-
-interface Message {
-  readonly key: Uint8Array | null;
-  readonly value: Uint8Array | null;
-}
+const FLUSH_TIMEOUT_MS = 60_000;
 
 /** A call of `sendAll`, which each of its delivery reports carries. */
 interface Call {
   remaining: number;
   resolve(): void;
-  reject(error: Error): void;
 }
 
-/** Uses its callback API, or with the API `KafkaJS` the promises that are built on that. */
+/**
+ * Uses its callback API. Its `KafkaJS` API is built on that, and needs about 1.6 times the CPU.
+ *
+ * With the API `flush`, a call waits until the producer's queue is empty. It then needs no delivery
+ * report for each record, and those cost more than sending does.
+ */
 export async function loadConfluent({ brokers, clientId }: Target, usage: Usage): Promise<Client> {
   const folder = new URL(`../../../../${CONFLUENT_FOLDER}/`, import.meta.url); // From the bundle.
-  const { KafkaConsumer, KafkaJS, Producer } = await requirePackage(CONFLUENT_PACKAGE, folder);
+  const { KafkaConsumer, Producer } = await requirePackage(CONFLUENT_PACKAGE, folder);
   const { Buffer } = await import("node:buffer");
   const { promisify } = await import("node:util");
   const config = { "bootstrap.servers": brokers.join(), "client.id": clientId, "log_level": 0 };
@@ -42,43 +42,28 @@ export async function loadConfluent({ brokers, clientId }: Target, usage: Usage)
     ...usage.consumer,
   });
 
-  const withPromises: Client = {
-    async connectProducer(acks) {
-      const producer = new KafkaJS.Kafka().producer(configureProducer(acks));
-      await producer.connect();
-      const sendAll = (messages: OutgoingRecord[]) =>
-        producer.send({ topic: messages[0]!.topic, messages });
-      return { send: (record) => sendAll([record]), sendAll };
-    },
-    async consume(subscription, handle) {
-      const consumer = new KafkaJS.Kafka().consumer(configureConsumer(subscription));
-      await consumer.connect();
-      await consumer.subscribe({ topics: subscription.topics });
-      await consumer.run({
-        eachBatch({ batch }: { batch: { messages: Message[] } }) {
-          for (const { key, value } of batch.messages) handle(key, value);
-        },
-      });
-      return () => consumer.disconnect();
-    },
-  };
-
-  const withCallbacks: Client = {
+  return {
     async connectProducer(acks) {
       const producer = new Producer({ ...configureProducer(acks), dr_cb: true });
       producer.on("delivery-report", (error: Error | null, { opaque: call }: { opaque: Call }) => {
-        if (error) call.reject(error);
-        else if (--call.remaining === 0) call.resolve();
+        if (error) throw error;
+        if (--call.remaining === 0) call.resolve();
       });
       await promisify(producer.connect).call(producer, { allTopics: false });
       producer.setPollInBackground(true);
-      const sendAll = (records: OutgoingRecord[]) =>
-        new Promise<void>((resolve, reject) => {
-          const call: Call = { remaining: records.length, resolve, reject };
-          for (const { topic, key, value } of records) {
-            producer.produce(topic, null, Buffer.from(value), key, null, call);
-          }
-        });
+      const flush = promisify(producer.flush).bind(producer);
+      function produce(records: OutgoingRecord[], call?: Call): void {
+        for (const { topic, key, value } of records) {
+          producer.produce(topic, null, Buffer.from(value), key, null, call);
+        }
+      }
+      function sendAll(records: OutgoingRecord[]): Promise<void> {
+        if (usage.api === "flush") {
+          produce(records);
+          return flush(FLUSH_TIMEOUT_MS);
+        }
+        return new Promise((resolve) => produce(records, { remaining: records.length, resolve }));
+      }
       return { send: (record) => sendAll([record]), sendAll };
     },
     async consume(subscription, handle) {
@@ -100,6 +85,4 @@ export async function loadConfluent({ brokers, clientId }: Target, usage: Usage)
       };
     },
   };
-
-  return usage.api === "KafkaJS" ? withPromises : withCallbacks;
 }

@@ -20,7 +20,8 @@ export async function loadKafkats(
       clientId,
       brokers,
       logLevel: "silent",
-      ...ca && { tls: { enabled: true, ca } },
+      // It would send the IP address as the server name, which Deno rejects.
+      ...ca && { tls: { enabled: true, ca, servername: "localhost" } },
       ...usage.client,
     });
     await client.connect();
