@@ -33,7 +33,7 @@ interface Progress {
 export type Workload =
   | { kind: "produce" }
   | { kind: "await" }
-  | { kind: "firstRecords" }
+  | { kind: "manyTopics" }
   | { kind: "consume"; count: number }
   | { kind: "trickle" }
   | { kind: "latency" }
@@ -44,7 +44,7 @@ export interface Job {
   readonly usage: Usage;
   readonly target: Target;
   readonly workload: Workload;
-  /** The topics to use. Only `firstRecords` has more than one. */
+  /** The topics to use. Only `manyTopics` has more than one. */
   readonly topics: readonly string[];
   readonly partitions: number;
   /** What a consumer reads to warm up, and then to be measured. */
@@ -126,8 +126,8 @@ function run(): Promise<Sample | Sample[] | Progress> {
       return measureProducer(...usage.calls!);
     case "await":
       return measureAwaitedSends();
-    case "firstRecords":
-      return measureFirstRecords();
+    case "manyTopics":
+      return measureManyTopics();
     case "consume":
       return measureConsumer(backlogs[0]!, backlogs[1]!);
     case "trickle":
@@ -195,7 +195,7 @@ async function measureAwaitedSends(): Promise<Sample[]> {
 }
 
 /** Sends one record to each topic, all at once. */
-async function measureFirstRecords(): Promise<Sample> {
+async function measureManyTopics(): Promise<Sample> {
   const producer = await client.connectProducer("all");
   const createRecord = prepareRecords();
   await producer.send(createRecord());

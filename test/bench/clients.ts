@@ -35,7 +35,7 @@ type Case = [name: string, valueBytes: number, Workload, readonly Usage[], layou
 
 const SEND: Workload = { kind: "produce" };
 const TRICKLE: Workload = { kind: "trickle" };
-const WIDE = { partitions: 1_000 };
+const MANY_PARTITIONS = { partitions: 1_000 };
 const MANY_TOPICS = { topics: 1_000, partitions: 1 };
 /**
  * The topics of a `layout` serve all runs, because creating them takes seconds. Those cases come
@@ -50,9 +50,9 @@ const CASES: readonly Case[] = [
   ["consume, 1 kB", 1_000, { kind: "consume", count: 150_000 }, usages.listLocalConsumers(1_000)],
   ["send to handler, 100 B", 100, { kind: "latency" }, usages.SEND_TO_HANDLER],
   ["consume 90 per second", 100, TRICKLE, usages.DEFAULTS, {}],
-  ["consume 90 per second, 1,000 partitions", 100, TRICKLE, usages.DEFAULTS, WIDE],
-  ["send in bulk, 1,000 partitions", 100, SEND, usages.SEND_TO_PARTITIONS, WIDE],
-  ["first send to 1,000 topics", 100, { kind: "firstRecords" }, usages.SEND_TO_TOPICS, MANY_TOPICS],
+  ["consume 90 per second, 1,000 partitions", 100, TRICKLE, usages.DEFAULTS, MANY_PARTITIONS],
+  ["send in bulk, 1,000 partitions", 100, SEND, usages.SEND_TO_PARTITIONS, MANY_PARTITIONS],
+  ["first send to 1,000 topics", 100, { kind: "manyTopics" }, usages.SEND_TO_TOPICS, MANY_TOPICS],
 ];
 
 /** Measures the selected cases on every runtime, and checks that every record arrives. */

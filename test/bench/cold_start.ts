@@ -1,12 +1,18 @@
 // Measures what a script or a short-lived function waits for: the time from before the import to
 // the first acknowledged record, in a new process.
 
-import assert from "node:assert/strict";
 import { connectProducer } from "kafka-wire";
 import type { ColdStartJob } from "./cold_start_worker.ts";
 import { createKey, createValue } from "./data.ts";
 import { createUsedTopics, startBroker } from "./kafka.ts";
-import { getMedian, type Row, runContest, type Sample, type Settings } from "./measure.ts";
+import {
+  ClientFailure,
+  getMedian,
+  type Row,
+  runContest,
+  type Sample,
+  type Settings,
+} from "./measure.ts";
 import { COLD_START, describeUsage } from "./usages.ts";
 import { Workers } from "./workers.ts";
 
@@ -20,7 +26,7 @@ const CASES = [{ name: "cold start", hasTls: false }, {
   hasTls: true,
 }];
 
-/** Measures the selected cases on every runtime, and throws unless every record arrived. */
+/** Measures the selected cases on every runtime, and checks that every record arrives. */
 export async function* measureColdStarts(settings: Settings): AsyncGenerator<Row> {
   const cases = CASES.filter(({ name }) => name.includes(settings.only));
   if (cases.length === 0) return;
@@ -51,7 +57,10 @@ export async function* measureColdStarts(settings: Settings): AsyncGenerator<Row
           while (samples.length < processes) {
             samples.push(await workers.runScript(runtime, "cold_start_worker.js", job));
           }
-          assert.equal(await topic.countRecords() - countBefore, processes, usage.library);
+          const written = await topic.countRecords() - countBefore;
+          if (written !== processes) {
+            throw new ClientFailure(`The log has ${written} of ${processes} records`);
+          }
           return [{ startMicros: getMedian({ samples }, "startMicros") }];
         },
       }));

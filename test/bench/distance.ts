@@ -31,7 +31,7 @@ interface Case {
   readonly acks?: Acks;
   readonly partitions: number;
   readonly count: number;
-  /** When a client that has not finished is stopped. That is a failure, unless the link is wide. */
+  /** A client fails if it has not finished after this time. */
   readonly limitMs: number;
 }
 
@@ -71,7 +71,7 @@ const CASES: readonly Case[] = [
         link: { roundTripMs, bitsPerSecond: WIDE_BITS_PER_SECOND },
         partitions,
         count: 20_000,
-        limitMs: 20_000,
+        limitMs: 60_000,
       }))
     )
   ),
@@ -208,17 +208,13 @@ async function run(
     coldCount: 0,
   }, limitMs + GRACE_MS);
   const { done, startedAtMs, endedAtMs } = progress!;
-  if (done < (section === "wide" ? 1 : count)) {
+  if (done < count) {
     throw new ClientFailure(`${done} of ${count} records arrived within ${limitMs / 1_000} s`);
   }
   if (!route.firstTransferAtMs) throw new Error(`${usage.library} did not use the link`);
   if (acks !== undefined) {
     const written = await topic.countRecords();
-    if (written < done || written > sent) {
-      throw new ClientFailure(
-        `The log has ${written} records, of ${sent} sent and ${done} acknowledged`,
-      );
-    }
+    if (written !== sent) throw new ClientFailure(`The log has ${written} of ${sent} records`);
   }
   return section === "firstRecord"
     ? { roundTrips: (endedAtMs - startedAtMs) / link.roundTripMs }

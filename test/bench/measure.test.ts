@@ -30,7 +30,7 @@ async function countRuns(...contenders: Contender[]): Promise<number[]> {
 }
 
 describe("compare", () => {
-  const own = result("kafka-wire", 8, 10, 12);
+  const own = result("kafka-wire", 12, 8, 10);
 
   it("divides the best median of the peers by kafka-wire's", () => {
     const rival = result("kafka-ts", 18, 22);
@@ -41,6 +41,14 @@ describe("compare", () => {
   it("claims no lead if any round of any peer was as good as kafka-wire's worst", () => {
     const results = [own, result("kafkajs", 12, 30, 30), result("kafka-ts", 20, 20, 20)];
     expect(compare(results, "cpuMicros")).toMatchObject({ ratio: 2, verdict: "unclear" });
+  });
+
+  it("claims no lead over a rival that has run only once", () => {
+    expect(compare([own, result("kafkajs", 30)], "cpuMicros")?.verdict).toBe("unclear");
+  });
+
+  it("applies the spread to a loss too", () => {
+    expect(compare([own, result("kafkajs", 5, 9)], "cpuMicros")?.verdict).toBe("unclear");
   });
 
   it("compares each optional client separately", () => {
@@ -79,6 +87,20 @@ describe("runContest", () => {
     const rival = contender("kafkajs", { cpuMicros: 1 }, new ClientFailure("lost a record"));
     const [results] = await runContest(3, [own, rival]);
     expect(results![1]).toMatchObject({ samples: [], failure: "lost a record" });
+  });
+
+  it("lets another contender start each round, and keeps the phases apart", async () => {
+    let turn = 0;
+    const run = () => Promise.resolve([{ cpuMicros: ++turn }, { cpuMicros: 10 * turn }]);
+    expect(await runContest(2, [{ ...own, run }, { ...contender("kafkajs"), run }])).toMatchObject([
+      [result("kafka-wire", 1, 4), result("kafkajs", 2, 3)],
+      [result("kafka-wire", 10, 40), result("kafkajs", 20, 30)],
+    ]);
+  });
+
+  it("does not blame a rival for an error of the benchmark", async () => {
+    const error = new Error("The run was interrupted");
+    await expect(runContest(1, [own, contender("kafkajs", error)])).rejects.toBe(error);
   });
 
   it("rejects if kafka-wire fails", async () => {

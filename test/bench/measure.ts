@@ -103,7 +103,14 @@ export interface Contender {
 export class ClientFailure extends Error {}
 
 /** The metrics that decide who runs again. Memory and traffic change little between rounds. */
-const TIMES = ["cpuMicros", "wallMicros", "p50Micros", "startMicros", "roundTrips"] as const;
+const TIMES = [
+  "cpuMicros",
+  "wallMicros",
+  "p50Micros",
+  "p99Micros",
+  "startMicros",
+  "roundTrips",
+] as const;
 /** In the second round, this many run again, in case the best had a bad first round. */
 const SECOND_ROUND_PLACES = 3;
 /** A contender that needs this many times as long as the best has no second chance. */
@@ -193,7 +200,8 @@ export function compare(
   const lowest = Math.min(...rivals.flatMap((it) => listValues(it, metric))) /
     Math.max(...ownValues);
   const highest = Math.max(...listValues(rival, metric)) / Math.min(...ownValues);
-  const verdict = lowest > 1 ? "ahead" : highest < 1 ? "behind" : "unclear";
+  const hasSpread = rival.samples.length > 1;
+  const verdict = lowest > 1 && hasSpread ? "ahead" : highest < 1 ? "behind" : "unclear";
   return { rival, ratio, lowest, highest, verdict };
 }
 

@@ -39,7 +39,7 @@ const { values } = parseArgs({
 });
 const isFullRun = !values.only && !values.runtime && !values.rival && !values.quick;
 if (!values.page) await measure();
-if (isFullRun) {
+if (values.page || isFullRun) {
   const { rows, environment } = JSON.parse(readFileSync(RESULTS, "utf8"));
   const page = formatPage(readFileSync("test/bench/page.md", "utf8"), rows, environment);
   writeFileSync(PAGE, page);
@@ -61,7 +61,9 @@ async function measure(): Promise<void> {
   }
   const installed = OPTIONAL_CLIENTS.filter((it) => versions[it]);
   const settings: Settings = {
-    runtimes: [node, deno].filter(({ name }) => name.toLowerCase().includes(values.runtime)),
+    runtimes: [node, deno].filter(({ name }) =>
+      name.toLowerCase().includes(values.runtime.toLowerCase())
+    ),
     clients: [...JAVASCRIPT_CLIENTS, ...installed].filter((name) =>
       name === "kafka-wire" || name.toLowerCase().includes(values.rival.toLowerCase())
     ),

@@ -1,5 +1,5 @@
 // The ways in which each rival is tried in each case. The page shows the best. To make a rival
-// faster, add a line here.
+// faster, add a line here, and check that its file in peers/ passes those options on.
 //
 // A usage may choose any documented API, size of call or option, as long as the job stays the same:
 // the acknowledgements, idempotence, no compression, the commits, and the broker's default limits.
@@ -72,7 +72,7 @@ export const SEND_IN_BULK = listUsages({
   "Java": [{ calls: [10_000, 1], producer: JAVA_PRODUCER }],
 });
 
-/** The limit is the same. A call is spread over 1,000 batches, so the largest is the best. */
+/** At most 10,000 records are outstanding. A call makes 1,000 batches, so the largest is best. */
 export const SEND_TO_PARTITIONS = listUsages({
   "kafka-wire": [{ calls: [5, 1_000] }],
   "@platformatic/kafka": [{ calls: [1, 10_000] }, { calls: [2, 5_000] }],

@@ -50,7 +50,7 @@ export class Workers implements Disposable {
     ).catch((cause) => {
       if (cause.signal === "SIGINT" || signal.aborted) throw new Error("The run was interrupted");
       const reason = cause.killed
-        ? `Not all records arrived within ${timeout} ms`
+        ? `It did not finish within ${timeout} ms`
         : cause.stderr.trim().split("\n").at(-1) || `It exited with ${cause.signal ?? cause.code}`;
       throw new ClientFailure(reason, { cause });
     });
@@ -59,6 +59,7 @@ export class Workers implements Disposable {
 
   async #runJava(job: Job, timeoutMs: number): Promise<Outcome> {
     const socket = connect(await (this.#javaPort ??= this.#startJava()), "127.0.0.1");
+    // This ends the run, because a job that hangs would add to the CPU time of later ones.
     socket.setTimeout(timeoutMs, () => socket.destroy(new Error("The JVM has not responded")));
     await once(socket, "connect");
     socket.end(toProperties({ ...job, commitIntervalMs: COMMIT_INTERVAL_MS }));

@@ -77,7 +77,7 @@ export async function buildCommand(outfile: string): Promise<void> {
 /**
  * Replaces characters such as "…" by escapes. A single such character makes V8 store the whole file
  * with two bytes per character. Importing `kafka-wire` would then need 0.8 MB more memory, and take
- * a little longer on Deno.
+ * a little longer on Deno. This would change a `String.raw` template, but the library has none.
  */
 function escapeNonAscii(code: string): string {
   const escapeUnit = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;

@@ -2,7 +2,7 @@ import type { Client, OutgoingRecord, Target, Usage } from "./client.ts";
 import { COMMIT_INTERVAL_MS, requirePackage } from "./client.ts";
 
 /** The API `require` loads its CommonJS build. */
-export async function loadKafkats(
+export async function loadKafkatsClient(
   { brokers, clientId, ca }: Target,
   usage: Usage,
 ): Promise<Client> {

@@ -6,7 +6,7 @@ import { loadConfluent } from "./confluent.ts";
 import { loadKafkaTs } from "./kafka_ts.ts";
 import { loadKafkaWire } from "./kafka_wire.ts";
 import { loadKafkajs } from "./kafkajs.ts";
-import { loadKafkats } from "./kafkats_client.ts";
+import { loadKafkatsClient } from "./kafkats_client.ts";
 import { loadPlatformatic } from "./platformatic.ts";
 
 const LOADERS: Record<string, typeof loadClient> = {
@@ -14,7 +14,7 @@ const LOADERS: Record<string, typeof loadClient> = {
   "@platformatic/kafka": loadPlatformatic,
   "kafkajs": loadKafkajs,
   "kafka-ts": loadKafkaTs,
-  "@kafkats/client": loadKafkats,
+  "@kafkats/client": loadKafkatsClient,
   "Confluent": loadConfluent,
 };
 
