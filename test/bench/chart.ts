@@ -31,7 +31,7 @@ export function drawChart(page: string): string {
     backgroundColor: background.light,
     textStyle: { fontFamily: "Helvetica, Arial, sans-serif" },
     title: {
-      text: "kafka-wire against the best of four other JavaScript clients",
+      text: "kafka-wire against the best of four tuned JavaScript clients",
       subtext: "That client's CPU time per record divided by kafka-wire's. Node, local broker.\n" +
         "A grey bar is a difference within the spread between rounds.",
       left: 8,
