@@ -102,7 +102,7 @@ function readWithKafkaWire(bytes: Buffer): ReturnType<Read> {
   return openBatch(batch!);
 }
 
-/** Leaves the batch in pieces, because the client joins them only once, for the whole request. */
+/** Leaves the batch in several buffers, because the client joins them once for the whole request. */
 function writeWithPlatformatic(records: SampleRecord[], compression: Codec): platformatic.Writer {
   const messages = records as platformatic.MessageRecord[]; // Their topics are not needed here.
   return platformatic.createRecordsBatch(messages, { compression });

@@ -31,13 +31,13 @@ function createRequest(api: { key: number }, clientId: string): Buffer {
   return request;
 }
 
-/** Sends pieces with pauses between them, and returns as many bytes of the response. */
-async function echo(socket: Socket, ...pieces: Buffer[]): Promise<Buffer> {
-  for (const piece of pieces) {
-    socket.write(piece);
+/** Sends chunks with pauses between them, and returns as many bytes of the response. */
+async function echo(socket: Socket, ...chunks: Buffer[]): Promise<Buffer> {
+  for (const chunk of chunks) {
+    socket.write(chunk);
     await sleep(20);
   }
-  const size = Buffer.concat(pieces).length;
+  const size = Buffer.concat(chunks).length;
   let received = Buffer.alloc(0);
   for await (const chunk of socket.iterator({ destroyOnReturn: false })) {
     received = Buffer.concat([received, chunk]);
@@ -57,12 +57,12 @@ describe("Relay", () => {
     expect(other.firstTransferAtMs).toBeUndefined();
   });
 
-  it("passes on a first request that arrives in pieces, with or without a route", async () => {
+  it("passes on a first request that arrives in chunks, with or without a route", async () => {
     const { relay, open } = await startEcho();
     for (const clientId of [relay.addRoute(LINK).clientId, "unknown"]) {
       const sent = Buffer.concat([ApiVersions, Fetch].map((api) => createRequest(api, clientId)));
-      const pieces = [0, 2, 17, 30].map((start, i, starts) => sent.subarray(start, starts[i + 1]));
-      expect(await echo(open(), ...pieces)).toEqual(sent);
+      const chunks = [0, 2, 17, 30].map((start, i, starts) => sent.subarray(start, starts[i + 1]));
+      expect(await echo(open(), ...chunks)).toEqual(sent);
     }
   });
 
