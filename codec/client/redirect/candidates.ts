@@ -49,12 +49,13 @@ export function toInvalidReason(error: unknown): InvalidReason {
 }
 
 function listTargets(decision: { readonly [name: string]: unknown }): readonly unknown[] {
-  const { type, candidates } = decision;
+  const { type, host, candidates } = decision;
   if (type === "keep") return [{}];
-  if (type === "to") return [decision];
+  // A plain address needs its `host`, or `{ hostname, port }` would silently keep the advertised one.
+  if (type === "to" || type === undefined && typeof host === "string") return [decision];
   if (type !== "candidates") {
     const message = `the decision's type is ${describeValue(type)}; ` +
-      'return an object of type "keep", "to", "candidates" or "reject"';
+      'return { host, port }, or an object of type "keep", "to", "candidates" or "reject"';
     throw new RedirectProblem("BAD_DECISION", message);
   }
   const advice = `return an array of 1 to ${MAX_CANDIDATES}`;

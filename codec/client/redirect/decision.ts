@@ -70,11 +70,13 @@ export interface RedirectInput {
 
 /**
  * A redirector's decision: keep the advertised address, connect to another one, try 1 to 16
- * candidates in turn, or fail the attempt with `REDIRECT_REJECTED`.
+ * candidates in turn, or fail the attempt with `REDIRECT_REJECTED`. An address with a `host` needs
+ * no `type`, so a function can return just `{ host, port }`.
  */
 export type RedirectDecision =
   | { readonly type: "keep" }
   | ({ readonly type: "to" } & RedirectTarget)
+  | ({ readonly type?: undefined; readonly host: string } & RedirectTarget)
   | { readonly type: "candidates"; readonly candidates: readonly RedirectTarget[] }
   | { readonly type: "reject"; readonly message: string };
 

@@ -24,6 +24,8 @@ describe("The decision of a redirector function", () => {
     [undefined, "B1.Internal.:9092"],
     [{ type: "keep" }, "B1.Internal.:9092"],
     [to({ host: null, port: undefined, tls: null }), "B1.Internal.:9092"],
+    [{ host: "gw.example", port: 19092 }, "gw.example:19092"],
+    [{ host: "gw.example", nodeId: 1 }, "gw.example:9092"],
     [to({ port: 19092 }), "B1.Internal.:19092"],
     [to({ host: "127.0.0.1" }), "127.0.0.1:9092"],
     [to({ host: "bücher.example.", port: 1 }), "xn--bcher-kva.example.:1"],
@@ -59,8 +61,15 @@ describe("The decision of a redirector function", () => {
   };
   const invalid: [code: string, detail: string, ...decisions: unknown[]][] = [
     ["BAD_DECISION", "the decision's type is undefined", "keep", 7, {}, []],
-    ["BAD_DECISION", `the decision's type is "dial"`, { type: "dial", dial: [{}] }],
-    ["BAD_DECISION", 'return an object of type "keep"', { type: "toString" }, { type: Symbol() }],
+    ["BAD_DECISION", "return { host, port }", { hostname: "gw", port: 1 }, {
+      host: undefined,
+      port: 1,
+    }],
+    ["BAD_DECISION", `the decision's type is "dial"`, { type: "dial", host: "gw" }, {
+      type: "dial",
+      dial: [{}],
+    }],
+    ["BAD_DECISION", 'or an object of type "keep"', { type: "toString" }, { type: Symbol() }],
     ["BAD_DECISION", "reading the decision threw an error", throwing],
     ["BAD_DECISION", "the decision has no candidates", list(undefined), list([])],
     ["TOO_MANY", "the decision has 17 candidates", list(new Array(17).fill({}))],
