@@ -29,6 +29,7 @@
 // it had no effect.
 
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
+import type { MetadataResponse } from "../../protocol/messages/metadata.ts";
 import { throwOnErrors } from "../../protocol/options/validate.ts";
 import { DecodeError } from "../../protocol/wire/mod.ts";
 import { LENIENT_DECODING } from "../connection/calls.ts";
@@ -169,7 +170,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
    * @throws {RangeError} If `nowMs` is not a number within the range of safe integers.
    * @throws {OptionsError} If the transport cannot apply the rules of a `setRedirector` command.
    */
-  handle(input: ClusterInput, nowMs: number): CommandResult {
+  handle<Req>(input: ClusterInput<Req>, nowMs: number): CommandResult {
     validateInput(input);
     // A call holds on to its command until it ends. Copy the command, because the application may
     // change the object and use it for another call.
@@ -502,7 +503,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       this.#queue.rerouteBacklog(connection);
     }
     if (
-      api.key === ApiKey.Metadata && response?.errorCode === ErrorCode.REBOOTSTRAP_REQUIRED
+      api.key === ApiKey.Metadata &&
+      (response as MetadataResponse | undefined)?.errorCode === ErrorCode.REBOOTSTRAP_REQUIRED
     ) {
       this.#updater.rebootstrap("error-129");
     }

@@ -58,7 +58,7 @@ export interface CallCompletedEvent {
   readonly apiKey: number;
   /** The API version of the request and the response. */
   readonly apiVersion: number;
-  /** The response, decoded by the `api` of the call. */
+  /** The response, decoded by the `api` of the call. `readResponse` returns it with its type. */
   readonly response: unknown;
   /** The duration of the whole call in milliseconds, including queueing and retries. */
   readonly latencyMs: number;

@@ -29,20 +29,19 @@ export type Route =
 export type CoordinatorRoute = Extract<Route, { readonly coordinator: string }>;
 
 /** Starts a call, which ends with exactly one `callCompleted` or `callFailed` event. */
-export interface CallCommand {
+export interface CallCommand<Req = unknown> {
   /** The type of this command. */
   readonly type: "call";
   /** A non-negative integer that identifies the call. It can be reused once the call has ended. */
   readonly id: number;
   /** The API to call, such as `ListOffsets` from `kafka-wire/messages/list-offsets`. */
-  // deno-lint-ignore no-explicit-any
-  readonly api: Api<any, any>;
+  readonly api: Api<Req, unknown>;
   /**
    * The request. It is encoded each time it is sent, so do not modify it until the call ends.
    * Topics need only their names: the cluster adds their IDs to a copy of the request, and adds
    * their names to the response.
    */
-  readonly message: unknown;
+  readonly message: NoInfer<Req>;
   /** The node to send the request to. */
   readonly route: Route;
   /** Allows a retry even if a broker may have processed the request already. Default: `false`. */
@@ -57,9 +56,14 @@ export interface CallCommand {
   readonly timeoutMs?: number | undefined;
 }
 
-/** What `Cluster.handle` accepts: a command, a report about a socket, or a timer tick. */
-export type ClusterInput =
-  | CallCommand
+/**
+ * What `Cluster.handle` accepts: a command, a report about a socket, or a timer tick.
+ *
+ * @typeParam Req The request of a `call`, which is inferred from its `api`. Declare a function that
+ *   wraps `handle` as `<Req>(input: ClusterInput<Req>)`, so that its calls are checked too.
+ */
+export type ClusterInput<Req = unknown> =
+  | CallCommand<Req>
   /**
    * Starts a call without a request. It waits like any other call, and ends with `routeReady` at
    * the point where its request would be written, or with `callFailed`.

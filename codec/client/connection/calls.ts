@@ -174,14 +174,19 @@ export function findCommonVersion(
  * Decodes the body of a `response` event, using the version of its request. Like the Java client,
  * it ignores trailing bytes and replaces invalid UTF-8.
  *
+ * It also accepts the `callCompleted` event of a `Cluster`. That response is decoded already, so it
+ * is returned as it is, with the type of `api`.
+ *
  * @throws {DecodeError} If the body is malformed, or the event belongs to another API.
  */
-export function readResponse<Req, Res>(api: Api<Req, Res>, event: {
-  readonly apiKey: number;
-  readonly apiVersion: number;
-  readonly body: Uint8Array;
-}): Res {
+export function readResponse<Req, Res>(
+  api: Api<Req, Res>,
+  event:
+    | { readonly apiKey: number; readonly apiVersion: number; readonly body: Uint8Array }
+    | { readonly apiKey: number; readonly response: unknown },
+): Res {
   if (event.apiKey === api.key) {
+    if (!("body" in event)) return event.response as Res;
     return api.decodeResponse(event.body, event.apiVersion, LENIENT_DECODING);
   }
   throw new DecodeError({

@@ -1,9 +1,30 @@
 import { describe, expect, it } from "vitest";
-import { OptionsError, parseRedirector } from "kafka-wire";
+import { DecodeError, Metadata, OptionsError, parseRedirector } from "kafka-wire";
+import { Cluster, readResponse } from "kafka-wire/client-parts";
 import { ListGroups } from "kafka-wire/messages/list-groups";
 import { ClusterHarness, startCluster } from "../../support/cluster_harness.ts";
 
 const CALL = { type: "call", id: 50, api: ListGroups, message: {}, route: "any" } as const;
+
+describe("A call", () => {
+  it("has the request type of its API", () => {
+    const cluster = new Cluster({ bootstrapServers: "b1:9092", seed: 1 });
+    const call = { ...CALL, api: Metadata };
+    expect(cluster.handle({ ...call, message: { topics: [] } }, 0)).toEqual({ ok: true });
+    // @ts-expect-error: Metadata has no such field.
+    cluster.handle({ ...call, message: { topix: 3 } }, 0);
+    // @ts-expect-error: Valid fields do not hide a misspelt one.
+    cluster.handle({ ...call, message: { topics: [], allowAutoCreation: true } }, 0);
+  });
+
+  it("has a response that readResponse returns only for the same API", () => {
+    const cluster = startCluster();
+    cluster.handle(CALL).finish(CALL.id);
+    const event = cluster.effects("callCompleted").at(-1)!;
+    expect(readResponse(ListGroups, event).groups).toEqual([]);
+    expect(() => readResponse(Metadata, event)).toThrow(DecodeError);
+  });
+});
 
 describe("Cluster.handle with malformed input", () => {
   const REPORT = { attempt: 1, connection: "b:-1/main" };
