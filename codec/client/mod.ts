@@ -1,7 +1,7 @@
 /**
  * Building blocks for configuring a client or writing your own: dialers, the reader of Java's
- * properties files, the state machines, and helpers for partitions and groups. The ready-made
- * clients are in `kafka-wire`.
+ * properties files, the state machines, SASL, and helpers for partitions and groups. The
+ * ready-made clients are in `kafka-wire`.
  *
  * @module
  */
@@ -56,6 +56,9 @@ export type {
 export type { CallCommand, ClusterInput, Route } from "./cluster/inputs.ts";
 export type { ClusterOptions, WithBootstrapControllers } from "./cluster/options.ts";
 export type { ClusterNode, ClusterPartition, ClusterView } from "./cluster/view.ts";
+
+// Log in with SASL from either machine
+export { createSaslHandler, type SaslHandlerOptions } from "./driver/sasl_handler.ts";
 
 // Work with partitions and groups
 export { groupByLeader, type LeaderGroup } from "./cluster/partitions.ts";

@@ -13,6 +13,7 @@ import { expect, it } from "vitest";
 const RESULTS = [
   /^capture\/event\.ts/,
   /^analysis\/diagnosis\/types\.ts/,
+  /^client\/(cluster|connection)\/effects\.ts/,
   /^client\/(cluster_client\/events|context\/status|errors\/client_error)\.ts/,
   /^protocol\/(json\/shape|records\/segment_event|wire\/(api|errors|read_tags))\.ts/,
   /^protocol\/messages\/\S+ \w+(?<!Init)\./,

@@ -21,7 +21,7 @@ import {
   SHARED_OPTIONS,
   type SharedSettings,
 } from "../connection/options.ts";
-import { isAuthenticator, type SaslOptions, validateSasl } from "../connection/sasl_options.ts";
+import { type SaslOptions, validateSasl } from "../connection/sasl_options.ts";
 import type { Dial, Dialer } from "../dialers/dialer.ts";
 import { socketDialer } from "../dialers/socket_dialer.ts";
 import type { TlsOptions } from "../dialers/tls.ts";
@@ -38,6 +38,7 @@ import {
   settingError,
   withDefault,
 } from "../machine/options.ts";
+import { findScramConflicts } from "../sasl/mechanisms.ts";
 import type { ClientEvent } from "./events.ts";
 
 /** The options that `connectBroker` and `connectCluster` add to those of their state machine. */
@@ -186,16 +187,8 @@ export function resolveClientOptions<
     ...findConflicts?.(settings, given) ?? [],
     ...findConnectionConflicts(toMachineOptions(settings, SHARED_OPTIONS), given),
     ...findDialerConflicts(settings, given),
-    ...findScramConflicts(settings),
+    ...findScramConflicts(settings.sasl),
   ]);
-}
-
-function findScramConflicts({ sasl }: ClientSettings): OptionIssue[] {
-  const isScram = sasl && !isAuthenticator(sasl) && sasl.mechanism.startsWith("SCRAM-");
-  if (!isScram || globalThis.crypto?.subtle) return [];
-  const message = "SCRAM needs Web Crypto (crypto.subtle), which this environment lacks. " +
-    "In a browser, serve the page over HTTPS or from localhost, or let the tunnel log in";
-  return [settingError("UNSUPPORTED", "sasl.mechanism", message)];
 }
 
 function findDialerConflicts(

@@ -57,7 +57,10 @@ export type ConnectionAction =
     }
     /** Start TLS on the open socket, then report `secured` or `secureFailed`. */
     | ({ readonly type: "secure" } & TlsNames)
-    /** Get the next token from the SASL mechanism, then report `saslToken` or `saslFailed`. */
+    /**
+     * Get the next token from the SASL mechanism, then report `saslToken` or `saslFailed`.
+     * `createSaslHandler` does this for you.
+     */
     | {
       readonly type: "evaluateChallenge";
       readonly mechanism: string;

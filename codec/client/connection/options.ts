@@ -79,7 +79,8 @@ export interface ConnectionOptions {
   readonly tls?: boolean | undefined;
   /**
    * How to authenticate. The connection implements PLAIN itself. For any other mechanism it needs
-   * only the name, and emits an `evaluateChallenge` action for each token.
+   * only the name, and emits an `evaluateChallenge` action for each token. To perform those
+   * actions, use `createSaslHandler` from `kafka-wire/client-parts`.
    */
   readonly sasl?: SaslOptions | { readonly mechanism: string } | undefined;
   /** What the driver's transport can do. */
@@ -176,6 +177,8 @@ function isUnparsedRules(value: unknown): boolean {
     typeof value === "object" && value !== null && typeof Object(value).evaluate !== "function";
 }
 
+export const DEFAULT_SETUP_TIMEOUT_MS = 10_000;
+
 /** Returns a setup timeout that outlasts a connect timeout, with time for jitter, TLS and SASL. */
 function toSetupTimeoutMs(connectTimeoutMs: number | null): number {
   return Math.min(2 * (connectTimeoutMs ?? 0), MAX_TIMEOUT_MS);
@@ -212,7 +215,8 @@ export const SHARED_OPTIONS: OptionTable<SharedSettings> = /* @__PURE__ */ (() =
   socketConnectionSetupTimeoutMs: property(
     "socket.connection.setup.timeout.ms",
     anInteger(1),
-    ({ connectTimeoutMs }: SharedSettings) => Math.max(10_000, toSetupTimeoutMs(connectTimeoutMs)),
+    ({ connectTimeoutMs }: SharedSettings) =>
+      Math.max(DEFAULT_SETUP_TIMEOUT_MS, toSetupTimeoutMs(connectTimeoutMs)),
   ),
   socketConnectionSetupTimeoutMaxMs: property(
     "socket.connection.setup.timeout.max.ms",

@@ -209,7 +209,11 @@ export interface HiddenSasl {
 export function hideCredentials(sasl: { readonly mechanism: string }): HiddenSasl {
   const { mechanism, username, password } = sasl as PasswordOptions;
   const isPlain = mechanism === "PLAIN" && password !== undefined && !isAuthenticator(sasl);
-  // RFC 4616, with an empty authorization identity.
-  const getPlainToken = isPlain ? () => `\0${username}\0${password}` : undefined;
+  const getPlainToken = isPlain ? () => formatPlainToken(username, password) : undefined;
   return Object.freeze({ mechanism, getPlainToken });
+}
+
+/** Returns the token of PLAIN (RFC 4616), with an empty authorization identity. */
+export function formatPlainToken(username: string, password: string): string {
+  return `\0${username}\0${password}`;
 }

@@ -1,14 +1,12 @@
-import { isBytes } from "../../protocol/wire/mod.ts";
-import { ClientError } from "../errors/client_error.ts";
+import type { ClientError } from "../errors/client_error.ts";
 import type { ConnectionAction, ConnectionState } from "../connection/effects.ts";
 import { getMessage } from "../machine/failure.ts";
 import type { CommandResult, Machine } from "../machine/machine.ts";
-import { type SaslLogin, startExchange } from "../sasl/mechanisms.ts";
 import type { SaslOptions } from "../connection/sasl_options.ts";
 import type { Dialer } from "../dialers/dialer.ts";
 import { type Clock, DeadlineTimer } from "./clock.ts";
-import { shareToken, TokenCache } from "./token_cache.ts";
-import { type ActionOf, type Report, Transport } from "./transport.ts";
+import { createSaslHandler } from "./sasl_handler.ts";
+import { type ActionOf, type Report, STATES_WITHOUT_TRANSPORT, Transport } from "./transport.ts";
 
 /** The fields of a `Connection` or `Cluster` event that the driver reads. */
 export interface MachineEvent {
@@ -16,7 +14,6 @@ export interface MachineEvent {
   /** Identifies one of a cluster's connections. */
   readonly connection?: string | undefined;
   readonly to?: ConnectionState;
-  readonly reason?: string;
 }
 
 /**
@@ -42,8 +39,6 @@ type Action = ConnectionAction & { readonly connection?: string };
 /** How long `waitForTransports` waits before it destroys sockets that have not closed. */
 const LINGER_MS = 1000;
 
-const STATES_WITHOUT_TRANSPORT: readonly ConnectionState[] = ["idle", "backoff", "closed"];
-
 /**
  * Connects a `Connection` or `Cluster` state machine to real sockets and timers.
  *
@@ -54,7 +49,7 @@ const STATES_WITHOUT_TRANSPORT: readonly ConnectionState[] = ["idle", "backoff",
 export class Driver<Input, Event extends MachineEvent> {
   readonly #machine: DrivenMachine<Input, Event | Action>;
   readonly #config: DriverConfig;
-  readonly #sasl: SaslLogin | undefined;
+  readonly #handleSasl: ReturnType<typeof createSaslHandler> | undefined;
   readonly #timer: DeadlineTimer;
   readonly #onEvent: (event: Event) => void;
   readonly #afterInput: () => void;
@@ -76,7 +71,16 @@ export class Driver<Input, Event extends MachineEvent> {
     this.#machine = machine;
     this.#config = config;
     const { sasl, clock, socketConnectionSetupTimeoutMs, onTokenWarning } = config;
-    this.#sasl = sasl && shareToken(sasl, clock, socketConnectionSetupTimeoutMs, onTokenWarning);
+    this.#handleSasl = sasl && createSaslHandler({
+      sasl,
+      onReport: (report) => {
+        this.handle(report as Input);
+        afterInput();
+      },
+      onTokenWarning,
+      socketConnectionSetupTimeoutMs,
+      clock,
+    });
     this.#timer = new DeadlineTimer(clock, () => {
       this.handle({ type: "tick" } as Input);
       afterInput();
@@ -144,8 +148,6 @@ export class Driver<Input, Event extends MachineEvent> {
     if (event.type === "stateChanged" && STATES_WITHOUT_TRANSPORT.includes(event.to!)) {
       this.#endTransport(event.connection, "abort");
     }
-    const isRejected = event.type === "disconnected" && event.reason === "AUTH_FAILED";
-    if (isRejected && this.#sasl instanceof TokenCache) this.#sasl.handleRejectedLogin();
     this.#onEvent(event);
   }
 
@@ -153,13 +155,13 @@ export class Driver<Input, Event extends MachineEvent> {
    * Performs an action. An effect that is not an action is an event, and goes to `#handleEvent`.
    */
   #perform(action: Action): void {
+    this.#handleSasl?.(action);
     switch (action.type) {
       case "redirect":
         void this.#redirect(action);
         return;
       case "evaluateChallenge":
-        void this.#evaluateChallenge(action);
-        return;
+        return; // `#handleSasl` performs it.
       case "resolve":
         void this.#getTransport(action).resolve(action);
         return;
@@ -195,33 +197,6 @@ export class Driver<Input, Event extends MachineEvent> {
       report = { type: "redirected", decision: await action.decision };
     } catch (error) {
       report = { type: "redirectFailed", message: getMessage(error) };
-    }
-    this.#report(action, report);
-  }
-
-  async #evaluateChallenge(action: Action & ActionOf<"evaluateChallenge">): Promise<void> {
-    const { round, challenge } = action;
-    const transport = this.#getTransport(action);
-    let report: Report;
-    try {
-      if (round === 0) transport.saslExchange = startExchange(this.#sasl!, transport.signal);
-      const { token, done } = await transport.saslExchange!.respond(challenge);
-      if (!isBytes(token)) {
-        throw new ClientError("The SASL token must be a Uint8Array.", { reason: "AUTH_FAILED" });
-      }
-      report = { type: "saslToken", round, token, ...(done && { done: true }) };
-    } catch (error) {
-      // A failure in round 0 is worth retrying, unless the mechanism says that it is final. No
-      // credentials have been sent yet, so the broker has rejected nothing, and a retry cannot lock
-      // an account.
-      const isFinal = error instanceof ClientError && error.reason === "AUTH_FAILED";
-      const retriable = round === 0 && !isFinal;
-      // The text is embedded in the connection's error. So prefer a `ClientError`'s `problem`,
-      // which is a clause, to its message, which is a whole sentence.
-      const message = error instanceof ClientError && !error.action
-        ? error.problem
-        : getMessage(error);
-      report = { type: "saslFailed", round, message, retriable };
     }
     this.#report(action, report);
   }

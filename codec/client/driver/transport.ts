@@ -1,10 +1,9 @@
 import { isBytes } from "../../protocol/wire/mod.ts";
-import type { ConnectionAction, TlsNames } from "../connection/effects.ts";
+import type { ConnectionAction, ConnectionState, TlsNames } from "../connection/effects.ts";
 import type { ConnectionReport } from "../connection/inputs.ts";
 import type { Dialer, Duplex } from "../dialers/dialer.ts";
 import { type DirectWrite, findDirectWrite, readDirectly } from "../dialers/push_duplex.ts";
 import { ignoreErrors, release } from "../dialers/release.ts";
-import type { SaslExchange } from "../connection/sasl_authenticator.ts";
 
 /** A report without its `attempt` field, which the driver adds. */
 export type Report = ConnectionReport extends infer R
@@ -12,6 +11,9 @@ export type Report = ConnectionReport extends infer R
   : never;
 
 export type ActionOf<Type> = Extract<ConnectionAction, { readonly type: Type }>;
+
+/** The states of a connection in which no attempt is in progress. */
+export const STATES_WITHOUT_TRANSPORT: readonly ConnectionState[] = ["idle", "backoff", "closed"];
 
 /**
  * The codes with which runtimes report a disconnect during a TLS handshake. We report these as
@@ -34,7 +36,6 @@ const TLS_IGNORED =
  */
 export class Transport {
   readonly attempt: number;
-  saslExchange: SaslExchange | undefined;
   readonly #dialer: Dialer;
   readonly #onReport: (report: Report) => void;
   readonly #controller = new AbortController();
@@ -49,11 +50,6 @@ export class Transport {
     this.attempt = attempt;
     this.#dialer = dialer;
     this.#onReport = onReport;
-  }
-
-  /** Aborts when the attempt has ended. */
-  get signal(): AbortSignal {
-    return this.#controller.signal;
   }
 
   async resolve({ host, family }: ActionOf<"resolve">): Promise<void> {

@@ -14,8 +14,9 @@ export class Program {
   readonly #closed: Promise<unknown>;
 
   /** Starts a process group, because the `deno` of npm is a wrapper around another process. */
-  constructor(command: string, args: readonly string[]) {
-    const child = spawn(command, args, { detached: true, stdio: ["ignore", "pipe", "pipe"] });
+  constructor(command: string, args: readonly string[], variables: Record<string, string> = {}) {
+    const env = { ...process.env, ...variables };
+    const child = spawn(command, args, { env, detached: true, stdio: ["ignore", "pipe", "pipe"] });
     child.stdout.on("data", (text) => this.stdout += text);
     child.stderr.on("data", (text) => this.stderr += text);
     this.#child = child;
