@@ -56,19 +56,11 @@ function createLogger(lines: string[]): object {
 }
 
 describeGuide("README.md", {
-  async "Quick start"(section) {
+  async "Produce and consume"(section) {
     const running = section.run();
     await eventually(() => expect(section.lines).toEqual(["paid"]));
     section.process.emit("SIGINT");
     await running;
-
-    const records = [..."aab"].map((key, i) => ({ partition: 0, key, value: `${i + 1}` }));
-    section.kafka.appendRecords("orders", records);
-    const { bill, release } = createSlowHandler();
-    await runUntil(section, () => {
-      expect([...bill.calls].sort()).toEqual(["1", "3"]);
-      release();
-    }, { bill });
   },
 });
 

@@ -18,20 +18,47 @@ async function runExample(code: string): Promise<string> {
   return (await run(resolve("node_modules/.bin/deno"), args, { cwd: FOLDER })).stdout;
 }
 
-describe("the README", () => {
-  it("shows the first lines that npm start prints", async () => {
-    const shown = /npm start`.*?```text\n(.*?)```/s.exec(readme)![1]!;
-    const { stdout } = await run("npm", ["start", "--silent"]);
-    expect(stdout.replace(/^ +/gm, "").slice(0, shown.length)).toBe(shown);
-  });
+describe("npm start", () => {
+  it("prints a tour that fits in 50 lines of 100 columns, and whose first command works", async () => {
+    const { stdout } = await run("npm", ["start"]);
+    const lines = stdout.trimEnd().split("\n");
+    expect(lines.length).toBeLessThanOrEqual(50);
+    expect(lines.filter((line) => line.length > 100)).toEqual([]);
 
-  it("shows the output of its codec example", async () => {
-    const [, code, output] = /```ts\n(.*?) \/\/ (.*?)```/s.exec(readme)!;
-    expect(await runExample(code!)).toBe(output);
+    const [, capture, cluster, commands] = stdout.split(/^\d\. /m);
+    for (
+      const name of ["BrokerRegistration", "RegisterBrokerRecord", "Metadata", "DescribeCluster"]
+    ) {
+      expect(capture).toMatch(new RegExp(`${name} v\\d+ +broker 1 at 127.0.0.1:19102, rack=r1`));
+    }
+    expect(capture).toMatch(/DescribeConfigs v4 .* compression.type=producer/);
+    expect(cluster).toMatch(/fake.*dialled kafka-1.example.com:9092:\s+connect timed out/s);
+    expect(cluster).toContain("Connected to node 3 at kafka-3.example.com:9092");
+    expect(cluster).toMatch(/broker 3 at kafka-3.internal:9092, .* pod=canary/);
+
+    const args = /npm (.*?)  +/.exec(commands!)![1]!.split(" ");
+    expect((await run("npm", args)).stdout).toContain("→ BrokerRegistration v4");
+  });
+});
+
+describe("the README", () => {
+  const findExample = (heading: string) =>
+    new RegExp(`## ${heading}\n.*?\`{3}ts[^\n]*(.*?)\`{3}`, "s").exec(readme)![1]!;
+
+  for (const heading of ["Encode and decode messages", "Build your own client"]) {
+    it(`shows the output of "${heading}" in its comments`, async () => {
+      const code = findExample(heading);
+      expect(await runExample(code)).toBe(code.match(/(?<=console\.log.* \/\/ ).*\n/g)!.join(""));
+    });
+  }
+
+  it("has an example that decodes a capture", async () => {
+    expect(await runExample(findExample("Decode captured traffic")))
+      .toMatch(/^BrokerRegistration request {\s+brokerId: 1,/m);
   });
 
   it("names the messages that the main entry point exports, and where each has a pod", () => {
-    const rows = [...readme.matchAll(/^\| (\w+) +\| (?:`(\S+)` in the (\w+)|No field)/gm)];
+    const rows = [...readme.matchAll(/^\| (\w+) +\| (?:`(\S+)` in the (\w+)|The broker config)/gm)];
     expect(rows).toHaveLength(5);
     for (const [, name, , kind = "response"] of rows) {
       const suffix = { request: "Request", response: "Response", record: "" }[kind];
@@ -58,6 +85,14 @@ describe("the guides", () => {
         }));
     },
   );
+
+  it("quote the custom client as it is", () => {
+    const guide = readFileSync("docs/guide/state-machines.md", "utf8");
+    const program = readFileSync("docs/examples/custom_client.ts", "utf8");
+    for (const code of guide.match(/(?<=```ts ignore\n).*?(?=```)/gs)!) {
+      expect(program).toContain(code);
+    }
+  });
 
   it("have examples that show their output", () => {
     expect(examples.length).toBeGreaterThan(0);

@@ -259,9 +259,9 @@ describe("a page of the site", () => {
     await open("index.html");
     const readColors = async (colorScheme: "light" | "dark") => {
       await page.emulateMedia({ colorScheme });
-      const example = page.locator("pre").first();
+      const example = page.locator("pre", { hasText: "import" }).first();
       return await Promise.all(
-        ["import", '"kafka-wire"', "connectProducer"].map((text) =>
+        ["import", '"kafka-wire"', "decodeMetadataResponse"].map((text) =>
           example.getByText(text, { exact: true }).last().evaluate((token) =>
             getComputedStyle(token).color
           )

@@ -4,6 +4,7 @@
 import { build } from "esbuild";
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
+import * as library from "kafka-wire";
 import { describe, expect, it } from "vitest";
 
 const { imports } = JSON.parse(readFileSync("deno.json", "utf8"));
@@ -63,6 +64,13 @@ describe("a bundle", () => {
       expect(gzipSync(text, { level: 9 }).length).toBeLessThanOrEqual(maxBytes);
     });
   }
+
+  it("of the five messages in the main entry point has the size that the README states", async () => {
+    const names = Object.keys(library).filter((name) => /^(en|de)code(?!.*Frame$)/.test(name));
+    const { text } = await bundle(names.join(), "kafka-wire");
+    const stated = /five take\s(\d+)\skB/.exec(readFileSync("README.md", "utf8"))![1];
+    expect(Math.round(gzipSync(text, { level: 9 }).length / 1000)).toBe(Number(stated));
+  });
 
   it("of all clients contains no code of kafka-wire/telemetry", async () => {
     const names = "connectProducer, connectConsumer, connectShareConsumer, connectAdmin";

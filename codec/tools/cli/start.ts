@@ -1,12 +1,6 @@
-// The entry point of `npm start`. Without arguments it decodes the capture that example.md
-// describes.
+// The entry point of `npm start`: the CLI if there are arguments, and otherwise a tour.
 
 import process from "node:process";
-import { fileURLToPath } from "node:url";
-import { createProcessIo, exitProcess } from "./process_io.ts";
-import { run } from "./run.ts";
 
-const args = process.argv.slice(2);
-const example = fileURLToPath(new URL("example.pcap", import.meta.url));
-
-exitProcess(await run(args.length > 0 ? args : ["decode", example], createProcessIo()));
+if (process.argv.length > 2) await import("./main.ts");
+else await import("./tour.ts");

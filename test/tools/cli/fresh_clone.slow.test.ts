@@ -8,7 +8,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { DENO, Program } from "../../support/program.ts";
 
-const [, flags, main] = /^deno (run .+) (\S+) serve$/m.exec(readFileSync("README.md", "utf8"))!;
+const [, flags, main] = /^deno (run .+) (\S+) serve /m.exec(readFileSync("README.md", "utf8"))!;
 
 /** The copy is outside the repository, because Deno also looks for packages in parent folders. */
 function createClone() {

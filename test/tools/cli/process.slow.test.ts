@@ -162,7 +162,12 @@ describe("CLI sources on Deno", () => {
     spawnSync("node_modules/.bin/deno", ["run", ...args], { encoding: "utf8" });
   const main = "codec/tools/cli/main.ts";
   it("prints the same for npm start as the bundle does for the example capture", () => {
-    const { status, stdout, stderr } = deno(["--allow-read", "codec/tools/cli/start.ts"]);
+    const { status, stdout, stderr } = deno([
+      "--allow-read",
+      "codec/tools/cli/start.ts",
+      "decode",
+      EXAMPLE,
+    ]);
     expect([status, stderr]).toEqual([0, ""]);
     expect(stdout).toBe(node(["decode", EXAMPLE]).stdout);
   });
