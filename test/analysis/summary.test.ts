@@ -446,13 +446,12 @@ describe("Summary client statistics", () => {
       ["", 1],
     ]);
   });
-  it("does not attribute the forwarding broker's address or versions to a forwarded request", () => {
+  it("does not count a forwarded request for the client that first sent it", () => {
     const recorder = new Recorder();
     recorder.add(connectionEvent());
     recorder.apiVersions("broker", [[3, 0, 9]]);
     recorder.add(request({}, { ...metadata(12, "far"), enclosedBy: 1 }));
-    const far = recorder.summary.read().clients.find(({ clientId }) => clientId === "far");
-    expect([far!.addresses, far!.apis[0]!.outside]).toEqual([[], []]);
+    expect(recorder.summary.read().clients.map(({ clientId }) => clientId)).toEqual(["broker"]);
   });
   it("keeps at most 10,000 clients, 20 addresses and 10 software versions", () => {
     const recorder = new Recorder();

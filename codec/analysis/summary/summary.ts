@@ -144,7 +144,6 @@ export class Summary {
     if (event.kind === "connection") this.#addConnection(event, connection);
     else if (event.kind === "gap") this.#addGap(event);
     else if (event.kind === "sasl") this.#connections.markAsKafka(connection!);
-    else if (event.enclosedBy !== undefined) this.#addFrame(event, undefined, findErrors(event));
   }
 
   /** Returns the statistics for the events so far. It can be called at any time. */
@@ -238,14 +237,14 @@ export class Summary {
     return false;
   }
 
-  /** Counts a frame. One inside an Envelope has no `connection`, because a broker forwarded it. */
+  /** Counts a frame. `Traffic` omits those inside an Envelope, which would count twice. */
   #addFrame(
     frame: FrameEvent,
-    connection: Connection | undefined,
+    connection: Connection,
     errors: readonly ResponseError[],
     request?: Request,
   ): void {
-    if (connection) this.#connections.markAsKafka(connection);
+    this.#connections.markAsKafka(connection);
     const completesPair = this.#completesPair(frame);
     const api = completesPair || this.#matches ? this.#getApi(frame) : undefined;
     if (completesPair) api?.settleRequests(1);
@@ -253,14 +252,14 @@ export class Summary {
     if (this.#filter) findGroups(frame).forEach((id) => this.#budget.add(this.#matchedGroups, id));
     if (api) api.add(frame, errors);
     else this.#otherFrames++;
-    const { server, host } = connection ?? {};
-    if (server?.endpoint) this.#getBroker(server.name)?.add(frame, errors);
+    const { server, host } = connection;
+    if (server.endpoint) this.#getBroker(server.name)?.add(frame, errors);
 
     const { clientId } = frame.header;
     const client = clientId === undefined ? undefined : this.#getClient(clientId);
     client?.add(frame, errors);
     if (frame.direction === "request") {
-      client?.addRequest(frame, host || undefined, server?.versions);
+      client?.addRequest(frame, host || undefined, server.versions);
     }
 
     this.#topics.add(frame, errors, request);

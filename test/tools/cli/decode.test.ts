@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { utf8 } from "../../support/bytes.ts";
+import { readRepoFile } from "../../support/read_file.ts";
 import { readExample, readRecording, runCli, splitLines } from "./run_cli.ts";
 
 async function decodeExample(...args: string[]): Promise<string[]> {
@@ -250,5 +251,15 @@ describe("kafka-wire decode warnings", () => {
     expect(events.length).toBe(12);
     expect(splitLines(err).length).toBe(11);
     expect(splitLines(err).at(-1)).toBe('Suppressed 2 more warnings with code "unanswered".');
+  });
+});
+
+describe("kafka-wire decode --summary of forwarded requests", () => {
+  it("counts each Envelope once, as diagnose does", async () => {
+    const files = { a: await readRepoFile("test/fixtures/captures/broker-4.4/describe.pcap") };
+    const { out } = await runCli(["decode", "--summary", "a"], files);
+    expect(out).toContain("Envelope");
+    expect(out).toContain("96 requests, 96 responses");
+    expect((await runCli(["diagnose", "a"], files)).out).toContain("96 requests and 96 responses");
   });
 });
