@@ -154,4 +154,15 @@ describe("The diagnosis of a damaged recording", () => {
     expect(await readAdvice(recording.filter((packet) => packet !== lost)))
       .toEqual(["Give tcpdump a larger buffer (-B) or a narrower filter."]);
   });
+
+  it("advises where to capture if NAT gives the two directions different addresses", async () => {
+    const translated = recording.map((packet) => {
+      const data = Uint8Array.from(packet.data);
+      if (isToBroker(packet)) data.set([172, 17, 0, 2], 30);
+      return { ...packet, data };
+    });
+    const [advice] = await readAdvice(translated);
+    expect(advice).toContain("network namespace");
+    expect(advice).not.toContain("buffer");
+  });
 });

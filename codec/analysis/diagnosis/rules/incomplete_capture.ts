@@ -15,12 +15,15 @@ const MIN_ONE_WAY_FRAMES = 3;
 /** TLS connections that ended for these reasons carried no application data. */
 const EMPTY_TLS_REASONS = ["no-server-hello", "other-protocol", "handshake-failed", "no-data"];
 const BUFFER = "Give tcpdump a larger buffer (-B) or a narrower filter.";
+const BOTH_DIRECTIONS =
+  "Capture both directions. On a host with containers, NAT can give them different addresses, so " +
+  "capture in the network namespace of the client's or the broker's container.";
 const LIST = "This command lists what is affected.";
 
 /** For each flaw, what is counted, what happened to it, and the advice. */
 const FLAWS = {
   "tls": ["TLS connection", "could not be decrypted", "Pass a key log with --keylog."],
-  "one-way": ["connection", "had messages in only one direction", "Capture both directions."],
+  "one-way": ["connection", "had messages in only one direction", BOTH_DIRECTIONS],
   "snaplen": [
     "place",
     "lacked data because of the snap length",
@@ -46,6 +49,7 @@ export class IncompleteCapture extends Rule {
   readonly check = undefined;
   readonly #evidence = new Evidence();
   readonly #counts = new Map<Flaw, number>();
+  readonly #losses = new Evidence();
   #tlsAdvice: string | undefined;
 
   onEvent(event: CaptureEvent, time: number, connection: Connection | undefined): void {
@@ -58,6 +62,7 @@ export class IncompleteCapture extends Rule {
     if (flaw === undefined) return;
     increment(this.#counts, flaw);
     this.#evidence.add({ id: event.id, time });
+    if (flaw === "lost-segment" && connection) this.#losses.add({ id: event.id, time, connection });
   }
 
   onClose(connection: Connection, { closedBy }: Closure): void {
@@ -71,12 +76,14 @@ export class IncompleteCapture extends Rule {
     increment(counts, "one-way", connections.listOpen().filter(isOneWay).length);
     increment(counts, "dropped", statistics?.lostPackets ?? 0);
     increment(counts, "unreadable", unsupportedLinkPackets + unreadablePackets);
+    const specificAdvice: { [flaw in Flaw]?: string | false | undefined } = {
+      "tls": this.#tlsAdvice,
+      // Acknowledgements make a missing direction look like lost packets, but no buffer would help.
+      "lost-segment": this.#lacksDirections() && BOTH_DIRECTIONS,
+    };
     const flaws = [...counts].filter(([, count]) => count > 0).map(([flaw, count]) => {
       const [noun, problem, advice] = FLAWS[flaw];
-      return [
-        `${formatCount(count, noun)} ${problem}.`,
-        flaw === "tls" && this.#tlsAdvice || advice,
-      ];
+      return [`${formatCount(count, noun)} ${problem}.`, specificAdvice[flaw] || advice];
     });
     if (isIncomplete) {
       flaws.push([
@@ -97,6 +104,13 @@ export class IncompleteCapture extends Rule {
         : undefined,
       evidence: this.#evidence,
     }];
+  }
+
+  /** Returns whether most of the connections that lack data have no message in one direction. */
+  #lacksDirections(): boolean {
+    const all = [...this.#losses.connections];
+    const oneWay = all.filter(({ requests, responses }) => requests === 0 || responses === 0);
+    return oneWay.length > all.length / 2;
   }
 }
 
