@@ -30,6 +30,7 @@ export class FilterBar {
     const options = FILTER_FIELDS.map(([name, description]) => new Option(description, name));
     byId("filter-fields").append(...options);
     onSubmit("filter-form", () => actions.updateQuery({ filter: this.#input.value }));
+    this.#input.addEventListener("input", () => this.#renderHint());
     this.#errorsOnly.addEventListener("change", () => {
       void actions.updateQuery({ isErrorsOnly: this.#errorsOnly.checked });
     });
@@ -84,6 +85,13 @@ export class FilterBar {
     setInputError("filter", state.filterError);
     byId("filter-clear").hidden = filter === "";
     if (state.sourceId !== previous.sourceId || filter !== oldFilter) this.#input.value = filter;
+    this.#renderHint();
+  }
+
+  /** A filter is not applied while it is typed, because it may have to read the whole file again. */
+  #renderHint(): void {
+    const { filter } = getCurrentSource(this.#actions.state)?.query ?? ALL_EVENTS;
+    byId("filter-hint").hidden = this.#input.value === filter;
   }
 
   #apply(filter: string): void {

@@ -203,7 +203,7 @@ export class TimelineView {
         size: 44,
         space: 22,
         incrs: WHOLE_STEPS,
-        ...(metric === "members" && { splits: [] }),
+        splits: (_plot, _axis, _min, max, step) => metric === "members" ? [] : listTicks(max, step),
         values: (_plot, ticks) => ticks.map((tick) => COMPACT_NUMBERS.format(tick)),
       }],
       series: [
@@ -288,6 +288,16 @@ const BARS = {
   points: { show: false },
 };
 const COMPACT_NUMBERS = new Intl.NumberFormat("en", { notation: "compact" });
+
+/**
+ * Returns the ticks of an axis from 0 to `max`. On a low chart, uPlot's `step` can exceed `max`,
+ * which would leave only 0. The second tick is then `max`, rounded down to one significant digit.
+ */
+function listTicks(max: number, step: number): number[] {
+  if (step <= max) return Array.from({ length: Math.floor(max / step) + 1 }, (_, i) => i * step);
+  const unit = 10 ** Math.floor(Math.log10(max));
+  return [0, Math.floor(max / unit) * unit];
+}
 
 /** The last colour is grey, for the series that combines the rest. */
 function getColorName({ series }: AnyChart, i: number): string {

@@ -141,7 +141,7 @@ export class SpanTree implements ByteAnnotations {
     return {
       label: typeof name === "number" ? `[${name}]` : name,
       type,
-      value: typeof name === "number" && count > 0 ? this.#previewFields(i) : this.#formatValue(i),
+      value: this.#formatValue(i) || this.#previewFields(i),
       range: { start, end },
       path: isBodyField ? path : undefined,
       doc: findFieldDoc(this.#schemaNames[part], path),
@@ -154,10 +154,18 @@ export class SpanTree implements ByteAnnotations {
     };
   }
 
-  /** Returns the first fields of an array element, which usually identify it. */
+  /**
+   * Returns the first fields of an array element, which usually identify it, and the first tagged
+   * fields of any struct. A tagged field such as a pod is sent only if it is set, and is easy to
+   * miss, because it comes last and one level deeper.
+   */
   #previewFields(parent: number): string {
     const spans = this.#spans;
-    return this.#listChildren(parent).slice(0, PREVIEW_FIELDS)
+    const listFirst = (i: number) => this.#listChildren(i).slice(0, PREVIEW_FIELDS);
+    const isElement = typeof spans[parent]!.path.at(-1) === "number";
+    const tagged = [parent, ...this.#listChildren(parent)]
+      .filter((i) => spans[i]!.type === "tagged fields");
+    return [...isElement ? [parent] : [], ...tagged].flatMap(listFirst)
       .filter((i) => spans[i]!.value !== undefined)
       .map((i) => `${spans[i]!.path.at(-1)}=${this.#formatValue(i)}`).join(" ");
   }

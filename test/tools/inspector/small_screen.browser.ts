@@ -1,0 +1,71 @@
+/// <reference lib="dom" />
+
+import { expect } from "vitest";
+import { eventually } from "../../interop/eventually.ts";
+import { captureResponses, node } from "../cli/pod_fixtures.ts";
+import { browserTest, openInspector, REGISTRATION_CAPTURE } from "./inspector_page.ts";
+
+const LAPTOP = { viewport: { width: 1366, height: 768 } };
+
+browserTest("Each option is on the same line as its label", async () => {
+  const { page } = await openInspector(LAPTOP);
+  const separated = await page.locator("#options label").evaluateAll((labels: HTMLLabelElement[]) =>
+    labels.filter((label) =>
+      label.control!.getBoundingClientRect().top >= label.getBoundingClientRect().bottom
+    ).map((label) => label.textContent)
+  );
+  expect(separated).toEqual([]);
+});
+
+browserTest("A pod is shown without expanding the tagged fields", async () => {
+  const inspector = await openInspector(LAPTOP);
+  await inspector.open(REGISTRATION_CAPTURE);
+  await inspector.applyFilter("message.pod");
+  await inspector.selectRow("BrokerRegistration");
+  expect(await inspector.field("body").innerText()).toContain('pod="blue"');
+
+  const brokers = [node(1, "main")];
+  const message = {
+    clusterId: "c",
+    controllerId: 1,
+    brokers,
+    topics: [],
+    throttleTimeMs: 0,
+    errorCode: 0,
+  };
+  const bytes = captureResponses({ server: 1, apiKey: 3, version: 13, message });
+  await inspector.drop({ name: "metadata.pcap", bytes });
+  await inspector.selectRow(/←.*Metadata v13/);
+  expect(await inspector.field("[0]").innerText()).toContain('pod="main"');
+});
+
+browserTest("A low chart has a number above 0 on its axis", async () => {
+  const inspector = await openInspector(LAPTOP);
+  // Text cannot be read from a canvas, so each one notes the last number on its vertical axis.
+  await inspector.page.evaluate(() => {
+    const { prototype } = CanvasRenderingContext2D;
+    const { fillText } = prototype;
+    prototype.fillText = function (text, x, y) {
+      if (this.textAlign === "right") this.canvas.dataset["top"] = text;
+      fillText.call(this, text, x, y);
+    };
+  });
+  await inspector.open("test/fixtures/captures/incidents/rebalance-storm.pcap.gz");
+  const readTops = () =>
+    inspector.page.locator("canvas[data-top]")
+      .evaluateAll((all) => all.map(({ dataset }) => dataset["top"]));
+  await eventually(async () =>
+    expect(await readTops()).toEqual(Array(4).fill(expect.stringMatching(/^[1-9]/)))
+  );
+});
+
+browserTest("The filter says that it needs Enter until its text is applied", async () => {
+  const inspector = await openInspector(LAPTOP);
+  await inspector.open(REGISTRATION_CAPTURE);
+  const hint = inspector.page.getByText("Press Enter to apply");
+  expect(await hint.isVisible()).toBe(false);
+  await inspector.page.fill("#filter", "error");
+  expect(await hint.isVisible()).toBe(true);
+  await inspector.page.press("#filter", "Enter");
+  await hint.waitFor({ state: "hidden" });
+});
