@@ -1,5 +1,6 @@
 // Prints live traffic as `kafka-wire decode` prints a capture.
 
+import { UnnamedTopics } from "../../analysis/filter/unnamed_topics.ts";
 import { EventFormatter, parseFilter } from "../../analysis/mod.ts";
 import {
   type CaptureEvent,
@@ -39,7 +40,10 @@ export class TrafficLog {
     } as const;
     this.tracker = new KafkaTracker(registry, options);
     const { statistics } = this.tracker;
-    const matchesFilter = parseFilter(args.get("filter") ?? "", { statistics });
+    const filter = args.get("filter") ?? "";
+    const matchesFilter = parseFilter(filter, { statistics });
+    const unnamedTopics = new UnnamedTopics(filter);
+    let hint: readonly string[] = [];
     const formatter = new EventFormatter({
       ...output.textOptions,
       details: parseDetails(args),
@@ -51,6 +55,11 @@ export class TrafficLog {
       for (let event of events) {
         if (event.kind === "message") event = await openBatches(event, registry, options);
         await output.print(format(event, matchesFilter(event)));
+        // A live log may never end, so its hint is printed as soon as there is one.
+        if (hint.length > 0) continue;
+        unnamedTopics.add(event);
+        hint = unnamedTopics.explain();
+        for (const line of hint) output.printError(line);
       }
     };
   }

@@ -122,7 +122,7 @@ export interface Progress {
   /** Changes whenever rows that the page has cached may be out of date. */
   readonly generation: number;
   readonly error?: string | undefined;
-  /** Explains why there are no Kafka messages, or why none are listed. */
+  /** Explains why there are no Kafka messages, or why some or all are not listed. */
   readonly emptyNotice?: readonly string[];
 }
 

@@ -263,3 +263,22 @@ describe("kafka-wire decode --summary of forwarded requests", () => {
     expect((await runCli(["diagnose", "a"], files)).out).toContain("96 requests and 96 responses");
   });
 });
+
+describe("kafka-wire decode --filter with a topic that is known only by ID", () => {
+  const id = "5fcoOTD4RIaalwEIYE4MZw";
+  async function readErrors(...args: string[]): Promise<string> {
+    const a = await readRepoFile("test/fixtures/captures/incidents/late-lag.pcap.gz");
+    return (await runCli(["decode", "--filter", ...args, "a"], { a })).err;
+  }
+
+  it("lists the ID if the filter has a name", async () => {
+    for (const args of [["topic==lag2"], ["Fetch && Topic~lag"], ["topic!=lag2", "--summary"]]) {
+      expect(await readErrors(...args)).toMatch(new RegExp(`known only by ID.*${id}`));
+    }
+  });
+  it("has no hint if the filter has that ID, or no name", async () => {
+    for (const filter of [`topic==${id}`, `topic==lag2 || topic==${id}`, "topic && Fetch"]) {
+      expect(await readErrors(filter)).not.toContain("only by ID");
+    }
+  });
+});

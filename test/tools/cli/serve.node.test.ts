@@ -84,6 +84,18 @@ describe("kafka-wire serve", () => {
     expect(printed.out + printed.err).not.toContain("secret");
   });
 
+  it("prints one hint if its filter meets a topic that is known only by ID", async () => {
+    const topicId = "5fcoOTD4RIaalwEIYE4MZw";
+    for (const [topic, hints] of [[{ name: null, topicId }, 1], [{ name: "orders" }, 0]] as const) {
+      const { printed, ports, stop } = await serve("--log", "--filter", "topic==orders");
+      const client = await connectBroker({ host, port: ports[0]!, tls: false });
+      await client.call(Metadata, { topics: [topic] });
+      await client.close();
+      await stop();
+      expect(printed.err.match(/known only by ID/g) ?? []).toHaveLength(hints);
+    }
+  });
+
   it("prints why it has closed a connection", async () => {
     const { printed, ports, stop } = await serve();
     const socket = connect(ports[0]!, host);

@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { expect } from "vitest";
+import { eventually } from "../../interop/eventually.ts";
 import { browserTest, LOGS, openInspector, REGISTRATION_CAPTURE } from "./inspector_page.ts";
 
 browserTest("An empty list explains itself", async () => {
@@ -45,4 +46,19 @@ browserTest("The topic of a log segment is detected, and can be overridden", asy
   await inspector.page.click("#reload");
   await inspector.waitForText("#events .title", /^record$/);
   expect(await inspector.getText("#events")).not.toMatch(/OffsetCommit|Group/);
+});
+
+browserTest("A filter or search by name points out a topic that is known only by ID", async () => {
+  const id = "be2iomf1TyiKH1V2TFv_UA";
+  const inspector = await openInspector();
+  await inspector.open("test/fixtures/captures/incidents/write-denied-topic-id.pcap.gz");
+  const readNotice = () => inspector.getText("#empty-notice");
+  for (const filter of ["topic==orders", "orders"]) {
+    await inspector.applyFilter(filter);
+    await eventually(async () =>
+      expect(await readNotice()).toMatch(new RegExp(`known only by ID.*${id}`))
+    );
+    await inspector.applyFilter(`topic==${id}`);
+    await eventually(async () => expect(await readNotice()).toBe(""));
+  }
 });

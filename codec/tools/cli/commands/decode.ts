@@ -1,4 +1,5 @@
 import { filterFields, filterKeywords } from "../../../analysis/filter/fields.ts";
+import { UnnamedTopics } from "../../../analysis/filter/unnamed_topics.ts";
 import {
   EventFormatter,
   type EventFormatterOptions,
@@ -127,6 +128,7 @@ async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<nu
   const { input, reading } = await openCapture(args, io, output, options);
   const { statistics } = reading;
   const matchesFilter = parseFilter(filter, { statistics });
+  const unnamedTopics = new UnnamedTopics(filter);
   const textOptions = { ...output.textOptions, details, time, statistics };
   const outputFormat = createOutputFormat(args, reading, textOptions);
   let events = 0;
@@ -134,6 +136,7 @@ async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<nu
   let hasUnreadable = false;
   await input.print(reading, (event) => {
     const matches = matchesFilter(event);
+    unnamedTopics.add(event);
     events++;
     if (matches) matchingEvents++;
     hasUnreadable ||= isUnreadable(event);
@@ -142,6 +145,7 @@ async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<nu
   });
   await output.print(outputFormat.flush());
   if (events > 0 && matchingEvents === 0) output.printError(explainEmptyFilter(events));
+  for (const line of unnamedTopics.explain()) output.printError(line);
   if (hasUnreadable && args.has("request-log")) {
     output.printError(
       "The request log is incomplete, because some traffic could not be decoded. To see why, run " +

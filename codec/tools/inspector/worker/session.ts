@@ -3,6 +3,7 @@ import { summarize } from "../../../analysis/diagnosis/format_diagnosis.ts";
 import type { Finding } from "../../../analysis/diagnosis/types.ts";
 import { joinSentences } from "../../../analysis/diagnosis/wording.ts";
 import { parseFilter } from "../../../analysis/filter/filter.ts";
+import { explainUnnamedTopics, UnnamedTopics } from "../../../analysis/filter/unnamed_topics.ts";
 import { formatSummary } from "../../../analysis/summary/format_summary.ts";
 import { explainEmptyCapture } from "../../../analysis/summary/skipped.ts";
 import { Summary } from "../../../analysis/summary/summary.ts";
@@ -75,6 +76,8 @@ interface FilterRun {
   state: "running" | "done" | "cancelled";
   bytesRead: number;
   readonly matches: number[];
+  /** Explains which events the filter may have missed. */
+  hint: readonly string[];
 }
 
 /** An open source. It is read once into an index, which then serves the page's calls. */
@@ -378,7 +381,16 @@ export class Session implements SessionApi {
     if (expression.trim() === "") return;
     // While the source is being read, nothing matches. `read` applies the filter at the end.
     const matches = this.#phase === "reading" ? [] : filterIndex(this.#index, expression);
-    this.#filter = { state: matches ? "done" : "running", bytesRead: 0, matches: matches ?? [] };
+    // Any word of a search may be the name of a topic.
+    const hint = parseSearch(expression)
+      ? explainUnnamedTopics(this.#index.topics.listUnnamed(), expression)
+      : [];
+    this.#filter = {
+      state: matches ? "done" : "running",
+      bytesRead: 0,
+      matches: matches ?? [],
+      hint,
+    };
     if (!matches) void this.#filterSource(expression, this.#filter);
   }
 
@@ -392,16 +404,20 @@ export class Session implements SessionApi {
     try {
       const filter = parseFilter(expression, { statistics: { start: this.#index.startTime } });
       const options = { ...this.#options, keepRaw: "on-error", records: "internal" } as const;
+      const unnamedTopics = new UnnamedTopics(expression);
       let row = 0;
       for await (const event of decodeSource(this.#source, options, onRead)) {
         if (run.state !== "running" || row >= this.#index.length) break;
         if (event.id !== this.#index.columns.id.get(row)) continue; // A record that is not listed.
-        if (filter(event.kind === "message" ? this.#index.topics.addNamesTo(event) : event)) {
+        const named = event.kind === "message" ? this.#index.topics.addNamesTo(event) : event;
+        unnamedTopics.add(named);
+        if (filter(named)) {
           run.matches.push(row);
           this.#list.addMatch(row);
         }
         row++;
       }
+      run.hint = unnamedTopics.explain();
     } catch (error) {
       this.#error = describeError(error);
     }
@@ -437,6 +453,7 @@ export class Session implements SessionApi {
       emptyNotice: [
         ...this.#emptyReasons,
         ...phase === "done" ? this.#list.explainEmpty(this.#filter?.matches) : [],
+        ...this.#filter?.hint ?? [],
       ],
     });
   }

@@ -42,6 +42,11 @@ export class Topics {
     return [...this.#names].filter(([id]) => this.#ids.has(id));
   }
 
+  /** Returns the IDs whose names are neither stated nor inferred. */
+  listUnnamed(): string[] {
+    return [...this.#ids].filter((id) => this.resolve(id) === id);
+  }
+
   /** Returns the name for an ID, if there is one. It returns anything else as it is. */
   resolve(topic: string): string {
     return this.#names.get(topic) ?? this.#analysed?.resolve(topic) ?? topic;
