@@ -1,3 +1,4 @@
+import { quoteName } from "../analysis/text/strings.ts";
 import { resolveClientOptions } from "../client/cluster_client/options.ts";
 import { checkBrokers } from "./brokers.ts";
 import { checkCoordinator } from "./coordinators.ts";
@@ -29,7 +30,7 @@ const SEVERITIES = ["error", "warning", "info"];
  * const { brokers, bootstrapServers } = new FakeCluster({ topics: [{ name: "orders" }] });
  * const dialer = memoryDial(brokers);
  * const { findings } = await checkCluster({ dialer, bootstrapServers, topics: ["ordres"] });
- * assert.equal(findings[0]?.title, "Topic ordres does not exist");
+ * assert.equal(findings[0]?.title, 'Topic "ordres" does not exist');
  * ```
  *
  * @experimental
@@ -79,7 +80,7 @@ async function runSteps(session: Session, clientId: string | undefined): Promise
     transactionalId !== undefined && findCoordinator("transaction", transactionalId),
   ]);
   const group = groupId !== undefined && hasCoordinator
-    ? await session.attempt(`Group ${groupId}`, () => checkGroup(session, groupId))
+    ? await session.attempt(`Group ${quoteName(groupId)}`, () => checkGroup(session, groupId))
     : undefined;
 
   const names = [...new Set([...topics, ...group?.topics ?? []])];
@@ -92,7 +93,7 @@ async function runSteps(session: Session, clientId: string | undefined): Promise
   const clientIds = [clientId, ...group?.members.map((member) => member.clientId) ?? []];
   await session.attempt("Quotas", () => checkQuotas(session, clientIds));
 
-  const progress = `The progress of group ${groupId}`;
+  const progress = `The progress of group ${quoteName(groupId ?? "")}`;
   const groupTopics = new Set(group?.topics);
   const read = partitions.filter(({ topic }) => groupTopics.has(topic));
   if (names.length === 0) {

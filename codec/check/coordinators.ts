@@ -1,5 +1,6 @@
 // Checks that groups and transactions have a coordinator.
 
+import { quoteName } from "../analysis/text/strings.ts";
 import { formatCount } from "../capture/format.ts";
 import { OFFSETS_TOPIC } from "../client/admin/groups.ts";
 import { fetchMetadata } from "../client/admin/metadata.ts";
@@ -43,7 +44,7 @@ export async function checkCoordinator(
   brokerCount: number,
 ): Promise<boolean> {
   const { keyType, noun, permission, topic, setting, effect } = KINDS[kind];
-  const subject = key === undefined ? "consumer groups" : `${noun} ${key}`;
+  const subject = key === undefined ? "consumer groups" : `${noun} ${quoteName(key)}`;
   const factor = Number(session.getBrokerConfig(setting));
   let result!: { readonly errorCode: number; readonly nodeId: number };
   await session.watch(CREATION_MS, async () => {

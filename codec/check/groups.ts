@@ -1,5 +1,6 @@
 // Checks that a consumer can join its group.
 
+import { quoteName } from "../analysis/text/strings.ts";
 import { describeMembers, findCommitted, type Group, toRoute } from "../client/admin/groups.ts";
 import { hasErrorCode } from "../client/errors/client_error.ts";
 import { createResponseError } from "../client/errors/response_errors.ts";
@@ -37,7 +38,7 @@ export async function checkGroup(
   session: Session,
   groupId: string,
 ): Promise<ReadingGroup | undefined> {
-  const permission = `The permission to join group ${groupId}`;
+  const permission = `The permission to join group ${quoteName(groupId)}`;
   await session.attempt(permission, () => checkPermission(session, groupId, permission));
   const { groupProtocol } = session.settings;
   const setting = groupProtocol === "consumer" ? "group.protocol" : "session.timeout.ms";
@@ -59,16 +60,20 @@ export async function checkGroup(
   if (type && type !== "classic") {
     const api = DESCRIBE_APIS.get(type);
     const obstacle = api ? `the broker does not support ${api}` : "the check does not cover those";
-    session.skip(`Group ${groupId}`, "unsupported", `it is a ${type} group, and ${obstacle}`);
+    session.skip(
+      `Group ${quoteName(groupId)}`,
+      "unsupported",
+      `it is a ${type} group, and ${obstacle}`,
+    );
     return undefined;
   }
   const [similar] = suggestNames(groupId, groups.map((it) => it.groupId));
   session.report({
     kind: "unknown-group",
     severity: "warning",
-    title: `Group ${groupId} does not exist`,
+    title: `Group ${quoteName(groupId)} does not exist`,
     detail: "No consumer has joined it yet, or it has had none for offsets.retention.minutes.",
-    advice: (similar === undefined ? "" : `Did you mean ${similar}? `) + START_ADVICE,
+    advice: (similar === undefined ? "" : `Did you mean ${quoteName(similar)}? `) + START_ADVICE,
   });
 }
 
@@ -88,7 +93,7 @@ async function checkPermission(session: Session, groupId: string, subject: strin
   session.report({
     kind: "authorization-failure",
     severity: "error",
-    title: `This user may not join group ${groupId}`,
+    title: `This user may not join group ${quoteName(groupId)}`,
     detail: "It may only describe it. A consumer would receive GROUP_AUTHORIZATION_FAILED.",
     advice: "Add an ACL that allows Read on the group.",
   });
@@ -135,9 +140,9 @@ async function findTopics(session: Session, group: Group): Promise<ReadingGroup>
     session.report({
       kind: "unread-topic",
       severity: "info",
-      title: `Group ${group.groupId} does not read ${formatList(unread)}`,
+      title: `Group ${quoteName(group.groupId)} does not read ${formatList(unread.map(quoteName))}`,
       detail: `${isSubscribed ? "Its members subscribe to" : "It has committed offsets for"} ` +
-        `${formatList(topics)}, so only that counts towards its lag.`,
+        `${formatList(topics.map(quoteName))}, so only that counts towards its lag.`,
       advice: "This is normal for a topic that the application writes to. Otherwise check the " +
         "consumers' topics.",
     });

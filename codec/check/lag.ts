@@ -5,6 +5,7 @@
 // commit. The age of the uncommitted records cannot replace the wait: they are also old while a
 // healthy consumer works through a backlog.
 
+import { quoteName } from "../analysis/text/strings.ts";
 import { formatCount, formatNumber } from "../capture/format.ts";
 import type { Member } from "../client/admin/groups.ts";
 import { formatPartition } from "../client/cluster/partitions.ts";
@@ -99,7 +100,8 @@ export async function checkLag(
   const backlogs = listBacklogs(samples);
   if (backlogs.length === 0) {
     return session.pass(
-      `The members of group ${groupId} keep up with what they can read, at ${formatLag(last)}`,
+      `The members of group ${quoteName(groupId)} keep up with what they can read, at ` +
+        formatLag(last),
     );
   }
   const moving = backlogs.filter(({ hasTrend }) => hasTrend);
@@ -127,7 +129,7 @@ export async function checkLag(
   if (still.length === 0) return;
   const stillMs = still.reduce((longest, it) => Math.max(longest, it.stillMs), 0);
   session.skip(
-    `Whether group ${groupId} makes progress in ${listNames(still)}`,
+    `Whether group ${quoteName(groupId)} makes progress in ${listNames(still)}`,
     "undecided",
     `it has ${formatLag(last)}, and no commit for ${formatSeconds(stillMs)}. ${doubt}`,
   );
@@ -148,7 +150,7 @@ function reportStuck(session: Session, last: Sample, stuck: readonly Backlog[]):
   session.report({
     kind: "stuck-consumer",
     severity: "warning",
-    title: `Group ${last.groupId} makes no progress in ${listNames(stuck)}, and has ` +
+    title: `Group ${quoteName(last.groupId)} makes no progress in ${listNames(stuck)}, and has ` +
       formatLag(last),
     detail: `${name} ends at ${end}, and the group has had ${state} there for ` +
       `${formatSeconds(stillMs)}. It is assigned to ${describeMember(owner)}.`,
@@ -175,12 +177,12 @@ function checkTrend(
   const [before, after] = [findLowest(lags.slice(0, half)), findLowest(lags.slice(-half))];
   const change = `its lag${moving.length < names.length ? ` in ${listNames(moving)}` : ""} ` +
     `has gone from ${formatNumber(before)} to ${formatNumber(after)}`;
-  if (after < before) return session.pass(`Group ${groupId} is catching up: ${change}`);
+  if (after < before) return session.pass(`Group ${quoteName(groupId)} is catching up: ${change}`);
   const trend = after > before ? "falling behind" : "not catching up";
   session.report({
     kind: "consumer-lag",
     severity: "warning",
-    title: `Group ${groupId} is ${trend}: ${change}`,
+    title: `Group ${quoteName(groupId)} is ${trend}: ${change}`,
     detail: `It commits, but for ${formatSeconds(getSpanMs(samples))} its ` +
       `${formatCount(members.length, "member")} did not read faster than the producers wrote.`,
     advice: "Make the handlers faster or concurrent" +

@@ -1,5 +1,6 @@
 // Names the members of a group, so that one that does not belong there stands out.
 
+import { quoteName } from "../analysis/text/strings.ts";
 import { formatCount } from "../capture/format.ts";
 import type { Member } from "../client/admin/groups.ts";
 import { formatList } from "../protocol/format_list.ts";
@@ -27,10 +28,10 @@ export function describeClients(members: readonly Member[]): string {
     ...groupBy(members, ({ clientId }) => clientId.replace(GENERATED_SUFFIX, "")).values(),
   ].sort((a, b) => a.length - b.length);
   const listed = applications.slice(0, MAX_LISTED_APPLICATIONS).map((similar) => {
-    const clientIds = listRarestFirst(similar.map(({ clientId }) => clientId || '""'));
+    const clientIds = listRarestFirst(similar.map(({ clientId }) => clientId));
     const hosts = listRarestFirst(similar.map(({ host }) => host));
     const count = similar.length > 1 ? ` (${formatCount(similar.length, "member")})` : "";
-    return `${formatList(clientIds)} at ${formatList(hosts)}${count}`;
+    return `${formatList(clientIds.map(quoteName))} at ${formatList(hosts)}${count}`;
   });
   const { length: omitted } = applications.slice(MAX_LISTED_APPLICATIONS).flat();
   if (omitted > 0) listed.push(`and ${formatCount(omitted, "other member")}`);

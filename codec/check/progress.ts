@@ -1,5 +1,6 @@
 // Watches a group until its lag can be judged, and judges its offsets and its members.
 
+import { quoteName } from "../analysis/text/strings.ts";
 import { formatCount } from "../capture/format.ts";
 import { describeMembers, findCommitted } from "../client/admin/groups.ts";
 import type { LedPartition } from "../client/admin/offsets.ts";
@@ -42,7 +43,7 @@ export async function checkProgress(
 ): Promise<void> {
   const { settings } = session;
   const names = partitions.map(formatPartition);
-  const offsets = new OffsetReader(session, `The lag of group ${groupId}`, partitions);
+  const offsets = new OffsetReader(session, `The lag of group ${quoteName(groupId)}`, partitions);
   const starts = await offsets.read(OffsetSpec.EARLIEST);
   const goals = await offsets.read(OffsetSpec.LATEST, IsolationLevel.READ_COMMITTED);
   let samples: Sample[] = [];
@@ -81,8 +82,8 @@ export async function checkProgress(
   if (awaited.length > 0) session.extendDeadline(maxWaitMs);
   if (awaited.length > 0 && session.hasTimeFor(MIN_WAIT_MS)) {
     settings.onWait?.(escapeControls(
-      `Group ${groupId} has ${formatLag(samples.at(-1)!)}, and may only commit rarely. Waiting ` +
-        `for its commits in ${listNames(awaited)}, up to ` +
+      `Group ${quoteName(groupId)} has ${formatLag(samples.at(-1)!)}, and may only commit ` +
+        `rarely. Waiting for its commits in ${listNames(awaited)}, up to ` +
         `${formatSeconds(getCommitLimitMs(settings))} for each.`,
     ));
     await session.watch(maxWaitMs, async () => await addSample() || listNeeded().length === 0);
@@ -120,7 +121,8 @@ function checkOffsets(session: Session, { groupId, partitions }: Sample): void {
     session.report({
       kind: "skipped-records",
       severity: "error",
-      title: `Retention has passed the offsets of group ${groupId} in ${listNames(passed)}`,
+      title: `Retention has passed the offsets of group ${quoteName(groupId)} in ` +
+        listNames(passed),
       detail: `It has committed ${committed} in ${name}, whose log now starts at ${start}. The ` +
         "records between were deleted unread. A consumer receives OFFSET_OUT_OF_RANGE.",
       advice: "Reset the offsets to the start, because auto.offset.reset=latest would skip the " +
@@ -133,7 +135,7 @@ function checkOffsets(session: Session, { groupId, partitions }: Sample): void {
     session.report({
       kind: "lost-records",
       severity: "error",
-      title: `The offsets of group ${groupId} are beyond the end of ${listNames(ahead)}`,
+      title: `The offsets of group ${quoteName(groupId)} are beyond the end of ${listNames(ahead)}`,
       detail: `It has committed ${committed} in ${name}, which ends at ${end}. The topic was ` +
         "recreated or truncated, or the offset comes from another cluster.",
       advice: "Stop the consumers, and reset the group's offsets. Otherwise it can skip records.",
@@ -147,10 +149,10 @@ function checkMembers(session: Session, samples: readonly Sample[]): boolean {
   const { groupId, partitions, names } = last;
   const lag = formatLag(last);
   if (last.members.length === 0) {
-    const title = `Group ${groupId} has no members, and ${lag}`;
+    const title = `Group ${quoteName(groupId)} has no members, and ${lag}`;
     const isNew = partitions.every(({ committed }) => committed === undefined);
     if (partitions.length === 0) {
-      session.skip(`Group ${groupId}`, "unknown", `it has no members, and ${lag}`);
+      session.skip(`Group ${quoteName(groupId)}`, "unknown", `it has no members, and ${lag}`);
     } else if (partitions.every((it) => getLag(it) <= MARKER)) session.pass(title);
     else {
       session.report({
@@ -169,7 +171,7 @@ function checkMembers(session: Session, samples: readonly Sample[]): boolean {
     session.report({
       kind: "slow-rebalance",
       severity: "warning",
-      title: `Group ${groupId} is rebalancing, and has ${lag}`,
+      title: `Group ${quoteName(groupId)} is rebalancing, and has ${lag}`,
       detail: `It has ${formatCount(last.members.length, "member")}, and was not stable for most ` +
         `of ${formatSeconds(getSpanMs(samples))}. Its state is ${last.state}.` +
         describeClients(last.members),
@@ -185,12 +187,14 @@ function checkMembers(session: Session, samples: readonly Sample[]): boolean {
   const size = formatCount(members.length, "member");
   const clients = describeClients(members);
   if (unassigned.length > 0) {
-    const subscriptions = [...new Set(members.map((it) => `[${formatList(it.topics)}]`))];
+    const subscriptions = [
+      ...new Set(members.map((it) => `[${formatList(it.topics.map(quoteName))}]`)),
+    ];
     const differ = subscriptions.length > 1;
     session.report({
       kind: "uneven-assignment",
       severity: "warning",
-      title: `No member of group ${groupId} reads ${formatList(unassigned)}` +
+      title: `No member of group ${quoteName(groupId)} reads ${formatList(unassigned)}` +
         (differ ? ", and its members subscribe to different topics" : ""),
       detail: `It has ${size}, with subscriptions to ${formatList(subscriptions)}.${clients}`,
       advice: differ
@@ -206,15 +210,16 @@ function checkMembers(session: Session, samples: readonly Sample[]): boolean {
     session.report({
       kind: "uneven-assignment",
       severity: "warning",
-      title: `Group ${groupId} has ${size} for ${formatCount(assigned.size, "partition")}, and ` +
-        `${idle.length} without a partition`,
+      title: `Group ${quoteName(groupId)} has ${size} for ` +
+        `${formatCount(assigned.size, "partition")}, and ${idle.length} without a partition`,
       detail: "Each partition goes to one member, so no records reach " +
         `${formatList(idle.map(describeMember))}.${clients}`,
       advice: "If they are different applications that should each receive every record, give " +
         "each a group.id of its own. To use more consumers of one application, add partitions.",
     });
   } else {
-    const title = `Group ${groupId} is stable with ${size}, and every partition is assigned`;
+    const title = `Group ${quoteName(groupId)} is stable with ${size}, ` +
+      "and every partition is assigned";
     session.pass(clients ? `${title}.${clients}` : title);
   }
   return true;

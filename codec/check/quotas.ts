@@ -1,5 +1,6 @@
 // Finds the client quotas that apply (KIP-546). A broker only lists the stored ones.
 
+import { quoteName } from "../analysis/text/strings.ts";
 import { formatNumber } from "../capture/format.ts";
 import { createResponseError } from "../client/errors/response_errors.ts";
 import { formatList } from "../protocol/format_list.ts";
@@ -62,10 +63,10 @@ export async function checkQuotas(
     .filter((it) => !known.includes(it));
   if (otherUsers.length > 0) {
     const reason = "the check cannot tell which user the brokers take this login for";
-    session.skip(`The quotas of user ${formatList(otherUsers)}`, "unknown", reason);
+    session.skip(`The quotas of user ${formatList(otherUsers.map(quoteName))}`, "unknown", reason);
   }
   if (otherIds.length > 0) {
-    const subject = `The quotas of client ID ${formatList(otherIds)}`;
+    const subject = `The quotas of client ID ${formatList(otherIds.map(quoteName))}`;
     session.skip(subject, "unknown", "the settings have no client.id");
   }
   if (limited.length + otherUsers.length + otherIds.length > 0) return;
@@ -108,13 +109,15 @@ function matches(entity: EntityName, name: string | undefined): boolean {
 }
 
 function describeClients(user: string | undefined, clientIds: readonly string[]): string {
-  return (user === undefined ? "this user" : `user ${user}`) +
-    (clientIds.length > 0 ? ` with client ID ${formatList(clientIds)}` : "");
+  return (user === undefined ? "this user" : `user ${quoteName(user)}`) +
+    (clientIds.length > 0 ? ` with client ID ${formatList(clientIds.map(quoteName))}` : "");
 }
 
 function describeEntity({ user, clientId }: Quota): string {
   const describe = (noun: string, name: EntityName) =>
-    name === undefined ? [] : [name === null ? `the default ${noun}` : `${noun} ${name}`];
+    name === undefined
+      ? []
+      : [name === null ? `the default ${noun}` : `${noun} ${quoteName(name)}`];
   return [...describe("user", user), ...describe("client ID", clientId)].join(" with ");
 }
 

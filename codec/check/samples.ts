@@ -1,5 +1,6 @@
 // What the check knows about a group at one time, and how its findings put that into words.
 
+import { quoteName } from "../analysis/text/strings.ts";
 import { formatNumber } from "../capture/format.ts";
 import type { Group, Member } from "../client/admin/groups.ts";
 import { formatPartition } from "../client/cluster/partitions.ts";
@@ -63,7 +64,7 @@ export function listNames(partitions: readonly Pick<Progress, "name">[]): string
 }
 
 export function describeMember({ clientId, host }: Member): string {
-  return `client ${clientId} at ${host}`;
+  return `client ${quoteName(clientId)} at ${host}`;
 }
 
 export function formatSeconds(ms: number): string {

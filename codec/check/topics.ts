@@ -1,5 +1,6 @@
 // Checks that topics exist, can be written and read, and are not blocked by a transaction.
 
+import { quoteName } from "../analysis/text/strings.ts";
 import { formatCount, formatNumber } from "../capture/format.ts";
 import { fetchMetadata, toDescription } from "../client/admin/metadata.ts";
 import { type LedPartition, selectPartitions } from "../client/admin/offsets.ts";
@@ -72,7 +73,10 @@ async function readConfigs(session: Session, names: string[]): Promise<Map<strin
     { resourceType: ConfigResourceType.TOPIC, resourceName, configurationKeys }
   ));
   const skip = (names: string[], error: ClientError) => {
-    session.skipFailed(`min.insync.replicas and the size limit of ${formatList(names)}`, error);
+    session.skipFailed(
+      `min.insync.replicas and the size limit of ${formatList(names.map(quoteName))}`,
+      error,
+    );
   };
   if (names.length === 0) return new Map();
   const response = await session.call(DescribeConfigs, { resources }).catch(toClientError);
@@ -96,27 +100,29 @@ async function readConfigs(session: Session, names: string[]): Promise<Map<strin
 async function reportMissing(session: Session, name: string, errorCode: number): Promise<void> {
   const { topics = [] } = await fetchMetadata(session, null).catch(ignoreFailure) ?? {};
   const [similar] = suggestNames(name, topics.map((topic) => topic.name!));
-  const hint = similar === undefined ? "" : `Did you mean ${similar}? `;
+  const hint = similar === undefined ? "" : `Did you mean ${quoteName(similar)}? `;
   const detail = `Metadata returns ${formatErrorCode(errorCode)}.`;
   if (errorCode === ErrorCode.TOPIC_AUTHORIZATION_FAILED) {
     return session.report({
       kind: "authorization-failure",
       severity: "error",
-      title: `This user may not use topic ${name}`,
+      title: `This user may not use topic ${quoteName(name)}`,
       detail: `${detail} It does so whether or not the topic exists.`,
       advice: `${hint}Add an ACL that allows Write for a producer, or Read for a consumer.`,
     });
   }
   const isInvalid = errorCode === ErrorCode.INVALID_TOPIC_EXCEPTION;
   if (!isInvalid && errorCode !== ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
-    return session.skipFailed(`Topic ${name}`, createResponseError(errorCode));
+    return session.skipFailed(`Topic ${quoteName(name)}`, createResponseError(errorCode));
   }
   const autoCreate = session.getBrokerConfig("auto.create.topics.enable");
   const isCreated = autoCreate === "true" && !isInvalid;
   session.report({
     kind: "unknown-topic",
     severity: isCreated && !hint && session.settings.groupId === undefined ? "warning" : "error",
-    title: isInvalid ? `"${name}" is not a valid name for a topic` : `Topic ${name} does not exist`,
+    title: isInvalid
+      ? `${quoteName(name)} is not a valid name for a topic`
+      : `Topic ${quoteName(name)} does not exist`,
     detail: detail +
       (isCreated ? " The first producer would create it, with default settings." : "") +
       (autoCreate === "false" ? " The brokers have auto.create.topics.enable=false." : ""),
@@ -131,7 +137,7 @@ function describeTopic(session: Session, name: string, count: number, configs?: 
   const maxBytes = Number(configs?.get("max.message.bytes") ?? NaN);
   const limit = `batches of up to ${formatNumber(maxBytes)} bytes (max.message.bytes)`;
   session.pass(
-    `Topic ${name} has ${formatCount(count, "partition")}` +
+    `Topic ${quoteName(name)} has ${formatCount(count, "partition")}` +
       (maxBytes >= 0 ? `, and accepts ${limit}` : "") +
       (configs?.get("cleanup.policy")?.includes("compact")
         ? ". It is compacted, so it rejects records without a key"
@@ -142,7 +148,7 @@ function describeTopic(session: Session, name: string, count: number, configs?: 
   session.report({
     kind: "message-too-large",
     severity: "warning",
-    title: `Topic ${name} rejects the largest batches that the client may send`,
+    title: `Topic ${quoteName(name)} rejects the largest batches that the client may send`,
     detail: `It accepts ${limit}, but max.request.size is ${formatNumber(maxRequestSize)}.`,
     advice: "To send larger records, increase the topic's max.message.bytes too.",
   });
@@ -157,14 +163,16 @@ function checkPermissions(
 ): void {
   if (operations < 0) {
     const reason = "the broker does not report them. Kafka does since 2.3";
-    return session.skip(`The permissions on topic ${name}`, "unsupported", reason);
+    return session.skip(`The permissions on topic ${quoteName(name)}`, "unsupported", reason);
   }
   const mayRead = (operations & 1 << AclOperation.READ) !== 0;
   const mayWrite = (operations & 1 << AclOperation.WRITE) !== 0;
   const { acks, transactionalId, maxRequestSize } = session.settings;
   const isProducer = (acks ?? transactionalId ?? maxRequestSize) !== undefined;
   if (mayRead && (mayWrite || isConsumer)) {
-    return session.pass(`This user may read ${mayWrite ? "and" : "but not"} write topic ${name}`);
+    return session.pass(
+      `This user may read ${mayWrite ? "and" : "but not"} write topic ${quoteName(name)}`,
+    );
   }
   const denied = [!mayRead && "Read", !mayWrite && "Write"].filter(Boolean).join(" or ");
   const clients = [!mayRead && "consumer", !mayWrite && "producer"].filter(Boolean).join(" or ");
@@ -173,7 +181,7 @@ function checkPermissions(
   session.report({
     kind: "authorization-failure",
     severity: isStopped ? "error" : mayWrite ? "info" : "warning",
-    title: `This user may not ${denied.toLowerCase()} topic ${name}`,
+    title: `This user may not ${denied.toLowerCase()} topic ${quoteName(name)}`,
     detail: `A ${clients} would receive TOPIC_AUTHORIZATION_FAILED.`,
     advice: `For a ${clients}, add an ACL that allows ${denied} on the topic.`,
   });
@@ -292,6 +300,6 @@ async function describeOwner(
     session.call(ListTransactions, filter, { node }).catch(ignoreFailure);
   const lists = await Promise.all([...session.nodes.keys()].map(listAt));
   const [state] = lists.flatMap((list) => list?.transactionStates ?? []);
-  const id = state ? `, with transactional.id ${state.transactionalId}` : "";
+  const id = state ? `, with transactional.id ${quoteName(state.transactionalId)}` : "";
   return ` It belongs to producer ${producerId}${id}.`;
 }

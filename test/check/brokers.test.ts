@@ -171,7 +171,7 @@ describe("checkCluster's broker steps", () => {
       network.listener("broker-2:9092").mode = "silent";
     });
     expect(text).toMatch(/error Broker 2 advertises broker-2:9092, but .* does not respond/);
-    expect(text).toContain("passed Topic orders has 2 partitions");
+    expect(text).toContain('passed Topic "orders" has 2 partitions');
     expect(text).toMatch(/not checked .*orders-1/);
   }, { topics: [{ name: "orders", assignments: [[1], [2]] }] });
 
@@ -199,15 +199,15 @@ describe("checkCluster's coordinator steps", () => {
     const { text, kinds } = await check(site, { groupId: "g", transactionalId: "t" });
     expect(kinds).toEqual(["error no-coordinator", "error no-coordinator"]);
     expect(text).toContain("offsets.topic.replication.factor is 3 and the cluster has 1 live");
-    expect(text).toContain("no coordinator for transactional ID t");
+    expect(text).toContain('no coordinator for transactional ID "t"');
   }, { brokers: 1, defaultConfigs: { "offsets.topic.replication.factor": "3" } });
 
   scenario("name a group or a transactional ID that is denied", async (site) => {
     allowOnly(site.cluster, "GROUP", "*");
     allowOnly(site.cluster, "TRANSACTIONAL_ID", "t");
     const { text } = await check(site, { groupId: "g", transactionalId: "t" });
-    expect(text).toContain("error This user may not use group g");
-    expect(text).toContain("error This user may not use transactional ID t");
+    expect(text).toContain('error This user may not use group "g"');
+    expect(text).toContain('error This user may not use transactional ID "t"');
     expect((await check(site)).kinds).toEqual([]);
   }, OPEN_BY_DEFAULT);
 });

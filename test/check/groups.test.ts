@@ -23,7 +23,7 @@ describeGroups("checkCluster's group steps", (group) => {
     for (let i = 0; i < 3; i++) {
       const { text, kinds } = await check(site, GROUP);
       expect(kinds).toEqual([]);
-      expect(text).toMatch(/passed Topic orders has[^]*passed The members of group g keep up/);
+      expect(text).toMatch(/passed Topic "orders" has[^]*passed The members of group "g" keep up/);
       await site.sleep(1_700);
     }
   });
@@ -34,7 +34,9 @@ describeGroups("checkCluster's group steps", (group) => {
     await site.sleep(7_000);
     const { text, kinds } = await check(site, { ...GROUP, autoCommitIntervalMs: 5_000 });
     expect(kinds).toEqual(["warning stuck-consumer"]);
-    expect(text).toMatch(/no progress in orders-0, and has a lag of 5 .*offset 4 .*client shop at/);
+    expect(text).toMatch(
+      /no progress in orders-0, and has a lag of 5 .*offset 4 .*client "shop" at/,
+    );
   });
 
   scenario("name the members only if they differ", async (site) => {
@@ -49,7 +51,7 @@ describeGroups("checkCluster's group steps", (group) => {
     const { text, kinds } = await check(site, GROUP);
     expect(kinds).toEqual([]);
     expect(text).toMatch(
-      /assigned. Client IDs and hosts: rdkafka at \S+; shop at \S+ \(2 members\)/,
+      /assigned. Client IDs and hosts: "rdkafka" at \S+; "shop" at \S+ \(2 members\)/,
     );
   }, { topics: [{ name: "orders", partitions: 3 }] });
 
@@ -59,7 +61,7 @@ describeGroups("checkCluster's group steps", (group) => {
     await site.sleep(15_000);
     expect((await check(site, GROUP)).text)
       .toMatch(
-        /warning Group g has 2 members for 1 part.*\| If they are diff.*group.id of its own/,
+        /warning Group "g" has 2 members for 1 part.*\| If they are diff.*group.id of its own/,
       );
   }, ONE_PARTITION);
 
@@ -71,10 +73,12 @@ describeGroups("checkCluster's group steps", (group) => {
       site.append(9, 0, { topic: "refunds" });
       const { text, kinds } = await check(site, { ...GROUP, topics: ["refunds"] });
       expect(kinds).toEqual(["info unread-topic"]);
-      expect(text).toMatch(/Group g does not read refunds[^]*keep up .* at a lag of 0$/);
+      expect(text).toMatch(/Group "g" does not read "refunds"[^]*keep up .* at a lag of 0$/);
       site.cluster.createTopic({ name: "order" });
       site.cluster.deleteTopic("orders");
-      expect((await check(site, GROUP)).text).toMatch(/error Topic orders does not exist.*order\?/);
+      expect((await check(site, GROUP)).text).toMatch(
+        /error Topic "orders" does not exist.*"order"\?/,
+      );
     },
     TWO_TOPICS,
   );
@@ -159,7 +163,7 @@ describe("checkCluster's group steps", () => {
     expect([kinds, /stable with 1 member[^]*a lag of 1/.test(text)]).toEqual([[], true]);
     await consumer.close({ timeoutMs: 2_000 });
     site.append(4);
-    expect((await check(site, GROUP)).text).toContain("Group g has no members, and a lag of 5");
+    expect((await check(site, GROUP)).text).toContain('Group "g" has no members, and a lag of 5');
   }, ONE_PARTITION);
 
   scenario("give a share group no advice that is for consumer groups", async (site) => {
@@ -178,7 +182,7 @@ describe("checkCluster's group steps", () => {
     });
     const { text } = await check(site, GROUP);
     expect(text).toMatch(/warning No member .*share.coordinator.state.topic.replication.factor/);
-    expect(text).toMatch(/warning Group g is falling behind.*or add consumers\./);
+    expect(text).toMatch(/warning Group "g" is falling behind.*or add consumers\./);
   }, TWO_TOPICS);
 
   scenario("do not judge a trend in too little time", async (site) => {
@@ -187,7 +191,7 @@ describe("checkCluster's group steps", () => {
     await site.sleep(5_000);
     const { text, kinds, waits } = await check(site, { ...GROUP, timeoutMs: 3_000 });
     expect([kinds, waits]).toEqual([[], []]);
-    expect(text).toMatch(/not checked Whether group g makes progress in orders-0: .* lag of 9/);
+    expect(text).toMatch(/not checked Whether group "g" makes progress in orders-0: .* lag of 9/);
   });
 
   scenario("count only the topics that a group without members has read", async (site) => {
@@ -198,7 +202,7 @@ describe("checkCluster's group steps", () => {
     expect((await check(site, options)).kinds).toEqual(["info unread-topic"]);
     await commit(site, 2n);
     expect((await check(site, options)).text).toContain(
-      "warning Group g has no members, and a lag of 7",
+      'warning Group "g" has no members, and a lag of 7',
     );
   }, TWO_TOPICS);
 
@@ -218,7 +222,7 @@ describe("checkCluster's group steps", () => {
       site.append(9);
       await commit(site, 2n);
       expect((await check(site, GROUP)).text).toContain(
-        "warning Group g has no members, and a lag of 7",
+        'warning Group "g" has no members, and a lag of 7',
       );
       await commit(site, 8n); // The last offset could be a transaction's marker.
       expect((await check(site, GROUP)).kinds).toEqual([]);
@@ -228,7 +232,9 @@ describe("checkCluster's group steps", () => {
   scenario("suggest a close name for a group that does not exist", async (site) => {
     await commit(site, 0n, "billing");
     expect((await check(site, { groupId: "biling" })).text)
-      .toMatch(/warning Group biling does not exist.*Did you mean billing\?.*auto.offset.reset/);
+      .toMatch(
+        /warning Group "biling" does not exist.*Did you mean "billing"\?.*auto.offset.reset/,
+      );
   });
 
   scenario("find offsets outside the log", async (site) => {
@@ -253,7 +259,7 @@ describe("checkCluster's group steps", () => {
 
   scenario("find a user who may describe a group but not join it", async (site) => {
     allowOnly(site.cluster, "GROUP", "g", "DESCRIBE");
-    expect((await check(site, GROUP)).text).toContain("error This user may not join group g");
+    expect((await check(site, GROUP)).text).toContain('error This user may not join group "g"');
   }, OPEN_BY_DEFAULT);
 
   scenario("find settings that the coordinator rejects", async (site) => {

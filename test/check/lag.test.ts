@@ -27,7 +27,7 @@ describe("checkCluster with a healthy consumer", () => {
         await site.sleep(phase * autoCommitIntervalMs);
         const { kinds, text, elapsedMs } = await check(site, GROUP);
         expect(kinds).toEqual([]);
-        expect(text).toContain("passed The members of group g keep up");
+        expect(text).toContain('passed The members of group "g" keep up');
         expect(elapsedMs).toBeLessThan(autoCommitIntervalMs + 2_000);
       }, ONE_BROKER);
     }
@@ -41,7 +41,7 @@ describe("checkCluster with a healthy consumer", () => {
       void produce(site, 1_000, LONG);
       await site.sleep(25_000);
       const { kinds, text } = await check(site, GROUP);
-      expect([kinds, /passed Group g is catching up/.test(text)]).toEqual([[], true]);
+      expect([kinds, /passed Group "g" is catching up/.test(text)]).toEqual([[], true]);
     },
     ONE_BROKER,
   );
@@ -62,7 +62,7 @@ describe("checkCluster with a healthy consumer", () => {
     site.append(9);
     await site.start({ ...CALM, ...options });
     await site.sleep(5_000);
-    expect((await check(site, options)).text).toContain("passed The members of group g keep up");
+    expect((await check(site, options)).text).toContain('passed The members of group "g" keep up');
   }, ONE_BROKER);
 
   scenario("ignores that interval without automatic commits", async (site) => {
@@ -147,7 +147,7 @@ describe("checkCluster with a consumer that is not healthy", () => {
     await site.start({ ...CALM, autoCommitIntervalMs: 30_000 }, () => site.sleep(2_000));
     void produce(site, 1_000, LONG);
     await site.sleep(20_000);
-    expect((await check(site, GROUP)).text).toContain("warning Group g is falling behind");
+    expect((await check(site, GROUP)).text).toContain('warning Group "g" is falling behind');
   }, ONE_BROKER);
 
   scenario("warns if it leaves the group during the wait", async (site) => {
@@ -155,6 +155,6 @@ describe("checkCluster with a consumer that is not healthy", () => {
     const { consumer } = await site.start({ ...CALM, ...MANUAL });
     void site.sleep(25_000).then(() => consumer.close());
     await site.sleep(5_000);
-    expect((await check(site, GROUP)).text).toContain("warning Group g has no members");
+    expect((await check(site, GROUP)).text).toContain('warning Group "g" has no members');
   }, ONE_BROKER);
 });

@@ -8,10 +8,14 @@ const OPTIONS = { groupId: "g", topics: ["orders"], sessionTimeoutMs: 10_000 };
 describe("checkCluster on a broker that lacks an API", () => {
   for (
     const [api, ...subjects] of [
-      ["DescribeConfigs", "session.timeout.ms", "min.insync.replicas and the size limit of orders"],
+      [
+        "DescribeConfigs",
+        "session.timeout.ms",
+        'min.insync.replicas and the size limit of "orders"',
+      ],
       ["FindCoordinator", "The coordinator of groups"],
-      ["DescribeGroups", "The permission to join group g", "Group g"],
-      ["OffsetFetch", "Group g"],
+      ["DescribeGroups", 'The permission to join group "g"', 'Group "g"'],
+      ["OffsetFetch", 'Group "g"'],
       ["ListOffsets", "Open transactions in orders-0, orders-1"],
       ["Fetch"],
       ["ListGroups"],
@@ -37,6 +41,6 @@ describe("checkCluster on a broker that lacks an API", () => {
     await site.start(KIP_848);
     await site.sleep(5_000);
     expect((await check(site, { groupId: "g" })).text)
-      .toMatch(/not checked Group g: .* does not support ConsumerGroupDescribe/);
+      .toMatch(/not checked Group "g": .* does not support ConsumerGroupDescribe/);
   }, { versions: { ConsumerGroupDescribe: null } });
 });

@@ -7,7 +7,7 @@ import { check, produce } from "./run_check.ts";
 
 const GROUP = { groupId: "g" };
 const SPREAD = { topics: [{ name: "orders", assignments: [[1], [2], [3]] }] };
-const PARTIAL = /passed The members of group g keep up .* in the 2 of 3 partitions that could be/;
+const PARTIAL = /passed The members of group "g" keep up .* in the 2 of 3 partitions that could be/;
 
 /** Starts a group whose coordinator is broker 2. */
 async function start(site: Deployment, autoCommitIntervalMs = 5_000): Promise<void> {
@@ -25,7 +25,7 @@ describe("checkCluster during an outage", () => {
         network.listener("broker-1:9092").mode = mode;
       });
       expect(text).toMatch(PARTIAL);
-      expect(text).toContain("not checked The lag of group g in orders-0: broker 1 cannot be");
+      expect(text).toContain('not checked The lag of group "g" in orders-0: broker 1 cannot be');
       expect(text).toMatch(/passed No open transaction .* in the 2 of 3 partitions/);
       expect(text).not.toContain("every replica is in sync");
       expect(elapsedMs).toBeLessThan(10_000);
@@ -37,7 +37,7 @@ describe("checkCluster during an outage", () => {
         network.listener("broker-2:9092").mode = mode;
       });
       expect(text).toMatch(
-        /not checked The coordinator of group g: broker 2[^]*passed Topic orders/,
+        /not checked The coordinator of group "g": broker 2[^]*passed Topic "orders"/,
       );
       expect(text).toContain("not checked Members and lag");
       expect(elapsedMs).toBeLessThan(7_000);
@@ -49,14 +49,14 @@ describe("checkCluster during an outage", () => {
     site.cluster.stop(3);
     const { text } = await check(site, GROUP);
     expect(text).toMatch(PARTIAL);
-    expect(text).toContain("not checked The lag of group g in orders-2: there is no leader");
+    expect(text).toContain('not checked The lag of group "g" in orders-2: there is no leader');
   }, SPREAD);
 
   scenario("shows the members if no partition has a leader", async (site) => {
     await start(site);
     site.cluster.stop(3);
     const { text } = await check(site, GROUP);
-    expect(text).toContain("passed Group g is stable with 1 member");
+    expect(text).toContain('passed Group "g" is stable with 1 member');
     expect(text).not.toMatch(/keep up|No open transaction/);
   }, { topics: [{ name: "orders", assignments: [[3], [3]] }] });
 

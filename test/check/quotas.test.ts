@@ -41,8 +41,10 @@ describe("checkCluster's quota step", () => {
       const { text } = await check(site, { ...ALICE, clientId: "shop" });
       expect(text).toContain(
         first < order.length
-          ? `info Quotas limit user alice with client ID shop to producer_byte_rate=${100 + first} `
-          : "passed No quota limits user alice with client ID shop",
+          ? `info Quotas limit user "alice" with client ID "shop" to producer_byte_rate=${
+            100 + first
+          } `
+          : 'passed No quota limits user "alice" with client ID "shop"',
       );
     }
   }, USERS);
@@ -60,14 +62,16 @@ describe("checkCluster's quota step", () => {
     await site.sleep(5_000);
     const { text, kinds } = await check(site, EAGER);
     expect(kinds).toEqual(["info throttled"]);
-    expect(text).toContain("with client ID billing to consumer_byte_rate=1,024");
+    expect(text).toContain('with client ID "billing" to consumer_byte_rate=1,024');
     expect(text).not.toMatch(/not checked .*quota/i);
   });
 
   scenario("does not pass without the client ID, if a quota depends on it", async (site) => {
     setQuotas(site, [[{ "client-id": "shop" }, 1], [{ user: "bob", "client-id": "x" }, 1]]);
     const { text } = await check(site);
-    expect(text).toContain("not checked The quotas of client ID shop: the settings have no client");
+    expect(text).toContain(
+      'not checked The quotas of client ID "shop": the settings have no client',
+    );
     expect(text).not.toContain("No quota");
   });
 
@@ -76,7 +80,7 @@ describe("checkCluster's quota step", () => {
     expect((await check(site, { tls: true })).text).toContain("passed No quota limits this user");
     setQuotas(site, [[{ user: "CN=shop" }, 1]]);
     const { text } = await check(site, { tls: true });
-    expect(text).toContain("not checked The quotas of user CN=shop");
+    expect(text).toContain('not checked The quotas of user "CN=shop"');
     expect(text).not.toContain("No quota");
   });
 

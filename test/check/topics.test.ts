@@ -12,9 +12,9 @@ describe("checkCluster's topic steps", () => {
   scenario("suggest a close name, and create no topic", async (site) => {
     const { text, findings } = await check(site, { topics: ["payments", "ordres", "a b"] });
     expect(findings.map(({ severity }) => severity)).toEqual(["error", "error", "warning"]);
-    expect(text).toMatch(/error Topic ordres does not exist.*Did you mean orders\?/);
+    expect(text).toMatch(/error Topic "ordres" does not exist.*Did you mean "orders"\?/);
     expect(text).toContain('error "a b" is not a valid name');
-    expect(text).toMatch(/warning Topic payments does not exist.*first producer would create it/);
+    expect(text).toMatch(/warning Topic "payments" does not exist.*first producer would create it/);
     expect([site.cluster.topic("ordres"), site.cluster.topic("payments")])
       .toEqual([undefined, undefined]);
   }, { defaultConfigs: { "auto.create.topics.enable": "true" } });
@@ -109,7 +109,7 @@ describe("checkCluster's topic steps", () => {
 
   scenario("do not claim permissions that an old broker cannot report", async (site) => {
     const { text, kinds } = await check(site, ORDERS);
-    expect([kinds, /not checked The permissions on topic orders/.test(text)]).toEqual([[], true]);
+    expect([kinds, /not checked The permissions on topic "orders"/.test(text)]).toEqual([[], true]);
   }, runRelease("2.1.1"));
 
   scenario("name the producer of a transaction that stays open", async (site) => {
@@ -127,7 +127,7 @@ describe("checkCluster's topic steps", () => {
     await site.sleep(500);
     const { text, kinds } = await check(site, ORDERS);
     expect(kinds).toEqual(["warning open-transaction"]);
-    expect(text).toMatch(/of orders-1 .*not passed 2 for 11 s.*transactional.id payments-1/);
+    expect(text).toMatch(/of orders-1 .*not passed 2 for 11 s.*transactional.id "payments-1"/);
     await long;
   });
 
@@ -141,7 +141,7 @@ describe("checkCluster's topic steps", () => {
       }));
       await site.sleep(1_000);
     }
-    expect((await check(site, ORDERS)).text).toMatch(/warning An open .*transactional.id t-1/);
+    expect((await check(site, ORDERS)).text).toMatch(/warning An open .*transactional.id "t-1"/);
     await Promise.all(transactions);
   });
 });

@@ -176,7 +176,7 @@ describe("the admin client on three brokers", () => {
     await run("configs", `${quota} --entity-default --entity-type clients --entity-name shop`);
     await eventually(async () => {
       const { findings } = await checkCluster({ bootstrapServers, clientId: "shop" });
-      expect(findings[0]?.title).toContain("with client ID shop to consumer_byte_rate=900,000");
+      expect(findings[0]?.title).toContain('with client ID "shop" to consumer_byte_rate=900,000');
     });
     await Promise.all([...consumers.map((consumer) => consumer.close()), ...loops]);
     await admin.deleteGroups(["classic", "modern"]);

@@ -294,7 +294,7 @@ describe("to a broker with TLS and SASL,", () => {
     const port = broker.ports.saslSsl;
     const cases = {
       "a wrong password": [
-        "Client kafka-wire failed to authenticate with SASL PLAIN",
+        'Client "kafka-wire" failed to authenticate with SASL PLAIN',
         "--command-config",
         writeConfig("PLAIN", "wrong-secret"),
       ],

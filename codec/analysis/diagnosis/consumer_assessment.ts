@@ -8,7 +8,7 @@ import { formatCount } from "../../capture/format.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import type { GroupSummary } from "../groups/types.ts";
 import type { PartitionLog } from "../offsets/types.ts";
-import { formatName } from "../text/strings.ts";
+import { formatName, quoteName } from "../text/strings.ts";
 import { expectsCommits, type ObservedConsumer } from "../traffic/consumers.ts";
 import { Evidence, Names } from "../traffic/evidence.ts";
 import type { Activity, ConsumerClient } from "../traffic/members.ts";
@@ -291,7 +291,7 @@ export class ConsumerAssessment {
 
   /** Returns how many partitions the consumer's topics are known to have. */
   #countPartitions(): number {
-    const topics = new Set(this.#current.map(({ progress }) => formatName(progress.log.topic)));
+    const topics = new Set(this.#current.map(({ progress }) => quoteName(progress.log.topic)));
     const total = sum(
       [...topics].map((one) => this.#traffic.cluster.getPartitions(one)?.size ?? 0),
     );
@@ -398,7 +398,7 @@ export class ConsumerAssessment {
 
   /** Returns whether the captured members read every partition of their topics. */
   #readsAllPartitions(): boolean {
-    const topics = [...groupBy(this.#current, ({ progress }) => formatName(progress.log.topic))];
+    const topics = [...groupBy(this.#current, ({ progress }) => quoteName(progress.log.topic))];
     return topics.length > 0 &&
       topics.every(([topic, read]) =>
         this.#traffic.cluster.getPartitions(topic)?.size! <= read.length

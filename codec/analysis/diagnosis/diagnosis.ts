@@ -222,7 +222,7 @@ export class Diagnosis {
     return mergeCauses(reports);
   }
 
-  /** Returns the passes that a warning or an error contradicts, such as `progress group billing`. */
+  /** Returns the passes that a warning or error contradicts, such as `progress group "billing"`. */
   #listContradicted(results: readonly Result[]): Set<string> {
     const problems = this.#mergeReports(results).flatMap(({ reports }) => reports)
       .filter(({ severity }) => severity !== "info");

@@ -165,7 +165,7 @@ function listObstacles({ checked, unchecked }: ExaminedTraffic): [string, string
   return obstacles;
 }
 
-/** Returns text such as `clients a and b`. */
+/** Returns text such as `clients "a" and "b"`. */
 function formatSubjects(checks: readonly DiagnosisCheck[]): string {
   const subjects = checks.flatMap(({ subjects }) => subjects);
   return [...groupBy(subjects, (subject) => subject.split(" ", 1)[0]!)].map(([noun, all]) => {

@@ -10,7 +10,7 @@ export const NOT_SHOWN = "the capture lacks the messages that would show a probl
 
 /** What the rules share apart from the traffic. */
 export interface Context {
-  /** The requests that each client sent, by escaped client ID. */
+  /** The requests that each client sent, by quoted client ID. */
   readonly clients: Table<string, Evidence>;
   /** The arguments with which `kafka-wire decode` reads this capture. */
   readonly input: readonly string[];
@@ -39,7 +39,7 @@ export type Check =
   | "send delay"
   | "transactions";
 
-/** What a cause and its symptoms have in common. Names are escaped. */
+/** What a cause and its symptoms have in common. Names are quoted, as in the findings. */
 export type Link =
   | "brokers" // Any broker has failed, or cannot be reached.
   | "replication" // A follower is behind.
@@ -83,7 +83,7 @@ export interface Report extends Pick<Finding, "kind" | "severity" | "title" | "d
 
 /** A subject has passed a check or, if there is a `reason`, the evidence was not sufficient. */
 export interface Verdict {
-  /** What was checked, such as `group billing`. */
+  /** What was checked, such as `group "billing"`. */
   readonly subject: string;
   readonly reason: string | undefined;
   /** Whether the `reason` makes the diagnosis inconclusive. */

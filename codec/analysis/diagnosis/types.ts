@@ -112,7 +112,7 @@ export interface ExaminedTraffic {
 export interface DiagnosisCheck {
   /** What is checked, such as `progress` or `logins`. */
   readonly name: string;
-  /** Such as `group billing` or `broker 2`, escaped. Empty if the capture shows no subject. */
+  /** Such as `group "billing"` or `broker 2`, escaped. Empty if the capture shows no subject. */
   readonly subjects: readonly string[];
   /** Why the subjects could not be checked. Absent for a pass. */
   readonly reason?: string;

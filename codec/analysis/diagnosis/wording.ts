@@ -3,7 +3,7 @@
 import { formatCount, formatNumber } from "../../capture/format.ts";
 import type { MemberIdentity } from "../groups/types.ts";
 import type { PartitionLog } from "../offsets/types.ts";
-import { formatName } from "../text/strings.ts";
+import { formatName, quoteName } from "../text/strings.ts";
 
 const MAX_EXAMPLES = 3;
 /** A classic member ID is the client ID or instance ID, followed by a UUID. */
@@ -27,13 +27,15 @@ export function joinSentences(...sentences: (string | false | undefined)[]): str
 }
 
 /** Returns the escaped name of a partition, such as `orders-0`. */
-export function formatPartition({ topic, partition }: PartitionLog): string {
+export function formatPartition(
+  { topic, partition }: Pick<PartitionLog, "topic" | "partition">,
+): string {
   return `${formatName(topic)}-${partition}`;
 }
 
-/** Returns the escaped name by which an operator knows a member. */
+/** Returns the quoted name by which an operator knows a member. */
 export function formatMember({ instanceId, clientId, memberId }: MemberIdentity): string {
-  return formatName(instanceId ?? clientId ?? memberId.replace(MEMBER_ID_SUFFIX, ""));
+  return quoteName(instanceId ?? clientId ?? memberId.replace(MEMBER_ID_SUFFIX, ""));
 }
 
 /** Returns the first few sentences, and then how many similar ones were left out. */

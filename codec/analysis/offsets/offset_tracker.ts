@@ -18,7 +18,7 @@ import type { MetadataResponse } from "../../protocol/messages/metadata.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import { type FrameEvent, getTopic, isReliable, type Struct } from "../event_fields.ts";
 import type { MemoryBudget } from "../summary/counting.ts";
-import { formatName } from "../text/strings.ts";
+import { quoteName } from "../text/strings.ts";
 import type { Response } from "../traffic/connections.ts";
 import { type Connection, Evidence, type Request, Table } from "../traffic/evidence.ts";
 import { COMMIT_APIS, type Members } from "../traffic/members.ts";
@@ -88,7 +88,7 @@ export class OffsetTracker {
     if (!this.#start(connection, event)) return [];
     for (const topic of deletedTopics) {
       const wasUsed = this.#logs.list(topic).some((log) => log.endOffset);
-      if (wasUsed) this.deletions.getOrAdd(formatName(topic), () => new Evidence()).add(response);
+      if (wasUsed) this.deletions.getOrAdd(quoteName(topic), () => new Evidence()).add(response);
       this.#logs.removeTopic(topic);
     }
     if (event.apiKey === ApiKey.Fetch) this.#addFetched(response, event);

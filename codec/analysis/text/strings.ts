@@ -47,6 +47,16 @@ export function formatName(name: string): string {
   }
 }
 
+/**
+ * Like {@linkcode formatName}, but always with quotes. A sentence needs them around any name that a
+ * user chose, or it could read `Client reports failed to authenticate`. Addresses and partitions,
+ * such as `orders-0`, cannot be mistaken for words.
+ */
+export function quoteName(name: string): string {
+  const text = formatName(name);
+  return PLAIN_WORD.test(text) ? `"${text}"` : text;
+}
+
 /** Returns `4` or `4-9`. */
 export function formatRange(first: number, last: number): string {
   return first === last ? `${first}` : `${first}-${last}`;

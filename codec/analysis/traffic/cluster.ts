@@ -11,7 +11,7 @@ import type {
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import { getTopic, type Struct } from "../event_fields.ts";
 import type { MemoryBudget } from "../summary/counting.ts";
-import { formatName } from "../text/strings.ts";
+import { formatName, quoteName } from "../text/strings.ts";
 import type { Response } from "./connections.ts";
 import { Evidence, type Moment, type Server, Table } from "./evidence.ts";
 
@@ -201,7 +201,7 @@ export class ObservedCluster {
   ): string | undefined {
     const { name, topicId, errorCode, partitions } = entry;
     if (!name) return undefined;
-    const topic = formatName(name);
+    const topic = quoteName(name);
     const known = topicId === ZERO_UUID
       ? undefined
       : this.#topicIds.getOrAdd(topic, () => ({ id: topicId }));
@@ -212,16 +212,17 @@ export class ObservedCluster {
       this.#partitionCount -= this.#topics.get(topic)?.size ?? 0;
       this.#topics.delete(topic);
     }
-    for (const partition of partitions) this.#addPartition(topic, partition, moment, online);
+    for (const partition of partitions) this.#addPartition(name, partition, moment, online);
     return isDeleted ? name : undefined;
   }
 
   #addPartition(
-    topic: string,
+    topicName: string,
     entry: MetadataResponsePartition,
     moment: Moment,
     online: number[],
   ): void {
+    const topic = quoteName(topicName);
     const { partitionIndex: index, leaderId: leader, leaderEpoch: epoch } = entry;
     const replicas = entry.replicaNodes.slice(0, MAX_REPLICAS);
     const isr = entry.isrNodes.slice(0, MAX_REPLICAS);
@@ -238,7 +239,7 @@ export class ObservedCluster {
       listedAt: moment.time,
     };
     if (!known.has(index) && this.#partitionCount++ < MAX_PARTITIONS) {
-      known.set(index, { topic, name: `${topic}-${index}`, ...state });
+      known.set(index, { topic, name: `${formatName(topicName)}-${index}`, ...state });
     }
     const partition = known.get(index);
     // Ignore an older leader epoch, which comes from a broker with stale metadata.
@@ -265,7 +266,7 @@ export class ObservedCluster {
     if (event.apiKey !== ApiKey.Produce && event.apiKey !== ApiKey.Fetch) return undefined;
     const [topic = {}] = (body!["responses"] ?? []) as Struct[];
     const [entry = {}] = (topic["partitions"] ?? topic["partitionResponses"] ?? []) as Struct[];
-    const leader = this.#topics.get(formatName(getTopic(event, topic, "topics") ?? ""))
+    const leader = this.#topics.get(quoteName(getTopic(event, topic, "topics") ?? ""))
       ?.get(Number(entry["partitionIndex"] ?? entry["index"]))?.leader;
     return leader === -1 ? undefined : leader;
   }

@@ -23,7 +23,7 @@ import {
   type Struct,
 } from "../event_fields.ts";
 import type { MemoryBudget } from "../summary/counting.ts";
-import { formatName } from "../text/strings.ts";
+import { formatName, quoteName } from "../text/strings.ts";
 import {
   type Connection,
   Evidence,
@@ -236,7 +236,7 @@ export class Connections {
       id,
       time,
       connection,
-      group: typeof groupId === "string" ? formatName(groupId) : undefined,
+      group: typeof groupId === "string" ? quoteName(groupId) : undefined,
       apiKey,
       apiName,
       version: getRequestVersion(event) ?? 0,
@@ -261,7 +261,7 @@ export class Connections {
     if (header.clientId && header.clientId !== connection.clientId) {
       connection.clientId = limitName(header.clientId);
       connection.clientKey = toClientKey(host, connection.clientId);
-      connection.client = formatName(header.clientId);
+      connection.client = quoteName(header.clientId);
     }
     if (acks === 0) connection.unacknowledged = { id, time, connection };
     if (apiKey === ApiKey.SaslHandshake) {
@@ -375,7 +375,7 @@ function endSilence({ server, openedAt }: Connection, response: Moment): void {
 function listBatches(event: FrameEvent): ProducedBatch[] {
   if (event.kind !== "message") return [];
   return (event.records ?? []).map(({ topic = "", partition = -1, batches }) => ({
-    topic: formatName(topic),
+    topic,
     partition,
     timestamp: Number(batches[0]?.maxTimestamp ?? -1),
     producerId: batches[0]?.producerId ?? undefined,

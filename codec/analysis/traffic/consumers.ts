@@ -7,14 +7,14 @@
 
 import { groupBy } from "../../protocol/group_by.ts";
 import type { ConsumerLag, Progress } from "../offsets/types.ts";
-import { formatName } from "../text/strings.ts";
+import { quoteName } from "../text/strings.ts";
 import { Evidence } from "./evidence.ts";
 import type { Activity, ConsumerClient } from "./members.ts";
 import type { Traffic } from "./traffic.ts";
 
 /** A group of any type, or the clients with one ID that fetch without a known group. */
 export interface ObservedConsumer {
-  /** The escaped name, such as `group billing` or `client reader`. */
+  /** The escaped name, such as `group "billing"` or `client "reader"`. */
   readonly name: string;
   readonly groupId: string | undefined;
   readonly members: readonly Activity[];
@@ -71,7 +71,7 @@ export function getGroup({ group, client }: Progress): string | undefined {
   return group ?? client?.group?.groupId;
 }
 
-/** Returns `group billing`, or `client reader` for a consumer without a group. */
+/** Returns `group "billing"`, or `client "reader"` for a consumer without a group. */
 export function formatConsumer(progress: Progress): string {
   const group = getGroup(progress);
   return group === undefined ? formatClient(progress.client?.clientId ?? "") : formatGroup(group);
@@ -113,9 +113,9 @@ export function getLag(progress: Progress): ConsumerLag | undefined {
 }
 
 function formatGroup(groupId: string): string {
-  return `group ${formatName(groupId)}`;
+  return `group ${quoteName(groupId)}`;
 }
 
 function formatClient(clientId: string): string {
-  return `client ${formatName(clientId)}`;
+  return `client ${quoteName(clientId)}`;
 }

@@ -66,7 +66,7 @@ export interface Connection {
   readonly isMidstream: boolean;
   readonly openedAt: number;
   /**
-   * The latest client ID. `client` is that ID escaped for display, or else the client's address.
+   * The latest client ID. `client` is that ID quoted for display, or else the client's address.
    */
   clientId: string;
   client: string;
@@ -100,7 +100,7 @@ export interface Connection {
 
 /** What is kept of a request until its response arrives. */
 export interface Request extends Required<Moment> {
-  /** The escaped group ID, if it has one. */
+  /** The quoted group ID, if it has one. */
   readonly group: string | undefined;
   readonly apiKey: number | undefined;
   readonly apiName: string;
@@ -125,7 +125,7 @@ export interface Request extends Required<Moment> {
 
 /** The records that one Produce request has for one partition. */
 export interface ProducedBatch {
-  /** The escaped topic name or ID. */
+  /** The topic name or ID, which is not escaped. */
   readonly topic: string;
   readonly partition: number;
   readonly producerId: bigint | undefined;
@@ -244,7 +244,7 @@ export class Names {
     this.#hasMore ||= other.#hasMore;
   }
 
-  /** Returns the names after a noun, such as `client a` or `clients a and b`. */
+  /** Returns the names after a noun, such as `broker 1` or `brokers 1 and 2`. */
   after(noun: string): string {
     return `${noun}${this.#names.length > 1 ? "s" : ""} ${this}`;
   }

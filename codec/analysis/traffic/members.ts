@@ -13,7 +13,7 @@ import {
   type Struct,
 } from "../event_fields.ts";
 import type { MemoryBudget } from "../summary/counting.ts";
-import { formatName } from "../text/strings.ts";
+import { formatName, quoteName } from "../text/strings.ts";
 import type { Response } from "./connections.ts";
 import { type Connection, Evidence, type Moment, Names, type Request, Table } from "./evidence.ts";
 
@@ -253,12 +253,12 @@ export class Members {
     if (HEARTBEAT_APIS.has(apiKey)) activity.heartbeats.add(moment);
     if (memberEpoch === MemberEpoch.JOIN_GROUP) activity.hasLeft = false;
     if (protocols && isReliable(event)) {
-      activity.assignors = new Names(protocols.map(({ name }) => formatName(name)));
+      activity.assignors = new Names(protocols.map(({ name }) => quoteName(name)));
     }
 
     const topics = protocols === undefined ? [] : [...findTopics(event)];
     if (topics.length > 0 && topics.length <= MAX_TOPICS) {
-      this.#subscriptions.set(connection, { group, topics: topics.map(formatName).sort() });
+      this.#subscriptions.set(connection, { group, topics: topics.map(quoteName).sort() });
     }
     // A static member, or any member before KIP-394, joins without an ID and does not join again.
     const subscription = this.#subscriptions.get(connection);

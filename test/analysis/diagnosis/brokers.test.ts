@@ -220,7 +220,7 @@ describe("unresponsive-broker", () => {
     scenario.connect(0, "10.0.0.1:9092").metadata(0.1, ONE)
       .produce(1, { throttleTimeMs: 8_000 }).produce(1.1, { latency: 8 });
     expect(summarise(await scenario.findProblems()))
-      .toEqual(["throttled: Client app lost 8.0 s to a quota"]);
+      .toEqual(['throttled: Client "app" lost 8.0 s to a quota']);
   });
 
   it("does not mistake packets that were not captured for silence", async () => {

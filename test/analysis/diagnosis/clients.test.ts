@@ -108,7 +108,7 @@ describe("authentication-failure", () => {
       (link, time) => link.call(time, "SaslHandshake", 1, { mechanism: "PLAIN" }, response),
     );
     expect(await scenario.findProblems()).toMatchObject([{
-      title: "Client app failed to authenticate with SASL PLAIN",
+      title: 'Client "app" failed to authenticate with SASL PLAIN',
       detail: expect.stringContaining("UNSUPPORTED_SASL_MECHANISM, and offers GSSAPI"),
     }]);
   });
@@ -152,8 +152,8 @@ describe("authorization-failure", () => {
       .produce(2, { errorCode: ErrorCode.TOPIC_AUTHORIZATION_FAILED })
       .call(3, "Heartbeat", 1, member, { errorCode: ErrorCode.GROUP_AUTHORIZATION_FAILED });
     expect((await scenario.findProblems()).map(({ title }) => title)).toEqual([
-      "Client app is not authorized to access topic orders",
-      "Client app is not authorized to access group billing",
+      'Client "app" is not authorized to access topic "orders"',
+      'Client "app" is not authorized to access group "billing"',
     ]);
   });
 });
@@ -169,7 +169,7 @@ describe("error-responses", () => {
 
   it("reports an error that repeats, with advice for its code", async () => {
     expect(await stageErrors(ErrorCode.NOT_ENOUGH_REPLICAS, 12).findProblems()).toMatchObject([{
-      title: "Client app received NOT_ENOUGH_REPLICAS 12 times for topic orders",
+      title: 'Client "app" received NOT_ENOUGH_REPLICAS 12 times for topic "orders"',
       advice: expect.stringContaining("min.insync.replicas"),
     }]);
   });
@@ -204,7 +204,7 @@ describe("hot-partition", () => {
 
   it("reports a partition that a sticky producer keeps returning to", async () => {
     expect(await stageRecords("apache-kafka-java", [1, 1, 1], (i) => i % 5 ? 2 : i % 2))
-      .toMatchObject([{ title: "Partition 2 of topic orders receives 80% of its records" }]);
+      .toMatchObject([{ title: 'Partition 2 of topic "orders" receives 80% of its records' }]);
   });
 
   it("accepts a single partition, and a capture of one partition's leader", async () => {
@@ -481,7 +481,7 @@ describeCases("a failed login", {
       errorMessage: null,
       authBytes,
     });
-  }, `${LOGIN} app failed to authenticate with SASL |…SASL_AUTHENTICATION_FAILED. |`],
+  }, `${LOGIN} "app" failed to authenticate with SASL |…SASL_AUTHENTICATION_FAILED. |`],
   "is one finding for a host, even if the capture starts during a login": [
     (s) => {
       const authBytes = new Uint8Array();
@@ -501,7 +501,7 @@ describeCases("a failed login", {
         });
       }
     },
-    "error authentication-failure: Clients a and b failed to authenticate with SASL SCRAM-SHA-256 | It failed 3 times",
+    'error authentication-failure: Clients "a" and "b" failed to authenticate with SASL SCRAM-SHA-256 | It failed 3 times',
   ],
   "shows 255 characters of a name": [
     (s) =>
@@ -535,7 +535,7 @@ function skew(batches: number, records: number, others: number[] = [], options: 
   };
 }
 
-const HOT = "hot-partition: Partition 0 of topic orders receives";
+const HOT = 'hot-partition: Partition 0 of topic "orders" receives';
 const MANY = { leaders: every(0, 10, 1) };
 
 describeCases("a skewed topic", {
@@ -562,7 +562,7 @@ describeCases("a client behind a proxy that logs in with its own client ID", {
       link.clientId = "app";
       link.produce(time + 0.01).close(time + 0.02, "client");
     }
-  }, "warning inefficient-client: Client app kept opening and closing connections"],
+  }, 'warning inefficient-client: Client "app" kept opening and closing connections'],
 });
 
 /** Sends 40 Fetch requests a second, each of which gets an empty response at once. */

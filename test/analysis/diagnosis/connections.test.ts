@@ -90,7 +90,7 @@ describeCases("dropped-connections", {
   ],
   "counts more connections than it keeps": [
     drop(103, lose("server", 0.01, 0.01), { interval: 0.1 }),
-    `${CLOSED} | Client app lost 103 connections`,
+    `${CLOSED} | Client "app" lost 103 connections`,
   ],
   "is only a note if packets were lost": [
     all(drop(3, lose("server", 0.5, 0.1)), (s) => s.addLoss(2)),
@@ -301,7 +301,7 @@ describeCases("inefficient-client", {
   ],
   "reports five requests per second": [
     flood(100, 19, ping),
-    "warning inefficient-client: Client app flooded the cluster with Metadata requests",
+    'warning inefficient-client: Client "app" flooded the cluster with Metadata requests',
   ],
   "accepts fewer requests per second": [flood(100, 21, ping)],
   "accepts a burst of requests": [flood(100, 4.9, ping)],
@@ -318,7 +318,7 @@ describeCases("inefficient-client", {
   ],
   "reports 100 single records per second": [
     flood(520, 5.1, (link, time) => link.produce(time)),
-    `${WASTE}: Client app sent each record in its own request…for 520 records. | Raise linger.ms`,
+    `${WASTE}: Client "app" sent each record in its own request…for 520 records. | Raise linger.ms`,
   ],
   "accepts fewer single records": [flood(490, 5.1, (link, time) => link.produce(time))],
   "accepts two records in each request": [
@@ -326,7 +326,7 @@ describeCases("inefficient-client", {
   ],
   "reports 30 empty fetches per second and connection, if three in four are empty": [
     all(flood(312, 5.1, poll), flood(104, 5, receive)),
-    "warning inefficient-client: Client app polled in a busy loop",
+    'warning inefficient-client: Client "app" polled in a busy loop',
   ],
   "accepts many idle consumers that share a client ID": [
     (s) =>
@@ -343,7 +343,7 @@ describeCases("inefficient-client", {
   })],
   "reports three commits for each fetch": [
     all(flood(102, 19, commit), flood(34, 1, receive)),
-    "warning inefficient-client: Client app committed too often",
+    'warning inefficient-client: Client "app" committed too often',
   ],
   "accepts fewer commits for each fetch": [all(flood(102, 19, commit), flood(35, 1, receive))],
   "accepts fewer than five commits per second": [flood(100, 21, commit)],

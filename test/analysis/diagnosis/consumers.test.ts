@@ -7,8 +7,8 @@ import { Consumer, type ConsumerOptions, type FetchOptions } from "./consumer.ts
 import { BROKER, every, ONE, Scenario, SECOND_BROKER } from "./scenario.ts";
 
 const LOSS = "info incomplete-capture";
-const UNCOMMITTED = "info stuck-consumer: Group g has not committed the records that it received";
-const SILENT = "info stuck-consumer: A member of group g sends heartbeats but does not fetch";
+const UNCOMMITTED = 'info stuck-consumer: Group "g" has not committed the records that it received';
+const SILENT = 'info stuck-consumer: A member of group "g" sends heartbeats but does not fetch';
 const NOT_LEADER = { errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER };
 const OUT_OF_RANGE = { errorCode: ErrorCode.OFFSET_OUT_OF_RANGE };
 
@@ -39,13 +39,13 @@ function restart(committed: number): Stage {
 describeCases("a consumer that returns to one offset", {
   "is stuck after three fetches in 2 s": [
     loop(3, 2.1, 100),
-    "error stuck-consumer: Group g is stuck at offset 100 of orders-0",
+    'error stuck-consumer: Group "g" is stuck at offset 100 of orders-0',
   ],
   "is not stuck after two fetches": [loop(2, 5, 100)],
   "is not stuck after nine fetches in less than 2 s": [loop(9, 1.9, 100)],
   "is distinguished from one that never commits": [
     loop(3, 3, -1),
-    "error stuck-consumer: Group g is stuck at offset 100 of orders-0",
+    'error stuck-consumer: Group "g" is stuck at offset 100 of orders-0',
     "info skipped-records",
   ],
   "is only noted without a group": [loop(9, 9, null), "info stuck-consumer"],
@@ -74,16 +74,16 @@ describeCases("a consumer that returns to one offset", {
   ],
   "explains the restarts of its process": [
     restart(100),
-    "error stuck-consumer…Related: Group g rebalanced",
+    'error stuck-consumer…Related: Group "g" rebalanced',
   ],
   "explains the restarts of a process that never commits": [
     restart(-1),
-    "error stuck-consumer: Group g is stuck at offset 100 of orders-0…Related: Group g rebalanced",
+    'error stuck-consumer: Group "g" is stuck at offset 100 of orders-0…Related: Group "g" rebalanced',
     "info skipped-records",
   ],
   "is no symptom of a quota": [
     (s) => loop(3, 3, 100)(s).link.ping(5, 0.002, 900),
-    "error stuck-consumer: Group g is stuck at offset 100 of orders-0",
+    'error stuck-consumer: Group "g" is stuck at offset 100 of orders-0',
     "warning throttled",
   ],
   "does not take a corrupt batch for one that does not fit": [
@@ -99,7 +99,7 @@ function recommit(times: number[], to = 105, end = to): Stage {
 describeCases("a consumer that commits the same offset", {
   "is stuck after 15 s": [
     recommit([5, 17]),
-    "error stuck-consumer: Group g is stuck on orders-0 | On orders-0 it has committed offset 100, and the log ends at 105. It stayed there for 16.0 s, while it kept committing that offset.",
+    'error stuck-consumer: Group "g" is stuck on orders-0 | On orders-0 it has committed offset 100, and the log ends at 105. It stayed there for 16.0 s, while it kept committing that offset.',
   ],
   "is only noted before that": [
     recommit([5, 15]),
@@ -151,11 +151,14 @@ function neighbour(backlog: number, lastCommit: number): Stage {
 }
 
 describeCases("a consumer that stops committing", {
-  "has stalled after 15 s": [stall(1, 15.5), "error stuck-consumer: Group g is stuck on orders-0"],
+  "has stalled after 15 s": [
+    stall(1, 15.5),
+    'error stuck-consumer: Group "g" is stuck on orders-0',
+  ],
   "is accepted for less than 15 s": [stall(1, 14.5), UNCOMMITTED],
   "is a warning after five minutes if its interval is uncertain": [
     stall(1, 301, 1),
-    "warning stuck-consumer: Group g is stuck on orders-0",
+    'warning stuck-consumer: Group "g" is stuck on orders-0',
   ],
   "is only noted before that": [stall(1, 299, 1), UNCOMMITTED],
   "is accepted after a shorter one": [(s) => stall(1, 39)(s).commit(42.5, 110)],
@@ -180,15 +183,15 @@ describeCases("a consumer that stops committing", {
       new Consumer(s, { client: "other" }).stay(1, 30);
     },
     SILENT,
-    "info stuck-consumer: Group g has stopped before",
+    'info stuck-consumer: Group "g" has stopped before',
   ],
   "is noted if it has not committed yet": [
     idle(39),
-    "info stuck-consumer: Group g has not committed the records that it received from orders-0",
+    'info stuck-consumer: Group "g" has not committed the records that it received from orders-0',
   ],
   "is only noted if it never commits, because it may store its offsets elsewhere": [
     idle(400),
-    `${UNCOMMITTED}…Member app on 10.0.0.99 has sent heartbeats for`,
+    `${UNCOMMITTED}…Member "app" on 10.0.0.99 has sent heartbeats for`,
   ],
   "is only noted if another member leaves": [
     all(idle(20), (s) => new Consumer(s, { client: "other" }).leave(21)),
@@ -200,19 +203,19 @@ describeCases("a consumer that stops committing", {
   ],
   "is noted after 15 s of silence": [
     (s) => idle(2, { end: 116 })(s.lastUntil(18.5)),
-    "info stuck-consumer: Group g has stopped before the end of orders-0",
+    'info stuck-consumer: Group "g" has stopped before the end of orders-0',
   ],
   "is not gone before that": [(s) => idle(2, { end: 116 })(s.lastUntil(17.5))],
   "has left records that it had fetched, as after a crash": [
     (s) => start(s.lastUntil(30)).fetch(1, 100, 105).commit(1.1, 102).leave(1.2),
-    "info stuck-consumer: Group g has stopped before the end of orders-0",
+    'info stuck-consumer: Group "g" has stopped before the end of orders-0',
   ],
   "may leave records for a moment, as in a restart": [
     (s) => start(s.lastUntil(10)).fetch(1, 100, 105).commit(1.1, 102).leave(1.2),
   ],
   "is noted if it leaves for good, although it has committed everything": [
     (s) => start(s.lastUntil(30)).fetch(1, 100, 105).commit(1.1, 105).leave(1.2),
-    "info stuck-consumer: Group g has stopped | Its last member, app, left the group",
+    'info stuck-consumer: Group "g" has stopped | Its last member, "app", left the group',
   ],
   "may leave when it has read everything": [
     (s) => idle(2, { end: 115 })(s.lastUntil(30)),
@@ -234,7 +237,7 @@ describeCases("a consumer that stops committing", {
   ],
   "is a symptom of its client's quota": [
     (s) => stall(1, 20)(s).link.ping(4, 0.002, 9_000),
-    "error throttled: Client app lost 9.0 s to a quota…Related: Group g is",
+    'error throttled: Client "app" lost 9.0 s to a quota…Related: Group "g" is',
   ],
   "is not gone if the others have rebalanced since": [(s) => {
     idle(2, { end: 116 })(s);
@@ -356,7 +359,7 @@ describeCases("the advice for a growing lag", {
 describeCases("consumer-lag", {
   "reports a lag that grows by 20 in 15 s": [
     lag(15.1, [5, 15, 25]),
-    `${LAG}: Group g is falling behind on orders-0 | …The lag grew from 5 to 25 in 15.1 s: it consumed 2.6 records per second, of 4 produced.`,
+    `${LAG}: Group "g" is falling behind on orders-0 | …The lag grew from 5 to 25 in 15.1 s: it consumed 2.6 records per second, of 4 produced.`,
   ],
   "accepts a growth in less time": [lag(14, [5, 15, 25])],
   "accepts a single burst": [lag(20, [0, 90, 100], { step: 100 })],
@@ -366,11 +369,11 @@ describeCases("consumer-lag", {
   ],
   "measures a consumer without a group at its fetches": [
     lag(20, [5, 15, 25], { commits: false }),
-    `${LAG}: Client app is falling behind`,
+    `${LAG}: Client "app" is falling behind`,
   ],
   "is a symptom of a quota on its connection": [
     (s) => lag(20, [5, 15, 25])(s).link.ping(4, 0.002, 900),
-    "warning throttled…Related: Group g is falling behind",
+    'warning throttled…Related: Group "g" is falling behind',
   ],
   "is no symptom of another client that has the same ID and host": [
     all(lag(20, [5, 15, 25]), (s) => s.connect(0, BROKER).ping(4, 0.002, 900)),
@@ -409,7 +412,7 @@ describeCases("consumer-lag", {
   ],
   "is a symptom of a partition that no member has": [
     all((s) => s.bootstrap({ ...ONE, leaders: [1, 1] }), lag(16, [5, 15, 25])),
-    "warning uneven-assignment: No member of group g consumes orders-1…Related: Group g is",
+    'warning uneven-assignment: No member of group "g" consumes orders-1…Related: Group "g" is',
   ],
   "keeps the middle of a long growth": [lag(600, every(10, 601)), LAG],
 });
@@ -432,7 +435,7 @@ function createTool(s: Scenario): Consumer {
 describeCases("a consumer whose offset jumps", {
   "loses records to retention": [
     (s) => read(s).fetch(3, 110, 110, OUT_OF_RANGE).fetch(4, 900, 900, { start: 500 }),
-    "error skipped-records: Group g skipped 790 offsets on orders-0",
+    'error skipped-records: Group "g" skipped 790 offsets on orders-0',
   ],
   "is an error even if packets were lost, because the broker rejected the offset": [
     (s) =>
@@ -442,11 +445,11 @@ describeCases("a consumer whose offset jumps", {
   ],
   "starts again after an offset beyond the end": [
     (s) => start(s).fetch(3, 100, 100, OUT_OF_RANGE).fetch(4, 0, 10),
-    "error repeated-records: Group g went back 100 offsets…reaches from 0 to 10…beyond the end",
+    'error repeated-records: Group "g" went back 100 offsets…reaches from 0 to 10…beyond the end',
   ],
   "loses its committed offset": [
     (s) => read(s).fetchOffset(3, -1).fetchOffset(3.5, -1).fetch(4, 0, 10, { end: 110 }),
-    "error repeated-records: Group g went back 110 offsets on orders-0",
+    'error repeated-records: Group "g" went back 110 offsets on orders-0',
   ],
   "does not lose an offset that an aborted transaction committed": [
     (s) =>
@@ -454,11 +457,11 @@ describeCases("a consumer whose offset jumps", {
   ],
   "skips to the end again because it never committed": [
     (s) => start(s, -1).fetch(1, 0, 10).fetchOffset(3, -1).fetch(4, 50, 50),
-    "error skipped-records: Group g skipped 40 offsets on orders-0",
+    'error skipped-records: Group "g" skipped 40 offsets on orders-0',
   ],
   "is noted if a new group starts at the end and receives nothing": [
     (s) => start(s, -1).fetch(1, 50, 50, { start: 20 }),
-    "info skipped-records: Group g skipped 30 offsets on orders-0",
+    'info skipped-records: Group "g" skipped 30 offsets on orders-0',
   ],
   "is noted if a new group starts at the end": [
     (s) => start(s, -1).fetch(1, 50, 51),
@@ -469,16 +472,16 @@ describeCases("a consumer whose offset jumps", {
   ],
   "seeks forward, and the longest jump is named": [
     (s) => read(s).fetch(3, 115, 120).fetch(4, 150, 160).fetch(5, 161, 170),
-    "warning skipped-records: Group g skipped 36 offsets on orders-0",
+    'warning skipped-records: Group "g" skipped 36 offsets on orders-0',
   ],
   "seeks in both directions": [
     (s) => read(s).fetch(3, 109, 120).fetch(4, 150, 160),
-    "warning repeated-records: Group g went back 1 offset on",
-    "warning skipped-records: Group g skipped 30 offsets",
+    'warning repeated-records: Group "g" went back 1 offset on',
+    'warning skipped-records: Group "g" skipped 30 offsets',
   ],
   "seeks to the end after a rebalance": [
     (s) => start(s).listOffset(0.5, 500).fetch(1, 500, 500),
-    "warning skipped-records: Group g skipped 400 offsets on orders-0",
+    'warning skipped-records: Group "g" skipped 400 offsets on orders-0',
   ],
   "is only noted if packets were lost": [
     (s) => read(s.addLoss(1)).fetch(3, 115, 120),
@@ -514,12 +517,12 @@ describeCases("a consumer whose offset jumps", {
   }, "warning skipped-records"],
   "commits an older offset": [
     (s) => read(s).commit(3, 104).commit(4, 110),
-    "warning repeated-records: Group g went back 6 offsets…committed offset moved back",
+    'warning repeated-records: Group "g" went back 6 offsets…committed offset moved back',
   ],
   "follows a tool's reset": [(s) => {
     createTool(s).commit(3, 500);
     read(s).fetchOffset(4, 500).fetch(5, 500, 510);
-  }, "info skipped-records: Group g skipped 390 offsets on orders-0"],
+  }, 'info skipped-records: Group "g" skipped 390 offsets on orders-0'],
   "is accepted if no consumer starts at the tool's offset": [(s) => {
     createTool(s).commit(3, 500);
     read(s).fetchOffset(4, 600).fetch(5, 600, 610);
@@ -550,12 +553,12 @@ describeCases("a consumer whose offset jumps", {
         160,
       ).fetch(4, 170, 180);
     },
-    "error skipped-records: Group g",
-    "warning skipped-records: Group h skipped 50 offsets on orders-0",
+    'error skipped-records: Group "g"',
+    'warning skipped-records: Group "h" skipped 50 offsets on orders-0',
   ],
   "loses its committed offset after it has fetched ahead": [
     (s) => read(s).fetch(2.5, 110, 130).fetchOffset(3, -1).fetch(4, 500, 500),
-    "error skipped-records: Group g skipped 390 offsets",
+    'error skipped-records: Group "g" skipped 390 offsets',
   ],
   "may start anywhere if nothing is known about it": [
     (s) => new Consumer(s).commit(1, -1).listOffset(2, 50).fetch(3, 50, 60),
@@ -627,8 +630,8 @@ describeCases("a consumer whose offset jumps", {
       read(s).fetch(3, 115, 120);
       start(s, 100, { client: "b", group: "h" }).fetch(1, 100, 110).fetch(3, 115, 120);
     },
-    "warning skipped-records: Group g",
-    "warning skipped-records: Group h",
+    'warning skipped-records: Group "g"',
+    'warning skipped-records: Group "h"',
   ],
   "may continue after a Fetch that was not captured": [(s) => {
     const { link } = read(s);
@@ -652,7 +655,7 @@ describeCases("a consumer whose offset jumps", {
       garble(read(s), 4);
       new Consumer(s).fetch(3, 110, 120).fetch(5, 150, 160);
     },
-    "warning skipped-records: Group g skipped 30 offsets",
+    'warning skipped-records: Group "g" skipped 30 offsets',
     LOSS,
   ],
   "is not measured if its position is lost after its committed offset": [
@@ -742,10 +745,10 @@ describeCases("lost-records", {
     const partitions = [{ partition: 0, errorCode: 0, leaderEpoch: 0, endOffset: 60n }];
     const topics = [{ topic: "orders", partitions }];
     link.call(3, "OffsetForLeaderEpoch", 4, { topics }, { topics });
-  }, "error lost-records: Topic orders lost 50 records"],
+  }, 'error lost-records: Topic "orders" lost 50 records'],
   "reports acknowledged records whose offsets are used again": [
     append([100, 40]),
-    "error lost-records: Topic orders lost 70 records that had been written | The end of " +
+    'error lost-records: Topic "orders" lost 70 records that had been written | The end of ' +
     "orders-0 went back from 110 to 40. | …unclean.leader.election",
   ],
   "names the latest leader before the loss": [
@@ -770,7 +773,7 @@ describeCases("lost-records", {
   ],
   "counts batches that were in flight together once": [
     (s) => append([100])(s).produce(2, { offset: 40 }).produce(2, { offset: 30 }),
-    "error lost-records: Topic orders lost 70 records",
+    'error lost-records: Topic "orders" lost 70 records',
   ],
   "accepts responses that overtake each other": [(s) => {
     s.bootstrap().produce(1, { offset: 0, latency: 0.2 });
@@ -799,14 +802,14 @@ describeCases("lost-records", {
   "explains UNKNOWN_TOPIC_ID by a topic that was created again": [(s) => {
     append([100, 0])(s).metadata(3, { ...ONE, topicId: "BBECAwQFBgcICQoLDA0ODw" });
     fetchUnknownId(s);
-  }, "error lost-records…Related: Client old received UNKNOWN_TOPIC_ID"],
+  }, 'error lost-records…Related: Client "old" received UNKNOWN_TOPIC_ID'],
   "does not take another error for a deletion": [
     (s) => append([100, 0])(s).produce(1.5, { errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER }),
-    "error lost-records: Topic orders lost 110",
+    'error lost-records: Topic "orders" lost 110',
   ],
   "does not take a missing topic ID for a new one": [
     (s) => append([100, 0])(s).metadata(3, { ...ONE, topicId: "AAAAAAAAAAAAAAAAAAAAAA" }),
-    "error lost-records: Topic orders lost 110",
+    'error lost-records: Topic "orders" lost 110',
   ],
   "does not explain UNKNOWN_TOPIC_ID by a truncation": [
     all(append([100, 40]), fetchUnknownId),
@@ -827,7 +830,7 @@ describeCases("lost-records", {
   ],
   "ignores a response without an offset": [
     append([100, -1, 40]),
-    "error lost-records: Topic orders lost 70",
+    'error lost-records: Topic "orders" lost 70',
   ],
 });
 

@@ -58,58 +58,58 @@ describe("Diagnosis.examined", () => {
   });
 
   const progress: Record<string, [Stage, string]> = {
-    "keeps up": [keepUp(20, { lag: 30 }), "group g: passed"],
+    "keeps up": [keepUp(20, { lag: 30 }), 'group "g": passed'],
     "is idle at the end": [
       (s) => new Consumer(s.bootstrap()).fetchOffset(1, 0).fetch(2, 0, 0).fetch(20, 0, 0),
-      "group g: passed",
+      'group "g": passed',
     ],
-    "is seen briefly": [keepUp(10), "group g: seen for less than 15 s"],
+    "is seen briefly": [keepUp(10), 'group "g": seen for less than 15 s'],
     "stays far behind": [
       keepUp(20, { lag: 500 }),
-      "group g: records are waiting, and there is no clear trend",
+      'group "g": records are waiting, and there is no clear trend',
     ],
     "has a partition without traffic": [
       keepUp(20, { state: { ...ONE, leaders: [1, 2] }, members: { app: [0], other: [1] } }),
-      "group g: passed",
+      'group "g": passed',
     ],
     "has stopped fetching": [
       all(keepUp(20), (s) => s.lastUntil(60)),
-      "group g: nothing shows whether it stopped on purpose or has moved to another host",
+      'group "g": nothing shows whether it stopped on purpose or has moved to another host',
     ],
     "only commits": [
       (s) => new Consumer(s).commit(1, 5).commit(20, 5),
-      "group g: it commits, but no fetch was seen",
+      'group "g": it commits, but no fetch was seen',
     ],
     "only sends heartbeats": [
       (s) => new Consumer(s).stay(1, 20),
-      "group g: nothing shows what member app should be fetching",
+      'group "g": nothing shows what member "app" should be fetching',
     ],
     "has no group": [
       (s) => new Consumer(s).fetch(1, 0, 5).fetch(20, 5, 6),
-      "client app: passed",
+      'client "app": passed',
     ],
     "is in one of two clusters": [
       all(
         keepUp(20, { state: { ...ONE, clusterId: "a" } }),
         (s) => s.bootstrap({ ...ONE, clusterId: "b" }),
       ),
-      "group g: the capture has several clusters",
+      'group "g": the capture has several clusters',
     ],
     "never commits": [
       (s) => new Consumer(s).stay(1, 20).fetch(2, 0, 5).fetch(19, 5, 5),
-      "group g: the capture ends before it commits what it has received",
+      'group "g": the capture ends before it commits what it has received',
     ],
     "shares its group with a member that only sends heartbeats": [
       all(
         keepUp(20, { state: { ...ONE, leaders: [1, 1] } }),
         (s) => new Consumer(s, { client: "hung" }).stay(1, 20),
       ),
-      "group g: nothing shows what member hung should be fetching",
+      'group "g": nothing shows what member "hung" should be fetching',
     ],
     "commits once a minute": [
       (s) =>
         new Consumer(s.bootstrap()).fetchOffset(1, 0).fetch(2, 0, 5).commit(62, 5).fetch(63, 5, 5),
-      "group g: passed",
+      'group "g": passed',
     ],
     "fetches nothing after a rebalance": [
       (s) =>
@@ -117,7 +117,7 @@ describe("Diagnosis.examined", () => {
           21,
           2,
         ).stay(22, 40),
-      "group g: nothing shows what member app should be fetching",
+      'group "g": nothing shows what member "app" should be fetching',
     ],
     "is only a tool": [
       (s) => new Consumer(s).fetchOffset(20, 5),
@@ -138,28 +138,28 @@ describe("Diagnosis.examined", () => {
     "a client that produces with acks=0 on one of its connections": [
       "quotas",
       (s) => [s.bootstrap().ping(20), s.bootstrap().produce(1, { acks: 0 })],
-      "client app: it produces with acks=0",
+      'client "app": it produces with acks=0',
     ],
     "a transaction that has only just begun": [
       "transactions",
       (s) => new Consumer(s).fetch(1, 0, 5).fetch(20, 5, 5, { end: 9, stable: 5 }),
-      "topic orders: one was open at the end",
+      'topic "orders": one was open at the end',
     ],
     "replicas that were in sync long ago": [
       "replicas",
       (s) => s.lastUntil(20).bootstrap(),
-      "topic orders: no recent Metadata response was captured",
+      'topic "orders": no recent Metadata response was captured',
     ],
     "a group that has lost a member": [
       "rebalances",
       (s) => new Consumer(s.lastUntil(30)).join(1).leave(5),
-      "group g: a member left, and may return",
+      'group "g": a member left, and may return',
     ],
     "a group whose member does not rejoin": [
       "rebalances",
       (s) =>
         new Consumer(s).heartbeat(1, REBALANCE_IN_PROGRESS).heartbeat(20, REBALANCE_IN_PROGRESS),
-      "group g: one began, and was not seen to end",
+      'group "g": one began, and was not seen to end',
     ],
     "a broker that has just stopped responding": [
       "responsiveness",
@@ -170,19 +170,19 @@ describe("Diagnosis.examined", () => {
       "assignment",
       (s) =>
         new Consumer(s.lastUntil(20).bootstrap()).join(1, 1, { members: { other: [1], app: [0] } }),
-      "group g: the capture may not show all members and partitions",
+      'group "g": the capture may not show all members and partitions',
     ],
     "an even load on the partitions of only one of two leaders": [
       "partition balance",
       (s) =>
         s.bootstrap({ ...TWO, leaders: [1, 1, 2] }).produce(1, { records: 60 })
           .produce(2, { partition: 1, records: 60 }),
-      "topic orders: the capture may not include all partitions",
+      'topic "orders": the capture may not include all partitions',
     ],
     "a client ID that is fine on one host, and was seen briefly on another": [
       "efficiency",
       (s) => [s.bootstrap().ping(20), s.connect(1, BROKER, { host: "10.0.0.98" }).ping(2)],
-      "client app: seen for less than 15 s",
+      'client "app": seen for less than 15 s',
     ],
   };
   for (const [subject, [name, stage, result]] of Object.entries(doubts)) {
@@ -194,12 +194,12 @@ describe("Diagnosis.examined", () => {
   it("does not pass a group for the fetches of another one with the same client ID", async () => {
     const stage = all(keepUp(20), (s) => new Consumer(s, { group: "h" }).commit(4, 1_050));
     expect(await check(stage, "progress"))
-      .toEqual(["group g: passed", expect.stringMatching(/^group h: (?!passed)/)]);
+      .toEqual(['group "g": passed', expect.stringMatching(/^group "h": (?!passed)/)]);
   });
 
   it("passes each of the clients whose IDs differ only in a number", async () => {
     const stage: Stage = (s) => ["a-1", "a-2"].map((client) => s.bootstrap(ONE, client).ping(20));
-    expect(await check(stage, "efficiency")).toEqual(["client a-1,client a-2: passed"]);
+    expect(await check(stage, "efficiency")).toEqual(['client "a-1",client "a-2": passed']);
   });
 
   it("has no verdicts for the clients of brokers", async () => {
@@ -223,13 +223,13 @@ describe("Diagnosis.examined", () => {
 
   it("does not pass the login of a connection that began before the capture", async () => {
     expect(await check((s) => s.resume().ping(1), "logins"))
-      .toEqual(["client app: the capture lacks the messages that would show a problem"]);
+      .toEqual(['client "app": the capture lacks the messages that would show a problem']);
   });
 
   it("does not pass a client whose last request failed", async () => {
     const errorCode = ErrorCode.NOT_LEADER_OR_FOLLOWER;
     expect(await check((s) => s.bootstrap().produce(1, { errorCode }), "error codes"))
-      .toEqual(["client app: no success was seen after NOT_LEADER_OR_FOLLOWER"]);
+      .toEqual(['client "app": no success was seen after NOT_LEADER_OR_FOLLOWER']);
   });
 });
 
@@ -243,8 +243,8 @@ describe("formatDiagnosis", () => {
 
   for (
     const [stage, verdict] of [
-      [keepUp(20), "No problems seen. Group g keeps up on the one partition in the capture."],
-      [keepUp(20), "  group g: offsets, rebalances, assignment, progress"],
+      [keepUp(20), 'No problems seen. Group "g" keeps up on the one partition in the capture.'],
+      [keepUp(20), '  group "g": offsets, rebalances, assignment, progress'],
       [
         keepUp(10),
         "Inconclusive. It takes a capture of 15 s to rule out most problems. On the client's host, run:",
@@ -256,7 +256,7 @@ describe("formatDiagnosis", () => {
       ],
       [
         (s) => [s.bootstrap().ping(20), s.bootstrap(ONE, "brief")],
-        "  quotas of client brief, efficiency of client brief: seen for less than 15 s",
+        '  quotas of client "brief", efficiency of client "brief": seen for less than 15 s',
       ],
       [throttle(2, 900), "Found 2 warnings."],
       [

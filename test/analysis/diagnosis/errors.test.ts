@@ -133,7 +133,7 @@ const WARNING = "warning error-responses";
 describeCases("a fatal error code", {
   "is an error the first time, even if a producer succeeds later": [
     fail(ErrorCode.INVALID_TIMESTAMP, [1], [2]),
-    `${ERROR}: Client app received INVALID_TIMESTAMP once for topic orders | The error was in ` +
+    `${ERROR}: Client "app" received INVALID_TIMESTAMP once for topic "orders" | The error was in ` +
     "responses to Produce. | Check the producer's clock",
   ],
   "is an error for a tool": [(s) => createTopic(s.bootstrap(), 1, ErrorCode.INVALID_CONFIG), ERROR],
@@ -143,7 +143,7 @@ describeCases("a fatal error code", {
   ],
   "is counted across successes": [
     fail(ErrorCode.INVALID_RECORD, [1, 5], [2]),
-    "error error-responses: Client app received INVALID_RECORD 2 times for topic orders",
+    'error error-responses: Client "app" received INVALID_RECORD 2 times for topic "orders"',
   ],
   "quotes why the broker rejected a record": [(s) => {
     const recordErrors = [{ batchIndex: 0, batchIndexErrorMessage: "no key" }];
@@ -181,7 +181,7 @@ describeCases("a fatal error code", {
         errorCode: ErrorCode.INVALID_REQUEST,
         apiKeys: [],
       }),
-    `${ERROR}: Client app received INVALID_REQUEST once |`,
+    `${ERROR}: Client "app" received INVALID_REQUEST once |`,
   ],
   "names no setting that the capture lacks": [
     (s) => new Consumer(s).heartbeat(1, ErrorCode.INVALID_SESSION_TIMEOUT),
@@ -249,7 +249,7 @@ describeCases("a fatal error code", {
 describeCases("a retriable error code", {
   "is an error after three responses in 3 s without a success": [
     fail(NOT_LEADER, [1, 2, 4.1]),
-    "error error-responses: Client app received NOT_LEADER_OR_FOLLOWER 3 times for topic orders",
+    'error error-responses: Client "app" received NOT_LEADER_OR_FOLLOWER 3 times for topic "orders"',
   ],
   "is accepted for less than 3 s": [fail(NOT_LEADER, [1, 2, 3.9])],
   "is accepted twice": [fail(NOT_LEADER, [1, 9])],
@@ -275,14 +275,14 @@ describeCases("a retriable error code", {
   ],
   "is an error if a producer gives up for 3 s": [
     all(fail(NOT_ENOUGH_REPLICAS, [1]), (s) => s.lastUntil(4.1)),
-    "error error-responses: Client app received NOT_ENOUGH_REPLICAS once for topic orders",
+    'error error-responses: Client "app" received NOT_ENOUGH_REPLICAS once for topic "orders"',
   ],
   "is accepted if the capture ends sooner": [
     all(fail(NOT_ENOUGH_REPLICAS, [1]), (s) => s.lastUntil(3.9)),
   ],
   "is a symptom of a replica that is offline": [
     fail(NOT_ENOUGH_REPLICAS, [1, 2, 5], [], { ...ONE, replicas: [1, 2], isr: [1] }),
-    "error under-replicated: Broker 2 was offline, which left orders-0 under-replicated…Related: Client app received",
+    'error under-replicated: Broker 2 was offline, which left orders-0 under-replicated…Related: Client "app" received',
   ],
   "ends when a request without a topic succeeds": [(s) => {
     const member = new Consumer(s);
@@ -299,7 +299,7 @@ describeCases("a retriable error code", {
     for (const time of [1, 2, 5]) {
       member.commit(time, 1, { errorCode: ErrorCode.ILLEGAL_GENERATION });
     }
-  }, `${ERROR}…for group g | …No later request succeeded. |`],
+  }, `${ERROR}…for group "g" | …No later request succeeded. |`],
   "is an error if a tool's request times out and is not repeated": [
     (s) => createTopic(s.lastUntil(5).bootstrap(), 1, ErrorCode.REQUEST_TIMED_OUT),
     ERROR,
@@ -331,7 +331,7 @@ describeCases("a retriable error code", {
     for (const time of [1, 2, 5]) {
       member.fetch(time, 0, 5).commit(time + 0.1, 5, { errorCode: ErrorCode.NOT_COORDINATOR });
     }
-  }, `${ERROR}…Related: Group g is stuck at`],
+  }, `${ERROR}…Related: Group "g" is stuck at`],
   "is accepted if it returns every 130 s": [flap(5, 130)],
   "is accepted every 11 s, because the client may have moved to another leader": [
     fail(NOT_LEADER, [1, 12, 23]),
@@ -445,7 +445,7 @@ describeCases("a topic that does not exist", {
   }],
   "is left out of an error about another topic if it is only a note": [
     (s) => lookUp(miss([1, 2], 5)(s), 1.5, "logs", ErrorCode.UNKNOWN_TOPIC_OR_PARTITION),
-    `${ERROR}…2 times for topic order |`,
+    `${ERROR}…2 times for topic "order" |`,
   ],
   "ends for one topic while another is still missing": [(s) => {
     const topics = [{ name: "order", errorCode: 0, partitions: [] }, {
@@ -461,7 +461,7 @@ describeCases("a topic that does not exist", {
         (c, time) => c.heartbeat(time, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION),
         new Consumer(s.bootstrap()),
       ),
-    `${ERROR}…3 times for group g`,
+    `${ERROR}…3 times for group "g"`,
   ],
   "is accepted once if it is looked up by its ID": [(s) => {
     const topics = [{
@@ -496,11 +496,11 @@ describeCases("message-too-large", {
   }, "error message-too-large…of 78 bytes"],
   "reports a batch whose request was not kept": [
     (s) => overflow(s.bootstrap(), 1, { errorCode: ErrorCode.MESSAGE_TOO_LARGE }),
-    "error message-too-large: Topic orders rejected a batch as too large",
+    'error message-too-large: Topic "orders" rejected a batch as too large',
   ],
 });
 
-const DENIED = "error authorization-failure: Client app is not authorized to access";
+const DENIED = 'error authorization-failure: Client "app" is not authorized to access';
 
 function denyListing(resourceTypes: number[]): Stage {
   const errorCode = ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
@@ -510,25 +510,31 @@ function denyListing(resourceTypes: number[]): Stage {
 
 describeCases("authorization-failure", {
   "accepts that a client may not probe for dynamic configs": [denyListing([9])],
-  "counts a response once, and names only the topics that were denied": [(s) => {
-    const errorCode = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
-    const topics = [{ name: "a", errorCode }, { name: "b", errorCode }, { name: "c", errorCode: 0 }]
-      .map((topic) => ({ ...topic, partitions: [] }));
-    s.bootstrap().call(1, "Metadata", 4, { topics }, { brokers: [], topics });
-  }, "error authorization-failure: Client app is not authorized to access topic a and topic b"],
+  "counts a response once, and names only the topics that were denied": [
+    (s) => {
+      const errorCode = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+      const topics = [{ name: "a", errorCode }, { name: "b", errorCode }, {
+        name: "c",
+        errorCode: 0,
+      }]
+        .map((topic) => ({ ...topic, partitions: [] }));
+      s.bootstrap().call(1, "Metadata", 4, { topics }, { brokers: [], topics });
+    },
+    'error authorization-failure: Client "app" is not authorized to access topic "a" and topic "b"',
+  ],
   "names only the group that was denied": [(s) => {
     const groups = [{ groupId: "a", errorCode: ErrorCode.GROUP_AUTHORIZATION_FAILED, topics: [] }, {
       groupId: "b",
       topics: [],
     }];
     s.bootstrap().call(1, "OffsetFetch", 8, { groups }, { groups });
-  }, `${DENIED} group a |`],
+  }, `${DENIED} group "a" |`],
   "reports a group and a transactional ID that no message names": [
     (s) =>
       s.bootstrap().initProducer(1, null, {}, ErrorCode.GROUP_AUTHORIZATION_FAILED)
         .initProducer(2, null, {}, ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED),
-    "error authorization-failure: Client app is not authorized to access the cluster",
-    "error authorization-failure: Client app is not authorized to access the cluster",
+    'error authorization-failure: Client "app" is not authorized to access the cluster',
+    'error authorization-failure: Client "app" is not authorized to access the cluster',
   ],
 });
 
@@ -574,7 +580,7 @@ function offer(client: string, names: string[]): Stage {
 describeCases("members without a common assignor", {
   "are named with the assignors of each": [
     all(offer("old", ["range", "roundrobin"]), offer("new", ["cooperative-sticky"])),
-    "error error-responses…Client old offered range and roundrobin. Client new offered " +
-    "cooperative-sticky. The group uses range.",
+    'error error-responses…Client "old" offered "range" and "roundrobin". Client "new" offered ' +
+    '"cooperative-sticky". The group uses "range".',
   ],
 });

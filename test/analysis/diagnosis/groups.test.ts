@@ -71,7 +71,7 @@ describe("rebalance-storm", () => {
       const flapping = every(10, 4, 5)
         .map((from) => ({ client: "slow", from, to: from + 7, ...end && { end } }));
       expect(await stageConsumerGroup([steady, ...flapping]).findProblems()).toMatchObject([
-        { kind: "rebalance-storm", title: expect.stringMatching(/^Group g .* client slow$/) },
+        { kind: "rebalance-storm", title: expect.stringMatching(/^Group "g" .* client "slow"$/) },
       ]);
     });
   }
@@ -89,7 +89,7 @@ describe("rebalance-storm", () => {
       {
         title: expect.stringContaining("pod-0"),
         advice: expect.stringContaining("session.timeout"),
-        related: [expect.stringContaining("Client app received UNKNOWN_MEMBER_ID 3 times")],
+        related: [expect.stringContaining('Client "app" received UNKNOWN_MEMBER_ID 3 times')],
       },
     ]);
   });
@@ -153,18 +153,18 @@ function startOver(s: Scenario): Consumer {
   return [2, 7, 12].reduce((c, time) => c.fetch(time, 0, 5), new Consumer(s).fetchOffset(1, 0));
 }
 
-const STORM = "warning rebalance-storm: Group g rebalanced";
+const STORM = 'warning rebalance-storm: Group "g" rebalanced';
 const CLOSED = "the consumer is being closed";
 
 describeCases("a member that leaves and returns", {
   "is a storm the third time": [
     rejoin(4),
-    `${STORM}…because of client app | Client app on 10.0.0.99 restarted.`,
+    `${STORM}…because of client "app" | Client "app" on 10.0.0.99 restarted.`,
   ],
   "is accepted once": [rejoin(2)],
   "is only noted twice, as in two deployments": [
     rejoin(3, { end: CLOSED }),
-    "info rebalance-storm: Group g rebalanced 2 times because of client app",
+    'info rebalance-storm: Group "g" rebalanced 2 times because of client "app"',
   ],
   "is a storm the third time if it was closed": [
     rejoin(4, { end: CLOSED }),
@@ -177,33 +177,33 @@ describeCases("a member that leaves and returns", {
   ],
   "is a storm the second time if it exceeds its poll interval": [
     rejoin(3, { isAlone: true, keepsConnection: true, end: "poll timeout" }),
-    "warning rebalance-storm: Group g keeps rebalancing because client app exceeded the poll interval",
+    'warning rebalance-storm: Group "g" keeps rebalancing because client "app" exceeded the poll interval',
   ],
   "is a storm the second time if it is removed": [
     rejoin(3, { isAlone: true, end: ErrorCode.FENCED_MEMBER_EPOCH }),
-    "warning rebalance-storm: Group g rebalanced 2 times because of client app",
+    'warning rebalance-storm: Group "g" rebalanced 2 times because of client "app"',
   ],
   "is reported for one eviction": [
     rejoin(2, { end: "poll timeout" }),
-    "warning rebalance-storm: Group g rebalanced because client app exceeded the poll interval",
+    'warning rebalance-storm: Group "g" rebalanced because client "app" exceeded the poll interval',
   ],
   "is reported for one expired session": [
     rejoin(2, { end: ErrorCode.UNKNOWN_MEMBER_ID }),
-    "warning rebalance-storm: Group g evicted…| A member is removed when",
+    'warning rebalance-storm: Group "g" evicted…| A member is removed when',
   ],
   "is accepted if it stays for longer": [rejoin(3, { stay: 910 })],
   "is accepted if it returns after more than 15 minutes": [rejoin(3, { pause: 910 })],
   "is accepted twice under new client IDs": [rejoin(3, { changesClientId: true })],
   "is accepted if it is static, and its restarts cause no rebalance": [restartStatic(1, 1, 1, 1)],
   "is accepted if one rebalance falls among the restarts": [restartStatic(1, 1, 2, 2)],
-  "is a storm if its restarts cause two": [restartStatic(1, 1, 2, 3), `${STORM}…client pod-0`],
+  "is a storm if its restarts cause two": [restartStatic(1, 1, 2, 3), `${STORM}…client "pod-0"`],
   "explains a consumer that starts over because it is evicted": [(s) => {
     rejoin(3, { keepsConnection: true, end: "poll timeout" })(s);
     startOver(s);
-  }, "error rebalance-storm…Related: Group g is stuck at"],
+  }, 'error rebalance-storm…Related: Group "g" is stuck at'],
   "does not explain that by restarts": [
     all(rejoin(3), startOver),
-    "error stuck-consumer…Related: Group g rebalanced",
+    'error stuck-consumer…Related: Group "g" rebalanced',
   ],
   "is not a series of members that unsubscribe": [all(
     follow(4, 2),
@@ -223,7 +223,7 @@ function wait(seconds: number, stage: (slow: Consumer) => unknown = () => {}): S
   };
 }
 
-const SLOW = "warning slow-rebalance: A rebalance of group g took";
+const SLOW = 'warning slow-rebalance: A rebalance of group "g" took';
 
 describeCases("slow-rebalance", {
   "accepts less than 10 s": [wait(9.9)],
@@ -233,7 +233,7 @@ describeCases("slow-rebalance", {
   ],
   "reports the longest wait": [
     request([1, 20, 40], (i) => ({ wait: [11, 13, 12][i]! })),
-    "warning slow-rebalance: A rebalance of group g took 13.0 s",
+    'warning slow-rebalance: A rebalance of group "g" took 13.0 s',
   ],
   "is only a note if packets were lost": [
     all(wait(11), (s) => s.addLoss(21)),
@@ -268,7 +268,7 @@ function reassign(s: Scenario): unknown {
 describeCases("uneven-assignment", {
   "reports a partition that has had no member for 10 s": [
     assign({ app: [0] }),
-    "warning uneven-assignment: No member of group g consumes orders-1",
+    'warning uneven-assignment: No member of group "g" consumes orders-1',
   ],
   "accepts that for a shorter time": [assign({ app: [0] }, 9.5)],
   "accepts it if a later generation follows": [all(assign({ app: [0] }), reassign)],
@@ -282,11 +282,11 @@ describeCases("uneven-assignment", {
   ],
   "notes a member without partitions": [
     assign({ app: [0, 1], spare: [] }),
-    "info uneven-assignment: Group g has 1 idle member…Client spare got none. | If the idle member is another application, it needs its own group…only stands by",
+    'info uneven-assignment: Group "g" has 1 idle member…Client "spare" got none. | If the idle member is another application, it needs its own group…only stands by',
   ],
   "is an error if a member has partitions of a topic that it does not read": [
     all(assign({ app: [0], audit: [1] }, 10.5, { audit: "logs" }), reassign),
-    "error uneven-assignment: No member of group g consumes orders-1",
+    'error uneven-assignment: No member of group "g" consumes orders-1',
   ],
   "is only a note if packets were lost": [
     all(assign({ app: [0] }), (s) => s.addLoss(5)),
@@ -295,7 +295,7 @@ describeCases("uneven-assignment", {
   ],
   "knows the subscriptions of static members, even if they share a client ID": [
     assign({ a: [0], b: [1] }, 10.5, { b: "logs" }, (id) => ({ memberId: id, instanceId: id })),
-    "error uneven-assignment…consumes orders-1…Client a subscribed to orders. Client b subscribed to logs.",
+    'error uneven-assignment…consumes orders-1…Client "a" subscribed to "orders". Client "b" subscribed to "logs".',
   ],
   "does not take the topics of a commit for the subscription": [(s) => {
     const topics = [{ name: "logs", partitions: [] }];

@@ -103,7 +103,7 @@ describeCases("an input without addresses", {
   ],
   "names no host of a producer that is fenced": [
     (s) => s.bootstrap().endTransaction(1, "t", ErrorCode.PRODUCER_FENCED),
-    "error fenced-producer…| Client app received",
+    'error fenced-producer…| Client "app" received',
   ],
 }, (event) => event.kind === "connection" ? [] : [event]);
 

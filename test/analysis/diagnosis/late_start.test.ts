@@ -80,13 +80,13 @@ function stall(...topicIds: string[]): Stage {
 describeCases("a topic that is fetched by its ID", {
   "is the one topic that its client commits": [
     stall(ORDERS),
-    "error stuck-consumer: Group g is stuck on orders-0…its name is inferred",
+    'error stuck-consumer: Group "g" is stuck on orders-0…its name is inferred',
   ],
   "gets its name from later metadata": [(s) => {
     const link = s.resume();
     fetchById(link, 1, ORDERS);
     fetchById(link.metadata(2, { brokers: { 1: BROKER } }), 3, ORDERS);
-  }, "info consumer-lag: Client app is at least 800 offsets behind on orders-0 |"],
+  }, 'info consumer-lag: Client "app" is at least 800 offsets behind on orders-0 |'],
   "keeps its offsets if its client commits several topics by ID": [
     (s) => {
       const link = s.resume();
@@ -96,7 +96,7 @@ describeCases("a topic that is fetched by its ID", {
       }
       commitById(link, 23, OTHER);
     },
-    `error stuck-consumer: Group g is stuck on ${ORDERS}-0…has the topic ID ${ORDERS}, but no name. |`,
+    `error stuck-consumer: Group "g" is stuck on ${ORDERS}-0…has the topic ID ${ORDERS}, but no name. |`,
   ],
   "is not reported again for a follower": [(s) => {
     const [consumer, follower] = [new Consumer(s.resume()), s.resume(BROKER, "follower")];
@@ -134,7 +134,7 @@ function copy(...names: string[]): Stage {
 }
 
 const BEHIND_ON_REFUNDS =
-  "info consumer-lag: Group g is at least 4,097 offsets behind on refunds-0…log ends at 5,000";
+  'info consumer-lag: Group "g" is at least 4,097 offsets behind on refunds-0…log ends at 5,000';
 
 describeCases("the name of a topic ID", {
   "is not inferred from one commit that is far from the end": [(s) => {
@@ -160,11 +160,11 @@ describeCases("the name of a topic ID", {
   }],
   "is inferred from a batch that was produced by name": [
     copy("refunds"),
-    "info consumer-lag: Client app is at least 799 offsets behind on refunds-0…name is inferred",
+    'info consumer-lag: Client "app" is at least 799 offsets behind on refunds-0…name is inferred',
   ],
   "is not inferred from a batch that went to two topics": [
     copy("refunds", "audit"),
-    `info consumer-lag: Client app is at least 799 offsets behind on ${ORDERS}-0`,
+    `info consumer-lag: Client "app" is at least 799 offsets behind on ${ORDERS}-0`,
   ],
 });
 
@@ -240,7 +240,7 @@ describe("Two topics that are fetched by ID and committed by name", () => {
 
   it("are not swapped if the group is so far behind on one that it is near the other", async () => {
     expect((await examine(readTwo([100, 5_000], 4_905))).read().map(({ title }) => title))
-      .toEqual(["Group g is at least 4,905 offsets behind on refunds-0"]);
+      .toEqual(['Group "g" is at least 4,905 offsets behind on refunds-0']);
   });
 
   it("are not guessed if their offsets are the same", async () => {
@@ -248,7 +248,7 @@ describe("Two topics that are fetched by ID and committed by name", () => {
     expect(diagnosis.read()).toEqual([]);
     expect(diagnosis.examined.unchecked.filter(({ isRequired }) => isRequired))
       .toMatchObject([{
-        subjects: ["group g"],
+        subjects: ['group "g"'],
         reason: expect.stringContaining("which is which"),
       }]);
   });
@@ -266,7 +266,7 @@ function receive(seconds: number): Stage {
 describeCases("a member whose offsets were not captured", {
   "is noted if it receives records and never commits": [
     receive(10),
-    "info stuck-consumer: Group g has not committed the records that it received from orders-0 | " +
+    'info stuck-consumer: Group "g" has not committed the records that it received from orders-0 | ' +
     "On orders-0 it has fetched from offset 30 to 330, and the log ends at 330. Records have " +
     "waited 9.0 s for a commit.",
   ],
@@ -298,11 +298,11 @@ function pause(backlog: number): Stage {
 describeCases("a partition that is paused", {
   "is stuck, although records of another one are about to be committed": [
     pause(0),
-    "error stuck-consumer: Group g is stuck on orders-1…| Check whether the application has paused",
+    'error stuck-consumer: Group "g" is stuck on orders-1…| Check whether the application has paused',
   ],
   "is not blamed on a slow handler if the consumer is busy": [
     pause(25),
-    "warning consumer-lag: Group g is falling behind on orders-1…| Check whether the application has paused",
+    'warning consumer-lag: Group "g" is falling behind on orders-1…| Check whether the application has paused',
   ],
 });
 
@@ -330,7 +330,7 @@ describe("A diagnosis without topic names", () => {
     const topics = [{ name: "CustomerOrderEventsRaw", errorCode: 29, partitions: [] }];
     scenario.resume().call(1, "Metadata", 4, { topics }, { brokers: [], topics });
     const [{ title }] = (await diagnose(scenario.toFile())).read() as [Finding];
-    expect(title).toBe("Client app is not authorized to access topic CustomerOrderEventsRaw");
+    expect(title).toBe('Client "app" is not authorized to access topic "CustomerOrderEventsRaw"');
   });
 });
 

@@ -106,13 +106,13 @@ function waitBehindWrites(acks: number, ...waits: number[]): Stage {
 describeCases("throttled", {
   "warns about 0.5 s in all": [
     throttle([1, 300], [2, 210]),
-    `warning throttled: Client app lost 0.5 s to a quota | Broker ${BROKER} throttled it in 2 ` +
+    `warning throttled: Client "app" lost 0.5 s to a quota | Broker ${BROKER} throttled it in 2 ` +
     "responses to Metadata, for up to 0.3 s at a time.",
   ],
   "notes less than that": [throttle([1, 300], [2, 190]), "info throttled"],
   "counts delays that overlap once": [
     throttle([1, 4_000], [2, 1_000], [3, 4_000], [10, 1_000]),
-    "warning throttled: Client app lost 7.0 s",
+    'warning throttled: Client "app" lost 7.0 s',
   ],
   "accepts a wait of less than 3 s": [waitBehindWrites(0, 2.9)],
   "does not infer a quota with acks=1": [waitBehindWrites(1, 4), "warning unresponsive-broker"],
@@ -128,7 +128,7 @@ describeCases("throttled", {
   ],
   "states less than 0.1 s in milliseconds": [
     throttle([1, 90]),
-    "info throttled: Client app lost 90 ms",
+    'info throttled: Client "app" lost 90 ms',
   ],
 });
 
@@ -228,7 +228,7 @@ describeCases("unresponsive-broker", {
           errorCode: ErrorCode.REQUEST_TIMED_OUT,
         }),
     ),
-    `error ${SILENT}…Related: Client app received`,
+    `error ${SILENT}…Related: Client "app" received`,
   ],
   "is a symptom of a follower that fell out of sync": [
     (s) => shrink(s, 6).produce(1, { latency: 4 }),

@@ -110,8 +110,8 @@ describe("Diagnosis of recorded incidents", () => {
   it("recognises failed logins with raw SASL tokens", async () => {
     const problems = listProblems(await diagnose(await readCapture("broker-4.4/sasl-v0.pcap")));
     expect(problems.map(({ title }) => title)).toEqual([
-      "Client old-python-plain failed to authenticate with SASL PLAIN",
-      "Client old-python-scram-sha-256 failed to authenticate with SASL SCRAM-SHA-256",
+      'Client "old-python-plain" failed to authenticate with SASL PLAIN',
+      'Client "old-python-scram-sha-256" failed to authenticate with SASL SCRAM-SHA-256',
     ]);
   });
 

@@ -66,7 +66,7 @@ describeCases("a share group", {
   "may accept what is written": [all(consume(accept), write(2))],
   "falls behind a producer that is faster": [
     all(consume(accept, 2), write(5)),
-    "warning consumer-lag: Group g is falling behind on orders-0 | On orders-0 it has acknowledged",
+    'warning consumer-lag: Group "g" is falling behind on orders-0 | On orders-0 it has acknowledged',
   ],
   "may release some records, and accept them the next time": [
     consume((index) =>
@@ -81,23 +81,23 @@ describeCases("a share group", {
     consume((i) =>
       i >= 10 && i < 15 ? { offset: 20, deliveryCount: i - 9, types: [RELEASE] } : accept(i)
     ),
-    "warning repeated-records: Share group g keeps releasing records of orders-0…offset 20 of orders-0 was delivered 5 times",
+    'warning repeated-records: Share group "g" keeps releasing records of orders-0…offset 20 of orders-0 was delivered 5 times',
   ],
   "is warned one delivery before the broker drops a record": [
     consume((i) =>
       i >= 10 && i < 14 ? { offset: 20, deliveryCount: i - 9, types: [RELEASE] } : accept(i)
     ),
-    "warning repeated-records: Share group g keeps releasing…was delivered 4 times",
+    'warning repeated-records: Share group "g" keeps releasing…was delivered 4 times',
   ],
   "releases every record once": [
     consume((i) =>
       i % 2 === 0 ? { offset: i, types: [RELEASE] } : { offset: i - 1, deliveryCount: 2 }
     ),
-    "warning repeated-records: Share group g keeps releasing…80 records, of which 40 had been",
+    'warning repeated-records: Share group "g" keeps releasing…80 records, of which 40 had been',
   ],
   "keeps receiving a few records again that it did not release": [
     consume((i) => ({ ...accept(i), deliveryCount: i % 10 === 5 ? 2 : 1 })),
-    "warning repeated-records: Share group g lets the locks expire…of which 8 had been",
+    'warning repeated-records: Share group "g" lets the locks expire…of which 8 had been',
   ],
   "may take over the records of a member that has crashed": [
     consume((i) => ({ ...accept(i), deliveryCount: i >= 10 && i < 14 ? 2 : 1 })),
@@ -108,21 +108,21 @@ describeCases("a share group", {
         ? { offset: index, acknowledgeErrorCode: ErrorCode.INVALID_RECORD_STATE }
         : { offset: index - 1, deliveryCount: 2 }
     ),
-    "error repeated-records: Share group g lets the locks expire…Related: Client app received INVALID_RECORD_STATE",
+    'error repeated-records: Share group "g" lets the locks expire…Related: Client "app" received INVALID_RECORD_STATE',
   ],
   "acknowledges ten records too late": [
     consume((i) => ({
       ...accept(i),
       acknowledgeErrorCode: i > 33 ? ErrorCode.INVALID_RECORD_STATE : 0,
     })),
-    "error repeated-records: Share group g lets the locks expire…acknowledged 10 too late",
+    'error repeated-records: Share group "g" lets the locks expire…acknowledged 10 too late',
   ],
   "may reject a few records": [
     consume((index) => ({ ...accept(index), types: [index % 5 === 0 ? REJECT : ACCEPT] })),
   ],
   "rejects every record": [
     consume((index) => ({ ...accept(index), types: [REJECT] })),
-    "warning skipped-records: Share group g rejects most records of orders-0 | It rejected 78",
+    'warning skipped-records: Share group "g" rejects most records of orders-0 | It rejected 78',
   ],
 });
 
@@ -135,7 +135,7 @@ describe("A share group", () => {
 
   it("keeps up if its responses are not full, and is inconclusive if they are", async () => {
     expect((await diagnose(record(consume(accept)))).examined.scope)
-      .toEqual(["Group g keeps up on the one partition in the capture."]);
+      .toEqual(['Group "g" keeps up on the one partition in the capture.']);
     expect((await diagnose(record(consume(accept, 2)))).verdict).toBe("inconclusive");
   });
 
@@ -158,7 +158,7 @@ describe("A share group", () => {
       for (const time of every(5, 9)) link.call(time, "ShareGroupHeartbeat", 1, member, response);
     };
     expect((await diagnose(record(all(consume(accept), idle)))).read().map(({ title }) => title))
-      .toEqual(["A member of group g sends heartbeats but does not fetch"]);
+      .toEqual(['A member of group "g" sends heartbeats but does not fetch']);
   });
 
   it("has a lag in the summary, which includes the records that it has released", async () => {

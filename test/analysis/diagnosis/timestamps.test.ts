@@ -9,7 +9,7 @@ import { diagnose, type ProduceOptions, Scenario } from "./scenario.ts";
 /** When a scenario starts, in seconds since the epoch. */
 const NOW = timeAt(0).seconds;
 const DAY = 86_400;
-const FOUND = "timestamps-in-seconds: Records of topic orders have timestamps from 1970";
+const FOUND = 'timestamps-in-seconds: Records of topic "orders" have timestamps from 1970';
 
 function send(timestampMs: number, options?: ProduceOptions): Stage {
   return (s) => s.bootstrap().produce(1, { timestampMs, ...options });
@@ -27,7 +27,7 @@ function skipTo(offset: number, timestampMs: number): Stage {
 describeCases("timestamps-in-seconds", {
   "reports a producer that passes the current time in seconds": [
     send(NOW),
-    `warning ${FOUND}…Client app sent timestamps such as 1,700,000,000.…1970-01-20.…2023-11-14.`,
+    `warning ${FOUND}…Client "app" sent timestamps such as 1,700,000,000.…1970-01-20.…2023-11-14.`,
   ],
   "reports seconds from some months ago": [send(NOW - 300 * DAY), `warning ${FOUND}`],
   "only notes them with acks=0": [send(NOW, { acks: 0 }), `info ${FOUND}…With acks=0`],
@@ -43,7 +43,7 @@ describeCases("timestamps-in-seconds", {
   ],
   "explains skipped records, even without the producer's traffic": [
     skipTo(900, NOW),
-    `error ${FOUND}…Client reader fetched…Related: Group g skipped 790 offsets on orders-0. | Make`,
+    `error ${FOUND}…Client "reader" fetched…Related: Group "g" skipped 790 offsets on orders-0. | Make`,
   ],
 });
 

@@ -17,15 +17,15 @@ describeCases("fenced-producer", {
     (s) =>
       begin(s).produce(30, { ...IN_TRANSACTION, partition: 1 })
         .produce(61.5, { ...IN_TRANSACTION, errorCode: INVALID_PRODUCER_EPOCH }),
-    "error fenced-producer: The producer with transactional ID t was fenced because it timed",
+    'error fenced-producer: The producer with transactional ID "t" was fenced because it timed',
   ],
   "does not blame it earlier": [
     (s) => begin(s).endTransaction(60.5, "t", PRODUCER_FENCED),
-    "error fenced-producer: The producer with transactional ID t was fenced",
+    'error fenced-producer: The producer with transactional ID "t" was fenced',
   ],
   "does not count the time of an earlier transaction": [
     (s) => begin(s).endTransaction(2, "t").endTransaction(70, "t", PRODUCER_FENCED),
-    "error fenced-producer: The producer with transactional ID t was fenced",
+    'error fenced-producer: The producer with transactional ID "t" was fenced',
   ],
   "does not end a transaction with a request that failed": [
     (s) =>
@@ -36,15 +36,15 @@ describeCases("fenced-producer", {
   "does not take a retry or a new epoch for a second producer": [(s) => {
     begin(s).initProducer(2, "t").endTransaction(5, "t", PRODUCER_FENCED);
     s.bootstrap().initProducer(3, "t", { producerId: 7n });
-  }, "error fenced-producer: The producer with transactional ID t was fenced"],
+  }, 'error fenced-producer: The producer with transactional ID "t" was fenced'],
   "counts a producer that started before the capture": [(s) => {
     s.resume().endTransaction(5, "t", PRODUCER_FENCED);
     begin(s, "b");
-  }, "error fenced-producer: The producer with transactional ID t was fenced by another one"],
+  }, 'error fenced-producer: The producer with transactional ID "t" was fenced by another one'],
   "is an error if that keeps happening": [(s) => {
     begin(s).endTransaction(5, "t", PRODUCER_FENCED);
     for (const time of [2, 3]) s.bootstrap(ONE, "tool").initProducer(time, "t");
-  }, "error fenced-producer: The producer with transactional ID t was fenced by another one"],
+  }, 'error fenced-producer: The producer with transactional ID "t" was fenced by another one'],
   "accepts the abort of a transaction that the coordinator has not begun": [
     (s) =>
       begin(s).endTransaction(2, "t").endTransaction(3, "t", INVALID_TXN_STATE, false)
@@ -100,7 +100,7 @@ describeCases("fenced-producer", {
         errorCode: ErrorCode.CONCURRENT_TRANSACTIONS,
       })
         .endTransaction(70, "t", PRODUCER_FENCED),
-    "error fenced-producer: The producer with transactional ID t was fenced because it timed",
+    'error fenced-producer: The producer with transactional ID "t" was fenced because it timed',
   ],
   "does not take a producer that restarts after a timeout for a tool": [
     (s) => [begin(s).endTransaction(70, "t", PRODUCER_FENCED), s.bootstrap().initProducer(71, "t")],
@@ -112,7 +112,7 @@ describeCases("fenced-producer", {
         (link, time) => link.ping(time),
         begin(s).endTransaction(4, "t", PRODUCER_FENCED),
       ),
-    "error fenced-producer…Related: Client app flooded",
+    'error fenced-producer…Related: Client "app" flooded',
   ],
   "accepts the error between brokers that verify a partition": [(s) => {
     const resultsByTransaction = [{
@@ -152,21 +152,21 @@ function keepUsing(seconds: number) {
 describeCases("open-transaction", {
   "warns if it blocks a consumer for 15 s": [
     hold(15.5),
-    "warning open-transaction: An open transaction blocks client reader on orders-0",
+    'warning open-transaction: An open transaction blocks client "reader" on orders-0',
   ],
   "only notes it if no consumer waits": [hold(15.5, false), "info open-transaction"],
   "accepts less than 5 s": [hold(4.5)],
   "only notes one that has been open for less than 15 s": [
     all(begin, hold(8.5)),
-    "info open-transaction: An open transaction blocks client reader on orders-0",
+    'info open-transaction: An open transaction blocks client "reader" on orders-0',
   ],
   "reports a transaction that began before the capture": [
     hold(10.5),
-    "info open-transaction: An open transaction blocks client reader on orders-0",
+    'info open-transaction: An open transaction blocks client "reader" on orders-0',
   ],
   "warns about one that is in use for longer": [
     all(keepUsing(60), hold(61)),
-    "warning open-transaction: An open transaction blocks client reader on orders-0",
+    'warning open-transaction: An open transaction blocks client "reader" on orders-0',
   ],
   "accepts a transaction that ends within 60 s": [(s) => hold(59)(s).fetch(62, 100, 105)],
   "accepts transactions that follow each other": [(s) => {

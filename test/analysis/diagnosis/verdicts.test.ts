@@ -82,8 +82,8 @@ function prefetch(commit: (time: number) => number, from = Infinity): Stage {
 const assign = (members: Record<string, number[]>): Stage => (s) =>
   new Consumer(s).join(0.5, 1, { members });
 
-const KEEPS_UP = "No problems seen. Group g keeps up on the";
-const OPEN = "Inconclusive. The progress of group g could not be checked:";
+const KEEPS_UP = 'No problems seen. Group "g" keeps up on the';
+const OPEN = 'Inconclusive. The progress of group "g" could not be checked:';
 
 describe("The verdict on a consumer", () => {
   const cases: Record<string, [Stage, headline: string]> = {
@@ -108,7 +108,7 @@ describe("The verdict on a consumer", () => {
     ],
     "makes up for a backlog": [
       work({ commit: (time, end) => time % 5 === 0 && end - 900 + 10 * time }),
-      "No problems seen. Group g is catching up on the one partition in the capture, with 300 offsets",
+      'No problems seen. Group "g" is catching up on the one partition in the capture, with 300 offsets',
     ],
     "makes up for too little of a backlog": [
       work({ commit: (time, end) => time % 5 === 0 && end - 900 + 3 * time }),
@@ -136,11 +136,11 @@ describe("The verdict on a consumer", () => {
     ],
     "catches up with what it fetched before the capture": [
       prefetch((time) => 100 + 10 * time),
-      "No problems seen. Group g is catching up",
+      'No problems seen. Group "g" is catching up',
     ],
     "has committed all but a few markers of what it fetched before the capture": [
       prefetch(() => 998),
-      "No problems seen. Group g",
+      'No problems seen. Group "g"',
     ],
     "leaves a tenth of the records undone": [
       work({ commit: (time, end) => time % 5 === 0 && end - time }),
@@ -200,7 +200,7 @@ describe("The verdict on a consumer", () => {
           link.call(time + 0.1, "Fetch", 11, { ...request, topics: [] }, { responses: [] }, 0.5);
         }
       },
-      "No problems seen. Group g keeps fetching, and no records arrive",
+      'No problems seen. Group "g" keeps fetching, and no records arrive',
     ],
     "runs beside a tool that reads a few records and exits": [
       all(work(), (s) => new Consumer(s, { client: "tool" }).fetch(2, 0, 10, { topic: "prices" })),
@@ -219,7 +219,7 @@ describe("The verdict on a consumer", () => {
     ],
     "has a member that may stand by": [
       all(work(), stay("spare")),
-      `${OPEN} nothing shows what member spare should be fetching`,
+      `${OPEN} nothing shows what member \"spare\" should be fetching`,
     ],
     "has a member that stands by, because the other reads the only partition": [
       all(work(), stay("spare"), (s) => s.bootstrap(ONE, "tool")),
@@ -236,7 +236,7 @@ describe("The verdict on a consumer", () => {
         (s) => s.bootstrap({ ...ONE, leaders: [1, 1] }),
         write(1),
       ),
-      `${OPEN} nothing shows what member hung should be fetching`,
+      `${OPEN} nothing shows what member \"hung\" should be fetching`,
     ],
     "has two working members with one client ID": [
       all(work({ memberId: "a" }), work({ memberId: "b", partitions: [1] })),
@@ -244,7 +244,7 @@ describe("The verdict on a consumer", () => {
     ],
     "has a silent member with the client ID of a working one": [
       all(work({ memberId: "a" }), stay("app", "b")),
-      `${OPEN} nothing shows what member app should be fetching`,
+      `${OPEN} nothing shows what member \"app\" should be fetching`,
     ],
     "has received records for 7 s, and not committed": [
       (s) => new Consumer(s.resume()).stay(0, 20).fetch(1, 0, 0).fetch(13, 0, 5).fetch(20, 5, 5),
@@ -259,21 +259,21 @@ describe("The verdict on a consumer", () => {
     ],
     "has a member that leaves for the second time": [
       all(work(), (s) => [join(s, "old", 1, 20), join(s, "new", 25, 55)]),
-      "Inconclusive. The rebalances of group g could not be checked: a member crashed or restarted",
+      'Inconclusive. The rebalances of group "g" could not be checked: a member crashed or restarted',
     ],
     "has a member that vanishes after another has joined": [
       all(work(), (s) => [
         new Consumer(s.resume(BROKER, "old"), { memberId: "old" }).stay(0, 20),
         join(s, "new", 25, 60).fetch(59, 0, 0, { partition: 1 }),
       ]),
-      "Inconclusive. The rebalances of group g could not be checked: a member crashed or restarted",
+      'Inconclusive. The rebalances of group "g" could not be checked: a member crashed or restarted',
     ],
     "loses a member on another host that did not leave": [
       all(
         work(),
         (s) => new Consumer(s).join(0.5, 1, { members: { app: [0], remote: [1] } }).join(20.5, 2),
       ),
-      "Inconclusive. The rebalances of group g could not be checked: a member crashed or restarted",
+      'Inconclusive. The rebalances of group "g" could not be checked: a member crashed or restarted',
     ],
     "has disappeared with everything committed": [
       all(work(), (s) => s.lastUntil(80)),
@@ -328,11 +328,11 @@ function retry(errorCode?: number): Stage {
 describeCases("a consumer that starts over at one offset", {
   "may have a bad record or a service that is down, even if it gets on with other partitions": [
     all(work(), retry()),
-    "error stuck-consumer: Group g is stuck at offset 42 of orders-1…a service that it needs is down",
+    'error stuck-consumer: Group "g" is stuck at offset 42 of orders-1…a service that it needs is down',
   ],
   "is a symptom of its rejected commits": [
     all(work(), retry(ErrorCode.OFFSET_METADATA_TOO_LARGE)),
-    "error error-responses: Client app received OFFSET_METADATA_TOO_LARGE…Related: Group g is stuck",
+    'error error-responses: Client "app" received OFFSET_METADATA_TOO_LARGE…Related: Group "g" is stuck',
   ],
   "is not excused by a commit that failed during a rebalance": [
     all(
@@ -343,7 +343,7 @@ describeCases("a consumer that starts over at one offset", {
           errorCode: ErrorCode.REBALANCE_IN_PROGRESS,
         }),
     ),
-    "error stuck-consumer: Group g is stuck at offset 42 of orders-1…a service that it needs is down",
+    'error stuck-consumer: Group "g" is stuck at offset 42 of orders-1…a service that it needs is down',
   ],
   "may retry for as long as it did on a record that it then got past": [(s) => {
     const consumer = new Consumer(s.resume()).fetchOffset(0.5, 42);
@@ -355,7 +355,7 @@ describeCases("a consumer that starts over at one offset", {
     const consumer = new Consumer(s.resume()).fetchOffset(0.5, 42);
     for (const time of every(1, 5, 1)) consumer.fetch(time, 42, 50);
     for (const time of every(1, 30, 6)) consumer.fetch(time, 44 + time, 45 + time);
-  }, "info stuck-consumer: Group g has not committed"],
+  }, 'info stuck-consumer: Group "g" has not committed'],
 });
 
 /** A member stays for `seconds`, and leaves without a reason. */
@@ -363,7 +363,8 @@ function leaveAfter(s: Scenario, seconds: number): Consumer {
   return new Consumer(s).join(1).stay(2, seconds + 1).leave(seconds + 1.5);
 }
 
-const OVERRUN = "warning rebalance-storm: Group g rebalanced because client app exceeded the poll";
+const OVERRUN =
+  'warning rebalance-storm: Group "g" rebalanced because client "app" exceeded the poll';
 
 describeCases("a member that leaves without a reason", {
   "has exceeded the poll interval if its application still commits": [
@@ -386,7 +387,7 @@ describeCases("a planned shutdown", {
       s.connect(0, BROKER).metadata(1, { ...TWO, leaders: [2], replicas: [2, 1] })
         .metadata(33, { ...ONE, replicas: [1] });
     }),
-    "warning consumer-lag: Group g is falling behind",
+    'warning consumer-lag: Group "g" is falling behind',
     "info planned-shutdown",
   ],
 });
@@ -417,10 +418,10 @@ describeCases("offsets in a transaction", {
   }],
   "do not count if the coordinator rejects its commit": [
     transform(true, ErrorCode.CONCURRENT_TRANSACTIONS),
-    "error stuck-consumer: Group g is stuck on orders-0 | On orders-0 it has committed offset 1,150,",
+    'error stuck-consumer: Group "g" is stuck on orders-0 | On orders-0 it has committed offset 1,150,',
   ],
   "do not count if it is aborted": [
     transform(false),
-    "error stuck-consumer: Group g is stuck on orders-0 | On orders-0 it has committed offset 1,150,",
+    'error stuck-consumer: Group "g" is stuck on orders-0 | On orders-0 it has committed offset 1,150,',
   ],
 });

@@ -107,7 +107,7 @@ describe("a command in a diagnosis", () => {
     for (const time of every(2, 3, 1)) {
       link.call(time, "Metadata", 4, { topics }, { brokers: [], topics });
     }
-    expect(await runCommand(scenario.toFile())).toMatch(/ordres.* orders/);
+    expect(await runCommand(scenario.toFile())).toMatch(/"ordres".* "orders"/);
   });
 
   it("looks for the coordinator that a client could not find", async () => {
@@ -120,9 +120,9 @@ describe("a command in a diagnosis", () => {
       port: -1,
     };
     for (const time of every(2, 3, 1)) {
-      link.call(time, "FindCoordinator", 2, { key: "billing" }, response);
+      link.call(time, "FindCoordinator", 2, { key: "my billing" }, response);
     }
-    expect(await runCommand(scenario.toFile())).toMatch(/group billing/i);
+    expect(await runCommand(scenario.toFile())).toMatch(/group "my billing"/i);
   });
 
   it("shows whether a transaction is still open", async () => {

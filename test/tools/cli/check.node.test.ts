@@ -14,7 +14,7 @@ describe("kafka-wire check", () => {
     });
     const properties = `security.protocol=SASL_SSL\n${TRUST}\n${LOGIN}\ngroup.id=g\nlinger.ms=5`;
     const { status, text, writes } = await check(bootstrapServers, properties, "-t", "orders");
-    expect(text).toMatch(/ok The login with PLAIN.* WARNING Group g does not.* Found 1 warning/);
+    expect(text).toMatch(/ok The login with PLAIN.* WARNING Group "g" does not.* Found 1 warning/);
     expect([status, writes.length > 8]).toEqual([0, true]);
   });
 

@@ -17,7 +17,7 @@ describe("kafka-wire diagnose", () => {
   it("says that it is inconclusive if it could not assess a consumer, as the guide shows", async () => {
     const { out } = await diagnose("standing-backlog.pcap.gz");
     const guide = new TextDecoder().decode(await readRepoFile("docs/guide/diagnose.md"));
-    expect(out).toContain("Inconclusive. The progress of group jindexer could not be checked:");
+    expect(out).toContain('Inconclusive. The progress of group "jindexer" could not be checked:');
     expect(guide).toContain(out.split("Examined")[0]);
   });
 
@@ -32,7 +32,7 @@ describe("kafka-wire diagnose", () => {
   it("states the scope of a healthy verdict, as the guide shows", async () => {
     const { out } = await diagnose("healthy-java.pcap.gz");
     const guide = new TextDecoder().decode(await readRepoFile("docs/guide/diagnose.md"));
-    expect(out).toMatch(/^No problems seen. Group steady-java keeps up on the 3 partitions/);
+    expect(out).toMatch(/^No problems seen. Group "steady-java" keeps up on the 3 partitions/);
     expect(guide).toContain(out.split("Examined")[0]);
   });
 
@@ -58,7 +58,7 @@ describe("kafka-wire diagnose", () => {
     const { findings, examined } = JSON.parse((await diagnose("quota.pcap.gz", "--json")).out);
     expect(Object.keys(findings[0]))
       .toEqual(["kind", "severity", "title", "detail", "advice", "start", "end", "events", "when"]);
-    expect(findings[0].title).toBe("Client log-shipper lost 17.6 s to a quota");
+    expect(findings[0].title).toBe('Client "log-shipper" lost 17.6 s to a quota');
     expect(examined).toMatchObject({ connections: 4, brokers: 1 });
   });
 });

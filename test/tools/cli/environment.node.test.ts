@@ -164,7 +164,7 @@ describe("KAFKA_BOOTSTRAP_SERVERS and KAFKA_COMMAND_CONFIG", () => {
       .toMatchObject({ status: 0, out: "a\n" });
     expect((await run("groups")).out).toBe("There are no groups.\n");
     expect(await run("consume -t orders --tail 1")).toMatchObject({ status: 0, out: "a\n" });
-    expect((await run("check")).out).toContain("Group billing does not exist");
+    expect((await run("check")).out).toContain('Group "billing" does not exist');
   });
 
   it("are named after a check that has failed", async () => {

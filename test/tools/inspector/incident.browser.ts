@@ -88,7 +88,7 @@ browserTest(
     const path = `${INCIDENTS}/standing-backlog.pcap.gz`;
     const inspector = await openInspector();
     await inspector.open(path);
-    expect(await inspector.getText("#verdict")).toMatch(/^Inconclusive\b.* group jindexer/);
+    expect(await inspector.getText("#verdict")).toMatch(/^Inconclusive\b.* group "jindexer"/);
     expect(await inspector.getText("#commands")).toMatch(/^kafka-wire check .*--group jindexer/);
     const printed = (await run(path, "diagnose")).join(" ").replace(/\s+/g, " ");
     const read = async (name: string) =>

@@ -6,7 +6,7 @@
 import { formatCount, formatNumber } from "../../../capture/format.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import type { OffsetChange, PartitionLog, Progress } from "../../offsets/types.ts";
-import { formatName } from "../../text/strings.ts";
+import { quoteName } from "../../text/strings.ts";
 import { listConsumers, type ObservedConsumer } from "../../traffic/consumers.ts";
 import { Evidence, mergeEvidence, type Moment, Names } from "../../traffic/evidence.ts";
 import { formatClientCommand, formatRecordsCommand } from "../advice.ts";
@@ -113,7 +113,7 @@ export class ConsumerProgress extends Rule {
 
   read(): Result[] {
     const { groups, cluster } = this.traffic;
-    const summaries = new Map(groups.read().map((one) => [formatName(one.groupId), one]));
+    const summaries = new Map(groups.read().map((one) => [quoteName(one.groupId), one]));
     return listConsumers(this.traffic).flatMap((consumer): Result[] => {
       const { name, groupId, partitions } = consumer;
       const command = this.#formatCheck(consumer);
@@ -121,7 +121,7 @@ export class ConsumerProgress extends Rule {
         return [{ ...concludeOrDoubt(name, "the capture has several clusters"), command }];
       }
       const histories = partitions.flatMap((progress) => this.#histories.get(progress) ?? []);
-      const summary = groupId === undefined ? undefined : summaries.get(formatName(groupId));
+      const summary = groupId === undefined ? undefined : summaries.get(quoteName(groupId));
       const assessment = new ConsumerAssessment(consumer, histories, summary, this.traffic);
       const observations = this.#observe(assessment);
       const reports = observations.map(([report]) => report);
@@ -187,7 +187,7 @@ export class ConsumerProgress extends Rule {
     const isStill = symptom === "growing" && problems.every((p) => p.history.advances.count < 2);
     const mayBeBadRecord = !isSlow && symptom !== "uncommitted" && !hasRejections;
     const shown = mayBeBadRecord ? this.#findRecord(first) : {};
-    const { effects, causes } = listLinks(symptom, formatName(consumer.groupId ?? ""));
+    const { effects, causes } = listLinks(symptom, quoteName(consumer.groupId ?? ""));
     const report: Report = {
       kind: isSlow ? "consumer-lag" : "stuck-consumer",
       severity,
@@ -245,7 +245,7 @@ export class ConsumerProgress extends Rule {
       ),
       command,
       explains: [...report.explains ?? [], `skew ${formatPartition(log)}`],
-      contradicts: { "partition balance": [`topic ${formatName(log.topic)}`] },
+      contradicts: { "partition balance": [`topic ${quoteName(log.topic)}`] },
     };
   }
 
@@ -301,7 +301,7 @@ function describeShortfall(
   { name, groupId = "", commits }: ObservedConsumer,
   { consumed, produced }: { readonly consumed: number; readonly produced: number },
 ): Report {
-  const group = formatName(groupId);
+  const group = quoteName(groupId);
   return {
     kind: "consumer-lag",
     severity: "info",
@@ -339,7 +339,7 @@ function describeSilences(
   const isCertain = unread.length > 0 && silences.some(({ isLong }) => isLong);
   const evidence = silences.flatMap(({ members }) => members)
     .reduce((all, { heartbeats }) => all.merge(heartbeats), new Evidence());
-  const group = formatName(groupId);
+  const group = quoteName(groupId);
   const report: Report = {
     kind: "stuck-consumer",
     severity: isCertain ? "warning" : "info",
@@ -364,7 +364,7 @@ function describeSilences(
 }
 
 function describeUnread(consumer: ObservedConsumer, logs: readonly PartitionLog[]): Observation {
-  const group = formatName(consumer.groupId ?? "");
+  const group = quoteName(consumer.groupId ?? "");
   const report: Report = {
     kind: "stuck-consumer",
     severity: "info",
@@ -383,7 +383,7 @@ function describeAbsence(
   seconds: number,
 ): Observation {
   const member = members.reduce((a, b) => b.last.id > a.last.id ? b : a);
-  const group = formatName(groupId);
+  const group = quoteName(groupId);
   const report: Report = {
     kind: "stuck-consumer",
     severity: "info",

@@ -5,13 +5,14 @@
 // succeeds afterwards.
 
 import { formatCount, formatNumber } from "../../../capture/format.ts";
+import { limitName } from "../../../capture/kafka/resources.ts";
 import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { ConfigResourceType } from "../../../protocol/enums.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import type { ResponseError } from "../../../protocol/response/find_errors.ts";
 import { type ErrorFamily, getErrorFamily } from "../../error_impact.ts";
 import type { Struct } from "../../event_fields.ts";
-import { formatName } from "../../text/strings.ts";
+import { formatName, quoteName } from "../../text/strings.ts";
 import {
   type Connection,
   Evidence,
@@ -77,6 +78,8 @@ interface Streak extends Pick<ResponseError, "code" | "name"> {
   readonly partition: number | undefined;
   readonly group: string | undefined;
   readonly resource: string | undefined;
+  /** The topic and the group without quotes, for a command line. */
+  readonly plain: Readonly<Record<"topic" | "group", string | undefined>>;
   readonly message: string | undefined;
   readonly isFatal: boolean;
   /** The largest batch that was rejected. */
@@ -154,14 +157,14 @@ export class ErrorResponses extends Rule {
 
   #addChanges({ connection, body, time }: Response): void {
     for (const { name, errorCode } of (body!["topics"] ?? body!["responses"]) as Struct[]) {
-      const key = `${connection.client} ${formatName(`${name}`)}`;
+      const key = `${connection.client} ${quoteName(`${name}`)}`;
       if (errorCode === ErrorCode.NONE) this.#changes.getOrAdd(key, () => ({ time })).time = time;
     }
   }
 
   /** After it creates or deletes a topic, an admin client polls until all brokers know of that. */
   #isAwaitingChange({ connection, event, time }: Response, error: ResponseError): boolean {
-    const change = this.#changes.get(`${connection.client} ${formatName(error.topic ?? "")}`);
+    const change = this.#changes.get(`${connection.client} ${quoteName(error.topic ?? "")}`);
     return event.apiKey === ApiKey.Metadata &&
       error.code === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION &&
       change !== undefined && time - change.time < MIN_RESOLVED_SECONDS;
@@ -174,7 +177,7 @@ export class ErrorResponses extends Rule {
       members.list().filter((member) => member.group === group && member.assignors),
       ({ assignors }) => `${assignors}`,
     );
-    const { assignor } = groups.read().find(({ groupId }) => formatName(groupId) === group)
+    const { assignor } = groups.read().find(({ groupId }) => quoteName(groupId) === group)
       ?.generations.filter(({ assignor }) => assignor).at(-1) ?? {};
     const sentences = [...offers].map(([assignors, all]) =>
       `${
@@ -184,7 +187,7 @@ export class ErrorResponses extends Rule {
     return [
       listExamples(sentences, "offer"),
       assignor
-        ? `The group uses ${formatName(assignor)}.`
+        ? `The group uses ${quoteName(assignor)}.`
         : offers.size === 1
         ? "The other members joined before the capture started, or on other hosts."
         : "",
@@ -230,7 +233,7 @@ function describe(streaks: readonly Streak[], severity: Report["severity"]): Rep
     new Names(streaks.flatMap((streak) => read(streak) ?? []));
   const link = (type: "topic" | "log" | "group" | "stall", field: "topic" | "group") =>
     streaks.flatMap((streak): Link[] => streak[field] ? [`${type} ${streak[field]}`] : []);
-  const { family, isFatal, code, connection, api, topic, group } = streaks[0]!;
+  const { family, isFatal, code, connection, api, plain: { topic, group } } = streaks[0]!;
   const evidence = mergeEvidence(streaks);
   const clients = evidence.clients.after("client");
   const received = `${clients} received ${list(({ name }) => name)} ${formatTimes(evidence.count)}`;
@@ -300,7 +303,7 @@ function addError(
   const { connection, request } = response;
   const { code, name, partition } = error;
   const [topic, group, resource] = [error.topic, error.group, error.resource]
-    .map((text) => text === undefined ? undefined : formatName(text));
+    .map((text) => text === undefined ? undefined : quoteName(text));
   const family = getErrorFamily(code);
   const streak: Streak = streaks.getOrAdd(`${code} ${topic} ${group} ${resource}`, () => {
     const message = findMessage(response, error);
@@ -313,6 +316,10 @@ function addError(
       partition,
       group,
       resource,
+      plain: {
+        topic: error.topic && limitName(error.topic),
+        group: error.group && limitName(error.group),
+      },
       api: response.event.apiName ?? "unknown",
       message: message === null ? undefined : formatName(message),
       // No error is fatal for a follower, which repairs its own log, as after OFFSET_OUT_OF_RANGE.
@@ -322,7 +329,7 @@ function addError(
       isResolved: false,
     };
   });
-  const batch = request?.batches.find((b) => b.topic === topic && b.partition === partition);
+  const batch = request?.batches.find((b) => b.topic === error.topic && b.partition === partition);
   if (batch && batch.bytes > (streak.batch?.bytes ?? 0)) streak.batch = batch;
   if (streak.lastId === response.id) return;
   const { isResolved, isFatal, evidence: { end, duration } } = streak;
@@ -352,14 +359,16 @@ function findMessage({ body, event }: Response, { path, message }: ResponseError
 function hasSucceeded({ topic, partition }: Streak, response: Response): boolean {
   const { event, body, errors, request } = response;
   const isFailed = errors.some((error) =>
-    topic === undefined || error.topic === undefined || formatName(error.topic) === topic
+    topic === undefined || error.topic === undefined || quoteName(error.topic) === topic
   );
   if (isFailed || topic === undefined) return !isFailed;
   if (event.apiKey === ApiKey.Produce && request) {
-    return request.batches.some((batch) => batch.topic === topic && batch.partition === partition);
+    return request.batches.some((batch) =>
+      batch.partition === partition && quoteName(batch.topic) === topic
+    );
   }
   if (event.apiKey !== ApiKey.Metadata) return true;
-  return (body!["topics"] as Struct[]).some(({ name }) => formatName(`${name}`) === topic);
+  return (body!["topics"] as Struct[]).some(({ name }) => quoteName(`${name}`) === topic);
 }
 
 function describeResource({ topic, group, resource, family }: Streak): string | undefined {

@@ -4,7 +4,7 @@ import { formatCount } from "../../../capture/format.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import type { GroupSummary } from "../../groups/types.ts";
-import { formatName } from "../../text/strings.ts";
+import { quoteName } from "../../text/strings.ts";
 import type { Closure, Response } from "../../traffic/connections.ts";
 import {
   type Connection,
@@ -14,7 +14,13 @@ import {
   type Request,
 } from "../../traffic/evidence.ts";
 import { conclude, NOT_SHOWN, type Report, type Result, Rule } from "../rule.ts";
-import { formatDuration, formatMember, joinSentences, listExamples } from "../wording.ts";
+import {
+  formatDuration,
+  formatMember,
+  formatPartition,
+  joinSentences,
+  listExamples,
+} from "../wording.ts";
 
 /** A rebalance should be over sooner than this, even a cooperative one with its two generations. */
 const MAX_REBALANCE_SECONDS = 10;
@@ -73,7 +79,7 @@ export class GroupAssignment extends Rule {
 
   #checkAssignment({ groupId, generations }: GroupSummary, now: number): Result {
     const { cluster, members: activities } = this.traffic;
-    const group = formatName(groupId);
+    const group = quoteName(groupId);
     const times = [...generations.map(({ time }) => this.traffic.toSeconds(time)), now];
     const index = generations.map((_, i) => times[i + 1]! - times[i]! >= MAX_REBALANCE_SECONDS)
       .lastIndexOf(true);
@@ -93,8 +99,12 @@ export class GroupAssignment extends Rule {
     const isComplete = activities.find(leader) && (isMixed || index === generations.length - 1);
     const read = new Set(
       members.flatMap((member) =>
-        member.assignment!.filter(({ topic }) => getTopics(member)?.includes(topic) ?? true)
-          .flatMap(({ topic, partitions }) => partitions.map((index) => `${topic}-${index}`))
+        member.assignment!.filter(({ topic }) =>
+          getTopics(member)?.includes(quoteName(topic)) ?? true
+        )
+          .flatMap(({ topic, partitions }) =>
+            partitions.map((partition) => formatPartition({ topic, partition }))
+          )
       ),
     );
     const unread = [...new Set(isComplete ? members.flatMap((m) => getTopics(m) ?? []) : [])]

@@ -6,12 +6,13 @@
 
 import { formatNumber } from "../../../capture/format.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
+import { quoteName } from "../../text/strings.ts";
 import type { Response } from "../../traffic/connections.ts";
 import { type Connection, Evidence } from "../../traffic/evidence.ts";
 import { formatRecordsCommand } from "../advice.ts";
 import { conclude, type Result, Rule } from "../rule.ts";
 import { HOT_PARTITION_ADVICE, isHot } from "../skew.ts";
-import { joinSentences } from "../wording.ts";
+import { formatPartition, joinSentences } from "../wording.ts";
 
 const MIN_RECORDS = 100;
 const MIN_CHOICES = 15;
@@ -54,7 +55,7 @@ export class HotPartition extends Rule {
 
   read(): Result[] {
     const topics = [...groupBy(this.#loads.values(), ({ topic }) => topic)];
-    return topics.flatMap(([topic, loads]) => this.#check(topic, loads));
+    return topics.flatMap(([topic, loads]) => this.#check(quoteName(topic), loads));
   }
 
   #check(topic: string, loads: Load[]): Result[] {
@@ -82,13 +83,13 @@ export class HotPartition extends Rule {
         `${Math.round(100 * hot.records / total)}% of its records`,
       detail: joinSentences(
         `${hot.evidence.clients.after("client")} sent ${formatNumber(hot.records)} records to ` +
-          `${topic}-${hot.partition}, out of ${formatNumber(total)} for ${visible} partitions.`,
+          `${formatPartition(hot)}, out of ${formatNumber(total)} for ${visible} partitions.`,
         !isCertain && "The capture is too short to rule out the sticky partitioner.",
       ),
       advice: `${HOT_PARTITION_ADVICE} This command prints the keys of one request.`,
       command: formatRecordsCommand(this.context.input, hot.evidence.read().events.at(-1)!),
       evidence: hot.evidence,
-      symptomOf: [`skew ${topic}-${hot.partition}`],
+      symptomOf: [`skew ${formatPartition(hot)}`],
     }];
   }
 }

@@ -7,7 +7,7 @@
 import { formatCount, formatNumber } from "../../../capture/format.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import type { OffsetChange, PartitionLog, Progress } from "../../offsets/types.ts";
-import { formatName } from "../../text/strings.ts";
+import { quoteName } from "../../text/strings.ts";
 import { formatConsumer } from "../../traffic/consumers.ts";
 import { Evidence, mergeEvidence, type Moment, Names } from "../../traffic/evidence.ts";
 import { conclude, type Link, listClients, type Report, type Result, Rule } from "../rule.ts";
@@ -137,7 +137,7 @@ export class OffsetJumps extends Rule {
     const { formatTime } = this.context;
     const { log, evidence: { connections, end } } = jumps[0]!;
     const [connection] = connections;
-    const topic = formatName(log.topic);
+    const topic = quoteName(log.topic);
     // Records count as lost only after a leader change, or if the response came from the one broker
     // that is known to lead the partition. Any other broker may be in another cluster.
     const leader = cluster.getPartitions(topic)?.get(log.partition)?.leader;
@@ -256,12 +256,12 @@ function describeJumps(jumps: readonly Jump[]): Report {
       "error codes": isOutOfRange(cause) ? listClients(evidence) : [],
     },
     needsEveryMessage: !isOutOfRange(cause) && severity !== "info",
-    explains: isOutOfRange(cause) ? [`log ${formatName(log.topic)}`] : [],
+    explains: isOutOfRange(cause) ? [`log ${quoteName(log.topic)}`] : [],
     symptomOf: isDeleted
-      ? jumps.map(({ log }): Link => `retention ${formatName(log.topic)}`)
+      ? jumps.map(({ log }): Link => `retention ${quoteName(log.topic)}`)
       : to > from
       ? []
-      : [`log ${formatName(log.topic)}`, `group ${formatName(progress!.group ?? "")}`],
+      : [`log ${quoteName(log.topic)}`, `group ${quoteName(progress!.group ?? "")}`],
   };
 }
 

@@ -2,6 +2,7 @@
 // they are sent. Only the growth of their age counts, which does not depend on the producer's clock.
 
 import { formatNumber } from "../../../capture/format.ts";
+import { quoteName } from "../../text/strings.ts";
 import { type Connection, Evidence, type Request } from "../../traffic/evidence.ts";
 import { findGrowth, MIN_GROWTH, Series } from "../growth.ts";
 import { conclude, findBrevity, type Result, Rule } from "../rule.ts";
@@ -62,7 +63,8 @@ function check({ topic, series: { samples }, requests, bytes }: Stream): Result 
   return {
     kind: "producer-lag",
     severity: "warning",
-    title: `Client ${requests.clients} is falling behind with its records for topic ${topic}`,
+    title: `Client ${requests.clients} is falling behind with its records for topic ` +
+      quoteName(topic),
     detail: `In ${formatDuration(evidence.duration)}, the time from a record's timestamp until ` +
       `it was sent grew by ${formatDuration(growth)}. The client sent ` +
       `${formatNumber(Math.round(bytes / requests.duration))} bytes per second.`,

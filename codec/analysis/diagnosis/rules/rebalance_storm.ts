@@ -7,7 +7,7 @@
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import type { GroupSummary, MembershipChange } from "../../groups/types.ts";
-import { formatName } from "../../text/strings.ts";
+import { formatName, quoteName } from "../../text/strings.ts";
 import type { Response } from "../../traffic/connections.ts";
 import { type Connection, Evidence, type Moment, Names } from "../../traffic/evidence.ts";
 import type { Activity } from "../../traffic/members.ts";
@@ -71,12 +71,12 @@ export class RebalanceStorm extends Rule {
   read(): Result[] {
     const members = groupBy(this.traffic.members.list(), ({ group }) => group);
     return this.traffic.groups.read().flatMap((group) =>
-      this.#assess(group, members.get(formatName(group.groupId)) ?? [])
+      this.#assess(group, members.get(quoteName(group.groupId)) ?? [])
     );
   }
 
   #assess(group: GroupSummary, members: readonly Activity[]): Result[] {
-    const name = formatName(group.groupId);
+    const name = quoteName(group.groupId);
     const { generations } = group;
     const changes = this.#listChanges(group);
     const returners = listReturners(changes, members);

@@ -7,7 +7,7 @@
 import { formatCount } from "../../../capture/format.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import type { OffsetChange, Progress } from "../../offsets/types.ts";
-import { formatName } from "../../text/strings.ts";
+import { quoteName } from "../../text/strings.ts";
 import { Evidence, mergeEvidence, type Moment, Names } from "../../traffic/evidence.ts";
 import {
   conclude,
@@ -69,12 +69,12 @@ export class ShareDeliveries extends Rule {
   onOffsets(change: OffsetChange, moment: Moment): void {
     if (change.type !== "share") return;
     const create = () => new Deliveries();
-    this.#groups.getOrAdd(formatName(change.progress.group!), create).add(change, moment);
+    this.#groups.getOrAdd(quoteName(change.progress.group!), create).add(change, moment);
     this.#partitions.getOrAdd(change.progress, create).add(change, moment);
   }
 
   read(): Result[] {
-    const partitions = groupBy(this.#partitions, ([{ group }]) => formatName(group!));
+    const partitions = groupBy(this.#partitions, ([{ group }]) => quoteName(group!));
     return [...this.#groups].flatMap(([group, deliveries]): Result[] => {
       const own = (partitions.get(group) ?? []).map(([, one]) => one);
       const reports = [findRepeats(group, deliveries), findRejections(group, [deliveries, ...own])]

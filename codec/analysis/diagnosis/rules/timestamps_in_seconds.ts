@@ -9,7 +9,7 @@ import { ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import type { ProduceResponse } from "../../../protocol/messages/produce.ts";
 import { getTopic } from "../../event_fields.ts";
-import { formatName } from "../../text/strings.ts";
+import { quoteName } from "../../text/strings.ts";
 import type { Response } from "../../traffic/connections.ts";
 import {
   type Connection,
@@ -57,14 +57,14 @@ export class TimestampsInSeconds extends Rule {
     for (const { topic, batches } of event.kind === "message" && event.records || []) {
       const timestamp = batches.map(({ maxTimestamp }) => Number(maxTimestamp))
         .find((timestamp) => this.#isInSeconds(timestamp));
-      if (topic && timestamp) this.#add(formatName(topic), "fetched", timestamp, response);
+      if (topic && timestamp) this.#add(topic, "fetched", timestamp, response);
     }
   }
 
   read(): Report[] {
     const { topicIds } = this.traffic;
     const topics = groupBy(this.#observations.values(), ({ topic }) => topicIds.resolve(topic));
-    return [...topics].map(([topic, observations]) => describe(topic, observations));
+    return [...topics].map(([topic, observations]) => describe(quoteName(topic), observations));
   }
 
   #isInSeconds(timestamp: number): boolean {
@@ -82,7 +82,7 @@ export class TimestampsInSeconds extends Rule {
 function hasKeptTimestamps({ event, body }: Response, topic: string, partition: number): boolean {
   const { responses = [] } = (body ?? {}) as Partial<ProduceResponse>;
   return responses.some((entry) =>
-    formatName(getTopic(event, { ...entry }, "topics") ?? "") === topic &&
+    getTopic(event, { ...entry }, "topics") === topic &&
     entry.partitionResponses.some(({ index, errorCode, logAppendTimeMs }) =>
       index === partition && errorCode === ErrorCode.NONE && logAppendTimeMs < 0n
     )

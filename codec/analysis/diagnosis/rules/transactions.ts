@@ -7,7 +7,7 @@ import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import { type FrameEvent, getFrameBody } from "../../event_fields.ts";
 import type { OffsetChange, PartitionLog } from "../../offsets/types.ts";
-import { formatName } from "../../text/strings.ts";
+import { quoteName } from "../../text/strings.ts";
 import type { Response } from "../../traffic/connections.ts";
 import { formatConsumer, getGroup } from "../../traffic/consumers.ts";
 import {
@@ -87,11 +87,11 @@ export class Transactions extends Rule {
     const { transactionalId, producerId, transactionTimeoutMs, committed } = getFrameBody(event) ??
       {};
     if (typeof transactionalId !== "string" || transactionalId === "") return;
-    const producer = this.#producers.getOrAdd(formatName(transactionalId), () => new Producer());
+    const producer = this.#producers.getOrAdd(quoteName(transactionalId), () => new Producer());
     producer.isAborting = committed === false;
     if (request.apiKey === ApiKey.Produce) producer.openedAt ??= request.time;
     for (const { topic } of request.batches) {
-      if (producer.topics.size < MAX_TOPICS) producer.topics.add(topic);
+      if (producer.topics.size < MAX_TOPICS) producer.topics.add(quoteName(topic));
     }
     if (request.apiKey !== ApiKey.InitProducerId) return;
     producer.timeoutMs = transactionTimeoutMs as number;
@@ -104,7 +104,7 @@ export class Transactions extends Rule {
   onResponse({ isMidstream }: Connection, response: Response): void {
     const { event, errors, time } = response;
     const id = event.request?.transactionalId;
-    const producer = id === undefined ? undefined : this.#producers.get(formatName(id));
+    const producer = id === undefined ? undefined : this.#producers.get(quoteName(id));
     if (producer === undefined) return;
     const error = errors.find(({ code }) => FENCING_ERRORS.has(code));
     const hasRival = producer.starts.count > (isMidstream ? 0 : 1);
@@ -147,7 +147,7 @@ export class Transactions extends Rule {
           .map((hold) => ({ ...hold, evidence: mergeEvidence([hold]).add(hold.log.session!) }));
         const long = holds.filter(({ evidence }) => evidence.duration >= MIN_OPEN_SECONDS);
         const verdict = conclude(
-          `topic ${formatName(topic)}`,
+          `topic ${quoteName(topic)}`,
           holds.length > 0 && "one was open at the end",
           findBrevity(now),
         );
@@ -227,6 +227,6 @@ function describeHolds(holds: readonly Hold[], isUnnamed: boolean): Report {
     command,
     evidence,
     contradicts: { progress: readers.map(formatConsumer) },
-    explains: readers.map((one) => `stall ${formatName(getGroup(one) ?? "")}` as const),
+    explains: readers.map((one) => `stall ${quoteName(getGroup(one) ?? "")}` as const),
   };
 }

@@ -2,7 +2,7 @@
 
 import { groupBy } from "../../../protocol/group_by.ts";
 import type { Partition } from "../../traffic/cluster.ts";
-import { formatName } from "../../text/strings.ts";
+import { quoteName } from "../../text/strings.ts";
 import { formatConsumer } from "../../traffic/consumers.ts";
 import { Evidence, Names } from "../../traffic/evidence.ts";
 import {
@@ -106,7 +106,7 @@ export class UnderReplicated extends Rule {
     const mayBeCatchingUp = symptom === "lagging" && shrinks.length === 0;
     const offline = new Set(leaderless.map(({ topic }) => topic));
     const readers = this.traffic.offsets.listProgress()
-      .filter(({ log }) => offline.has(formatName(log.topic)));
+      .filter(({ log }) => offline.has(quoteName(log.topic)));
     return {
       kind: "under-replicated",
       severity: leaderless.length > 0 ? "error" : mayBeCatchingUp ? "info" : "warning",
