@@ -4,6 +4,7 @@ import { RoundRobin } from "./delivery/round_robin.ts";
 import type { Schedule } from "./delivery/unfinished_records.ts";
 import { CommitState } from "./group/commit_state.ts";
 import { AssignedPartition } from "./partition.ts";
+import type { ReadonlyPartition } from "./partition_access.ts";
 import type { MemoryBudget } from "./shared/memory_budget.ts";
 import type { PauseTarget } from "./types.ts";
 
@@ -14,16 +15,22 @@ interface AssignmentHooks {
   onRemove(partition: AssignedPartition, reason: ClientError): void;
 }
 
-/** The partitions that a consumer owns, and which partitions the application has paused. */
-export class Assignment implements Iterable<AssignedPartition> {
-  readonly roundRobin: RoundRobin<AssignedPartition> = new RoundRobin();
+/**
+ * The partitions that a consumer owns, and which partitions the application has paused.
+ *
+ * A consumer has one `Assignment`. `Partition` says what the code that holds it may change in the
+ * partitions (see partition_access.ts). Adding or removing a partition needs the whole class.
+ */
+export class Assignment<Partition extends ReadonlyPartition = AssignedPartition>
+  implements Iterable<Partition> {
+  readonly roundRobin: RoundRobin<Partition> = new RoundRobin();
   readonly schedule: Schedule = { ordering: undefined };
   readonly budget: MemoryBudget;
   readonly #listsFinished: boolean;
   readonly #hooks: AssignmentHooks;
-  readonly #partitions = new Map<string, AssignedPartition>();
+  readonly #partitions = new Map<string, Partition>();
   /** The partitions that have been passed to `markChanged` since the `Fetcher` last ran. */
-  readonly #changed = new Set<AssignedPartition>();
+  readonly #changed = new Set<Partition>();
   #isAllPaused = false;
   /**
    * Whether a partition, or under `"all"` a whole topic, is paused. The most specific setting
@@ -37,7 +44,7 @@ export class Assignment implements Iterable<AssignedPartition> {
     this.#hooks = hooks;
   }
 
-  [Symbol.iterator](): Iterator<AssignedPartition> {
+  [Symbol.iterator](): Iterator<Partition> {
     return this.#partitions.values();
   }
 
@@ -45,7 +52,7 @@ export class Assignment implements Iterable<AssignedPartition> {
     return this.#partitions.size;
   }
 
-  find(partition: TopicPartition): AssignedPartition | undefined {
+  find(partition: TopicPartition): Partition | undefined {
     return this.#partitions.get(formatPartition(partition));
   }
 
@@ -54,7 +61,7 @@ export class Assignment implements Iterable<AssignedPartition> {
    * request. The `Fetcher` looks only at the partitions that were passed here, so call this after
    * any change such as a seek or a pause.
    */
-  markChanged(partitions: Iterable<AssignedPartition> = this): void {
+  markChanged(partitions: Iterable<Partition> = this): void {
     for (const partition of partitions) this.#changed.add(partition);
     this.#hooks.onChange();
   }
@@ -63,12 +70,12 @@ export class Assignment implements Iterable<AssignedPartition> {
    * Like `markChanged`, but does not wake the `Fetcher`. Use it where the `Fetcher` is running
    * already, or is about to.
    */
-  markChangedSilently(partition: AssignedPartition): void {
+  markChangedSilently(partition: Partition): void {
     this.#changed.add(partition);
   }
 
   /** Passes the changed partitions to the fetcher, and then forgets them. */
-  takeChanges(handle: (changed: Iterable<AssignedPartition>) => void): void {
+  takeChanges(handle: (changed: Iterable<Partition>) => void): void {
     handle(this.#changed);
     this.#changed.clear();
   }
@@ -79,7 +86,7 @@ export class Assignment implements Iterable<AssignedPartition> {
    * the first check does that, and later checks visit the partitions that were passed to
    * `markChanged`.
    */
-  watch(predicate: (partition: AssignedPartition) => boolean): () => boolean {
+  watch(predicate: (partition: Partition) => boolean): () => boolean {
     let isFirst = true;
     return () => {
       for (const partition of isFirst ? this : this.#changed) if (predicate(partition)) return true;
@@ -88,7 +95,7 @@ export class Assignment implements Iterable<AssignedPartition> {
     };
   }
 
-  add(partition: TopicPartition): AssignedPartition {
+  add(this: Assignment<AssignedPartition>, partition: TopicPartition): AssignedPartition {
     const added: AssignedPartition = new AssignedPartition(
       partition,
       this.budget.open(),
@@ -100,7 +107,11 @@ export class Assignment implements Iterable<AssignedPartition> {
     return added;
   }
 
-  remove(partition: AssignedPartition, reason: ClientError): void {
+  remove(
+    this: Assignment<AssignedPartition>,
+    partition: AssignedPartition,
+    reason: ClientError,
+  ): void {
     this.#hooks.onRemove(partition, reason);
     this.#partitions.delete(partition.key);
     partition.remove(reason);
@@ -108,7 +119,7 @@ export class Assignment implements Iterable<AssignedPartition> {
     this.markChanged([partition]);
   }
 
-  isPaused({ topic, partition }: AssignedPartition): boolean {
+  isPaused({ topic, partition }: ReadonlyPartition): boolean {
     if (this.#pauses.size === 0) return this.#isAllPaused;
     const pauses = this.#pauses.get(topic);
     return pauses?.get(partition) ?? pauses?.get("all") ?? this.#isAllPaused;

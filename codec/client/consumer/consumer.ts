@@ -1,6 +1,6 @@
 // The consumer's public methods, and the wiring of its components
 //
-//   AssignedPartition     the position in one partition
+//   AssignedPartition     the state of one partition; partition_access.ts says who may change what
 //   group/
 //     Membership          joins the group and sends heartbeats, with a subclass for each protocol
 //     NonMember           takes its place in commits if the application has chosen the partitions
@@ -49,6 +49,7 @@ import { findOpenEntry } from "./delivery/unfinished_records.ts";
 import { Fetcher } from "./fetching/fetcher.ts";
 import { Positions } from "./fetching/positions.ts";
 import { ClassicMembership } from "./group/classic_membership.ts";
+import { needsCommit, selectFinished } from "./group/commit_selection.ts";
 import { Committer, waitForCommits } from "./group/committer.ts";
 import { ConsumerMembership } from "./group/consumer_membership.ts";
 import type { Membership } from "./group/membership.ts";
@@ -471,7 +472,7 @@ class ConsumerImpl {
     const committer = this.#context.settings.enableAutoCommit && this.#group?.committer;
     if (!committer || !committer.exists(partition)) return;
     const { buffer, isSeeking } = partition;
-    if (buffer ? !partition.needsCommit(partition.selectFinished()) : !isSeeking) return;
+    if (buffer ? !needsCommit(partition, selectFinished(partition)) : !isSeeking) return;
     const { topic, partition: index, key } = partition;
     const [what, outcome] = partition.hasEverSought
       ? ["position", "The next owner starts at the last committed offset."]

@@ -18,7 +18,6 @@ import { type EpochOffset, LeaderEpochs } from "./fetching/leader_epochs.ts";
 import { LogEnd } from "./fetching/log_end.ts";
 import { Replicas } from "./fetching/replicas.ts";
 import type { CommitState, PartitionCommit } from "./group/commit_state.ts";
-import { clipRanges } from "./group/finished_offsets.ts";
 import type { MemoryAccount } from "./shared/memory_budget.ts";
 import type { RecordOwnership } from "./shared/record.ts";
 import type { Position } from "./types.ts";
@@ -62,17 +61,6 @@ export type Lookup =
   };
 
 /**
- * The state of a partition when a request was sent. The response is ignored if the partition has a
- * new leader by then, or a new `lookup` or `buffer`, as after a seek.
- */
-export interface Snapshot {
-  readonly partition: AssignedPartition;
-  readonly lookup: Lookup | undefined;
-  readonly buffer: FetchBuffer | undefined;
-  readonly leaderEpoch: number;
-}
-
-/**
  * A partition is `starting` until `onPartitionsAssigned` has returned, and `revoking` while it is
  * being released. It delivers records while it is `active`.
  */
@@ -82,6 +70,9 @@ type Status = "starting" | "active" | "revoking" | "removed";
  * A partition that the consumer owns, with its buffer, its unfinished records and its commit state.
  * All of these depend on the position, so every seek, reset or rewind goes through a method of this
  * class, which updates them together.
+ *
+ * Fetching, delivery and committing may each call only some of the methods of this class and its
+ * parts. partition_access.ts says which, and the compiler enforces it.
  */
 export class AssignedPartition implements TopicPartition {
   readonly topic: string;
@@ -340,17 +331,6 @@ export class AssignedPartition implements TopicPartition {
     return this.#buffer && max(end - this.finishedOffset!, 0n);
   }
 
-  takeSnapshot(): Snapshot {
-    const { lookup, buffer, replicas: { leaderEpoch } } = this;
-    return { partition: this, lookup, buffer, leaderEpoch };
-  }
-
-  /** Returns whether the response to a request that was sent at this `Snapshot` still applies. */
-  isUnchangedSince({ lookup, buffer, leaderEpoch }: Snapshot): boolean {
-    return lookup === this.#lookup && buffer === this.#buffer &&
-      leaderEpoch === this.replicas.leaderEpoch;
-  }
-
   /**
    * Returns an offset in the form that a commit needs, with the leader epoch of the record before
    * it.
@@ -367,53 +347,6 @@ export class AssignedPartition implements TopicPartition {
   }
 
   // Committing
-
-  /**
-   * Returns what to commit so that all finished records are covered. The partition must have a
-   * position.
-   */
-  selectFinished(): PartitionCommit {
-    const offset = this.finishedOffset!;
-    this.unfinished.markCommittable();
-    this.commits.raiseRequestedOffset(offset);
-    return this.#describeCommit(offset);
-  }
-
-  /**
-   * Returns what to commit for the records that the application has passed to `commit`.
-   *
-   * Suppose that it has called `commit` with record 5, which normally commits offset 6. If 6 is a
-   * transaction marker, the commit is for 7 instead, so that no lag remains. If 6 is a record, the
-   * commit stays at 6 even if that record is finished, because the application has not asked to
-   * commit it.
-   */
-  selectRequested(): PartitionCommit {
-    const { commits: { requestedOffset, finishedByPreviousOwner }, unfinished, finishedOffset } =
-      this;
-    if (finishedOffset !== undefined && unfinished.passedOffset < requestedOffset) {
-      return this.#describeCommit(finishedOffset);
-    }
-    // The application has not asked to commit the records from `requestedOffset` on. So the commit
-    // stops there, and its metadata does not list any of them as finished, except for those that
-    // the partition's previous owner had listed already.
-    const offset = min(requestedOffset, unfinished.oldestOffset);
-    return {
-      ...this.describeOffset(offset),
-      finished: clipRanges(finishedByPreviousOwner, offset),
-    };
-  }
-
-  /**
-   * Returns whether the partition's next owner would repeat finished records, or miss a seek, if
-   * `commit` were not stored.
-   */
-  needsCommit(commit: PartitionCommit): boolean {
-    if (this.#hasEverSought && commit.offset !== this.commits.committed) return true;
-    const { firstOffset } = this.unfinished;
-    if (firstOffset === undefined) return false;
-    const hasFinished = commit.offset > firstOffset || commit.finished.length > 0;
-    return hasFinished && this.commits.compare(commit) > 0n;
-  }
 
   /** Notes that a commit is being sent. Returns a function to call if it succeeds. */
   beginCommit(commit: PartitionCommit): () => void {
@@ -432,21 +365,15 @@ export class AssignedPartition implements TopicPartition {
     };
   }
 
-  #describeCommit(finishedOffset: bigint): PartitionCommit {
-    const { unfinished, commits } = this;
-    // The partition's previous owner may have finished records that this consumer has not reached
-    // yet. Keep listing them in the commit's metadata, so that the next owner skips them too.
-    const unread = clipRanges(
-      commits.finishedByPreviousOwner,
-      unfinished.endOffset ?? finishedOffset,
-    );
-    const finished = commits.listsFinished
-      ? [...unfinished.listCommittable(unread.length > 0), ...unread]
-      : [];
-    return { ...this.describeOffset(finishedOffset), finished };
-  }
-
   // Moving
+  //
+  // Each move discards the buffer. They differ in what else they give up:
+  //
+  //                  unfinished records            seekEpoch   leader epochs and error
+  //   refetch        kept                          kept        kept
+  //   continueWith   kept                          kept        reset
+  //   rewind         dropped from `offset`         replaced    kept
+  //   restart        dropped from `validBefore`    replaced    reset
 
   /** For `until: "end"`, sets the offset at which to stop, unless an earlier one is set already. */
   stopAt(offset: bigint): void {

@@ -341,10 +341,10 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "commits a record although an earlier one is unfinished",
-    file: "consumer/partition.ts",
-    correct: "this.#describeCommit(finishedOffset)",
+    file: "consumer/group/commit_selection.ts",
+    correct: "describeCommit(partition, finishedOffset)",
     wrong:
-      "this.#describeCommit(requestedOffset > finishedOffset ? requestedOffset : finishedOffset)",
+      "describeCommit(partition, requestedOffset > finishedOffset ? requestedOffset : finishedOffset)",
     kinds: ["commitBeyondProcessed"],
     isRelevant: isGroup,
   },
@@ -367,7 +367,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "commits no finished offsets",
-    file: "consumer/partition.ts",
+    file: "consumer/group/commit_selection.ts",
     correct: "unfinished.listCommittable(unread.length > 0)",
     wrong: "[]",
     kinds: ["duplicated"],
@@ -375,7 +375,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "does not pass on the finished offsets that it has not read",
-    file: "consumer/partition.ts",
+    file: "consumer/group/commit_selection.ts",
     correct: "commits.finishedByPreviousOwner",
     wrong: "[]",
     kinds: ["duplicated"],

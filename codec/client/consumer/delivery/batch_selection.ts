@@ -5,7 +5,7 @@
 // seek, a pause or the loss of a partition. Single records are delivered by the same code, as
 // batches of one record.
 
-import type { AssignedPartition } from "../partition.ts";
+import type { DeliveryPartition } from "../partition_access.ts";
 import type { MemoryBudget } from "../shared/memory_budget.ts";
 import type { RecordRequest } from "../shared/record_source.ts";
 
@@ -25,11 +25,11 @@ type Request = Pick<RecordRequest<never, unknown>, "maxRecords" | "maxWaitMs" | 
  *   retry would have to wait until this batch had filled.
  */
 export function* selectPartitions(
-  listReadable: () => Iterable<AssignedPartition>,
+  listReadable: () => Iterable<DeliveryPartition>,
   request: Request,
-): Generator<readonly [partition: AssignedPartition, missingCount: number]> {
+): Generator<readonly [partition: DeliveryPartition, missingCount: number]> {
   const freeSlots = request.countFreeSlots();
-  const isShared = (it: AssignedPartition) =>
+  const isShared = (it: DeliveryPartition) =>
     request.maxWaitMs === 0 || it.isBehind && !it.unfinished.nextReady;
   let missingCount = request.maxRecords;
   let sharedCount = 0;
@@ -53,10 +53,10 @@ export function* selectPartitions(
  *   previous batch had ended, and a handler was free.
  */
 export function findDueMs(
-  partitions: readonly AssignedPartition[],
+  partitions: readonly DeliveryPartition[],
   { maxRecords, maxWaitMs }: Request,
   budget: MemoryBudget,
-  getFreeMs: (partition: AssignedPartition) => number,
+  getFreeMs: (partition: DeliveryPartition) => number,
 ): number {
   let count = 0;
   let bytes = 0;
@@ -89,6 +89,6 @@ export function findDueMs(
 }
 
 /** Returns roughly how many records a partition can start without decoding. */
-export function countRecords({ unfinished, buffer }: AssignedPartition): number {
+export function countRecords({ unfinished, buffer }: DeliveryPartition): number {
   return unfinished.readyCount + (buffer?.decodedCount ?? 0);
 }

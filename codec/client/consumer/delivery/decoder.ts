@@ -1,6 +1,6 @@
 import type { OpenBatchOptions } from "../../../protocol/records/options.ts";
 import { type ConsumerSettings, DEFAULT_PARTITION_BYTES } from "../options.ts";
-import type { AssignedPartition } from "../partition.ts";
+import type { DeliveryPartition } from "../partition_access.ts";
 import { getBatchOptions } from "../shared/batch_limits.ts";
 
 /**
@@ -26,7 +26,7 @@ export class Decoder {
    * Returns whether fewer than `count` records are decoded, and the partition has a batch and the
    * memory to decode more.
    */
-  canDecode({ buffer, memory }: AssignedPartition, count: number): boolean {
+  canDecode({ buffer, memory }: DeliveryPartition, count: number): boolean {
     return !!buffer?.hasBatches && buffer.decodedCount < count && memory.decodableBytes > 0;
   }
 
@@ -34,7 +34,7 @@ export class Decoder {
    * Waits until no other loop is decoding, and then decodes more batches if `canDecode` still
    * holds.
    */
-  async decode(partition: AssignedPartition, count: number): Promise<void> {
+  async decode(partition: DeliveryPartition, count: number): Promise<void> {
     while (this.#decoding) await this.#decoding;
     if (!this.canDecode(partition, count)) return;
     const { buffer, seekEpoch, stopOffset: endOffset, memory } = partition;

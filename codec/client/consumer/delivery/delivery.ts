@@ -2,7 +2,7 @@ import type { ClientError } from "../../errors/client_error.ts";
 import type { Assignment } from "../assignment.ts";
 import { describeReadError } from "../fetching/leader_requests.ts";
 import type { ConsumerContext } from "../options.ts";
-import type { AssignedPartition } from "../partition.ts";
+import type { DeliveryPartition, ReadonlyPartition } from "../partition_access.ts";
 import { toBatchError } from "../shared/batch_limits.ts";
 import type { Entry, FetchedRecord } from "../shared/record.ts";
 import { type Progress, type RecordRequest, RecordSource } from "../shared/record_source.ts";
@@ -33,7 +33,7 @@ export type Work = readonly PartitionWork[];
 
 /** The records of one partition in a `Work`. */
 interface PartitionWork {
-  readonly partition: AssignedPartition;
+  readonly partition: DeliveryPartition;
   /**
    * The partition's signal when these records started. If the topic is deleted and created again,
    * this signal aborts and the partition gets a new one.
@@ -83,7 +83,7 @@ interface DeliveryHooks {
 export class Delivery extends RecordSource<Work> {
   readonly #hooks: DeliveryHooks;
   readonly #context: ConsumerContext;
-  readonly #assignment: Assignment;
+  readonly #assignment: Assignment<DeliveryPartition>;
   readonly #decoder: Decoder;
   /**
    * The work in progress for each partition. The key is the partition's name and not its object, so
@@ -95,7 +95,7 @@ export class Delivery extends RecordSource<Work> {
    * batch. A rebalance or `close` starts such a batch early and waits for it. Otherwise a consumer
    * that keeps its partitions for less than `maxWaitMs` would never process anything.
    */
-  readonly #filling = new Map<Request, readonly AssignedPartition[]>();
+  readonly #filling = new Map<Request, readonly DeliveryPartition[]>();
   /**
    * The time since which each loop has been able to start another handler. With a backlog, a
    * batch's `maxWaitMs` counts only from when it could have started: its loop had a free handler,
@@ -103,15 +103,19 @@ export class Delivery extends RecordSource<Work> {
    */
   readonly #freeSinceMs = new WeakMap<Request, number>();
   /** When a handler or an iterator last ended its work on each partition. */
-  readonly #endedMs = new WeakMap<AssignedPartition, number>();
+  readonly #endedMs = new WeakMap<DeliveryPartition, number>();
   /**
    * The partitions in which a handler has thrown since the last loop started, for `findSeekHazard`.
    */
-  #failed = new WeakSet<AssignedPartition>();
+  #failed = new WeakSet<DeliveryPartition>();
   #leaseEndMs = Infinity;
   #hasStarted = false;
 
-  constructor(context: ConsumerContext, assignment: Assignment, hooks: DeliveryHooks) {
+  constructor(
+    context: ConsumerContext,
+    assignment: Assignment<DeliveryPartition>,
+    hooks: DeliveryHooks,
+  ) {
     super(context);
     this.#hooks = hooks;
     this.#context = context;
@@ -201,7 +205,7 @@ export class Delivery extends RecordSource<Work> {
   }
 
   /** Returns whether a partition could deliver a record now, supposing that its buffer had one. */
-  mayStart(partition: AssignedPartition): boolean {
+  mayStart(partition: ReadonlyPartition): boolean {
     return this.#mayDeliver(partition, this.#context.clock.nowMs()) && !this.#isBlocked(partition);
   }
 
@@ -210,13 +214,13 @@ export class Delivery extends RecordSource<Work> {
    * handlers is running, for example while a retry is delayed. Its buffer is then unlikely to be
    * needed soon.
    */
-  isSuspended(partition: AssignedPartition): boolean {
+  isSuspended(partition: ReadonlyPartition): boolean {
     return this.#assignment.isPaused(partition) ||
       !this.#running.has(partition.key) && partition.unfinished.isBlocked;
   }
 
   /** Returns why a seek could skip or repeat records of a partition by accident, if it could. */
-  findSeekHazard(partition: AssignedPartition): SeekHazard | undefined {
+  findSeekHazard(partition: DeliveryPartition): SeekHazard | undefined {
     if (partition.commits.openInputs.size > 0) return "transaction";
     if (partition.awaitsTransaction) return "unknownOutcome";
     // A seek from `onPartitionsAssigned` is safe, because the partition has delivered nothing yet.
@@ -244,7 +248,7 @@ export class Delivery extends RecordSource<Work> {
    * `ACKNOWLEDGE_WAIT_MS`, except during `close` and with the ordering `"key"` or `"partition"`.
    */
   async waitForRecords(
-    partitions: readonly AssignedPartition[],
+    partitions: readonly DeliveryPartition[],
     isCancelled: () => boolean,
   ): Promise<void> {
     const { clock, tasks } = this.#context;
@@ -277,7 +281,7 @@ export class Delivery extends RecordSource<Work> {
     try {
       while (!tasks.isClosed && !request.isCancelled()) {
         if (this.mustYield(clock.nowMs())) await this.yieldToEventLoop();
-        let selected: (readonly [AssignedPartition, number])[] = [];
+        let selected: (readonly [DeliveryPartition, number])[] = [];
         let hasDecoded = false;
         for (const choice of this.#select(request)) {
           while (this.#decoder.canDecode(...choice)) {
@@ -377,13 +381,13 @@ export class Delivery extends RecordSource<Work> {
     return selectPartitions(() => this.#listReadable(), request);
   }
 
-  #findDueMs(request: Request, partitions: readonly AssignedPartition[]) {
+  #findDueMs(request: Request, partitions: readonly DeliveryPartition[]) {
     if (partitions.length === 0) return Infinity;
     const { until } = this.#context.settings;
     // With `until: "end"`, a batch cannot grow once all partitions have been fetched to their end.
     const isLast = until !== undefined && [...this.#assignment].every((it) => it.isFetched);
     if (request.maxWaitMs === 0 || isLast) return -Infinity;
-    const getFreeMs = (it: AssignedPartition) =>
+    const getFreeMs = (it: DeliveryPartition) =>
       Math.max(this.#freeSinceMs.get(request)!, this.#endedMs.get(it) ?? -Infinity);
     return findDueMs(partitions, request, this.#assignment.budget, getFreeMs);
   }
@@ -402,7 +406,7 @@ export class Delivery extends RecordSource<Work> {
    */
   async #waitForMore(
     request: Request,
-    partitions: readonly AssignedPartition[],
+    partitions: readonly DeliveryPartition[],
     dueMs: number,
   ): Promise<void> {
     const { tasks } = this.#context;
@@ -435,7 +439,7 @@ export class Delivery extends RecordSource<Work> {
     return ordering === "key" || ordering === "unordered";
   }
 
-  #releaseDecoded({ buffer }: AssignedPartition): void {
+  #releaseDecoded({ buffer }: DeliveryPartition): void {
     if (buffer?.releaseDecoded()) this.#hooks.onBufferChange();
   }
 
@@ -443,7 +447,7 @@ export class Delivery extends RecordSource<Work> {
    * Returns whether a partition may deliver a record or an error now. It may not while it is
    * paused, while it is being added or revoked, or once the consumer is closing.
    */
-  #mayDeliver(partition: AssignedPartition, nowMs: number): boolean {
+  #mayDeliver(partition: ReadonlyPartition, nowMs: number): boolean {
     const isOpen = partition.status === "active" && !partition.needsCurrentOffset ||
       // A partition stays `starting` until its committed offset has been read. If reading it fails,
       // the loop must still receive that error.
@@ -459,7 +463,7 @@ export class Delivery extends RecordSource<Work> {
    * seek back to such records, `hasStaleList` stops delivery until that list has been removed.
    * Otherwise, after a crash, the next owner would skip records that have to be processed again.
    */
-  #mayTakeFrom(partition: AssignedPartition, nowMs: number): boolean {
+  #mayTakeFrom(partition: ReadonlyPartition, nowMs: number): boolean {
     const { buffer, commits, error } = partition;
     return nowMs < this.#leaseEndMs &&
       (buffer !== undefined && !commits.hasStaleList || error !== undefined) &&
@@ -471,7 +475,7 @@ export class Delivery extends RecordSource<Work> {
    * limit. Only the orderings `"key"` and `"unordered"` let a partition have several handlers at
    * once.
    */
-  #isBlocked(partition: AssignedPartition): boolean {
+  #isBlocked(partition: ReadonlyPartition): boolean {
     const [partitionWork] = this.#running.get(partition.key) ?? [];
     const isShared = this.#isConcurrent && partitionWork?.partition === partition &&
       !partition.error;
@@ -479,7 +483,7 @@ export class Delivery extends RecordSource<Work> {
   }
 
   /** Returns whether a partition has a record or an error for a loop. */
-  #hasWork(partition: AssignedPartition): boolean {
+  #hasWork(partition: DeliveryPartition): boolean {
     const { error, buffer, unfinished } = partition;
     if (this.#isBlocked(partition)) return false;
     if (error || unfinished.nextReady || buffer?.isEmpty === false) return true;
@@ -493,7 +497,7 @@ export class Delivery extends RecordSource<Work> {
   }
 
   /** Yields the partitions that can deliver a record or an error now, in round-robin order. */
-  #listReadable(): Generator<AssignedPartition, undefined> {
+  #listReadable(): Generator<DeliveryPartition, undefined> {
     const { roundRobin } = this.#assignment;
     const nowMs = this.#context.clock.nowMs();
     return roundRobin.filter((partition) => {
@@ -522,11 +526,11 @@ export class Delivery extends RecordSource<Work> {
    * record can start. If it reaches a partition with an error before it has taken any record, it
    * throws that error.
    */
-  #tryStartWork(partitions: readonly AssignedPartition[], request: Request): Work | undefined {
+  #tryStartWork(partitions: readonly DeliveryPartition[], request: Request): Work | undefined {
     const { roundRobin } = this.#assignment;
     const nowMs = this.#context.clock.nowMs();
     const work: PartitionWork[] = [];
-    const visited: AssignedPartition[] = [];
+    const visited: DeliveryPartition[] = [];
     let count = 0;
     for (const partition of partitions) {
       if (count === request.maxRecords) break;
@@ -556,7 +560,7 @@ export class Delivery extends RecordSource<Work> {
   }
 
   #tryTakeRecords(
-    partition: AssignedPartition,
+    partition: DeliveryPartition,
     request: Request,
     maxRecords: number,
     nowMs: number,
@@ -596,7 +600,7 @@ export class Delivery extends RecordSource<Work> {
    * Returns a partition's error for the loop to throw, and clears it so that the next loop tries
    * again.
    */
-  #takeError(partition: AssignedPartition): ClientError {
+  #takeError(partition: DeliveryPartition): ClientError {
     const { buffer } = partition;
     let { error } = partition;
     if (!error) {
@@ -613,13 +617,13 @@ export class Delivery extends RecordSource<Work> {
  * Returns whether the next thing that a partition delivers is an error rather than a record. The
  * partition must have one or the other (see `#hasWork`).
  */
-function hasFailed({ error, unfinished, buffer }: AssignedPartition): boolean {
+function hasFailed({ error, unfinished, buffer }: DeliveryPartition): boolean {
   return error !== undefined || !unfinished.nextReady && buffer!.isEmpty;
 }
 
-type OwnedProgress = Progress & { readonly owner: AssignedPartition };
+type OwnedProgress = Progress & { readonly owner: ReadonlyPartition };
 
-function findOldest(lists: [AssignedPartition, readonly Entry[]][]): OwnedProgress | undefined {
+function findOldest(lists: [ReadonlyPartition, readonly Entry[]][]): OwnedProgress | undefined {
   let oldest: OwnedProgress | undefined;
   for (const [owner, entries] of lists) {
     const { topic, partition } = owner;

@@ -4,13 +4,13 @@
 import { describePartition } from "../../cluster/partitions.ts";
 import { ClientError } from "../../errors/client_error.ts";
 import type { Assignment } from "../assignment.ts";
-import type { AssignedPartition } from "../partition.ts";
+import type { ReadonlyPartition } from "../partition_access.ts";
 
 /**
  * If a limit keeps a partition from delivering its next record, returns a phrase that names the
  * limit, for an error message.
  */
-export function describeLimit(partition: AssignedPartition): string | undefined {
+export function describeLimit(partition: ReadonlyPartition): string | undefined {
   const { unfinished: { limit }, buffer, memory: { budget } } = partition;
   if (!limit || !buffer || buffer.isEmpty && !partition.isBehind) return undefined;
   return limit === "records"
@@ -22,7 +22,10 @@ export function describeLimit(partition: AssignedPartition): string | undefined 
  * Returns a `STALLED` error if a partition has reached a limit because of a record that has been
  * failing since `overdueMs` or earlier.
  */
-export function findRetryStall(assignment: Assignment, overdueMs: number): ClientError | undefined {
+export function findRetryStall(
+  assignment: Assignment<ReadonlyPartition>,
+  overdueMs: number,
+): ClientError | undefined {
   const stopped = [...assignment].filter((it) => describeStop(it) && !assignment.isPaused(it));
   for (const partition of stopped) {
     const offset = partition.unfinished.findRetried(overdueMs);
@@ -45,7 +48,7 @@ export function findRetryStall(assignment: Assignment, overdueMs: number): Clien
  * unfinished records do not apply. Such a partition counts as stopped once the waiting records
  * exceed `maxRecordsAhead`, or the log has more records than have been fetched.
  */
-function describeStop(partition: AssignedPartition): string | undefined {
+function describeStop(partition: ReadonlyPartition): string | undefined {
   const { unfinished, buffer, memory: { budget: { maxRecordsAhead } } } = partition;
   if (unfinished.limit || !unfinished.isBlocked || !buffer) return describeLimit(partition);
   const count = buffer.fetchOffset - partition.finishedOffset!;
@@ -53,7 +56,7 @@ function describeStop(partition: AssignedPartition): string | undefined {
   return partition.isBehind ? "the limit of its buffer" : undefined;
 }
 
-function createStall(stopped: AssignedPartition, owner: AssignedPartition, offset: bigint) {
+function createStall(stopped: ReadonlyPartition, owner: ReadonlyPartition, offset: bigint) {
   const { topic, partition, key } = owner;
   const problem = `it has reached ${describeStop(stopped)}, and offset ${offset} of ${key} is ` +
     "being retried";

@@ -50,9 +50,9 @@ export interface Schedule {
 
 /** The partition that the records come from. */
 interface Source {
-  readonly buffer: FetchBuffer | undefined;
+  readonly buffer: Pick<FetchBuffer, "canTake" | "take"> | undefined;
   readonly seekEpoch: RecordOwnership;
-  readonly commits: CommitState;
+  readonly commits: Pick<CommitState, "isFinishedByPreviousOwner">;
   readonly memory: MemoryAccount;
 }
 

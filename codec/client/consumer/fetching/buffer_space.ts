@@ -21,7 +21,7 @@ import { DeadlineTimer } from "../../driver/clock.ts";
 import type { Assignment } from "../assignment.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import { type ConsumerContext, DEFAULT_PARTITION_BYTES } from "../options.ts";
-import type { AssignedPartition } from "../partition.ts";
+import type { FetchingPartition } from "../partition_access.ts";
 import { RESPONSE_OVERHEAD } from "./fetch_buffer.ts";
 
 /**
@@ -33,28 +33,32 @@ const TRIM_DELAY_MS = 100;
 /** Decides how much each partition may fetch, and trims buffers when others need the memory. */
 export class BufferSpace {
   readonly #context: ConsumerContext;
-  readonly #assignment: Assignment;
+  readonly #assignment: Assignment<FetchingPartition>;
   readonly #delivery: Delivery;
   readonly #timer: DeadlineTimer;
   /** The partitions that have more records on the broker, and are not paused. */
-  readonly #behind = new Set<AssignedPartition>();
+  readonly #behind = new Set<FetchingPartition>();
   #isTimerSet = false;
 
-  constructor(context: ConsumerContext, assignment: Assignment, delivery: Delivery) {
+  constructor(
+    context: ConsumerContext,
+    assignment: Assignment<FetchingPartition>,
+    delivery: Delivery,
+  ) {
     this.#context = context;
     this.#assignment = assignment;
     this.#delivery = delivery;
     this.#timer = new DeadlineTimer(context.clock, () => this.#trimBlocked());
   }
 
-  handleChange(partition: AssignedPartition): void {
+  handleChange(partition: FetchingPartition): void {
     const isActive = partition.status !== "removed" && !this.#assignment.isPaused(partition);
     if (isActive && partition.isBehind) this.#behind.add(partition);
     else this.#behind.delete(partition);
   }
 
   /** Returns how many bytes a partition may fetch now, or 0. */
-  getPartitionBytes(partition: AssignedPartition): number {
+  getPartitionBytes(partition: FetchingPartition): number {
     const { budget } = this.#assignment;
     const { maxPartitionFetchBytes = DEFAULT_PARTITION_BYTES } = this.#context.settings;
     const { bytes, isEmpty, isTrimmed } = partition.buffer!;
@@ -117,7 +121,7 @@ export class BufferSpace {
     this.#timer.set(Infinity);
   }
 
-  #getShare(partition: AssignedPartition): number {
+  #getShare(partition: FetchingPartition): number {
     const { budget, size } = this.#assignment;
     const count = this.#behind.has(partition) ? this.#behind.size : size;
     return this.#context.settings.maxPartitionFetchBytes ??
@@ -131,7 +135,7 @@ export class BufferSpace {
   #trimBlocked(): void {
     const delivery = this.#delivery;
     this.#isTimerSet = false;
-    const needsMemory = (it: AssignedPartition) =>
+    const needsMemory = (it: FetchingPartition) =>
       it.buffer?.decodedCount === 0 && delivery.mayStart(it) &&
       (it.buffer.hasBatches
         ? it.memory.decodableBytes === 0
@@ -145,14 +149,14 @@ export class BufferSpace {
   }
 
   /** Returns the partitions whose buffers exceed their reserve, largest first. */
-  #listLarge(): AssignedPartition[] {
+  #listLarge(): FetchingPartition[] {
     const { reservedBytes } = this.#assignment.budget;
     return [...this.#assignment].filter(({ buffer }) => buffer && buffer.size > reservedBytes)
       .sort((a, b) => b.buffer!.size - a.buffer!.size);
   }
 
   /** Trims these partitions in order, until the consumer's buffers total less than `maxBytes`. */
-  #trim(partitions: readonly AssignedPartition[], maxBytes: number): void {
+  #trim(partitions: readonly FetchingPartition[], maxBytes: number): void {
     const { budget } = this.#assignment;
     // Try leaving each partition twice its reserve first. The more records a partition keeps, the
     // less often the rest of their batch has to be fetched again.

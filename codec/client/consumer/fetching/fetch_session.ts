@@ -13,13 +13,14 @@ import { nestByTopic } from "../../context/topics.ts";
 import { ClientError } from "../../errors/client_error.ts";
 import { createEmptiedError, isEmptiedByQuota } from "../../errors/quota.ts";
 import { createResponseError } from "../../errors/response_errors.ts";
-import type { AssignedPartition, Snapshot } from "../partition.ts";
+import type { FetchingPartition, ReadonlyPartition } from "../partition_access.ts";
 import {
   type FetchResult,
   type Outcome,
   type SessionRequest,
   toResult,
 } from "./leader_requests.ts";
+import { type Snapshot, takeSnapshot } from "./snapshot.ts";
 
 /** The session epoch of a full request that asks for a new session, and closes any old one. */
 const INITIAL_EPOCH = 0;
@@ -92,7 +93,7 @@ export class FetchSession {
    * Returns the time of the last response if it showed that the partition has no error, and
    * otherwise `-Infinity`. An incremental response that leaves the partition out counts too.
    */
-  getConfirmedMs(partition: AssignedPartition): number {
+  getConfirmedMs(partition: ReadonlyPartition): number {
     return this.#has(partition) && this.#entries.get(partition.key)?.ends
       ? this.#respondedMs
       : -Infinity;
@@ -102,10 +103,10 @@ export class FetchSession {
    * Adds or updates a partition, so that the next request fetches it from where its buffer ends.
    * The partition must have left any other session, and no request may be in flight.
    */
-  set(assigned: AssignedPartition, partitionMaxBytes: number): void {
+  set(assigned: FetchingPartition, partitionMaxBytes: number): void {
     const { key, topic, topicId = ZERO_UUID, partition, replicas: { leaderEpoch } } = assigned;
     const { fetchOffset } = assigned.buffer!;
-    this.#members.set(key, assigned.takeSnapshot());
+    this.#members.set(key, takeSnapshot(assigned));
     const known = this.#entries.get(key);
     // If the topic has been recreated, start a new session. The broker would take the new topic ID
     // for an additional partition, and keep the old partition in the session.
@@ -127,7 +128,7 @@ export class FetchSession {
   }
 
   /** Stops fetching a partition, and ignores it in the response that is in flight. */
-  delete(partition: AssignedPartition): void {
+  delete(partition: FetchingPartition): void {
     if (!this.#has(partition)) return;
     this.#members.delete(partition.key);
     this.#changed.add(partition.key);
@@ -179,7 +180,7 @@ export class FetchSession {
    */
   handleResponse(
     response: FetchResponse | ClientError,
-    awaited: readonly AssignedPartition[],
+    awaited: readonly FetchingPartition[],
     nowMs: number,
   ): Outcome<FetchResult>[] {
     const isFull = this.#epoch === this.#firstEpoch;
@@ -225,7 +226,7 @@ export class FetchSession {
    * Returns whether a partition is in the session. It compares the object and not only the key,
    * because a partition that was lost and assigned again is a new object with the same key.
    */
-  #has(partition: AssignedPartition): boolean {
+  #has(partition: ReadonlyPartition): boolean {
     return this.#members.get(partition.key)?.partition === partition;
   }
 

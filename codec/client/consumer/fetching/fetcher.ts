@@ -7,7 +7,7 @@ import { ClientError } from "../../errors/client_error.ts";
 import type { Assignment } from "../assignment.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import { type ConsumerContext, DEFAULT_PARTITION_BYTES } from "../options.ts";
-import type { AssignedPartition } from "../partition.ts";
+import type { FetchingPartition, ReadonlyPartition } from "../partition_access.ts";
 import { BufferSpace } from "./buffer_space.ts";
 import { FetchSession } from "./fetch_session.ts";
 import { Followers } from "./followers.ts";
@@ -41,7 +41,7 @@ interface Broker {
    * The partitions to check before the next request. The broker's other partitions either need no
    * request, or are in the fetch session already and have not changed.
    */
-  readonly pending: Set<AssignedPartition>;
+  readonly pending: Set<FetchingPartition>;
   /** When the response to the request in flight is due, or `Infinity` if there is none. */
   dueMs: number;
   /**
@@ -72,7 +72,7 @@ export class Fetcher {
   readonly #timer: DeadlineTimer;
   readonly #brokers = new Map<number, Broker>();
   /** The last session that each partition was added to. */
-  readonly #sessions = new WeakMap<AssignedPartition, FetchSession>();
+  readonly #sessions = new WeakMap<ReadonlyPartition, FetchSession>();
   #sweepMs = -Infinity;
   #isStopped = false;
   /** Whether a full buffer has kept a partition from being fetched. */
@@ -86,7 +86,7 @@ export class Fetcher {
 
   constructor(
     context: ConsumerContext,
-    assignment: Assignment,
+    assignment: Assignment<FetchingPartition>,
     positions: Positions,
     delivery: Delivery,
   ) {
@@ -131,7 +131,7 @@ export class Fetcher {
    * Returns when metadata or a Fetch response last showed that a partition's topic still has the
    * same ID, and so has not been recreated.
    */
-  getConfirmedMs(partition: AssignedPartition): number {
+  getConfirmedMs(partition: ReadonlyPartition): number {
     const sessionMs = this.#sessions.get(partition)?.getConfirmedMs(partition) ?? -Infinity;
     return Math.max(partition.confirmedMs, sessionMs);
   }
@@ -189,7 +189,7 @@ export class Fetcher {
    * Adds a changed partition to the `pending` set of its leader, and of any follower that it is
    * read from.
    */
-  #distribute(partition: AssignedPartition): void {
+  #distribute(partition: FetchingPartition): void {
     const { context: { settings: { groupId } }, assignment, positions } = this.#components;
     // A `committed` lookup is normally left to `Committer`. Without a group there is no
     // `Committer`, so apply `autoOffsetReset` here. Such a partition gets here after it has failed
@@ -233,10 +233,10 @@ export class Fetcher {
   #serve(broker: Broker, nowMs: number): number {
     const { nodeId, session, pending } = broker;
     const lookups = this.#lookups;
-    const ready: AssignedPartition[] = [];
-    const unknown: AssignedPartition[] = [];
-    const unconfirmed: AssignedPartition[] = [];
-    const outdated: AssignedPartition[] = [];
+    const ready: FetchingPartition[] = [];
+    const unknown: FetchingPartition[] = [];
+    const unconfirmed: FetchingPartition[] = [];
+    const outdated: FetchingPartition[] = [];
     let wakeMs = Infinity;
     for (const partition of pending) {
       const { status, error, buffer, lookup, end } = partition;
@@ -269,7 +269,7 @@ export class Fetcher {
     } else if (unconfirmed.length > 0) {
       this.#occupy(broker, nowMs, lookups.validatePositions(nodeId, unconfirmed));
     } else if (outdated.length > 0) {
-      const isFull = (it: AssignedPartition) => !!it.buffer && !this.#space.getPartitionBytes(it);
+      const isFull = (it: FetchingPartition) => !!it.buffer && !this.#space.getPartitionBytes(it);
       this.#occupy(broker, nowMs, lookups.refreshEnds(nodeId, outdated, isFull));
     } else return Math.min(wakeMs, this.#maybeFetch(broker, ready, nowMs));
     return wakeMs;
@@ -279,10 +279,10 @@ export class Fetcher {
    * Updates the broker's fetch session with these partitions, and sends a Fetch if one is due.
    * Returns the time at which to check again, or `Infinity`.
    */
-  #maybeFetch(broker: Broker, partitions: AssignedPartition[], nowMs: number): number {
+  #maybeFetch(broker: Broker, partitions: FetchingPartition[], nowMs: number): number {
     const { context: { settings: { fetchMaxWaitMs } }, assignment } = this.#components;
     const { nodeId, session, link, pending } = broker;
-    const open: AssignedPartition[] = [];
+    const open: FetchingPartition[] = [];
     let hasFull = false;
     for (const partition of partitions) {
       const { buffer, replicas: { sourceId }, isFetched, isProvisional } = partition;
@@ -337,7 +337,7 @@ export class Fetcher {
   /** Sends a Fetch and applies its response. Returns the response's throttle time, in ms. */
   async #fetch(
     broker: Broker,
-    partitions: AssignedPartition[],
+    partitions: FetchingPartition[],
     { maxWaitMs, maxBytes }: { maxWaitMs: number; maxBytes: number },
     sentMs: number,
   ): Promise<number> {

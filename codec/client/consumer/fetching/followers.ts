@@ -13,7 +13,7 @@ import { describePartition } from "../../cluster/partitions.ts";
 import { addContext } from "../../errors/causes.ts";
 import { ClientError } from "../../errors/client_error.ts";
 import type { ConsumerContext } from "../options.ts";
-import type { AssignedPartition } from "../partition.ts";
+import type { FetchingPartition } from "../partition_access.ts";
 
 /**
  * How long a follower may lag behind its leader, or be overdue with a response, before the
@@ -55,7 +55,7 @@ export class Followers {
   }
 
   /** Moves a partition to the follower that its leader prefers. */
-  follow(partition: AssignedPartition, nodeId: number, nowMs: number): void {
+  follow(partition: FetchingPartition, nodeId: number, nowMs: number): void {
     const leaseEndMs = nowMs + this.#context.settings.metadataMaxAgeMs;
     const follower = { nodeId, leaseEndMs, end: -1n, expectedEnd: -1n, caughtUpMs: nowMs };
     partition.replicas.setFollower(follower);
@@ -67,7 +67,7 @@ export class Followers {
    *
    * @param silentMs How long the follower's response is overdue.
    */
-  checkLease(partition: AssignedPartition, silentMs: number, nowMs: number): void {
+  checkLease(partition: FetchingPartition, silentMs: number, nowMs: number): void {
     const { leaseEndMs, end } = partition.replicas.follower!;
     if (silentMs > MAX_DELAY_MS) {
       const advice = "Check that the consumer can reach every broker in its rack.";
@@ -86,7 +86,7 @@ export class Followers {
    * Stores the end offset that a partition's follower has reported. Returns an error if the
    * follower has been behind the leader for longer than `MAX_DELAY_MS`.
    */
-  checkEnd(partition: AssignedPartition, end: bigint, nowMs: number): ClientError | undefined {
+  checkEnd(partition: FetchingPartition, end: bigint, nowMs: number): ClientError | undefined {
     const follower = partition.replicas.follower!;
     follower.end = end;
     partition.end.raise(end);
@@ -106,7 +106,7 @@ export class Followers {
    * Sends a partition back to its leader because its follower has failed or lags. For a while, the
    * requests to that leader then omit `rackId`, so that it does not choose the follower again.
    */
-  abandon(partition: AssignedPartition, cause: ClientError, nowMs: number): void {
+  abandon(partition: FetchingPartition, cause: ClientError, nowMs: number): void {
     const { topic, partition: index, replicas: { leaderId } } = partition;
     const { nodeId, caughtUpMs, end } = partition.replicas.follower!;
     // Tolerate OFFSET_NOT_AVAILABLE for a short time. A Redpanda follower returns it until it has

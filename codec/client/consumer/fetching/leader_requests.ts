@@ -23,8 +23,9 @@ import { addContext, toClientError } from "../../errors/causes.ts";
 import { ClientError } from "../../errors/client_error.ts";
 import { createResponseError } from "../../errors/response_errors.ts";
 import type { ConsumerContext } from "../options.ts";
-import type { AssignedPartition, Snapshot } from "../partition.ts";
+import type { FetchingPartition } from "../partition_access.ts";
 import type { EpochOffset } from "./leader_epochs.ts";
+import type { Snapshot } from "./snapshot.ts";
 
 export type Results<Result> = ReadonlyMap<string, Result & { readonly errorCode: number }>;
 /**
@@ -102,7 +103,7 @@ export async function listOffsets(
 export async function findEpochEnds(
   context: ConsumerContext,
   route: Route,
-  partitions: readonly AssignedPartition[],
+  partitions: readonly FetchingPartition[],
 ): Promise<Results<{ readonly leaderEpoch: number; readonly endOffset: bigint }>> {
   const request = {
     replicaId: CONSUMER_REPLICA_ID,

@@ -3,7 +3,7 @@ import { OffsetSpec } from "../../../protocol/enums.ts";
 import { toClientError } from "../../errors/causes.ts";
 import { ClientError } from "../../errors/client_error.ts";
 import { createResponseError } from "../../errors/response_errors.ts";
-import type { AssignedPartition } from "../partition.ts";
+import type { FetchingPartition } from "../partition_access.ts";
 import type { EpochOffset } from "./leader_epochs.ts";
 import {
   describeReadError,
@@ -13,6 +13,7 @@ import {
   type Results,
 } from "./leader_requests.ts";
 import type { FetchComponents, Responses } from "./responses.ts";
+import { takeSnapshot } from "./snapshot.ts";
 
 /**
  * How many times to refresh the metadata if it shows a lower leader epoch than the one that was
@@ -27,7 +28,7 @@ const MAX_STALE_LEADER_RETRIES = 10;
  */
 const MAX_MISSING_RETRIES = 5;
 
-type Partitions = readonly AssignedPartition[];
+type Partitions = readonly FetchingPartition[];
 
 /**
  * Makes the fetcher's requests other than Fetch: those that find a leader, find a position, check
@@ -95,7 +96,7 @@ export class Lookups {
   refreshEnds(
     nodeId: number,
     partitions: Partitions,
-    isFull: (partition: AssignedPartition) => boolean,
+    isFull: (partition: FetchingPartition) => boolean,
   ): Promise<void> {
     const { context, positions, waits } = this.#components;
     // Mark the refresh of the end offsets as no longer due, even if this request then fails. A due
@@ -109,9 +110,9 @@ export class Lookups {
     // A successful response normally shows that a partition is not stalled. But if its Fetch keeps
     // failing, a successful ListOffsets must not hide that. The exception is a partition with a
     // full buffer or a provisional position, which needs no Fetch at the moment.
-    const isProgress = (it: AssignedPartition) =>
+    const isProgress = (it: FetchingPartition) =>
       !waits.hasFailed(it) || isFull(it) || it.isProvisional;
-    const onResult = (it: AssignedPartition, end: EpochOffset) =>
+    const onResult = (it: FetchingPartition, end: EpochOffset) =>
       positions.handleLogEnd(it, end.offset);
     return this.#apply(partitions, sending, onResult, isProgress);
   }
@@ -120,7 +121,7 @@ export class Lookups {
    * Fails a partition that is still missing from the metadata after several retries, if the
    * consumer cannot do without it: the `partitions` option lists it, or `until` waits for its end.
    */
-  #checkExists(partition: AssignedPartition): void {
+  #checkExists(partition: FetchingPartition): void {
     const { cluster: { view }, settings } = this.#components.context;
     const count = view.partitionsOf(partition.topic).length;
     const isNeeded = settings.until ? !partition.isFetched : settings.partitions && count > 0;
@@ -135,12 +136,12 @@ export class Lookups {
   async #apply<Result>(
     partitions: Partitions,
     sending: Promise<Results<Result>>,
-    onResult: (partition: AssignedPartition, result: Result) => void,
-    isProgress?: (partition: AssignedPartition) => boolean,
+    onResult: (partition: FetchingPartition, result: Result) => void,
+    isProgress?: (partition: FetchingPartition) => boolean,
   ): Promise<void> {
     const { context, assignment } = this.#components;
     const sentMs = context.clock.nowMs();
-    const snapshots = partitions.map((it) => it.takeSnapshot());
+    const snapshots = partitions.map(takeSnapshot);
     const results = await sending.catch(toClientError);
     const outcomes = snapshots.map((it) => [it, getResult(results, it.partition)] as const)
       // Drop the leader's errors for a partition that is read from a follower. `Responses` would

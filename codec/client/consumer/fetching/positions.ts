@@ -11,6 +11,11 @@ import type { PartitionCommit } from "../group/commit_state.ts";
 import { countOffsets, type FinishedRange } from "../group/finished_offsets.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition, Lookup } from "../partition.ts";
+import type {
+  CommittingPartition,
+  FetchingPartition,
+  ReadonlyPartition,
+} from "../partition_access.ts";
 import type { EpochOffset } from "./leader_epochs.ts";
 import { describeReadError, findEnds } from "./leader_requests.ts";
 
@@ -36,6 +41,9 @@ const END_WAIT_MS = 10_000;
 /**
  * Moves partitions according to the offsets that `Committer` and `Lookups` have received from the
  * brokers, and applies the options `autoOffsetReset`, `from` and `until`.
+ *
+ * Fetching, committing and consumer.ts all call this class. Each method takes the partition as its
+ * caller has it, so it can change no more than the caller may.
  */
 export class Positions {
   readonly #context: ConsumerContext;
@@ -54,7 +62,7 @@ export class Positions {
    */
   #stops: Map<string, Start & { readonly end: EpochOffset }> | undefined = new Map();
   /** The partitions that have started at an entry of `#stops`, and at which offset. */
-  readonly #resumed = new WeakMap<AssignedPartition, bigint>();
+  readonly #resumed = new WeakMap<ReadonlyPartition, bigint>();
 
   static async load(
     context: ConsumerContext,
@@ -117,7 +125,7 @@ export class Positions {
     } else partition.seek(position);
   }
 
-  startWithoutOffset(partition: AssignedPartition): void {
+  startWithoutOffset(partition: FetchingPartition | CommittingPartition): void {
     const { autoOffsetReset } = this.#context.settings;
     if (autoOffsetReset === "latest") this.#startAtFirstEnd(partition);
     else if (autoOffsetReset === "earliest") partition.continueWith({ type: "start" });
@@ -132,7 +140,7 @@ export class Positions {
    * Looking the end up now would skip the records that were written while the consumer was joining
    * its group, and the first records of every new partition (KAFKA-12478).
    */
-  #startAtFirstEnd(partition: AssignedPartition): void {
+  #startAtFirstEnd(partition: FetchingPartition | CommittingPartition): void {
     const stop = this.#stops?.get(partition.key);
     const { topicId, end } = stop ?? this.#ends.get(partition.key) ?? {};
     const currentId = this.#context.cluster.view.topicIdOf(partition.topic) ?? topicId;
@@ -149,7 +157,7 @@ export class Positions {
    * Remembers how far the consumer got in a partition that it no longer owns. If the partition is
    * assigned again and has no committed offset, `autoOffsetReset: "latest"` continues there.
    */
-  handleRemoval(partition: AssignedPartition): void {
+  handleRemoval(partition: ReadonlyPartition): void {
     const { key, topic, finishedOffset, topicId = this.#context.cluster.view.topicIdOf(topic) } =
       partition;
     if (finishedOffset === undefined || this.#context.settings.autoOffsetReset !== "latest") return;
@@ -176,7 +184,7 @@ export class Positions {
    * again. That transaction will abort, and its input must be delivered again. So if the partition
    * has been resumed past the input, it goes back.
    */
-  handleRevokedInput(partition: AssignedPartition, offset: bigint): void {
+  handleRevokedInput(partition: CommittingPartition, offset: bigint): void {
     const hasSkipped = offset < (this.#resumed.get(partition) ?? -1n);
     if (!hasSkipped || partition.commits.committed !== undefined || partition.hasEverSought) return;
     this.#resumed.set(partition, offset);
@@ -190,7 +198,7 @@ export class Positions {
    * that the transaction consumed.
    */
   handleCommitted(
-    partition: AssignedPartition,
+    partition: CommittingPartition,
     found: EpochOffset,
     finished: readonly FinishedRange[],
     metadata: string,
@@ -218,7 +226,7 @@ export class Positions {
    * in which case the caller passes it to `handleCommitted`.
    */
   restartIfOutdated(
-    partition: AssignedPartition,
+    partition: CommittingPartition,
     found: PartitionCommit,
     metadata: string,
   ): boolean {
@@ -241,7 +249,7 @@ export class Positions {
   }
 
   /** Handles the end of the log, as its leader has reported it in ListOffsets. */
-  handleLogEnd(assigned: AssignedPartition, end: bigint): void {
+  handleLogEnd(assigned: FetchingPartition, end: bigint): void {
     const { topic, partition, key, commits, stopOffset } = assigned;
     // If the log now ends before the offset at which `until: "end"` stops, stop at the new end.
     // That is safe because ListOffsets reports a lower end only if the records are really gone
@@ -270,7 +278,7 @@ export class Positions {
     return end ? timestamp! : OffsetSpec.LATEST;
   }
 
-  handleLookupResult(partition: AssignedPartition, result: EpochOffset): void {
+  handleLookupResult(partition: FetchingPartition, result: EpochOffset): void {
     const lookup = partition.lookup as LeaderLookup;
     const { type, end, invalidOffset } = lookup;
     const found = { offset: result.offset, leaderEpoch: result.leaderEpoch };
@@ -334,7 +342,7 @@ export class Positions {
    * Applies `autoOffsetReset` to a position that is not in the log, for example because retention
    * has deleted it, or because the topic was recreated.
    */
-  handleOutOfRange(partition: AssignedPartition, isNewTopic: boolean = false): void {
+  handleOutOfRange(partition: FetchingPartition, isNewTopic: boolean = false): void {
     const { autoOffsetReset } = this.#context.settings;
     const { position: invalidOffset, isSought } = partition;
     if (autoOffsetReset === "none") {
@@ -353,7 +361,7 @@ export class Positions {
    * been truncated. The application is told only if it has received some of the lost records.
    * Otherwise the buffer is just dropped and fetched again.
    */
-  handleEpochEnd(partition: AssignedPartition, end: EpochOffset): void {
+  handleEpochEnd(partition: FetchingPartition, end: EpochOffset): void {
     const { position, fetchOffset } = partition.buffer!;
     // If the leader does not know the epoch, the next Fetch shows whether it has the offset.
     const offset = end.offset < 0n ? fetchOffset : partition.epochs.findDivergence(end);
@@ -376,14 +384,19 @@ export class Positions {
     partition.replicas.confirmPosition();
   }
 
-  #fail(partition: AssignedPartition, problem: string, advice: string, offset?: bigint): void {
+  #fail(
+    partition: FetchingPartition | CommittingPartition,
+    problem: string,
+    advice: string,
+    offset?: bigint,
+  ): void {
     const error = new ClientError(problem, { reason: "NO_OFFSET", advice });
     partition.setError(describeReadError(partition, error, offset));
   }
 
   #emit(
     type: "truncated" | "offsetReset",
-    { topic, partition, key }: AssignedPartition,
+    { topic, partition, key }: ReadonlyPartition,
     from: bigint,
     to: bigint,
   ): void {

@@ -2,10 +2,11 @@ import { ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { ClientError, isTransient } from "../../errors/client_error.ts";
 import type { Assignment } from "../assignment.ts";
 import type { ConsumerContext } from "../options.ts";
-import type { AssignedPartition } from "../partition.ts";
+import type { FetchingPartition } from "../partition_access.ts";
 import type { Followers } from "./followers.ts";
 import { describeReadError, type FetchResult, type Outcome } from "./leader_requests.ts";
 import type { Positions } from "./positions.ts";
+import { isUnchangedSince } from "./snapshot.ts";
 import type { Waits } from "./waits.ts";
 
 /**
@@ -19,7 +20,7 @@ const USUAL_EMPTIED_MS = 15_000;
 /** The components that `Fetcher`, `Lookups` and `Responses` all use. */
 export interface FetchComponents {
   readonly context: ConsumerContext;
-  readonly assignment: Assignment;
+  readonly assignment: Assignment<FetchingPartition>;
   readonly positions: Positions;
   readonly followers: Followers;
   readonly waits: Waits;
@@ -47,8 +48,8 @@ export class Responses {
   apply<Result>(
     outcomes: readonly Outcome<Result>[],
     dueMs: number,
-    onResult: (partition: AssignedPartition, result: Result) => ClientError | void,
-    isProgress?: (partition: AssignedPartition, result: Result) => boolean,
+    onResult: (partition: FetchingPartition, result: Result) => ClientError | void,
+    isProgress?: (partition: FetchingPartition, result: Result) => boolean,
   ): void {
     const { context, assignment, followers, waits } = this.#components;
     const nowMs = context.clock.nowMs();
@@ -63,7 +64,7 @@ export class Responses {
       }
       // A response that is empty because of a quota does not count as a failure. It needs no
       // backoff either, because the throttle already delays the next request.
-      if (isEmptied || !partition.isUnchangedSince(snapshot)) {
+      if (isEmptied || !isUnchangedSince(partition, snapshot)) {
         assignment.markChangedSilently(partition);
         continue;
       }
@@ -93,7 +94,7 @@ export class Responses {
   }
 
   /** Delays the next request of a partition. */
-  backOff(partition: AssignedPartition): void {
+  backOff(partition: FetchingPartition): void {
     const { context, assignment } = this.#components;
     const { replicas } = partition;
     replicas.handleFailure(context.clock.nowMs() + context.getBackoffMs(replicas.failures));
@@ -102,7 +103,7 @@ export class Responses {
 
   /** @param isEmptyPoll Whether `maxWaitMs` was 0, and the response has no records at all. */
   #handleFetchResult(
-    partition: AssignedPartition,
+    partition: FetchingPartition,
     result: FetchResult,
     isEmptyPoll: boolean,
     nowMs: number,
@@ -162,7 +163,7 @@ export class Responses {
   }
 
   /** Handles a partition's error from its leader, and returns whether the request is retried. */
-  #handleError(partition: AssignedPartition, error: ClientError): boolean {
+  #handleError(partition: FetchingPartition, error: ClientError): boolean {
     const { buffer, unfinished } = partition;
     const isOutOfRange = error.errorCode === ErrorCode.OFFSET_OUT_OF_RANGE && buffer !== undefined;
     // Reset the offset only once the buffer is empty, because a reset drops the buffered records.
@@ -191,7 +192,7 @@ export class Responses {
  * Returns whether the result is the leader telling us to read from a follower (KIP-392). That does
  * not count as progress, because the follower may never return any records.
  */
-function isReferral({ replicas }: AssignedPartition, result: FetchResult): boolean {
+function isReferral({ replicas }: FetchingPartition, result: FetchResult): boolean {
   const { preferredReadReplica: nodeId } = result;
   return !replicas.follower && nodeId >= 0 && nodeId !== replicas.leaderId;
 }

@@ -4,7 +4,7 @@ import type { ClientError } from "../../errors/client_error.ts";
 import { THROTTLE_GRACE_MS } from "../../errors/quota.ts";
 import type { Assignment } from "../assignment.ts";
 import type { ConsumerContext } from "../options.ts";
-import type { AssignedPartition } from "../partition.ts";
+import type { FetchingPartition } from "../partition_access.ts";
 
 /**
  * Tracks how long each partition has been waiting for a broker, and why. `status()` reports the
@@ -12,24 +12,24 @@ import type { AssignedPartition } from "../partition.ts";
  */
 export class Waits {
   readonly #context: ConsumerContext;
-  readonly #assignment: Assignment;
+  readonly #assignment: Assignment<FetchingPartition>;
   /**
    * The partitions that have no leader, whose last request has failed, or whose last response was
    * empty because of a quota.
    */
-  readonly #waits = new WeakMap<AssignedPartition, Wait>();
+  readonly #waits = new WeakMap<FetchingPartition, Wait>();
 
-  constructor(context: ConsumerContext, assignment: Assignment) {
+  constructor(context: ConsumerContext, assignment: Assignment<FetchingPartition>) {
     this.#context = context;
     this.#assignment = assignment;
   }
 
-  hasFailed(partition: AssignedPartition): boolean {
+  hasFailed(partition: FetchingPartition): boolean {
     return this.#waits.get(partition)?.error !== undefined;
   }
 
   /** Notes that a partition is waiting. If it was already, the earlier start time is kept. */
-  add(partition: AssignedPartition, sinceMs: number, error?: ClientError): void {
+  add(partition: FetchingPartition, sinceMs: number, error?: ClientError): void {
     const wait = this.#waits.get(partition) ?? { sinceMs };
     this.#waits.set(partition, {
       sinceMs: Math.min(wait.sinceMs, sinceMs),
@@ -37,7 +37,7 @@ export class Waits {
     });
   }
 
-  delete(partition: AssignedPartition): void {
+  delete(partition: FetchingPartition): void {
     this.#waits.delete(partition);
   }
 
@@ -72,7 +72,7 @@ export class Waits {
    * deleted topic that a consumer without a group has subscribed to by pattern. Its partitions stay
    * assigned, so waiting for their leaders would report the consumer as stalled for ever.
    */
-  isLeaderExpected({ topic }: AssignedPartition): boolean {
+  isLeaderExpected({ topic }: FetchingPartition): boolean {
     const { cluster: { view }, settings } = this.#context;
     return settings.groupId !== undefined || !!settings.until ||
       view.errorCodeOf(topic) !== undefined || view.topicIdOf(topic) !== undefined;

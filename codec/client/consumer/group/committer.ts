@@ -22,10 +22,11 @@ import type { Fetcher } from "../fetching/fetcher.ts";
 import { describeReadError, getResult } from "../fetching/leader_requests.ts";
 import type { Positions } from "../fetching/positions.ts";
 import type { ConsumerContext } from "../options.ts";
-import type { AssignedPartition } from "../partition.ts";
+import type { CommittingPartition } from "../partition_access.ts";
 import type { FetchedRecord } from "../shared/record.ts";
 import type { OffsetToCommit } from "../types.ts";
 import { CommitMetadata } from "./commit_metadata.ts";
+import { selectFinished, selectRequested } from "./commit_selection.ts";
 import { advancePastFinished, compareCommits, type PartitionCommit } from "./commit_state.ts";
 import { toApplicationMetadata } from "./finished_offsets.ts";
 import { isIdentityError } from "./membership.ts";
@@ -71,7 +72,7 @@ interface Commit {
 
 interface CommitComponents {
   readonly context: ConsumerContext;
-  readonly assignment: Assignment;
+  readonly assignment: Assignment<CommittingPartition>;
   readonly authority: CommitAuthority;
   readonly positions: Positions;
   readonly fetcher: Fetcher;
@@ -89,7 +90,7 @@ interface CommitComponents {
  */
 export class Committer {
   readonly #context: ConsumerContext;
-  readonly #assignment: Assignment;
+  readonly #assignment: Assignment<CommittingPartition>;
   readonly #authority: CommitAuthority;
   readonly #positions: Positions;
   readonly #fetcher: Fetcher;
@@ -148,7 +149,7 @@ export class Committer {
    * A seek to the start, the end or a time has no offset until the leader has looked it up. This
    * commits each partition with such a seek as soon as its offset is known.
    */
-  #commitSeeks(partitions: readonly AssignedPartition[], timeoutMs: number): Promise<void>[] {
+  #commitSeeks(partitions: readonly CommittingPartition[], timeoutMs: number): Promise<void>[] {
     return partitions.filter(({ isSeeking }) => isSeeking).map((partition) => {
       const isSeeking = () => partition.isSeeking && !partition.error;
       return this.#defer(
@@ -165,7 +166,7 @@ export class Committer {
     });
   }
 
-  async #commitPartitions(partitions: readonly AssignedPartition[]): Promise<void> {
+  async #commitPartitions(partitions: readonly CommittingPartition[]): Promise<void> {
     const entries = this.#listFinished(partitions).map((it) => {
       const partition = this.#assignment.find(it)!;
       return { ...it, owner: partition, seekEpoch: partition.seekEpoch };
@@ -204,10 +205,10 @@ export class Committer {
    * could undo the progress of another instance. It commits a provisional position only after a
    * seek, or if `"latest"` has chosen it for a group without an offset.
    */
-  #listFinished(partitions: readonly AssignedPartition[]): PartitionCommit[] {
+  #listFinished(partitions: readonly CommittingPartition[]): PartitionCommit[] {
     const isStandby = this.#context.settings.partitions && !this.#delivery.hasLoop;
     return partitions.filter((it) => it.position !== undefined && this.exists(it)).flatMap((it) => {
-      const selected = it.selectFinished();
+      const selected = selectFinished(it);
       if (it.isProvisional) return it.hasUncommittedSeek || this.#isFirstEnd(it) ? selected : [];
       const mayRepeat = isStandby ? it.hasUncommittedSeek : it.hasUsedOffset;
       return mayRepeat || it.commits.compare(selected) !== 0n ? selected : [];
@@ -215,7 +216,7 @@ export class Committer {
   }
 
   /** Returns whether a position is provisional, and comes from `autoOffsetReset: "latest"`. */
-  #isFirstEnd({ isProvisional, hasEverSought, commits }: AssignedPartition): boolean {
+  #isFirstEnd({ isProvisional, hasEverSought, commits }: CommittingPartition): boolean {
     return isProvisional && !hasEverSought && commits.committed === undefined &&
       this.#context.settings.autoOffsetReset === "latest";
   }
@@ -240,7 +241,7 @@ export class Committer {
     partition.commits.raiseRequestedOffset(last.offset + 1n);
     this.#assignment.markChanged([partition]);
     await this.#commitNamed(partition, () => {
-      const selected = advancePastFinished(getOwner(this.#assignment, last).selectRequested());
+      const selected = advancePastFinished(selectRequested(getOwner(this.#assignment, last)));
       const { commits } = partition;
       const isAhead = selected.offset > commits.minOffsetToCommit ||
         selected.offset === commits.minOffsetToCommit && commits.compare(selected) > 0n;
@@ -254,7 +255,7 @@ export class Committer {
    */
   async commitOffset(
     { metadata = "", ...chosen }: OffsetToCommit,
-    owned: AssignedPartition | undefined,
+    owned: CommittingPartition | undefined,
   ): Promise<void> {
     this.#positions.expectCommits();
     const signal = owned?.signal;
@@ -275,7 +276,10 @@ export class Committer {
    * Commits records or offsets that the application has passed. If a transaction is sending an
    * offset for the same partition, the commit waits for its outcome, so as not to overwrite it.
    */
-  #commitNamed(partition: AssignedPartition | undefined, select: Commit["select"]): Promise<void> {
+  #commitNamed(
+    partition: CommittingPartition | undefined,
+    select: Commit["select"],
+  ): Promise<void> {
     const commit = () => this.#commit(select, true);
     if (!partition) return commit();
     const { defaultApiTimeoutMs } = this.#context.settings;
@@ -293,7 +297,7 @@ export class Committer {
    * Waits for the commits that are pending now. A transaction calls this before it sends an offset
    * for `partition`, because a commit that arrived later would overwrite that offset.
    */
-  async prepareTransaction(partition: AssignedPartition, deadlineMs: number): Promise<void> {
+  async prepareTransaction(partition: CommittingPartition, deadlineMs: number): Promise<void> {
     // The wait rejects if the consumer closes. That can be ignored, because the transaction's next
     // check finds that the partition is no longer assigned.
     if (await this.#waitForPending(deadlineMs).catch(() => true)) return;
@@ -346,7 +350,7 @@ export class Committer {
    */
   async #withdrawStaleLists(): Promise<never> {
     const { tasks, settings } = this.#context;
-    const isDue = (it: AssignedPartition) =>
+    const isDue = (it: CommittingPartition) =>
       it.commits.hasStaleList && it.status === "active" && it.buffer !== undefined &&
       !it.awaitsTransaction && !it.isProvisional && this.exists(it);
     const select = () =>
@@ -398,7 +402,7 @@ export class Committer {
    * throws an error with `problem` as its message.
    */
   async #defer(
-    partition: AssignedPartition,
+    partition: CommittingPartition,
     isHeld: () => boolean,
     problem: string,
     timeoutMs: number,
@@ -577,7 +581,7 @@ export class Committer {
     // With `"latest"`, the starting position of a partition without a committed offset is committed
     // at once. Otherwise, if this member crashed before its first commit, the next owner would
     // start at a later end of the log, and skip the records in between.
-    const hasFirstPosition = ({ status, commits: { committed }, position }: AssignedPartition) =>
+    const hasFirstPosition = ({ status, commits: { committed }, position }: CommittingPartition) =>
       autoOffsetReset === "latest" && status === "active" && committed === undefined &&
       position !== undefined;
     // If that early commit fails, `hasFailed` makes the next attempt wait for the normal interval.
@@ -594,7 +598,7 @@ export class Committer {
 
   async #fetchWhenNeeded(): Promise<never> {
     const context = this.#context;
-    const isWaiting = (it: AssignedPartition) =>
+    const isWaiting = (it: CommittingPartition) =>
       it.lookup?.type === "committed" && !it.error ||
       it.needsCurrentOffset && this.#delivery.hasStarted && this.#rebalancer.isAnnounced(it);
     const listWaiting = () => [...this.#assignment].filter(isWaiting);
@@ -621,7 +625,7 @@ export class Committer {
    * Sends one OffsetFetch request, and moves the partitions to their committed offsets. It throws
    * if any partition has a transient error, so that the caller tries again.
    */
-  async #fetch(partitions: readonly AssignedPartition[], timeoutMs: number): Promise<void> {
+  async #fetch(partitions: readonly CommittingPartition[], timeoutMs: number): Promise<void> {
     const context = this.#context;
     if (partitions.length === 0) return;
     const lookups = partitions.map(({ lookup }) => lookup);
@@ -693,7 +697,7 @@ export async function waitForCommits(commits: readonly Promise<void>[]): Promise
   }
 }
 
-function createTimeoutError({ topic, partition, key }: AssignedPartition, problem: string) {
+function createTimeoutError({ topic, partition, key }: CommittingPartition, problem: string) {
   const details = { action: `commit the offset of ${key}`, topic, partition };
   return new ClientError(`${problem} in time`, { reason: "CALL_TIMEOUT", ...details });
 }

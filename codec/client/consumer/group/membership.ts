@@ -12,6 +12,7 @@ import {
 import type { Assignment } from "../assignment.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import type { ConsumerContext } from "../options.ts";
+import type { ReadonlyPartition } from "../partition_access.ts";
 import type { Subscription } from "../shared/subscription.ts";
 import type { Rebalancer } from "./rebalancer.ts";
 
@@ -19,7 +20,7 @@ import type { Rebalancer } from "./rebalancer.ts";
 export interface MembershipComponents {
   readonly context: ConsumerContext;
   readonly subscription: Subscription;
-  readonly assignment: Assignment;
+  readonly assignment: Assignment<ReadonlyPartition>;
   readonly delivery: Delivery;
   readonly rebalancer: Rebalancer;
 }

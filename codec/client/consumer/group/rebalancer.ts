@@ -5,6 +5,7 @@ import { type Assignment, listPartitions } from "../assignment.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";
+import type { CommittingPartition, ReadonlyPartition } from "../partition_access.ts";
 import type { Consumer } from "../types.ts";
 
 /** What the other components of a consumer do when its assignment changes. */
@@ -90,8 +91,8 @@ export class Rebalancer {
    * Returns whether the application has been told that a partition is assigned. That is so as soon
    * as `onPartitionsAssigned` is called with it.
    */
-  isAnnounced(partition: AssignedPartition): boolean {
-    return !this.#unannounced.has(partition);
+  isAnnounced(partition: ReadonlyPartition): boolean {
+    return !this.#unannounced.has(partition as AssignedPartition);
   }
 
   /** Whether the consumer is releasing partitions, or will as soon as a listener has returned. */
@@ -133,9 +134,10 @@ export class Rebalancer {
    * Schedules another call of `onPartitionsAssigned` for a partition whose provisional position has
    * changed. The application may have loaded state that belongs to the old position.
    */
-  markOutdated(partition: AssignedPartition): void {
+  markOutdated(partition: CommittingPartition): void {
     partition.deactivate();
-    this.#outdated.add(partition);
+    // Every partition is an `AssignedPartition` that this class has added, and may activate again.
+    this.#outdated.add(partition as AssignedPartition);
   }
 
   /** Drops all partitions at once, without a commit. Other members may own them already. */

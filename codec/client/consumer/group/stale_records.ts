@@ -4,14 +4,17 @@ import { formatPartition } from "../../cluster/partitions.ts";
 import type { PartitionOffset } from "../../context/transaction_input.ts";
 import { ClientError } from "../../errors/client_error.ts";
 import type { Assignment } from "../assignment.ts";
-import type { AssignedPartition } from "../partition.ts";
+import type { CommittingPartition } from "../partition_access.ts";
 import { FetchedRecord } from "../shared/record.ts";
 
 /**
  * Returns the partition of a record that is about to be committed. It throws if the consumer has
  * lost the partition since the record was delivered, or if a seek has invalidated the record.
  */
-export function getOwner(assignment: Assignment, record: FetchedRecord): AssignedPartition {
+export function getOwner(
+  assignment: Assignment<CommittingPartition>,
+  record: FetchedRecord,
+): CommittingPartition {
   const partition = assignment.find(record);
   if (!partition || partition.signal !== record.signal) {
     const problem = "this consumer no longer owns the partition";

@@ -9,7 +9,7 @@ import { settingError } from "../../machine/options.ts";
 import type { Assignment } from "../assignment.ts";
 import type { Positions } from "../fetching/positions.ts";
 import type { ConsumerContext } from "../options.ts";
-import type { AssignedPartition } from "../partition.ts";
+import type { CommittingPartition } from "../partition_access.ts";
 import { FetchedRecord, isIntact } from "../shared/record.ts";
 import { checkTransactionInputCaps } from "../version_caps.ts";
 import type { OpenInput } from "./commit_state.ts";
@@ -26,14 +26,14 @@ import { createCommitError, getOwner } from "./stale_records.ts";
  */
 export class TransactionInputs {
   readonly #context: ConsumerContext;
-  readonly #assignment: Assignment;
+  readonly #assignment: Assignment<CommittingPartition>;
   readonly #authority: CommitAuthority;
   readonly #positions: Positions;
   readonly #committer: Committer;
 
   constructor(
     context: ConsumerContext,
-    assignment: Assignment,
+    assignment: Assignment<CommittingPartition>,
     authority: CommitAuthority,
     positions: Positions,
     committer: Committer,
@@ -49,7 +49,7 @@ export class TransactionInputs {
    * Lets transactions take this partition's records as input. The producer does not know the
    * consumer, and finds the function that is registered here through a record's `signal`.
    */
-  register(partition: AssignedPartition): void {
+  register(partition: CommittingPartition): void {
     inputFactories.set(partition.signal, (given) => {
       const records = [...new Set(given as readonly FetchedRecord[])]
         .sort((a, b) => Number(a.offset - b.offset));
@@ -78,7 +78,7 @@ export class TransactionInputs {
    *   runs.
    */
   #create(
-    partition: AssignedPartition,
+    partition: CommittingPartition,
     records: readonly FetchedRecord[],
     all: ReadonlySet<FetchedRecord | undefined>,
   ): TransactionInput {
