@@ -136,7 +136,7 @@ describe("ClientConfigStore.alter", () => {
       for (const value of invalid) {
         const store = new ClientConfigStore();
         expect(alter(store, "", [[key, value]]))
-          .toEqual([42, `${key} must be ${expected[key]}`]);
+          .toEqual([42, `${key} must be ${expected[key]}, but is '${value}'`]);
         expect(listConfigs(store, "")).toEqual([]);
       }
     });

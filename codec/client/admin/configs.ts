@@ -64,7 +64,7 @@ export async function alterConfigs(
   await operation.retry(async () => {
     const { responses } = await operation.set(IncrementalAlterConfigs, request, route)
       .catch(rejectUnknownBroker);
-    checkResult(resource, responses);
+    checkResult(resource, responses, Object.keys(values));
   });
   await awaitBrokers(operation, async (broker) => {
     const entries = await describeConfigs(broker, resource);
@@ -106,11 +106,14 @@ function rejectUnknownBroker(error: unknown): never {
 function checkResult<Result extends { errorCode: number; errorMessage: string | null }>(
   resource: ConfigResource,
   results: readonly Result[],
+  alteredNames: readonly string[] = [],
 ): Result {
   const result = requireEntry(results[0], "the resource");
   if (!result.errorCode) return result;
   const error = createResponseError(result.errorCode, result.errorMessage);
   if (!("client" in resource) || result.errorCode !== ErrorCode.INVALID_REQUEST) throw error;
+  // A broker with KIP-649 uses the same error code for an invalid config, which it then names.
+  if (alteredNames.some((name) => result.errorMessage?.includes(name))) throw error;
   const advice = "The configs of clients need a broker that implements KIP-649.";
   throw new ClientError(error.problem, { ...error, advice });
 }

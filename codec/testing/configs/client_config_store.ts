@@ -153,15 +153,17 @@ export class ClientConfigStore {
       return `Unsupported operation ${configOperation} for ${name}. Use SET or DELETE.`;
     }
     if (value === null) return `Cannot set ${name} to null. Use DELETE to remove it.`;
+    const mustBe = (expected: string) =>
+      `${name} must be ${expected}, but is '${escapeControls(value.slice(0, 99))}'`;
     if (name === "acks") {
-      return ACKS_VALUES.includes(value) ? undefined : "acks must be one of all, -1, 0, 1";
+      return ACKS_VALUES.includes(value) ? undefined : mustBe("one of all, -1, 0, 1");
     }
     const timeMs = parseInt32(value);
     if (name === HEARTBEAT_INTERVAL) {
-      return timeMs === undefined ? `${name} must be a 32-bit integer` : undefined;
+      return timeMs === undefined ? mustBe("a 32-bit integer") : undefined;
     }
     const [min, max] = [this.#minSessionTimeoutMs, this.#maxSessionTimeoutMs];
     const isInRange = timeMs !== undefined && timeMs >= min && timeMs <= max;
-    return isInRange ? undefined : `${name} must be an integer from ${min} to ${max}`;
+    return isInRange ? undefined : mustBe(`an integer from ${min} to ${max}`);
   }
 }

@@ -247,6 +247,22 @@ describe("the admin client's configs", () => {
     }
   });
 
+  scenario("of a client that are invalid are named, without advice about KIP-649", async (site) => {
+    for (const broker of site.cluster.brokers) enableClientConfigs(broker);
+    const admin = await site.connectAdmin();
+    const cases = [
+      [{ "session.timeout.ms": "9000", "acks": "2" }, /acks must be .+, but is '2'/],
+      [{ "session.timeout.ms": "5" }, /session.timeout.ms must be .+, but is '5'/],
+      [{ "heartbeat.interval.ms": "3s" }, /heartbeat.interval.ms must be .+, but is '3s'/],
+      [{ "linger.ms": "5" }, "Unknown client config linger.ms"],
+    ] as const;
+    for (const [values, problem] of cases) {
+      const { message } = await catchClientError(admin.alterConfigs({ client: "shop" }, values));
+      expect(message).not.toContain("KIP-649");
+      expect(message).toMatch(problem);
+    }
+  });
+
   scenario("of a client need KIP-649", async (site) => {
     const admin = await site.connectAdmin();
     const error = await catchClientError(admin.alterConfigs({ client: "shop" }, { acks: "1" }));
