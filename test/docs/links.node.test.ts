@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { ENTRY_POINTS } from "../support/alias.ts";
 
 const { scripts } = JSON.parse(readFileSync("package.json", "utf8"));
-const { imports } = JSON.parse(readFileSync("deno.json", "utf8"));
 const pages = [
   "README.md",
   ...["docs", "codec", "schemas", "test"].flatMap((folder) =>
@@ -65,6 +65,6 @@ describe("the Markdown pages", () => {
   });
 
   it("import only entry points that exist", () => {
-    expect(findInvalid(/from "(kafka-wire[^"]*)"/g, (entry) => entry in imports)).toEqual([]);
+    expect(findInvalid(/from "(kafka-wire[^"]*)"/g, (entry) => entry in ENTRY_POINTS)).toEqual([]);
   });
 });

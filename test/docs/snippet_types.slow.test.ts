@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import ts from "typescript";
 import { expect, it } from "vitest";
+import { ENTRY_POINTS } from "../support/alias.ts";
 
 const PAGES = [
   "README.md",
@@ -43,8 +44,7 @@ it("the examples of the client guides compile under strict TypeScript", () => {
       files.set(resolve(`${page}.${line}.ts`), `${code}export {};`);
     }
   }
-  const imports: Record<string, string> = JSON.parse(readFileSync("deno.json", "utf8")).imports;
-  const entries = Object.entries(imports).filter(([name]) => name.startsWith("kafka-wire"));
+  const entries = Object.entries(ENTRY_POINTS);
   const { options } = ts.convertCompilerOptionsFromJson({
     strict: true,
     target: "es2022",

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
 import ts from "typescript";
 import { describe, expect, it } from "vitest";
+import { ENTRY_POINTS } from "../support/alias.ts";
 
 /** The folders of `codec` that each folder may import, besides itself. */
 const ALLOWED: Record<string, readonly string[]> = {
@@ -39,7 +40,6 @@ const CLIENT_FOLDERS = [
   "mod.ts",
 ];
 
-const ownEntries: Record<string, string> = JSON.parse(readFileSync("deno.json", "utf8")).imports;
 const files = ["mod.ts", ...listSources("codec"), ...listSources("schemas")];
 const libraryFiles = files.filter((file) => !/^(schemas|codec\/tools)\//.test(file));
 /** The imports of each file, type imports included. */
@@ -112,7 +112,7 @@ function readImports(file: string): string[] {
   return ts.preProcessFile(readFileSync(file, "utf8")).importedFiles.map(({ fileName }) =>
     fileName.startsWith(".")
       ? posix.join(posix.dirname(file), fileName)
-      : posix.normalize(ownEntries[fileName] ?? fileName)
+      : posix.normalize(ENTRY_POINTS[fileName] ?? fileName)
   );
 }
 

@@ -6,8 +6,7 @@ import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import * as library from "kafka-wire";
 import { describe, expect, it } from "vitest";
-
-const { imports } = JSON.parse(readFileSync("deno.json", "utf8"));
+import { ENTRY_POINTS } from "../support/alias.ts";
 
 /** The imported names, their entry point, and the limit in bytes after minifying and gzip. */
 const LIMITS: [names: string, entry: string, maxBytes: number][] = [
@@ -39,7 +38,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
 /** Returns the code of a bundle, and the source files that contribute to it. */
 async function bundle(names: string, entry: string): Promise<{ text: string; files: string[] }> {
   const { outputFiles, metafile } = await build({
-    stdin: { contents: `export { ${names} } from "${imports[entry]}";`, resolveDir: "." },
+    stdin: { contents: `export { ${names} } from "${ENTRY_POINTS[entry]}";`, resolveDir: "." },
     bundle: true,
     minify: true,
     format: "esm",

@@ -10,13 +10,14 @@ import { transformSync, version } from "esbuild";
 const OPTIONS = { loader: "ts", target: "node20.20", sourcemap: "inline", sourcesContent: false };
 
 const root = new URL("../../", import.meta.url);
-const { imports } = JSON.parse(readFileSync(new URL("deno.json", root), "utf8"));
+const { exports } = JSON.parse(readFileSync(new URL("deno.json", root), "utf8"));
 const cache = fileURLToPath(new URL("build/modules/", root));
 mkdirSync(cache, { recursive: true });
 
 /** Resolves the sources without Node's file system checks, and `kafka-wire` as deno.json does. */
 export function resolve(specifier, context, next) {
-  const source = specifier.startsWith("kafka-wire") && imports[specifier];
+  const source = specifier.startsWith("kafka-wire") &&
+    exports[specifier.replace("kafka-wire", ".")];
   if (!source && !/^\.\.?\/.*\.ts$/.test(specifier)) return next(specifier, context);
   const url = source ? new URL(source, root) : new URL(specifier, context.parentURL);
   return { url: url.href, shortCircuit: true };

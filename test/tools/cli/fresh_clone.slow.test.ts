@@ -1,11 +1,12 @@
-// Runs the README's command for Deno in a copy of the sources, without node_modules or Node.
+// Runs the README's commands for Deno in a copy of the sources, without node_modules or Node.
 
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { ENTRY_POINTS } from "../../support/alias.ts";
 import { DENO, Program } from "../../support/program.ts";
 
 const [, flags, main] = /^deno (run .+) (\S+) serve /m.exec(readFileSync("README.md", "utf8"))!;
@@ -22,6 +23,8 @@ function createClone() {
     command: string,
   ) => [...flags!.split(" "), join(folder, main!), ...command.split(" ")];
   return {
+    folder,
+    env,
     start: (command: string) => new Program(DENO, toArgs(command), env),
     run: (command: string, input = "") =>
       spawnSync(DENO, toArgs(command), { env, input, encoding: "utf8", timeout: 60_000 }),
@@ -62,5 +65,23 @@ describe("the CLI in a fresh clone with only Deno", () => {
       const task = /`deno task (\w+)`/.exec(stderr)![1]!;
       expect(tasks[task]).toMatch(/npm@\d+\.\d+\.\d+ ci --ignore-scripts$/);
     }
+  });
+});
+
+describe("a program beside a fresh clone", () => {
+  it("imports every entry point from the clone, without a download", () => {
+    const { folder, env } = createClone();
+    const cwd = mkdtempSync(join(tmpdir(), "program-"));
+    onTestFinished(() => rmSync(cwd, { recursive: true }));
+    const lines = Object.entries(ENTRY_POINTS).flatMap(([name, file], i) => [
+      `import * as entry${i} from "${name}";`,
+      `import * as source${i} from "${join(folder, file)}";`,
+      `console.log(entry${i} === source${i});`,
+    ]);
+    writeFileSync(join(cwd, "main.ts"), lines.join("\n"));
+    const args = ["run", "--cached-only", "--config", join(folder, "deno.json"), "main.ts"];
+    const options = { cwd, env: { ...env, NO_COLOR: "1" }, encoding: "utf8" } as const;
+    const stdout = "true\n".repeat(Object.keys(ENTRY_POINTS).length);
+    expect(spawnSync(DENO, args, options)).toMatchObject({ status: 0, stdout, stderr: "" });
   });
 });
