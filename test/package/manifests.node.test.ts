@@ -13,7 +13,7 @@ describe("package.json and deno.json", () => {
   });
 
   it("have the names that the README tells Deno's users to import", () => {
-    expect(readme).toContain(`\`jsr:${deno.name}\``);
+    expect(readme).toContain(`\`jsr:${deno.name}@`);
     expect(readme).toContain(`\`npm:${npm.name}\``);
   });
 
