@@ -250,6 +250,37 @@ describe("a page of the site", () => {
     expect(isOptional.lastIndexOf(false)).toBe(isOptional.indexOf(true) - 1);
   });
 
+  it("shows each variant of a public union with its comment", () => {
+    // A comment before a `|`, and the variant's tag, such as `type: "ready"`, if it has one.
+    const commentedVariant =
+      /\/\*\*((?:(?!\*\/).)+)\*\/\s+\|[\s({]+(?:readonly )?((?:\w+: )?"\w+")?/gs;
+    const files = readdirSync("docs/api", { recursive: true, encoding: "utf8" });
+    const declarations = readdirSync("codec", { recursive: true, encoding: "utf8" })
+      .filter((file) => file.endsWith(".ts"))
+      .flatMap((file) => readFileSync(`codec/${file}`, "utf8").split(/\n\n(?=\S)/));
+    const toWords = (text: string) => text.replace(/@link\w*|\W/g, "");
+    const checked = [];
+    for (const source of declarations) {
+      const variants = [...source.matchAll(commentedVariant)];
+      if (variants.length === 0) continue;
+      const name = /^export (?:async )?\w+ (\w+)/m.exec(source)?.[1];
+      const file = files.find((it) => it.endsWith(`.${name}.html`));
+      if (!file) continue;
+      // Opening each page would take much longer than reading its list items. An item that starts a
+      // line belongs to a list within a comment.
+      const items = readFileSync(`docs/api/${file}`, "utf8").split(/(?<!\n)<li>/)
+        .map((html) => toWords(html.replace(/<.*?>|&#?\w+;/g, "")));
+      const missing = variants.filter(([, comment, tag = ""]) =>
+        !items.some((it) => it.includes(toWords(comment!)) && it.includes(toWords(tag)))
+      );
+      expect(missing.map(([text]) => text), name).toEqual([]);
+      checked.push(name);
+    }
+    expect(checked).toEqual(
+      expect.arrayContaining(["ConnectionEvent", "CallFailedEvent", "Route"]),
+    );
+  });
+
   it("shows maxApiVersions without a line for each API", async () => {
     await open("interfaces/kafka-wire.ConsumerOptions.html");
     expect(await page.locator(".col-content").textContent()).not.toContain("AddOffsetsToTxn");

@@ -21,6 +21,7 @@ import { renderCode } from "./site_code.ts";
 import { groupExports } from "./site_groups.ts";
 import { shortenMaxApiVersions, sortMembers } from "./site_members.ts";
 import { indexVocabulary } from "./site_search.ts";
+import { describeVariants } from "./site_unions.ts";
 
 const INDEX = "docs/README.md";
 const INSPECTOR = "inspector/index.html";
@@ -50,6 +51,7 @@ const app = await Application.bootstrapWithPlugins({
 app.converter.on(Converter.EVENT_BEGIN, ({ project }) => addPages(project));
 app.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }) => nameModules(project));
 app.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }) => shortenMaxApiVersions(project));
+app.converter.on(Converter.EVENT_RESOLVE_BEGIN, describeVariants);
 app.converter.on(Converter.EVENT_RESOLVE_END, ({ project }) => linkThrownTypes(project));
 app.converter.on(
   Converter.EVENT_RESOLVE_END,
