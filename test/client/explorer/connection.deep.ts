@@ -11,9 +11,18 @@ describe("Connection", () => {
       expect(explore(configuration, stateChanges)).toBe(configuration.states);
     });
   }
-  it("makes exactly the state changes in the diagram of the reference page", () => {
+  it("makes exactly the state changes in the table of the reference page", () => {
     const page = readFileSync("docs/reference/state_connection.md", "utf8");
-    expect([...stateChanges].toSorted()).toEqual(page.match(/\w+ --> \w+/g)!.toSorted());
+    const listed = page.split("## All transitions")[1]!.match(/^\| `.+/gm)!.flatMap((row) => {
+      const [from, ...targets] = row.match(/\w+/g)!;
+      return targets.map((to) => `${from} --> ${to}`);
+    });
+    expect([...stateChanges].toSorted()).toEqual(listed.toSorted());
+  });
+  it("makes each state change in the diagram of the reference page", () => {
+    const page = readFileSync("docs/reference/state_connection.md", "utf8");
+    const arrows = page.match(/\w+ -\.?->.+/g)!.map((line) => line.replace(/-.+\|/, "-->"));
+    expect(arrows.filter((arrow) => !stateChanges.has(arrow))).toEqual([]);
   });
   it("has each of its invariants listed on the reference page", () => {
     const page = readFileSync("docs/reference/invariants.md", "utf8").replace(/\s+/g, " ");
