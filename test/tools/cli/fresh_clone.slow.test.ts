@@ -84,4 +84,14 @@ describe("a program beside a fresh clone", () => {
     const stdout = "true\n".repeat(Object.keys(ENTRY_POINTS).length);
     expect(spawnSync(DENO, args, options)).toMatchObject({ status: 0, stdout, stderr: "" });
   });
+
+  it("loads few modules for a codec's own entry point, as the guide to messages says", () => {
+    const countModules = (entry: string) => {
+      const args = ["info", "--json", ENTRY_POINTS[entry]!];
+      const { stdout } = spawnSync(DENO, args, { encoding: "utf8", maxBuffer: Infinity });
+      return JSON.parse(stdout).modules.length;
+    };
+    expect(countModules("kafka-wire")).toBeGreaterThan(300);
+    expect(countModules("kafka-wire/messages/metadata")).toBeLessThanOrEqual(25);
+  });
 });
