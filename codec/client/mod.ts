@@ -14,7 +14,7 @@ export { workersDialer, type WorkersSocket } from "./dialers/workers_dialer.ts";
 // Read Java's properties
 export { type ClientProperties, readClientProperties } from "./properties/read.ts";
 
-// Drive the `Connection` machine
+// Drive the Connection machine
 export type { FailureReason, FatalReason } from "./machine/failure.ts";
 export {
   type CommandResult,
@@ -44,7 +44,7 @@ export type {
 } from "./connection/inputs.ts";
 export type { ConnectionOptions, NodeOptions } from "./connection/options.ts";
 
-// Drive the `Cluster` machine
+// Drive the Cluster machine
 export { Cluster } from "./cluster/cluster.ts";
 export type {
   CallCompletedEvent,
