@@ -31,6 +31,7 @@ import { receiveRepeats } from "../../codec/client/cluster_client/repeated_event
 import { connectWithLimits as connectConsumer } from "../../codec/client/consumer/consumer.ts";
 import type { Limits } from "../../codec/client/consumer/shared/memory_budget.ts";
 import { connectWithLimits as connectShareConsumer } from "../../codec/client/share_consumer/share_consumer.ts";
+import { ConfigResourceType } from "../../codec/protocol/enums.ts";
 import { ClientLog } from "./failure_report.ts";
 import { Network } from "./network.ts";
 
@@ -76,8 +77,11 @@ export class Deployment {
   constructor(options: FakeClusterOptions = {}) {
     const topics = [{ name: "orders", partitions: 2 }];
     this.cluster = new FakeCluster({ brokers: 3, topics, clock: this.clock, ...options });
-    // The fake's own interval is so short that it makes long tests slow.
+    // The fake's own intervals are so short that they make long tests slow.
     this.edit(ConsumerGroupHeartbeatServer, { heartbeatIntervalMs: 1_000 });
+    this.cluster.configs.set(ConfigResourceType.BROKER, "", {
+      "group.share.heartbeat.interval.ms": "1000",
+    });
   }
 
   /** Runs a test. Then it closes the clients, and checks that they leave nothing behind. */
