@@ -1,15 +1,17 @@
-// Runs the queries of the SQL guide. The expected results come from the frames that Kafka's own
-// classes decoded and from the packet headers, not from this library.
+// Follows the SQL guide with the packed CLI. The expected results come from the frames that Kafka's
+// own classes decoded and from the packet headers, not from this library.
 
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { DuckDBInstance } from "@duckdb/node-api";
 import { describe, expect, it } from "vitest";
 import { ApiKey, findErrorCode } from "kafka-wire/messages";
 import type { ExpectedFrame } from "../capture/recordings.ts";
-import { readRecording, runCli } from "../tools/cli/run_cli.ts";
+import { readRecording } from "../tools/cli/run_cli.ts";
+import { Project, TOOLCHAINS } from "./project.ts";
+
+const { DuckDBInstance } = createRequire(`${TOOLCHAINS}/`)("@duckdb/node-api");
 
 const RECORDINGS = ["client-kafkajs", "client-kafka-python", "codecs", "errors", "transactions"];
 const NANOSECOND_MAGIC = 0xa1b23c4d;
@@ -17,6 +19,7 @@ const PCAP_HEADER_BYTES = 24;
 const PACKET_HEADER_BYTES = 16;
 
 const guide = readFileSync("docs/guide/sql.md", "utf8");
+const convertCaptures = guide.match(/^for file in .*/m)![0];
 const [createView, latencyQuery, errorQuery, acksQuery] = Array.from(
   guide.matchAll(/```sql\n(.*?)```/gs),
   ([, sql]) => sql!,
@@ -28,13 +31,15 @@ interface Exchange {
   latencyMs?: number;
 }
 
-const files = new Map<string, string>();
+const project = await Project.create();
+mkdirSync(join(project.folder, "captures"));
 const exchanges: Exchange[] = [];
 for (const name of RECORDINGS) {
   const capture = await readRecording(`${name}.pcap`);
-  files.set(`${name}.ndjson`, (await runCli(["decode", "--ndjson", "a"], { a: capture })).out);
+  writeFileSync(join(project.folder, "captures", `${name}.pcap`), capture);
   exchanges.push(...await readExchanges(name, readPacketTimes(capture)));
 }
+await project.run("sh", "-c", `PATH=node_modules/.bin:$PATH; ${convertCaptures}`);
 
 describe("The SQL guide", () => {
   it("computes the p99 latency of each client", async () => {
@@ -102,23 +107,19 @@ describe("The SQL guide", () => {
   });
 });
 
-/** Runs a query on a folder with the NDJSON files. DuckDB may not download extensions. */
+/** Runs a query on the NDJSON files. DuckDB may not download extensions. */
 async function query(sql: string): Promise<unknown[][]> {
   const database = await DuckDBInstance.create(":memory:", {
     autoinstall_known_extensions: "false",
   });
   const connection = await database.connect();
-  const folder = mkdtempSync(join(tmpdir(), "kafka-wire-sql-"));
   try {
-    mkdirSync(join(folder, "captures"));
-    for (const [name, text] of files) writeFileSync(join(folder, "captures", name), text);
-    await connection.run(`SET file_search_path = '${folder}'`);
+    await connection.run(`SET file_search_path = '${project.folder}'`);
     await connection.run(createView!);
     return (await connection.runAndReadAll(sql)).getRows();
   } finally {
     connection.closeSync();
     database.closeSync();
-    rmSync(folder, { recursive: true });
   }
 }
 
