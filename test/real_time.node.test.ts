@@ -1,8 +1,9 @@
 // Keeps real time from deciding a test of `npm test`, which would then fail on a busy machine.
 
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, it } from "vitest";
+import { listQuickTests } from "./support/quick_files.ts";
 
 /** A real timer with a delay, a stopwatch, or the import of Node's `setTimeout` for promises. */
 const REAL_TIME = new RegExp(
@@ -35,11 +36,3 @@ it("no quick test, and nothing in test/ that it imports, uses real time", () => 
   expect(uses, "Use virtual time, wait for an event, or move the test to the slow suite")
     .toEqual([]);
 });
-
-function listQuickTests(folder: string): string[] {
-  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
-    const path = `${folder}/${entry.name}`;
-    if (entry.isDirectory()) return entry.name === "node_modules" ? [] : listQuickTests(path);
-    return /(?<!\.slow)\.test\.ts$/.test(path) ? [path] : [];
-  });
-}

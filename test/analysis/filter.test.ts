@@ -260,7 +260,7 @@ describe("parseFilter with an invalid expression", () => {
     });
   }
 
-  it("throws nothing but OptionsError for random expressions", () => {
+  it("throws nothing but OptionsError for random expressions [slow]", () => {
     const parts = fc.constantFrom(
       ...filterFields.map(({ name }) => name),
       ..."( ) ! && || == != < <= > >= ~ 1 -2.5 \" ' \\ . message.a[0] orphan Fetch null".split(" "),

@@ -65,7 +65,7 @@ describe("artefacts of capturing", () => {
     });
   }
 
-  it("reports no client or broker fault for any single lost packet", async () => {
+  it("reports no client or broker fault for any single lost packet [slow]", async () => {
     for (const lost of recording.filter(hasPayload)) {
       const result = await decode(recording.filter((packet) => packet !== lost));
       expect([lost.number, findBlame(result)]).toEqual([lost.number, []]);

@@ -6,6 +6,7 @@ import { runRelease } from "../client/producer/fixtures.ts";
 import { configure, connect } from "../client/share_consumer/fixtures.ts";
 import { type Deployment, ONE_PARTITION, scenario, TWO_TOPICS } from "../support/kit.ts";
 import { hang } from "../support/promises.ts";
+import { slowUnless } from "../support/slow.ts";
 import { check, produce } from "./run_check.ts";
 
 const GROUP = { groupId: "g" };
@@ -16,30 +17,38 @@ async function commit(site: Deployment, to: bigint, groupId = "g"): Promise<void
 }
 
 describeGroups("checkCluster's group steps", (group) => {
-  scenario("pass for a consumer that keeps up, whenever it commits", async (site) => {
-    await site.start(group);
-    void produce(site, 100);
-    await site.sleep(7_000);
-    for (let i = 0; i < 3; i++) {
-      const { text, kinds } = await check(site, GROUP);
-      expect(kinds).toEqual([]);
-      expect(text).toMatch(/passed Topic "orders" has[^]*passed The members of group "g" keep up/);
-      await site.sleep(1_700);
-    }
-  });
+  scenario(
+    `pass for a consumer that keeps up, whenever it commits${slowUnless(group === EAGER)}`,
+    async (site) => {
+      await site.start(group);
+      void produce(site, 100);
+      await site.sleep(7_000);
+      for (let i = 0; i < 3; i++) {
+        const { text, kinds } = await check(site, GROUP);
+        expect(kinds).toEqual([]);
+        expect(text).toMatch(
+          /passed Topic "orders" has[^]*passed The members of group "g" keep up/,
+        );
+        await site.sleep(1_700);
+      }
+    },
+  );
 
-  scenario("name the member and the offset of a stuck partition", async (site) => {
-    site.append(9);
-    await site.start({ ...group, clientId: "shop" }, ({ offset }) => offset === 4n && hang());
-    await site.sleep(7_000);
-    const { text, kinds } = await check(site, { ...GROUP, autoCommitIntervalMs: 5_000 });
-    expect(kinds).toEqual(["warning stuck-consumer"]);
-    expect(text).toMatch(
-      /no progress in orders-0, and has a lag of 5 .*offset 4 .*client "shop" at/,
-    );
-  });
+  scenario(
+    `name the member and the offset of a stuck partition${slowUnless(group === EAGER)}`,
+    async (site) => {
+      site.append(9);
+      await site.start({ ...group, clientId: "shop" }, ({ offset }) => offset === 4n && hang());
+      await site.sleep(7_000);
+      const { text, kinds } = await check(site, { ...GROUP, autoCommitIntervalMs: 5_000 });
+      expect(kinds).toEqual(["warning stuck-consumer"]);
+      expect(text).toMatch(
+        /no progress in orders-0, and has a lag of 5 .*offset 4 .*client "shop" at/,
+      );
+    },
+  );
 
-  scenario("name the members only if they differ", async (site) => {
+  scenario(`name the members only if they differ${slowUnless(group === EAGER)}`, async (site) => {
     await site.start({ ...group, clientId: "shop" });
     await site.start({ ...group, clientId: "shop" });
     await site.sleep(15_000);
@@ -66,7 +75,9 @@ describeGroups("checkCluster's group steps", (group) => {
   }, ONE_PARTITION);
 
   scenario(
-    "only note a topic that no member reads, but find one that is misspelt",
+    `only note a topic that no member reads, but find one that is misspelt${
+      slowUnless(group === EAGER)
+    }`,
     async (site) => {
       await site.start(group);
       await site.sleep(5_000);

@@ -2,6 +2,7 @@ import { describe, expect } from "vitest";
 import { EAGER, MANUAL } from "../client/consumer/fixtures.ts";
 import { type Deployment, scenario } from "../support/kit.ts";
 import { hang } from "../support/promises.ts";
+import { slowUnless } from "../support/slow.ts";
 import { check, produce } from "./run_check.ts";
 
 const GROUP = { groupId: "g" };
@@ -19,22 +20,28 @@ describe("checkCluster with a healthy consumer", () => {
   for (const autoCommitIntervalMs of [30_000, 60_000]) {
     for (const phase of [0.02, 0.5, 0.98, 1.1]) {
       const name = `passes ${phase} intervals after its start, if it commits every`;
-      scenario(`${name} ${autoCommitIntervalMs} ms`, async (site) => {
-        const reader = await site.start({ ...CALM, autoCommitIntervalMs });
-        await site.until(() => reader.owned.length > 0);
-        void produce(site, 1_000, LONG);
-        site.append(5);
-        await site.sleep(phase * autoCommitIntervalMs);
-        const { kinds, text, elapsedMs } = await check(site, GROUP);
-        expect(kinds).toEqual([]);
-        expect(text).toContain('passed The members of group "g" keep up');
-        expect(elapsedMs).toBeLessThan(autoCommitIntervalMs + 2_000);
-      }, ONE_BROKER);
+      scenario(
+        `${name} ${autoCommitIntervalMs} ms${
+          slowUnless(phase === 0.02 && autoCommitIntervalMs === 30_000)
+        }`,
+        async (site) => {
+          const reader = await site.start({ ...CALM, autoCommitIntervalMs });
+          await site.until(() => reader.owned.length > 0);
+          void produce(site, 1_000, LONG);
+          site.append(5);
+          await site.sleep(phase * autoCommitIntervalMs);
+          const { kinds, text, elapsedMs } = await check(site, GROUP);
+          expect(kinds).toEqual([]);
+          expect(text).toContain('passed The members of group "g" keep up');
+          expect(elapsedMs).toBeLessThan(autoCommitIntervalMs + 2_000);
+        },
+        ONE_BROKER,
+      );
     }
   }
 
   scenario(
-    "passes if it commits rarely while it reduces a backlog of old records",
+    "passes if it commits rarely while it reduces a backlog of old records [slow]",
     async (site) => {
       appendOld(site, 300);
       await site.start({ ...CALM, autoCommitIntervalMs: 30_000 }, () => site.sleep(500));
@@ -110,7 +117,7 @@ describe("checkCluster with a consumer that is not healthy", () => {
     expect(text).toContain("there for 66 s");
   }, ONE_BROKER);
 
-  scenario("does not pass a new hang while records arrive", async (site) => {
+  scenario("does not pass a new hang while records arrive [slow]", async (site) => {
     await site.start(CALM, hang);
     void produce(site, 1_000, LONG);
     await site.sleep(10_000);
@@ -119,7 +126,7 @@ describe("checkCluster with a consumer that is not healthy", () => {
     expect([kinds, waits]).toEqual([STUCK, []]);
   }, ONE_BROKER);
 
-  scenario("warns of an old hang while records arrive", async (site) => {
+  scenario("warns of an old hang while records arrive [slow]", async (site) => {
     appendOld(site, 5);
     await site.start(CALM, hang);
     void produce(site, 1_000, LONG);
@@ -127,15 +134,19 @@ describe("checkCluster with a consumer that is not healthy", () => {
     expect((await check(site, GROUP)).kinds).toEqual(STUCK);
   }, ONE_BROKER);
 
-  scenario("warns of an old hang while records arrive only in another partition", async (site) => {
-    appendOld(site, 5);
-    await site.start(CALM, hang);
-    void produce(site, 1_000, { ...LONG, partition: 1 });
-    await site.sleep(10_000);
-    expect((await check(site, GROUP)).text).toMatch(/warning .* no progress in orders-0, and/);
-  }, ONE_BROKER);
+  scenario(
+    "warns of an old hang while records arrive only in another partition [slow]",
+    async (site) => {
+      appendOld(site, 5);
+      await site.start(CALM, hang);
+      void produce(site, 1_000, { ...LONG, partition: 1 });
+      await site.sleep(10_000);
+      expect((await check(site, GROUP)).text).toMatch(/warning .* no progress in orders-0, and/);
+    },
+    ONE_BROKER,
+  );
 
-  scenario("warns of a new hang in one partition, if another has commits", async (site) => {
+  scenario("warns of a new hang in one partition, if another has commits [slow]", async (site) => {
     await site.start(CALM, ({ partition }) => partition === 0 && hang(), 2);
     for (const partition of [0, 1]) void produce(site, 1_000, { ...LONG, partition });
     await site.sleep(10_000);

@@ -19,7 +19,7 @@ describe("generate()", () => {
       .filter((file) => file.endsWith(".ts"));
     expect(present.filter((file) => !files.has(file))).toEqual([]);
   });
-  it("does not depend on the order of the sources", () => {
+  it("does not depend on the order of the sources [slow]", () => {
     const reversed = generate(new Map([...sources].reverse()));
     const differing = [...files].filter(([file, text]) => reversed.get(file) !== text);
     expect(differing.map(([file]) => file)).toEqual([]);

@@ -76,7 +76,7 @@ describe("parseJson()", () => {
     );
   });
 
-  it("agrees with JSON.parse on randomly corrupted input without comments", () => {
+  it("agrees with JSON.parse on randomly corrupted input without comments [slow]", () => {
     const broken = fc.tuple(
       fc.json(),
       fc.nat(),

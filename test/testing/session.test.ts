@@ -12,6 +12,7 @@ import { FakeBroker, type Fault } from "kafka-wire/testing";
 import type { FakeAction } from "../../codec/testing/faults/faults.ts";
 import { toHex } from "../support/hex.ts";
 import { Random } from "../support/random.ts";
+import { slowUnless } from "../support/slow.ts";
 import { call } from "./requests.ts";
 
 const sasl = { users: { alice: "alice-secret" } };
@@ -66,7 +67,7 @@ describe("FakeSession.receive()", () => {
     for (const fault of faults) {
       const bytes = conversation(handshake);
       const whole = feed([bytes], fault);
-      it(`is independent of chunk boundaries (SaslHandshake v${handshake}, fault ${fault?.kind ?? "none"})`, () => {
+      it(`is independent of chunk boundaries (SaslHandshake v${handshake}, fault ${fault?.kind ?? "none"})${slowUnless(handshake === 1 && !fault)}`, () => {
         expect(whole.length).toBeGreaterThan(2);
         expect(feed(Array.from(bytes, (byte) => Uint8Array.of(byte)), fault)).toEqual(whole);
         for (let at = 0; at <= bytes.length; at += at < 400 ? 1 : 13) {
@@ -88,7 +89,7 @@ describe("FakeSession.receive()", () => {
     const types = feed([conversation(1)], undefined).map((line) => line.split(" ")[0]);
     expect(types).toEqual(["send", "send", "send", "send", "send", "send", "close"]);
   });
-  it("never throws on corrupt input and records a reason whenever it closes", () => {
+  it("never throws on corrupt input and records a reason whenever it closes [slow]", () => {
     const bytes = conversation(1);
     for (let seed = 0; seed < 2000; seed++) {
       const random = new Random(seed);

@@ -7,6 +7,7 @@ import { DescribeQuorum, Fetch, Metadata, MetadataServer } from "kafka-wire/mess
 import { startCluster, type StartClusterOptions } from "kafka-wire/testing";
 import { eventually } from "../interop/eventually.ts";
 import { readPem } from "../support/pem.ts";
+import { slowUnless } from "../support/slow.ts";
 
 type Address = { readonly host: string; readonly port: number };
 
@@ -145,7 +146,7 @@ describe("A running cluster", () => {
   });
 
   for (const first of ["an immediate", "a waiting", "a delayed"]) {
-    it(`stops reading from a client that does not read, after ${first} response`, async () => {
+    it(`stops reading from a client that does not read, after ${first} response${slowUnless(first === "an immediate")}`, async () => {
       const kafka = await start({ topics });
       kafka.appendRecords("orders", ["x".repeat(1_000_000)]);
       const broker = kafka.broker(1);
@@ -163,7 +164,7 @@ describe("A running cluster", () => {
   }
 
   for (const stall of ["read their responses", "finish their requests"]) {
-    it(`closes connections beyond 256 MiB if clients do not ${stall}`, async () => {
+    it(`closes connections beyond 256 MiB if clients do not ${stall}${slowUnless(stall === "read their responses")}`, async () => {
       const kafka = await start({ topics });
       const broker = kafka.broker(1);
       const size = 50 << 20;

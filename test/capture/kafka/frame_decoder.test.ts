@@ -170,7 +170,7 @@ describe("An undecodable frame", () => {
     });
   });
 
-  it("does not affect the next frame, wherever its body ends", () => {
+  it("does not affect the next frame, wherever its body ends [slow]", () => {
     for (let kept = 8; kept < responseFrame.length; kept++) {
       const tracker = new KafkaTracker(registry);
       const shorter = framed(responseFrame.subarray(4, kept));

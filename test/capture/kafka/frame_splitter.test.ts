@@ -45,7 +45,7 @@ describe("Frame splitting", () => {
     expect(lines).toContain("8 0 < Metadata 12 #3 of 7");
   });
 
-  it("keeps a response paired when the capture truncates it at any byte", async () => {
+  it("keeps a response paired when the capture truncates it at any byte [slow]", async () => {
     for (let kept = 0; kept < responseFrame.length; kept++) {
       const packets = conversation({ requests: [requestFrame], responses: [responseFrame] });
       const last = packets.map(({ what }) => what).lastIndexOf("data");

@@ -54,7 +54,7 @@ describe("Redaction", () => {
     }
   });
 
-  it("hides secrets in frames whose body ends early", async () => {
+  it("hides secrets in frames whose body ends early [slow]", async () => {
     for (const part of [0.3, 0.5, 0.7, 0.9]) {
       const cut = (frame: Uint8Array) => framed(frame.subarray(4, Math.floor(part * frame.length)));
       const read = (sample: Sample) => decodeSample(replaceLastFrame(sample, cut), KEEP_RAW);

@@ -23,6 +23,7 @@ import {
   metadataResponse,
 } from "../support/frames.ts";
 import { decodePackets, readPackets } from "../support/invariants.ts";
+import { slowUnless } from "../../support/slow.ts";
 import { EXPECTED_FRAMES, readTlsRecording } from "./recordings.ts";
 import { encryptMessages, SYNTHETIC_KEY_LOG } from "./tls_writer.ts";
 
@@ -267,7 +268,7 @@ describe("Failed TLS connections", () => {
 
 describe("Decryption after a lost packet", () => {
   for (const name of ["tls13-key-update.pcap", "tls12-client-certificate.pcap"]) {
-    it(`loses only the frames of that packet in ${name}`, async () => {
+    it(`loses only the frames of that packet in ${name}${slowUnless(name.startsWith("tls12"))}`, async () => {
       const { packets, keyLog } = await readRecordedPackets(name);
       const all = selectMessages(decodePackets(packets, { keyLog }));
       const key = (frame: typeof all[0]) => `${frame.direction} ${frame.header.correlationId}`;
@@ -315,7 +316,7 @@ describe("Decryption after a lost packet", () => {
     }
   });
 
-  it("resumes after more lost records than one search covers", async () => {
+  it("resumes after more lost records than one search covers [slow]", async () => {
     const packets = conversation(createHeartbeats(1_000));
     const requests = packets.filter(({ from, what }) => from === "client" && what === "data");
     const lost = new Set(requests.slice(11, 611));

@@ -2,6 +2,7 @@ import { describe, expect } from "vitest";
 import type { ConsumerOptions } from "kafka-wire";
 import { type Deployment, ONE_BROKER, P0, P1, type Reader, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
+import { slowUnless } from "../../support/slow.ts";
 
 const FAR = { latencyMs: 400, kbps: 50_000 };
 const NARROW = { latencyMs: 80, kbps: 256 };
@@ -46,12 +47,16 @@ describe("a consumer that is far from its broker", () => {
     "one of sixty partitions": [400, ...range(1, 60).map(() => 0)],
   };
   for (const [name, counts] of Object.entries(backlogs)) {
-    scenario(`reads 20 MB from ${name} in a few round trips`, async (t) => {
-      t.link = FAR;
-      const reader = await readBacklog(t, appendBacklog(t, counts));
-      // The last Fetch was sent after the last response.
-      expect(reader.requests("Fetch").length).toBeLessThanOrEqual(4);
-    }, { ...ONE_BROKER, ...withPartitions(counts.length) });
+    scenario(
+      `reads 20 MB from ${name} in a few round trips${slowUnless(counts.length === 6)}`,
+      async (t) => {
+        t.link = FAR;
+        const reader = await readBacklog(t, appendBacklog(t, counts));
+        // The last Fetch was sent after the last response.
+        expect(reader.requests("Fetch").length).toBeLessThanOrEqual(4);
+      },
+      { ...ONE_BROKER, ...withPartitions(counts.length) },
+    );
   }
 
   scenario("keeps to maxPartitionFetchBytes, and fetches all partitions together", async (t) => {
@@ -170,14 +175,20 @@ describe("a consumer that is far from its broker", () => {
 
 describe("a consumer on a narrow link", () => {
   for (const brokers of [1, 6]) {
-    scenario(`reads a backlog from ${brokers} brokers without a timeout or a stall`, async (t) => {
-      t.link = NARROW;
-      const reader = await readBacklog(t, appendBacklog(t, range(0, 6).map(() => 50), 10_000));
-      expect([...reader.events("disconnected"), ...reader.events("stalled")]).toEqual([]);
-    }, { brokers, ...withPartitions(6) });
+    scenario(
+      `reads a backlog from ${brokers} brokers without a timeout or a stall${
+        slowUnless(brokers === 1)
+      }`,
+      async (t) => {
+        t.link = NARROW;
+        const reader = await readBacklog(t, appendBacklog(t, range(0, 6).map(() => 50), 10_000));
+        expect([...reader.events("disconnected"), ...reader.events("stalled")]).toEqual([]);
+      },
+      { brokers, ...withPartitions(6) },
+    );
   }
 
-  scenario("has one timeout if the link was fast at first, and then fills it", async (t) => {
+  scenario("has one timeout if the link was fast at first, and then fills it [slow]", async (t) => {
     t.link = FAR;
     const narrow = ({ network }: Reader) => network.kbps = NARROW.kbps;
     const reader = await readBacklog(t, appendBacklog(t, [500], 10_000), {}, narrow);

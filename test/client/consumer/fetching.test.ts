@@ -12,6 +12,7 @@ import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
 import { type Deployment, ONE_BROKER, ONE_PARTITION, P0, P1, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { hang } from "../../support/promises.ts";
+import { slowUnless } from "../../support/slow.ts";
 import { EAGER, encodeOffsets, encodeRecords, replaceTopic } from "./fixtures.ts";
 
 const ONE_BATCH_PER_FETCH = { maxPartitionFetchBytes: 1 };
@@ -253,18 +254,24 @@ describe("a damaged batch", () => {
 describe("fetching", () => {
   // https://github.com/tulios/kafkajs/issues/849
   for (const [topic, partition] of [["orders", 1], ["refunds", 0]] as const) {
-    scenario(`reaches a large batch in ${topic}-${partition} while orders-0 is busy`, async (t) => {
-      t.append(200);
-      t.append(1, partition, { topic, bytes: 50_000 });
-      // Small responses never fill the buffer of the busy partition.
-      const log = t.log();
-      const read = log.read.bind(log);
-      log.read = (offset, limits) => read(offset, { ...limits, maxBytes: 100 });
-      const options = { topics: ["orders", "refunds"], maxPartitionFetchBytes: 10_000 };
-      const reader = await t.start(options);
-      await t.untilEqual(() => reader.records.length, 201);
-      expect(reader.records.findIndex(({ value }) => value!.length > 1)).toBeLessThan(10);
-    }, { ...ONE_BROKER, topics: [{ name: "orders", partitions: 2 }, { name: "refunds" }] });
+    scenario(
+      `reaches a large batch in ${topic}-${partition} while orders-0 is busy${
+        slowUnless(topic === "orders")
+      }`,
+      async (t) => {
+        t.append(200);
+        t.append(1, partition, { topic, bytes: 50_000 });
+        // Small responses never fill the buffer of the busy partition.
+        const log = t.log();
+        const read = log.read.bind(log);
+        log.read = (offset, limits) => read(offset, { ...limits, maxBytes: 100 });
+        const options = { topics: ["orders", "refunds"], maxPartitionFetchBytes: 10_000 };
+        const reader = await t.start(options);
+        await t.untilEqual(() => reader.records.length, 201);
+        expect(reader.records.findIndex(({ value }) => value!.length > 1)).toBeLessThan(10);
+      },
+      { ...ONE_BROKER, topics: [{ name: "orders", partitions: 2 }, { name: "refunds" }] },
+    );
   }
 
   scenario("does not let idle partitions delay a backlog", async (t) => {
@@ -319,26 +326,30 @@ describe("fetching", () => {
   });
 
   // https://github.com/twmb/franz-go/issues/1272
-  scenario("stays within fetchMaxBytes of a slow handler, however many partitions", async (t) => {
-    for (const partition of range(0, 30)) t.append(20, partition, { bytes: 10_000 });
-    let fetchedBytes = 0;
-    t.on(FetchServer, (request, next) => {
-      const response = next(request);
-      for (const { records } of response?.responses?.[0]?.partitions ?? []) {
-        fetchedBytes += records!.length;
-      }
-      return response;
-    });
-    let maxAhead = 0;
-    const options = { fetchMaxBytes: 200_000, maxPartitionFetchBytes: 10 * 10_072 };
-    const reader = await t.start(options, () => {
-      maxAhead = Math.max(maxAhead, fetchedBytes - 10_072 * reader.records.length);
-      return t.sleep(200);
-    });
-    await t.untilEqual(() => reader.records.length, 100, 30_000);
-    expect(maxAhead).toBeLessThan(3 * options.fetchMaxBytes);
-    await t.untilEqual(() => reader.records.length, 600, 110_000);
-  }, { ...ONE_BROKER, topics: [{ name: "orders", partitions: 30 }] });
+  scenario(
+    "stays within fetchMaxBytes of a slow handler, however many partitions [slow]",
+    async (t) => {
+      for (const partition of range(0, 30)) t.append(20, partition, { bytes: 10_000 });
+      let fetchedBytes = 0;
+      t.on(FetchServer, (request, next) => {
+        const response = next(request);
+        for (const { records } of response?.responses?.[0]?.partitions ?? []) {
+          fetchedBytes += records!.length;
+        }
+        return response;
+      });
+      let maxAhead = 0;
+      const options = { fetchMaxBytes: 200_000, maxPartitionFetchBytes: 10 * 10_072 };
+      const reader = await t.start(options, () => {
+        maxAhead = Math.max(maxAhead, fetchedBytes - 10_072 * reader.records.length);
+        return t.sleep(200);
+      });
+      await t.untilEqual(() => reader.records.length, 100, 30_000);
+      expect(maxAhead).toBeLessThan(3 * options.fetchMaxBytes);
+      await t.untilEqual(() => reader.records.length, 600, 110_000);
+    },
+    { ...ONE_BROKER, topics: [{ name: "orders", partitions: 30 }] },
+  );
 
   scenario("alternates between the partitions of a slow handler", async (t) => {
     for (const partition of [0, 1]) t.append(3, partition);
@@ -679,7 +690,7 @@ describe("compressed batches", () => {
     expect(decompressed).toBe(1);
   });
 
-  scenario("of many headers are not decoded for all loops at once", async (t) => {
+  scenario("of many headers are not decoded for all loops at once [slow]", async (t) => {
     const producer = await t.connectProducer({ compressionType: "lz4" });
     const headers = Array(100_000).fill({ key: "", value: null });
     const large = encodeRecords([{ timestamp: 0n, headers }]);

@@ -12,6 +12,7 @@ import { RELEASES } from "../../fixtures/old_brokers.ts";
 import { type Deployment, P0, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { hang } from "../../support/promises.ts";
+import { slowUnless } from "../../support/slow.ts";
 import { runRelease } from "../producer/fixtures.ts";
 import { COOPERATIVE, describeGroups, EAGER, KIP_848 } from "./fixtures.ts";
 
@@ -172,7 +173,7 @@ for (const [mode, group] of Object.entries(MODES)) {
       await expect(reading).rejects.toThrow(/"orders".*TOPIC_AUTHORIZATION_FAILED/);
     });
 
-    scenario("outlasts an outage of two hours, with few attempts", async (t) => {
+    scenario("outlasts an outage of two hours, with few attempts [slow]", async (t) => {
       t.append(2);
       t.limitMs += 7_200_000;
       // These backoffs are longer than a session.
@@ -261,7 +262,7 @@ describe("a request that always ends its connection", () => {
     });
   }
 
-  scenario("is repeated for as long as Metadata fails too, as behind a proxy", async (t) => {
+  scenario("is repeated for as long as Metadata fails too, as behind a proxy [slow]", async (t) => {
     const reader = await t.start(options);
     await t.sleep(1_000);
     const repairs = ["Metadata", "Fetch"].map((api) =>
@@ -380,16 +381,19 @@ describeGroups("close", (group) => {
     });
   }
 
-  scenario("at any moment of joining leaves no member behind", async (t) => {
-    const a = await t.start(group);
-    for (const delayMs of [...range(1, 12), 1_000]) {
-      await t.untilEqual(() => a.owned.length, 2, 8_000);
-      const b = await t.start(group);
-      await t.sleep(delayMs);
-      expect(await t.measure(b.consumer.close())).toBeLessThan(1_000);
-      await t.sleep(3_100);
-    }
-  });
+  scenario(
+    `at any moment of joining leaves no member behind${slowUnless(group === EAGER)}`,
+    async (t) => {
+      const a = await t.start(group);
+      for (const delayMs of [...range(1, 12), 1_000]) {
+        await t.untilEqual(() => a.owned.length, 2, 8_000);
+        const b = await t.start(group);
+        await t.sleep(delayMs);
+        expect(await t.measure(b.consumer.close())).toBeLessThan(1_000);
+        await t.sleep(3_100);
+      }
+    },
+  );
 
   const moments: Record<string, (t: Deployment) => unknown> = {
     "a Fetch": () => {},

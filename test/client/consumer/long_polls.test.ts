@@ -3,6 +3,7 @@
 import { describe, expect } from "vitest";
 import type { ConsumerOptions } from "kafka-wire";
 import { type Deployment, ONE_BROKER, type Reader, scenario } from "../../support/kit.ts";
+import { slowUnless } from "../../support/slow.ts";
 import { COOPERATIVE, describeGroups } from "./fixtures.ts";
 
 const LONG_POLL = { fetchMaxWaitMs: 120_000 };
@@ -27,7 +28,9 @@ describe("a member with a long poll, in a slow cooperative rebalance,", () => {
 
   for (const maxInFlightRequestsPerConnection of [1, 5]) {
     scenario(
-      `keeps its partition with ${maxInFlightRequestsPerConnection} in flight`,
+      `keeps its partition with ${maxInFlightRequestsPerConnection} in flight${
+        slowUnless(maxInFlightRequestsPerConnection === 1)
+      }`,
       async (t) => {
         const reader = await startRebalance(t, { maxInFlightRequestsPerConnection });
         await t.sleep(40_000);

@@ -15,6 +15,7 @@ import {
 } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { hang } from "../../support/promises.ts";
+import { slowUnless } from "../../support/slow.ts";
 import { EAGER } from "./fixtures.ts";
 
 const MAIL_AND_ORDERS = { topics: [{ name: "mail", partitions: 10 }, { name: "orders" }] };
@@ -62,7 +63,7 @@ for (const [size, batchSize] of Object.entries(BATCH_SIZES)) {
     const maxBufferedBytes = FETCH_MAX_BYTES + batchSize * (RECORD_BYTES + 200);
 
     for (const cause of ["a retry", "a slow handler", "resume"]) {
-      test(`that wait for ${cause} hold up no other backlog, and lose nothing`, async (t) => {
+      test(`that wait for ${cause} hold up no other backlog, and lose nothing${slowUnless(size === "large")}`, async (t) => {
         fill(t, "mail", 200, batchSize);
         const outage = t.sleep(20_000);
         let peakBytes = 0;
@@ -102,7 +103,7 @@ for (const [size, batchSize] of Object.entries(BATCH_SIZES)) {
       expect(reader.consumer.metrics().bufferedBytes).toBeLessThanOrEqual(maxBufferedBytes);
     });
 
-    test("are fetched only once by a loop that keeps busy", async (t) => {
+    test(`are fetched only once by a loop that keeps busy${slowUnless(size === "large")}`, async (t) => {
       fill(t, "mail", 200, batchSize);
       const reader = await t.start(BOTH, () => t.sleep(20));
       await t.untilEqual(() => reader.records.length, 2_000, 42_000);
@@ -125,7 +126,9 @@ for (const [size, batchSize] of Object.entries(BATCH_SIZES)) {
 
 describe("Backlogs", () => {
   for (const isPaused of [true, false]) {
-    const name = `of large batches are served beside one of small batches (paused: ${isPaused})`;
+    const name = `of large batches are served beside one of small batches (paused: ${isPaused})${
+      slowUnless(isPaused)
+    }`;
     scenario(name, async (t) => {
       const add = (partition: number, count: number, batchSize: number) => {
         const value = new Uint8Array(2_000);
@@ -258,7 +261,7 @@ describe("Records that wait for their key", () => {
     expect(reader.offsets(0)).toEqual([0]);
   });
 
-  scenario("are all that counts, and not those that have finished", async (t) => {
+  scenario("are all that counts, and not those that have finished [slow]", async (t) => {
     fillLarge(t, 135, 0);
     const reader = await t.start({}, handle, 10, "key");
     await t.untilEqual(() => reader.offsets().length, 135, 5_000);

@@ -7,6 +7,7 @@ import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
 import { type Deployment, ONE_PARTITION, P0, type Reader, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { hang } from "../../support/promises.ts";
+import { slowUnless } from "../../support/slow.ts";
 import { COOPERATIVE, describeGroups, EAGER, encodeOffsets, MANUAL } from "./fixtures.ts";
 
 const EXPLICIT = { ...EAGER, acknowledgementMode: "explicit" } as const;
@@ -204,7 +205,9 @@ describe("a partition with a stuck record", () => {
 
 describeGroups("a rebalance during concurrent processing", (group) => {
   scenario(
-    "finishes the records below the highest started, so that none is repeated",
+    `finishes the records below the highest started, so that none is repeated${
+      slowUnless(group === EAGER)
+    }`,
     async (t) => {
       for (const partition of [0, 1]) {
         const keys = range(0, 3_000).map((i) => i % 3 === 0 ? "hot" : `${i}`);
@@ -399,25 +402,28 @@ describe("retry", () => {
     unordered: ["0#1", "1#1", "2#1", "0#2", "0#3"],
   };
   for (const ordering of ["partition", "key", "unordered"] as const) {
-    scenario(`holds up only what must follow with ordering "${ordering}"`, async (t) => {
-      appendKeys(t, "aba");
-      const timesMs: number[] = [];
-      const reader = await t.start(
-        { ...EAGER, maxPollIntervalMs: 10_000 },
-        (record) => {
-          if (record.offset === 0n && timesMs.push(t.clock.nowMs()) < 3) {
-            reader.consumer.retry(record, { delayMs: 40_000 });
-          }
-        },
-        1,
-        ordering,
-      );
-      await t.sleep(70_000);
-      expect([t.committed(), reader.consumer.assignment()[0]!.lag]).toEqual([0, 3n]);
-      await t.untilEqual(() => t.committed(), 3);
-      expect(listDeliveries(reader)).toEqual(expected[ordering]);
-      expect(timesMs[2]! - timesMs[0]!).toBeGreaterThanOrEqual(80_000);
-    });
+    scenario(
+      `holds up only what must follow with ordering "${ordering}"${slowUnless(ordering === "key")}`,
+      async (t) => {
+        appendKeys(t, "aba");
+        const timesMs: number[] = [];
+        const reader = await t.start(
+          { ...EAGER, maxPollIntervalMs: 10_000 },
+          (record) => {
+            if (record.offset === 0n && timesMs.push(t.clock.nowMs()) < 3) {
+              reader.consumer.retry(record, { delayMs: 40_000 });
+            }
+          },
+          1,
+          ordering,
+        );
+        await t.sleep(70_000);
+        expect([t.committed(), reader.consumer.assignment()[0]!.lag]).toEqual([0, 3n]);
+        await t.untilEqual(() => t.committed(), 3);
+        expect(listDeliveries(reader)).toEqual(expected[ordering]);
+        expect(timesMs[2]! - timesMs[0]!).toBeGreaterThanOrEqual(80_000);
+      },
+    );
   }
 
   scenario("waits for its own handler, and does not undo a pause", async (t) => {

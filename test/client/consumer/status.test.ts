@@ -3,6 +3,7 @@ import { ErrorCode } from "kafka-wire";
 import { type Deployment, P0, type Reader, scenario, TWO_TOPICS } from "../../support/kit.ts";
 import { hang } from "../../support/promises.ts";
 import { captureWarnings } from "../../support/warnings.ts";
+import { slowUnless } from "../../support/slow.ts";
 import { describeGroups, EAGER, LOADING } from "./fixtures.ts";
 
 /** `orders` has one partition on broker 1 and one on broker 2, without other replicas. */
@@ -156,7 +157,7 @@ describeGroups("a consumer's status", (group) => {
     expect(reader.consumer.status().error!.message).toMatch(/^Cannot commit .*COORDINATOR_LOAD/);
   });
 
-  scenario("causes no warning in a rolling restart", async (t) => {
+  scenario(`causes no warning in a rolling restart${slowUnless(group === EAGER)}`, async (t) => {
     const reader = await t.start(group);
     for (const nodeId of [1, 2, 3]) {
       await t.sleep(7_000);

@@ -139,7 +139,7 @@ describe("assignSticky", () => {
       expect(score(members, assigned), `seed ${seed}`).toBe(findBestScore(members, topics));
     }
   });
-  it("ignores the order of members, and revokes nothing after the first cooperative round", () => {
+  it("ignores the order of members, and revokes nothing after the first cooperative round [slow]", () => {
     for (let seed = 0; seed < 150; seed++) {
       const [random, label] = [new Random(seed), `seed ${seed}`];
       const topics = createTopics(random, 1 + random.below(8), 15);

@@ -7,6 +7,7 @@ import { JoinGroupServer } from "kafka-wire/messages/join-group";
 import { MetadataServer } from "kafka-wire/messages/metadata";
 import type { FakeClusterOptions } from "kafka-wire/testing";
 import { createSite } from "./fixtures.ts";
+import { slowUnless } from "../../support/slow.ts";
 
 const { NOT_COORDINATOR } = ErrorCode;
 const ALWAYS = { times: Infinity };
@@ -32,7 +33,7 @@ function setUp(options: FakeClusterOptions = {}) {
 describe("a broker that keeps dropping one kind of request", () => {
   for (const kind of ["close", "reset"] as const) {
     for (const api of ["FindCoordinator", "JoinGroup", "Heartbeat", "Fetch"] as const) {
-      it(`is reported once with the cap to try, after each ${api} ends in a ${kind}`, async () => {
+      it(`is reported once with the cap to try, after each ${api} ends in a ${kind}${slowUnless(kind === "close")}`, async () => {
         const { site, warnings, consume } = setUp();
         site.cluster.injectFault({ kind, api, ...ALWAYS });
         await consume(() => site.clock.advance(25_000));

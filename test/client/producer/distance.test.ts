@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { ProduceServer } from "kafka-wire/messages/produce";
 import { range } from "../../support/lists.ts";
+import { slowUnless } from "../../support/slow.ts";
 import {
   NO_CREATION,
   type Options,
@@ -357,7 +358,7 @@ describe("a producer's backlog", () => {
 });
 
 describe("a caller that awaits ready", () => {
-  it("leaves its records time for a retry on a narrow link, if one partition has many of them", () =>
+  it("leaves its records time for a retry on a narrow link, if one partition has many of them [slow]", () =>
     withProducer({ cluster: placeOn(...range(60).map((i) => i % 3 + 1)) }, async (t) => {
       t.network.setLink(NARROW);
       const getPartition = (i: number) => i % 4 === 0 ? 0 : i % 59;
@@ -432,7 +433,7 @@ describe("a caller that awaits ready", () => {
       expect(await sendWhenReady(t, createValues(3), (i) => i % 2)).toEqual([]);
     }));
 
-  it("sees no record expire if the link is fast to one broker and slow to another", () =>
+  it("sees no record expire if the link is fast to one broker and slow to another [slow]", () =>
     withProducer({ acks: 1, batchSize: 16_384, cluster: placeOn(1, 2) }, async (t) => {
       t.network.listener("broker-2:9092").latencyMs = 400;
       await t.send(createValues(6), { partition: 0 });
@@ -465,7 +466,7 @@ describe("a caller that awaits ready", () => {
     },
   };
   for (const [name, start] of Object.entries(outages)) {
-    it(`keeps sending to the other partitions while one ${name}`, () =>
+    it(`keeps sending to the other partitions while one ${name}${slowUnless(name === "has no leader")}`, () =>
       withProducer({ cluster: placeOn(1, 2) }, async (t) => {
         let waitedMs = 0;
         for (const i of range(500)) {
@@ -553,7 +554,7 @@ describe("a caller that awaits ready", () => {
       }));
   }
 
-  it("is not needed with sendAll, which waits in the same way", () =>
+  it("is not needed with sendAll, which waits in the same way [slow]", () =>
     withProducer({}, async (t) => {
       t.network.setLink(NARROW);
       const records = createValues(6).map((value) => ({ topic: "orders", value }));

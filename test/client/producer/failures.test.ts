@@ -280,7 +280,7 @@ describe("a producer's retries", () => {
       expect(await t.send("de")).toEqual([3, 4]);
     }));
 
-  it("back off or end after every error code, and later records are written", () =>
+  it("back off or end after every error code, and later records are written [slow]", () =>
     withProducer({ deliveryTimeoutMs: 500, cluster: { brokers: 1 } }, async (t) => {
       for (const name of Object.keys(ErrorCode) as ErrorName[]) {
         if (name === "NONE" || name === "DUPLICATE_SEQUENCE_NUMBER") continue;

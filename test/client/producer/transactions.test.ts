@@ -10,6 +10,7 @@ import { TxnOffsetCommitServer } from "kafka-wire/messages/txn-offset-commit";
 import { RELEASES } from "../../fixtures/old_brokers.ts";
 import { range } from "../../support/lists.ts";
 import { catchClientError, catchRejection } from "../../support/promises.ts";
+import { slowUnless } from "../../support/slow.ts";
 import {
   MISTAKE,
   NO_CREATION,
@@ -540,7 +541,7 @@ for (const transactionVersion of [1, 2] as const) {
 
     // https://github.com/confluentinc/librdkafka/pull/3272
     for (const [ending, offset] of [["commit", 1n], ["abort", 0n]] as const) {
-      it(`makes the next owner of its input wait for its ${ending}`, () =>
+      it(`makes the next owner of its input wait for its ${ending}${slowUnless(transactionVersion === 2)}`, () =>
         withTransactions({ transactionTimeoutMs: 600_000, maxBlockMs: 600_000 }, async (t) => {
           const input = await (await readInput(t))();
           const heal = t.fail("EndTxn", "COORDINATOR_LOAD_IN_PROGRESS", { times: Infinity });

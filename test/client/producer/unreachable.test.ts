@@ -3,7 +3,7 @@ import { connectProducer, type Dial } from "kafka-wire";
 import { FakeCluster, memoryDial, VirtualClock } from "kafka-wire/testing";
 import { scenario } from "../../support/kit.ts";
 
-it("connectProducer names the unreachable advertised address whenever its time runs out", async () => {
+it("connectProducer names the unreachable advertised address whenever its time runs out [slow]", async () => {
   for (let maxBlockMs = 1_000; maxBlockMs < 4_000; maxBlockMs += 111) {
     const clock = new VirtualClock();
     const broker = new FakeCluster({ brokers: 1 }).broker(1);

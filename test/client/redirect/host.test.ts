@@ -136,7 +136,7 @@ describe("A redirect", () => {
     expect(redirectTo("fe80::1%".padEnd(256, "z"))).toBe("BAD_HOST");
   });
 
-  it("formats random IPv6 addresses like the URL parser", () => {
+  it("formats random IPv6 addresses like the URL parser [slow]", () => {
     const group = fc.oneof(fc.constant(0), fc.constant(0), fc.constant(1), fc.nat(0xffff));
     fc.assert(
       fc.property(fc.array(group, { minLength: 8, maxLength: 8 }), fc.nat(8), (groups, at) => {

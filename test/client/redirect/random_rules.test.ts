@@ -126,7 +126,7 @@ function formatRule({ match, to, tls }: RedirectRule): string {
 }
 
 describe("randomly generated redirect rules", () => {
-  it("never throw, whatever the cluster advertises", () => {
+  it("never throw, whatever the cluster advertises [slow]", () => {
     const text = fc.oneof(
       fc.string({ unit: "binary" }),
       withSpellings(name),
@@ -175,7 +175,7 @@ describe("randomly generated redirect rules", () => {
     );
   });
 
-  it("match a glob as an equivalent regular expression does", () => {
+  it("match a glob as an equivalent regular expression does [slow]", () => {
     const label = fc.stringMatching(/^[ab]{1,3}$/);
     const part = fc.oneof(
       label,

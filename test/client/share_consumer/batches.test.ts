@@ -3,6 +3,7 @@ import type { ConsumerRecord, ForEachBatchOptions, ShareConsumerOptions } from "
 import { decompressSnappy } from "../../../codec/protocol/records/compression/snappy.ts";
 import { type Deployment, ONE_PARTITION, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
+import { slowUnless } from "../../support/slow.ts";
 import { appendBatch, configure, connect, LOCK_MS, readRest, redeliver } from "./fixtures.ts";
 
 const FAILURE = new Error("failed");
@@ -79,15 +80,23 @@ for (const loop of ["forEachBatch", "batches"]) {
       expect([worker.sizes, await readRest(site)]).toEqual([[3], []]);
     }, ONE_PARTITION);
 
-    scenario("soon has full batches of a backlog, without maxWaitMs", async (site) => {
-      await configure(site);
-      site.cluster.appendRecords("orders", range(0, 400).map(String));
-      const { sizes, deliveries } = await start(site, { maxRecords: 50 }, () => site.sleep(3_000));
-      await site.untilEqual(() => countDeliveries(site, "accepted"), 400, 60_000);
-      expect([sizes.length < 16, Math.max(...sizes)]).toEqual([true, 50]);
-      // A slow handler fetches nothing ahead, which would be released.
-      expect(deliveries().filter((it) => !it.endsWith("#1"))).toEqual([]);
-    }, { topics: [{ name: "orders", partitions: 20 }] });
+    scenario(
+      `soon has full batches of a backlog, without maxWaitMs${slowUnless(loop === "forEachBatch")}`,
+      async (site) => {
+        await configure(site);
+        site.cluster.appendRecords("orders", range(0, 400).map(String));
+        const { sizes, deliveries } = await start(
+          site,
+          { maxRecords: 50 },
+          () => site.sleep(3_000),
+        );
+        await site.untilEqual(() => countDeliveries(site, "accepted"), 400, 60_000);
+        expect([sizes.length < 16, Math.max(...sizes)]).toEqual([true, 50]);
+        // A slow handler fetches nothing ahead, which would be released.
+        expect(deliveries().filter((it) => !it.endsWith("#1"))).toEqual([]);
+      },
+      { topics: [{ name: "orders", partitions: 20 }] },
+    );
 
     scenario("works with the highest maxRecords", async (site) => {
       await configure(site);

@@ -337,7 +337,7 @@ describe("a share consumer", () => {
 });
 
 describe("a share consumer's fetching", () => {
-  scenario("leaves a backlog to the others while its handlers are slow", async (site) => {
+  scenario("leaves a backlog to the others while its handlers are slow [slow]", async (site) => {
     await configure(site, { "share.renew.acknowledge.enable": "false" });
     for (const partition of [0, 1, 2]) site.append(20, partition);
     const first = await connect(site);

@@ -6,6 +6,7 @@ import type { ConsumerRecord } from "kafka-wire";
 import { type Deployment, ONE_PARTITION, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { hang } from "../../support/promises.ts";
+import { slowUnless } from "../../support/slow.ts";
 import { appendBatch, configure, connect, countUnseen, LOCK_MS, redeliver } from "./fixtures.ts";
 
 const BATCH_BYTES = 200_000;
@@ -22,23 +23,27 @@ function countOffsets(records: readonly ConsumerRecord[]): number {
 
 describe("a share consumer with large batches", () => {
   for (const loop of ["forEach", "for await"]) {
-    scenario(`downloads at most six times the data with ${loop}`, async (site) => {
-      await configure(site);
-      for (const _ of range(0, 3)) appendLargeBatch(site, 200);
-      const { consumer, read } = await connect(site);
-      if (loop === "forEach") read(() => site.sleep(1_000), 10);
-      else {
-        void (async () => {
-          for await (const _ of consumer) await site.sleep(100);
-        })();
-      }
-      await site.untilEqual(() => consumer.metrics().recordsAccepted, 600, 62_000);
-      expect(consumer.metrics()).toMatchObject({ recordsConsumed: 600, recordsReleased: 0 });
-      expect(consumer.metrics().bytesReceived).toBeLessThan(6 * 3 * BATCH_BYTES);
-    }, ONE_PARTITION);
+    scenario(
+      `downloads at most six times the data with ${loop}${slowUnless(loop === "forEach")}`,
+      async (site) => {
+        await configure(site);
+        for (const _ of range(0, 3)) appendLargeBatch(site, 200);
+        const { consumer, read } = await connect(site);
+        if (loop === "forEach") read(() => site.sleep(1_000), 10);
+        else {
+          void (async () => {
+            for await (const _ of consumer) await site.sleep(100);
+          })();
+        }
+        await site.untilEqual(() => consumer.metrics().recordsAccepted, 600, 62_000);
+        expect(consumer.metrics()).toMatchObject({ recordsConsumed: 600, recordsReleased: 0 });
+        expect(consumer.metrics().bytesReceived).toBeLessThan(6 * 3 * BATCH_BYTES);
+      },
+      ONE_PARTITION,
+    );
   }
 
-  scenario("leaves parts of a batch of slow jobs to the other members", async (site) => {
+  scenario("leaves parts of a batch of slow jobs to the other members [slow]", async (site) => {
     await configure(site);
     const workers = await Promise.all(range(0, 8).map(() => connect(site)));
     for (const { read } of workers) read(() => site.sleep(1_000));
@@ -97,7 +102,7 @@ describe("a share consumer with large batches", () => {
     expect(bytesReceived - before.bytesReceived).toBeLessThan(20 * BATCH_BYTES);
   }, ONE_PARTITION);
 
-  scenario("drops none of them unseen when it is restarted all the time", async (site) => {
+  scenario("drops none of them unseen when it is restarted all the time [slow]", async (site) => {
     await configure(site);
     appendLargeBatch(site, 60);
     const seen: ConsumerRecord[] = [];
@@ -265,7 +270,7 @@ describe("a share consumer with a quota", () => {
     expect(consumer.metrics().requestErrors).toBe(0);
   }, ONE_PARTITION);
 
-  scenario("is only slowed down if one batch fits into the quota's window", async (site) => {
+  scenario("is only slowed down if one batch fits into the quota's window [slow]", async (site) => {
     await configure(site);
     site.cluster.setQuota("worker", { consumerByteRate: BATCH_BYTES / 7 | 0 });
     for (const _ of range(0, 2)) appendLargeBatch(site, 40);
@@ -279,7 +284,9 @@ describe("a share consumer with a quota", () => {
 
   for (const [concurrency, jobMs] of [[1, 50], [1, 500], [1, 15_000], [10, 5_000]] as const) {
     scenario(
-      `keeps ${concurrency} handlers of ${jobMs} ms busy with the guide's quota`,
+      `keeps ${concurrency} handlers of ${jobMs} ms busy with the guide's quota${
+        slowUnless(jobMs === 500)
+      }`,
       async (site) => {
         await configure(site, { "share.heartbeat.interval.ms": "5000" });
         const jobsPerSecond = concurrency * 1_000 / jobMs;
@@ -297,7 +304,7 @@ describe("a share consumer with a quota", () => {
     );
   }
 
-  scenario("drops no job if six workers share it", async (site) => {
+  scenario("drops no job if six workers share it [slow]", async (site) => {
     await configure(site, { "share.heartbeat.interval.ms": "5000" });
     site.cluster.setQuota("w", { consumerByteRate: 50_000 });
     for (const _ of range(0, 3)) appendBatch(site, 100, 2_000);

@@ -4,6 +4,7 @@ import { ErrorCode, ShareFetchServer } from "kafka-wire/messages";
 import { type Deployment, ONE_PARTITION, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { catchClientError, hang } from "../../support/promises.ts";
+import { slowUnless } from "../../support/slow.ts";
 import { appendBatch, configure, connect, countUnseen, readRest, redeliver } from "./fixtures.ts";
 
 const THREE_LEADERS = { topics: [{ name: "orders", assignments: [[1], [2], [3]] }] };
@@ -144,26 +145,30 @@ describe("a share consumer starts a redelivery that came alone", () => {
 
   for (const [name, options] of LAYOUTS) {
     for (const limit of [3, 5]) {
-      scenario(`so failing neighbours in three ${name} drop none of ${limit}`, async (site) => {
-        await configure(site, { "share.delivery.count.limit": `${limit}` });
-        for (const partition of [0, 1, 2]) site.append(60, partition);
-        const seen: ConsumerRecord[] = [];
-        const isDone = () =>
-          site.cluster.listDeliveries("g", "orders")
-            .filter(({ state }) => state === "accepted" || state === "exhausted").length === 180;
-        while (!isDone()) {
-          const { consumer, read, records } = await connect(site);
-          const cancel = site.clock.schedule(3_000, () => consumer.close());
-          await read(async ({ offset }) => {
-            await site.sleep(1);
-            if (offset > 30n && offset % 5n === 0n) throw FAILURE;
-          }).catch(() => {});
-          cancel();
-          await consumer.close();
-          seen.push(...records);
-        }
-        expect(countUnseen(site, seen)).toBe(0);
-      }, options);
+      scenario(
+        `so failing neighbours in three ${name} drop none of ${limit}${slowUnless(limit === 3)}`,
+        async (site) => {
+          await configure(site, { "share.delivery.count.limit": `${limit}` });
+          for (const partition of [0, 1, 2]) site.append(60, partition);
+          const seen: ConsumerRecord[] = [];
+          const isDone = () =>
+            site.cluster.listDeliveries("g", "orders")
+              .filter(({ state }) => state === "accepted" || state === "exhausted").length === 180;
+          while (!isDone()) {
+            const { consumer, read, records } = await connect(site);
+            const cancel = site.clock.schedule(3_000, () => consumer.close());
+            await read(async ({ offset }) => {
+              await site.sleep(1);
+              if (offset > 30n && offset % 5n === 0n) throw FAILURE;
+            }).catch(() => {});
+            cancel();
+            await consumer.close();
+            seen.push(...records);
+          }
+          expect(countUnseen(site, seen)).toBe(0);
+        },
+        options,
+      );
     }
   }
 });
@@ -286,36 +291,52 @@ describe("a share consumer's for await loop", () => {
   }
 
   for (const [name, options] of LAYOUTS) {
-    scenario(`fetches many records at a time from three ${name}, in turn`, async (site) => {
-      for (const partition of [0, 1, 2]) site.append(1_500, partition);
-      const { records, requests } = await iterate(site);
-      await site.untilEqual(() => records.length, 4_500);
-      const ends = [0, 1, 2].map((it) =>
-        records.findIndex((r) => r.partition === it && r.offset === 200n)
-      );
-      expect(Math.max(...ends)).toBeLessThan(3_500);
-      expect(requests("ShareFetch").filter((it) => it.maxWaitMs === 0).length).toBeLessThan(36);
-      expect(site.clock.nowMs()).toBeLessThan(1_000);
-    }, options);
+    scenario(
+      `fetches many records at a time from three ${name}, in turn${slowUnless(name === "brokers")}`,
+      async (site) => {
+        for (const partition of [0, 1, 2]) site.append(1_500, partition);
+        const { records, requests } = await iterate(site);
+        await site.untilEqual(() => records.length, 4_500);
+        const ends = [0, 1, 2].map((it) =>
+          records.findIndex((r) => r.partition === it && r.offset === 200n)
+        );
+        expect(Math.max(...ends)).toBeLessThan(3_500);
+        expect(requests("ShareFetch").filter((it) => it.maxWaitMs === 0).length).toBeLessThan(36);
+        expect(site.clock.nowMs()).toBeLessThan(1_000);
+      },
+      options,
+    );
 
-    scenario(`seldom asks the idle ones of three ${name} during a backlog`, async (site) => {
-      site.append(1_000);
-      const { records, requests } = await iterate(site, () => {}, { maxPollRecords: 10 });
-      await site.untilEqual(() => records.length, 1_000, 2_000);
-      expect(requests("ShareFetch").filter((it) => it.maxWaitMs === 0).length).toBeLessThan(130);
-    }, options);
+    scenario(
+      `seldom asks the idle ones of three ${name} during a backlog${
+        slowUnless(name === "brokers")
+      }`,
+      async (site) => {
+        site.append(1_000);
+        const { records, requests } = await iterate(site, () => {}, { maxPollRecords: 10 });
+        await site.untilEqual(() => records.length, 1_000, 2_000);
+        expect(requests("ShareFetch").filter((it) => it.maxWaitMs === 0).length).toBeLessThan(130);
+      },
+      options,
+    );
 
-    scenario(`gets a live record of three ${name} in spite of a backlog`, async (site) => {
-      site.append(1_500);
-      const { records } = await iterate(site, () => site.sleep(5));
-      await site.until(() => records.length >= 500);
-      const { length } = records;
-      // A request is for a second of work, which is 200 records.
-      site.append(1, 2);
-      await site.untilEqual(() => records.length, 1_501);
-      expect(records.findIndex(({ partition }) => partition === 2)).toBeLessThan(length + 2 * 200);
-      expect(site.clock.nowMs()).toBeLessThan(1_500 * 5 + 1_000);
-    }, options);
+    scenario(
+      `gets a live record of three ${name} in spite of a backlog${slowUnless(name === "brokers")}`,
+      async (site) => {
+        site.append(1_500);
+        const { records } = await iterate(site, () => site.sleep(5));
+        await site.until(() => records.length >= 500);
+        const { length } = records;
+        // A request is for a second of work, which is 200 records.
+        site.append(1, 2);
+        await site.untilEqual(() => records.length, 1_501);
+        expect(records.findIndex(({ partition }) => partition === 2)).toBeLessThan(
+          length + 2 * 200,
+        );
+        expect(site.clock.nowMs()).toBeLessThan(1_500 * 5 + 1_000);
+      },
+      options,
+    );
 
     scenario(`wakes soon for each of three idle ${name}, with few requests`, async (site) => {
       const { records, requests } = await iterate(site);

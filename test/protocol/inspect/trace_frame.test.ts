@@ -194,7 +194,7 @@ describe("traceRequestFrame()", () => {
 });
 
 describe("tracing an invalid frame", () => {
-  it("returns every complete value of a truncated golden frame", () => {
+  it("returns every complete value of a truncated golden frame [slow]", () => {
     const check = (line: FrameLine) => {
       const whole = getLeaves(traced(line, line.frame).spans);
       const steps = Math.ceil(line.frame.length / 15);

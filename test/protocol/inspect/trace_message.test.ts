@@ -65,7 +65,7 @@ describe("traceMessage() covers every byte once with the right field and value",
     expect(golden.length).toBeGreaterThan(3000);
     expect(checkTraces(golden.filter((_, i) => i % 6 === 0))).toEqual([]);
   });
-  it("for the full and minimal message of every version", () => {
+  it("for the full and minimal message of every version [slow]", () => {
     const places = [...allMessageVersions(), ...syntheticMessageVersions()];
     const vectors = places.flatMap((place) =>
       [createFullMessage(place.plan), createMinimalMessage(place.plan)].map((message) =>
@@ -83,7 +83,7 @@ describe("traceMessage() covers every byte once with the right field and value",
 });
 
 describe("traceMessage() with invalid input", () => {
-  it("returns the decoder's error and the decoded part of a truncated body", () => {
+  it("returns the decoder's error and the decoded part of a truncated body [slow]", () => {
     const made = syntheticMessageVersions().map((place) =>
       encoded(place, createFullMessage(place.plan))
     );

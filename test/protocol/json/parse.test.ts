@@ -356,7 +356,7 @@ describe("parseJson() with hostile input", () => {
       defaultTags,
     );
   });
-  it("handles literals of a million characters", () => {
+  it("handles literals of a million characters [slow]", () => {
     const digits = "9".repeat(1_000_000);
     expect(errorMessage(() => parseJson(allTagsShape, `{"a":${digits}}`, 0))).toBe(
       "Cannot decode AllTags.a at character 5: expected int8, found integer out of range",
@@ -373,7 +373,7 @@ describe("parseJson() with hostile input", () => {
     expect(parseJson(allTagsShape, `{"a":0${" ".repeat(1_000_000)}}`, 0)).toEqual(defaultTags);
     expect(parseJson(allTagsShape, `{${'"a":1,'.repeat(100_000)}"a":0}`, 0)).toEqual(defaultTags);
   });
-  it("throws only DecodeError when any one character is changed", () => {
+  it("throws only DecodeError when any one character is changed [slow]", () => {
     const changes = ["", ...'\0 "\\0-.e{}[],:é', "\ud800"];
     let rejected = 0;
     for (let i = 0; i < KITCHEN_JSON.length; i++) {

@@ -358,7 +358,7 @@ describe("readRecords() limits", () => {
   });
 });
 
-it("readRecords() consumes every byte or throws, for any short block", () => {
+it("readRecords() consumes every byte or throws, for any short block [slow]", () => {
   const untyped: string[] = [];
   for (let n = 0; n < 65_536; n += 7) {
     const block = Uint8Array.of(n >> 8, n, n & 15, n >> 4, 1, 1, 0);

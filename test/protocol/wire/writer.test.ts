@@ -272,7 +272,7 @@ describe("writeInt32s()", () => {
 });
 
 describe("encoding a large message", () => {
-  it("round-trips 20 MB of bytes", () => {
+  it("round-trips 20 MB of bytes [slow]", () => {
     const b = new Uint8Array(20_000_000).fill(7);
     b[19_999_999] = 8;
     for (const version of [0, 1]) {

@@ -17,7 +17,7 @@ const responses = concat(
 );
 
 describe("kafka-wire decode with corrupt input", () => {
-  it("decodes or rejects a capture with a random corrupt byte, without an internal error", async () => {
+  it("decodes or rejects a capture with a random corrupt byte, without an internal error [slow]", async () => {
     const bytes = await readExample();
     await fc.assert(
       fc.asyncProperty(

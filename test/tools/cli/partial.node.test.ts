@@ -235,7 +235,7 @@ describe("consume, behind an open transaction", () => {
 });
 
 describe("the list of groups", () => {
-  scenario("has the lag of hundreds of groups after a few round trips", async (site) => {
+  scenario("has the lag of hundreds of groups after a few round trips [slow]", async (site) => {
     await fill(site);
     await createGroups(site, 630);
     site.link = { latencyMs: 300 };

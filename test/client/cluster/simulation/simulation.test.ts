@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { simulateSeeds } from "./simulation.ts";
 
 describe("Cluster simulation", () => {
-  it("violates no invariant with 4 seeds", () => {
+  it("violates no invariant with 4 seeds [slow]", () => {
     expect(simulateSeeds(5, 8).violations).toEqual([]);
   });
 
