@@ -294,6 +294,7 @@ export const SHARE_INCIDENTS: Readonly<Record<string, (world: World) => unknown>
     const before = list();
     const setPolicy = (policy: string) =>
       cluster.configs.set(ConfigResourceType.TOPIC, INPUT, { "cleanup.policy": policy });
+    world.measureLargestBatch();
     setPolicy("compact");
     cluster.compact(INPUT, Number.MAX_SAFE_INTEGER);
     if (!isCompacted) setPolicy("delete");

@@ -11,7 +11,6 @@ import {
 import type { Limits } from "../../../codec/client/consumer/shared/memory_budget.ts";
 import { getSize } from "../../../codec/client/consumer/shared/record.ts";
 import { connectWithLimits } from "../../../codec/client/share_consumer/share_consumer.ts";
-import { readBatches } from "../../../codec/protocol/records/read_batches.ts";
 import { ConfigResourceType } from "../../../codec/protocol/enums.ts";
 import { decompressSnappy } from "../../../codec/protocol/records/compression/snappy.ts";
 import type { Log, Partition } from "../history/history.ts";
@@ -399,13 +398,9 @@ class Worker {
     const { bufferedBytes } = this.#consumer.metrics();
     const excess = bufferedBytes - this.#options.fetchMaxBytes!;
     if (excess <= 0 || world.hasReplacedRecords) return;
-    const logs = world.inputs.flatMap((it) => world.cluster.topic(it)!.partitions).map((
-      { log },
-    ) => [...readBatches(log.read(0n))]);
-    const maxBytes = Math.max(...logs.flat().map(({ bytes }) => bytes.length));
-    const maxCount = Math.max(...logs.flat().map(({ count }) => count ?? 1));
+    const { bytes, count } = world.measureLargestBatch();
     // A broker returns at least one batch of each partition.
-    if (excess > maxCount * MAX_RECORD_BYTES + logs.length * maxBytes) {
+    if (excess > count * MAX_RECORD_BYTES + world.inputPartitions.length * bytes) {
       report(`a buffer of ${bufferedBytes} bytes`);
     }
   }

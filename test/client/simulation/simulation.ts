@@ -116,7 +116,11 @@ export async function simulateSeeds(first: number, last: number, series: Series 
     for (const name of run.seen) seen.add(name);
     const found = [...run.problems, ...run.violations.map((it) => `${it.kind}: ${it.message}`)];
     if (found.length === 0) continue;
-    const command = `npx deno run -A test/client/simulation/main.ts ${series} ${seed}`;
+    // The same seed can take another course on another runtime.
+    const runtime = "Deno" in globalThis
+      ? "npx deno run -A"
+      : "node --import=./test/support/register_hooks.mjs";
+    const command = `${runtime} test/client/simulation/main.ts ${series} ${seed}`;
     failures.push(`Seed ${seed}: ${found.slice(0, 3).join("; ")}. To trace it, run: ${command}`);
   }
   return { seen, failures };

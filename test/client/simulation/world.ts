@@ -137,6 +137,7 @@ export class World {
   /** The records that retention has deleted from each log. */
   readonly #expired = new Map<object, readonly LogRecord[]>();
   #nextId = 0;
+  readonly #largestBatch = { bytes: 0, count: 0 };
 
   constructor(seed: number, plan: Plan, trace?: (line: string) => void) {
     const { changes, reader } = plan;
@@ -218,10 +219,25 @@ export class World {
     this.record({ type: "deleted", topic });
   }
 
+  /**
+   * Returns the most bytes and the most records that a batch of the input topics has had. Call it
+   * before records are removed too, because a consumer may still hold a batch that the log has lost.
+   */
+  measureLargestBatch(): { readonly bytes: number; readonly count: number } {
+    const largest = this.#largestBatch;
+    const partitions = this.inputs.flatMap((topic) => this.cluster.topic(topic)?.partitions ?? []);
+    for (const batch of partitions.flatMap(({ log }) => [...readBatches(log.read(0n))])) {
+      largest.bytes = Math.max(largest.bytes, batch.bytes.length);
+      largest.count = Math.max(largest.count, batch.count ?? 1);
+    }
+    return largest;
+  }
+
   /** Deletes the start of a partition of the input topic, which must have no transactions. */
   expire(partition: number, offset: number): void {
     const { log } = this.cluster.topic(INPUT)!.partitions[partition]!;
     const { records } = this.readLog({ topic: INPUT, partition });
+    this.measureLargestBatch();
     log.deleteBefore(BigInt(offset));
     this.#expired.set(log, records.filter((it) => it.offset < log.batches[0]!.baseOffset));
     this.record({ type: "expired", topic: INPUT, partition, offset });
