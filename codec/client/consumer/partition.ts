@@ -72,7 +72,7 @@ type Status = "starting" | "active" | "revoking" | "removed";
  * class, which updates them together.
  *
  * Fetching, delivery and committing may each call only some of the methods of this class and its
- * parts. partition_access.ts says which, and the compiler enforces it.
+ * parts. partition_access.ts lists them, and the compiler rejects the others.
  */
 export class AssignedPartition implements TopicPartition {
   readonly topic: string;

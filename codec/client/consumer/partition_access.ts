@@ -43,8 +43,8 @@ export type DeliveryPartition =
   // It decodes the record batches in the buffer.
   & { readonly buffer: Pick<FetchBuffer, "decode" | "releaseDecoded"> | undefined }
   // It starts records, and notes how their handlers have ended. `start` takes them from the buffer,
-  // and skips those that a previous owner has finished. If a record shows that the log was truncated
-  // since, `CommitState.isFinishedByPreviousOwner` stops skipping, and allows a lower commit.
+  // and skips those that a previous owner has finished. That can change the commit state: if the
+  // log was truncated since, `CommitState.isFinishedByPreviousOwner` allows a lower commit.
   & { readonly unfinished: Pick<UnfinishedRecords, "start" | "stop" | "reset"> }
   // It clears the error that it throws to a loop.
   & Pick<AssignedPartition, "clearError">

@@ -51,7 +51,8 @@ export function toInvalidReason(error: unknown): InvalidReason {
 function listTargets(decision: { readonly [name: string]: unknown }): readonly unknown[] {
   const { type, host, candidates } = decision;
   if (type === "keep") return [{}];
-  // A plain address needs its `host`, or `{ hostname, port }` would silently keep the advertised one.
+  // An address without a `type` must have a `host`. Otherwise a mistake such as
+  // `{ hostname, port }` would silently connect to the advertised host.
   if (type === "to" || type === undefined && typeof host === "string") return [decision];
   if (type !== "candidates") {
     const message = `the decision's type is ${describeValue(type)}; ` +
