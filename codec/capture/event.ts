@@ -111,7 +111,7 @@ export interface FrameEventBase extends ConnectionEventBase {
    * - `trailing-bytes`: there are bytes after the last field.
    * - `late-pair`: the request was captured after the response.
    * - `ambiguous`: the response may belong to another request, whose response would hold a secret.
-   * - `deprecated-version`: Kafka 4.0 removed this version (KIP-896).
+   * - `deprecated-version`: Kafka 4 removed this version (KIP-896).
    * - `retransmitted`: some bytes were captured more than once.
    */
   readonly flags: readonly (

@@ -107,7 +107,7 @@ export class ApiStatistics extends TrafficStatistics {
   }
 }
 
-/** Returns whether Kafka 4.0 removed this version of an API. */
+/** Returns whether Kafka 4 removed this version of an API. */
 export function isRemovedVersion(apiKey: number, version: number): boolean {
   const api = findApi(apiKey);
   return api !== undefined && isRemoved(api, version);

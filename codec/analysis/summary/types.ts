@@ -55,7 +55,7 @@ export interface CaptureSummary {
     readonly undecodable: number;
     /** The number of requests without a response, except for `acks=0` and gaps in the capture. */
     readonly unanswered: number;
-    /** Whether Kafka 4.0 removed this version (KIP-896). */
+    /** Whether Kafka 4 removed this version (KIP-896). */
     readonly removed: boolean;
   })[];
   /** The number of frames that are not counted in `apis`, usually responses without a request. */
@@ -196,7 +196,7 @@ export interface ClientSummary extends TrafficSummary {
     readonly apiName?: string;
     /** The versions that the client used. */
     readonly versions: readonly number[];
-    /** The versions used that Kafka 4.0 removed (KIP-896). */
+    /** The versions used that Kafka 4 removed (KIP-896). */
     readonly removed: readonly number[];
     /** The version ranges that its brokers support, according to their ApiVersions responses. */
     readonly offered: readonly (readonly [min: number, max: number])[];

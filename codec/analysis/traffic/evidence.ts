@@ -105,7 +105,7 @@ export interface Request extends Required<Moment> {
   readonly apiKey: number | undefined;
   readonly apiName: string;
   readonly version: number;
-  /** Whether Kafka 4.0 removed this version. */
+  /** Whether Kafka 4 removed this version. */
   readonly isRemoved: boolean;
   readonly bytes: number;
   /**

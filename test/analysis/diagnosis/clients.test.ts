@@ -335,7 +335,7 @@ describeCases("a listener that closes connections", {
         1.1,
         "server",
       ),
-    `error ${MISMATCH}…It sent Produce v2, which Kafka 4.0 removed.`,
+    `error ${MISMATCH}…It sent Produce v2, which Kafka 4 removed.`,
   ],
   "may be too old to have removed a version of Fetch": [
     (s) =>
@@ -372,7 +372,7 @@ describeCases("a listener that closes connections", {
       1,
       (link, time) => link.call(time, "Fetch", 2, { maxWaitMs: 0, minBytes: 0, topics: [] }),
     ),
-    `error ${MISMATCH}…Fetch v2, which Kafka 4.0 removed`,
+    `error ${MISMATCH}…Fetch v2, which Kafka 4 removed`,
   ],
   "does not lack the versions that an error response leaves out": [(s) => {
     s.connect(0, BROKER, { handshake: false }).call(0, "ApiVersions", 0, {}, {

@@ -4,7 +4,9 @@ import { ApiVersions, ApiVersionsServer } from "kafka-wire/messages/api-versions
 import { Fetch } from "kafka-wire/messages/fetch";
 import { Metadata } from "kafka-wire/messages/metadata";
 import { Produce } from "kafka-wire/messages/produce";
+import { ApiKey } from "kafka-wire/messages";
 import { concat } from "../../support/bytes.ts";
+import { request } from "./frames.ts";
 import { readExample, readRecording, runCli, splitLines } from "./run_cli.ts";
 
 const etl = { clientId: "etl" };
@@ -55,6 +57,14 @@ describe("kafka-wire versions", () => {
       "  ApiVersions   18  3",
     ]);
   });
+  it("notes the versions of JoinGroup that only Kafka 4.0.0 rejects", async () => {
+    const join = (version: number) => request(ApiKey.JoinGroup, version, version, {});
+    const { out } = await runCli(["versions", "q"], { q: concat(join(0), join(1), join(2)) });
+    expect(out).toContain("none using versions removed in Kafka 4, 1 using versions that 4.0.0");
+    expect(out).toContain("rejected by Kafka 4.0.0, restored in 4.0.1 (KAFKA-19444): v0, v1\n");
+    expect((await runCli(["versions", "q"], { q: join(2) })).out).not.toContain("4.0.0");
+  });
+
   it("flags the versions that the broker does not support", async () => {
     const { out } = await runCli(["versions", "a"], { a: await readRecording("errors.pcap") });
     const lines = splitLines(out);

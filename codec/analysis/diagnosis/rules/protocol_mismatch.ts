@@ -129,7 +129,7 @@ export class ProtocolMismatch extends Rule {
       this.#add("unsupported-version", connection, closure, request).remark =
         `It sent ${request.apiName} v${request.version}` +
         (request.isRemoved
-          ? ", which Kafka 4.0 removed."
+          ? ", which Kafka 4 removed."
           : range
           ? `, and the broker supports v${range}.`
           : ".");

@@ -4,7 +4,11 @@ import {
   formatSoftware,
 } from "../../../analysis/summary/format_summary.ts";
 import { Summary } from "../../../analysis/summary/summary.ts";
-import type { CaptureSummary, ClientSummary } from "../../../analysis/summary/types.ts";
+import type {
+  CaptureSummary,
+  ClientApiUsage,
+  ClientSummary,
+} from "../../../analysis/summary/types.ts";
 import { escapeControls, formatFirst } from "../../../analysis/text/strings.ts";
 import { formatTable } from "../../../analysis/text/table.ts";
 import { formatCount, formatNumber } from "../../../capture/format.ts";
@@ -66,16 +70,24 @@ function formatHeadline(
     const protocols = others.length === 0 ? "" : ` (${others.join(", ")})`;
     return `no Kafka clients found on ${formatCount(connections.total, "connection")}${protocols}`;
   }
-  const countClients = (problem: "removed" | "outside") =>
-    clients.filter(({ apis }) => apis.some((api) => api[problem].length > 0)).length;
-  const [removed, unsupported] = [countClients("removed"), countClients("outside")];
+  const countClients = (listVersions: (api: ClientApiUsage) => readonly number[]) =>
+    clients.filter(({ apis }) => apis.some((api) => listVersions(api).length > 0)).length;
+  const removed = countClients((api) => api.removed);
+  const restored = countClients(listRestored);
+  const unsupported = countClients((api) => api.outside);
   return [
     formatCount(clients.length, "client"),
     `${removed === 0 ? "none" : formatNumber(removed)} using versions removed in Kafka 4`,
+    ...restored > 0 ? [`${formatNumber(restored)} using versions that 4.0.0 rejects`] : [],
     ...unsupported > 0
       ? [`${formatNumber(unsupported)} using versions unsupported by the broker`]
       : [],
   ].join(", ");
+}
+
+/** Returns the versions used that Kafka 4.0.0 removed, and that later releases have again. */
+function listRestored({ apiKey, versions }: ClientApiUsage): readonly number[] {
+  return apiKey === ApiKey.JoinGroup ? versions.filter((version) => version <= 1) : [];
 }
 
 function formatClient(client: Client): string[] {
@@ -92,6 +104,8 @@ function formatClient(client: Client): string[] {
     formatBrokerRanges(api),
     [
       api.removed.length > 0 && `removed in Kafka 4: v${api.removed.join(", v")}`,
+      listRestored(api).length > 0 &&
+      `rejected by Kafka 4.0.0, restored in 4.0.1 (KAFKA-19444): v${listRestored(api).join(", v")}`,
       api.outside.length > 0 && `unsupported by the broker: v${api.outside.join(", v")}`,
     ].filter(Boolean).join("; "),
   ]);

@@ -44,7 +44,7 @@ const FLAG_DESCRIPTIONS: Readonly<Record<FrameFlag, string>> = {
   "trailing-bytes": "There are extra bytes after the last field.",
   "late-pair": "The request was captured after the response.",
   "ambiguous": "The response may belong to another request, whose response would hold a secret.",
-  "deprecated-version": "Kafka 4.0 removed this version (KIP-896).",
+  "deprecated-version": "Kafka 4 removed this version (KIP-896).",
   "retransmitted": "Some bytes of the frame were retransmitted.",
 };
 
