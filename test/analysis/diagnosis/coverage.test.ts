@@ -57,6 +57,21 @@ describe("Diagnosis.examined", () => {
       .toMatchObject({ seconds: 20, requests: 7, responses: 7, connections: 1, brokers: 1 });
   });
 
+  it("counts a broker as available if it responds at another of its listeners", async () => {
+    const listener = "10.0.0.1:9094";
+    const respondAt = (time: number): Stage => (s) => {
+      s.connect(0, listener).metadata(0.1, { brokers: { 1: listener } }).close(5, "server");
+      s.bootstrap().ping(time);
+    };
+    expect(await check(respondAt(20), "availability")).toEqual(["broker 1: passed"]);
+    expect(await check(respondAt(4), "availability"))
+      .toEqual(["broker 1: it closed its connections, and nothing followed"]);
+
+    const refuse: Stage = (s) => s.addRefusedAttempt(6, listener);
+    const [finding] = (await examine(all(respondAt(20), refuse))).read();
+    expect(finding?.detail).toContain(`not respond again at this address, but did at ${BROKER}.`);
+  });
+
   const progress: Record<string, [Stage, string]> = {
     "keeps up": [keepUp(20, { lag: 30 }), 'group "g": passed'],
     "is idle at the end": [

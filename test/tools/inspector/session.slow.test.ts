@@ -238,6 +238,16 @@ describe("The timeline", () => {
     expect(session.getSummary().join("\n")).toMatch(/ unknown /);
   });
 
+  it("tells the listeners of one broker apart", async () => {
+    const scenario = new Scenario();
+    for (const address of ["10.0.0.1:9092", "10.0.0.1:9094"]) {
+      scenario.connect(0, address).metadata(1, { brokers: { 1: address } });
+    }
+    const { charts } = (await openSession(scenario.toFile())).getTimeline(null, "broker");
+    expect(charts[0]!.series.map(({ name }) => name))
+      .toEqual(["broker 1 at 10.0.0.1:9092", "broker 1 at 10.0.0.1:9094"]);
+  });
+
   it("has the numbers of the CLI's summary, and the errors of the list", async () => {
     const bytes = readCapture("incidents/leader-killed.pcap.gz");
     const { out } = await runCli(["decode", "in", "--summary", "--ndjson"], { in: bytes });

@@ -64,7 +64,9 @@ export class BrokerDown extends Rule {
       !wasServing || failures.evidence.count < MIN_REPEATED_FAILURES ||
       failures.evidence.duration < 1
     ) {
-      const hasLeft = server.silence.closures && "it closed its connections, and nothing followed";
+      const { closures } = server.silence;
+      const hasLeft = closures && !this.#findOtherListener(server, closures.end) &&
+        "it closed its connections, and nothing followed";
       if (!server.hasKafka) return [];
       return failures.evidence.end > server.lastResponse!.time
         ? [concludeOrDoubt(cluster.name(server), `${failures}`)]
@@ -123,6 +125,7 @@ export class BrokerDown extends Rule {
       ? ["went down", "error"] as const
       : ["left the cluster", "warning"] as const;
     const subjects = [cluster.name(server)];
+    const other = this.#findOtherListener(server, evidence.end);
     return {
       kind: isPlanned ? "planned-shutdown" : "broker-down",
       severity,
@@ -136,7 +139,11 @@ export class BrokerDown extends Rule {
         removal && `Metadata no longer listed it at ${formatTime(removal.time)}.`,
         moved.length > 0 && `Leadership moved: ${new Names(moved)}.`,
         offline.length > 0 && `${new Names(offline).after("partition")} had no leader.`,
-        until ? `It responded at ${formatTime(end)}.` : "It did not respond again.",
+        until
+          ? `It responded at ${formatTime(end)}.`
+          : other
+          ? `It did not respond again at this address, but did at ${other.name}.`
+          : "It did not respond again.",
       ),
       advice: isPlanned ? "Nothing is needed if this was intended." : ADVICE,
       evidence: evidence.add({ id: (until ?? removal ?? after)!.id, time: end }),
@@ -148,6 +155,16 @@ export class BrokerDown extends Rule {
         connections: subjects,
       },
     };
+  }
+
+  /** Returns another address of the same broker, at which it responded after `time`. */
+  #findOtherListener(server: Server, time: number): Server | undefined {
+    const { connections, cluster } = this.traffic;
+    const name = cluster.name(server);
+    return connections.listBrokers().find((other) =>
+      other !== server && other.lastResponse && other.lastResponse.time > time &&
+      cluster.name(other) === name
+    );
   }
 
   /** Checks an address that never responded. If it is still advertised, another rule reports it. */

@@ -59,7 +59,11 @@ export function buildTimeline(
 
   const getName = (key: string) => {
     if (grouping === "topic") return index.topics.getLabel(key);
-    return grouping === "broker" ? index.getBrokerName(key) : key;
+    if (grouping !== "broker") return key;
+    // Each listener of a broker has a series of its own.
+    const name = index.getBrokerName(key);
+    const addresses = [...index.nodeIds.keys()].filter((one) => index.getBrokerName(one) === name);
+    return addresses.length > 1 ? `${name} at ${key}` : name;
   };
   const shown = [...totals]
     .sort(([, a], [, b]) => b.errors - a.errors || b.requests - a.requests)
