@@ -162,9 +162,15 @@ const FATAL: readonly Entry[] = [
     "consumer can be away.",
   ],
   [
-    ["CORRUPT_MESSAGE", "INVALID_RECORD"],
+    ["CORRUPT_MESSAGE"],
+    "A batch has a wrong checksum or size. Check the producer's library and any proxy that changes " +
+    "batches or, for a fetch, the broker's disk. Old brokers also send this code for a record " +
+    "without a key in a compacted topic.",
+  ],
+  [
+    ["INVALID_RECORD"],
     "A compacted topic needs a key in every record. Otherwise, check the producer's library and " +
-    "any proxy that changes batches.",
+    "any proxy that changes batches. kafka-wire decode --filter malformed checks the records.",
   ],
   [
     ["INVALID_TIMESTAMP"],

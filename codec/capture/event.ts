@@ -214,7 +214,8 @@ export interface RecordSet {
   readonly partialBytes?: number;
   /**
    * The number of bytes after `batches` that were not read, if any. Either the message's `issues`
-   * have the reason, or the field is a part of a snapshot that may start in the middle of a batch.
+   * have the reason, or the field is a part of a snapshot that may start in the middle of a batch,
+   * or it was masked when the capture was exported.
    * If `limits.messageRecords` ended the reading, it includes the message's later `records` fields.
    */
   readonly unreadBytes?: number;

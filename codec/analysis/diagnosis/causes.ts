@@ -59,12 +59,14 @@ export function mergeCauses(reports: readonly Report[]): MergedReports[] {
 }
 
 /**
- * Returns the links, with `connections` replaced by one link for each connection in the evidence. A
- * client ID would not do, because unrelated applications can share one.
+ * Returns the links, with `connections` and `rejections` repeated for each connection in the evidence.
+ * A client ID would not do, because unrelated applications can share one.
  */
 function expand(links: readonly Link[] = [], { evidence }: Report): string[] {
   return links.flatMap((link) =>
-    link === "connections" ? [...evidence.connections].map(({ id }) => `connection ${id}`) : link
+    link === "connections" || link === "rejections"
+      ? [...evidence.connections].map(({ id }) => `${link} ${id}`)
+      : link
   );
 }
 

@@ -27,6 +27,7 @@ import { HighLatency } from "./rules/high_latency.ts";
 import { HotPartition } from "./rules/hot_partition.ts";
 import { IncompleteCapture } from "./rules/incomplete_capture.ts";
 import { InefficientClient } from "./rules/inefficient_client.ts";
+import { InvalidData } from "./rules/invalid_data.ts";
 import { OffsetJumps } from "./rules/offset_jumps.ts";
 import { PacketLoss } from "./rules/packet_loss.ts";
 import { ProducerLag } from "./rules/producer_lag.ts";
@@ -45,6 +46,7 @@ import type { DiagnosisCheck, DiagnosisVerdict, ExaminedTraffic, Finding } from 
 /** Within a severity, findings appear in this order, which puts causes before their symptoms. */
 const RULES = [
   UnreachableAdvertisedListener,
+  InvalidData,
   ProtocolMismatch,
   AuthenticationFailure,
   BrokerDown,

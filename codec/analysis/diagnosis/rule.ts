@@ -46,6 +46,7 @@ export type Link =
   | "deletion" // A topic was deleted.
   | `host ${string}` // This host loses its connections.
   | "connections" // Requests fail or are held up on a connection in the evidence of both.
+  | "rejections" // The broker rejects invalid data on a connection in the evidence of both.
   | `server ${string}` // This broker is slow.
   | `expiry ${string}` // This broker ends SASL sessions.
   | `silence ${string}` // This broker seems to be silent.

@@ -14,6 +14,8 @@ export interface Finding {
     | "unresponsive-broker"
     | "planned-shutdown"
     | "under-replicated"
+    | "corrupt-batch"
+    | "malformed-message"
     | "authorization-failure"
     | "message-too-large"
     | "throttled"

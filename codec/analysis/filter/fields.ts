@@ -8,6 +8,7 @@ import { findErrorCode } from "../../protocol/catalog/error_codes.ts";
 import { messages } from "../../protocol/catalog/registry.ts";
 import { CONTROL_RECORD_TYPES } from "../../protocol/records/control_record.ts";
 import type { KnownConnection } from "../connection_table.ts";
+import { findDefects } from "../defects.ts";
 import {
   findErrorCodes,
   findGroups,
@@ -86,17 +87,25 @@ const RECORD_TYPES = [
 /**
  * The keywords that a filter can use without an operator, such as `gap` or `truncated`. Each
  * matches the events with that `kind`, `direction`, flag, `state`, `reason` or `cause`.
+ * `malformed` also matches a corrupt record batch, and a message that contains one.
  */
 export const filterKeywords: readonly string[] = [KINDS, DIRECTIONS, FLAGS, STATES, REASONS].flat();
 
 /** Returns whether an event matches one of the {@linkcode filterKeywords}. */
 export function hasKeyword(event: CaptureEvent, keyword: string): boolean {
   return event.kind === keyword ||
+    (keyword === "malformed" && findDefects(event).length > 0) ||
     ("flags" in event && event.flags.includes(keyword as FrameFlag)) ||
     ("direction" in event && event.direction === keyword) ||
     ("state" in event && event.state === keyword) ||
     ("reason" in event && event.reason === keyword) ||
     ("cause" in event && event.cause === keyword);
+}
+
+/** Returns the batches that must be opened for a filter, as the `records` option of a capture. */
+export function chooseFilterDepth(expression: string): "records" | "internal" {
+  // A batch with the right checksum can still fail to decompress or decode.
+  return /\bmalformed\b/i.test(expression) ? "records" : "internal";
 }
 
 /** The fields that a filter can compare, in the order in which help texts list them. */

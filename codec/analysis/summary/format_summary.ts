@@ -103,6 +103,10 @@ function formatTotals(summary: CaptureSummary): string[] {
       formatRecordCount({ records, ...(hasUncountedRecords && { isLowerBound: true }) }),
     ]);
   }
+  if (summary.corruptBatches > 0) {
+    const count = formatCount(summary.corruptBatches, "corrupt record batch", "es");
+    lines.push([`${count} (see --filter malformed)`]);
+  }
   return lines.filter((parts) => parts.length > 0).map((parts) => parts.join(", "));
 }
 

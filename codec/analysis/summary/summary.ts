@@ -12,6 +12,7 @@ import { elapsedMs } from "../../capture/time.ts";
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { aString, validateOptions } from "../../protocol/options/validate.ts";
 import type { ResponseError } from "../../protocol/response/find_errors.ts";
+import { findDefects } from "../defects.ts";
 import {
   countFrameRecords,
   expectsResponse,
@@ -85,6 +86,7 @@ export class Summary {
   #matches = true;
   #otherFrames = 0;
   #batches = 0;
+  #corruptBatches = 0;
   #records = 0;
   #hasUncountedRecords = false;
   /** The `id` of the last batch in a log whose header has no count. */
@@ -124,6 +126,7 @@ export class Summary {
   #addEvent(event: CaptureEvent, connection: Connection | undefined): void {
     const matches = this.#matchesFilter?.(event) ?? true;
     this.#matches = matches;
+    if (matches) this.#corruptBatches += findDefects(event).filter(({ batch }) => batch).length;
     if (event.kind === "batch" && matches) this.#addLogBatch(event);
     if (event.kind === "record" && event.batch === this.#legacyBatch) this.#records++;
     if (event.kind === "batch" || event.kind === "record") return;
@@ -177,6 +180,7 @@ export class Summary {
       ...(this.#otherClients && { otherClients: this.#otherClients.read() }),
       gaps: { ...this.#gaps },
       batches: this.#batches,
+      corruptBatches: this.#corruptBatches,
       records: this.#records,
       ...(this.#hasUncountedRecords && { hasUncountedRecords: true }),
       warnings: sortByCount(this.#warnings).map(([code, count]) => ({ code, count })),

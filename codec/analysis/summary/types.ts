@@ -103,7 +103,9 @@ export interface CaptureSummary {
   };
   /** The number of record batches in messages and logs. */
   readonly batches: number;
-  /** The number of records in those batches, including control records. */
+  /** The number of batches with a wrong checksum or header or, if opened, invalid records. */
+  readonly corruptBatches: number;
+  /** The number of records in the batches, including control records. */
   readonly records: number;
   /**
    * Set if `records` omits some records: those of a message that was not decoded, of a malformed

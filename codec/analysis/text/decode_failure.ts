@@ -1,7 +1,7 @@
 import type { DecodeFailure, UndecodableEvent } from "../../capture/event.ts";
 import { formatCount, formatEndpoint, formatNumber } from "../../capture/format.ts";
-import { formatPath } from "../../protocol/wire/mod.ts";
 import type { KnownConnection } from "../connection_table.ts";
+import { describeFailure } from "../defects.ts";
 import { isStruct, type Struct } from "../event_fields.ts";
 import { dumpAroundOffset } from "./bytes.ts";
 import { buildFieldTree } from "./field_tree.ts";
@@ -63,9 +63,7 @@ function formatPathToFailure(message: Struct, failure: DecodeFailure, width: num
     lines.push(`${indent}${name}[${index}]`);
     struct = toStruct(elements[index]);
   }
-  const field = failure.path.length === 0 ? "" : `${formatPath(failure.path)}: `;
-  const problem = failure.problem ?? `expected ${failure.expected}, found ${failure.found}`;
-  return [...lines, `${indent}✗ ${field}${problem}`];
+  return [...lines, `${indent}✗ ${describeFailure(failure)}`];
 }
 
 function toStruct(value: unknown): Struct {

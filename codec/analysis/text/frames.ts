@@ -5,6 +5,7 @@ import { formatCount, formatNumber } from "../../capture/format.ts";
 import { findErrorCode } from "../../protocol/catalog/error_codes.ts";
 import { formatPath } from "../../protocol/wire/mod.ts";
 import type { KnownConnection } from "../connection_table.ts";
+import { findDefects, nameCorruptBatch } from "../defects.ts";
 import type { FrameEvent } from "../event_fields.ts";
 import { dumpBytes, ROW_BYTES } from "./bytes.ts";
 import { formatDecodeFailure } from "./decode_failure.ts";
@@ -128,7 +129,11 @@ export function describeFrame(
   else {
     const { trailingBytes, issues } = event;
     if (trailingBytes) notes += `${formatCount(trailingBytes, "byte")} after the last field  `;
-    if (issues.length > 0) notes += `! ${formatCount(issues.length, "issue")}  `;
+    const [defect, ...others] = findDefects(event);
+    if (defect) {
+      const more = others.length > 0 ? ` (and ${formatNumber(others.length)} more)` : "";
+      notes += `✗ ${nameCorruptBatch(defect.batch!)}${more}: ${defect.problem}  `;
+    } else if (issues.length > 0) notes += `! ${formatCount(issues.length, "issue")}  `;
   }
   for (const problem of describeProblems(event)) notes += `${problem}  `;
   if (event.kind === "undecodable") return notes.trimEnd();

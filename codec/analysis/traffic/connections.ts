@@ -9,6 +9,7 @@ import { ApiKey } from "../../protocol/catalog/constants.ts";
 import type { ApiVersionsResponse } from "../../protocol/messages/api-versions.ts";
 import type { ResponseError } from "../../protocol/response/find_errors.ts";
 import { isFinalState } from "../connection_table.ts";
+import { findDefects } from "../defects.ts";
 import {
   expectsResponse,
   findErrors,
@@ -241,6 +242,7 @@ export class Connections {
       apiName,
       version: getRequestVersion(event) ?? 0,
       isRemoved: event.flags.includes("deprecated-version"),
+      isMalformed: event.kind === "undecodable" && findDefects(event).length > 0,
       bytes: event.range.length,
       idle: connection.pending.length > 0 ? 0 : time - connection.lastActive,
       isWork: !BOOTSTRAP_APIS.has(apiKey) || typeof transactionalId === "string",

@@ -107,6 +107,8 @@ export interface Request extends Required<Moment> {
   readonly version: number;
   /** Whether Kafka 4 removed this version. */
   readonly isRemoved: boolean;
+  /** Whether it has a defect outside its batches, for which a broker closes the connection. */
+  readonly isMalformed: boolean;
   readonly bytes: number;
   /**
    * How many entries the pending request counts as in the memory limit, with the trackers' data.

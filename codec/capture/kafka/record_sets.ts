@@ -24,7 +24,7 @@ import { formatCount, formatNumber } from "../format.ts";
 import { captureLimits, type CaptureOptions, type DecoderLimits } from "../options.ts";
 import type { Mutable } from "../packet.ts";
 import { visitFieldsAt } from "./fields.ts";
-import { redactRecord } from "./redaction.ts";
+import { ASTERISK, redactRecord } from "./redaction.ts";
 import type { TopicNames } from "./topic_names.ts";
 
 const RECORDS_PATHS: ReadonlyMap<string, readonly string[]> = /* @__PURE__ */ new Map(
@@ -92,7 +92,9 @@ export function readRecordSets(
       count += ERROR_WEIGHT;
     };
     // In FetchSnapshot, only the part at position 0 is known to start at a batch boundary.
-    if ((parent["position"] ?? 0n) === 0n) {
+    const startsAtBatch = (parent["position"] ?? 0n) === 0n;
+    // Our own exports mask the records, which must not be taken for corruption.
+    if (startsAtBatch && !value.every((byte) => byte === ASTERISK)) {
       try {
         for (const batch of reader) {
           if (!batch.crcValid) count += ERROR_WEIGHT - 1;

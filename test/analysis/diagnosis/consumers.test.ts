@@ -88,6 +88,7 @@ describeCases("a consumer that returns to one offset", {
   ],
   "does not take a corrupt batch for one that does not fit": [
     loop(10, 3, null, { batch: "corrupt" }),
+    "error corrupt-batch",
   ],
 });
 
@@ -633,11 +634,15 @@ describeCases("a consumer whose offset jumps", {
     'warning skipped-records: Group "g"',
     'warning skipped-records: Group "h"',
   ],
-  "may continue after a Fetch that was not captured": [(s) => {
-    const { link } = read(s);
-    link.write(2.5, "client", Uint8Array.of(0, 0, 0, 11, 0, 1, 0, 11, 0, 0, 0, 9, 255, 255, 0));
-    new Consumer(link).fetch(3, 115, 120);
-  }, LOSS],
+  "may continue after a Fetch that cannot be decoded": [
+    (s) => {
+      const { link } = read(s);
+      link.write(2.5, "client", Uint8Array.of(0, 0, 0, 11, 0, 1, 0, 11, 0, 0, 0, 9, 255, 255, 0));
+      new Consumer(link).fetch(3, 115, 120);
+    },
+    "warning malformed-message",
+    LOSS,
+  ],
   "may continue after a whole exchange that was not captured": [
     (s) => {
       const consumer = read(s).fetch(3, 110, 120);

@@ -377,6 +377,7 @@ describeCases("incomplete-capture", {
         "client",
         Uint8Array.of(0, 0, 0, 11, 0, 1, 0, 11, 0, 0, 0, 9, 255, 255, 0),
       ),
+    "warning malformed-message",
     `${INCOMPLETE} | 1 message could not be decoded. |`,
   ],
   "reports more than 100 consumers of a partition": [

@@ -558,3 +558,15 @@ describe("Descriptions", () => {
     expect(session.getRecord(1).description).toContain("offset 1 in its batch");
   });
 });
+
+describe("a corrupt batch in the inspector", () => {
+  it("makes its message an error, which the filter finds", async () => {
+    const session = await openSession(readCapture("incidents/corrupt-batch.pcap.gz"));
+    const errors = listRows(session, { isErrorsOnly: true })
+      .filter(({ title }) => title === "Fetch v18");
+    expect(errors.map(({ id }) => id)).toEqual([58, 114, 168]);
+    expect(errors[0]!.notes).toContain("✗ corrupt batch in payments-0 at offset 3: wrong checksum");
+    session.setQuery({ ...ALL_EVENTS, filter: "malformed" });
+    await eventually(() => expect(session.getRows(0, 10)).toEqual(errors));
+  });
+});

@@ -209,6 +209,7 @@ export class DroppedConnections extends Rule {
       ],
       symptomOf: [
         "brokers",
+        "rejections",
         `server ${server.name}`,
         symptom === "timeout" ? "replication" : `expiry ${server.name}`,
       ],

@@ -289,6 +289,8 @@ function describe(streaks: readonly Streak[], severity: Report["severity"]): Rep
     explains: family === MEMBER_ERRORS ? [] : ["connections", ...groups],
     symptomOf: code === ErrorCode.OFFSET_OUT_OF_RANGE
       ? link("log", "topic")
+      : code === ErrorCode.CORRUPT_MESSAGE || code === ErrorCode.INVALID_RECORD
+      ? ["rejections"]
       : isFatal
       ? []
       : ["brokers", ...link("topic", "topic"), ...causes],

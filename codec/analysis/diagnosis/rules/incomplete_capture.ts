@@ -1,8 +1,10 @@
 // Lists what the other rules could not examine, so that an unreadable capture does not look healthy.
 // These are properties of the capture, and never a fault of a client or broker.
 
-import type { CaptureEvent } from "../../../capture/event.ts";
+import type { CaptureEvent, MessageEvent } from "../../../capture/event.ts";
 import { formatCount } from "../../../capture/format.ts";
+import { ApiKey } from "../../../protocol/catalog/constants.ts";
+import { findDefects } from "../../defects.ts";
 import { increment } from "../../summary/counting.ts";
 import type { Closure } from "../../traffic/connections.ts";
 import { type Connection, Evidence } from "../../traffic/evidence.ts";
@@ -32,9 +34,15 @@ const FLAWS = {
   "lost-segment": ["place", "lacked data because packets were not captured", BUFFER],
   "encrypted": ["place", "lacked data because it could not be decrypted", LIST],
   "discarded": ["place", "lacked data because of a memory limit", LIST],
+  "bad-length": ["place", "had a frame size that is negative or above the limit", LIST],
   "dropped": ["packet", "got dropped by the capture tool", BUFFER],
   "unreadable": ["packet", "could not be read", LIST],
   "undecodable": ["message", "could not be decoded", LIST],
+  "unread": [
+    "message",
+    "had record batches that were not read",
+    "Unless an export has masked them, raise --limit messageRecords.",
+  ],
   "damaged": ["file", "had truncated or corrupt data", LIST],
   "untimed": [
     "message",
@@ -118,7 +126,8 @@ function findFlaw(event: CaptureEvent): Flaw | undefined {
   switch (event.kind) {
     case "message":
       if (event.range.missing > 0) return "lost-segment";
-      return !event.message || event.masked ? "undecodable" : event.time ? undefined : "untimed";
+      if (!event.message || event.masked || event.trailingBytes) return "undecodable";
+      return hasUnreadBatches(event) ? "unread" : event.time ? undefined : "untimed";
     case "undecodable":
       if (event.reason in FLAWS) return event.reason as Flaw;
       return event.range.missing > 0
@@ -135,6 +144,12 @@ function findFlaw(event: CaptureEvent): Flaw | undefined {
     default:
       return event.kind === "connection" && isEncrypted(event.tls) ? "tls" : undefined;
   }
+}
+
+/** A part of a snapshot need not start with a batch, and a corrupt batch has a finding of its own. */
+function hasUnreadBatches(event: MessageEvent): boolean {
+  return !!event.records?.some(({ unreadBytes }) => unreadBytes) &&
+    event.apiKey !== ApiKey.FetchSnapshot && findDefects(event).length === 0;
 }
 
 function isEncrypted(tls: Connection["tls"]): boolean {

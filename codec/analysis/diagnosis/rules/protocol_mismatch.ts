@@ -134,7 +134,7 @@ export class ProtocolMismatch extends Rule {
           ? `, and the broker supports v${range}.`
           : ".");
     } else if (!isMidstream && !mechanism && !HANDSHAKE_APIS.has(request.apiKey)) {
-      this.#add("missing-sasl", connection, closure, request);
+      if (!request.isMalformed) this.#add("missing-sasl", connection, closure, request);
     }
   }
 

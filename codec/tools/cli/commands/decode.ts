@@ -1,4 +1,8 @@
-import { filterFields, filterKeywords } from "../../../analysis/filter/fields.ts";
+import {
+  chooseFilterDepth,
+  filterFields,
+  filterKeywords,
+} from "../../../analysis/filter/fields.ts";
 import { UnnamedTopics } from "../../../analysis/filter/unnamed_topics.ts";
 import {
   EventFormatter,
@@ -84,7 +88,7 @@ Filters:
   'message.brokers.port==9092'
   'DescribeConfigs || error || throttled || latency>100'
   'group==billing && time>=2026-01-31T12:00:00Z'
-  'gap || undecodable || not-kafka'
+  'malformed || gap || undecodable || not-kafka'
 
 Filter fields:
 ${formatDefinitions(filterFields.map(({ name, description }) => [name, description]))}
@@ -166,7 +170,7 @@ function isUnreadable(event: CaptureEvent): boolean {
  */
 export function chooseRecordDepth(args: Arguments): "records" | "internal" | "batches" {
   if (args.get("details") === "all" || args.has("ndjson") && !args.has("summary")) return "records";
-  return args.has("filter") ? "internal" : "batches";
+  return args.has("filter") ? chooseFilterDepth(args.get("filter")!) : "batches";
 }
 
 function createOutputFormat(

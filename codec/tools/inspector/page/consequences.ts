@@ -12,6 +12,8 @@ export const CONSEQUENCES: Readonly<Record<Finding["kind"], string>> = {
   "unresponsive-broker": "Clients wait until their requests time out, and their records wait too.",
   "planned-shutdown": "Clients move to other brokers, so brief errors are normal.",
   "under-replicated": "Writes with acks=all can fail, and another failure can lose records.",
+  "corrupt-batch": "The records are not stored, or consumers fail on them or misread them.",
+  "malformed-message": "The receiver cannot read the message, and usually closes the connection.",
   "authorization-failure": "The request keeps failing until an ACL allows it.",
   "message-too-large": "Rejected records are lost unless the application handles the error.",
   "throttled": "The client cannot go faster than its quota, so work can pile up.",

@@ -2,6 +2,7 @@
 // and to find their bytes in the file again. The worker keeps no decoded messages, so that it can
 // handle large files.
 
+import { findDefects } from "../../../analysis/defects.ts";
 import {
   expectsResponse,
   findErrors,
@@ -64,6 +65,7 @@ class Columns {
   readonly direction = new DictionaryColumn<Direction | undefined>(undefined);
   readonly flags = new DictionaryColumn<readonly FrameFlag[]>([]);
   readonly hasIssues = new DictionaryColumn(false);
+  readonly hasCorruptBatch = new DictionaryColumn(false);
   readonly hasTopicNames = new DictionaryColumn(false);
   readonly isThrottled = new DictionaryColumn(false);
   readonly isControlBatch = new DictionaryColumn(false);
@@ -299,6 +301,7 @@ export class EventIndex {
     this.topics.add(event);
     this.columns.hasTopicNames.set(row, event.topicNames !== undefined);
     this.columns.hasIssues.set(row, event.issues.length > 0);
+    this.columns.hasCorruptBatch.set(row, findDefects(event).length > 0);
   }
 
   /** Adds a request to its member's list. A new member may learn its ID only from the response. */

@@ -81,6 +81,7 @@ function getSeverity(index: EventIndex, row: number): Severity {
   }
   const reason = columns.reason.get(row);
   if (reason && !CAPTURE_REASONS.includes(reason)) return "error";
+  if (columns.hasCorruptBatch.get(row)) return "error";
   const severity = getErrorSeverity(columns.errorCode.get(row));
   const flags = columns.flags.get(row);
   // Clients negotiate versions by trying an ApiVersions request that the broker may not support.

@@ -2,6 +2,7 @@ import { Diagnosis } from "../../../analysis/diagnosis/diagnosis.ts";
 import { summarize } from "../../../analysis/diagnosis/format_diagnosis.ts";
 import type { Finding } from "../../../analysis/diagnosis/types.ts";
 import { joinSentences } from "../../../analysis/diagnosis/wording.ts";
+import { chooseFilterDepth } from "../../../analysis/filter/fields.ts";
 import { parseFilter } from "../../../analysis/filter/filter.ts";
 import { explainUnnamedTopics, UnnamedTopics } from "../../../analysis/filter/unnamed_topics.ts";
 import { formatSummary } from "../../../analysis/summary/format_summary.ts";
@@ -403,7 +404,8 @@ export class Session implements SessionApi {
     };
     try {
       const filter = parseFilter(expression, { statistics: { start: this.#index.startTime } });
-      const options = { ...this.#options, keepRaw: "on-error", records: "internal" } as const;
+      const records = chooseFilterDepth(expression);
+      const options = { ...this.#options, keepRaw: "on-error", records } as const;
       const unnamedTopics = new UnnamedTopics(expression);
       let row = 0;
       for await (const event of decodeSource(this.#source, options, onRead)) {

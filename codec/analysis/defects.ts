@@ -1,0 +1,80 @@
+// Decides whether the bytes of an event are invalid. The text, the filter, the summary, the diagnosis
+// and the inspector all ask here, so that none of them can overlook what the decoder has found.
+
+import type { CaptureEvent, DecodeFailure, MessageEvent } from "../capture/event.ts";
+import { groupBy } from "../protocol/group_by.ts";
+import type { FieldIssue } from "../protocol/records/segment_event.ts";
+import { type DecodeReason, formatPath } from "../protocol/wire/mod.ts";
+import { formatName } from "./text/strings.ts";
+
+/** Bytes that break the rules of the protocol or of the record format. */
+export interface Defect {
+  /** What is wrong. It contains no data from the message. */
+  readonly problem: string;
+  /** Set if the defect is in a record batch. */
+  readonly batch?: BatchLocation | undefined;
+}
+
+/** A batch in a log segment has no topic or partition, and a masked message has no topic. */
+interface BatchLocation {
+  readonly topic?: string | undefined;
+  readonly partition?: number | undefined;
+  readonly offset?: bigint | undefined;
+  readonly lastOffset?: bigint | undefined;
+}
+
+/** The decoder gives up for these reasons although the bytes may be valid. */
+const OWN_LIMITS: readonly DecodeReason[] = ["limit", "limit-memory", "missing-decompressor"];
+
+/**
+ * Returns the defects of a frame, or of a part of a log segment. In a batch that was not opened, only
+ * the checksum, the header and the length can be found wrong.
+ */
+export function findDefects(event: CaptureEvent): Defect[] {
+  if (event.kind === "message") return event.records ? findCorruptBatches(event) : [];
+  if (event.kind === "batch") return describeIssues(event.issues, { offset: event.baseOffset });
+  if (event.kind === "warning") return event.code === "corrupt" ? [{ problem: event.text }] : [];
+  if (event.kind !== "undecodable") return [];
+  const { failedAt, apiName, reason } = event;
+  if (failedAt) return isInvalid(failedAt) ? [{ problem: describeFailure(failedAt) }] : [];
+  // Without a known API, the frame may be something else, such as a raw SASL token.
+  const hasBadHeader = apiName && (reason === "short-header" || reason === "invalid-header");
+  return hasBadHeader ? [{ problem: "the header is incomplete or invalid" }] : [];
+}
+
+function findCorruptBatches({ records = [], issues, direction }: MessageEvent): Defect[] {
+  // A batch whose header cannot be read ends its set, and is an issue of the message.
+  const issuesBySet = groupBy(issues, ({ path }) => `${path.slice(0, records[0]?.path.length)}`);
+  return records.flatMap(({ topic, partition, path, batches }) => {
+    // The batches of a Produce request have no offsets yet.
+    const locate = (offset?: bigint, lastOffset = offset) =>
+      direction === "request" ? { topic, partition } : { topic, partition, offset, lastOffset };
+    const defects = batches.filter(({ issues }) => issues.length > 0)
+      .flatMap((batch) => describeIssues(batch.issues, locate(batch.baseOffset, batch.lastOffset)));
+    if (issues.length === 0) return defects;
+    const next = batches.length > 0 ? batches.at(-1)!.lastOffset + 1n : undefined;
+    return [...defects, ...describeIssues(issuesBySet.get(`${path}`) ?? [], locate(next))];
+  });
+}
+
+function describeIssues(issues: readonly FieldIssue[], batch: BatchLocation): Defect[] {
+  const error = issues.map(({ error }) => error).find(isInvalid);
+  if (error === undefined) return [];
+  return [{ problem: error.path[0] === "crc" ? "wrong checksum" : describeFailure(error), batch }];
+}
+
+function isInvalid({ reason }: DecodeFailure): boolean {
+  return !OWN_LIMITS.includes(reason);
+}
+
+/** Returns the field that could not be decoded, and why. */
+export function describeFailure({ path, expected, found, problem }: DecodeFailure): string {
+  const field = path.length === 0 ? "" : `${formatPath(path)}: `;
+  return field + (problem ?? `expected ${expected}, found ${found}`);
+}
+
+/** Returns text such as `corrupt batch in orders-0 at offset 5`. */
+export function nameCorruptBatch({ topic, partition, offset }: BatchLocation): string {
+  const place = topic ? `${formatName(topic)}-${partition}` : `partition ${partition}`;
+  return `corrupt batch in ${place}${offset === undefined ? "" : ` at offset ${offset}`}`;
+}
