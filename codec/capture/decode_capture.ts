@@ -9,7 +9,7 @@ import { fromSegmentEvent, openBatches } from "./kafka/record_sets.ts";
 import { captureLimits, type CaptureOptions } from "./options.ts";
 import type { Mutable } from "./packet.ts";
 import { PacketTracker } from "./packet_tracker.ts";
-import { detectCommonKind, isKindEvident, peekBytes, SNIFF_BYTES } from "./source.ts";
+import { detectCommonKind, isKindEvident, peekBytes, readTextFile, SNIFF_BYTES } from "./source.ts";
 import { interleaveStreams } from "./stream_pair.ts";
 import { readText } from "./text/read_text.ts";
 
@@ -46,11 +46,11 @@ export interface CaptureReading extends AsyncIterable<CaptureEvent> {
  * ```
  *
  * @param source A pcap or pcapng file (optionally gzipped), one direction of a connection, a log
- * segment or snapshot, or text in hex, base64 or the format of `xxd`, tshark or tcpdump. A string is
- * always the text itself, never a path. An array of pcap or pcapng files, such as those that
- * `tcpdump -C` rotates, is read as one capture in time order. Packets are then numbered across all
- * files, and a file offset refers to the file that contains the packet. An array of log segments is
- * read in the order of the array.
+ * segment or snapshot, or text such as hex, base64, a hex dump or a byte array as a program prints
+ * it. A string is always the text itself, never a path. An array of pcap or pcapng files, such as
+ * those that `tcpdump -C` rotates, is read as one capture in time order. Packets are then numbered
+ * across all files, and a file offset refers to the file that contains the packet. An array of log
+ * segments is read in the order of the array.
  * @param registry The codecs to use: `registry` from `kafka-wire/messages`, or a smaller one from
  * `createRegistry`. Frames of other APIs are still found and paired.
  * @throws {OptionsError} If `registry` or an option is invalid.
@@ -73,8 +73,10 @@ export function decodeCapture(
  *
  * Requests are read ahead of their responses, so use {@linkcode KafkaTracker} for live traffic.
  *
- * @param streams The bytes that the client sent, and the bytes that the broker sent.
+ * @param streams The bytes that the client sent, and the bytes that the broker sent. Either may be a
+ * text file in a format that {@linkcode decodeCapture} reads, such as hex.
  * @throws {OptionsError} If `registry` or an option is invalid.
+ * @throws {DecodeError} During iteration, if a text is malformed.
  */
 export function decodeStreams(
   { requests, responses }: { readonly requests: ByteSource; readonly responses: ByteSource },
@@ -152,8 +154,9 @@ class SourceDecoder {
   async *decodePair(requests: ByteSource, responses: ByteSource): EventBatches {
     const tracker = this.#tracker;
     const parts = interleaveStreams(requests, responses, () => tracker.getRequestLead(0));
-    for await (const { direction, bytes } of parts) {
-      yield tracker.push(0, direction, undefined, bytes);
+    for await (const part of parts) {
+      if ("note" in part) yield tracker.warn({ code: "text", text: part.note });
+      else yield tracker.push(0, part.direction, undefined, part.bytes);
     }
     yield tracker.end();
   }
@@ -170,15 +173,8 @@ class SourceDecoder {
           return yield* this.#decodePackets(chunks);
         case "log":
           return yield* this.#decodeLogs(chunks);
-        case "text": {
-          const decoder = new TextDecoder();
-          let text = "";
-          // Browsers cannot decode a view of a SharedArrayBuffer, so decode a copy.
-          for await (const chunk of chunks[0]!) {
-            text += decoder.decode(chunk.slice(), { stream: true });
-          }
-          return yield* this.decodeText(text + decoder.decode());
-        }
+        case "text":
+          return yield* this.decodeText(await readTextFile(chunks[0]!));
         case "stream":
           for await (const chunk of chunks[0]!) yield this.#tracker.pushWholeInput(0, chunk);
           yield this.#tracker.end();

@@ -1,10 +1,11 @@
 // Identifies the kind of an input from its first bytes.
 
+import { concatBytes } from "../protocol/records/concat_bytes.ts";
 import type { Registry } from "../protocol/wire/mod.ts";
 import { readInt32 } from "./bytes.ts";
 import { detectCaptureFormat, unknownFormatError } from "./files/capture_format.ts";
 import { classifyRequest, RESPONSE_HEADER_END, SIZE_BYTES, tryDecode } from "./kafka/header.ts";
-import { looksLikeText } from "./text/read_text.ts";
+import { decodeTextFile, looksLikeText } from "./text/read_text.ts";
 
 /** The number of leading bytes that {@linkcode detectSourceKind} needs. */
 export const SNIFF_BYTES = 4_096;
@@ -64,6 +65,13 @@ function startsWithResponse(first: Uint8Array): boolean {
   const end = SIZE_BYTES + readInt32(first, 0);
   if (end > first.length) return first.length === SNIFF_BYTES;
   return end === first.length || end + SIZE_BYTES <= first.length && hasSizeAt(end);
+}
+
+/** Reads the whole of a text file. */
+export async function readTextFile(source: AsyncIterable<Uint8Array>): Promise<string> {
+  const chunks: Uint8Array[] = [];
+  for await (const chunk of source) chunks.push(chunk);
+  return decodeTextFile(concatBytes(chunks));
 }
 
 /**

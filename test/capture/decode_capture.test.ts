@@ -233,6 +233,15 @@ describe("decodeCapture with text", () => {
     }
   });
 
+  it("reads UTF-16 with a byte order mark, as Windows PowerShell writes it", async () => {
+    const text = `\ufeff${metadataRequest(1).join("\r\n")}\r\n`;
+    const units = Array.from(text, (character) => character.charCodeAt(0));
+    const littleEndian = Uint8Array.from(units.flatMap((unit) => [unit & 0xff, unit >> 8]));
+    for (const file of [littleEndian, littleEndian.map((_, i) => littleEndian[i ^ 1]!)]) {
+      expect(selectMessages(await decodeAll(file))).toMatchObject([{ apiName: "Metadata" }]);
+    }
+  });
+
   it("reassembles the packets in tcpdump output", async () => {
     const text = conversation(TWO_EXCHANGES).map(({ data }) => `\t0x0000:  ${toHex(data)}`).join(
       "\n",

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { type CaptureEvent, decodeStreams } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
-import { concat } from "../support/bytes.ts";
+import { concat, utf8 } from "../support/bytes.ts";
+import { toHex } from "../support/hex.ts";
 import { createCapture, decodeAll } from "./support/events.ts";
 import { heartbeatRequest, heartbeatResponse, request, response } from "./support/frames.ts";
 import {
@@ -23,6 +24,40 @@ describe("decodeStreams", () => {
     concat(...times(n, (i) => heartbeatResponse(from + i)));
   const { requests = [], responses = [] } = MIXED_TRAFFIC;
   const whole = [concat(...requests), concat(...responses)] as const;
+
+  async function describeStreams(requests: Uint8Array, responses: Uint8Array): Promise<string[]> {
+    const streams = { requests: inChunks(requests, 1), responses: inChunks(responses, 1) };
+    const lines = [];
+    for await (const event of decodeStreams(streams, registry)) {
+      if (event.kind === "warning") lines.push(event.text);
+      if (event.kind === "message") lines.push(`${event.apiName} ${event.direction}`);
+    }
+    return lines;
+  }
+
+  it("reads either direction from a text file", async () => {
+    const [request, response] = [heartbeats(1), heartbeatResponses(1)];
+    const [hex, list] = [utf8(toHex(request)), utf8(`[${response.join(", ")}]`)];
+    expect(await describeStreams(hex, list)).toEqual([
+      "Read the requests as hexadecimal",
+      "Heartbeat request",
+      "Read the responses as decimal numbers",
+      "Heartbeat response",
+    ]);
+    expect(await describeStreams(request, list)).toContain("Heartbeat response");
+    expect(await describeStreams(hex, response)).toContain("Heartbeat response");
+  });
+
+  it("says which direction has text that it cannot use", async () => {
+    const decode = (text: string) => describeStreams(heartbeats(1), utf8(text));
+    await expect(decode("00 0g")).rejects.toThrow("in the responses, line 1, column 5");
+    await expect(decode("0000\n\t0000")).rejects.toThrow("has packets or both directions");
+  });
+
+  it("does not take an HTTP response for a text file", async () => {
+    expect(await describeStreams(heartbeats(1), utf8("HTTP/1.1 400 Bad Request\r\n\r\n")))
+      .toContainEqual(expect.stringContaining("responded with HTTP"));
+  });
 
   it("reads a request that spans several chunks before its response", async () => {
     const requests = concat(request(0, 9, 1, new Uint8Array(300_000)), heartbeats(2, 2));

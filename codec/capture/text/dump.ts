@@ -1,33 +1,76 @@
-// Parses hex dumps with offsets, as written by xxd, hexdump, od, tcpdump, tshark and Wireshark.
+// Parses hex dumps with offsets, as written by xxd, hexdump, od, Wireshark, debuggers and loggers.
 
 import type { Side } from "../packet.ts";
-import { type DumpLine, readDumpLine } from "./dump_line.ts";
+import { type DumpLine, OFFSET_PREFIX, readDumpLine } from "./dump_line.ts";
 import {
+  blank,
   ByteList,
+  checkDeclaredLength,
   FormatMismatch,
   type Line,
   Notes,
   type ParsedText,
   skipCommentLine,
   type TextChunk,
+  WORD,
 } from "./parser.ts";
 
-/** A heading of `tshark -x`, such as "Frame (112 bytes):". */
-const TSHARK_HEADING = /^[A-Z][\w .()-]{0,80}\(\d{1,9} bytes\):$/;
+/** Netty draws a table around its dump. */
+const NETTY_BORDER = /^\s*(?:\+-{8}[-+]*|\| {2}0 {2}1 {2}2 [ \da-f]*\|)\s*$/;
+const NETTY_ROW = /^(\s*)\|([\da-f]{8})\|(.{48}) \|/;
+/** The `x` command of gdb and lldb prints an address, perhaps a symbol, and values. */
+const DEBUGGER_ROW = /^0x0*([\da-f]{4,12})(?: <.*>)?:(?=\t| +0x)(.*)/;
+/** A logger's prefix, which ends before an offset and four bytes. */
+const LOG_PREFIX = /^.*?\s(?=0000[\da-f]{4}[: ] (?:[\da-f]{2} ){4})/i;
+const FIRST_ROW = /^\s*0{4,12}:?\s/;
 /** Limits the expansion of `*` lines, the only way that a short text can describe many bytes. */
 const MAX_REPEATED_BYTES = 16_777_216;
 
 /** Parses a text that consists of one or more dumps. Each becomes a chunk. */
 export function readDump(lines: readonly Line[]): ParsedText {
   const notes = new Notes();
-  const body = lines.filter((line) =>
-    !skipCommentLine(line, notes) && !TSHARK_HEADING.test(line.text)
-  );
+  const body: Line[] = [];
+  const headings: string[] = [];
+  for (const line of lines) {
+    if (skipCommentLine(line, notes) || NETTY_BORDER.test(line.text)) continue;
+    const text = removeDecoration(line, notes);
+    // Words are skipped only before the offset 0, where they cannot be a damaged row of this dump.
+    while (FIRST_ROW.test(text) && isHeading(body.at(-1))) headings.push(body.pop()!.text);
+    body.push({ number: line.number, text });
+  }
   const { rows, chunks } = readDumpLines(body, false, notes);
-  return { format: identifyTool(rows), chunks, notes: notes.toArray() };
+  const isNetty = lines.some(({ text }) => NETTY_ROW.test(text));
+  const length = chunks.at(-1)!.bytes.length;
+  return {
+    format: isNetty ? "Netty's hex dump" : identifyTool(rows),
+    chunks,
+    notes: [...notes.toArray(), ...checkDeclaredLength(headings.join("\n"), length)],
+  };
+}
+
+/** Returns whether a line has words and no bytes, such as "Frame (112 bytes):". */
+function isHeading(line: Line | undefined): boolean {
+  return line !== undefined && WORD.test(line.text) &&
+    !/(?:\b[\da-f]{2,4} ){4}/i.test(line.text);
+}
+
+/** Rewrites the rows of loggers and debuggers as an offset followed by bytes. */
+function removeDecoration({ text, number }: Line, notes: Notes): string {
+  const [, address, values] = DEBUGGER_ROW.exec(text) ?? [];
+  if (values !== undefined) {
+    if (/\S/.test(values.replace(/\s0x[\da-f]{2}\b/g, ""))) {
+      const problem = "expected single bytes in hexadecimal. Print them with x/Nxb";
+      throw new FormatMismatch(problem, number, text.length - values.length + 1, true);
+    }
+    return `0x${address}: ${values.trim().split(/\s+/).join(" ").replaceAll("0x", "")}`;
+  }
+  if (OFFSET_PREFIX.test(text)) return text;
+  if (LOG_PREFIX.test(text)) notes.add("skipped the text before the offset", number);
+  return text.replace(LOG_PREFIX, blank).replace(NETTY_ROW, "$1 $2 $3  |");
 }
 
 function identifyTool(rows: readonly DumpLine[]): string {
+  if (rows.some(({ offsetStyle }) => offsetStyle === "0x:")) return "a dump of memory";
   if (rows.some(({ offsetStyle }) => offsetStyle !== "")) return "xxd output";
   if (rows.some(({ delimiter }) => delimiter === "|")) return "hexdump -C output";
   const isOd = rows.some(({ delimiter, offset: { length } }) =>

@@ -1,5 +1,6 @@
 // The types and helpers that the parsers of all text formats share.
 
+import { formatByteCount } from "../../protocol/wire/mod.ts";
 import type { Side } from "../packet.ts";
 
 /** A line that is not blank. */
@@ -48,6 +49,9 @@ export class FormatMismatch extends Error {
 
 export const EXPECTED_HEX_PAIRS = "expected two hexadecimal digits per byte";
 
+/** A word of two or more letters that is not a hexadecimal number. */
+export const WORD: RegExp = /(?<![\da-z])(?:[a-z]*[g-z][a-z]|[a-f]+[g-z])/i;
+
 /** Collects remarks about lines, and merges those that repeat. */
 export class Notes {
   readonly #entries = new Map<string, { first: number; last: number; count: number }>();
@@ -66,9 +70,59 @@ export class Notes {
   }
 }
 
-// A comment marker, or a prompt such as "$", "user@host:/#" or "[user@host ~]$".
+/** Lines that are searched as one string, because a literal can span several of them. */
+export class JoinedLines {
+  readonly text: string;
+  readonly #lines: readonly Line[];
+  readonly #notes: Notes;
+  /** The line of the last lookup, and its start in `text`. The next lookup is usually near it. */
+  #current = 0;
+  #start = 0;
+
+  constructor(lines: readonly Line[], notes: Notes) {
+    this.text = lines.map(({ text }) => text).join("\n");
+    this.#lines = lines;
+    this.#notes = notes;
+  }
+
+  /** Adds a note about the line that contains an index of `text`. */
+  note(remark: string, index: number): void {
+    this.#notes.add(remark, this.#findLine(index));
+  }
+
+  /** Returns an error with the line and column of an index of `text`. */
+  mismatch(problem: string, index: number, isDefinite = true): FormatMismatch {
+    const line = this.#findLine(index);
+    return new FormatMismatch(problem, line, index - this.#start + 1, isDefinite);
+  }
+
+  #findLine(index: number): number {
+    const getLength = () => this.#lines[this.#current]!.text.length + 1;
+    for (; index < this.#start; this.#start -= getLength()) this.#current--;
+    for (; index >= this.#start + getLength(); this.#current++) this.#start += getLength();
+    return this.#lines[this.#current]!.number;
+  }
+}
+
+/** Returns as many spaces. They remove a part of a text without moving the columns after it. */
+export function blank(text: string): string {
+  return " ".repeat(text.length);
+}
+
+// As in "Uint8Array(48)", "[u8; 48]", "char a[48] =", "48 bytes", "len = 48" and strace's ") = 48".
+const DECLARED_LENGTH =
+  /(?:Array\(|8; ?|(?:len|length)(?:=|: | = )|\) = )(\d+)\b|\[(\d+)\] ?(?:[={]|byte)|\b(\d+)(?: bytes|B)\b/gi;
+
+/** Returns a note if the text around the bytes states lengths, and none of them is `length`. */
+export function checkDeclaredLength(context: string, length: number): string[] {
+  const declared = Array.from(context.matchAll(DECLARED_LENGTH), ([, a, b, c]) => +(a ?? b ?? c)!);
+  if (declared.length === 0 || declared.includes(length)) return [];
+  return [`The text has ${formatByteCount(length)}, but states another length`];
+}
+
+// A comment marker, or a prompt such as "$", "(gdb)", "user@host:/#" or "[user@host ~]$".
 const COMMENT_OR_PROMPT =
-  /^\s*(?:[$#%;]|\/\/|--|\S{1,100}\$(?: |$)|\S{1,50}@\S{1,50}#(?: |$)|\[[^\]]{1,100}\][$#](?: |$))/;
+  /^\s*(?:[#%;]|\$(?!\w+ ?=)|\/\/|--|\((?:gdb|lldb)\)|(?:[^\s"'\\]{1,100}\$|[\w.-]{1,50}@\S{1,50}#|\[[^\]"'\\]{1,100}\][$#])(?: |$))/;
 
 /** Returns whether a line is a comment or a shell command, and adds a note if it is. */
 export function skipCommentLine({ text, number }: Line, notes: Notes): boolean {

@@ -2,14 +2,23 @@
 
 import { DecodeError } from "../../protocol/wire/mod.ts";
 import { containsSecret } from "../tls/key_log.ts";
-import { readBase64, readHex } from "./digits.ts";
+import { readBase64 } from "./base64.ts";
 import { readDump, rejectWordDump } from "./dump.ts";
 import { readFollowedStream } from "./follow.ts";
+import { readLiteral } from "./literal.ts";
 import { readTcpdump, selectPackets } from "./packets.ts";
 import { FormatMismatch, type Line, type ParsedText } from "./parser.ts";
+import { BYTE_ESCAPE } from "./strings.ts";
 
 /** The parsers, from the most specific format to the most permissive. */
-const PARSERS = [readFollowedStream, readTcpdump, readDump, rejectWordDump, readHex, readBase64];
+const PARSERS = [
+  readFollowedStream,
+  readTcpdump,
+  readDump,
+  rejectWordDump,
+  readLiteral,
+  readBase64,
+];
 
 const LINE_BREAK = /\r\n?|[\n\u0085\u2028\u2029]/g;
 /** The characters that editors and web pages substitute for spaces. */
@@ -20,8 +29,8 @@ const UNICODE_SPACE = /[\u00a0\u1680\u2000-\u200b\u202f\u205f\u2060\u3000\ufeff]
  *
  * 1. A followed stream from tshark or Wireshark, in "raw" or "hex" mode.
  * 2. The output of tcpdump with -x, -X, -xx or -XX.
- * 3. A dump with offsets: xxd, `hexdump -C`, `od -t x1`, `tshark -x` or Wireshark's hex dump.
- * 4. Hexadecimal digits, optionally with `0x`, separators and comments.
+ * 3. A dump with offsets: xxd, `hexdump -C`, `od -t x1`, Wireshark, Netty, gdb or lldb.
+ * 4. A list of numbers, a string with escapes, or hexadecimal digits, with any text around them.
  * 5. Base64 or base64url, of at least 12 characters.
  *
  * Time and memory are linear in the length of the text, plus at most 16 MiB for `*` lines.
@@ -42,8 +51,9 @@ export function readText(text: string): ParsedText {
     });
   }
   const lines: Line[] = [];
-  const normalized = text.replace(/^\ufeff/, "").replace(UNICODE_SPACE, " ");
-  normalized.split(LINE_BREAK).forEach((line, i) => {
+  text.replace(/^\ufeff/, "").split(LINE_BREAK).forEach((original, i) => {
+    // In a string of bytes, such a character is data.
+    const line = BYTE_ESCAPE.test(original) ? original : original.replace(UNICODE_SPACE, " ");
     if (/\S/.test(line)) lines.push({ number: i + 1, text: line });
   });
 
@@ -57,11 +67,12 @@ export function readText(text: string): ParsedText {
     } catch (error) {
       if (!(error instanceof FormatMismatch)) throw error;
       if (error.isDefinite) throw toDecodeError(text, error, "");
-      if (parse === readHex) hexMismatch = error;
+      if (parse === readLiteral) hexMismatch = error;
     }
   }
   // Plain hexadecimal is the most likely format, so its error is the most useful one.
-  const hint = ". Supported formats are hex, base64, hex dumps, and tshark or tcpdump output";
+  const hint = ". Supported formats are hex, base64, lists of numbers, strings with escapes, " +
+    "hex dumps, and tshark or tcpdump output";
   throw toDecodeError(text, hexMismatch, hint);
 }
 
@@ -83,29 +94,21 @@ function toDecodeError(text: string, mismatch: FormatMismatch, hint: string): De
   });
 }
 
+/** Returns the text of a file. It is UTF-8, unless it starts with the byte order mark of UTF-16. */
+export function decodeTextFile(bytes: Uint8Array): string {
+  let encoding = "utf-8";
+  if (bytes[0] === 0xff && bytes[1] === 0xfe) encoding = "utf-16le";
+  if (bytes[0] === 0xfe && bytes[1] === 0xff) encoding = "utf-16be";
+  // Browsers cannot decode a view of a SharedArrayBuffer, so decode a copy.
+  return new TextDecoder(encoding).decode(new Uint8Array(bytes));
+}
+
 const SAMPLE_BYTES = 4_096;
-const FORMAT_MARKER = /\b0x[0-9a-fA-F]|^Follow: \w+,/m;
-const COMMENT = /(?:#|\/\/|;|--).*$/gm;
-const PUNCTUATION = /[\s,:[\]{}<>()|"'-]/g;
-const QUOTES = /^[bB]?["'`]|["'`][;,]?$/g;
-const MIN_HEX_DIGITS = 4;
-/** Even a dump whose ASCII column is all letters consists of 69 % hexadecimal digits. */
-const MIN_HEX_SHARE = 0.6;
+/** A control character of ASCII that is not white space. */
+const CONTROL = /[^\s!-~\x80-\uffff]/;
 
-/** Returns whether the start of a file looks like one of the formats of {@linkcode readText}. */
+/** Returns whether a file starts with text. Captures, segments and frames have control characters. */
 export function looksLikeText(first: Uint8Array): boolean {
-  const sample = first.subarray(0, SAMPLE_BYTES);
-  const isControl = (byte: number) => byte < 9 || byte > 13 && byte < 32 || byte === 127;
-  if (sample.some(isControl)) return false;
-  const text = new TextDecoder().decode(sample);
-  if (FORMAT_MARKER.test(text) || containsSecret(text)) return true;
-
-  // Comments do not count, because they may be longer than the bytes that they describe.
-  const content = text.replace(COMMENT, "").replace(PUNCTUATION, "");
-  const digits = content.replace(/[^0-9a-f]/gi, "").length;
-  if (digits >= MIN_HEX_DIGITS && digits > MIN_HEX_SHARE * content.length && /\d/.test(content)) {
-    return true;
-  }
-  const unquoted = text.trim().replace(QUOTES, "");
-  return /^[\s\w+/=-]{12,}$/.test(unquoted) && !/\S[ \t]+\S/.test(unquoted);
+  const text = decodeTextFile(first.subarray(0, SAMPLE_BYTES));
+  return /[!-~]/.test(text) && !CONTROL.test(text);
 }

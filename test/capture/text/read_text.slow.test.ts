@@ -4,7 +4,7 @@ import { DecodeError } from "kafka-wire";
 import { looksLikeText, readText } from "../../../codec/capture/text/read_text.ts";
 import { toHex } from "../../support/hex.ts";
 import { dumpFormats, followFormats, plainFormats, type Printer } from "./printers.ts";
-import { getProblem, REQUEST, RESPONSE } from "./samples.ts";
+import { collectMessages, getProblem, REQUEST, RESPONSE } from "./samples.ts";
 
 // Includes repeated rows, and bytes whose ASCII column looks like hexadecimal.
 const anyBytes = fc.oneof(
@@ -174,23 +174,21 @@ describe("looksLikeText", () => {
       "00 12  // request_api_key: ApiVersions\n00 03  // request_api_version: the third one\n",
       "AAAAKgASAAUAAAANAAExABJhcGFjaGUta2Fm\n",
       "b'AAAAKgASAAUAAAANAAExABJhcGFjaGUta2Fm'\n",
+      "[0, 1]",
+      "Any other text, whose error then has a line and a column.",
       "\ufeff00000014\r\n",
       "00 00 00 12\t\n\v\f\r",
     ];
     expect(texts.filter((text) => !looks(text))).toEqual([]);
     expect(looksLikeText(new TextEncoder().encode("00 00 00 12 # é").subarray(0, -1))).toBe(true);
   });
-  it("rejects binary data, prose, JSON, source code and empty input", () => {
+  it("rejects binary data and empty input", () => {
     expect([REQUEST, RESPONSE].filter(looksLikeText)).toEqual([]);
     const texts = [
       "",
       "\n\n",
       "00 00 00 12\u0000",
       "00 00 00 12\u007f",
-      "Dear all, please find attached the feedback of Ada and Bea about the cafe.\n",
-      '{"name": "kafka-wire", "type": "module", "version": "0.1.0"}\n',
-      "export function sum(a: number, b: number): number {\n  return a + b;\n}\n",
-      "[2024-01-01 00:00:00,000] INFO Registered signal handlers for TERM, INT, HUP\n",
     ];
     expect(texts.filter(looks)).toEqual([]);
   });
@@ -214,14 +212,5 @@ function tryRead(text: string): string {
   } catch (error) {
     if (!(error instanceof DecodeError)) return String(error);
     return error.offset >= 0 && error.offset <= text.length ? "rejected" : "bad offset";
-  }
-}
-
-function collectMessages(text: string): string {
-  try {
-    const { format, notes } = readText(text);
-    return [format, ...notes].join("\n");
-  } catch (error) {
-    return String(error);
   }
 }

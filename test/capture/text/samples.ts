@@ -33,3 +33,13 @@ export function getProblem(text: string): string {
   }
   throw new Error("Expected readText() to throw");
 }
+
+/** Returns everything that `readText` says about a text. */
+export function collectMessages(text: string): string {
+  try {
+    const { format, notes } = readText(text);
+    return [format, ...notes].join("\n");
+  } catch (error) {
+    return String(error);
+  }
+}

@@ -36,9 +36,13 @@ Prints one line for each request, response, connection event or log record in FI
 
 The format of FILE is detected from its content. It can be:
   - a pcap or pcapng capture, optionally compressed with gzip (several are merged in time order)
-  - the raw bytes of one direction of a connection (pass two files for both directions)
-  - hex, base64 or a hex dump, such as the output of tshark, tcpdump or xxd
+  - the raw bytes of one direction of a connection
   - log segments (.log), metadata snapshots (.checkpoint) or a partition's directory
+  - hex, base64 or a hex dump, such as the output of tshark, tcpdump, xxd, gdb or Netty
+  - bytes as a program prints them or as source code has them, such as [0, 0, 0, 14, -1],
+    <Buffer 00 00 00 0e ff> or b'\\x00\\x00\\x00\\x0e\\xff', even in a line of a log
+
+REQUESTS and RESPONSES are the two directions of a connection, as raw bytes or as text.
 
 Examples:
   tcpdump -i any -U -w - 'tcp port 9092' | kafka-wire decode -

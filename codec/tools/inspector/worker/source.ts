@@ -3,6 +3,7 @@
 import { Decompress } from "fzstd";
 import { type CaptureReading, decodeCapture } from "../../../capture/decode_capture.ts";
 import type { CaptureOptions } from "../../../capture/options.ts";
+import { decodeTextFile, looksLikeText } from "../../../capture/text/read_text.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
 import { createZstdDecompressor } from "../../../protocol/records/compression/zstd.ts";
 import { BlobBuilder } from "./blob_builder.ts";
@@ -42,7 +43,7 @@ export async function loadSource(
   if (typeof source === "string") return source;
   const start = await readBytes(source, 0, TEXT_PROBE_BYTES);
   if (start[0] === 0x1f && start[1] === 0x8b) return await decompressGzip(source, onRead, onDamage);
-  return isText(start) ? await source.text() : source;
+  return looksLikeText(start) ? decodeTextFile(await readBytes(source, 0, source.size)) : source;
 }
 
 /** Decodes a source from its beginning. Record batches are listed but not decompressed. */
@@ -73,19 +74,6 @@ export async function* readChunks(file: Blob, onRead: ReadListener): AsyncGenera
 /** Returns up to `length` bytes of a file. */
 export async function readBytes(file: Blob, offset: number, length: number): Promise<Uint8Array> {
   return new Uint8Array(await file.slice(offset, offset + length).arrayBuffer());
-}
-
-/**
- * Returns whether bytes are text. Captures, log segments and frames all have control characters.
- */
-function isText(bytes: Uint8Array): boolean {
-  if (bytes.length === 0 || bytes.some((byte) => byte < 9 || byte > 13 && byte < 32)) return false;
-  try {
-    new TextDecoder("utf-8", { fatal: true }).decode(bytes, { stream: true });
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 async function decompressGzip(

@@ -77,12 +77,11 @@ describe("readText with hexadecimal", () => {
       ["\ufeff00 0g", `line 1, column 5: ${pairs}`],
       ["00000014 0003 000", `line 1, column 18: ${pairs}`],
       ["0x1234 0x", `line 1, column 10: ${pairs}`],
-      ["0 0 0 18", `line 1, column 2: ${pairs}`],
-      ["0000:0012", "line 1, column 5: expected a single byte before the separator"],
-      ["00:0012", "line 1, column 4: expected a single byte after the separator"],
-      ["00-00-14-0", "line 1, column 10: expected a single byte after the separator"],
-      ["0000|0012", "line 1, column 5: expected a space or a hexadecimal digit"],
-      ["0x10, 18", 'line 1, column 1: expected "0x" before every number or before none'],
+      ["00 0 00 18", `line 1, column 5: ${pairs}`],
+      ["0000:0012", `line 1, column 5: ${pairs}`],
+      ["00:0012", `line 1, column 3: ${pairs}`],
+      ["00-00-14-0", `line 1, column 9: ${pairs}`],
+      ["0000|0012", `line 1, column 5: ${pairs}`],
     ] as const;
     for (const [text, problem] of cases) expect(getProblem(text)).toContain(problem);
   });
