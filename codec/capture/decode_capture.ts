@@ -225,6 +225,9 @@ class SourceDecoder {
         const event: Mutable<typeof segmentEvent> = segmentEvent;
         lastId = event.id += idOffset;
         if (event.kind === "record") event.batch += idOffset;
+        if (event.kind === "warning" && event.code === "corrupt") {
+          event.text = `The file is damaged. ${event.text}`;
+        }
         if (event.kind === "warning" && label) event.text = `${label}: ${event.text}`;
         const converted = fromSegmentEvent(event, registry, this.#options);
         this.#tracker.notify(converted);

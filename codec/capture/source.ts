@@ -1,6 +1,14 @@
 // Identifies the kind of an input from its first bytes.
 
+import { BatchFinder, isPlausibleV2 } from "../protocol/records/batch_finder.ts";
 import { concatBytes } from "../protocol/records/concat_bytes.ts";
+import {
+  MAGIC_END,
+  MAGIC_OFFSET,
+  MIN_LENGTHS,
+  V2_HEADER_SIZE,
+} from "../protocol/records/layout.ts";
+import { toDataView } from "../protocol/wire/bytes.ts";
 import type { Registry } from "../protocol/wire/mod.ts";
 import { readInt32 } from "./bytes.ts";
 import { detectCaptureFormat, unknownFormatError } from "./files/capture_format.ts";
@@ -12,9 +20,10 @@ export const SNIFF_BYTES = 4_096;
 
 /** The default of the broker's `socket.request.max.bytes`. */
 const MAX_FRAME_BYTES = 104_857_600;
-/** The size of an empty message with magic 0. */
-const MIN_BATCH_BYTES = 14;
-const MAGIC_OFFSET = 16;
+/** Few partitions reach this offset, but the signature of another format reads as a larger one. */
+const MAX_LIKELY_OFFSET = 2n ** 40n;
+const MAX_LEGACY_ATTRIBUTES = 0x0f;
+const MAX_TIMESTAMP_OFFSET = 35;
 
 type SourceKind = "packets" | "log" | "text" | "stream";
 
@@ -51,10 +60,26 @@ export function isKindEvident(first: Uint8Array): boolean {
     classifyRequest(first, MAX_FRAME_BYTES) === "known";
 }
 
-/** Checks for a non-negative base offset, a possible batch length and a magic of 0 to 2. */
+/**
+ * Checks for a batch header. The first fields of many other formats are possible in a batch too, so
+ * it takes more evidence. Any one kind suffices, because damage may have destroyed the others.
+ */
 function startsWithBatch(first: Uint8Array): boolean {
-  return first.length > MAGIC_OFFSET && first[MAGIC_OFFSET]! <= 2 && readInt32(first, 0) >= 0 &&
-    readInt32(first, 8) >= MIN_BATCH_BYTES;
+  const magic = first[MAGIC_OFFSET];
+  if (magic === undefined || !(magic in MIN_LENGTHS)) return false;
+  const view = toDataView(first);
+  const [offset, length] = [view.getBigInt64(0), view.getInt32(8)];
+  if (offset < 0n || length < MIN_LENGTHS[0]!) return false;
+
+  const isLikelyStart = offset < MAX_LIKELY_OFFSET && length <= MAX_FRAME_BYTES;
+  if (isLikelyStart && (magic === 2 || first[MAGIC_END]! <= MAX_LEGACY_ATTRIBUTES)) return true;
+  if (magic === 2 && first.length >= V2_HEADER_SIZE && isPlausibleV2(view, 0)) {
+    const time = Number(view.getBigInt64(MAX_TIMESTAMP_OFFSET));
+    if (time >= Date.UTC(2010) && time <= Date.UTC(2100)) return true;
+  }
+  const finder = new BatchFinder(MAX_FRAME_BYTES);
+  finder.observeMagic(magic);
+  return finder.findBatch(first, 0) >= 0;
 }
 
 /** Checks for a response header, and for another size prefix if the sample continues after it. */

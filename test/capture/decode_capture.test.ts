@@ -3,6 +3,7 @@ import { Summary } from "kafka-wire/analysis";
 import { decodeCapture, type UndecodableEvent } from "kafka-wire/capture";
 import { registry, TopicRecordCodec } from "kafka-wire/messages";
 import { encodeMetadataRecord, encodePlainBatch } from "kafka-wire/records";
+import { isLogFile } from "../../codec/capture/source.ts";
 import { concat } from "../support/bytes.ts";
 import { ascii, conversation, pack, pcapFile, timeAt } from "../support/capture_writer.ts";
 import { fromHex, toHex } from "../support/hex.ts";
@@ -183,6 +184,35 @@ describe("decodeCapture with log segments", () => {
       "5 record 50",
       "6 warning preallocated 1",
     ]);
+  });
+
+  it("recognises a segment with any one field of its first header damaged", async () => {
+    // The first batch is too large for its checksum or its successor to be seen in advance.
+    const records = [{ timestamp: 1_700_000_000_000n, value: new Uint8Array(5_000) }];
+    const log = concat(encodePlainBatch({ records }), createLogBatch(1n, "b"));
+    for (const at of [0, 8, 17, 21, 23, 57]) {
+      const damaged = log.slice().fill(0x7f, at, at + 1);
+      expect((await describeCapture(damaged)).join()).toMatch(/batch 1,\d+ record 1$/);
+    }
+  });
+
+  it("recognises a segment with a destroyed header by the next batch", async () => {
+    const log = concat(createLogBatch(0n, "a"), createLogBatch(1n, "b"));
+    log.fill(0x7f, 0, 16).fill(0x7f, 17, 61);
+    expect((await describeCapture(log)).join()).toMatch(/batch 1,\d+ record 1$/);
+  });
+
+  it("does not take the start of a file in another format for a segment", () => {
+    const starts = {
+      sqlite: "53514c69746520666f726d61742033000200010100402020",
+      zip: "504b03040a000008000000002100000000000000020000000000",
+      javaClass: "cafebabe0000003d001d0a000200030700040c00050006",
+      icon: "000001000200202000000100200028100000260000001010",
+      cursor: "586375721000000000000100050000000200fdff18000000",
+    };
+    for (const [name, hex] of Object.entries(starts)) {
+      expect([name, isLogFile(concat(fromHex(hex), new Uint8Array(100)))]).toEqual([name, false]);
+    }
   });
 
   it("returns the type and version of an unknown metadata record, and masks its bytes", async () => {

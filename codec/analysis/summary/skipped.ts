@@ -36,6 +36,30 @@ export function formatSkipped({ skipped, skippedLinkTypes }: CaptureSummary): st
   return lines;
 }
 
+/** The warnings about a capture file or a log segment that is truncated or corrupt. */
+const DAMAGE_CODES = ["capture-truncated", "capture-corrupt", "partial", "corrupt", "scan-limit"];
+
+/** Completes "The file is" if {@linkcode isDamagedBeyondReading}. */
+export const DAMAGED: string =
+  "damaged, and nothing of it could be read. Copy it again, whole and " +
+  "not through a terminal (ssh -t, docker -t or kubectl -t).";
+
+/** Returns whether a file is damaged, and nothing of it could be read. */
+export function isDamagedBeyondReading(summary: CaptureSummary): boolean {
+  const codes = summary.warnings.map(({ code }) => code);
+  if (hasKafkaData(summary) || !codes.some((code) => DAMAGE_CODES.includes(code))) return false;
+  // Damage inside a packet is noticed only at the next one, so the first may be nonsense.
+  if (summary.packets <= 1) return true;
+  // Many captures are truncated and otherwise intact. A corrupt one must show something of use.
+  const { refused, unanswered, notKafka } = summary.connections;
+  return codes.includes("capture-corrupt") && refused + unanswered === 0 &&
+    notKafka.every(({ protocol }) => protocol === "unknown");
+}
+
+function hasKafkaData({ apis, otherFrames, batches }: CaptureSummary): boolean {
+  return apis.length > 0 || otherFrames > 0 || batches > 0;
+}
+
 /**
  * Returns sentences that explain why a capture has no Kafka messages and what to try, or nothing if
  * it has some.
@@ -46,8 +70,8 @@ export function explainEmptyCapture(
   summary: CaptureSummary,
   settings: { readonly ports: string; readonly keyLog: string },
 ): string[] {
-  const { packets, connections, skipped, apis, otherFrames, batches, gaps } = summary;
-  if (apis.length > 0 || otherFrames > 0 || batches > 0) return [];
+  const { packets, connections, skipped, gaps } = summary;
+  if (hasKafkaData(summary)) return [];
   const contents = packets > 0 ? ` in ${formatCount(packets, "packet")}` : "";
   const lines = [`Found no Kafka messages${contents}.`];
   const { refused, unanswered, notKafka, total } = connections;

@@ -7,6 +7,7 @@ type CaptureFormat =
   | "pcap"
   | "modified-pcap"
   | "pcapng"
+  | "converted-pcapng"
   | "gzip"
   | "zstd"
   | "lz4"
@@ -35,6 +36,9 @@ const MAGICS: readonly Magic[] = [
   { bytes: [0x34, 0xcd, 0xb2, 0xa1], format: "modified-pcap" },
   { bytes: [0xa1, 0xb2, 0xcd, 0x34], format: "modified-pcap" },
   { bytes: [0x0a, 0x0d, 0x0d, 0x0a], format: "pcapng" },
+  // pcapng's magic is made to show that LF has become CRLF, with or without a CR before it.
+  { bytes: [0x0d, 0x0a, 0x0d, 0x0d, 0x0d, 0x0a], format: "converted-pcapng" },
+  { bytes: [0x0d, 0x0a, 0x0d, 0x0d, 0x0a], format: "converted-pcapng" },
   { bytes: [0x1f, 0x8b], format: "gzip" },
   { bytes: [0x28, 0xb5, 0x2f, 0xfd], format: "zstd" },
   { bytes: [0x04, 0x22, 0x4d, 0x18], format: "lz4" },

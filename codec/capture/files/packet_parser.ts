@@ -46,6 +46,6 @@ export function corruptionProblem(
   start: number,
   problem: string,
 ): CaptureProblem {
-  const text = `Stopped reading at ${what} at byte ${start}: ${problem}`;
+  const text = `The file is damaged. Stopped reading at ${what} at byte ${start}: ${problem}`;
   return fileProblem("capture-corrupt", text, start);
 }

@@ -8,6 +8,7 @@ import {
   unknownFormatError,
 } from "./capture_format.ts";
 import {
+  corruptionProblem,
   FileInput,
   type PacketItem,
   type PacketParser,
@@ -67,6 +68,8 @@ function* parseFile(input: FileInput, limits: DecoderLimits): PacketParser {
   const found = detectCaptureFormat(first);
   if (found.format === "pcap") yield* parsePcap(input, found, limits);
   else if (found.format === "pcapng") yield* parsePcapng(input, limits);
-  else if (mayBeCapture(first)) yield truncationProblem("its header", 0, first.length);
+  else if (found.format === "converted-pcapng") {
+    yield corruptionProblem("the header", 0, "its line endings have been converted");
+  } else if (mayBeCapture(first)) yield truncationProblem("its header", 0, first.length);
   else throw unknownFormatError(first);
 }

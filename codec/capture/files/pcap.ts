@@ -13,6 +13,8 @@ import {
 const FILE_HEADER_SIZE = 24;
 const PACKET_HEADER_SIZE = 16;
 const MAJOR_VERSION = 2;
+/** That of tcpdump. Some tools declare a smaller snap length than they use. */
+const DEFAULT_SNAP_LENGTH = 262_144;
 
 /** Parses pcap files, including the nanosecond variant. */
 export function* parsePcap(
@@ -22,11 +24,12 @@ export function* parsePcap(
 ): PacketParser {
   const readUint32 = (offset: number) => input.view.getUint32(input.at + offset, !bigEndian);
 
-  // The header's time zone, accuracy and snap length are not needed.
+  // The header's time zone and accuracy are not needed.
   if (!(yield* input.waitFor(FILE_HEADER_SIZE))) {
     return yield truncationProblem("its header", 0, input.length);
   }
   const major = input.view.getUint16(input.at + 4, !bigEndian);
+  const maxLikelyBytes = Math.max(readUint32(16), DEFAULT_SNAP_LENGTH);
   const linkType = readUint32(20) & 0xffff; // The upper bits describe the frame check sequence.
   input.at += FILE_HEADER_SIZE;
   if (major !== MAJOR_VERSION) {
@@ -43,7 +46,11 @@ export function* parsePcap(
       return yield corruptionProblem("the packet", input.offset, problem);
     }
     const size = PACKET_HEADER_SIZE + captured;
-    if (!input.has(size) && !(yield* input.waitFor(size))) break;
+    if (!input.has(size) && !(yield* input.waitFor(size))) {
+      if (captured <= maxLikelyBytes) break;
+      const problem = "it is larger than the snap length and the rest of the file";
+      return yield corruptionProblem("the packet", input.offset, problem);
+    }
     // Some tools write a fraction of more than a second.
     const fraction = readUint32(4) * (nanoseconds ? 1 : 1_000);
     const t = { seconds: readUint32(0) + Math.floor(fraction / 1e9), nanoseconds: fraction % 1e9 };

@@ -119,7 +119,7 @@ class PacketFile {
       else {
         // tcpdump creates the next file before it has anything to write.
         const text = this.#isGzipCorrupt
-          ? "The gzip data is truncated or corrupt"
+          ? "The file is damaged. The gzip data is truncated or corrupt"
           : "The file is empty";
         this.#next = this.#addLabel({ kind: "problem", code: "capture-truncated", text, count: 1 });
       }

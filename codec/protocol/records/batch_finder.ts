@@ -110,7 +110,8 @@ export class BatchFinder {
   }
 }
 
-function isPlausibleV2(view: DataView, at: number): boolean {
+/** Returns whether the attributes and the record count of a header with magic 2 are possible. */
+export function isPlausibleV2(view: DataView, at: number): boolean {
   const lastOffsetDelta = view.getInt32(at + 23);
   const count = view.getInt32(at + 57);
   return view.getUint16(at + 21) < 128 && lastOffsetDelta >= 0 && count >= 0 &&

@@ -1,4 +1,8 @@
-import { explainEmptyCapture } from "../../analysis/summary/skipped.ts";
+import {
+  DAMAGED,
+  explainEmptyCapture,
+  isDamagedBeyondReading,
+} from "../../analysis/summary/skipped.ts";
 import { Summary } from "../../analysis/summary/summary.ts";
 import type { CaptureReading } from "../../capture/decode_capture.ts";
 import type { CaptureEvent } from "../../capture/event.ts";
@@ -7,7 +11,7 @@ import { formatCount, formatNumber } from "../../capture/format.ts";
 import { isLogFile, peekBytes, SNIFF_BYTES } from "../../capture/source.ts";
 import { identifyLogFile } from "../../protocol/records/log_file.ts";
 import { DecodeError } from "../../protocol/wire/errors.ts";
-import { BrokenPipeError } from "./errors.ts";
+import { BrokenPipeError, type CliError } from "./errors.ts";
 import { describeFile, openFile, readError, readSource } from "./files.ts";
 import type { CliIo, InputFile } from "./io.ts";
 import type { Output } from "./output.ts";
@@ -19,6 +23,8 @@ const PIPE_DRAIN_MS = 250;
 
 const UNRECOGNIZED_FORMAT = "unrecognized format. Expected a pcap or pcapng file, a raw Kafka " +
   "byte stream, a hex dump or a log segment.";
+const NO_FIRST_BATCH = "it is named like a log segment, but does not start with a record batch. " +
+  "It is damaged, or has no records yet.";
 
 type WarningEvent = Extract<CaptureEvent, { kind: "warning" }>;
 type Warning = Partial<WarningEvent> & { readonly code: string; readonly text: string };
@@ -85,13 +91,29 @@ export class Input {
    * Decodes this input, and prints the lines that `format` returns for each event. If it has no Kafka
    * messages, it explains why on standard error.
    *
-   * @throws {CliError} If the input cannot be read or has an unknown format.
+   * @throws {CliError} If the input cannot be read, has an unknown format or is damaged throughout.
    */
   async print(
     reading: CaptureReading,
     format: (event: CaptureEvent) => readonly string[],
   ): Promise<void> {
-    // The summary explains an empty result. It is dropped at the first Kafka message to save time.
+    const checkResult = this.watch(reading);
+    await this.#run(async () => {
+      for await (const event of reading) {
+        if (++this.#eventCount % EVENTS_PER_PROGRESS_CHECK === 0) this.#showProgress();
+        for (const line of format(event)) if (this.#output.append(line)) await this.#output.flush();
+      }
+    });
+    await this.#output.flush();
+    for (const line of checkResult()) this.#output.printError(line);
+  }
+
+  /**
+   * Observes a reading. Afterwards, the returned function explains why it had no Kafka messages, or
+   * throws a `CliError` if the reason is that the input is damaged.
+   */
+  watch(reading: CaptureReading): () => string[] {
+    // The summary is dropped at the first Kafka message to save time.
     let summary: Summary | undefined = new Summary({
       statistics: reading.statistics,
       observe() {},
@@ -100,16 +122,17 @@ export class Input {
       if ("header" in event || event.kind === "batch") summary = undefined;
       summary?.add(event);
     });
-    await this.#run(async () => {
-      for await (const event of reading) {
-        if (++this.#eventCount % EVENTS_PER_PROGRESS_CHECK === 0) this.#showProgress();
-        for (const line of format(event)) if (this.#output.append(line)) await this.#output.flush();
-      }
-    });
-    if (!summary) return;
-    await this.#output.flush();
-    const settings = { ports: "--port", keyLog: "--keylog" };
-    for (const line of explainEmptyCapture(summary.read(), settings)) this.#output.printError(line);
+    return () => {
+      const result = summary?.read();
+      if (!result) return [];
+      if (isDamagedBeyondReading(result)) throw this.createDamageError();
+      return explainEmptyCapture(result, { ports: "--port", keyLog: "--keylog" });
+    };
+  }
+
+  /** Returns the error for an input of which nothing could be read because it is damaged. */
+  createDamageError(): CliError {
+    return readError(this.name, `it is ${DAMAGED}`);
   }
 
   async #run<Result>(task: () => Promise<Result>): Promise<Result> {
@@ -198,8 +221,10 @@ export class Input {
   /** Converts a decoding error into one that names the file. */
   #explain(error: unknown): unknown {
     if (!(error instanceof DecodeError)) return error;
+    if (error.reason === "corrupt") return readError(this.name, `it is damaged. ${error.message}`);
     if (error.reason !== "unknown-format") return readError(this.name, error.message);
     if (error.found === UNRECOGNIZED && this.names.length === 1) {
+      if (identifyLogFile(this.name)) return readError(this.name, NO_FIRST_BATCH);
       return readError(this.name, UNRECOGNIZED_FORMAT);
     }
     return readError(this.name, error.problem ?? error.message);

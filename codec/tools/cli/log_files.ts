@@ -98,12 +98,15 @@ export async function* readMetadataLog(
 ): AsyncGenerator<SegmentEvent> {
   const options = { decompressors, registry, topic: METADATA_TOPIC };
   let nextOffset: bigint | undefined;
+  let isTruncated = false;
+  let hasBatch = false;
   for (const [index, path] of paths.entries()) {
     const source = index === 0 ? firstFile : input.readChunks(index);
     const start = nextOffset;
     for await (const event of readSegment(source, options)) {
       if (event.kind === "warning" && event.code === "partial") {
         input.warn({ code: event.code, text: event.text });
+        isTruncated = true;
       } else if (event.kind === "record") {
         if (start !== undefined && event.offset < start) continue;
         if (start !== undefined && nextOffset === start && event.offset > start) {
@@ -113,11 +116,13 @@ export async function* readMetadataLog(
         }
         nextOffset = event.offset + 1n;
       }
+      hasBatch ||= event.kind === "batch";
       yield event;
     }
     const name = parseLogFileName(path);
     if (name?.isSnapshot) nextOffset = name.offset;
   }
+  if (isTruncated && !hasBatch) throw input.createDamageError();
 }
 
 /** Groups log files by directory, in order. A file with any other name is a group of its own. */

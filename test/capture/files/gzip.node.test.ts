@@ -26,7 +26,7 @@ describe("A gzipped capture", () => {
   it("keeps the first messages if it is truncated, and has a warning", async () => {
     const events = await listEvents(compressed.subarray(0, compressed.length * 0.9));
     expect(events.slice(0, 5)).toEqual((await listEvents(pcap)).slice(0, 5));
-    expect(events).toContain("The gzip data is truncated or corrupt");
+    expect(events).toContain("The file is damaged. The gzip data is truncated or corrupt");
   });
 
   it("passes on an error of its source", async () => {

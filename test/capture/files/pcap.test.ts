@@ -74,9 +74,12 @@ describe("PacketReader with pcap", () => {
     const whole = selectPackets(readItems(announced(0x1000_0001)));
     expect(whole.map(({ data }) => data.length)).toEqual([5]);
     expect(formatProblems(readItems(announced(0x1000_0001)))).toEqual([
-      "capture-corrupt@45 ×1: Stopped reading at the packet at byte 45: it is larger than 268435456 bytes",
+      "capture-corrupt@45 ×1: The file is damaged. Stopped reading at the packet at byte 45: it is larger than 268435456 bytes",
     ]);
     expect(formatProblems(readItems(announced(0x1000_0000)))).toEqual([
+      expect.stringContaining("it is larger than the snap length and the rest of the file"),
+    ]);
+    expect(formatProblems(readItems(announced(262_144)))).toEqual([
       "capture-truncated@45 ×1: The file is truncated 25 bytes into a packet",
     ]);
   });

@@ -276,7 +276,10 @@ describe("PacketReader with pcapng", () => {
       expect(selectPackets(items).length).toBe(1);
       const [text, ...others] = formatProblems(items);
       expect(others).toEqual([]);
-      return [name, text!.replace("capture-corrupt@88 ×1: Stopped reading at ", "")];
+      return [
+        name,
+        text!.replace("capture-corrupt@88 ×1: The file is damaged. Stopped reading at ", ""),
+      ];
     });
     const length = "the block at byte 88: its length is below 12 or not a multiple of 4";
     const lengths = "the block at byte 88: its two length fields differ";

@@ -1,6 +1,9 @@
+import { readFile } from "node:fs/promises";
 import { describe, expect, it } from "vitest";
+import { encodePlainBatch } from "kafka-wire/records";
 import { COMMANDS } from "../../../codec/tools/cli/command_list.ts";
-import { utf8 } from "../../support/bytes.ts";
+import { concat, utf8 } from "../../support/bytes.ts";
+import { fromHex } from "../../support/hex.ts";
 import { type Files, readExample, runCli, splitLines, systemError } from "./run_cli.ts";
 
 /** Runs a command that must exit with status 1 and print nothing, and returns its error line. */
@@ -91,6 +94,70 @@ describe("CLI with an unreadable file", () => {
       status: 1,
       err: "Internal error (this is a bug in kafka-wire): x is not a function\n",
     });
+  });
+});
+
+describe("CLI with a damaged file", () => {
+  const RECORDINGS = "test/fixtures/captures/broker-4.4";
+  const DAMAGED = "Cannot read a: it is damaged, and nothing of it could be read.";
+  const toCrlf = (bytes: Uint8Array) =>
+    Uint8Array.from([...bytes].flatMap((byte) => byte === 0x0a ? [0x0d, 0x0a] : [byte]));
+  const expectDamaged = async (commands: readonly string[], file: Uint8Array) => {
+    for (const command of commands) {
+      const { status, err } = await runCli([command, "a"], { a: file });
+      expect([command, status, err]).toEqual([command, 1, expect.stringContaining(DAMAGED)]);
+    }
+  };
+
+  it("fails if nothing of a capture can be read", async () => {
+    const pcap = await readExample();
+    const pcapng = await readFile(`${RECORDINGS}/group-consumer.pcapng`);
+    const files = [
+      toCrlf(pcapng.subarray(0, 2_000)),
+      toCrlf(pcap),
+      toCrlf((await readFile(`${RECORDINGS}/tools.pcap`)).subarray(0, 20_000)),
+      pcap.subarray(0, 10),
+      pcap.subarray(0, 50),
+      Uint8Array.from(pcap).fill(0xff, 24, 40),
+      fromHex("1f8b0800000000000003ffffffff"),
+    ];
+    for (const file of files) await expectDamaged(["decode", "diagnose", "versions", "pods"], file);
+  });
+
+  it("fails if a log has no whole batch", async () => {
+    const batch = encodePlainBatch({ records: [{ timestamp: 1n, value: utf8("a") }] });
+    await expectDamaged(["decode", "diagnose", "pods", "registrations"], batch.subarray(0, -1));
+  });
+
+  it("succeeds with a warning if a part can be read", async () => {
+    const pcap = await readExample();
+    const a = concat(pcap.subarray(0, 10_000), toCrlf(pcap.subarray(10_000)));
+    const { status, err } = await runCli(["decode", "a"], { a });
+    expect([status, err]).toEqual([0, expect.stringContaining("Warning: The file is damaged.")]);
+  });
+
+  it("calls a log damaged if it skips a part of it", async () => {
+    const batch = encodePlainBatch({ records: [{ timestamp: 1n, value: utf8("a") }] });
+    const { status, err } = await runCli(["decode", "a"], { a: concat(batch, utf8("\r"), batch) });
+    expect([status, err]).toEqual([0, expect.stringContaining("Warning: The file is damaged.")]);
+  });
+
+  it("succeeds for a truncated capture that shows only encrypted traffic", async () => {
+    const a = (await readFile(`${RECORDINGS}/tls.pcap`)).subarray(0, -1);
+    expect(await runCli(["diagnose", "a"], { a })).toMatchObject({ status: 0 });
+  });
+
+  it("does not call a capture without packets damaged", async () => {
+    const { status, err } = await runCli(["decode", "a"], {
+      a: (await readExample()).subarray(0, 24),
+    });
+    expect([status, err]).toEqual([0, expect.not.stringContaining("damaged")]);
+  });
+
+  it("trusts the name of a segment whose start is destroyed", async () => {
+    const name = "00000000000000000000.log";
+    expect(await expectFailure(["decode", name], { [name]: new Uint8Array(99).fill(0xff) }))
+      .toContain("It is damaged");
   });
 });
 

@@ -446,5 +446,5 @@ it("kafka-wire pods rejects a metadata log with a corrupt batch", async () => {
   corrupt[200]! ^= 1;
   const { status, err } = await runPods("", corrupt);
   expect(status).toBe(1);
-  expect(err).toMatch(/^Cannot read f: Cannot decode Batch\.crc/);
+  expect(err).toMatch(/^Cannot read f: it is damaged\. Cannot decode Batch\.crc/);
 });

@@ -58,7 +58,7 @@ describe("kafka-wire registrations", () => {
     expect(splitLines(err)).toEqual([
       "Cannot read missing: no such file",
       expect.stringMatching(
-        /^Cannot read a: Cannot decode Batch\.crc at byte 269: .*offsets 3 to 69/,
+        /^Cannot read a: it is damaged\. Cannot decode Batch\.crc at byte 269: .*offsets 3 to 69/,
       ),
     ]);
   });

@@ -25,6 +25,24 @@ browserTest("A truncated gzip file is reported", async () => {
   expect(await inspector.getText("#alert")).toContain("cut.pcap.gz: The gzip data is truncated");
 });
 
+browserTest("A file of which nothing can be read is called damaged", async () => {
+  const inspector = await openInspector();
+  const whole = readFileSync(REGISTRATION_CAPTURE);
+  const files = { "cut.pcap": whole.subarray(0, 50), "cut.gz": gzipSync(whole).subarray(0, 12) };
+  for (const [name, bytes] of Object.entries(files)) {
+    await inspector.drop({ name, bytes });
+    await inspector.waitForText("#alert", `${name}: The file is damaged, and nothing of it`);
+  }
+});
+
+browserTest("A text file in UTF-16 is read", async () => {
+  const inspector = await openInspector();
+  const bytes = Buffer.from("\ufeff0000000b 0012 0000 00000001 0001 61\r\n", "utf16le");
+  await inspector.drop({ name: "request.hex", bytes });
+  await inspector.waitUntilRead();
+  expect((await inspector.getRows()).join("\n")).toContain("ApiVersions");
+});
+
 browserTest("Limits can be changed", async () => {
   const inspector = await openInspector();
   await inspector.page.fill("#limits", "frameByte=100");

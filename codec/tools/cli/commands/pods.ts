@@ -106,10 +106,13 @@ function readClusters(
     }
     const collector = new ClusterCollector();
     const options = { decode: describesCluster, records: "batches", keepRaw: "never" } as const;
-    for await (const event of decodeCapture(firstFile, registry, { ...options, ...hints })) {
+    const reading = decodeCapture(firstFile, registry, { ...options, ...hints });
+    const checkResult = input.watch(reading);
+    for await (const event of reading) {
       if (event.kind === "warning") input.warn(event);
       collector.addEvent(event);
     }
+    checkResult();
     return collector.read();
   });
 }

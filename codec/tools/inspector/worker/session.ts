@@ -6,7 +6,11 @@ import { chooseFilterDepth } from "../../../analysis/filter/fields.ts";
 import { parseFilter } from "../../../analysis/filter/filter.ts";
 import { explainUnnamedTopics, UnnamedTopics } from "../../../analysis/filter/unnamed_topics.ts";
 import { formatSummary } from "../../../analysis/summary/format_summary.ts";
-import { explainEmptyCapture } from "../../../analysis/summary/skipped.ts";
+import {
+  DAMAGED,
+  explainEmptyCapture,
+  isDamagedBeyondReading,
+} from "../../../analysis/summary/skipped.ts";
 import { Summary } from "../../../analysis/summary/summary.ts";
 import { Traffic } from "../../../analysis/traffic/traffic.ts";
 import { formatCount } from "../../../capture/format.ts";
@@ -145,7 +149,8 @@ export class Session implements SessionApi {
       keyLog: "a key log file dropped on this page",
     };
     const summary = this.#summary?.read();
-    if (summary) this.#emptyReasons = explainEmptyCapture(summary, settings);
+    if (summary && isDamagedBeyondReading(summary)) this.#error = `The file is ${DAMAGED}`;
+    else if (summary) this.#emptyReasons = explainEmptyCapture(summary, settings);
     this.#hasSkippedBodies = this.#options.decode === "headers" && Boolean(summary?.apis.length);
     // The diagnosis would blame the capture for the bodies that the user chose to skip.
     this.#findings = this.#diagnosis.read()

@@ -1,6 +1,7 @@
 // Reads files and pasted text.
 
 import { Decompress } from "fzstd";
+import { DAMAGED } from "../../../analysis/summary/skipped.ts";
 import { type CaptureReading, decodeCapture } from "../../../capture/decode_capture.ts";
 import type { CaptureOptions } from "../../../capture/options.ts";
 import { decodeTextFile, looksLikeText } from "../../../capture/text/read_text.ts";
@@ -97,6 +98,7 @@ async function decompressGzip(
   } catch {
     // Stopping also ends the stream in the middle of the data.
     if (onRead(bytesRead)) {
+      if (output.toBlob().size === 0) throw new Error(`The file is ${DAMAGED}`);
       onDamage("The gzip data is truncated or corrupt. Only the part before that is shown.");
     }
   }
