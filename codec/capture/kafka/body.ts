@@ -8,6 +8,8 @@ export interface Body {
   readonly bytes: Uint8Array;
   readonly message: Struct;
   readonly trailingBytes: number;
+  /** What the message has used of `limits.budget`. */
+  readonly heapBytes: number;
   /**
    * Set if the body has no unknown tagged fields, and no string with a control character other than
    * tab, line feed and carriage return. That is true of nearly every message, and finding it out
@@ -31,9 +33,10 @@ export function decodeBody(
       reader: (bytes, options) => reader = new BodyReader(bytes, options),
     }) as Struct;
     // A codec that was written by hand may not use the reader.
-    if (!reader) return { bytes, message, trailingBytes: 0, isPlain: false };
+    if (!reader) return { bytes, message, trailingBytes: 0, heapBytes: 0, isPlain: false };
     const isPlain = !reader.hasBinaryString && !reader.hasUnknownTags;
-    return { bytes, message, trailingBytes: reader.end - reader.position, isPlain };
+    const heapBytes = reader.initialBudget - reader.budget;
+    return { bytes, message, trailingBytes: reader.end - reader.position, heapBytes, isPlain };
   } catch (error) {
     if (error instanceof DecodeError) return error;
     throw error;
@@ -41,6 +44,7 @@ export function decodeBody(
 }
 
 class BodyReader extends Reader {
+  readonly initialBudget = this.budget;
   hasBinaryString = false;
   hasUnknownTags = false;
 

@@ -344,6 +344,7 @@ export class Conversation {
       frame.bytes,
       [this.#requestedVersions, history.find(this.#peerKeys())],
       registry,
+      decoder.getLimits(frame),
     );
     if (!inferred) {
       this.#fillSlot(slot, decoder.describeOrphan(frame));
@@ -378,7 +379,7 @@ export class Conversation {
 
   #fillSlot(slot: Slot, event: FrameDraft): Slot {
     slot.isSuppressed = this.#throttle.suppress(event);
-    slot.event = event;
+    this.#context.events.fill(slot, event);
     return slot;
   }
 

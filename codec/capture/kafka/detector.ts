@@ -2,12 +2,14 @@
 
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { chooseRequestHeader } from "../../protocol/frame/headers.ts";
-import type { Registry } from "../../protocol/wire/mod.ts";
+import { DecodeError, type Registry } from "../../protocol/wire/mod.ts";
 import { concatBytes } from "../../protocol/records/concat_bytes.ts";
 import { readInt32 } from "../bytes.ts";
+import type { DecoderLimits } from "../options.ts";
 import type { Side } from "../packet.ts";
 import { HandshakeType } from "../tls/handshake.ts";
 import { ContentType, readRecordLength, RECORD_HEADER_BYTES } from "../tls/record.ts";
+import { decodeBody } from "./body.ts";
 import type { Chunk } from "./chunk.ts";
 import {
   classifyRequest,
@@ -22,7 +24,6 @@ import {
   REQUEST_HEADER_END,
   RESPONSE_HEADER_END,
   SIZE_BYTES,
-  tryDecode,
 } from "./header.ts";
 import { findKnownApi } from "./known_apis.ts";
 import { identifyOtherProtocol, readProxyHeader } from "./other_protocols.ts";
@@ -83,7 +84,7 @@ const MAX_SKIPPED_FRAMES = 16;
 const Score = {
   /** A header whose body is incomplete or malformed. Enough only if no more bytes will come. */
   HEADER: 2,
-  /** A whole frame whose body has trailing bytes, or has no codec. */
+  /** A whole frame whose body has trailing bytes, has no codec, or exceeds a limit. */
   UNVERIFIED_REQUEST: 3,
   /** A Produce request without a client ID. A response of zeros decodes as one. */
   ANONYMOUS_PRODUCE: 4,
@@ -102,12 +103,12 @@ export class ProtocolDetector {
   /** How far `#containsRequest` has got, and the starts of the requests that it has found. */
   readonly #walk = { at: 0, frames: 0, requests: [] as Uint8Array[] };
   readonly #registry: Registry;
-  readonly #maxFrameBytes: number;
+  readonly #limits: DecoderLimits;
   #bytes = 0;
 
-  constructor(registry: Registry, maxFrameBytes: number) {
+  constructor(registry: Registry, limits: DecoderLimits) {
     this.#registry = registry;
-    this.#maxFrameBytes = maxFrameBytes;
+    this.#limits = limits;
   }
 
   /** The total length of `received`. */
@@ -228,7 +229,7 @@ export class ProtocolDetector {
       // SMPP also starts with a length and small numbers, so check the body as well.
       const isConfirmed = end > bytes.length
         ? mustDecide
-        : ["exact", "no-codec"].includes(this.#checkBody(bytes.subarray(0, end)));
+        : ["exact", "unchecked"].includes(this.#checkBody(bytes.subarray(0, end)));
       if (isConfirmed) return true;
     }
     // The response to a large request comes too late for the decision.
@@ -324,7 +325,7 @@ export class ProtocolDetector {
     // A response with a small correlation ID looks like a Produce request, whose API key is 0.
     const isProduce = readApiKey(frame) === ApiKey.Produce;
     switch (this.#checkBody(frame)) {
-      case "no-codec":
+      case "unchecked":
         return Score.UNVERIFIED_REQUEST;
       case "exact":
         return isNamed || !isProduce ? Score.REQUEST : Score.ANONYMOUS_PRODUCE;
@@ -336,18 +337,19 @@ export class ProtocolDetector {
   }
 
   /** Tries to decode a request body. Old versions of librdkafka send trailing bytes. */
-  #checkBody(frame: Uint8Array): "exact" | "trailing-bytes" | "malformed" | "no-codec" {
+  #checkBody(frame: Uint8Array): "exact" | "trailing-bytes" | "malformed" | "unchecked" {
     const apiKey = readApiKey(frame);
     const version = readApiVersion(frame);
     const api = findKnownApi(apiKey, this.#registry);
     const codec = api && this.#registry.api(apiKey)?.request;
-    if (!codec || version < codec.minVersion || version > codec.maxVersion) return "no-codec";
+    if (!codec || version < codec.minVersion || version > codec.maxVersion) return "unchecked";
     const bodyStart = findRequestBody(frame, chooseRequestHeader(api, version));
     if (bodyStart === undefined) return "malformed";
-    const body = frame.subarray(bodyStart);
-    if (tryDecode(() => codec.decode(body, version))) return "exact";
-    const lenient = tryDecode(() => codec.decode(body, version, { allowTrailingBytes: true }));
-    return lenient ? "trailing-bytes" : "malformed";
+    const body = decodeBody(codec, frame.subarray(bodyStart), version, this.#limits);
+    if (body instanceof DecodeError) {
+      return body.reason.startsWith("limit") ? "unchecked" : "malformed";
+    }
+    return body.trailingBytes === 0 ? "exact" : "trailing-bytes";
   }
 
   /**
@@ -357,7 +359,7 @@ export class ProtocolDetector {
   #detectResponses({ broker, isWholeInput }: DetectionHints, client?: Side): Detection | undefined {
     for (const side of [0, 1] as const) {
       if (side === client) continue;
-      const ids = this.#prefixes[side].readResponseIds(this.#maxFrameBytes);
+      const ids = this.#prefixes[side].readResponseIds(this.#limits.frameBytes);
       const minFrames = this.#prefixes[opposite(side)].hasHole ? 2 : 3;
       const isIncreasing = ids.length >= minFrames &&
         ids.every((id, i) => i === 0 || id > ids[i - 1]!);
@@ -368,7 +370,7 @@ export class ProtocolDetector {
   }
 
   #classify(bytes: Uint8Array): ReturnType<typeof classifyRequest> {
-    return classifyRequest(bytes, this.#maxFrameBytes, this.#registry);
+    return classifyRequest(bytes, this.#limits.frameBytes, this.#registry);
   }
 }
 

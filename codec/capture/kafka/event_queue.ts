@@ -8,6 +8,7 @@ import type {
   WarningEvent,
 } from "../event.ts";
 import type { CaptureTime } from "../packet.ts";
+import { getHeapBytes } from "./heap_budget.ts";
 
 /** An event that does not have its ID yet. */
 export type Draft<E = Exclude<CaptureEvent, MessageEvent> | MessageEventBase> = E extends unknown
@@ -32,6 +33,8 @@ export interface Slot {
   isSuppressed?: boolean;
   /** The approximate memory that the slot holds until it is emitted. Defaults to its event's. */
   bytes?: number;
+  /** The heap that its event's fields take in addition. The queue sets it. */
+  heapBytes?: number;
   /** Assigned when the event is emitted. */
   id?: number;
   pairedWith?: Slot | undefined;
@@ -52,10 +55,16 @@ export class EventQueue {
   readonly #slots: Slot[] = [];
   #lastId = 0;
   #bytes = 0;
+  #heapBytes = 0;
 
   /** The approximate memory held by the slots that have not been emitted. */
   get bytes(): number {
     return this.#bytes;
+  }
+
+  /** The heap that the decoded fields of their events take in addition. */
+  get heapBytes(): number {
+    return this.#heapBytes;
   }
 
   /** The number of slots that have not been emitted. */
@@ -66,12 +75,19 @@ export class EventQueue {
   /** Inserts a slot after all slots with the same or a lower sequence number, and returns it. */
   add(slot: Slot): Slot {
     this.#bytes += slot.bytes ??= estimateBytes(slot.event);
+    this.#heapBytes += slot.heapBytes = slot.event ? getHeapBytes(slot.event) : 0;
     const slots = this.#slots;
     let index = slots.length;
     while (index > 0 && slots[index - 1]!.seq > slot.seq) index--;
     if (index === slots.length) slots.push(slot);
     else slots.splice(index, 0, slot);
     return slot;
+  }
+
+  /** Gives an undecided slot its event. */
+  fill(slot: Slot, event: Draft): void {
+    slot.event = event;
+    this.#heapBytes += slot.heapBytes = getHeapBytes(event);
   }
 
   /** Inserts a warning, as {@linkcode add} does. */
@@ -94,6 +110,7 @@ export class EventQueue {
     for (const slot of this.#slots) {
       if (slot.event === undefined || barrier && slot.seq >= barrier.seq) break;
       this.#bytes -= slot.bytes!;
+      this.#heapBytes -= slot.heapBytes!;
       count++;
     }
     for (const slot of this.#slots.splice(0, count)) {

@@ -3,6 +3,7 @@
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { type ApiInfo, isRemoved } from "../../protocol/frame/mod.ts";
 import { traceMessage } from "../../protocol/inspect/mod.ts";
+import { PartialMessage } from "../../protocol/inspect/partial.ts";
 import type { FieldIssue } from "../../protocol/records/segment_event.ts";
 import { DecodeError, type MessageCodec, type Registry } from "../../protocol/wire/mod.ts";
 import type {
@@ -15,7 +16,7 @@ import type {
 import { captureLimits, type CaptureOptions, type DecoderLimits } from "../options.ts";
 import type { CaptureTime, Mutable } from "../packet.ts";
 import { type Body, decodeBody } from "./body.ts";
-import type { Draft, FrameDraft } from "./event_queue.ts";
+import type { Draft, EventQueue, FrameDraft } from "./event_queue.ts";
 import type { Struct } from "./fields.ts";
 import {
   type ApiHeader,
@@ -28,6 +29,7 @@ import {
   RESPONSE_HEADER_END,
   SIZE_BYTES,
 } from "./header.ts";
+import { setHeapBytes, shareBudget } from "./heap_budget.ts";
 import { findKnownApi } from "./known_apis.ts";
 import { readRecordSets } from "./record_sets.ts";
 import { chooseMasking, redactEvent } from "./redaction.ts";
@@ -69,23 +71,34 @@ interface FrameInfo {
   readonly isPairingCertain?: boolean;
 }
 
+/** A decoded message retains at most this many times the size of its bytes. */
+const MAX_EXPANSION = 32;
+
 export class FrameDecoder {
   readonly #registry: Registry;
   readonly #decode: NonNullable<CaptureOptions["decode"]>;
   readonly #keepRaw: NonNullable<CaptureOptions["keepRaw"]>;
   readonly #redact: boolean;
   readonly #limits: DecoderLimits;
+  readonly #events: EventQueue | undefined;
   readonly #topics: TopicNames;
   readonly #subjects = new RequestSubjects();
   readonly #codecCache = new Map<number, ReturnType<Registry["api"]>>();
 
-  constructor(registry: Registry, options: CaptureOptions) {
+  /** @param events The queue whose events share the memory budget with each new message. */
+  constructor(registry: Registry, options: CaptureOptions, events?: EventQueue) {
     this.#registry = registry;
     this.#decode = options.decode ?? "all";
     this.#keepRaw = options.keepRaw ?? "on-error";
     this.#redact = options.redact ?? true;
     this.#limits = captureLimits(options.limits);
+    this.#events = events;
     this.#topics = new TopicNames(registry);
+  }
+
+  /** Returns the limits for every attempt to decode a frame. See {@linkcode shareBudget}. */
+  getLimits({ range }: Frame, copies?: number): DecoderLimits {
+    return shareBudget(this.#limits, range.length, this.#events?.heapBytes ?? 0, copies);
   }
 
   /** Decodes a request. The result has no `header` if the frame does not start with one. */
@@ -137,7 +150,7 @@ export class FrameDecoder {
     if (clientId !== undefined) header.clientId = clientId;
     const flags: FrameFlag[] = pairing === "late-pair" || pairing === "inferred" ? [pairing] : [];
     const isFallback = apiKey === ApiKey.ApiVersions && apiVersion !== 0 &&
-      this.#isApiVersionsFallback(frame.bytes.subarray(RESPONSE_HEADER_END));
+      this.#isApiVersionsFallback(frame);
     if (isFallback) flags.push("fallback");
     const version = isFallback ? 0 : apiVersion;
     const info: FrameInfo = {
@@ -166,13 +179,14 @@ export class FrameDecoder {
   }
 
   /** Returns whether a broker rejected a newer ApiVersions request with a v0 response (KIP-511). */
-  #isApiVersionsFallback(body: Uint8Array): boolean {
+  #isApiVersionsFallback(frame: Frame): boolean {
+    const body = frame.bytes.subarray(RESPONSE_HEADER_END);
     if (body.length < 2 || (body[0]! << 8 | body[1]!) !== ErrorCode.UNSUPPORTED_VERSION) {
       return false;
     }
     const codec = this.#findCodec(ApiKey.ApiVersions, "response");
     return codec !== undefined &&
-      !(decodeBody(codec, body, 0, this.#limits) instanceof DecodeError);
+      !(decodeBody(codec, body, 0, this.getLimits(frame)) instanceof DecodeError);
   }
 
   #decodeFrame(frame: Frame, info: FrameInfo): DecodedFrame {
@@ -192,7 +206,8 @@ export class FrameDecoder {
       if (this.#redact) redactEvent(event, undefined, undefined);
       return { event };
     }
-    const decoded = decodeBody(codec, frame.bytes.subarray(info.bodyStart), version, this.#limits);
+    const bytes = frame.bytes.subarray(info.bodyStart);
+    const decoded = decodeBody(codec, bytes, version, this.getLimits(frame));
     if (decoded instanceof DecodeError) {
       return { event: this.#describeMalformed(frame, info, codec, decoded) };
     }
@@ -202,6 +217,7 @@ export class FrameDecoder {
   #describeMessage(frame: Frame, info: FrameInfo, codec: MessageCodec, body: Body): FrameDraft {
     const { bytes, message, trailingBytes, isPlain } = body;
     const { name } = codec;
+    const limits = this.getLimits(frame);
     const isExact = trailingBytes === 0;
     const isAmbiguous = this.#checkAmbiguity(frame, info, isExact);
     const masking = !this.#redact ? undefined : isAmbiguous ? "body" : chooseMasking({
@@ -209,6 +225,7 @@ export class FrameDecoder {
       version: info.version,
       bytes,
       missing: frame.range.missing,
+      limits,
       fields: message,
       fit: isExact ? "exact" : "mismatch",
       isPlain,
@@ -226,7 +243,8 @@ export class FrameDecoder {
     if (trailingBytes > 0) event.trailingBytes = trailingBytes;
     if (records) event.records = records;
     if (topicNames) event.topicNames = topicNames;
-    if (this.#redact) redactEvent(event, codec, masking, isPlain);
+    if (this.#redact) redactEvent(event, codec, masking, isPlain, limits);
+    setHeapBytes(event, body.heapBytes);
     return event;
   }
 
@@ -238,8 +256,16 @@ export class FrameDecoder {
   ): FrameDraft {
     const { missing } = frame.range;
     const bytes = frame.bytes.subarray(info.bodyStart);
-    const options = { allowTrailingBytes: true, missing, limits: this.#limits };
-    const { partial, error } = traceMessage(codec, bytes, info.version, options);
+    // The decoder builds one copy of the message, and `PartialMessage` another.
+    const limits = this.getLimits(frame, 2);
+    const builder = new PartialMessage(bytes);
+    const { error } = traceMessage(codec, bytes, info.version, {
+      allowTrailingBytes: true,
+      missing,
+      limits,
+      onSpan: (span) => builder.add(span),
+    });
+    const partial = builder.finish();
     const fit = missing > 0 && error?.reason === "truncated" ? "incomplete" : "mismatch";
     const isAmbiguous = this.#checkAmbiguity(frame, info, fit === "incomplete");
     const event = this.#createUndecodable(frame, info, frame.holeCause ?? "malformed");
@@ -248,9 +274,14 @@ export class FrameDecoder {
     const wording = hasOwnWording && { problem };
     const failedAt = { reason, path, offset, expected, found, ...wording };
     if (!frame.holeCause) event.failedAt = failedAt;
-    if (!this.#redact) return event;
-    const decoding = { codec, version: info.version, bytes, missing, fields: partial ?? {} };
-    redactEvent(event, codec, isAmbiguous ? "body" : chooseMasking({ ...decoding, fit }));
+    if (this.#redact) {
+      const { version } = info;
+      const masking = isAmbiguous
+        ? "body"
+        : chooseMasking({ codec, version, bytes, missing, limits, fields: partial ?? {}, fit });
+      redactEvent(event, codec, masking, false, limits);
+    }
+    setHeapBytes(event, Math.min(limits.budget!, MAX_EXPANSION * bytes.length));
     return event;
   }
 
@@ -258,11 +289,11 @@ export class FrameDecoder {
    * Flags a response that could be the response to another request and hold a secret, and returns
    * whether it did. Trying the other APIs is slow, so it needs a reason to doubt the pairing.
    */
-  #checkAmbiguity({ bytes, range }: Frame, info: FrameInfo, fitsSchema: boolean): boolean {
+  #checkAmbiguity(frame: Frame, info: FrameInfo, fitsSchema: boolean): boolean {
     if (info.direction === "request" || info.isPairingCertain && fitsSchema) return false;
-    const isAmbiguous = range.missing > 0
+    const isAmbiguous = frame.range.missing > 0
       ? !info.isPairingCertain
-      : mayBeSecretResponse(bytes, info.header.apiKey, this.#registry);
+      : mayBeSecretResponse(frame.bytes, info.header.apiKey, this.#registry, this.getLimits(frame));
     if (isAmbiguous) info.flags.push("ambiguous");
     return isAmbiguous;
   }

@@ -7,7 +7,8 @@ import {
   chooseResponseHeader,
   findApi,
 } from "../../protocol/frame/headers.ts";
-import { DecodeError, Reader, readTags, type Registry } from "../../protocol/wire/mod.ts";
+import { DecodeError, Reader, type Registry } from "../../protocol/wire/mod.ts";
+import { readUvarintBits } from "../../protocol/wire/read.ts";
 import { readInt32 } from "../bytes.ts";
 import type { FrameHeader } from "../event.ts";
 import type { Mutable } from "../packet.ts";
@@ -160,7 +161,11 @@ function skipTags(frame: Uint8Array, at: number): number | undefined {
   if (frame[at] === 0) return at + 1;
   return tryDecode(() => {
     const reader = new Reader(frame.subarray(at), {}, "header");
-    readTags(reader, {});
+    // `readTags` would allocate the fields, which the limits for the body do not count.
+    for (let count = readUvarintBits(reader, 31); count > 0; count--) {
+      readUvarintBits(reader, 31); // The tag.
+      reader.take(readUvarintBits(reader, 32), "bytes");
+    }
     return at + reader.position;
   });
 }

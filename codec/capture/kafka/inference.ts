@@ -1,7 +1,8 @@
 // Infers the API and version of a response whose request is not in the capture.
 
 import { ApiKey } from "../../protocol/catalog/constants.ts";
-import type { Registry } from "../../protocol/wire/mod.ts";
+import type { DecodeLimits, Registry } from "../../protocol/wire/mod.ts";
+import type { Struct } from "./fields.ts";
 import { readResponseHeader, tryDecode } from "./header.ts";
 
 type ApiAndVersion = readonly [apiKey: number, version: number];
@@ -48,6 +49,7 @@ export function inferResponseApi(
   frame: Uint8Array,
   candidateGroups: readonly Iterable<number>[],
   registry: Registry,
+  limits?: DecodeLimits,
 ): ApiAndVersion | undefined {
   const apiVersions: number[] = [];
   const codec = registry.api(ApiKey.ApiVersions)?.response;
@@ -63,7 +65,7 @@ export function inferResponseApi(
       const codec = registry.api(apiKey)?.response;
       if (!codec || version < codec.minVersion || version > codec.maxVersion) return false;
       const body = frame.subarray(readResponseHeader(frame, apiKey, version, registry).bodyStart);
-      const message = tryDecode(() => codec.decode(body, version));
+      const message = tryDecode(() => codec.decode(body, version, { limits }));
       return message !== undefined && isPlausible(message);
     });
     if (matches.length > 0) return matches.length === 1 ? matches[0] : undefined;
@@ -92,9 +94,11 @@ function resemblesApiVersions(frame: Uint8Array): boolean {
 function isPlausible(value: unknown, fieldName = ""): boolean {
   if (typeof value === "string") return !/\p{Cc}/u.test(value);
   if (typeof value === "number") {
-    return !/errorCode$/i.test(fieldName) || value >= -1 && value <= MAX_ERROR_CODE;
+    return value >= -1 && value <= MAX_ERROR_CODE || !/errorCode$/i.test(fieldName);
   }
   if (Array.isArray(value)) return value.every((item) => isPlausible(item, fieldName));
   if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return true;
-  return Object.entries(value).every(([name, field]) => isPlausible(field, name));
+  // `Object.entries` would allocate more than the message takes.
+  for (const name in value) if (!isPlausible((value as Struct)[name], name)) return false;
+  return true;
 }

@@ -63,7 +63,7 @@ export class KafkaTracker {
       registry,
       options,
       limits,
-      decoder: new FrameDecoder(registry, options),
+      decoder: new FrameDecoder(registry, options, events),
       events,
       budget: new BufferBudget(limits.totalPendingBytes),
       history: new RequestHistory(),

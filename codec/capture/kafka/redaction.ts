@@ -7,14 +7,19 @@
 import { recordFields } from "../../protocol/catalog/field_locations.ts";
 import { type SecretField, secrets as kafkaSecrets } from "../../protocol/catalog/secrets.ts";
 import { type Span, traceMessage } from "../../protocol/inspect/mod.ts";
-import { findFieldSpans } from "../../protocol/inspect/find_spans.ts";
+import { startsWithFields } from "../../protocol/inspect/find_spans.ts";
 import {
   decodeMetadataRecord,
   type MetadataRecord,
 } from "../../protocol/records/metadata_record.ts";
 import type { LogRecord } from "../../protocol/records/mod.ts";
 import type { DecodedContent } from "../../protocol/records/record_content.ts";
-import { type MessageCodec, type Registry, ZERO_UUID } from "../../protocol/wire/mod.ts";
+import {
+  type DecodeLimits,
+  type MessageCodec,
+  type Registry,
+  ZERO_UUID,
+} from "../../protocol/wire/mod.ts";
 import type {
   DecodeFailure,
   FrameEventBase,
@@ -107,6 +112,8 @@ interface Decoding {
   readonly bytes: Uint8Array;
   /** The number of bytes that were not captured. */
   readonly missing: number;
+  /** The limits under which `fields` were decoded, so that a trace reaches all of them. */
+  readonly limits: DecodeLimits | undefined;
   /** The message, or as much of it as was decoded. */
   readonly fields: object;
   /** `"incomplete"` means that the bytes fit the schema as far as they were captured. */
@@ -154,27 +161,30 @@ function hasString(value: unknown, matches: (text: string) => boolean): boolean 
 }
 
 /** Returns whether the bytes that were read as numbers and lengths contain printable text. */
-function hasTextInNumbers({ codec, version, bytes, missing }: Decoding): boolean {
-  const options = { allowTrailingBytes: true, missing };
-  const { spans, omitted } = traceMessage(codec, bytes, version, options);
+function hasTextInNumbers(decoding: Decoding): boolean {
   let run = 0;
-  for (const span of listLeaves(spans)) {
+  let hasText = false;
+  visitLeaves(decoding, (span) => {
     if (isText(span)) run = 0;
     else {
-      for (const byte of bytes.subarray(span.start, span.end)) {
-        run = isPrintable(byte) ? run + 1 : 0;
-        if (run === MIN_TEXT_BYTES) return true;
+      for (let at = span.start; at < span.end; at++) {
+        run = isPrintable(decoding.bytes[at]!) ? run + 1 : 0;
+        hasText ||= run === MIN_TEXT_BYTES;
       }
     }
-  }
-  return omitted > 0;
+  });
+  return hasText;
 }
 
-/** Returns the innermost spans, except that of a field which failed before it had a value. */
-function listLeaves(spans: readonly Span[]): Span[] {
-  return spans.filter((span, i) =>
-    spans[i + 1]?.parent !== i && (span.role !== "field" || "value" in span)
-  );
+/** Visits the innermost spans of a body in order, up to an error or a limit. */
+function visitLeaves(
+  { codec, version, bytes, missing, limits }: Omit<Decoding, "fields" | "fit">,
+  visit: (span: Span) => void,
+): void {
+  const onSpan = (span: Span) => {
+    if (span.role !== "field" || "value" in span) visit(span);
+  };
+  traceMessage(codec, bytes, version, { allowTrailingBytes: true, missing, limits, onSpan });
 }
 
 /** Returns whether a span is the contents of a string, a UUID or a bytes field. */
@@ -188,12 +198,14 @@ function isText({ role, type }: Span): boolean {
  * @param codec The codec with which the body was decoded, or `undefined` if it was not.
  * @param masking The result of {@linkcode chooseMasking}.
  * @param isPlain `Body.isPlain`, if the whole body was decoded.
+ * @param limits The limits for tracing `rawBytes`. The bytes beyond a limit are masked.
  */
 export function redactEvent(
   event: Mutable<FrameDraft>,
   codec: MessageCodec | undefined,
   masking: Masking,
   isPlain = false,
+  limits?: DecodeLimits,
 ): void {
   const { header, rawBytes } = event;
   if (header.clientId && (masking || !codec || hasNul(header.clientId))) {
@@ -201,7 +213,7 @@ export function redactEvent(
   }
   if (masking) event.masked = masking;
   if (rawBytes) {
-    event.rawBytes = redactFrame(rawBytes, event, masking === "body" ? undefined : codec);
+    event.rawBytes = redactFrame(rawBytes, event, masking === "body" ? undefined : codec, limits);
     unmaskedFrames.set(event.rawBytes, getUnmaskedFrame(rawBytes));
   }
   if (event.kind === "undecodable") {
@@ -301,10 +313,16 @@ function maskText(value: unknown): unknown {
   return mapChildren(value, maskText);
 }
 
+/** Copies only what changes, because a whole copy would double the memory of a large message. */
 function mapChildren(value: unknown, map: (child: unknown, name?: string) => unknown): unknown {
-  if (Array.isArray(value)) return value.map((item) => map(item));
+  if (Array.isArray(value)) return mapIfChanged(value, (item) => map(item));
   if (typeof value !== "object" || value === null) return value;
-  return Object.fromEntries(Object.entries(value).map(([name, child]) => [name, map(child, name)]));
+  let copy: Record<string, unknown> | undefined;
+  for (const [name, child] of Object.entries(value)) {
+    const mapped = map(child, name);
+    if (mapped !== child) (copy ??= { ...value })[name] = mapped;
+  }
+  return copy ?? value;
 }
 
 /** Returns a placeholder if all the significant bytes of a number are printable. */
@@ -333,6 +351,7 @@ function redactFrame(
   frame: Uint8Array,
   event: FrameDraft,
   codec: MessageCodec | undefined,
+  limits: DecodeLimits | undefined,
 ): Uint8Array {
   const { bodyStart, version } = event;
   const copy = new Uint8Array(frame.length).fill(ASTERISK);
@@ -348,21 +367,17 @@ function redactFrame(
     show(bodyStart, frame.length);
     return copy;
   }
-  const body = frame.subarray(bodyStart);
-  const options = { allowTrailingBytes: true, missing: event.range.missing };
-  const { spans, omitted } = traceMessage(codec, body, version!, options);
-  if (omitted > 0) return copy;
-  const secretSpans = new Set(fields?.flatMap(({ path }) => findFieldSpans(spans, path)));
   const failure = event.kind === "undecodable" ? event.failedAt : undefined;
   const isShown = (span: Span) => {
     if (!isText(span)) return true;
-    if (event.masked || secretSpans.has(span)) return false;
+    if (event.masked || fields?.some(({ path }) => startsWithFields(span.path, path))) return false;
     if (failure && span.end > failure.offset) return false;
     return !(hasCredentials && span.type === "unknown tagged field");
   };
-  for (const { start, end } of listLeaves(spans).filter(isShown)) {
-    if (start < body.length) show(bodyStart + start, bodyStart + end);
-  }
+  const bytes = frame.subarray(bodyStart);
+  visitLeaves({ codec, version: version!, bytes, missing: event.range.missing, limits }, (span) => {
+    if (isShown(span)) show(bodyStart + span.start, bodyStart + span.end);
+  });
   return copy;
 }
 

@@ -5,10 +5,11 @@ import type { CaptureTime } from "../packet.ts";
 import { recordTime, type StatisticsCounters } from "../statistics.ts";
 import { elapsedMsIfKnown } from "../time.ts";
 import type { Draft, EventQueue, Slot } from "./event_queue.ts";
+import { MAX_WAITING_HEAP_BYTES } from "./heap_budget.ts";
 
 /** The maximum number of delayed events. Above it, the waiting ends and they are emitted. */
 const MAX_DELAYED_EVENTS = 10_000;
-/** The maximum size of the delayed frames, which take several times as much memory when decoded. */
+/** The maximum size of the delayed frames. */
 const MAX_DELAYED_BYTES = 16_777_216;
 
 /** A connection with responses whose requests may still arrive. */
@@ -78,6 +79,7 @@ export class Timeline {
   #isOverdue(since: CaptureTime | undefined): boolean {
     const events = this.#events;
     return events.length > MAX_DELAYED_EVENTS || events.bytes > MAX_DELAYED_BYTES ||
+      events.heapBytes > MAX_WAITING_HEAP_BYTES ||
       (elapsedMsIfKnown(since, this.#now) ?? 0) > this.#maxWaitMs;
   }
 }

@@ -261,7 +261,7 @@ export class TrackedConnection {
   }
 
   #createDetector(): ProtocolDetector {
-    return new ProtocolDetector(this.#context.registry, this.#context.limits.frameBytes);
+    return new ProtocolDetector(this.#context.registry, this.#context.limits);
   }
 
   #getRole(direction: Direction | Side): "client" | "server" {

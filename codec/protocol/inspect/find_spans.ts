@@ -36,7 +36,8 @@ export function findFieldSpans(spans: readonly Span[], path: readonly string[]):
   });
 }
 
-function startsWithFields(path: Path, fields: readonly string[]): boolean {
+/** Returns whether a path starts with these field names, ignoring its array indexes. */
+export function startsWithFields(path: Path, fields: readonly string[]): boolean {
   let matched = 0;
   for (const key of path) {
     if (matched === fields.length) break;

@@ -18,11 +18,14 @@ export class SpanList {
   omitted = 0;
   readonly #part: Span["part"];
   readonly #maxSpans: number;
+  readonly #onSpan: ((span: Span) => void) | undefined;
+  #count = 0;
 
-  /** Creates an empty list. */
-  constructor(part: Span["part"], maxSpans: number) {
+  /** Creates an empty list. With `onSpan`, it passes the spans on instead of keeping them. */
+  constructor(part: Span["part"], maxSpans: number, onSpan?: (span: Span) => void) {
     this.#part = part;
     this.#maxSpans = maxSpans;
+    this.#onSpan = onSpan;
   }
 
   /** Whether further spans are only counted. A maximum of NaN behaves like 0. */
@@ -30,19 +33,22 @@ export class SpanList {
     return !(this.spans.length < this.#maxSpans);
   }
 
-  /** Adds an empty span at `start`. The caller sets its end later. */
+  /** Adds a span. If it has children, the caller sets its end and its value later. */
   add(
     start: number,
+    end: number,
     path: Path,
     type: Span["type"],
     role: Span["role"],
-    parent?: SpanEntry,
+    parent: SpanEntry | undefined,
+    value?: Span["value"],
   ): SpanEntry {
-    const index = this.spans.length;
     const part = this.#part;
-    const span = { start, end: start, path, type, role, part, parent: parent?.index ?? -1 };
+    const span: DraftSpan = { start, end, path, type, role, part, parent: parent?.index ?? -1 };
+    if (value !== undefined) span.value = value;
     if (this.isFull) this.omitted++;
+    else if (this.#onSpan) this.#onSpan(span);
     else this.spans.push(span);
-    return { span, index };
+    return { span, index: this.#count++ };
   }
 }

@@ -1,7 +1,7 @@
 import { DecodeError } from "../wire/errors.ts";
 import type { DecodeOptions } from "../wire/reader.ts";
 import { describeKind, isBytes } from "../wire/writer.ts";
-import { buildPartialMessage } from "./partial.ts";
+import { PartialMessage } from "./partial.ts";
 import type { Span } from "./span.ts";
 import { SpanList } from "./span_list.ts";
 import { TracingReader } from "./tracing_reader.ts";
@@ -23,6 +23,13 @@ export interface TraceOptions extends Omit<DecodeOptions, "reader" | "headerRead
    * array is still decoded. The default is 0. Frames derive it from their size prefix.
    */
   readonly missing?: number | undefined;
+  /**
+   * Receives the spans instead of the result. They take 20 times the memory of the message, so code
+   * that reads hostile input must not keep them. A span with children has no end or value yet.
+   *
+   * @internal
+   */
+  readonly onSpan?: (span: Span) => void;
 }
 
 /**
@@ -89,8 +96,8 @@ export class Tracer {
 
   /** Creates a tracing reader for `bytes`, which must be a view of the input. */
   readonly createReader = (bytes: Uint8Array, options: DecodeOptions): TracingReader => {
-    const { maxSpans = DEFAULT_MAX_SPANS } = this.#options;
-    const list = new SpanList(this.#part, maxSpans);
+    const { maxSpans = DEFAULT_MAX_SPANS, onSpan } = this.#options;
+    const list = new SpanList(this.#part, maxSpans, onSpan);
     const base = bytes.byteOffset - this.#input.byteOffset;
     const reader = new TracingReader(bytes, options, this.#name, list, base, this.#missing);
     this.#readers.push(reader);
@@ -104,7 +111,9 @@ export class Tracer {
     if (error) reader?.closeOpenSpans();
     const { spans = [], omitted = 0 } = reader?.list ?? {};
     if (!error) return { spans, omitted, message: value };
-    const partial = buildPartialMessage(spans, this.#input);
+    const builder = new PartialMessage(this.#input);
+    for (const span of spans) builder.add(span);
+    const partial = builder.finish();
     // The decoder's second pass does not know about missing bytes, so prefer the reader's error.
     const failure = this.#missing > 0 ? reader?.failure : undefined;
     return { spans, omitted, error: failure ?? error, ...partial && { partial } };

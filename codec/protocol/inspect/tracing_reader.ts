@@ -270,8 +270,8 @@ export class TracingReader extends Reader {
   ): OpenField {
     const tag = this.#pendingTag;
     const from = this.#base + (tag?.start ?? start);
-    const entry = this.list.add(from, path, type, "field", this.#current);
-    const open = { ...entry, contents, awaitsEntry: false, unknownCount: 0 };
+    const { span, index } = this.list.add(from, from, path, type, "field", this.#current);
+    const open = { span, index, contents, awaitsEntry: false, unknownCount: 0 };
     this.#openFields.push(open);
     if (tag) this.#recordTag(tag);
     return open;
@@ -290,9 +290,7 @@ export class TracingReader extends Reader {
     value?: Span["value"],
     path: Path = this.#current.span.path,
   ): void {
-    const { span } = this.list.add(this.#base + start, path, type, role, this.#current);
-    span.end = this.#base + end;
-    if (value !== undefined) span.value = value;
+    this.list.add(this.#base + start, this.#base + end, path, type, role, this.#current, value);
     this.#tracedEnd = end;
   }
 

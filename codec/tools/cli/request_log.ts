@@ -5,6 +5,7 @@ import {
 } from "../../analysis/connection_table.ts";
 import { type FrameEvent, getClientSoftware } from "../../analysis/event_fields.ts";
 import type { CaptureEvent } from "../../capture/event.ts";
+import { getHeapBytes, MAX_WAITING_HEAP_BYTES } from "../../capture/kafka/heap_budget.ts";
 import { findShape } from "../../protocol/catalog/shapes.ts";
 import { formatRequestLog } from "../../analysis/request_log.ts";
 
@@ -34,6 +35,7 @@ export class RequestLog {
   readonly #connections = new ConnectionTable();
   readonly #unpaired = new Map<number, UnpairedFrame>();
   #unpairedBytes = 0;
+  #heapBytes = 0;
 
   /**
    * Returns the lines that an event completes. A pair is printed if either frame matches the
@@ -48,7 +50,9 @@ export class RequestLog {
     const software = getClientSoftware(event);
     if (software) connection.software = software;
     if (event.pairedWith === undefined) {
-      return this.#buffer({ frame: event, matchesFilter, connection });
+      // The log shows no records, and they may have been decompressed for the filter.
+      const frame = event.kind === "message" && event.records ? { ...event, records: [] } : event;
+      return this.#buffer({ frame, matchesFilter, connection });
     }
     const other = this.#remove(event.pairedWith);
     return matchesFilter || other?.matchesFilter ? formatLine(connection, event, other?.frame) : [];
@@ -65,8 +69,12 @@ export class RequestLog {
     entry.connection.unpaired ??= new Set();
     entry.connection.unpaired.add(id);
     this.#unpairedBytes += range.length;
+    this.#heapBytes += getHeapBytes(entry.frame);
     const lines: string[] = [];
-    while (this.#unpaired.size > MAX_UNPAIRED_FRAMES || this.#unpairedBytes > MAX_UNPAIRED_BYTES) {
+    while (
+      this.#unpaired.size > MAX_UNPAIRED_FRAMES || this.#unpairedBytes > MAX_UNPAIRED_BYTES ||
+      this.#heapBytes > MAX_WAITING_HEAP_BYTES
+    ) {
       const [oldest] = this.#unpaired.keys();
       lines.push(...this.#evict(oldest!));
     }
@@ -79,6 +87,7 @@ export class RequestLog {
     this.#unpaired.delete(id);
     entry.connection.unpaired!.delete(id);
     this.#unpairedBytes -= entry.frame.range.length;
+    this.#heapBytes -= getHeapBytes(entry.frame);
     return entry;
   }
 

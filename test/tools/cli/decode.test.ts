@@ -1,6 +1,9 @@
 import { describe, expect, it } from "vitest";
+import { createCapture } from "../../capture/support/events.ts";
 import { utf8 } from "../../support/bytes.ts";
+import { range } from "../../support/lists.ts";
 import { readRepoFile } from "../../support/read_file.ts";
+import { request, response } from "./frames.ts";
 import { readExample, readRecording, runCli, splitLines } from "./run_cli.ts";
 
 async function decodeExample(...args: string[]): Promise<string[]> {
@@ -150,6 +153,19 @@ describe("kafka-wire decode --request-log", () => {
     expect(unanswered.map(({ requestHeader }) => requestHeader.requestApiKey)).toContain(193);
     expect(unanswered.filter(({ totalTimeMs }) => totalTimeMs === undefined).length)
       .toBeGreaterThan(5);
+  });
+
+  it("stops waiting for the oldest response when the decoded requests take 64 MiB [slow]", async () => {
+    // Each request has 1 MB, and takes 25 MB of the decoding budget.
+    const data = new Uint8Array(0);
+    const unknownTaggedFields = range(300_000).map((i) => ({ tag: 10 + i, data }));
+    const requests = [1, 2, 3].map((id) => request(3, 12, id, { unknownTaggedFields }));
+    const [first, ...others] = [1, 2, 3].map((id) => response(3, 12, id, {}));
+    const responses = [data, data, first!, ...others];
+    const a = createCapture({ requests, responses, segmentBytes: 60_000 });
+    const { out } = await runCli(["decode", "--request-log", "--filter", "response", "a"], { a });
+    expect(splitLines(out).map((line) => "request" in JSON.parse(line)))
+      .toEqual([false, true, true]);
   });
 });
 

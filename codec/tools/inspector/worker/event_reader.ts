@@ -25,6 +25,8 @@ import { decompressors, readBytes, type Source } from "./source.ts";
 export interface DecodedFrame {
   readonly event: FrameEvent;
   readonly bytes: Uint8Array;
+  /** The limits under which it was decoded. */
+  readonly limits: CaptureOptions["limits"];
 }
 
 /** A decoded batch of a log segment. Its bytes are redacted unless redaction is off. */
@@ -98,7 +100,7 @@ export class EventReader {
     const event = frame.kind === "message"
       ? await openBatches(frame, registry, this.#options)
       : frame;
-    return { event, bytes: event.rawBytes ?? new Uint8Array(0) };
+    return { event, bytes: event.rawBytes ?? new Uint8Array(0), limits: this.#options.limits };
   }
 
   /** Decodes the batch of a row. Returns `undefined` if its bytes are not available. */

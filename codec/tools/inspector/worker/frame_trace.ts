@@ -31,7 +31,7 @@ export function buildSpanTree(
     ? undefined
     : registry.api(event.apiKey)?.[event.direction];
   const isTraceable = codec && event.masked !== "body";
-  const trace = isTraceable ? traceWithCodec(codec, event, bytes) : undefined;
+  const trace = isTraceable ? traceWithCodec(codec, frame) : undefined;
   const spans = trace?.spans ?? traceUnknownFrame(event, bytes);
   const notices: Notice[] = [];
   if (trace?.omitted) {
@@ -41,11 +41,11 @@ export function buildSpanTree(
   return { spanTree: new SpanTree(frame, spans, codec?.name, topics), notices };
 }
 
-function traceWithCodec(codec: MessageCodec, event: FrameEvent, bytes: Uint8Array) {
+function traceWithCodec(codec: MessageCodec, { event, bytes, limits }: DecodedFrame) {
   const { minVersion, maxVersion, flexibleFrom, decode, encode } = codec;
   const name = codec.name.replace(/(?:Request|Response)$/, "");
   const api = { name, key: codec.apiKey!, minVersion, maxVersion, flexibleFrom };
-  const options = { maxSpans: MAX_SPANS, allowTrailingBytes: true };
+  const options = { maxSpans: MAX_SPANS, allowTrailingBytes: true, limits };
   if (event.direction === "response") {
     const version = event.requestedVersion ?? event.version ?? 0;
     const clientApi = { ...api, encodeRequest: encode, decodeResponse: decode };
