@@ -51,19 +51,40 @@ function isStruct(value: unknown): boolean {
 }
 
 /**
- * Removes the unknown tagged fields that contain a broker's host, and returns whether there were any.
- * Kafka has added addresses in tagged fields before (KIP-951), and clients work without them.
+ * The most work for searching one response, in bytes of tagged fields times hosts. Far more would
+ * block the proxy for seconds. With far less, a large cluster would lose a vendor's harmless fields.
+ */
+const MAX_SEARCH_COST = 100_000_000;
+/** Starting a search takes about as long as searching this many bytes. */
+const SEARCH_OVERHEAD = 16;
+/**
+ * No schema has ten tagged fields in a struct. The encoder copies and sorts them each time that its
+ * buffer grows, which takes seconds and 400 MiB for a million.
+ */
+const MAX_TAGS_PER_STRUCT = 1_000;
+
+/**
+ * Removes the unknown tagged fields that contain a broker's host, or that there is no time to search,
+ * and returns whether there were any. Kafka has added addresses in tagged fields before (KIP-951),
+ * and clients work without them.
  */
 export function removeUnknownAddresses(
   { unknown }: AddressFields,
   brokers: readonly Endpoint[],
 ): boolean {
+  if (unknown.length === 0) return false;
+  const hosts = [...new Set(brokers.map(({ host }) => host))].filter((host) => host !== "");
+  const minLength = Math.min(...hosts.map(({ length }) => length));
   const decoder = new TextDecoder();
+  let cost = 0;
   let hasChanged = false;
   for (const struct of unknown) {
-    const kept = struct.unknownTaggedFields.filter(({ data }) => {
+    const kept = struct.unknownTaggedFields.slice(0, MAX_TAGS_PER_STRUCT).filter(({ data }) => {
+      if (data.length < minLength) return true;
+      cost += (SEARCH_OVERHEAD + data.length) * hosts.length;
+      if (cost > MAX_SEARCH_COST) return false;
       const text = decoder.decode(data);
-      return !brokers.some(({ host }) => host !== "" && text.includes(host));
+      return !hosts.some((host) => text.includes(host));
     });
     hasChanged ||= kept.length < struct.unknownTaggedFields.length;
     struct.unknownTaggedFields = kept;

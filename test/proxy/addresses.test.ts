@@ -4,7 +4,9 @@ import { describe, expect, it } from "vitest";
 import type { StructShape } from "../../codec/protocol/json/mod.ts";
 import { shapes } from "../../codec/protocol/catalog/shapes.ts";
 import { messages } from "../../codec/protocol/catalog/registry.ts";
-import { findAddressFields } from "../../codec/proxy/addresses.ts";
+import { findAddressFields, removeUnknownAddresses } from "../../codec/proxy/addresses.ts";
+import { utf8 } from "../support/bytes.ts";
+import { range } from "../support/lists.ts";
 import { getMessageVersion, type Plan, type PlannedField } from "../support/plan.ts";
 
 /** The paths of all structs that have a host and a port. */
@@ -187,5 +189,21 @@ describe("findAddressFields", () => {
   it("ignores the placeholder in an error response, but not an empty host with a port", () => {
     const count = (port: number) => findAddressFields({ nodeId: -1, host: "", port }).known.length;
     expect([-1, 0, 9092].map(count)).toEqual([0, 0, 1]);
+  });
+});
+
+describe("removeUnknownAddresses", () => {
+  it("removes the fields that it has no time to search, unless they are too short for a host", () => {
+    const brokers = range(400).map((i) => ({ host: `broker-${i}.internal`, port: 9092 }));
+    const texts = ["at broker-7.internal", "x".repeat(100), "x".repeat(300_000), "short"];
+    const message = { unknownTaggedFields: texts.map((text, tag) => ({ tag, data: utf8(text) })) };
+    expect(removeUnknownAddresses(findAddressFields(message), brokers)).toBe(true);
+    expect(message.unknownTaggedFields.map(({ tag }) => tag)).toEqual([1, 3]);
+  });
+
+  it("keeps at most 1,000 fields of a struct", () => {
+    const message = { unknownTaggedFields: range(1_001).map((tag) => ({ tag, data: utf8("") })) };
+    expect(removeUnknownAddresses(findAddressFields(message), [])).toBe(true);
+    expect(message.unknownTaggedFields.length).toBe(1_000);
   });
 });
