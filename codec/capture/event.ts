@@ -383,11 +383,13 @@ export interface TcpConnectionEvent extends ConnectionEventBase {
   /**
    * More about the state.
    *
-   * - `open`: a PROXY protocol header, such as `proxy-v2 203.0.113.7:4711`.
+   * - `open` and `midstream`: a proxy's preamble. That of SOCKS or HTTP CONNECT has the broker's
+   *   address, as in `socks5 kafka-1:9092`. A PROXY protocol header has the client's, as in
+   *   `proxy-v2 203.0.113.7:4711`.
    * - `closed` and `reset`: the cause, such as `fin by client`, `idle` or `end of capture`.
    * - `refused` and `unanswered`: the evidence, such as `ICMP port unreachable`.
-   * - `tls`: the contents of `tls` in words, and any PROXY protocol header.
-   * - `not-kafka`: the protocol, such as `http` or `unknown`.
+   * - `tls`: the contents of `tls` in words, and any preamble.
+   * - `not-kafka`: the protocol, such as `http` or `unknown`, or a preamble that has failed.
    */
   readonly detail?: string;
   /** For the state `not-kafka`, the protocol. */
@@ -398,7 +400,7 @@ export interface TcpConnectionEvent extends ConnectionEventBase {
   readonly encryptedBytes?: number;
   /** What to do about a TLS connection that is not decrypted. It depends only on `tls.reason`. */
   readonly advice?: string;
-  /** The location of the PROXY protocol header, if there is one. */
+  /** The location of the client's part of a preamble, if there is one. */
   readonly range?: ByteRange;
 }
 

@@ -34,8 +34,8 @@ interface ConversationStart {
   readonly endpoints: Readonly<Record<"client" | "server", TcpEndpoint | undefined>>;
   /** Whether the first captured bytes may be in the middle of a frame. */
   readonly midstream: boolean;
-  /** The length of the PROXY protocol header that precedes the first request, or 0. */
-  readonly proxyHeaderBytes: number;
+  /** The length of the preamble that precedes the first frame of each direction, or 0. */
+  readonly startOffsets: Readonly<Record<Direction, number>>;
 }
 
 /** A response that was captured before its request, or without it. */
@@ -92,7 +92,7 @@ export class Conversation {
         budget,
         maxSearchBytes: limits.pendingBytes,
         midstream: start.midstream,
-        startOffset: direction === "request" ? start.proxyHeaderBytes : 0,
+        startOffset: start.startOffsets[direction],
         onPart: (part, seq) => this.#handlePart(direction, part, seq),
       });
     this.#splitters = {

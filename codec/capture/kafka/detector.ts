@@ -10,7 +10,7 @@ import type { Side } from "../packet.ts";
 import { HandshakeType } from "../tls/handshake.ts";
 import { ContentType, readRecordLength, RECORD_HEADER_BYTES } from "../tls/record.ts";
 import { decodeBody } from "./body.ts";
-import type { Chunk } from "./chunk.ts";
+import { type Chunk, skipBytes } from "./chunk.ts";
 import {
   classifyRequest,
   CLIENT_ID_START,
@@ -26,17 +26,16 @@ import {
   SIZE_BYTES,
 } from "./header.ts";
 import { findKnownApi } from "./known_apis.ts";
-import { identifyOtherProtocol, readProxyHeader } from "./other_protocols.ts";
+import { identifyOtherProtocol } from "./other_protocols.ts";
+import { readPreamble } from "./preamble.ts";
 import { GSSAPI_TOKEN_TAG } from "./sasl_tokens.ts";
 
 export interface KafkaDetection {
   readonly kind: "kafka";
   readonly client: Side;
-  /** The PROXY protocol header that precedes the first request. */
-  readonly proxy?: { readonly detail: string; readonly length: number };
 }
 
-export interface TlsDetection extends Pick<KafkaDetection, "proxy"> {
+export interface TlsDetection {
   readonly kind: "tls";
   /** `undefined` if the content does not show which side is the client. */
   readonly client: Side | undefined;
@@ -47,6 +46,13 @@ type Detection = KafkaDetection | TlsDetection | {
   readonly protocol: "http" | "ssh" | "unknown";
   readonly detail: string;
 };
+
+/** A preamble that has been skipped. */
+export interface SkippedPreamble {
+  readonly detail: string;
+  /** The bytes that each side has sent of it. */
+  readonly lengths: readonly [number, number];
+}
 
 /** How strongly an address suggests a broker. */
 export const BrokerHint = {
@@ -97,9 +103,11 @@ const Score = {
 
 /** Buffers the start of a connection until its protocol is known. */
 export class ProtocolDetector {
-  /** Everything received so far, in order, for replaying after the decision. */
+  /** Everything received so far, in order. */
   readonly received: (readonly [side: Side, chunk: Chunk, seq: number])[] = [];
-  readonly #prefixes = [new StreamPrefix(), new StreamPrefix()] as const;
+  /** Once a preamble has been skipped, these start after it. */
+  #prefixes = [new StreamPrefix(), new StreamPrefix()] as const;
+  #preamble: SkippedPreamble | undefined;
   /** How far `#containsRequest` has got, and the starts of the requests that it has found. */
   readonly #walk = { at: 0, frames: 0, requests: [] as Uint8Array[] };
   readonly #registry: Registry;
@@ -116,6 +124,23 @@ export class ProtocolDetector {
     return this.#bytes;
   }
 
+  get preamble(): SkippedPreamble | undefined {
+    return this.#preamble;
+  }
+
+  /** Yields what has been received after the preamble. */
+  *replay(): Generator<readonly [side: Side, chunk: Chunk, seq: number]> {
+    const remaining = [...this.#preamble?.lengths ?? [0, 0]];
+    for (const [side, chunk, seq] of this.received) {
+      if (remaining[side]! <= 0) yield [side, chunk, seq];
+      else if (chunk.bytes) {
+        const count = remaining[side]!;
+        remaining[side] = count - chunk.length;
+        if (count < chunk.length) yield [side, skipBytes(chunk, count), seq];
+      }
+    }
+  }
+
   push(side: Side, chunk: Chunk, seq: number): void {
     this.received.push([side, chunk, seq]);
     this.#prefixes[side].push(chunk);
@@ -125,16 +150,25 @@ export class ProtocolDetector {
   /** Returns the protocol, or `undefined` if more bytes are needed or none have been received. */
   detect(hints: DetectionHints, atEnd: boolean): Detection | undefined {
     if (this.#bytes === 0) return undefined;
+    const { opener } = hints;
+    const mustDecide = atEnd || hints.isOverBudget || this.received.length > MAX_CHUNKS ||
+      this.#bytes > (opener === undefined ? MAX_MIDSTREAM_BYTES : MAX_PREFIX_BYTES);
+    const unfinished = this.#preamble ? undefined : this.#skipPreamble(opener, mustDecide);
+    if (unfinished && !mustDecide) return undefined;
     const [first, second] = this.#prefixes.map(({ bytes }) => identifyOtherProtocol(bytes));
+    // Without the SYN, the bytes may only resemble a preamble.
+    if (unfinished && opener !== undefined) {
+      // "http" would suggest a client on the wrong port, which is not so if a proxy has refused it.
+      const isWrongPort = (opener === 0 ? first : second) === "http" && first !== second;
+      const protocol = isWrongPort ? "http" : "unknown";
+      return { kind: "other", protocol, detail: `${unfinished}, not established` };
+    }
     const other = first ?? second;
     if (other && (first && second || isConclusive(first ? 0 : 1, hints))) {
       return { kind: "other", protocol: other, detail: other };
     }
     const tls = hints.isDecrypted ? undefined : this.#detectTls();
     if (tls) return tls;
-    const { opener } = hints;
-    const mustDecide = atEnd || hints.isOverBudget || this.received.length > MAX_CHUNKS ||
-      this.#bytes > (opener === undefined ? MAX_MIDSTREAM_BYTES : MAX_PREFIX_BYTES);
     const detection = opener === undefined
       ? this.#detectMidstream(hints, mustDecide)
       : this.#detectFromStart(opener, hints, mustDecide);
@@ -145,6 +179,32 @@ export class ProtocolDetector {
     const hasHoles = this.#prefixes.some(({ hasHole }) => hasHole);
     const detail = hasHoles ? "unknown, incompletely captured" : "unknown";
     return { kind: "other", protocol: "unknown", detail };
+  }
+
+  /** Skips a preamble if it is complete. Returns its description if it is incomplete or refused. */
+  #skipPreamble(opener: Side | undefined, mustDecide: boolean): string | undefined {
+    let unfinished: string | undefined;
+    for (const client of opener === undefined ? [0, 1] as const : [opener]) {
+      const sent = this.#prefixes[client].bytes;
+      const reply = this.#prefixes[opposite(client)].bytes;
+      const preamble = readPreamble(sent, reply);
+      unfinished ??= preamble?.detail;
+      if (preamble?.clientBytes === undefined) continue;
+      const { detail, clientBytes } = preamble;
+      // In a capture of one direction, the client's next bytes show that the proxy has accepted.
+      const isOneWay = mustDecide && client === opener && reply.length === 0 &&
+        sent.length > clientBytes;
+      const serverBytes = isOneWay ? 0 : preamble.serverBytes;
+      if (serverBytes === undefined) continue;
+      this.#preamble = {
+        detail,
+        lengths: client === 0 ? [clientBytes, serverBytes] : [serverBytes, clientBytes],
+      };
+      this.#prefixes = [new StreamPrefix(), new StreamPrefix()];
+      for (const [side, chunk] of this.replay()) this.#prefixes[side].push(chunk);
+      return undefined;
+    }
+    return unfinished;
   }
 
   /**
@@ -171,10 +231,7 @@ export class ProtocolDetector {
   #detectTls(): TlsDetection | undefined {
     for (const side of [0, 1] as const) {
       const { bytes } = this.#prefixes[side];
-      const header = readProxyHeader(bytes);
-      const start = header?.length ?? 0;
-      if (readRecordLength(bytes, start) === undefined) continue;
-      if (header) return { kind: "tls", client: side, proxy: { ...header, length: start } };
+      if (readRecordLength(bytes, 0) === undefined) continue;
       // A TLS listener responds to a plaintext request with an alert.
       const peer = this.#classify(this.#prefixes[opposite(side)].bytes);
       if (bytes[0] === ContentType.ALERT && peer === "known") return undefined;
@@ -198,15 +255,10 @@ export class ProtocolDetector {
   ): Detection | undefined {
     const { bytes } = this.#prefixes[client];
     if (bytes.length === 0) return mustDecide ? this.#detectResponses(hints, client) : undefined;
-    const header = readProxyHeader(bytes);
-    if (header && header.length === undefined) return undefined;
-    const length = header?.length ?? 0;
-    const requests = bytes.subarray(length);
     const server = opposite(client);
-    const isKafka = this.#startsWithRequest(requests, server, hints, mustDecide) ||
-      this.#containsRequest(requests, server);
-    if (!isKafka) return undefined;
-    return { kind: "kafka", client, ...(header && { proxy: { detail: header.detail, length } }) };
+    const isKafka = this.#startsWithRequest(bytes, server, hints, mustDecide) ||
+      this.#containsRequest(bytes, server);
+    return isKafka ? { kind: "kafka", client } : undefined;
   }
 
   #startsWithRequest(

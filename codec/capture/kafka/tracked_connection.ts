@@ -15,11 +15,16 @@ import type {
 import { elapsedMsIfKnown } from "../time.ts";
 import { describeTls, findTlsAdvice } from "../tls/description.ts";
 import { TlsSession } from "../tls/session.ts";
-import { type Chunk, skipBytes } from "./chunk.ts";
+import type { Chunk } from "./chunk.ts";
 import { describeAttempt, describeClose } from "./connection_texts.ts";
 import type { CaptureContext } from "./context.ts";
 import { Conversation } from "./conversation.ts";
-import { type KafkaDetection, ProtocolDetector, type TlsDetection } from "./detector.ts";
+import {
+  type KafkaDetection,
+  ProtocolDetector,
+  type SkippedPreamble,
+  type TlsDetection,
+} from "./detector.ts";
 import type { Barrier, Draft } from "./event_queue.ts";
 
 /** Indexed by side. */
@@ -174,7 +179,7 @@ export class TrackedConnection {
     }, atEnd);
     if (!detection) return;
 
-    const { received } = detector;
+    const { received, preamble } = detector;
     const [, { t }, firstSeq] = received[0]!;
     // The event of a TLS connection keeps its position until the handshake has ended.
     if (detection.kind !== "tls") events.barriers.delete(this.#barrier!);
@@ -190,21 +195,19 @@ export class TrackedConnection {
       return;
     }
     const target = detection.kind === "tls"
-      ? this.#startTls(detection)
-      : this.#startConversation(detection, firstSeq, t);
-    let proxyBytes = detection.proxy?.length ?? 0;
-    for (const [side, chunk, seq] of received) {
+      ? this.#startTls(detection, preamble)
+      : this.#startConversation(detection, firstSeq, t, preamble);
+    for (const [side, chunk, seq] of detector.replay()) {
       const isClient = side === this.#clientSide;
-      const skipped = isClient ? Math.min(proxyBytes, chunk.length) : 0;
-      proxyBytes -= skipped;
-      if (skipped === chunk.length) continue;
-      const rest = skipped === 0 ? chunk : skipBytes(chunk, skipped);
-      if (target instanceof TlsSession) target.push(isClient ? "client" : "server", rest, seq);
-      else target.push(isClient ? "request" : "response", rest, seq);
+      if (target instanceof TlsSession) target.push(isClient ? "client" : "server", chunk, seq);
+      else target.push(isClient ? "request" : "response", chunk, seq);
     }
   }
 
-  #startTls({ client = this.#guessClientSide(), proxy }: TlsDetection): TlsSession {
+  #startTls(
+    { client = this.#guessClientSide() }: TlsDetection,
+    preamble: SkippedPreamble | undefined,
+  ): TlsSession {
     const { options: { storePlaintext }, events, budget, keys, timeline } = this.#context;
     const sides = { client, server: client === 0 ? 1 : 0 } as const;
     this.#receiver = "none";
@@ -217,7 +220,7 @@ export class TrackedConnection {
         if (tls.decrypted) this.#receiver = this.#createDetector();
         const advice = findTlsAdvice(tls);
         const event = this.#createEvent("tls", t);
-        event.detail = describeTls(tls) + (proxy ? `, ${proxy.detail}` : "");
+        event.detail = describeTls(tls) + (preamble ? `, ${preamble.detail}` : "");
         event.tls = tls;
         if (advice) event.advice = advice;
         events.add({ seq, event });
@@ -237,25 +240,27 @@ export class TrackedConnection {
   }
 
   #startConversation(
-    { client, proxy }: KafkaDetection,
+    { client }: KafkaDetection,
     seq: number,
     t: CaptureTime | undefined,
+    preamble?: SkippedPreamble,
   ): Conversation {
     const sides = this.#start.endpoints;
     const endpoints = { client: sides[client], server: sides[1 - client] };
-    const length = proxy?.length ?? 0;
+    const lengths = preamble?.lengths ?? [0, 0];
+    const startOffsets = { request: lengths[client], response: lengths[1 - client]! };
     this.#context.brokers.addServer(endpoints.server);
     this.#clientSide = client;
     if (!this.#tls) {
       const event = this.#createOpenEvent(t);
-      if (proxy) {
-        event.detail = proxy.detail;
-        event.range = { stream: 0, length, missing: 0, file: [] };
+      if (preamble) {
+        event.detail = preamble.detail;
+        event.range = { stream: 0, length: startOffsets.request, missing: 0, file: [] };
       }
       this.#context.events.add({ seq, event });
     }
     const midstream = this.#start.midstream && !this.#tls;
-    const start = { endpoints, midstream, proxyHeaderBytes: length };
+    const start = { endpoints, midstream, startOffsets };
     this.#receiver = new Conversation(this.#context, this.#number, start);
     return this.#receiver;
   }

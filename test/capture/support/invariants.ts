@@ -110,7 +110,7 @@ export function findOrderViolations(events: readonly CaptureEvent[]): string[] {
     if (i > 0 && event.id <= events[i - 1]!.id) problems.push(`event ${event.id}: id`);
     const range = findOwnRange(event);
     if (!range || !("connection" in event)) continue;
-    const direction = "direction" in event ? event.direction : "request"; // Only a PROXY header has no direction.
+    const direction = "direction" in event ? event.direction : "request"; // Only a preamble has no direction.
     const stream = `${event.connection} ${direction}`;
     if (range.stream < (ends.get(stream) ?? 0)) {
       problems.push(`event ${event.id}: stream ${stream}`);

@@ -148,6 +148,19 @@ describe("A decrypted connection", () => {
     }
   });
 
+  it("may start with HTTP CONNECT", async () => {
+    const { requests, responses } = createHeartbeats(1);
+    const capture = createCapture({
+      requests: [ascii("CONNECT kafka-1:9093 HTTP/1.1\r\n\r\n"), ...requests],
+      responses: [ascii("HTTP/1.1 200 OK\r\n\r\n"), ...responses],
+    });
+    const events = await decodeAll(capture, SYNTHETIC);
+    expect((events[0] as { detail: string }).detail).toMatch(
+      /decrypted, http-connect kafka-1:9093$/,
+    );
+    expect(selectMessages(events).length).toBe(2);
+  });
+
   it("may have a ClientHello that spans records", async () => {
     const { requests: [hello, ...requests], responses } = createHeartbeats(1);
     const records = [...hello!.subarray(5)].map((byte) => [22, 3, 1, 0, 1, byte]);
