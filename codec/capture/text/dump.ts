@@ -28,6 +28,10 @@ const MAX_REPEATED_BYTES = 16_777_216;
 
 /** Parses a text that consists of one or more dumps. Each becomes a chunk. */
 export function readDump(lines: readonly Line[]): ParsedText {
+  // An offset has at least four digits. Without one, there is no need to examine every line.
+  if (!lines.some(({ text }) => /[\da-f]{4}/i.test(text))) {
+    throw new FormatMismatch("expected a hex dump", 1);
+  }
   const notes = new Notes();
   const body: Line[] = [];
   const headings: string[] = [];

@@ -5,7 +5,7 @@
 // that strictly, and skips the rest with a note. Without either, every line must consist of numbers,
 // perhaps after a label.
 
-import { ELISION, EXPECTED_ALL_BYTES, pushNumbers } from "./numbers.ts";
+import { pushNumbers } from "./numbers.ts";
 import {
   blank,
   ByteList,
@@ -15,98 +15,53 @@ import {
   Notes,
   type ParsedText,
   skipCommentLine,
+  type Span,
   WORD,
 } from "./parser.ts";
-import { BYTE_ESCAPE, pushString } from "./strings.ts";
+import { BYTE_ESCAPE, CHARACTER, pushString } from "./strings.ts";
+import { scanSyntax } from "./syntax.ts";
 
-/** A part of the joined lines, without its quotes or brackets. */
-interface Span {
-  readonly start: number;
-  readonly end: number;
-}
-
-/** A list, or one or more strings that are concatenated. */
-interface Literal {
+/** The contents of a list, or of one or more strings that are concatenated. */
+interface Literal extends Span {
   readonly kind: "list" | "hex" | "escapes";
   readonly parts: readonly Span[];
 }
 
-// The prefix of a log line can contain "#12", a URL, ";" and "--". So the last two start a comment
-// only after a number.
-const COMMENT =
-  /\/\*[^]*?(?:\*\/|$)|(?:#(?!\d)|(?<![:\w])\/\/|(?:;(?=.)|\s--(?!-))(?<=(?<![\w.])[\da-fA-F]{1,64},?\s{0,64}(?:;|--))).*/;
-/** Casts, the suffixes of Rust and Kotlin, and the indexes that PHP and `JSON.stringify` print. */
-const DECORATION =
-  /\((?:byte|char|unsigned char|uint8_t)\)|(?<=[\da-fA-F])(?:_?[ui]8\b| as [ui]8\b|\.toByte\(\))|(?:\[\d+\]|\b\d+) =>|"\d+":|'(?=0x\w\w?')|(?<='0x\w\w?)'/;
-/** A string ends at a quote that is not escaped, or at a line break that is not. */
-const STRING = /(?<![\w\\&])[bB]?(?<quote>["'`])[^]*?(?:(?<!\\)(?:\\\\)*(?:\k<quote>|\n)|$)/;
-/** Some programs escape bytes without adding quotes. */
-const UNQUOTED_STRING = /(?<![^\n])\\[x0].*/;
-const TOKEN = new RegExp(
-  `(?<comment>${COMMENT.source})|(?<decoration>${DECORATION.source})|${STRING.source}|${UNQUOTED_STRING.source}`,
-  "g",
-);
-/** What may stand between strings that are concatenated. */
-const CONCATENATION = /^["'`]?[\s+.\\<>]*[bB]?["'`]?$/;
-const HEX_STRING = /^(?=(?:[\s:]?[\da-f]{2}){4})[\s\da-f:]*$/i;
-
-const VALUE = /(?:-?(?:0x)?[\da-f]+\b|b?'(?:[^'\\]|\\.\w{0,3})')/.source;
-const NEXT_VALUE = `[\\s,]+(?:${VALUE}|"[^"\\\\\n]*")`;
-/**
- * Other brackets contain numbers too, such as those of a log's prefix or of `read(3, "…", 4, 0)`. So
- * a list starts with two numbers, and has four values unless it ends the text.
- */
-const LIST_START = new RegExp(
-  `(?:[[{(]|<<|<(?:Buffer)?)(?=\\s*${VALUE}[\\s,]+${VALUE}` +
-    `(?:(?:${NEXT_VALUE}){2}|(?:${NEXT_VALUE})?[\\]})>][\\])>;\\s]*$))`,
-  "gi",
-);
-const LIST_END = /'(?:[^'\\]|\\.\w{0,3})'|"[^"\\\n]*"|(?<bracket>[\]})>])/g;
-
-/** The text up to ": " or "= ", if it is followed by nothing or by more than a small number. */
-const LABEL = /^.*(?<!len|length|size|count)[:=](?=\s*$|\s.{8})/i;
-/** The text before a long last word of digits, unless it ends with what could be bytes too. */
-const TEXT_BEFORE_DIGITS = /^.*(?:[:=]|[g-z=:]\w{0,20}\W?\s)(?=[\da-f]{16,}\s*$)/i;
-/** A time of day would otherwise be read as three bytes. */
-const TIME = /^\s*\d\d:\d\d:\d\d(?:\.\d+)?\s(?=\w+(?:\s|$))/;
-
-const EXPECTED_ONE_LITERAL = "there is more than one sequence of bytes. Decode one at a time";
-
-/** What must not be skipped, because it shows that the literal is not all of the bytes. */
-const SIGNS_OF_MORE_BYTES: readonly (readonly [sign: RegExp, problem: string])[] = [
-  [ELISION, EXPECTED_ALL_BYTES],
-  [/ [+*]\s|["'\]][+*]|\.repeat\(/, "some bytes are computed here. Print the result instead"],
-  [/(?:\b[\da-f]{2}[ :]){8}|\b0000[\da-f]{12}|[\da-f]{33}/i, EXPECTED_ONE_LITERAL],
-];
+/** How programs abbreviate their output. "sending..." is prose, and `[...]byte` is a type of Go. */
+const ELISION = /(?<![g-z.])(?:\.{3}(?!\]\w)|…)|<repeats /i;
 
 /** Parses a list of numbers, a string with escapes, or plain numbers, with other text around them. */
 export function readLiteral(lines: readonly Line[]): ParsedText {
   const notes = new Notes();
   const source = new JoinedLines(lines.filter((line) => !skipCommentLine(line, notes)), notes);
-  const { text, strings } = removeComments(source);
-  const literals = findLiterals(source, text, strings);
+  const { text, strings } = scanSyntax(source);
+  const byteStrings = findByteStrings(text, strings);
+  // In a string of bytes, dots and brackets are data.
+  const outside = blankSpans(text, byteStrings);
+  if (ELISION.test(outside)) {
+    const problem = "the program left out some bytes here. Print all of them, " +
+      "for example in hexadecimal";
+    throw source.mismatch(problem, outside.search(ELISION));
+  }
+  const literals = byteStrings.concat(findList(source, outside) ?? [])
+    .sort((a, b) => a.start - b.start);
+
   const list = new ByteList();
   let format = "a string with escapes";
   let context: string;
   if (literals.length === 0) {
-    const labels: string[] = [];
-    const numbers = text.replace(/.+/g, (line, index) => {
-      const prefix = WORD.test(line) ? LABEL.exec(line) ?? TEXT_BEFORE_DIGITS.exec(line) : null;
-      const [label] = prefix ?? TIME.exec(line) ?? [];
-      if (label === undefined) return line;
-      labels.push(label);
-      source.note("skipped the text before the bytes", index);
-      return blank(label) + line.slice(label.length);
-    });
-    format = pushNumbers(list, source, { text: removeQuotes(numbers), start: 0 });
-    context = labels.join("\n");
+    const labels = findLabels(text);
+    for (const { start } of labels) source.note("skipped the text before the bytes", start);
+    context = labels.map(({ start, end }) => text.slice(start, end)).join("\n");
+    format = pushNumbers(list, source, { text: removeQuotes(blankSpans(text, labels)), start: 0 });
   } else {
-    context = checkContext(source, text, literals);
-    for (const { kind, parts } of literals) {
-      for (const { start, end } of parts) {
-        if (kind === "escapes") pushString(list, source, start, end);
-        else format = pushNumbers(list, source, { text: text.slice(start, end), start, kind });
-      }
+    context = blankSpans(text, literals);
+    checkContext(source, context, literals);
+  }
+  for (const { kind, parts } of literals) {
+    for (const { start, end } of parts) {
+      if (kind === "escapes") pushString(list, source, start, end);
+      else format = pushNumbers(list, source, { text: text.slice(start, end), start, kind });
     }
   }
   return {
@@ -116,82 +71,118 @@ export function readLiteral(lines: readonly Line[]): ParsedText {
   };
 }
 
-/** Blanks comments and decorations. It finds the strings too, because they may contain either. */
-function removeComments(source: JoinedLines): { text: string; strings: Span[] } {
-  const strings: Span[] = [];
-  const text = source.text.replace(TOKEN, (token, comment, decoration, quote, index) => {
-    if (comment) source.note("skipped a comment", index);
-    if (comment || decoration) return token.replace(/.+/g, blank);
-    const start = index + (quote ? token.indexOf(quote) + 1 : 0);
-    const end = index + token.length - (quote ? 1 : 0);
-    if (!quote || end >= start && token.endsWith(quote) && !/(?<!\\)\\(?:\\\\)*.$/.test(token)) {
-      strings.push({ start, end });
-    } else if (BYTE_ESCAPE.test(token)) throw source.mismatch("the string does not end", index);
-    return token;
-  });
-  return { text, strings };
-}
+/** What stands between the contents of two concatenated strings, such as `" + "` or `' b'`. */
+const CONCATENATION = /^["'`]?[\s+\\]*[bB]?["'`]?$/;
+/** At least four bytes in hexadecimal. A shorter string could be a word or a number. */
+const HEX_STRING = /^(?=(?:[\s:]?[\da-f]{2}){4})[\s\da-f:]*$/i;
 
-/** Returns the lists and the strings that contain bytes, in the order of the text. */
-function findLiterals(source: JoinedLines, text: string, strings: readonly Span[]): Literal[] {
+/** Joins concatenated strings, and returns those that have escapes or consist of hexadecimal. */
+function findByteStrings(text: string, strings: readonly Span[]): Literal[] {
   const groups: Span[][] = [];
   for (const [i, string] of strings.entries()) {
-    const gap = i > 0 ? text.slice(strings[i - 1]!.end, string.start) : undefined;
-    if (gap && CONCATENATION.test(gap) && !ELISION.test(gap)) groups.at(-1)!.push(string);
+    const continues = i > 0 && CONCATENATION.test(text.slice(strings[i - 1]!.end, string.start));
+    if (continues) groups.at(-1)!.push(string);
     else groups.push([string]);
   }
-  const literals: Literal[] = [];
-  for (const parts of groups) {
+  return groups.flatMap((parts): Literal[] => {
     const contents = parts.map(({ start, end }) => text.slice(start, end)).join("");
-    if (BYTE_ESCAPE.test(contents)) literals.push({ kind: "escapes", parts });
-    else if (HEX_STRING.test(contents)) literals.push({ kind: "hex", parts });
-  }
+    const literal = { start: parts[0]!.start, end: parts.at(-1)!.end, parts };
+    if (BYTE_ESCAPE.test(contents)) return [{ ...literal, kind: "escapes" }];
+    return HEX_STRING.test(contents) ? [{ ...literal, kind: "hex" }] : [];
+  });
+}
 
-  // A string of bytes can look like a list in places, and a list can contain strings.
-  const outside = blankLiterals(text, literals.filter(({ parts }) => !isCharacter(text, parts)));
-  const [first, second] = outside.matchAll(LIST_START);
-  if (!first) return literals;
+const VALUE = `(?:-?(?:0x)?[\\da-f]+|${CHARACTER.source})`;
+// Other brackets contain numbers too, as in a log's `replicas=[1, 2, 3]`. So a list must have a
+// fourth value, or else be the last thing in the text.
+const LONG_LIST = `(?:${VALUE}[\\s,]+){3}[\\w'-]`;
+const SHORT_LIST = `(?:${VALUE}[\\s,]+){1,2}${VALUE}[\\s,]*[\\]})>][\\])>;\\s]*$`;
+/** Node prints hexadecimal after `<Buffer` or `<`. Erlang's decimal after `<<` is not supported. */
+const LIST_START = new RegExp(
+  `(?:[[{(]|(?<!<)<(?:Buffer)?)(?=\\s*(?:${LONG_LIST}|${SHORT_LIST}))`,
+  "gi",
+);
+/** A closing bracket. Characters are matched too, so that `']'` does not end a list. */
+const LIST_END = new RegExp(`${CHARACTER.source}|(?<bracket>[\\]})>])`, "g");
+
+const EXPECTED_ONE_LITERAL = "there is more than one sequence of bytes. Decode one at a time";
+
+/** Returns the list of bytes in a text, if there is one. */
+function findList(source: JoinedLines, text: string): Literal | undefined {
+  const [first, second] = text.matchAll(LIST_START);
+  if (!first) return undefined;
+  if (second) throw source.mismatch(EXPECTED_ONE_LITERAL, second.index);
   const start = first.index + first[0].length;
-  const closing = [...text.slice(start).matchAll(LIST_END)].find(({ groups }) => groups!.bracket);
-  if (!closing) throw source.mismatch("the list does not end", first.index);
-  const end = start + closing.index;
-  if (second && second.index > end) throw source.mismatch(EXPECTED_ONE_LITERAL, second.index);
-  const others = literals.filter(({ parts }) => parts[0]!.start < start || parts[0]!.start > end);
-  // Node prints hexadecimal between "<" and ">", and Erlang decimal between "<<" and ">>".
-  others.push({ kind: /^<(?!<)/.test(first[0]) ? "hex" : "list", parts: [{ start, end }] });
-  return others.sort((a, b) => a.parts[0]!.start - b.parts[0]!.start);
+  for (const { index, groups } of text.slice(start).matchAll(LIST_END)) {
+    if (!groups!["bracket"]) continue;
+    const contents = { start, end: start + index };
+    return { ...contents, kind: first[0].startsWith("<") ? "hex" : "list", parts: [contents] };
+  }
+  throw source.mismatch("the list does not end", first.index);
 }
 
-function isCharacter(text: string, [part]: readonly Span[]): boolean {
-  return text[part!.end] === "'" && /^\\.\w{0,3}$/.test(text.slice(part!.start, part!.end));
-}
+/** What must not be skipped, because it shows that the literal is not all of the bytes. */
+const SIGNS_OF_MORE_BYTES: readonly (readonly [sign: RegExp, problem: string])[] = [
+  // An operator, as in `b"\x00\x04" + topic`, `b"\x00"*8` or PHP's `"\x00" . $topic`.
+  [
+    / (?:[+*.]|<>)\s|["'\])][+*]|\.repeat\(/,
+    "some bytes are computed here. Print the result instead",
+  ],
+  // Bytes that are all printable, so they have no escapes: `b"shop"`, or a buffer in strace.
+  [/(?:\bb|iov_base=|\(\d+, )["'][^\s"']/, EXPECTED_ONE_LITERAL],
+  // Hexadecimal that is no ID: eight pairs, a size prefix with more digits, or more than a UUID.
+  [/(?:\b[\da-f]{2}[ :]){8}|\b0000[\da-f]{12}|[\da-f]{33}/i, EXPECTED_ONE_LITERAL],
+];
 
-/** Returns the text around the literals, after checking that skipping it loses no bytes. */
-function checkContext(source: JoinedLines, text: string, literals: readonly Literal[]): string {
-  const context = blankLiterals(text, literals);
+/** Checks that skipping the text around the literals loses no bytes, and adds notes about it. */
+function checkContext(source: JoinedLines, context: string, literals: readonly Literal[]): void {
   for (const [sign, problem] of SIGNS_OF_MORE_BYTES) {
     if (sign.test(context)) throw source.mismatch(problem, context.search(sign));
   }
-  if (literals.length > 1) {
-    const second = literals[1]!.parts[0]!.start;
+  const second = literals[1];
+  if (second) {
     // strace prints a string for each write. Other literals may be the numbers and IDs of a log.
     if (literals.some(({ kind }) => kind !== "escapes")) {
-      throw source.mismatch(EXPECTED_ONE_LITERAL, second);
+      throw source.mismatch(EXPECTED_ONE_LITERAL, second.start);
     }
-    source.note("joined several strings, although they are not concatenated", second);
+    source.note("joined several strings, although they are not concatenated", second.start);
   }
   const gdbString = context.search(/^\$\d+ = "/m);
   if (gdbString >= 0) source.note("gdb omits an array's last byte if it is 0. Use p/x", gdbString);
+  // Punctuation, and a single letter such as the prefix `b`, need no note.
   for (const { index } of context.matchAll(/(?:\d|\w\w).*/g)) {
     source.note("skipped the text around the bytes", index);
   }
-  return context;
 }
 
-function blankLiterals(text: string, literals: readonly Literal[]): string {
+/** What may precede plain numbers on their line. The first pattern that matches is used. */
+const LABELS: readonly RegExp[] = [
+  // Up to the last ": " or "= ", unless a small number follows, as in "code: 35" or "size: 12 00 …".
+  /^.*(?<!len|length|size|count)(?:(?::| =)(?=\s*$)|[:=](?=\s.{8}))/i,
+  // Up to a last word of 16 or more digits, which must follow ":", "=" or a word that is no number.
+  /^.*(?:[:=]|[g-z=:]\w{0,20}\W?\s)(?=[\da-f]{16,}\s*$)/i,
+];
+/** A time of day, which would otherwise be read as three bytes. */
+const TIME = /^\s*\d\d:\d\d:\d\d(?:\.\d+)?\s(?=\w+(?:\s|$))/;
+/** A line that starts with bytes has no label, which would hide them. */
+const STARTS_WITH_BYTES = /^\s*(?:0x)?(?:[\da-f]{2}|[\da-f]{4}|[\da-f]{8})\s/i;
+
+/** Returns the labels and the prefixes of log lines in a text that has no literal. */
+function findLabels(text: string): Span[] {
+  const labels: Span[] = [];
+  for (const { 0: line, index } of text.matchAll(/.+/g)) {
+    const mayHaveLabel = WORD.test(line) && !STARTS_WITH_BYTES.test(line);
+    const pattern = mayHaveLabel && LABELS.find((label) => label.test(line)) || TIME;
+    const label = pattern.exec(line)?.[0];
+    if (label) labels.push({ start: index, end: index + label.length });
+  }
+  return labels;
+}
+
+/** Replaces spans, which must be in order, with spaces. */
+function blankSpans(text: string, spans: readonly Span[]): string {
   let result = "";
-  for (const { parts } of literals) {
-    const [start, end] = [parts[0]!.start, parts.at(-1)!.end];
+  for (const { start, end } of spans) {
     result += text.slice(result.length, start) + " ".repeat(end - start);
   }
   return result + text.slice(result.length);

@@ -10,6 +10,12 @@ export interface Line {
   readonly text: string;
 }
 
+/** A range of indexes in a text. */
+export interface Span {
+  readonly start: number;
+  readonly end: number;
+}
+
 /** Bytes that appear together in a text, such as one packet or one segment of a followed stream. */
 export interface TextChunk {
   /** The sender, or 0 if the format has no directions. */

@@ -23,6 +23,8 @@ const HOSTILE_INPUTS: Readonly<Record<string, readonly [prefix: string, unit: st
   "concatenated strings": ["", '"\\0"\n'],
   "open strings": ["", " 'a \"b"],
   "open comments": ["", "/* "],
+  "dashes": ["g", " --"],
+  "quotes in a list": ["[0, 0, ", "'"],
   "semicolons": ["", "0 ;\n"],
   "labels": ["", "size: a=0000000000000000 "],
   "headings": ["", "word\n"],

@@ -53,19 +53,18 @@ describe("readText with a literal", () => {
     expectBytes([
       ["byte[] b = {(byte) 0x80, -1, // [1, 2, 3, 4]\n 'a', /* it's */ 0x7f};", "80ff617f"],
       [raw`req := [...]byte{0x00, 00, ']', '\'', '\x00', '#', 12,}`, "00005d2700230c"],
-      ["let a: [u8; 5] = [0u8, 0x1f_u8, 0xffu8, b'a', 3 as u8];", "001fff6103"],
-      ["byteArrayOf(0, 1, 0xff.toByte(), 4)", "0001ff04"],
-      ['<<0,4,"shop",0>>', "000473686f7000"],
+      ["let a: [u8; 5] = [0u8, 0x1f_u8, 0xffu8, b'a', 3];", "001fff6103"],
+      ["new byte[] { 0x00, /* 2 bytes:\n 1 # */ 0x0E }", "000e"],
     ]);
   });
   it("reads strings in source code", () => {
     expectBytes([
       ['const A: &\'static [u8] = b"\\x00\\\n    \\x0e";', "000e"],
       ['char a[] = "\\x00\\3" /* length */\n  "abc";', "0003616263"],
-      [raw`$frame = "\x00\x01" . "a";`, "000161"],
       ['"\\x00\\x00" \\\n"\\x00\\x0e"', "0000000e"],
       ['String hex = "0000000e" +\n  "0012";', "0000000e0012"],
       ['Buffer.from("0000000e", "hex")', "0000000e"],
+      [raw`"\0\\x\0001"`, "005c780031"],
       [raw`b'\x00$ a'`, "00242061"],
       ['"\\x00\u00a0"', "00c2a0"],
     ]);
@@ -77,6 +76,7 @@ describe("readText with a literal", () => {
       "12:00:01.123 [main] DEBUG a.Face -- [0, 0, 0, 14]",
       "12:30:45 00 00 00 0e",
       "request #12 to tcp://a replicas=[1, 2, 3] data=[0 0 0 14]",
+      "replicas=[ 1, 2, 3 ] data: 00 00 00 0e",
       raw`recvfrom(3, "\0\0\0\16", 4, 0, NULL, NULL) = 4`,
       '{"ts":1700000000,"data":"[0 0 0 14]"}',
       "2027/01/01 17:05:01 00000000  00 00 00 0e  |....|",
@@ -107,6 +107,7 @@ describe("readText with a literal", () => {
       [raw`b'\x00...\x01'`, "002e2e2e01", "may stand for more bytes"],
       [raw`$1 = "\000\016"`, "000e", "gdb omits"],
       ['write(3, "\\0", 1)\nwrite(3, "\\1", 1)', "0001", "joined several strings"],
+      ["00 0e ffffff80", "000effffff80", "may be one negative byte"],
       ["0000 2c00", "00002c00", "big-endian"],
       ["Uint8Array(5) [ 0, 0, 0, 14 ]", "0000000e", "has 4 bytes, but states another length"],
       ["x hexdump (5 bytes):\n00000000: 00 0e  ..", "000e", "states another length"],
@@ -134,6 +135,24 @@ describe("readText with a literal", () => {
       ["a=[1, 2, 3, 4] b=0000000e00120003", "column 18: there is more than one sequence"],
       ["0x7ffe10:\t0x00\t0x01\n0x7ffe18:\t0x00", "line 2, column 1: the offset does not continue"],
     ]);
+  });
+  it("rejects a text of which it would read only some of the bytes", () => {
+    expectProblems([
+      [raw`[b"\x00\x04", b"shop"]`, "more than one sequence"],
+      [raw`writev(3, [{iov_base="\0\4", iov_len=2}, {iov_base="shop"}], 2)`, "more than one"],
+      ['write(3, "\\0\\4", 2)\nwrite(3, "shop", 4)', "line 2, column 6: there is more than one"],
+      ["bytes([0, 0, 0, 4])+topic", "some bytes are computed"],
+      [raw`$frame = "\x00\x01" . "a";`, "some bytes are computed"],
+      ["0012 0003 client id: 73686f70", "expected two hexadecimal digits"],
+    ]);
+  });
+  it("rejects the lists of Erlang, Kotlin and PHP", () => {
+    const texts = [
+      "<<0,0,0,14>>",
+      "byteArrayOf(0, 0, 0, 0xff.toByte())",
+      "(\n[1] => 0\n[2] => 14\n)",
+    ];
+    expectProblems(texts.map((text) => [text, "expected"]));
   });
   it("never quotes the text in an error or a note", async () => {
     for (const [, sample] of await readSamples("whole.txt")) {

@@ -64,6 +64,11 @@ describe("readText with hexadecimal", () => {
       "Lines 2 to 7: skipped a comment (6 times)",
     ]);
   });
+  it("accepts every comment marker after any numbers", () => {
+    const texts = ["0014;", "0014 #1 size", "0x0014 ; size", "0x00 0x14 -- size", "00:14: ; size"];
+    expect(texts.map((text) => describeText(text)[1])).toEqual(texts.map(() => "0: 0014"));
+    expect(describeText(`${toHex(REQUEST)} ; a request`)[1]).toBe("0: request");
+  });
   it("treats # directly after digits as a comment", () => {
     expect(describeText("0014# length")[1]).toBe("0: 0014");
   });
