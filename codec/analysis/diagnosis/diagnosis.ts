@@ -170,7 +170,8 @@ export class Diagnosis {
           ? []
           : { ...result, subject, reason: result.reason ?? reason };
       }
-      return this.#isDoubtful(result) ? { ...concludeOrDoubt("", LOSS_REASON), name } : [];
+      // A rule without a check has nothing to leave open.
+      return name && this.#isDoubtful(result) ? { ...concludeOrDoubt("", LOSS_REASON), name } : [];
     });
     const absent = new Set(
       this.#rules.flatMap(({ check }) => names.has(check!) ? [] : check ?? []),
