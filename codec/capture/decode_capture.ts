@@ -7,7 +7,7 @@ import { labelFile, readPackets } from "./files/read_packets.ts";
 import { KafkaTracker } from "./kafka/kafka_tracker.ts";
 import { fromSegmentEvent, openBatches } from "./kafka/record_sets.ts";
 import { captureLimits, type CaptureOptions } from "./options.ts";
-import type { Mutable } from "./packet.ts";
+import type { Mutable, Side } from "./packet.ts";
 import { PacketTracker } from "./packet_tracker.ts";
 import { detectCommonKind, isKindEvident, peekBytes, readTextFile, SNIFF_BYTES } from "./source.ts";
 import { interleaveStreams } from "./stream_pair.ts";
@@ -90,22 +90,30 @@ export function decodeStreams(
 /** The number of events to collect before yielding them. */
 const EVENTS_PER_BATCH = 256;
 
-/** An event of this many bytes is yielded at once, which bounds the size of the collected events. */
-const LARGE_EVENT_BYTES = 32_768;
+/**
+ * An event of this many bytes is yielded at once. Decoded, it can take 32 times as much, so the
+ * collected events stay within 64 MiB.
+ */
+const LARGE_EVENT_BYTES = 8_192;
 
-function isLarge(event: CaptureEvent | undefined): boolean {
-  if (event?.kind === "batch") return event.codec !== "none" || event.size > LARGE_EVENT_BYTES;
-  return event !== undefined && "range" in event && (event.range?.length ?? 0) > LARGE_EVENT_BYTES;
+/** The tracker decodes all frames in the bytes of one call at once, so they must fit its budget. */
+const MAX_PUSHED_BYTES = 1_048_576;
+
+/** Collects an event, and returns whether the collected events should be yielded now. */
+function addEvent(events: CaptureEvent[], event: CaptureEvent): boolean {
+  if (events.push(event) >= EVENTS_PER_BATCH) return true;
+  if (event.kind === "batch") return event.codec !== "none" || event.size > LARGE_EVENT_BYTES;
+  return "range" in event && (event.range?.length ?? 0) > LARGE_EVENT_BYTES;
 }
 
 function* splitIntoBatches(events: Iterable<CaptureEvent>): Generator<CaptureEvent[]> {
   const batch: CaptureEvent[] = [];
-  for (const event of events) if (batch.push(event) >= EVENTS_PER_BATCH) yield batch.splice(0);
+  for (const event of events) if (addEvent(batch, event)) yield batch.splice(0);
   yield batch;
 }
 
 /** Feeds one source to a tracker, with one method for each kind of source. */
-class SourceDecoder {
+export class SourceDecoder {
   readonly #registry: Registry;
   readonly #options: CaptureOptions;
   readonly #tracker: KafkaTracker;
@@ -172,15 +180,21 @@ class SourceDecoder {
         case "packets":
           return yield* this.#decodePackets(chunks);
         case "log":
-          return yield* this.#decodeLogs(chunks);
+          return yield* this.decodeLogs(chunks);
         case "text":
           return yield* this.decodeText(await readTextFile(chunks[0]!));
         case "stream":
-          for await (const chunk of chunks[0]!) yield this.#tracker.pushWholeInput(0, chunk);
+          for await (const chunk of chunks[0]!) yield* this.#pushInParts(0, chunk);
           yield this.#tracker.end();
       }
     } finally {
       await Promise.all(files.map(({ all }) => all.return!()));
+    }
+  }
+
+  *#pushInParts(side: Side, bytes: Uint8Array): Generator<readonly CaptureEvent[]> {
+    for (let at = 0; at < bytes.length; at += MAX_PUSHED_BYTES) {
+      yield this.#tracker.pushWholeInput(side, bytes.subarray(at, at + MAX_PUSHED_BYTES));
     }
   }
 
@@ -189,15 +203,15 @@ class SourceDecoder {
     for await (const items of readPackets(files, this.#options)) {
       const events: CaptureEvent[] = [];
       for (const item of items) {
-        for (const event of packets.push(item)) events.push(event);
-        if (events.length >= EVENTS_PER_BATCH || isLarge(events.at(-1))) yield events.splice(0);
+        for (const event of packets.push(item)) if (addEvent(events, event)) yield events.splice(0);
       }
       yield events;
     }
     yield* splitIntoBatches(packets.end());
   }
 
-  async *#decodeLogs(files: readonly AsyncIterable<Uint8Array>[]): EventBatches {
+  /** @param lastId The `id` of the event before the first one. */
+  async *decodeLogs(files: readonly ByteSource[], lastId = 0): EventBatches {
     const registry = this.#registry;
     const { decompressors, topic } = this.#options;
     const { messageRecords: elements, decompressedBytes, frameBytes, budget } = captureLimits(
@@ -217,7 +231,6 @@ class SourceDecoder {
       ...(topic !== undefined && { topic }),
     };
     const events: CaptureEvent[] = [];
-    let lastId = 0;
     for (const [index, chunks] of files.entries()) {
       const idOffset = lastId;
       const label = labelFile(index, files.length, this.#options);
@@ -231,9 +244,7 @@ class SourceDecoder {
         if (event.kind === "warning" && label) event.text = `${label}: ${event.text}`;
         const converted = fromSegmentEvent(event, registry, this.#options);
         this.#tracker.notify(converted);
-        if (events.push(converted) >= EVENTS_PER_BATCH || isLarge(converted)) {
-          yield events.splice(0);
-        }
+        if (addEvent(events, converted)) yield events.splice(0);
       }
       yield events.splice(0); // The next file may be unreadable.
     }
@@ -244,7 +255,7 @@ class SourceDecoder {
     const { format, chunks, linkType, notes } = readText(text);
     yield tracker.warn({ code: "text", text: [`Read the text as ${format}`, ...notes].join(". ") });
     if (linkType === undefined) {
-      for (const { side, bytes } of chunks) yield tracker.pushWholeInput(side, bytes);
+      for (const { side, bytes } of chunks) yield* this.#pushInParts(side, bytes);
       return yield tracker.end();
     }
     const packets = new PacketTracker(tracker, this.#options);

@@ -132,6 +132,22 @@ export interface FrameEventBase extends ConnectionEventBase {
   readonly masked?: "text" | "body";
   /** The frame with its size prefix, if `keepRaw` selects it. Masked bytes are replaced by `*`. */
   readonly rawBytes?: Uint8Array;
+  /**
+   * Set if the event is a reading of `identifyBytes`. Its offsets and `rawBytes` are then those of
+   * the identified bytes, which may lack a size prefix or a header.
+   *
+   * @internal
+   */
+  readonly reading?: {
+    /** The name of the message, such as `MetadataResponse`. */
+    readonly name: string;
+    /** The versions that read the bytes alike, in ascending order. */
+    readonly versions: readonly number[];
+    /** The offset of the header, which is 0 without a size prefix. */
+    readonly headerStart: number;
+    /** What the sender has done wrong, if this reading is right and its body decodes. */
+    readonly mistakes: readonly string[];
+  };
 }
 
 /** What a request was about. */

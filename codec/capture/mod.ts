@@ -13,6 +13,9 @@ export { openBatches } from "./kafka/record_sets.ts";
 export { KeyLog } from "./tls/key_log.ts";
 export type { TlsCrypto } from "../platform/tls_crypto.ts";
 
+// Identify bytes
+export { identifyBytes, type IdentifyOptions, type Reading } from "./identify/identify_bytes.ts";
+
 // Work with the events of a capture
 export type {
   ByteRange,

@@ -32,7 +32,7 @@ type SourceKind = "packets" | "log" | "text" | "stream";
  *
  * @throws {DecodeError} If the format is not recognised.
  */
-function detectSourceKind(first: Uint8Array, registry?: Registry): SourceKind {
+export function detectSourceKind(first: Uint8Array, registry?: Registry): SourceKind {
   // Unsupported file formats also go to the packet reader, which reports them by name.
   if (detectCaptureFormat(first).format !== undefined) return "packets";
   const request = classifyRequest(first, MAX_FRAME_BYTES, registry);

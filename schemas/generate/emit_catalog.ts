@@ -156,9 +156,16 @@ ${lists.flat().join("\n")}
 export function emitFieldLocations(specs: readonly MessageSpec[]): string {
   const fields = specs.flatMap((spec) =>
     listFields(spec).map(({ field, path }) => ({
+      spec,
       field,
       location: `message: "${spec.name}", path: ${formatPath(path)}`,
     }))
+  );
+  // Today's Kafka accepts the tag of a proposed field in any version, because it does not know it.
+  const lateTags = fields.flatMap(({ spec, field: { tag, taggedVersions, overlay }, location }) =>
+    tag !== null && overlay === "" && taggedVersions.lowest > spec.flexibleVersions.lowest
+      ? `{ ${location}, tag: ${tag}, from: ${taggedVersions.lowest} }`
+      : []
   );
   const select = (test: (field: FieldSpec) => boolean) =>
     formatArray(fields.filter(({ field }) => test(field)).map(({ location }) => `{ ${location} }`));
@@ -179,7 +186,18 @@ export const recordFields: readonly FieldLocation[] = ${
 /** The fields that hold a topic ID. */
 export const topicIdFields: readonly FieldLocation[] = ${
     select(({ name, type }) => name === "TopicId" && type.kind === "uuid")
-  };`);
+  };
+
+/** A tagged field that the first flexible version of its message does not have. */
+export interface LateTag extends FieldLocation {
+  /** The field's tag. */
+  readonly tag: number;
+  /** The first version that has the field. Kafka rejects the tag in earlier versions. */
+  readonly from: number;
+}
+
+/** The tagged fields that were added to a message in a later version. */
+export const lateTags: readonly LateTag[] = ${formatArray(lateTags)};`);
 }
 
 /** Emits `frame/apis.ts`. An API without a row in `apiKeys` is assumed to keep all its versions. */

@@ -1,5 +1,6 @@
 // The fields and keywords of the filter language, and the functions that read them from an event.
 
+import { isMalformed } from "../../capture/defects.ts";
 import type { CaptureEvent, Direction, FrameFlag } from "../../capture/event.ts";
 import { formatEndpoint } from "../../capture/format.ts";
 import type { CaptureTime, TcpEndpoint } from "../../capture/packet.ts";
@@ -8,7 +9,6 @@ import { findErrorCode } from "../../protocol/catalog/error_codes.ts";
 import { messages } from "../../protocol/catalog/registry.ts";
 import { CONTROL_RECORD_TYPES } from "../../protocol/records/control_record.ts";
 import type { KnownConnection } from "../connection_table.ts";
-import { findDefects } from "../defects.ts";
 import {
   findErrorCodes,
   findGroups,
@@ -94,7 +94,7 @@ export const filterKeywords: readonly string[] = [KINDS, DIRECTIONS, FLAGS, STAT
 /** Returns whether an event matches one of the {@linkcode filterKeywords}. */
 export function hasKeyword(event: CaptureEvent, keyword: string): boolean {
   return event.kind === keyword ||
-    (keyword === "malformed" && findDefects(event).length > 0) ||
+    (keyword === "malformed" && isMalformed(event)) ||
     ("flags" in event && event.flags.includes(keyword as FrameFlag)) ||
     ("direction" in event && event.direction === keyword) ||
     ("state" in event && event.state === keyword) ||

@@ -90,7 +90,7 @@ export function explainEmptyCapture(
     lines.push(
       `To decrypt a connection, its handshake must be in the capture and its secrets in the key log (${settings.keyLog}).`,
     );
-  } else if (notKafka.some(({ protocol }) => protocol === "unknown")) {
+  } else if (packets > 0 && notKafka.some(({ protocol }) => protocol === "unknown")) {
     lines.push(
       `If this is Kafka traffic, set ${settings.ports} to the broker's port, and capture whole ` +
         "packets (tcpdump -s 0).",

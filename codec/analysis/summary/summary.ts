@@ -1,4 +1,5 @@
 import type { CaptureReading } from "../../capture/decode_capture.ts";
+import { findDefects } from "../../capture/defects.ts";
 import type {
   CaptureEvent,
   GapEvent,
@@ -12,7 +13,6 @@ import { elapsedMs } from "../../capture/time.ts";
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { aString, validateOptions } from "../../protocol/options/validate.ts";
 import type { ResponseError } from "../../protocol/response/find_errors.ts";
-import { findDefects } from "../defects.ts";
 import {
   countFrameRecords,
   expectsResponse,

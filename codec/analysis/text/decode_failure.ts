@@ -1,7 +1,7 @@
+import { describeFailure } from "../../capture/defects.ts";
 import type { DecodeFailure, UndecodableEvent } from "../../capture/event.ts";
 import { formatCount, formatEndpoint, formatNumber } from "../../capture/format.ts";
 import type { KnownConnection } from "../connection_table.ts";
-import { describeFailure } from "../defects.ts";
 import { isStruct, type Struct } from "../event_fields.ts";
 import { dumpAroundOffset } from "./bytes.ts";
 import { buildFieldTree } from "./field_tree.ts";
@@ -27,7 +27,7 @@ export function formatDecodeFailure(
   const location = [
     `at body offset ${formatNumber(failure.offset)} (frame offset ${formatNumber(frameOffset)})`,
     range.missing > 0 && `${formatCount(range.missing, "byte")} not captured`,
-    `sent by the ${role}${endpoint ? ` ${formatEndpoint(endpoint)}` : ""}`,
+    !event.reading && `sent by the ${role}${endpoint ? ` ${formatEndpoint(endpoint)}` : ""}`,
   ].filter(Boolean).join(", ");
   const dump = rawBytes && event.masked !== "body" ? dumpAroundOffset(rawBytes, frameOffset) : [];
   return [

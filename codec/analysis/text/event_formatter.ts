@@ -1,3 +1,4 @@
+import { isMalformed } from "../../capture/defects.ts";
 import type {
   CaptureEvent,
   CaptureStatistics,
@@ -17,7 +18,6 @@ import {
   validateOptions,
 } from "../../protocol/options/validate.ts";
 import { ConnectionTable, type KnownConnection } from "../connection_table.ts";
-import { findDefects } from "../defects.ts";
 import { findErrors, getThrottleTimeMs } from "../event_fields.ts";
 import { formatToken } from "./bytes.ts";
 import { formatFrame } from "./frames.ts";
@@ -235,7 +235,7 @@ function chooseStyle(event: CaptureEvent): number | undefined {
   }
   if (event.kind !== "message" && event.kind !== "sasl") return Style.YELLOW;
   if (event.kind === "message" && event.issues.length > 0) return Style.RED;
-  if (findDefects(event).length > 0) return Style.RED;
+  if (isMalformed(event)) return Style.RED;
   if (getThrottleTimeMs(event) > 0) return Style.YELLOW;
   return event.direction === "request" ? Style.CYAN : undefined;
 }

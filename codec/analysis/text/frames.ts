@@ -1,19 +1,20 @@
 // Formats requests and responses.
 
+import { findDefects } from "../../capture/defects.ts";
 import type { UndecodableEvent } from "../../capture/event.ts";
 import { formatCount, formatNumber } from "../../capture/format.ts";
+import { NO_HEADER } from "../../capture/kafka/header.ts";
 import { findErrorCode } from "../../protocol/catalog/error_codes.ts";
 import { formatPath } from "../../protocol/wire/mod.ts";
 import type { KnownConnection } from "../connection_table.ts";
-import { findDefects, nameCorruptBatch } from "../defects.ts";
 import type { FrameEvent } from "../event_fields.ts";
 import { dumpBytes, ROW_BYTES } from "./bytes.ts";
 import { formatDecodeFailure } from "./decode_failure.ts";
 import { buildFieldTree } from "./field_tree.ts";
 import { DETAIL_INDENT, layOutFields, type TextSettings } from "./layout.ts";
 import { describeContents, describeProblems, prepareMessage } from "./message_text.ts";
-import { formatIssues, formatRecordSet } from "./records.ts";
-import { formatLongString, formatOmitted } from "./strings.ts";
+import { formatIssues, formatRecordSet, nameCorruptBatch } from "./records.ts";
+import { formatLongString, formatOmitted, formatRange } from "./strings.ts";
 
 /** API names are 4 to 37 characters long, so the name and the correlation ID share one column. */
 const API_COLUMN_WIDTH = 28;
@@ -90,10 +91,9 @@ function formatColumns(event: FrameEvent): string {
   const { header, range, direction, latencyMs, requestedVersion } = event;
   const apiKey = event.apiKey ?? header.apiKey;
   const requested = requestedVersion === undefined ? "" : ` (requested v${requestedVersion})`;
-  const api = apiKey === undefined
-    ? "unknown API"
-    : `${event.apiName ?? `API ${apiKey}`} v${event.version ?? header.apiVersion}${requested}`;
-  const correlationId = header.correlationId === undefined ? "" : `#${header.correlationId}`;
+  const api = apiKey === undefined ? "unknown API" : formatApi(event) + requested;
+  const hasId = header.correlationId !== undefined && header.headerVersion !== NO_HEADER;
+  const correlationId = hasId ? `#${header.correlationId}` : "";
   const size = `${formatNumber(range.length)} B`;
 
   let columns = `${api} ${correlationId.padStart(API_COLUMN_WIDTH - 1 - api.length)} ${
@@ -108,6 +108,18 @@ function formatColumns(event: FrameEvent): string {
     columns += `  ${formatNumber(Number(fixed.slice(0, -4)))}${fixed.slice(-4)} ms`;
   }
   return columns;
+}
+
+/** Returns text such as `Metadata v12` or, if a reading fits several versions, `Metadata v11-13`. */
+export function formatApi({ apiName, apiKey, version, header, reading }: FrameEvent): string {
+  const versions = reading ? formatRanges(reading.versions) : version ?? header.apiVersion;
+  return `${apiName ?? `API ${apiKey ?? header.apiKey}`} v${versions}`;
+}
+
+function formatRanges(ascending: readonly number[]): string {
+  const firsts = ascending.filter((n) => !ascending.includes(n - 1));
+  const lasts = ascending.filter((n) => !ascending.includes(n + 1));
+  return firsts.map((first, i) => formatRange(first, lasts[i]!)).join(",");
 }
 
 /**
@@ -125,9 +137,16 @@ export function describeFrame(
   if (flags.length > 0) notes += `[${flags.join(", ")}]  `;
   if (range.missing > 0) notes += `${formatCount(range.missing, "byte")} missing  `;
   if (header.guessed) notes += "header version guessed  ";
-  if (event.kind === "undecodable") notes += `✗ ${describeReason(event)}  `;
-  else {
+  for (const mistake of event.reading?.mistakes ?? []) notes += `✗ ${mistake}  `;
+  if (event.kind === "undecodable") {
+    // The last mistake of a reading already says what is wrong with its header.
+    if (!event.reading || event.reason !== "invalid-header") {
+      notes += `✗ ${describeReason(event)}  `;
+    }
+  } else {
     const { trailingBytes, issues } = event;
+    // A broker ignores these bytes, but whoever is testing an encoder has made a mistake.
+    if (trailingBytes && event.reading) notes += "✗ ";
     if (trailingBytes) notes += `${formatCount(trailingBytes, "byte")} after the last field  `;
     const [defect, ...others] = findDefects(event);
     if (defect) {

@@ -87,7 +87,9 @@ export function prepareMessage(
 ): { message: Struct; context: MessageContext } {
   const { apiName, direction, version, topicNames } = event;
   const suffix = direction === "request" ? "Request" : "Response";
-  const shape = apiName === undefined ? undefined : findShape(apiName + suffix);
+  const shape = apiName === undefined
+    ? undefined
+    : findShape(event.reading?.name ?? apiName + suffix);
   let message = getExpandedBody(event) ?? {};
   if (hasUnknownFeatureLevels(event)) {
     const finalizedFeatures = (message["finalizedFeatures"] as readonly Struct[])

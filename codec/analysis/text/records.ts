@@ -1,5 +1,6 @@
 // Formats record batches and records, both in log segments and inside Produce and Fetch messages.
 
+import type { BatchLocation } from "../../capture/defects.ts";
 import type { LogRecordEvent, MessageEvent, RecordBatch, RecordSet } from "../../capture/event.ts";
 import { formatCount } from "../../capture/format.ts";
 import { formatPath } from "../../protocol/wire/mod.ts";
@@ -126,4 +127,10 @@ export function formatIssues(issues: MessageEvent["issues"], indent: string): st
   );
   const omitted = issues.length - MAX_ISSUES;
   return omitted > 0 ? [...lines, `${indent}… ${formatCount(omitted, "more issue")}`] : lines;
+}
+
+/** Returns text such as `corrupt batch in orders-0 at offset 5`. */
+export function nameCorruptBatch({ topic, partition, offset }: BatchLocation): string {
+  const place = topic ? `${formatName(topic)}-${partition}` : `partition ${partition}`;
+  return `corrupt batch in ${place}${offset === undefined ? "" : ` at offset ${offset}`}`;
 }

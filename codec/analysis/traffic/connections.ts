@@ -1,5 +1,6 @@
 // Turns capture events into servers, connections and exchanges.
 
+import { findDefects } from "../../capture/defects.ts";
 import type { CaptureEvent, TcpConnectionEvent, TlsInfo } from "../../capture/event.ts";
 import { formatEndpoint } from "../../capture/format.ts";
 import { isCommonBrokerPort } from "../../capture/kafka/broker_ports.ts";
@@ -9,7 +10,6 @@ import { ApiKey } from "../../protocol/catalog/constants.ts";
 import type { ApiVersionsResponse } from "../../protocol/messages/api-versions.ts";
 import type { ResponseError } from "../../protocol/response/find_errors.ts";
 import { isFinalState } from "../connection_table.ts";
-import { findDefects } from "../defects.ts";
 import {
   expectsResponse,
   findErrors,

@@ -57,7 +57,7 @@ class BodyReader extends Reader {
 }
 
 /** Like `isBinary` in redaction.ts, but for UTF-8. It skips ordinary text four bytes at a time. */
-function isBinaryUtf8({ bytes, view }: Reader, start: number, end: number): boolean {
+export function isBinaryUtf8({ bytes, view }: Reader, start: number, end: number): boolean {
   let at = start;
   while (at + 4 <= end && isPrintableWord(view.getInt32(at, true))) at += 4;
   for (; at < end; at++) {

@@ -15,6 +15,7 @@ import {
   classifyRequest,
   CLIENT_ID_START,
   findRequestBody,
+  hasClientId,
   readApiKey,
   readApiVersion,
   readClientId,
@@ -486,9 +487,4 @@ function isConclusive(side: Side, { opener, broker }: DetectionHints): boolean {
 
 function opposite(side: Side): Side {
   return side === 0 ? 1 : 0;
-}
-
-/** Returns whether a valid request header has a client ID that is neither null nor empty. */
-function hasClientId(frame: Uint8Array): boolean {
-  return frame[REQUEST_HEADER_END] === 0 && frame[REQUEST_HEADER_END + 1]! > 0;
 }

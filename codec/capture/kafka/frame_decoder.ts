@@ -57,10 +57,12 @@ export interface DecodedFrame {
 }
 
 /** What is known about a frame before its body is decoded. */
-interface FrameInfo {
+export interface FrameInfo {
   readonly direction: Direction;
   readonly header: ApiHeader;
   readonly api: ApiInfo | undefined;
+  /** Defaults to the codec for the header's API key. */
+  readonly codec?: MessageCodec | undefined;
   /** The version to decode. It differs from the header's only in an ApiVersions fallback. */
   readonly version: number;
   readonly bodyStart: number;
@@ -69,6 +71,8 @@ interface FrameInfo {
   readonly fault: HeaderFault | undefined;
   /** For a response, whether it certainly belongs to the request that it was paired with. */
   readonly isPairingCertain?: boolean;
+  /** Whether to mask the body as if it were damaged, even if it decodes exactly. */
+  readonly isDoubtful?: boolean | undefined;
 }
 
 /** A decoded message retains at most this many times the size of its bytes. */
@@ -112,7 +116,7 @@ export class FrameDecoder {
     }
     // The header of an incomplete frame may be incomplete too, which does not make it doubtful.
     if (frame.holeCause && api) delete (header as Mutable<ApiHeader>).guessed;
-    const { event, body } = this.#decodeFrame(frame, {
+    const { event, body } = this.decodeFrame(frame, {
       direction: "request",
       header,
       api,
@@ -166,7 +170,7 @@ export class FrameDecoder {
         : undefined,
       isPairingCertain: pairing === "certain",
     };
-    const decoded = this.#decodeFrame(frame, info);
+    const decoded = this.decodeFrame(frame, info);
     const subject = this.#subjects.take(requestHeader);
     if (subject) (decoded.event as Mutable<FrameDraft>).request = subject;
     return decoded;
@@ -189,9 +193,10 @@ export class FrameDecoder {
       !(decodeBody(codec, body, 0, this.getLimits(frame)) instanceof DecodeError);
   }
 
-  #decodeFrame(frame: Frame, info: FrameInfo): DecodedFrame {
+  /** Decodes a frame as `info` describes it, whatever its own header says. */
+  decodeFrame(frame: Frame, info: FrameInfo): DecodedFrame {
     const { header, version } = info;
-    const codec = this.#findCodec(header.apiKey, info.direction);
+    const codec = info.codec ?? this.#findCodec(header.apiKey, info.direction);
     const isSupported = codec && version >= codec.minVersion && version <= codec.maxVersion;
     if (!isSupported || info.fault && !frame.holeCause) {
       const reason = isSupported ? info.fault! : codec ? "unsupported-version" : "unknown-api";
@@ -227,7 +232,7 @@ export class FrameDecoder {
       missing: frame.range.missing,
       limits,
       fields: message,
-      fit: isExact ? "exact" : "mismatch",
+      fit: isExact && !info.isDoubtful ? "exact" : "mismatch",
       isPlain,
     });
     const event = this.#createMessage(frame, info, trailingBytes);

@@ -23,7 +23,9 @@ export const REQUEST_HEADER_END = 12;
 /** The start of a request's client ID, after its int16 length. */
 export const CLIENT_ID_START = 14;
 
-const FLEXIBLE_REQUEST_HEADER = 2;
+/** The `headerVersion` of a message that was identified without a header. */
+export const NO_HEADER = -1;
+export const FLEXIBLE_REQUEST_HEADER = 2;
 // These bounds allow for future versions of Kafka, but reject most other protocols.
 export const MAX_API_KEY = 999;
 export const MAX_API_VERSION = 255;
@@ -98,6 +100,11 @@ export function classifyRequest(
   return api !== undefined && version <= api.maxVersion ? "known" : "plausible";
 }
 
+/** Returns whether a valid request header has a client ID that is neither null nor empty. */
+export function hasClientId(frame: Uint8Array): boolean {
+  return frame[REQUEST_HEADER_END] === 0 && frame[REQUEST_HEADER_END + 1]! > 0;
+}
+
 /**
  * Reads a request header. An unknown API is assumed to have a flexible header, as all APIs added
  * since KIP-482 do.
@@ -142,13 +149,19 @@ export function readResponseHeader(
 ): { readonly headerVersion: number; readonly bodyStart: number } {
   const api = findKnownApi(apiKey, registry);
   const headerVersion = api ? chooseResponseHeader(api, apiVersion) : 1;
-  const tagsEnd = headerVersion === 0 ? undefined : skipTags(frame, RESPONSE_HEADER_END);
-  return { headerVersion, bodyStart: tagsEnd ?? RESPONSE_HEADER_END };
+  const bodyStart = findResponseBody(frame, headerVersion) ?? RESPONSE_HEADER_END;
+  return { headerVersion, bodyStart };
+}
+
+/** Returns the offset of a response's body, or `undefined` if the header is malformed. */
+export function findResponseBody(frame: Uint8Array, headerVersion: number): number | undefined {
+  if (frame.length < RESPONSE_HEADER_END) return undefined;
+  return headerVersion === 0 ? RESPONSE_HEADER_END : skipTags(frame, RESPONSE_HEADER_END);
 }
 
 /** Returns the offset of a request's body, or `undefined` if the header is malformed. */
 export function findRequestBody(frame: Uint8Array, headerVersion: number): number | undefined {
-  if (headerVersion === 0) return REQUEST_HEADER_END;
+  if (headerVersion === 0 && frame.length >= REQUEST_HEADER_END) return REQUEST_HEADER_END;
   if (frame.length < CLIENT_ID_START) return undefined;
   const length = readInt16(frame, REQUEST_HEADER_END);
   const end = CLIENT_ID_START + Math.max(0, length);

@@ -36,7 +36,8 @@ export class RequestHistory {
 }
 
 const MAX_CANDIDATES = 64;
-const MAX_ERROR_CODE = 999;
+/** Leaves room for future error codes, but not for two bytes of text. */
+export const MAX_ERROR_CODE = 999;
 
 /**
  * Returns the only API and version that decodes the whole frame to plausible values. The groups of

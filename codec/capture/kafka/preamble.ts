@@ -33,7 +33,9 @@ const SOCKS4_GRANTED = 90;
 function readSocks4(client: Uint8Array, server: Uint8Array): Preamble | undefined {
   if (client[0] !== 4 || (client[1] ?? SOCKS_CONNECT) !== SOCKS_CONNECT) return undefined;
   const address = formatIPv4(client, 4);
-  const pattern = address.startsWith("0.0.0.") ? /^.{8}[^\0]*\0([^\0]*)\0/s : /^.{8}[^\0]*\0/s;
+  const isSocks4a = address.startsWith("0.0.0.");
+  // The user ID and the host name each end with a zero byte.
+  const pattern = isSocks4a ? /^.{8}[^\0]*\0([^\0]*)\0/s : /^.{8}[^\0]*\0/s;
   const [request, host = address] = pattern.exec(toText(client)) ?? [];
   if (!request) return { detail: "socks4" };
   const isGranted = server.length >= SOCKS4_FIXED_BYTES && server[1] === SOCKS4_GRANTED;
@@ -74,11 +76,8 @@ function readSocks5(client: Uint8Array, server: Uint8Array): Preamble | undefine
 function readSocks5Address(bytes: Uint8Array, start: number) {
   const type = bytes[start + 3];
   const at = start + 4;
-  const length = type === AddressType.NAME
-    ? 1 + (bytes[at] ?? 0)
-    : type === AddressType.IPV6
-    ? 16
-    : 4;
+  let length = type === AddressType.IPV6 ? 16 : 4;
+  if (type === AddressType.NAME) length = 1 + (bytes[at] ?? 0);
   const end = at + length + 2;
   if (end > bytes.length) return undefined;
   if (type === AddressType.NAME) return { host: toText(bytes.subarray(at + 1, end - 2)), end };

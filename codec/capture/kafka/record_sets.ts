@@ -9,6 +9,7 @@ import {
   type SegmentEvent,
 } from "../../protocol/records/mod.ts";
 import type { FieldIssue } from "../../protocol/records/segment_event.ts";
+import { computeChecksum } from "../../protocol/records/layout.ts";
 import { decompressBatch } from "../../protocol/records/open_batch.ts";
 import { parseBatch } from "../../protocol/records/read_batches.ts";
 import { decodeRecords } from "../../protocol/records/read_records.ts";
@@ -97,10 +98,11 @@ export function readRecordSets(
     if (startsAtBatch && !value.every((byte) => byte === ASTERISK)) {
       try {
         for (const batch of reader) {
-          if (!batch.crcValid) count += ERROR_WEIGHT - 1;
-          if (++count > maxBatches) break;
+          const described = describeBatch(batch, redact, messageName === "ProduceRequest");
+          count += described.issues.length > 0 ? ERROR_WEIGHT : 1;
+          if (count > maxBatches) break;
           if (content === "metadata") topics.addMetadataBatch(batch);
-          batches.push(describeBatch(batch, redact));
+          batches.push(described);
           end += batch.bytes.length;
         }
         // Only a broker may truncate a batch, and only a file may end with zeros.
@@ -154,14 +156,37 @@ function createLimitIssue(path: Path, problem: string): FieldIssue {
   return { path, offset: 0, what: problem, error };
 }
 
-function describeBatch(batch: Batch, redact: boolean): RecordBatch {
+/** Returns the field of a batch's header that is wrong, if any. */
+function checkBatch(
+  batch: Batch,
+  isProduced: boolean,
+): [field: string, problem: string] | undefined {
+  const { magic, crc, count, baseOffset, lastOffset } = batch;
+  if (!batch.crcValid) {
+    const [expected, found] = [computeChecksum(batch.bytes), crc].map((n) => n.toString(16));
+    return [
+      "crc",
+      `expected the ${magic === 2 ? "CRC-32C" : "CRC-32"} 0x${expected}, found 0x${found}`,
+    ];
+  }
+  // Only compaction leaves gaps between offsets, so a broker rejects them from a producer.
+  const delta = Number(lastOffset - baseOffset);
+  if (!isProduced || count === null || delta === count - 1) return undefined;
+  return [
+    "lastOffsetDelta",
+    `expected ${count - 1} for ${formatCount(count, "record")}, found ${delta}`,
+  ];
+}
+
+function describeBatch(batch: Batch, redact: boolean, isProduced: boolean): RecordBatch {
   const { offset, crcValid, bytes, block } = batch;
   const issues: FieldIssue[] = [];
-  if (!crcValid) {
-    const path = ["crc"];
-    const problem = "the checksum does not match the contents of the batch";
+  const wrong = checkBatch(batch, isProduced);
+  if (wrong) {
+    const [field, problem] = wrong;
+    const path = [field];
     const error = new DecodeError({ reason: "corrupt", subject: "batch", path, offset, problem });
-    issues.push({ path, offset, what: error.message, error });
+    issues.push({ path, offset, what: problem, error });
   }
   // The fields are listed because a rest pattern creates objects that take several times the memory.
   const described = {

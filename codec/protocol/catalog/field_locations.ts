@@ -96,3 +96,52 @@ export const topicIdFields: readonly FieldLocation[] = [
   { message: "ShareSnapshotKey", path: ["topicId"] },
   { message: "ShareUpdateKey", path: ["topicId"] },
 ];
+
+/** A tagged field that the first flexible version of its message does not have. */
+export interface LateTag extends FieldLocation {
+  /** The field's tag. */
+  readonly tag: number;
+  /** The first version that has the field. Kafka rejects the tag in earlier versions. */
+  readonly from: number;
+}
+
+/** The tagged fields that were added to a message in a later version. */
+export const lateTags: readonly LateTag[] = [
+  { message: "BrokerHeartbeatRequest", path: ["offlineLogDirs"], tag: 0, from: 1 },
+  { message: "BrokerHeartbeatRequest", path: ["cordonedLogDirs"], tag: 1, from: 2 },
+  { message: "FetchRequest", path: ["replicaState"], tag: 1, from: 15 },
+  {
+    message: "FetchRequest",
+    path: ["topics", "partitions", "replicaDirectoryId"],
+    tag: 0,
+    from: 17,
+  },
+  { message: "FetchRequest", path: ["topics", "partitions", "highWatermark"], tag: 1, from: 18 },
+  { message: "FetchResponse", path: ["nodeEndpoints"], tag: 0, from: 16 },
+  {
+    message: "FetchSnapshotRequest",
+    path: ["topics", "partitions", "replicaDirectoryId"],
+    tag: 0,
+    from: 1,
+  },
+  { message: "FetchSnapshotResponse", path: ["nodeEndpoints"], tag: 0, from: 1 },
+  {
+    message: "ProduceResponse",
+    path: ["responses", "partitionResponses", "currentLeader"],
+    tag: 0,
+    from: 10,
+  },
+  { message: "ProduceResponse", path: ["nodeEndpoints"], tag: 0, from: 10 },
+  { message: "UpdateMetadataRequest", path: ["type"], tag: 0, from: 8 },
+  { message: "VoteResponse", path: ["nodeEndpoints"], tag: 0, from: 1 },
+  { message: "BrokerRegistrationChangeRecord", path: ["inControlledShutdown"], tag: 1, from: 1 },
+  { message: "BrokerRegistrationChangeRecord", path: ["logDirs"], tag: 2, from: 2 },
+  { message: "BrokerRegistrationChangeRecord", path: ["cordonedLogDirs"], tag: 3, from: 3 },
+  { message: "PartitionChangeRecord", path: ["directories"], tag: 8, from: 1 },
+  { message: "PartitionChangeRecord", path: ["eligibleLeaderReplicas"], tag: 6, from: 2 },
+  { message: "PartitionChangeRecord", path: ["lastKnownElr"], tag: 7, from: 2 },
+  { message: "PartitionRecord", path: ["eligibleLeaderReplicas"], tag: 1, from: 2 },
+  { message: "PartitionRecord", path: ["lastKnownElr"], tag: 2, from: 2 },
+  { message: "RegisterBrokerRecord", path: ["logDirs"], tag: 0, from: 3 },
+  { message: "RegisterBrokerRecord", path: ["cordonedLogDirs"], tag: 1, from: 4 },
+];

@@ -6,6 +6,7 @@ import { type CaptureOptions, LIMIT_NAMES } from "../../capture/options.ts";
 import { isKindEvident, isLogFile, peekBytes, SNIFF_BYTES } from "../../capture/source.ts";
 import { containsSecret } from "../../capture/tls/key_log.ts";
 import { registry } from "../../protocol/catalog/registry.ts";
+import type { ByteSource } from "../../protocol/records/mod.ts";
 import { parseLimits } from "../limits.ts";
 import type { Arguments, Option } from "./arguments.ts";
 import { BROKER_HINT_OPTIONS, parseBrokerHints } from "./command.ts";
@@ -50,6 +51,7 @@ export function parseCaptureOptions(args: Arguments): CaptureOptions {
  * `input.print`.
  *
  * @param overrides Options that the command sets in addition to {@linkcode CAPTURE_OPTIONS}.
+ * @param decodeOne Decodes the input instead of `decodeCapture` if it is a single file.
  * @throws {CliError} If an option is invalid, or a file is empty or cannot be opened.
  */
 export async function openCapture(
@@ -57,6 +59,7 @@ export async function openCapture(
   io: CliIo,
   output: Output,
   overrides: CaptureOptions,
+  decodeOne?: (file: ByteSource, options: CaptureOptions) => CaptureReading,
 ): Promise<{ input: Input; reading: CaptureReading }> {
   const keys = await openKeyLog(args, io);
   const decoderOptions = parseCaptureOptions(args);
@@ -92,6 +95,7 @@ export async function openCapture(
   const nonEmpty = files.filter(({ first }) => first.length > 0);
   const areLogs = nonEmpty[0]!.isLog;
   const other = nonEmpty.find(({ isCapture, isLog }) => areLogs ? !isLog : !isCapture);
+  if (files.length === 1 && decodeOne) return { input, reading: decodeOne(sources[0]!, options) };
   if (files.length === 1 || !other) {
     return { input, reading: decodeCapture(sources, registry, options) };
   }

@@ -8,6 +8,7 @@ import type { CaptureReading } from "../../capture/decode_capture.ts";
 import type { CaptureEvent } from "../../capture/event.ts";
 import { UNRECOGNIZED } from "../../capture/files/capture_format.ts";
 import { formatCount, formatNumber } from "../../capture/format.ts";
+import { isIdentified } from "../../capture/identify/decode_input.ts";
 import { isLogFile, peekBytes, SNIFF_BYTES } from "../../capture/source.ts";
 import { identifyLogFile } from "../../protocol/records/log_file.ts";
 import { DecodeError } from "../../protocol/wire/errors.ts";
@@ -22,7 +23,7 @@ const EVENTS_PER_PROGRESS_CHECK = 1_024;
 const PIPE_DRAIN_MS = 250;
 
 const UNRECOGNIZED_FORMAT = "unrecognized format. Expected a pcap or pcapng file, a raw Kafka " +
-  "byte stream, a hex dump or a log segment.";
+  "byte stream, a hex dump or a log segment. If it is one message, name it with decode --as.";
 const NO_FIRST_BATCH = "it is named like a log segment, but does not start with a record batch. " +
   "It is damaged, or has no records yet.";
 
@@ -98,14 +99,16 @@ export class Input {
     format: (event: CaptureEvent) => readonly string[],
   ): Promise<void> {
     const checkResult = this.watch(reading);
+    let hasReadings = false; // Observers do not see readings, so the input would seem empty.
     await this.#run(async () => {
       for await (const event of reading) {
         if (++this.#eventCount % EVENTS_PER_PROGRESS_CHECK === 0) this.#showProgress();
+        hasReadings ||= isIdentified(event);
         for (const line of format(event)) if (this.#output.append(line)) await this.#output.flush();
       }
     });
     await this.#output.flush();
-    for (const line of checkResult()) this.#output.printError(line);
+    for (const line of hasReadings ? [] : checkResult()) this.#output.printError(line);
   }
 
   /**

@@ -119,6 +119,8 @@ export interface Progress {
   readonly tabs: readonly Tab[];
   /** The length of the event list, after filtering. */
   readonly rowCount: number;
+  /** The event to select at first, if it is not the first row: the best reading of pasted bytes. */
+  readonly initialEvent?: number | undefined;
   /** Changes whenever rows that the page has cached may be out of date. */
   readonly generation: number;
   readonly error?: string | undefined;

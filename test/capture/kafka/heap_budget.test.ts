@@ -118,6 +118,12 @@ describe("Decoded events", () => {
     expect(push(large(5))).toEqual(["Metadata"]);
   });
 
+  it("do not share the budget because a raw stream is passed as one array [slow]", async () => {
+    const stream = concat(...range(6).map((id) => addTags(metadataRequest(id), 300_000)));
+    const events = await decodeAll(stream, { limits: { budget: 30_000_000 } });
+    expect(selectFrames(events).map(({ kind }) => kind)).toEqual(range(6).map(() => "message"));
+  });
+
   it("count towards the budget when early responses are resolved together [slow]", () => {
     const tracker = new KafkaTracker(registry, { limits: { budget: 30_000_000 } });
     tracker.push(0, "request", undefined, metadataRequest(99));

@@ -93,6 +93,7 @@ describe("The limits on the records of one message", () => {
   it("are reached in the CLI only by the formats that print records", async () => {
     const batch = await compress(1);
     new DataView(batch.buffer).setInt32(57, 100_001); // The record count.
+    new DataView(batch.buffer).setInt32(23, 100_000); // The last offset delta.
     const files = { a: produce(withChecksum(batch), 1) };
     const reports = async (...args: string[]) =>
       (await runCli(["decode", ...args, "a"], files)).out.includes("limits.messageRecords");

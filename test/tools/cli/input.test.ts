@@ -36,7 +36,7 @@ describe("CLI with an unreadable file", () => {
   it("lists the supported formats if the format is unrecognized", async () => {
     const problem =
       "unrecognized format. Expected a pcap or pcapng file, a raw Kafka byte stream, " +
-      "a hex dump or a log segment.";
+      "a hex dump or a log segment. If it is one message, name it with decode --as.";
     const elf = Uint8Array.of(0x7f, 0x45, 0x4c, 0x46, 2, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 9, 9);
     expect(await expectFailure(["decode", "a"], { a: elf })).toBe(`Cannot read a: ${problem}`);
     expect(await expectFailure(["pods", "-"], { "-": elf })).toBe(

@@ -8,6 +8,7 @@ import { gzipSync } from "node:zlib";
 import { expect } from "vitest";
 import { ApiKey } from "kafka-wire/messages";
 import { conversation, pcapFile } from "../../support/capture_writer.ts";
+import { fromHex } from "../../support/hex.ts";
 import { request, response } from "../cli/frames.ts";
 import {
   browserTest,
@@ -150,10 +151,11 @@ browserTest("Record contents can be shown while credentials stay masked", async 
 
   // A PLAIN token with the password hunter2-hunter2, sent where a request is due.
   await inspector.page.click("#toggle-start");
-  await inspector.paste(
+  const bytes = fromHex(
     "0000000b00120000000000000001630000001200110001000000010001630005504c41494e" +
       "000000160041646d696e0068756e746572322d68756e74657232",
   );
+  await inspector.drop({ name: "stream.bin", bytes });
   await inspector.selectRow("not a request header");
   await inspector.waitForText("#hex", "**");
   const text = await inspector.getText("#workspace");
@@ -276,4 +278,16 @@ browserTest("The inspector works when served over HTTP", async () => {
   } finally {
     server.close();
   }
+});
+
+browserTest("Pasted bytes are listed by their readings, and a click shows one", async () => {
+  const inspector = await openInspector();
+  // A Metadata v1 request without a size prefix, under a header that says version 4.
+  await inspector.paste("[0, 3, 0, 4, 0, 0, 0, 7, 0, 1, 97, 0, 0, 0, 1, 0, 2, 111, 107]");
+  await inspector.waitForText("#details-title", "Metadata v4 request");
+  expect(await inspector.getText("#notices"))
+    .toMatch(/allowAutoTopicCreation at byte 19.*the size prefix is missing/s);
+  await inspector.selectRow("Metadata v0-3");
+  expect(await inspector.getText("#notices")).toContain("the header's API version is 4");
+  expect(await inspector.getText("#tree")).toContain('name="ok"');
 });

@@ -1,10 +1,10 @@
 // Lists what the other rules could not examine, so that an unreadable capture does not look healthy.
 // These are properties of the capture, and never a fault of a client or broker.
 
+import { findDefects } from "../../../capture/defects.ts";
 import type { CaptureEvent, MessageEvent } from "../../../capture/event.ts";
 import { formatCount } from "../../../capture/format.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
-import { findDefects } from "../../defects.ts";
 import { increment } from "../../summary/counting.ts";
 import type { Closure } from "../../traffic/connections.ts";
 import { type Connection, Evidence } from "../../traffic/evidence.ts";

@@ -3,9 +3,10 @@
 // Batches are usually not opened, so a right checksum does not prove that their records are valid.
 // That is why this rule has no check to pass.
 
+import { type Defect, findDefects } from "../../../capture/defects.ts";
 import type { Direction } from "../../../capture/event.ts";
-import { type Defect, findDefects, nameCorruptBatch } from "../../defects.ts";
 import type { FrameEvent } from "../../event_fields.ts";
+import { nameCorruptBatch } from "../../text/records.ts";
 import { quoteName } from "../../text/strings.ts";
 import type { Response } from "../../traffic/connections.ts";
 import { type Connection, Evidence, type Moment, type Request } from "../../traffic/evidence.ts";

@@ -15,6 +15,10 @@ import { NdjsonFormatter } from "../../../analysis/ndjson.ts";
 import { explainEmptyFilter } from "../../../analysis/summary/skipped.ts";
 import type { CaptureReading } from "../../../capture/decode_capture.ts";
 import type { CaptureEvent } from "../../../capture/event.ts";
+import { decodeInput } from "../../../capture/identify/decode_input.ts";
+import { parseMessageName } from "../../../capture/identify/identify_bytes.ts";
+import { registry } from "../../../protocol/catalog/registry.ts";
+import { OptionsError } from "../../../protocol/options/options_error.ts";
 import type { Arguments } from "../arguments.ts";
 import { CAPTURE_OPTIONS, openCapture } from "../capture_input.ts";
 import { type Command, EVENT_OPTIONS, parseDetails, parseTimeFormat } from "../command.ts";
@@ -26,6 +30,8 @@ import type { Output } from "../output.ts";
 import { RequestLog } from "../request_log.ts";
 
 const NON_TEXT_FORMATS = ["ndjson", "request-log", "summary"];
+/** With these options, bytes are never identified: readings cannot be counted, or have no bodies. */
+const STREAM_OPTIONS = ["request-log", "summary", "headers"];
 
 /** `kafka-wire decode` prints the events in a capture, byte stream or log. */
 export const decodeCommand: Command = {
@@ -47,10 +53,17 @@ REQUESTS and RESPONSES are the two directions of a connection, as raw bytes or a
 Examples:
   tcpdump -i any -U -w - 'tcp port 9092' | kafka-wire decode -
   kafka-wire decode --filter 'api==Metadata && error' kafka.pcap
+  echo 0000000a 00000007 00000000 001b | kafka-wire decode --as HeartbeatResponse:3 -
   kafka-wire decode --keylog keys.log tls.pcap
   kafka-wire decode --ndjson kafka.pcap | jq 'select(.apiName == "Produce")'`,
   options: [
     ...EVENT_OPTIONS,
+    {
+      name: "as",
+      value: "NAME[:VERSION]",
+      description: "Read the bytes as this message, such as MetadataResponse:12, or as a " +
+        "RecordBatch. They may then also be a body without a header.",
+    },
     {
       name: "summary",
       description:
@@ -117,6 +130,7 @@ async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<nu
   args.rejectCombination("details", ...NON_TEXT_FORMATS);
   args.requireCombination("offset", "details");
   const details = parseDetails(args);
+  const as = parseAs(args);
   args.rejectCombination("time", ...NON_TEXT_FORMATS);
   const time = parseTimeFormat(args);
   const filter = args.get("filter") ?? "";
@@ -133,7 +147,15 @@ async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<nu
   // If the text output and standard error share a terminal, a warning is not printed to both.
   const isText = !NON_TEXT_FORMATS.some((name) => args.has(name));
   const sharesTerminal = isText && io.isTerminal.output && io.isTerminal.error;
-  const { input, reading } = await openCapture(args, io, output, options);
+  const { input, reading } = await openCapture(
+    args,
+    io,
+    output,
+    options,
+    STREAM_OPTIONS.some((name) => args.has(name))
+      ? undefined
+      : (file, options) => decodeInput(file, registry, { ...options, as }),
+  );
   const { statistics } = reading;
   const matchesFilter = parseFilter(filter, { statistics });
   const unnamedTopics = new UnnamedTopics(filter);
@@ -161,6 +183,19 @@ async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<nu
     );
   }
   return ExitStatus.SUCCESS;
+}
+
+function parseAs(args: Arguments): string | undefined {
+  const as = args.get("as");
+  if (as === undefined) return undefined;
+  args.rejectCombination("as", ...STREAM_OPTIONS);
+  if (args.files.length > 1) throw args.usageError("--as needs a single file.");
+  try {
+    parseMessageName(as, registry, "--as");
+  } catch (error) {
+    throw error instanceof OptionsError ? args.usageError(error.message) : error;
+  }
+  return as;
 }
 
 function isUnreadable(event: CaptureEvent): boolean {

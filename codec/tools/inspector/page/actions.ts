@@ -324,7 +324,9 @@ export class Actions {
     if (hasFirstEvents && !progress.timing) this.store.update({ isDetailsOpen: true });
     this.#leaveEmptyTab(progress);
     const needsSelection = this.state.position < 0 && !this.state.isFilterPending;
-    if (progress.rowCount > 0 && needsSelection) void this.selectPosition(0);
+    if (progress.rowCount === 0 || !needsSelection) return;
+    if (progress.initialEvent === undefined) void this.selectPosition(0);
+    else void this.#selectNearest(progress.initialEvent);
   }
 }
 

@@ -40,7 +40,7 @@ const MAX_TOPICS_TO_EXPAND = 10;
 const FLAG_DESCRIPTIONS: Readonly<Record<FrameFlag, string>> = {
   "truncated": "The frame is incomplete.",
   "fallback": "The broker does not support the requested version and responded with version 0.",
-  "inferred": "The request is not in the capture, so the API was inferred from the response.",
+  "inferred": "This is a guess from the bytes alone, because no request says what they are.",
   "trailing-bytes": "There are extra bytes after the last field.",
   "late-pair": "The request was captured after the response.",
   "ambiguous": "The response may belong to another request, whose response would hold a secret.",
@@ -219,7 +219,12 @@ function listFrameNotices(index: EventIndex, row: number, event: FrameEvent): No
         'including secrets" and apply the options.',
     );
   }
-  const notices = warnings.map((text): Notice => ({ severity: "warning", text }));
+  const notices = [
+    ...(event.reading?.mistakes ?? []).map((mistake): Notice => (
+      { severity: "error", text: `Read in this way, ${mistake}.` }
+    )),
+    ...warnings.map((text): Notice => ({ severity: "warning", text })),
+  ];
   if (event.kind !== "message") return notices;
   const batches = (event.records ?? []).flatMap(({ batches }) => batches);
   return [...notices, ...listIssues([event, ...batches])];

@@ -2,7 +2,6 @@
 // and to find their bytes in the file again. The worker keeps no decoded messages, so that it can
 // handle large files.
 
-import { findDefects } from "../../../analysis/defects.ts";
 import {
   expectsResponse,
   findErrors,
@@ -13,6 +12,7 @@ import {
 import { describeFrame } from "../../../analysis/text/frames.ts";
 import { findShape } from "../../../analysis/text/layout.ts";
 import { escapeControls } from "../../../analysis/text/strings.ts";
+import { isMalformed } from "../../../capture/defects.ts";
 import type {
   ByteRange,
   CaptureEvent,
@@ -65,7 +65,7 @@ class Columns {
   readonly direction = new DictionaryColumn<Direction | undefined>(undefined);
   readonly flags = new DictionaryColumn<readonly FrameFlag[]>([]);
   readonly hasIssues = new DictionaryColumn(false);
-  readonly hasCorruptBatch = new DictionaryColumn(false);
+  readonly isMalformed = new DictionaryColumn(false);
   readonly hasTopicNames = new DictionaryColumn(false);
   readonly isThrottled = new DictionaryColumn(false);
   readonly isControlBatch = new DictionaryColumn(false);
@@ -115,6 +115,8 @@ export class EventIndex {
   readonly storedEvents = new Map<number, StoredEvent>();
   /** The unmasked bytes of each frame by row, if the source is text and so has no file offsets. */
   readonly storedFrames = new Map<number, Uint8Array>();
+  /** The readings of identified bytes by row. They are few, and could not be decoded again alone. */
+  readonly readings = new Map<number, FrameEvent>();
   /** For each row with an incomplete frame, the number of bytes before the first missing one. */
   readonly prefixLengths = new Map<number, number>();
   readonly topics: Topics;
@@ -277,7 +279,9 @@ export class EventIndex {
     }
     if (enclosedBy === undefined && direction === "response") {
       this.#endWaits(connection, pairedRow, row);
-    } else if (enclosedBy === undefined && pairedRow === ABSENT && expectsResponse(event)) {
+    } else if (
+      enclosedBy === undefined && pairedRow === ABSENT && !event.reading && expectsResponse(event)
+    ) {
       columns.waitEndRow.set(row, row);
       const waiting = this.#waiting.get(connection);
       if (waiting) waiting.push(row);
@@ -291,6 +295,7 @@ export class EventIndex {
       error?.topic === undefined ? [...findTopics(event)] : listFailedTopics(event),
     );
     columns.notes.set(row, escapeControls(describeFrame(event, findShape, NOTES_WIDTH)));
+    if (event.reading) this.readings.set(row, event);
     if (rawBytes && event.range.missing > 0) this.prefixLengths.set(row, rawBytes.length);
     if (rawBytes && this.#storesFrames) {
       this.storedFrames.set(row, getUnmaskedFrame(rawBytes).slice());
@@ -301,7 +306,7 @@ export class EventIndex {
     this.topics.add(event);
     this.columns.hasTopicNames.set(row, event.topicNames !== undefined);
     this.columns.hasIssues.set(row, event.issues.length > 0);
-    this.columns.hasCorruptBatch.set(row, findDefects(event).length > 0);
+    this.columns.isMalformed.set(row, isMalformed(event));
   }
 
   /** Adds a request to its member's list. A new member may learn its ID only from the response. */

@@ -9,6 +9,7 @@ import { openBatches } from "../../../capture/kafka/record_sets.ts";
 import { ASTERISK, redactEvent } from "../../../capture/kafka/redaction.ts";
 import { METADATA_TOPIC } from "../../../capture/kafka/topic_names.ts";
 import type { CaptureOptions } from "../../../capture/options.ts";
+import { readText } from "../../../capture/text/read_text.ts";
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
 import { encodeRequestFrame, encodeResponseFrame } from "../../../protocol/frame/frames.ts";
@@ -68,6 +69,15 @@ export class EventReader {
 
   /** Decodes the frame of a row. Returns `undefined` if its bytes are not available. */
   async readFrame(row: number): Promise<DecodedFrame | undefined> {
+    const frame = this.#index.readings.get(row) ?? await this.#decodeAgain(row);
+    if (!frame) return undefined;
+    const event = frame.kind === "message"
+      ? await openBatches(frame, registry, this.#options)
+      : frame;
+    return { event, bytes: event.rawBytes ?? new Uint8Array(0), limits: this.#options.limits };
+  }
+
+  async #decodeAgain(row: number): Promise<FrameEvent | undefined> {
     const index = this.#index;
     const direction = index.columns.direction.get(row);
     const isNested = index.isNested(row);
@@ -92,25 +102,23 @@ export class EventReader {
         event.connection === FRAME_CONNECTION && event.direction === direction &&
         (event.enclosedBy !== undefined) === isNested
       );
-    if (!frame) return undefined;
     // The doubt about a pairing comes from other frames, which this tracker has not seen.
-    if (this.redact && index.columns.flags.get(row).includes("ambiguous")) {
+    if (frame && this.redact && index.columns.flags.get(row).includes("ambiguous")) {
       redactEvent(frame, undefined, "body");
     }
-    const event = frame.kind === "message"
-      ? await openBatches(frame, registry, this.#options)
-      : frame;
-    return { event, bytes: event.rawBytes ?? new Uint8Array(0), limits: this.#options.limits };
+    return frame;
   }
 
   /** Decodes the batch of a row. Returns `undefined` if its bytes are not available. */
   async readBatch(row: number): Promise<DecodedBatch | undefined> {
-    if (typeof this.#source === "string") return undefined;
+    const source = typeof this.#source === "string"
+      ? new Blob(readText(this.#source).chunks.map(({ bytes }) => bytes.slice()))
+      : this.#source;
     const position = this.#index.columns.position.get(row);
-    const prefix = await readBytes(this.#source, position, LOG_OVERHEAD);
+    const prefix = await readBytes(source, position, LOG_OVERHEAD);
     if (prefix.length < LOG_OVERHEAD) return undefined;
     const length = toDataView(prefix).getInt32(LOG_OVERHEAD - 4);
-    const bytes = await readBytes(this.#source, position, LOG_OVERHEAD + length);
+    const bytes = await readBytes(source, position, LOG_OVERHEAD + length);
     let batch: LogBatchEvent | undefined;
     const records: LogRecordEvent[] = [];
     // One batch may not be enough to recognise the metadata log, whose secrets must stay masked.

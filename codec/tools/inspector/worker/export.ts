@@ -32,17 +32,19 @@ export async function exportFrameFile(
   };
 }
 
-/** Exports a connection as pcapng. */
+/** Exports the connection of a row as pcapng. */
 export async function exportConnectionFile(
   index: EventIndex,
   reader: EventReader,
-  connection: number,
+  selectedRow: number,
 ): Promise<ExportedFile> {
+  const connection = index.columns.connection.get(selectedRow);
   const chunks: ConnectionChunk[] = [];
   let endpoints: ExportConnectionOptions = {};
   let totalBytes = 0;
   for (let row = 0; row < index.length; row++) {
     if (index.columns.connection.get(row) !== connection || index.isNested(row)) continue;
+    if (index.readings.has(row) && row !== selectedRow) continue; // They repeat the same bytes.
     const event = index.storedEvents.get(row);
     if (event?.kind === "connection" && event.client && event.server) {
       endpoints = { client: event.client, server: event.server };

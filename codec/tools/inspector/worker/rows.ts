@@ -6,6 +6,7 @@ import {
   describeGap,
   describeWarning,
 } from "../../../analysis/text/event_formatter.ts";
+import { formatApi } from "../../../analysis/text/frames.ts";
 import { getMicrosecondsSince } from "../../../analysis/text/time.ts";
 import { MIN_UNANSWERED_SECONDS } from "../../../analysis/traffic/connections.ts";
 import type { TcpConnectionEvent } from "../../../capture/event.ts";
@@ -81,7 +82,7 @@ function getSeverity(index: EventIndex, row: number): Severity {
   }
   const reason = columns.reason.get(row);
   if (reason && !CAPTURE_REASONS.includes(reason)) return "error";
-  if (columns.hasCorruptBatch.get(row)) return "error";
+  if (columns.isMalformed.get(row)) return "error";
   const severity = getErrorSeverity(columns.errorCode.get(row));
   const flags = columns.flags.get(row);
   // Clients negotiate versions by trying an ApiVersions request that the broker may not support.
@@ -118,7 +119,8 @@ function isAbandoned(index: EventIndex, row: number): boolean {
 }
 
 /** Returns the API and version of a frame, such as `Metadata v12`. */
-export function formatFrameTitle({ columns }: EventIndex, row: number): string {
+export function formatFrameTitle({ columns, readings }: EventIndex, row: number): string {
+  if (readings.has(row)) return formatApi(readings.get(row)!);
   const apiKey = columns.apiKey.get(row);
   if (apiKey < 0) return "unknown API";
   const requested = columns.requestedVersion.get(row);

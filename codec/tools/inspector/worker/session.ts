@@ -14,6 +14,7 @@ import {
 import { Summary } from "../../../analysis/summary/summary.ts";
 import { Traffic } from "../../../analysis/traffic/traffic.ts";
 import { formatCount } from "../../../capture/format.ts";
+import { isIdentified } from "../../../capture/identify/decode_input.ts";
 import { KeyLog } from "../../../capture/tls/key_log.ts";
 import { elapsedMs } from "../../../capture/time.ts";
 import { MIN_PERIOD_SECONDS, TABS } from "../protocol.ts";
@@ -96,6 +97,7 @@ export class Session implements SessionApi {
   #traffic = Traffic.of();
   #summary: Summary | undefined;
   #hasSkippedBodies = false;
+  #isIdentified = false;
   #hasPods = false;
   #podsReport: Promise<string[]> | undefined;
   /** Empty until the source has been read. */
@@ -148,7 +150,7 @@ export class Session implements SessionApi {
       ports: "the option Broker ports",
       keyLog: "a key log file dropped on this page",
     };
-    const summary = this.#summary?.read();
+    const summary = this.#isIdentified ? undefined : this.#summary?.read();
     if (summary && isDamagedBeyondReading(summary)) this.#error = `The file is ${DAMAGED}`;
     else if (summary) this.#emptyReasons = explainEmptyCapture(summary, settings);
     this.#hasSkippedBodies = this.#options.decode === "headers" && Boolean(summary?.apis.length);
@@ -246,8 +248,7 @@ export class Session implements SessionApi {
     const row = this.#getRow(id);
     const reader = this.#createReader();
     if (format !== "pcapng") return exportFrameFile(this.#index, reader, row, format);
-    const connection = this.#index.columns.connection.get(row);
-    return exportConnectionFile(this.#index, reader, connection);
+    return exportConnectionFile(this.#index, reader, row);
   }
 
   getTimeline(zoomed: Period | null, grouping: Grouping): Timeline {
@@ -301,7 +302,9 @@ export class Session implements SessionApi {
     // Log segments and pasted frames have no times, and rarely anything to diagnose.
     const diagnosis = this.#timing !== undefined ||
       this.#findings.some(({ severity }) => severity !== "info");
-    const isShown = { diagnosis, events: true, summary: true, pods: this.#hasPods };
+    // At most one of the readings of some bytes is real, so they are not counted.
+    const summary = !this.#isIdentified;
+    const isShown = { diagnosis, events: true, summary, pods: this.#hasPods };
     return TABS.filter((tab) => isShown[tab]);
   }
 
@@ -370,7 +373,8 @@ export class Session implements SessionApi {
       }
       this.#index.startTime ??= events.statistics.start;
       this.#index.add(event);
-      this.#hasPods ||= hasPod(event);
+      this.#isIdentified ||= isIdentified(event);
+      this.#hasPods ||= !this.#isIdentified && hasPod(event);
       if (this.#index.length % EVENTS_PER_PROGRESS_CHECK === 0) this.#reportIfDue();
     }
   }
@@ -455,6 +459,7 @@ export class Session implements SessionApi {
       timing: this.#timing,
       tabs: this.#tabs,
       rowCount: this.#list.length,
+      initialEvent: this.#index.readings.values().next().value?.id,
       generation: this.#list.generation,
       error: this.#error,
       emptyNotice: [

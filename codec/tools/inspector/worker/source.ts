@@ -2,7 +2,8 @@
 
 import { Decompress } from "fzstd";
 import { DAMAGED } from "../../../analysis/summary/skipped.ts";
-import { type CaptureReading, decodeCapture } from "../../../capture/decode_capture.ts";
+import type { CaptureReading } from "../../../capture/decode_capture.ts";
+import { decodeInput } from "../../../capture/identify/decode_input.ts";
 import type { CaptureOptions } from "../../../capture/options.ts";
 import { decodeTextFile, looksLikeText } from "../../../capture/text/read_text.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
@@ -54,7 +55,7 @@ export function decodeSource(
   onRead: ReadListener,
 ): CaptureReading {
   const input = typeof source === "string" ? source : readChunks(source, onRead);
-  return decodeCapture(input, registry, {
+  return decodeInput(input, registry, {
     records: "batches",
     ...options,
     decompressors,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { type CaptureOptions, decodeCapture } from "kafka-wire/capture";
 import { ApiKey, registry } from "kafka-wire/messages";
-import { findDefects } from "../../codec/analysis/defects.ts";
+import { findDefects } from "../../codec/capture/defects.ts";
 import { missingDecompressorError } from "../../codec/protocol/records/batch_error.ts";
 import { concat } from "../support/bytes.ts";
 import { conversation, pcapFile } from "../support/capture_writer.ts";
@@ -14,7 +14,7 @@ import {
   withWrongChecksum,
   withWrongCodec,
   withWrongMagic,
-} from "./batches.ts";
+} from "../analysis/batches.ts";
 
 const [FIRST, SECOND] = [createBatch(5), createBatch(6)];
 const CORRUPT = withWrongChecksum(SECOND);

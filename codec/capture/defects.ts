@@ -1,11 +1,10 @@
 // Decides whether the bytes of an event are invalid. The text, the filter, the summary, the diagnosis
 // and the inspector all ask here, so that none of them can overlook what the decoder has found.
 
-import type { CaptureEvent, DecodeFailure, MessageEvent } from "../capture/event.ts";
+import type { CaptureEvent, DecodeFailure, MessageEvent } from "./event.ts";
 import { groupBy } from "../protocol/group_by.ts";
 import type { FieldIssue } from "../protocol/records/segment_event.ts";
 import { type DecodeReason, formatPath } from "../protocol/wire/mod.ts";
-import { formatName } from "./text/strings.ts";
 
 /** Bytes that break the rules of the protocol or of the record format. */
 export interface Defect {
@@ -16,7 +15,7 @@ export interface Defect {
 }
 
 /** A batch in a log segment has no topic or partition, and a masked message has no topic. */
-interface BatchLocation {
+export interface BatchLocation {
   readonly topic?: string | undefined;
   readonly partition?: number | undefined;
   readonly offset?: bigint | undefined;
@@ -40,6 +39,13 @@ export function findDefects(event: CaptureEvent): Defect[] {
   // Without a known API, the frame may be something else, such as a raw SASL token.
   const hasBadHeader = apiName && (reason === "short-header" || reason === "invalid-header");
   return hasBadHeader ? [{ problem: "the header is incomplete or invalid" }] : [];
+}
+
+/** Returns whether an event has a defect or, if it is a reading, any other mistake. */
+export function isMalformed(event: CaptureEvent): boolean {
+  const hasMistake = "reading" in event && event.reading !== undefined &&
+    (event.reading.mistakes.length > 0 || event.flags.includes("trailing-bytes"));
+  return hasMistake || findDefects(event).length > 0;
 }
 
 function findCorruptBatches({ records = [], issues, direction }: MessageEvent): Defect[] {
@@ -71,10 +77,4 @@ function isInvalid({ reason }: DecodeFailure): boolean {
 export function describeFailure({ path, expected, found, problem }: DecodeFailure): string {
   const field = path.length === 0 ? "" : `${formatPath(path)}: `;
   return field + (problem ?? `expected ${expected}, found ${found}`);
-}
-
-/** Returns text such as `corrupt batch in orders-0 at offset 5`. */
-export function nameCorruptBatch({ topic, partition, offset }: BatchLocation): string {
-  const place = topic ? `${formatName(topic)}-${partition}` : `partition ${partition}`;
-  return `corrupt batch in ${place}${offset === undefined ? "" : ` at offset ${offset}`}`;
 }

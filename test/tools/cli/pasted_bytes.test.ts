@@ -1,0 +1,134 @@
+import { describe, expect, it } from "vitest";
+import { ApiKey } from "kafka-wire/messages";
+import {
+  createBatch,
+  framed,
+  handshakeRequest,
+  produceRecordsRequest,
+} from "../../capture/support/frames.ts";
+import { concat, utf8 } from "../../support/bytes.ts";
+import { toHex } from "../../support/hex.ts";
+import { range } from "../../support/lists.ts";
+import { readRepoFile } from "../../support/read_file.ts";
+import { request, response } from "./frames.ts";
+import { readExample, runCli, splitLines } from "./run_cli.ts";
+
+const brokers = [{ nodeId: 1, host: "kafka-1", port: 9092, pod: "canary" }];
+const metadataRequest = request(ApiKey.Metadata, 12, 7, { topics: [{ name: "orders" }] }, "made");
+const metadataResponse = response(ApiKey.Metadata, 12, 7, { brokers });
+
+function decode(bytes: Uint8Array, ...options: string[]) {
+  return runCli(["decode", ...options, "-"], { "-": bytes });
+}
+
+function paste(bytes: Uint8Array, ...options: string[]) {
+  return decode(utf8(toHex(bytes)), ...options);
+}
+
+describe("decode with pasted bytes", () => {
+  for (const [form, run] of Object.entries({ text: paste, "raw bytes": decode })) {
+    it(`shows a response in ${form} as a guess, without advice about captures`, async () => {
+      const { status, out, err } = await run(metadataResponse);
+      expect(out).toMatch(/guess.*--as MetadataResponse:12.*\n.*← Metadata v11-12 .*pod=canary/);
+      expect([status, /capture|no Kafka/.test(err)]).toEqual([0, false]);
+    });
+
+    it(`explains a request without a size prefix in ${form}`, async () => {
+      expect((await run(metadataRequest.subarray(4))).out)
+        .toMatch(/→ Metadata v12 .* 43 B .* ✗ the size prefix is missing {2}orders/);
+    });
+
+    it(`reads a body in ${form} with --as`, async () => {
+      expect((await run(metadataResponse.subarray(9), "--as", "MetadataResponse:12")).out)
+        .toMatch(
+          /← Metadata v12 +\d+ B {2}✗ the size prefix and the header are missing .*pod=canary/,
+        );
+    });
+
+    it(`reads valid requests in ${form} as a stream`, async () => {
+      const { out } = await run(concat(metadataRequest, metadataRequest));
+      expect(out).toMatch(/opened.*\n.*Metadata v12.*\n.*Metadata v12.*\n.*closed/);
+    });
+  }
+
+  it("identifies each of a few frames", async () => {
+    expect((await paste(concat(metadataRequest, metadataResponse, framed(utf8("some text"))))).out)
+      .toMatch(/→ Metadata v12 [^]*← Metadata v11-12 [^]*No Kafka message fits these 13 bytes/);
+  });
+
+  it("leaves many responses, and valid requests before a cut, to the stream", async () => {
+    const responses = range(17).map((id) => response(ApiKey.Metadata, 12, 100 + id, { brokers }));
+    expect((await paste(concat(...responses))).out).toContain("orphan");
+    expect((await paste(concat(metadataRequest, metadataRequest.subarray(0, 20)))).out)
+      .toMatch(/→ Metadata v12 .* 47 B[^]*gap of 20 bytes/);
+  });
+
+  it("leaves a few large responses to the stream", async () => {
+    const topics = range(5).map(() => ({ name: "a".repeat(30_000) }));
+    const large = response(ApiKey.Metadata, 12, 100, { brokers, topics });
+    expect((await decode(concat(large, large))).out).toContain("opened");
+  });
+
+  it("does not leave a request with a problem to the stream", async () => {
+    const batch = createBatch("paid");
+    batch[batch.length - 2] = 0;
+    const { out } = await paste(produceRecordsRequest(7, 9, batch));
+    expect(out).toMatch(/→ Produce v9 [^]*checksum/);
+    expect(out).not.toContain("opened");
+  });
+
+  it("recognises a raw SASL token after its handshake", async () => {
+    const { out } = await paste(
+      concat(metadataRequest, handshakeRequest(8, "PLAIN"), framed(utf8("\0a\0secret"))),
+    );
+    expect(out).toContain("SASL PLAIN token 1  «9 bytes»");
+  });
+
+  it("prints the records of a batch", async () => {
+    const { out } = await paste(createBatch("paid"), "--show-records");
+    expect(out).toMatch(/2 {2}! Read the bytes as a record batch\n +3 .*1 record.*\n +4 .*"paid"/);
+  });
+
+  it("lets the filter and the JSON see a mistake outside the body", async () => {
+    const { out } = await paste(metadataRequest.subarray(4), "--filter", "malformed", "--ndjson");
+    expect(splitLines(out).map((line) => JSON.parse(line).reading.mistakes))
+      .toEqual([["the size prefix is missing"]]);
+  });
+
+  it("fails if nothing fits, and offers --as", async () => {
+    const { status, err } = await paste(Uint8Array.of(0, 0, 0, 90, ...range(20).map(() => 200)));
+    expect(status).toBe(1);
+    expect(err).toMatch(/No Kafka message fits these 24 bytes.* 70 more are missing.*--as/);
+  });
+
+  it("still names another protocol", async () => {
+    expect((await paste(utf8("GET / HTTP/1.1\r\n\r\n"))).out).toContain("not Kafka: http");
+  });
+
+  it("rejects --as with an unknown name, a summary or a capture", async () => {
+    const results = await Promise.all([
+      paste(metadataResponse, "--as", "MetadataRespones"),
+      paste(metadataResponse, "--as", "MetadataResponse", "--summary"),
+      decode(await readExample(), "--as", "MetadataResponse"),
+    ]);
+    expect(results.map(({ status, err }) => `${status} ${err}`)).toEqual([
+      expect.stringMatching(/^2 Invalid --as: .*such as MetadataResponse/),
+      expect.stringMatching(/^2 --as cannot be used with --summary/),
+      expect.stringMatching(/^1 .*--as names a single message/),
+    ]);
+  });
+});
+
+describe("The examples of pasted bytes in the documentation", () => {
+  const EXAMPLE = /```sh\necho '(.*?)' \|\s+npx kafka-wire (.*?)\n```\s+```text\n([^]*?)```/g;
+  for (const [file, count] of [["README.md", 1], ["docs/guide/bytes.md", 4]] as const) {
+    it(`show the real output in ${file}`, async () => {
+      const examples = [...new TextDecoder().decode(await readRepoFile(file)).matchAll(EXAMPLE)];
+      expect(examples).toHaveLength(count);
+      for (const [, text, command, shown] of examples) {
+        const { out } = await runCli(command!.split(" "), { "-": utf8(text!) });
+        expect(out.replace(/^ {3}/gm, "")).toBe(shown);
+      }
+    });
+  }
+});
