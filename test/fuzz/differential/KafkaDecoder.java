@@ -3,6 +3,7 @@
 //   MESSAGE VERSION         ->  true or false, for whether Kafka has that version
 //   MESSAGE VERSION BASE64  ->  rejected ERROR
 //                           or  accepted BYTES_CONSUMED JSON BASE64_REENCODED
+//   MESSAGE VERSION BASE64 frame  ->  the error with which FrameJudge rejects it, or an empty line
 //
 // If the conversion to JSON or the re-encoding fails, that column is "!" followed by the error.
 
@@ -30,6 +31,8 @@ public class KafkaDecoder {
       short version = Short.parseShort(parts[1]);
       if (parts.length == 2) {
         out.write((found.isPresent() && found.get().hasVersion(version)) + "\n");
+      } else if (parts.length == 4) {
+        out.write(judge(found.orElseThrow(), version, Base64.getDecoder().decode(parts[2])) + "\n");
       } else {
         // Throws for an unknown message, so that it is not mistaken for a rejected body.
         out.write(decode(found.orElseThrow(), version, Base64.getDecoder().decode(parts[2])) + "\n");
@@ -50,6 +53,15 @@ public class KafkaDecoder {
     String json = attempt(() -> messageClass.toJson(message, version).toString());
     String reencoded = attempt(() -> Base64.getEncoder().encodeToString(MessageClass.encode(message, version)));
     return "accepted\t" + buffer.position() + "\t" + json + "\t" + reencoded;
+  }
+
+  static String judge(MessageClass messageClass, short version, byte[] frame) throws Exception {
+    try {
+      FrameJudge.read(messageClass.create(), version, ByteBuffer.wrap(frame));
+      return "";
+    } catch (RuntimeException | OutOfMemoryError error) {
+      return oneLine(error);
+    }
   }
 
   static String attempt(Callable<String> step) {

@@ -57,6 +57,12 @@ export class Kafka {
     return (await this.#readLines(bodies.length)).map(parseResult);
   }
 
+  /** Returns why Kafka rejects a whole frame, or "" if it accepts it. Calls must not overlap. */
+  async judge({ codec, version }: MessageVersion, frame: Uint8Array): Promise<string> {
+    this.#java.stdin.write(`${codec.name}\t${version}\t${toBase64(frame)}\tframe\n`);
+    return (await this.#readLines(1))[0]!;
+  }
+
   /** Kills the process. */
   stop(): void {
     this.#java.kill("SIGKILL");
