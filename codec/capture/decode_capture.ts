@@ -11,7 +11,7 @@ import type { Mutable, Side } from "./packet.ts";
 import { PacketTracker } from "./packet_tracker.ts";
 import { detectCommonKind, isKindEvident, peekBytes, readTextFile, SNIFF_BYTES } from "./source.ts";
 import { interleaveStreams } from "./stream_pair.ts";
-import { readText } from "./text/read_text.ts";
+import { describeText, readText } from "./text/read_text.ts";
 
 /** The events of one source. It can be iterated once, and reads the source as it goes. */
 export interface CaptureReading extends AsyncIterable<CaptureEvent> {
@@ -252,8 +252,9 @@ export class SourceDecoder {
 
   async *decodeText(text: string): EventBatches {
     const tracker = this.#tracker;
-    const { format, chunks, linkType, notes } = readText(text);
-    yield tracker.warn({ code: "text", text: [`Read the text as ${format}`, ...notes].join(". ") });
+    const parsed = readText(text);
+    const { chunks, linkType } = parsed;
+    yield tracker.warn({ code: "text", text: describeText(parsed) });
     if (linkType === undefined) {
       for (const { side, bytes } of chunks) yield* this.#pushInParts(side, bytes);
       return yield tracker.end();

@@ -6,7 +6,7 @@ import { DecodeError } from "../protocol/wire/mod.ts";
 import type { Direction } from "./event.ts";
 import { identifyOtherProtocol } from "./kafka/other_protocols.ts";
 import type { ParsedText } from "./text/parser.ts";
-import { decodeTextFile, looksLikeText, readText } from "./text/read_text.ts";
+import { decodeTextFile, isOneDirection, looksLikeText, readText } from "./text/read_text.ts";
 
 /** The requests to read ahead before any responses. It is well below the tracker's in-flight limit. */
 const MAX_REQUEST_LEAD = 4_096;
@@ -77,9 +77,7 @@ async function isTextFile(window: ByteWindow): Promise<boolean> {
 function readDirection(file: Uint8Array, direction: Direction): ParsedText {
   try {
     const parsed = readText(decodeTextFile(file));
-    if (parsed.linkType === undefined && parsed.chunks.every(({ side }) => side === 0)) {
-      return parsed;
-    }
+    if (isOneDirection(parsed)) return parsed;
     const problem = "the text has packets or both directions. Decode it alone";
     throw new DecodeError({
       reason: "unknown-format",

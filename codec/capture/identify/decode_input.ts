@@ -19,7 +19,7 @@ import {
   readTextFile,
   SNIFF_BYTES,
 } from "../source.ts";
-import { readText } from "../text/read_text.ts";
+import { describeText, isOneDirection, readText } from "../text/read_text.ts";
 import {
   identifyBytes,
   type IdentifyOptions,
@@ -81,11 +81,10 @@ export function decodeInput(
   }
 
   async function* decodeText(text: string): EventBatches {
-    const { format, chunks, linkType, notes } = readText(text);
-    const isPayload = linkType === undefined && chunks.every(({ side }) => side === 0);
-    const bytes = isPayload ? concatBytes(chunks.map(({ bytes }) => bytes)) : undefined;
-    const note = [`Read the text as ${format}`, ...notes].join(". ");
-    yield* decodeBytes(bytes, () => decoder.decodeText(text), note);
+    const parsed = readText(text);
+    const parts = parsed.chunks.map(({ bytes }) => bytes);
+    const bytes = isOneDirection(parsed) ? concatBytes(parts) : undefined;
+    yield* decodeBytes(bytes, () => decoder.decodeText(text), describeText(parsed));
   }
 
   /** @param bytes Absent if the input is not the bytes of one sender. */

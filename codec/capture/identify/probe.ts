@@ -59,13 +59,14 @@ const MAX_MISSING_BYTES = 65_535;
 
 /**
  * All probes together may read this many values, and one more for each 16 bytes of `limits.budget`.
- * By default that takes a few seconds, and the metadata of 200,000 partitions needs half of it.
+ * By default that takes a few seconds, and is enough for the metadata of 200,000 partitions.
  */
 const MIN_STEPS = 500_000;
 
 /** Of the numbers in a message, hardly any but a timestamp has this many significant bytes. */
 const MIN_DENSE_BYTES = 6;
 
+/** The secrets that one probe lists separately. A hostile message can have millions. */
 const MAX_RANGES = 1_000;
 
 /** A larger throttle time is more likely to be four other bytes. */

@@ -76,6 +76,16 @@ export function readText(text: string): ParsedText {
   throw toDecodeError(text, hexMismatch, hint);
 }
 
+/** Returns the note that tells the user how a text was read. */
+export function describeText({ format, notes }: ParsedText): string {
+  return [`Read the text as ${format}`, ...notes].join(". ");
+}
+
+/** Returns whether a text has the bytes of one sender, and not packets or both directions. */
+export function isOneDirection({ linkType, chunks }: ParsedText): boolean {
+  return linkType === undefined && chunks.every(({ side }) => side === 0);
+}
+
 function toDecodeError(text: string, mismatch: FormatMismatch, hint: string): DecodeError {
   const { line, column, message } = mismatch;
   const lineBreaks = text.matchAll(LINE_BREAK);
