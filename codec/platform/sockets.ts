@@ -1,7 +1,7 @@
 // The runtime's means to open TCP and TLS connections. Deno uses Node's modules too, because
 // `Deno.startTls` takes no client certificate.
 
-import { findBuiltin } from "./builtins.ts";
+import { findBuiltin, tryBuiltin } from "./builtins.ts";
 
 /** The parts of a `net.Socket` that a client uses. */
 export interface Socket {
@@ -76,7 +76,10 @@ interface SocketModules {
 
 /** Returns whether the runtime has Node's sockets, as Node, Deno and Bun do. */
 export function hasSockets(): boolean {
-  return findBuiltin("node:net") !== undefined;
+  return tryBuiltin("node:net", (net: { getDefaultAutoSelectFamily?(): boolean }) => {
+    net.getDefaultAutoSelectFamily?.(); // A stub throws. Unlike `connect`, this has no effect.
+    return true;
+  }) ?? false;
 }
 
 /** Loads a module of a runtime that `hasSockets`. `node:tls` is slow to load, so ask late. */

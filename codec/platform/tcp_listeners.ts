@@ -1,4 +1,4 @@
-import { findBuiltin } from "./builtins.ts";
+import { tryBuiltin } from "./builtins.ts";
 import { findDeno } from "./sockets.ts";
 import type { AcceptedSocket } from "./tcp_server.ts";
 
@@ -49,8 +49,8 @@ export class TcpListeners {
    * @throws {ListenError} If the address cannot be used.
    */
   async open({ host, port }: Address): Promise<Address> {
-    const net = findBuiltin<{ createServer(options: object): TcpServer }>("node:net");
-    const server = net?.createServer({ noDelay: true });
+    type Module = { createServer(options: object): TcpServer };
+    const server = tryBuiltin("node:net", (net: Module) => net.createServer({ noDelay: true }));
     if (server === undefined) {
       throw new ListenError(
         "Cannot listen on a TCP port: this runtime has no node:net. Use Node.js 20.16, 22.3 or " +

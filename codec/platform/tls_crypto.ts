@@ -1,4 +1,4 @@
-import { findBuiltin } from "./builtins.ts";
+import { tryBuiltin } from "./builtins.ts";
 
 /**
  * The two primitives that decrypting TLS needs. By default they come from `node:crypto`. They must
@@ -44,7 +44,10 @@ const TAG_BYTES = 16;
 
 /** Returns the cryptography of `node:crypto`, or `undefined` if the runtime lacks that module. */
 export function findTlsCrypto(): TlsCrypto | undefined {
-  const crypto = findBuiltin<NodeCrypto>("node:crypto");
+  const crypto = tryBuiltin("node:crypto", (crypto: NodeCrypto) => {
+    crypto.createHmac("sha256", new Uint8Array(32)); // A stub throws.
+    return crypto;
+  });
   return crypto && {
     hmac: (hash, key, data) => crypto.createHmac(hash, key).update(data).digest(),
     decrypt(cipher, key, nonce, additionalData, ciphertext) {

@@ -1,6 +1,6 @@
 // The tracing channels of `node:diagnostics_channel`, through which a tracer follows each record.
 
-import { findBuiltin } from "./builtins.ts";
+import { tryBuiltin } from "./builtins.ts";
 
 interface Channel {
   /** It is a method in Workers that have an older compatibility date. */
@@ -16,8 +16,9 @@ export type TracingChannel = Record<EventName, Channel> & {
 
 /** Returns a tracing channel, or `undefined` if the runtime has none. */
 export function findTracingChannel(name: string): TracingChannel | undefined {
-  type Module = { tracingChannel?(name: string): TracingChannel };
-  return findBuiltin<Module>("node:diagnostics_channel")?.tracingChannel?.(name);
+  type Module = { tracingChannel(name: string): TracingChannel };
+  // Do not try `tracePromise` too. It throws at the top level of a Worker, where tracing is enabled.
+  return tryBuiltin("node:diagnostics_channel", (module: Module) => module.tracingChannel(name));
 }
 
 /** Asks the channel of each event, because some versions of Bun lack the combined property. */

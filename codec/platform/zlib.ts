@@ -1,4 +1,4 @@
-import { findBuiltin } from "./builtins.ts";
+import { tryBuiltin } from "./builtins.ts";
 
 interface ZlibOptions {
   readonly chunkSize?: number;
@@ -22,7 +22,27 @@ interface Zlib {
   readonly zstdDecompressSync?: SyncCodec;
 }
 
-/** Returns `node:zlib`, or `undefined` if the runtime lacks it. */
-export function findZlib(): Zlib | undefined {
-  return findBuiltin("node:zlib");
+/** The functions of `node:zlib` for one format. */
+interface ZlibCodec {
+  readonly compressAsync: AsyncCodec;
+  readonly compressSync: SyncCodec;
+  readonly decompressSync: SyncCodec;
+}
+
+/** The decompressors that are known to work, so that not every batch pays for a trial. */
+const working = /* @__PURE__ */ new WeakSet<SyncCodec>();
+
+/** Returns the runtime's functions for a format, or `undefined` if they are missing or are stubs. */
+export function findZlibCodec(format: "gzip" | "zstd"): ZlibCodec | undefined {
+  return tryBuiltin("node:zlib", (zlib: Zlib) => {
+    const [compressAsync, compressSync, decompressSync] = format === "gzip"
+      ? [zlib.gzip, zlib.gzipSync, zlib.gunzipSync]
+      : [zlib.zstdCompress, zlib.zstdCompressSync, zlib.zstdDecompressSync];
+    if (!compressAsync || !compressSync || !decompressSync) return undefined;
+    if (!working.has(decompressSync)) {
+      decompressSync(compressSync(new Uint8Array(1), {}), {});
+      working.add(decompressSync);
+    }
+    return { compressAsync, compressSync, decompressSync };
+  });
 }

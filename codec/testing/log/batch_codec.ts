@@ -1,6 +1,6 @@
 // Reads and writes compressed batches synchronously, because handlers cannot await.
 
-import { findZlib } from "../../platform/zlib.ts";
+import { findZlibCodec } from "../../platform/zlib.ts";
 import type { Batch, CompressionCodec, LogRecord } from "../../protocol/records/batch.ts";
 import { compressLz4, decompressLz4 } from "../../protocol/records/compression/lz4.ts";
 import {
@@ -78,7 +78,7 @@ export function compressBatch(
   const block = codec === "none"
     ? payload
     : codec === "gzip" || codec === "zstd"
-    ? findZlib()![codec === "gzip" ? "gzipSync" : "zstdCompressSync"]!(payload, {})
+    ? findZlibCodec(codec)!.compressSync(payload, {})
     : COMPRESSORS[codec](payload);
   const bytes = concatBytes([batchBytes.subarray(0, V2_HEADER_SIZE), block]);
   bytes[CODEC_POSITION] = bytes[CODEC_POSITION]! & ~CODEC_MASK | CODECS.indexOf(codec);

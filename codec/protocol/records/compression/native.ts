@@ -3,7 +3,7 @@
 // Decompression is synchronous: it takes a few milliseconds per megabyte, and `maxBytes` bounds it.
 // Compressing with gzip is several times slower, so large inputs go to the thread pool.
 
-import { type AsyncCodec, findZlib, type SyncCodec } from "../../../platform/zlib.ts";
+import { type AsyncCodec, findZlibCodec, type SyncCodec } from "../../../platform/zlib.ts";
 import { DecodeError } from "../../wire/errors.ts";
 import type { Compress, CompressionCodec, Decompress } from "../batch.ts";
 import { OutputBuffer, readUintLE } from "./output.ts";
@@ -27,10 +27,8 @@ export const ZSTD_RUNTIMES = "Node.js 22.15 or later, Deno or Bun";
 /** Returns the runtime's compressor, if it has one. Its level is the Java producer's default. */
 export function findNativeCompressor(codec: CompressionCodec): Compress | undefined {
   if (codec !== "gzip" && codec !== "zstd") return undefined;
-  const zlib = findZlib();
-  const compressSync = zlib?.[codec === "gzip" ? "gzipSync" : "zstdCompressSync"];
-  const compressAsync = zlib?.[codec === "gzip" ? "gzip" : "zstdCompress"];
-  return compressSync && compressAsync && ((bytes) => compress(bytes, compressSync, compressAsync));
+  const zlib = findZlibCodec(codec);
+  return zlib && ((bytes) => compress(bytes, zlib.compressSync, zlib.compressAsync));
 }
 
 /**
@@ -39,7 +37,7 @@ export function findNativeCompressor(codec: CompressionCodec): Compress | undefi
  */
 export function findNativeDecompressor(codec: CompressionCodec): Decompress | undefined {
   if (codec !== "gzip" && codec !== "zstd") return undefined;
-  const decompress = findZlib()?.[codec === "gzip" ? "gunzipSync" : "zstdDecompressSync"];
+  const decompress = findZlibCodec(codec)?.decompressSync;
   const read = codec === "gzip" ? readGzip : readZstd;
   return decompress && ((block, { maxBytes }) => read(block, maxBytes, decompress));
 }
