@@ -50,6 +50,7 @@ export const Extension = {
   address: (hex: string) => extension("551d11", sequence(element(0x87, Buffer.from(hex, "hex")))),
   issuerKeyId: extension("551d23", sequence(element(0x80, "an ID"))),
   onlyForHandshakes: extension("551d0f", bitString([0x80], 7), TRUE),
+  alsoForCertificates: extension("551d0f", bitString([0x84], 2), TRUE),
   authority: extension("551d13", sequence(TRUE), TRUE),
   lastAuthority: extension("551d13", sequence(TRUE, integer(0)), TRUE),
   noAuthority: extension("551d13", sequence()),

@@ -121,6 +121,10 @@ function passes(check: () => boolean): boolean {
   }
 }
 
+export function isSignedBy(signed: Certificate, issuer: Certificate): boolean {
+  return passes(() => signed.issuer === issuer.subject && signed.verify(issuer.publicKey));
+}
+
 function hasTrustedPath(peer: PeerCertificate, trusted: readonly Certificate[]): boolean {
   const [own, ...others] = readChain(peer);
   if (!isUsable(own!)) return false;
@@ -134,8 +138,7 @@ function hasTrustedPath(peer: PeerCertificate, trusted: readonly Certificate[]):
   // The chain can be in any order, and have several paths. The loop also visits what it adds.
   const reached = new Set([own!]);
   for (const certificate of reached) {
-    const isIssuer = (issuer: Certificate) =>
-      passes(() => certificate.issuer === issuer.subject && certificate.verify(issuer.publicKey));
+    const isIssuer = (issuer: Certificate) => isSignedBy(certificate, issuer);
     if (anchors.some(isIssuer)) return true;
     for (const issuer of intermediates.filter(isIssuer)) {
       // This also requires that the issuer's key may sign certificates. It is too strict for the

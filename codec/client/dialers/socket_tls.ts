@@ -13,7 +13,7 @@ import { OptionsError } from "../../protocol/options/options_error.ts";
 import { findOptionIssues, throwOnErrors } from "../../protocol/options/validate.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { settingError } from "../machine/options.ts";
-import { checkChain, checkHost, hideUnreadableChain } from "./deno_certificates.ts";
+import { checkChain, checkHost, hideUnreadableChain, isSignedBy } from "./deno_certificates.ts";
 import type { Dialer } from "./dialer.ts";
 import { findSocket, linkBackpressure, toSocket, waitUntilOpen } from "./socket_streams.ts";
 import { TLS_CHECKS, type TlsOptions, toText, untrustedCertificate } from "./tls.ts";
@@ -37,10 +37,10 @@ export function createTlsStarter(tls: TlsOptions): Required<Dialer>["secure"] {
   const outdated = findOutdatedRuntime();
   if (outdated) return () => Promise.reject(outdated);
   const ca = tls.ca ? [tls.ca].flat().map(toText) : undefined;
-  const trustedOnDeno = ca && findDeno() && parseTrustStore(ca);
+  const trusted = ca && parseTrustStore(ca);
+  const trustedOnDeno = findDeno() && trusted;
   const settings = {
-    // Java trusts each certificate in the store, whereas OpenSSL by default insists on a root.
-    ...(ca && { ca, allowPartialTrustChain: true }),
+    ...(trusted && { ca, allowPartialTrustChain: hasPartialChain(trusted) }),
     ...loadClientCertificate(tls),
     minVersion,
     maxVersion,
@@ -113,6 +113,20 @@ function parseTrustStore(files: readonly string[]): Certificate[] {
   } catch {
     throw tlsError("ca", "one of its certificates is damaged");
   }
+}
+
+/**
+ * Returns whether a certificate in the store does not lead to a root there. Java trusts it anyway,
+ * but OpenSSL needs `allowPartialTrustChain`. No other store gets that option, because OpenSSL then
+ * takes the first trusted certificate for a root, and skips the constraints of those above it.
+ */
+function hasPartialChain(store: readonly Certificate[]): boolean {
+  // Start with the roots. The loop also visits what it adds.
+  const reached = new Set(store.filter((it) => isSignedBy(it, it)));
+  for (const issuer of reached) {
+    for (const it of store) if (!reached.has(it) && isSignedBy(it, issuer)) reached.add(it);
+  }
+  return reached.size < store.length;
 }
 
 /**

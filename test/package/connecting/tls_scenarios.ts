@@ -343,6 +343,11 @@ const DENO_IGNORES_DATES: Difference = {
   outcome: CONNECTED,
   reason: "Deno accepts an expired authority in the trust store.",
 };
+const IGNORE_ROOT_CONSTRAINTS: Difference[] = (["Deno", "Java"] as const).map((on) => ({
+  on,
+  outcome: CONNECTED,
+  reason: "Deno and Java trust an intermediate in the store despite its root's name constraints.",
+}));
 
 function trust(
   store: Identity[],
@@ -366,6 +371,12 @@ const reissueTop = (issuer: Identity | null, rest = {}) =>
   issueAuthority(issuer, "top", { keys: top.keys, ...rest });
 const rootWith = (keys: Identity["keys"]) => issueAuthority(null, "top", { keys });
 const constrained = issueAuthority(top, "constrained", limited(Extension.onlyForHost("localhost")));
+const topForOtherHost = reissueTop(null, limited(Extension.onlyForHost("other.test")));
+/** Without basic constraints, OpenSSL takes this for an authority if the chain ends with it. */
+const signingBroker = issue(top, {
+  name: "other.test",
+  extensions: [Extension.host("other.test"), Extension.alsoForCertificates],
+});
 
 export const TRUST_STORES: Scenarios = {
   "has the root": trust([top], [broker, middle], CONNECTED),
@@ -379,6 +390,22 @@ export const TRUST_STORES: Scenarios = {
   "lacks the intermediate that the broker omits": trust([top], [broker], NEEDS_ROOT),
   "has only the intermediate": trust([middle], [broker], CONNECTED),
   "has only the intermediate of a full chain": trust([middle], [broker, middle, top], CONNECTED),
+  "has the intermediate and a namesake of its root": trust([rootWith(createKeys()), middle], [
+    broker,
+  ], CONNECTED),
+  "has the intermediate and a root for other hosts": trust(
+    [middle, topForOtherHost],
+    [broker, middle],
+    UNTRUSTED,
+    ...IGNORE_ROOT_CONSTRAINTS,
+  ),
+  "has the intermediate and an expired root": trust(
+    [middle, reissueTop(null, EXPIRED)],
+    [broker],
+    WRONG_DATES,
+    JAVA_TRUSTS_MORE,
+    DENO_IGNORES_DATES,
+  ),
   "has only another intermediate of the root": trust([issueAuthority(top, "sibling")], [
     broker,
     middle,
@@ -420,6 +447,11 @@ export const TRUST_STORES: Scenarios = {
   ], CONNECTED),
   "has an issuer that is another broker": trustIssuer(
     issue(null, { name: "other.test" }),
+    UNTRUSTED,
+  ),
+  "has an issuer that is another broker with keyCertSign, and its root": trust(
+    [signingBroker, top],
+    under(signingBroker),
     UNTRUSTED,
   ),
   "has a root that was renewed with the same key": trust(
