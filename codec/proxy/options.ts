@@ -3,7 +3,13 @@ import { MAX_PORT } from "../client/redirect/host.ts";
 import { CLUSTER_OPTIONS } from "../client/cluster/options.ts";
 import { CLIENT_OPTIONS, type ClientSettings } from "../client/cluster_client/options.ts";
 import { type OptionTable, type Resolved, withDefault } from "../client/machine/options.ts";
-import { aFunction, anInteger, aString, required } from "../protocol/options/validate.ts";
+import {
+  aFunction,
+  anAdvertisedHost,
+  anInteger,
+  aString,
+  required,
+} from "../protocol/options/validate.ts";
 import type { ProxyAction, ProxyExchange } from "./exchange.ts";
 
 /**
@@ -86,6 +92,6 @@ export const PROXY_OPTIONS: OptionTable<ProxySettings> = /* @__PURE__ */ (() => 
   intercept: aFunction,
   host: withDefault(aString, "127.0.0.1"),
   port: withDefault(anInteger(0, MAX_PORT), 0),
-  advertisedHost: withDefault(aString, ({ host }: ProxySettings) => host),
+  advertisedHost: withDefault(anAdvertisedHost, ({ host }: ProxySettings) => host),
   onError: aFunction,
 }))();

@@ -558,6 +558,7 @@ describe("startProxy", () => {
       [{ bootstrapServers: undefined }, "bootstrapServers"],
       [{ bootstrapServers: "user:secret@b" }, "a URL with credentials"],
       [{ host: "0.0.0.0" }, "advertisedHost"],
+      [{ advertisedHost: "a:19092" }, "ports under the same numbers"],
       [{ sasl: { mechanism: "PLAIN", username: "a", password: "b" } }, "tls"],
       [{ redirector: "a =>" }, "redirector"],
       [{ requestTimeoutMs: 1 }, "requestTimeoutMs"],

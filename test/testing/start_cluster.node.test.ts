@@ -80,6 +80,13 @@ describe("startCluster", () => {
     await eventually(() => expect(countServers()).toBe(2));
   });
 
+  it("rejects a port in advertisedHost, but accepts an IPv6 address", async () => {
+    for (const advertisedHost of ["kafka:19092", "[::1]:19092"]) {
+      await expect(start({ advertisedHost })).rejects.toThrow("ports under the same numbers");
+    }
+    await start({ advertisedHost: "2001:db8::1" });
+  });
+
   it("rejects an unknown option", async () => {
     await expect(startCluster({ broker: 3 } as never)).rejects.toThrow('Did you mean "brokers"?');
     await expect(startCluster({ brokers: [{ port: -1 }] })).rejects.toThrow("expected an integer");

@@ -169,6 +169,13 @@ export const aBoolean: Check = {
 /** Accepts any string. */
 export const aString: Check = { expected: "a string", test: (value) => typeof value === "string" };
 
+/** Accepts the host that the proxy or a fake cluster reports to clients. It may be an IPv6 address. */
+export const anAdvertisedHost: Check = {
+  expected: "a host without a port (each broker is advertised with the port that it has here, " +
+    "so publish or forward the ports under the same numbers)",
+  test: (value) => typeof value === "string" && !/^[^:]*:[^:]*$|\]:/.test(value),
+};
+
 /** Accepts any function. */
 export const aFunction: Check = {
   expected: "a function",

@@ -3,6 +3,7 @@ import { systemClock } from "../../client/driver/clock.ts";
 import { type AcceptedSocket, createTlsAcceptor } from "../../platform/tcp_server.ts";
 import {
   aFunction,
+  anAdvertisedHost,
   anInteger,
   anObject,
   aString,
@@ -68,7 +69,7 @@ const START_CHECKS: Checks<StartClusterOptions> = {
   ...CLUSTER_CHECKS,
   host: aString,
   port: anInteger(0, 65_535),
-  advertisedHost: aString,
+  advertisedHost: anAdvertisedHost,
   tls: {
     ...anObject({ cert: required(aPem), key: { ...required(aPem), secret: true } }),
     secret: true,

@@ -1,5 +1,6 @@
 import { formatString } from "../../analysis/text/strings.ts";
 import { splitHostPort } from "../../client/redirect/host.ts";
+import { anAdvertisedHost } from "../../protocol/options/validate.ts";
 import type { Arguments, Option } from "./arguments.ts";
 import { CONFIG_VARIABLE, SERVERS_VARIABLE } from "./environment.ts";
 import type { CliIo } from "./io.ts";
@@ -206,11 +207,11 @@ export function parseHosts(args: Arguments): { host: string; advertisedHost: str
         "name or address of this machine.",
     );
   }
-  for (const { name } of HOST_OPTIONS) {
-    const text = args.get(name) ?? "";
-    if (splitHostPort(text)[1] !== undefined) {
-      throw args.invalidValue(name, text, "a host without a port");
-    }
+  if (splitHostPort(host)[1] !== undefined) {
+    throw args.invalidValue("host", host, "a host without a port (set the port with --port)");
+  }
+  if (!anAdvertisedHost.test(advertisedHost)) {
+    throw args.invalidValue("advertised-host", advertisedHost, anAdvertisedHost.expected);
   }
   return { host, advertisedHost };
 }

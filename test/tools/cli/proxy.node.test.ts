@@ -284,6 +284,7 @@ describe("kafka-wire proxy", () => {
       ["--bootstrap-server b:1 --filter error", 2, "--filter requires --log."],
       ["--bootstrap-server b:1 --log --filter ==", 2, "filter"],
       ["--bootstrap-server b:1 --host 0.0.0.0", 2, "Set --advertised-host"],
+      ["--bootstrap-server b:1 --advertised-host a:19092", 2, "ports under the same numbers"],
       ["--bootstrap-server b:1 --redirect b", 2, "redirect"],
       ["--bootstrap-server b:1 --command-property request.timeout.ms=1", 2, "Unknown property"],
       ["--bootstrap-server b:1 --write -", 2, "the name of a file"],
