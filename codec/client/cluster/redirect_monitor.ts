@@ -1,5 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import type { Endpoint, RedirectInput } from "../redirect/decision.ts";
+import { type Endpoint, isRedirectRules, type RedirectInput } from "../redirect/decision.ts";
 import { describeHost } from "../redirect/host.ts";
 import type { ConnectionPool } from "./connection_pool.ts";
 import type { ClusterEngine } from "./engine.ts";
@@ -85,9 +85,9 @@ export class RedirectMonitor {
   #findTarget(node: Node): Endpoint | undefined {
     const { redirector } = this.#pool;
     if (redirector === null) return undefined;
-    // A redirector that is a function may have side effects, so do not call it. Use the address
+    // The application's own redirector may have side effects, so do not call it. Use the address
     // that it chose for the node's last connection attempt.
-    if (typeof redirector !== "object") return this.#pool.find(node.id)?.dialled ?? undefined;
+    if (!isRedirectRules(redirector)) return this.#pool.find(node.id)?.dialled ?? undefined;
     const input: RedirectInput = {
       ...node.toClusterNode(),
       ...describeHost(node.host),
@@ -104,7 +104,8 @@ export class RedirectMonitor {
   /** Records the address of a connection's new attempt. */
   recordTarget(connection: NodeConnection, target: Endpoint | null): void {
     connection.recordTarget(target);
-    if (typeof this.#pool.redirector !== "object") this.checkForCollapses();
+    const { redirector } = this.#pool;
+    if (redirector && !isRedirectRules(redirector)) this.checkForCollapses();
   }
 
   /** Returns whether this connection is suspected of reaching the wrong broker. */

@@ -2,11 +2,12 @@ import { escapeControls } from "../../protocol/wire/escape.ts";
 import { formatAddress } from "../machine/address.ts";
 import { getMessage } from "../machine/failure.ts";
 import { type Candidate, type ResolvedDecision, resolveDecision } from "../redirect/candidates.ts";
-import type {
-  Endpoint,
-  RedirectDecision,
-  RedirectInput,
-  Redirector,
+import {
+  type Endpoint,
+  isRedirectRules,
+  type RedirectDecision,
+  type RedirectInput,
+  type Redirector,
 } from "../redirect/decision.ts";
 import { describeHost } from "../redirect/host.ts";
 import type { AttemptHistory } from "./attempt_history.ts";
@@ -134,13 +135,13 @@ export class AddressSelector {
     const { redirector } = this;
     const input = this.redirectInput(node);
     if (redirector === null) return resolveDecision(KEEP, input);
-    if (typeof redirector === "object") {
+    if (isRedirectRules(redirector)) {
       const { decision, rule, invalid } = redirector.evaluate(input);
       if (invalid) return { type: "invalid", ...invalid };
       return { ...resolveDecision(decision, input), source: { decision, rule } };
     }
     try {
-      const decision = redirector(input);
+      const decision = "redirect" in redirector ? redirector.redirect(input) : redirector(input);
       if (!isPending(decision)) return this.validateDecision(decision, input);
       // Some callers, such as `wouldDialElsewhere`, never await this promise. Give it a handler,
       // because an unhandled rejection would end the process.
@@ -232,7 +233,7 @@ export class AddressSelector {
   private useAddresses(ips: readonly string[]): boolean {
     const { redirector, target: { host, port } } = this;
     this.addresses = ips.flatMap((address): readonly SocketAddress[] => {
-      if (typeof redirector !== "object" || redirector === null) return [{ address, port }];
+      if (!isRedirectRules(redirector)) return [{ address, port }];
       const result = redirector.evaluateAddress({ ...this.redirectInput(), port }, address);
       if (result.rule === "none") return [{ address, port }];
       return result.targets.map((target) => ({ address: target.host, port: target.port }));

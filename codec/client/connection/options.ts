@@ -24,8 +24,13 @@ import {
   withDefault,
 } from "../machine/options.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
-import { PURPOSES, type RedirectInput, type Redirector } from "../redirect/decision.ts";
-import { parseRedirector } from "../redirect/parse.ts";
+import {
+  isRedirectRules,
+  PURPOSES,
+  type RedirectInput,
+  type Redirector,
+} from "../redirect/decision.ts";
+import { isRuleMap, parseRedirector } from "../redirect/parse.ts";
 import type { AddressFamily } from "./effects.ts";
 import { type SaslOptions, validateMechanismName, validateSasl } from "./sasl_options.ts";
 
@@ -64,7 +69,7 @@ export interface ConnectionOptions {
    *
    * - redirect rules, such as `"*.internal => localhost"` or `{ "b1:9092": "localhost" }`
    * - rules that `parseRedirector` has already parsed
-   * - a function, which may be asynchronous
+   * - a function or an object with a `redirect` method, which may be asynchronous
    */
   readonly redirector?:
     | Redirector
@@ -165,16 +170,14 @@ export const aHost: Check = {
 export const aPort: Check = /* @__PURE__ */ anInteger(1, 65_535);
 
 export const aRedirector: Check = {
-  expected: "the result of parseRedirector(), a function or null",
+  expected: "the result of parseRedirector(), a function, an object with a redirect method or null",
   test: (value) =>
     value === null || typeof value === "function" ||
-    typeof Object(value).evaluate === "function" &&
-      typeof Object(value).checkTransport === "function",
+    typeof Object(value).redirect === "function" || isRedirectRules(value),
 };
 
 function isUnparsedRules(value: unknown): boolean {
-  return typeof value === "string" ||
-    typeof value === "object" && value !== null && typeof Object(value).evaluate !== "function";
+  return typeof value === "string" || isRuleMap(value) && !aRedirector.test(value);
 }
 
 export const DEFAULT_SETUP_TIMEOUT_MS = 10_000;
@@ -287,7 +290,7 @@ export function findConnectionConflicts(
       "(SASL_SSL), or tls: false to send the credentials unencrypted (SASL_PLAINTEXT)";
     issues.push(settingError("REQUIRED", "tls", message));
   }
-  if (redirector && typeof redirector === "object") {
+  if (isRedirectRules(redirector)) {
     issues.push(...redirector.checkTransport({ tls, tlsNames: transport?.tlsNames ?? true }));
   }
   return issues;

@@ -15,9 +15,9 @@ export interface Endpoint {
 }
 
 /**
- * Chooses the address for each connection attempt: the rules that `parseRedirector` returns, or a
- * function, which may be asynchronous. A result of `null` or `undefined` keeps the advertised
- * address.
+ * Chooses the address for each connection attempt: the rules that `parseRedirector` returns, a
+ * function, or an object with a `redirect` method. The function or method may be asynchronous. A
+ * result of `null` or `undefined` keeps the advertised address.
  */
 export type Redirector =
   | RedirectRules
@@ -25,7 +25,19 @@ export type Redirector =
     | RedirectDecision
     | null
     | undefined
-    | PromiseLike<RedirectDecision | null | undefined>);
+    | PromiseLike<RedirectDecision | null | undefined>)
+  | {
+    /** Decides on one connection attempt. */
+    redirect(
+      input: RedirectInput,
+    ): RedirectDecision | null | undefined | PromiseLike<RedirectDecision | null | undefined>;
+  };
+
+/** Returns whether a value is the result of `parseRedirector`. */
+export function isRedirectRules(value: unknown): value is RedirectRules {
+  const { evaluate, evaluateAddress, checkTransport } = Object(value);
+  return [evaluate, evaluateAddress, checkTransport].every((it) => typeof it === "function");
+}
 
 /** The connection attempt that a redirector decides on. The host has not been resolved yet. */
 export interface RedirectInput {

@@ -1,5 +1,5 @@
 import { OptionsError } from "../../protocol/options/options_error.ts";
-import { describeValue, isPromise } from "../../protocol/options/validate.ts";
+import { describeValue } from "../../protocol/options/validate.ts";
 import { checkRules, checkTransport } from "./checks.ts";
 import type { RedirectRule, RedirectRules } from "./decision.ts";
 import { evaluateRules } from "./evaluate.ts";
@@ -62,7 +62,7 @@ export function parseRedirector(
 
   if (typeof value === "string") {
     for (const text of splitRules(value)) addRule((issues) => parseRule(text, issues));
-  } else if (typeof value === "object" && !Array.isArray(value) && !isPromise(value)) {
+  } else if (value === null || isRuleMap(value)) {
     const entries = value instanceof Map ? value : Object.entries(value ?? {});
     for (const [from, to] of entries) addRule((issues) => parseMapEntry(from, to, issues));
   } else {
@@ -80,4 +80,15 @@ export function parseRedirector(
     evaluateAddress: (input, host) => evaluateRules(rules, { ...input, host }, "address"),
     checkTransport: (transport) => checkTransport(rules, transport),
   };
+}
+
+/**
+ * Returns whether a value is a `Map` or a plain object. Another object, such as a `URL` or a
+ * promise, usually has no properties of its own, so it would pass for a map without rules.
+ */
+export function isRuleMap(value: unknown): boolean {
+  if (typeof value !== "object" || value === null) return false;
+  // Do not compare with `Object.prototype`, because each realm, such as a Jest test, has its own.
+  const prototype = Object.getPrototypeOf(value);
+  return value instanceof Map || !prototype || !Object.getPrototypeOf(prototype);
 }

@@ -161,6 +161,19 @@ describe("The redirectCollapse event", () => {
       .toEqual([[1, 2], [1, 2, 3], [1, 2, 3]].map((nodeIds) => ({ target, nodeIds })));
   });
 
+  it("is emitted for an object that setRedirector has set, without further calls of it", () => {
+    const nodeIds: unknown[] = [];
+    const redirector: Redirector = {
+      redirect({ nodeId }) {
+        nodeIds.push(nodeId);
+        return target;
+      },
+    };
+    const h = start(() => null).handle({ type: "setRedirector", redirector }).connect(1, 2);
+    expect(h.events("redirectCollapse")).toEqual([{ target, nodeIds: [1, 2] }]);
+    expect(nodeIds).not.toContain(3);
+  });
+
   it("is emitted for a function as soon as it sends a second node to an address", () => {
     const h = start(() => ({ type: "to", ...target }));
     expect(h.connect(1).events("redirectCollapse")).toEqual([]);

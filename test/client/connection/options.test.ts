@@ -59,7 +59,7 @@ describe("Connection option validation", () => {
     for (const redirector of [null, () => null, ...rules]) {
       expect(invalidOptions({ redirector })).toEqual([]);
     }
-    for (const redirector of [7, true, { evaluate: () => null }]) {
+    for (const redirector of [7, true, new Set()]) {
       expect(invalidOptions({ redirector })).toEqual(["redirector"]);
     }
   });
