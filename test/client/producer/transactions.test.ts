@@ -470,6 +470,26 @@ for (const transactionVersion of [1, 2] as const) {
         }));
     }
 
+    it("is fenced by the next transaction at the latest, if it writes while it is replaced", () =>
+      withTransactions({}, async (t) => {
+        let connecting!: Promise<Producer>;
+        const error = await catchClientError(t.producer.transaction(async (transaction) => {
+          const send = () => transaction.send({ topic: "orders", partition: 0, value: "x" });
+          await send();
+          connecting = t.connectProducer({ transactionalId: "t" });
+          for (;;) await send();
+        }));
+        // In version 2, the abort succeeds until the successor has its epoch, as after a timeout.
+        expect(error).toMatchObject(
+          transactionVersion === 2
+            ? { reason: "ERROR_RESPONSE", errorCode: ErrorCode.INVALID_PRODUCER_EPOCH, sent: "no" }
+            : { reason: "PRODUCER_FENCED" },
+        );
+        const successor = await connecting;
+        expect(await transact(t.producer, "x")).toBe("PRODUCER_FENCED no");
+        expect([await transact(successor, "a"), await t.readLog()]).toEqual(["committed", "a"]);
+      }));
+
     // https://github.com/apache/kafka/pull/17822
     it("fails for good if the transactional ID has expired, because it may have had a successor", () =>
       withTransactions({}, async (t) => {
