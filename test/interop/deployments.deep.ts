@@ -303,6 +303,23 @@ describe("the guide's exactly-once loop copies every record once", () => {
       });
     }
   }
+
+  it("with partitions, if an instance takes over again with its old consumer", async () => {
+    const topic = "failback";
+    await using copiers = await Copiers.create(bootstrapServers, topic, PARTITIONS);
+    const partitions = range(PARTITIONS).map((partition) => ({ topic, partition }));
+    const connect = () => copiers.connect({ partitions });
+    const first = await connect();
+    for (const [i, consumer] of [first, await connect(), first, await connect()].entries()) {
+      const lease = new AbortController();
+      await copiers.startLoop(consumer, topic, lease.signal);
+      await copiers.write(range(25 * i, 25 * (i + 1)));
+      await copiers.awaitCommits(consumer);
+      lease.abort();
+      await copiers.awaitEnd(consumer);
+    }
+    expect(await copiers.finish()).toEqual({ copies: range(100), errors: ["STALE_RECORD"] });
+  });
 });
 
 it("the test cluster shuts down and its directory is removed", async () => {

@@ -244,7 +244,7 @@ class ConsumerImpl {
     if (groupId !== undefined) {
       const authority = membership ?? new NonMember(context);
       const committer = new Committer({ ...components, authority, positions, fetcher });
-      const inputs = new TransactionInputs(context, assignment, authority, positions, committer);
+      const inputs = new TransactionInputs({ ...components, authority, positions, committer });
       this.#group = { membership, committer, inputs };
     }
     if (membership) {

@@ -89,6 +89,7 @@ export class AssignedPartition implements TopicPartition {
   #epochs = new LeaderEpochs();
   #error: ClientError | undefined;
   #stopOffset: bigint | undefined;
+  #resetFrom: bigint | undefined;
   #isSought = false;
   #hasEverSought = false;
   #hasUncommittedSeek = false;
@@ -281,6 +282,11 @@ export class AssignedPartition implements TopicPartition {
     return this.#hasUncommittedSeek;
   }
 
+  /** The position that the last offset reset has left, because it was out of range. */
+  get resetFrom(): bigint | undefined {
+    return this.#resetFrom;
+  }
+
   /** For `until: "end"`, the offset at which the partition is complete. */
   get stopOffset(): bigint | undefined {
     return this.#stopOffset;
@@ -401,6 +407,7 @@ export class AssignedPartition implements TopicPartition {
    * offsets from `validBefore` on (by default, all) are dropped, and can no longer be committed.
    */
   restart(target: EpochOffset | Lookup, validBefore: bigint = -1n): void {
+    if ("invalidOffset" in target) this.#resetFrom = target.invalidOffset;
     this.#endSeekEpoch(validBefore);
     this.unfinished.dropFrom(validBefore);
     this.commits.handleMove();

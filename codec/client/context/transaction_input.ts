@@ -62,6 +62,14 @@ export interface TransactionInput {
    */
   beginCommit(deadlineMs: number): Promise<void>;
   /**
+   * Checks that no other instance has committed the input. One call covers all inputs from the same
+   * consumer. It waits for pending offsets, so call it before the transaction writes any.
+   *
+   * @param producer An object that identifies the transaction's producer.
+   * @throws {ClientError} At the deadline, or with `STALE_RECORD`, which fails the consumer too.
+   */
+  checkNotReplaced(producer: object, deadlineMs: number): Promise<void>;
+  /**
    * Refreshes stale metadata, so that `checkCurrent` notices a topic that was deleted and created
    * again. One call covers the `offsets` of all inputs from the same consumer.
    */

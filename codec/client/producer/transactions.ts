@@ -514,7 +514,11 @@ class OpenTransaction implements SendPolicy {
 
   async #commitOffsets(inputs: readonly TransactionInput[]): Promise<void> {
     await Promise.all(inputs.map((input) => input.beginCommit(this.#deadlineMs)));
-    for (const [group, ofGroup] of groupBy(inputs, ({ group }) => group)) {
+    const byGroup = groupBy(inputs, ({ group }) => group);
+    for (const [input] of byGroup.values()) {
+      await input!.checkNotReplaced(this.#components.coordinator, this.#deadlineMs);
+    }
+    for (const [group, ofGroup] of byGroup) {
       const offsets = Array.from(
         groupBy(ofGroup.map(({ offset }) => offset), formatPartition).values(),
         (ofPartition) => ofPartition.reduce((a, b) => a.offset > b.offset ? a : b),

@@ -57,10 +57,15 @@ export class Copiers {
     return consumer;
   }
 
-  /** Connects the instance's producer, and starts to copy. */
-  async startLoop(consumer: Consumer, transactionalId: string): Promise<void> {
+  /** Connects the instance's producer, and starts to copy. `signal` leaves the consumer open. */
+  async startLoop(
+    consumer: Consumer,
+    transactionalId: string,
+    signal?: AbortSignal,
+  ): Promise<void> {
     const bootstrapServers = this.#bootstrapServers;
-    const loop = this.#copy(consumer, await connectProducer({ bootstrapServers, transactionalId }))
+    const producer = await connectProducer({ bootstrapServers, transactionalId });
+    const loop = this.#copy(consumer, producer, signal)
       .catch((error) => this.#errors.push(error.reason ?? `${error}`))
       .finally(() => this.#loops.delete(consumer));
     this.#loops.set(consumer, loop);
@@ -102,14 +107,14 @@ export class Copiers {
     await Promise.all(this.#loops.values());
   }
 
-  async #copy(consumer: Consumer, producer: Producer): Promise<void> {
+  async #copy(consumer: Consumer, producer: Producer, signal?: AbortSignal): Promise<void> {
     try {
       await consumer.forEachBatch(async (input) => {
         const copies = input.map(({ value }) => ({ topic: this.#output, value }));
         await producer.transaction((transaction) => transaction.sendAll(copies), { input });
-      }, { maxWaitMs: 200 });
+      }, { maxWaitMs: 200, ...signal && { signal } });
     } finally {
-      await consumer.close();
+      if (!signal?.aborted) await consumer.close();
       await producer.close();
     }
   }

@@ -609,15 +609,30 @@ export class Committer {
     const connectMs = partitions && !retryConnect ? defaultApiTimeoutMs : Infinity;
     for (let deadlineMs = context.clock.nowMs() + connectMs;; deadlineMs = Infinity) {
       await context.tasks.waitUntil(this.#assignment.watch(isWaiting));
-      const action = `read the offsets of group ${JSON.stringify(this.#groupId)}`;
-      try {
-        const work = { action, route: this.#coordinator };
-        await context.retry(work, (timeoutMs) => this.#fetch(listWaiting(), timeoutMs), deadlineMs);
-      } catch (error) {
-        if (!(error instanceof ClientError)) throw error;
-        const isHeld = error.errorCode === ErrorCode.UNSTABLE_OFFSET_COMMIT;
-        throw addContext(action, error, isHeld ? { advice: END_TRANSACTION } : {});
-      }
+      await this.#retryRead((timeoutMs) => this.#fetch(listWaiting(), timeoutMs), deadlineMs);
+    }
+  }
+
+  /** Returns the group's offset for each partition, or -1 if it has none. No partition moves. */
+  readOffsets(partitions: readonly CommittingPartition[], deadlineMs: number): Promise<bigint[]> {
+    return this.#retryRead(async (timeoutMs) => {
+      const results = await this.#requestOffsets(partitions, timeoutMs);
+      return partitions.map((partition) => {
+        const result = getResult(results, partition);
+        if (result instanceof ClientError) throw describeReadError(partition, result);
+        return result.committedOffset;
+      });
+    }, deadlineMs);
+  }
+
+  async #retryRead<T>(read: (timeoutMs: number) => Promise<T>, deadlineMs: number): Promise<T> {
+    const action = `read the offsets of group ${JSON.stringify(this.#groupId)}`;
+    try {
+      return await this.#context.retry({ action, route: this.#coordinator }, read, deadlineMs);
+    } catch (error) {
+      if (!(error instanceof ClientError)) throw error;
+      const isHeld = error.errorCode === ErrorCode.UNSTABLE_OFFSET_COMMIT;
+      throw addContext(action, error, isHeld ? { advice: END_TRANSACTION } : {});
     }
   }
 
@@ -626,25 +641,11 @@ export class Committer {
    * if any partition has a transient error, so that the caller tries again.
    */
   async #fetch(partitions: readonly CommittingPartition[], timeoutMs: number): Promise<void> {
-    const context = this.#context;
     if (partitions.length === 0) return;
     const lookups = partitions.map(({ lookup }) => lookup);
     // Only a request that is sent after the first loop has started makes a position final.
     const { hasStarted } = this.#delivery;
-    const route = this.#coordinator;
-    const { versions } = await context.client.ready(route, { timeoutMs });
-    const request = {
-      groupId: this.#groupId,
-      topics: nestByTopic(
-        partitions,
-        ({ partition }) => partition,
-        (name, partitionIndexes) => ({ name, partitionIndexes }),
-      ),
-      requireStable: (versions[ApiKey.OffsetFetch]?.max ?? 0) >= FIRST_STABLE_VERSION,
-    };
-    const response = await context.call(OffsetFetch, request, route, timeoutMs);
-    if (response.errorCode !== ErrorCode.NONE) throw createResponseError(response.errorCode);
-    const results = indexPartitions(response.topics);
+    const results = await this.#requestOffsets(partitions, timeoutMs);
     let retriedError: ClientError | undefined;
     for (const [i, partition] of partitions.entries()) {
       if (partition.lookup !== lookups[i] || partition.status === "removed") continue;
@@ -670,6 +671,24 @@ export class Committer {
     }
     this.#assignment.markChanged();
     if (retriedError) throw retriedError;
+  }
+
+  async #requestOffsets(partitions: readonly TopicPartition[], timeoutMs: number) {
+    const context = this.#context;
+    const route = this.#coordinator;
+    const { versions } = await context.client.ready(route, { timeoutMs });
+    const request = {
+      groupId: this.#groupId,
+      topics: nestByTopic(
+        partitions,
+        ({ partition }) => partition,
+        (name, partitionIndexes) => ({ name, partitionIndexes }),
+      ),
+      requireStable: (versions[ApiKey.OffsetFetch]?.max ?? 0) >= FIRST_STABLE_VERSION,
+    };
+    const response = await context.call(OffsetFetch, request, route, timeoutMs);
+    if (response.errorCode !== ErrorCode.NONE) throw createResponseError(response.errorCode);
+    return indexPartitions(response.topics);
   }
 }
 

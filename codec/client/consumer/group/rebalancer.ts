@@ -160,6 +160,13 @@ export class Rebalancer {
     this.#start();
   }
 
+  /** Loses all partitions for good, and closes the consumer. Its loops throw `thrown`. */
+  fail(error: ClientError, thrown: unknown): void {
+    this.#context.tasks.fail(thrown);
+    this.#isClosing = true;
+    this.lose(error);
+  }
+
   /**
    * Releases all partitions for good, without waiting for the records in progress.
    *
@@ -329,10 +336,8 @@ export class Rebalancer {
       await settings[listener]?.(partitions, this.#hooks.consumer, { signal });
     } catch (cause) {
       if (!signal.aborted || listener === "onPartitionsLost") {
-        this.#context.tasks.fail(cause);
-        this.#isClosing = true;
         const problem = `the ${listener} listener has failed`;
-        this.lose(new ClientError(problem, { reason: "LISTENER_FAILED", cause }));
+        this.fail(new ClientError(problem, { reason: "LISTENER_FAILED", cause }), cause);
       }
     }
     this.#running = undefined;

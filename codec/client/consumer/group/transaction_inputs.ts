@@ -5,6 +5,7 @@ import {
   inputFactories,
   type TransactionInput,
 } from "../../context/transaction_input.ts";
+import { ClientError } from "../../errors/client_error.ts";
 import { settingError } from "../../machine/options.ts";
 import type { Assignment } from "../assignment.ts";
 import type { Positions } from "../fetching/positions.ts";
@@ -14,7 +15,17 @@ import { FetchedRecord, isIntact } from "../shared/record.ts";
 import { checkTransactionInputCaps } from "../version_caps.ts";
 import type { OpenInput } from "./commit_state.ts";
 import type { Committer } from "./committer.ts";
+import type { Rebalancer } from "./rebalancer.ts";
 import { createCommitError, getOwner } from "./stale_records.ts";
+
+interface InputComponents {
+  readonly context: ConsumerContext;
+  readonly assignment: Assignment<CommittingPartition>;
+  readonly authority: CommitAuthority;
+  readonly positions: Positions;
+  readonly committer: Committer;
+  readonly rebalancer: Rebalancer;
+}
 
 /**
  * The consumer's side of a consume-transform-produce transaction.
@@ -30,19 +41,18 @@ export class TransactionInputs {
   readonly #authority: CommitAuthority;
   readonly #positions: Positions;
   readonly #committer: Committer;
+  readonly #rebalancer: Rebalancer;
+  /** For each partition, the last producer that has found the group's offset unchanged. */
+  readonly #checkedProducers = new WeakMap<CommittingPartition, object>();
 
-  constructor(
-    context: ConsumerContext,
-    assignment: Assignment<CommittingPartition>,
-    authority: CommitAuthority,
-    positions: Positions,
-    committer: Committer,
-  ) {
+  constructor(components: InputComponents) {
+    const { context, assignment, authority, positions, committer, rebalancer } = components;
     this.#context = context;
     this.#assignment = assignment;
     this.#authority = authority;
     this.#positions = positions;
     this.#committer = committer;
+    this.#rebalancer = rebalancer;
   }
 
   /**
@@ -110,6 +120,8 @@ export class TransactionInputs {
         open!.isCommitting = true;
         return this.#committer.prepareTransaction(partition, deadlineMs);
       },
+      checkNotReplaced: (producer, deadlineMs) =>
+        this.#checkNotReplaced(open!.inputs, producer, deadlineMs),
       confirmTopics: (offsets) => this.#committer.confirmTopics(offsets),
       checkCurrent: () => {
         if (this.#context.settings.enableAutoCommit) throw createAutoCommitError();
@@ -139,8 +151,11 @@ export class TransactionInputs {
         // The metadata of an earlier commit may have listed the records that were finished out of
         // order. The transaction has overwritten that commit, so forget the list. Otherwise
         // `Committer` might try to remove the list by committing the earlier offset again, which
-        // would undo the transaction's offset.
-        if (outcome === "committed") partition.commits.forgetList();
+        // would undo the transaction's offset. With `partitions`, forget it after a failure too,
+        // because that commit could undo the offsets of an instance that has fenced this one.
+        if (outcome === "committed" || this.#context.settings.partitions) {
+          partition.commits.forgetList();
+        }
         this.#assignment.markChanged([partition]);
         if (partition.status === "removed" || !FetchedRecord.findOwner(first)) return;
         if (outcome === "committed") {
@@ -179,6 +194,58 @@ export class TransactionInputs {
     };
     return input;
   }
+
+  /**
+   * Fails the consumer if another instance has continued from its position.
+   *
+   * A consumer with `partitions` is not a member of its group, so nothing tells it that it has been
+   * replaced. Its producer is fenced, but with a new producer it would copy the other instance's
+   * records again. That new producer has fenced the other instance in turn, so the group's offset
+   * cannot change behind its back, and has to be read only once for each producer.
+   */
+  async #checkNotReplaced(
+    inputs: readonly TransactionInput[],
+    producer: object,
+    deadlineMs: number,
+  ): Promise<void> {
+    if (!this.#context.settings.partitions) return;
+    const partitions = inputs.filter(({ group }) => group === this.#authority)
+      .flatMap(({ offset }) => this.#assignment.find(offset) ?? []);
+    const unchecked = [...new Set(partitions)]
+      .filter((it) => this.#checkedProducers.get(it) !== producer);
+    if (unchecked.length === 0) return;
+    const offsets = await this.#committer.readOffsets(unchecked, deadlineMs);
+    for (const [i, partition] of unchecked.entries()) {
+      const offset = offsets[i]!;
+      // If the offset has changed but does no harm to this input, the next transaction checks
+      // again. This transaction may still abort, and the next may have earlier records.
+      if (offset === (partition.commits.committed ?? -1n)) {
+        this.#checkedProducers.set(partition, producer);
+      } else if (isOvertaken(partition, offset)) {
+        const error = createReplacedError(partition, offset);
+        // Lose the partitions, so that no listener can commit their old positions while closing.
+        this.#rebalancer.fail(error, error);
+        throw error;
+      }
+    }
+  }
+}
+
+/** Returns whether the group's offset is past records that this consumer has yet to commit. */
+function isOvertaken({ commits, resetFrom }: CommittingPartition, groupOffset: bigint): boolean {
+  // Retention may have deleted our position while another instance was active. `"latest"` has then
+  // moved us past the group's offset, and a commit would lose the records in between.
+  const hasUncommittedReset = resetFrom !== undefined && resetFrom >= (commits.committed ?? -1n);
+  return hasUncommittedReset && resetFrom < groupOffset ||
+    [...commits.openInputs].some(({ first }) => first.offset < groupOffset);
+}
+
+function createReplacedError({ topic, partition, key }: CommittingPartition, offset: bigint) {
+  const problem = `the group has moved on to offset ${offset} of ${key}, ` +
+    "probably because another instance has taken over";
+  const advice = "Connect a new consumer, which continues at the group's offsets.";
+  const details = { action: "consume", advice, topic, partition };
+  return new ClientError(problem, { reason: "STALE_RECORD", ...details });
 }
 
 function createAutoCommitError(): OptionsError {

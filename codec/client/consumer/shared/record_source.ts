@@ -15,7 +15,9 @@ import type { ForEachOptions } from "../types.ts";
 const MAX_BUSY_MS = 100;
 
 type SourceContext = Context<
-  ContextSettings & Pick<ConsumerSettings, "acknowledgementMode" | "maxPollIntervalMs" | "groupId">
+  & ContextSettings
+  & Pick<ConsumerSettings, "acknowledgementMode" | "maxPollIntervalMs" | "groupId">
+  & Partial<Pick<ConsumerSettings, "partitions">>
 >;
 
 /** A record in progress, and when it was delivered. */
@@ -220,7 +222,9 @@ export abstract class RecordSource<Work> {
     const problem = `its loop has ended${
       failure ? " with an error" : ""
     }, and no other has started`;
-    const advice = "Start another loop, or close the consumer.";
+    const advice = settings.partitions && settings.groupId !== undefined
+      ? "Start another loop, or close the consumer. If another instance takes over, close it."
+      : "Start another loop, or close the consumer.";
     const error = new ClientError(problem, {
       reason: "STALLED",
       action: "consume",
