@@ -161,7 +161,7 @@ export type {
   ServerApi,
   TaggedField,
 } from "./codec/protocol/wire/mod.ts";
-export type { TopicList } from "./codec/protocol/wire/api.ts";
+export type { FieldNames, TopicList } from "./codec/protocol/wire/api.ts";
 export type { SecretField } from "./codec/protocol/catalog/secrets.ts";
 
 // Read and write frames

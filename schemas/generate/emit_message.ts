@@ -9,10 +9,10 @@ import { emitDefaultFactory, emitTypes, wrapDescription } from "./emit_types.ts"
 import { emitWriters } from "./emit_write.ts";
 import { createMessageError } from "./errors.ts";
 import { Lines } from "./lines.ts";
-import { buildStructModels, type StructModel } from "./model.ts";
-import { apiName, isApiMessage, moduleName } from "./names.ts";
+import { buildStructModels, findFieldStruct, type StructModel } from "./model.ts";
+import { apiName, fieldName, isApiMessage, moduleName } from "./names.ts";
 import type { SecretPath } from "./overlay.ts";
-import type { MessageSpec, MessageType } from "./spec.ts";
+import type { MessageSpec, MessageType, StructSpec } from "./spec.ts";
 import { formatVersions, isEmpty } from "./versions.ts";
 
 /** The contents of one generated file: an API's request and response, or a single other message. */
@@ -260,6 +260,7 @@ function emitApiConstants(out: Lines, file: MessageFile, imports: Imports): void
     out.add(...common);
     if (throttlesFrom !== null) out.add(`throttlesFrom: ${throttlesFrom},`);
     emitTopicIds(out, request, response);
+    out.block("requestFields: {", "},", () => emitFieldNames(out, request, request));
     out.add(`encodeRequest: encode${request.name},`, `decodeResponse: decode${response.name},`);
   }).add("");
   const server = `${name}Server: ${
@@ -275,6 +276,17 @@ function emitApiConstants(out: Lines, file: MessageFile, imports: Imports): void
       `encodeResponse: encode${response.name},`,
     ],
   );
+}
+
+/** Emits the properties of a `FieldNames` object. */
+function emitFieldNames(out: Lines, message: MessageSpec, struct: StructSpec): void {
+  for (const field of struct.fields) {
+    const name = fieldName(field.name);
+    const nested = findFieldStruct(message, field);
+    const [open, close] = field.type.kind === "array" ? ["[{", "}]"] : ["{", "}"];
+    if (!nested) out.add(`${name}: true,`);
+    else out.block(`${name}: ${open}`, `${close},`, () => emitFieldNames(out, message, nested));
+  }
 }
 
 function emitConstant(out: Lines, doc: string, declaration: string, properties: string[]): void {

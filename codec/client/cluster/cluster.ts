@@ -32,6 +32,7 @@ import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import type { MetadataResponse } from "../../protocol/messages/metadata.ts";
 import { throwOnErrors } from "../../protocol/options/validate.ts";
 import { DecodeError } from "../../protocol/wire/mod.ts";
+import { checkRequestFields } from "../connection/calls.ts";
 import { LENIENT_DECODING } from "../connection/calls.ts";
 import type {
   ConnectionEffect,
@@ -167,11 +168,13 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
    *
    * @param nowMs The time in milliseconds on any monotonic clock.
    * @throws {TypeError} If the input is malformed.
+   * @throws {EncodeError} If the message of a `call` has an unknown field.
    * @throws {RangeError} If `nowMs` is not a number within the range of safe integers.
    * @throws {OptionsError} If the transport cannot apply the rules of a `setRedirector` command.
    */
   handle<Req>(input: ClusterInput<Req>, nowMs: number): CommandResult {
     validateInput(input);
+    if (input.type === "call") checkRequestFields(input.api, input.message);
     // A call holds on to its command until it ends. Copy the command, because the application may
     // change the object and use it for another call.
     const isKept = input.type === "call" || input.type === "awaitRoute";

@@ -1,6 +1,6 @@
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
-import { createSendCommand } from "../connection/calls.ts";
+import { encodeSendCommand } from "../connection/calls.ts";
 import { Connection } from "../connection/connection.ts";
 import type { SendCommand } from "../connection/inputs.ts";
 import { FIRST_VERSION_WITH_IDS } from "../connection/version_negotiator.ts";
@@ -217,7 +217,7 @@ export class ConnectionPool {
     message: Request,
     timeoutMs: number = this.#engine.settings.requestTimeoutMs,
   ): SendCommand {
-    return createSendCommand(api, { id: this.#nextRequestId++, message, versions, timeoutMs });
+    return encodeSendCommand(api, { id: this.#nextRequestId++, message, versions, timeoutMs });
   }
 
   /**

@@ -5,7 +5,7 @@ import { aNumber, validateOptions } from "../../protocol/options/validate.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
 import type { CallCommand } from "../cluster/inputs.ts";
 import { anApi } from "../cluster/validate_input.ts";
-import { hasResponse } from "../connection/calls.ts";
+import { checkRequestFields, hasResponse } from "../connection/calls.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import { CALL_OPTIONS, type CallOptions } from "./options.ts";
 
@@ -15,6 +15,7 @@ const JOIN_GROUP_MARGIN_MS = 5_000;
 /**
  * Returns the command for `client.call` or `client.send`.
  *
+ * @throws {EncodeError} If `message` has an unknown field.
  * @throws {OptionsError} If an option is unknown or invalid.
  * @throws {TypeError} If `api` is not an API, if `call` is given a request that has no response, or
  *   if `send` is given a request that has one.
@@ -37,8 +38,9 @@ export function createCallCommand(
 }
 
 /**
- * Checks that `call` is used for a request that has a response, and `send` for one that has none.
- * If a response were missing or unexpected, the connection would fail, and all its other calls too.
+ * Checks the names of a request's fields. Also checks that `call` is used for a request that has a
+ * response, and `send` for one that has none. If a response were missing or unexpected, the
+ * connection would fail, and all its other calls too.
  */
 function checkRequest(api: Api<unknown, unknown>, message: unknown, expectResponse: boolean): void {
   if (!anApi.test(api)) {
@@ -46,6 +48,7 @@ function checkRequest(api: Api<unknown, unknown>, message: unknown, expectRespon
       'Cannot call: the first argument must be an API, such as Metadata from "kafka-wire/messages/metadata".',
     );
   }
+  checkRequestFields(api, message);
   if (hasResponse(api, message) === expectResponse) return;
   throw new TypeError(
     !expectResponse

@@ -1,4 +1,5 @@
 import { ApiKey } from "../../protocol/catalog/constants.ts";
+import { checkFieldNames } from "../../protocol/options/field_names.ts";
 import type { Path } from "../../protocol/wire/errors.ts";
 import {
   type Api,
@@ -27,7 +28,8 @@ type Range = VersionTable[number];
  * @param api An API constant, such as `Metadata` from `kafka-wire/messages/metadata`.
  * @param request `id` identifies the request in events, `versions` comes from the `ready` event,
  *   and `timeoutMs` overrides `requestTimeoutMs`.
- * @throws {EncodeError} If no common version can carry the request, or the message is invalid.
+ * @throws {EncodeError} If no common version can carry the request, or the message is invalid or
+ *   has an unknown field.
  * @example
  * ```ts
  * import assert from "node:assert/strict";
@@ -45,7 +47,20 @@ export function createSendCommand<Req, Res>(api: Api<Req, Res>, request: {
   readonly versions: VersionTable;
   readonly timeoutMs?: number | undefined;
 }): SendCommand {
-  const { id, message, versions, timeoutMs } = request;
+  checkRequestFields(api, request.message);
+  return encodeSendCommand(api, request);
+}
+
+/** Throws an `EncodeError` if a request from the application has a field that its API lacks. */
+export function checkRequestFields<Req>(api: Api<Req, unknown>, message: Req): void {
+  if (api.requestFields) checkFieldNames(`${api.name}Request`, message, api.requestFields);
+}
+
+/** Like `createSendCommand`, for a request that the library has created or already checked. */
+export function encodeSendCommand<Req>(
+  api: Api<Req, unknown>,
+  { id, message, versions, timeoutMs }: Parameters<typeof createSendCommand<Req, unknown>>[1],
+): SendCommand {
   const range = versions[api.key];
   const highest = findCommonVersion(api, versions);
   if (highest === undefined) {

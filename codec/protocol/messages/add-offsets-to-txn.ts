@@ -376,6 +376,12 @@ export const AddOffsetsToTxn: Api<AddOffsetsToTxnRequestInit, AddOffsetsToTxnRes
   maxVersion: 4,
   flexibleFrom: 3,
   throttlesFrom: 1,
+  requestFields: {
+    transactionalId: true,
+    producerId: true,
+    producerEpoch: true,
+    groupId: true,
+  },
   encodeRequest: encodeAddOffsetsToTxnRequest,
   decodeResponse: decodeAddOffsetsToTxnResponse,
 };

@@ -1033,6 +1033,25 @@ export const AddPartitionsToTxn: Api<AddPartitionsToTxnRequestInit, AddPartition
   maxVersion: 5,
   flexibleFrom: 3,
   throttlesFrom: 1,
+  requestFields: {
+    transactions: [{
+      transactionalId: true,
+      producerId: true,
+      producerEpoch: true,
+      verifyOnly: true,
+      topics: [{
+        name: true,
+        partitions: true,
+      }],
+    }],
+    v3AndBelowTransactionalId: true,
+    v3AndBelowProducerId: true,
+    v3AndBelowProducerEpoch: true,
+    v3AndBelowTopics: [{
+      name: true,
+      partitions: true,
+    }],
+  },
   encodeRequest: encodeAddPartitionsToTxnRequest,
   decodeResponse: decodeAddPartitionsToTxnResponse,
 };

@@ -522,6 +522,18 @@ export const AddRaftVoter: Api<AddRaftVoterRequestInit, AddRaftVoterResponse> = 
   maxVersion: 1,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    clusterId: true,
+    timeoutMs: true,
+    voterId: true,
+    voterDirectoryId: true,
+    listeners: [{
+      name: true,
+      host: true,
+      port: true,
+    }],
+    ackWhenCommitted: true,
+  },
   encodeRequest: encodeAddRaftVoterRequest,
   decodeResponse: decodeAddRaftVoterResponse,
 };

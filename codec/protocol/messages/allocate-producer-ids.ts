@@ -378,6 +378,10 @@ export const AllocateProducerIds: Api<
   maxVersion: 0,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    brokerId: true,
+    brokerEpoch: true,
+  },
   encodeRequest: encodeAllocateProducerIdsRequest,
   decodeResponse: decodeAllocateProducerIdsResponse,
 };

@@ -846,6 +846,20 @@ export const AlterClientQuotas: Api<AlterClientQuotasRequestInit, AlterClientQuo
   maxVersion: 1,
   flexibleFrom: 1,
   throttlesFrom: 0,
+  requestFields: {
+    entries: [{
+      entity: [{
+        entityType: true,
+        entityName: true,
+      }],
+      ops: [{
+        key: true,
+        value: true,
+        remove: true,
+      }],
+    }],
+    validateOnly: true,
+  },
   encodeRequest: encodeAlterClientQuotasRequest,
   decodeResponse: decodeAlterClientQuotasResponse,
 };

@@ -658,6 +658,17 @@ export const AlterConfigs: Api<AlterConfigsRequestInit, AlterConfigsResponse> = 
   maxVersion: 2,
   flexibleFrom: 2,
   throttlesFrom: 1,
+  requestFields: {
+    resources: [{
+      resourceType: true,
+      resourceName: true,
+      configs: [{
+        name: true,
+        value: true,
+      }],
+    }],
+    validateOnly: true,
+  },
   encodeRequest: encodeAlterConfigsRequest,
   decodeResponse: decodeAlterConfigsResponse,
 };

@@ -817,6 +817,17 @@ export const AlterPartitionReassignments: Api<
   maxVersion: 1,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    timeoutMs: true,
+    allowReplicationFactorChange: true,
+    topics: [{
+      name: true,
+      partitions: [{
+        partitionIndex: true,
+        replicas: true,
+      }],
+    }],
+  },
   encodeRequest: encodeAlterPartitionReassignmentsRequest,
   decodeResponse: decodeAlterPartitionReassignmentsResponse,
 };

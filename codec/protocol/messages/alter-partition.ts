@@ -1050,6 +1050,25 @@ export const AlterPartition: Api<AlterPartitionRequestInit, AlterPartitionRespon
       { path: ["topics"], nameField: "topicName" },
     ],
   },
+  requestFields: {
+    brokerId: true,
+    brokerEpoch: true,
+    topics: [{
+      topicName: true,
+      topicId: true,
+      partitions: [{
+        partitionIndex: true,
+        leaderEpoch: true,
+        newIsr: true,
+        newIsrWithEpochs: [{
+          brokerId: true,
+          brokerEpoch: true,
+        }],
+        leaderRecoveryState: true,
+        partitionEpoch: true,
+      }],
+    }],
+  },
   encodeRequest: encodeAlterPartitionRequest,
   decodeResponse: decodeAlterPartitionResponse,
 };

@@ -707,6 +707,15 @@ export const AlterReplicaLogDirs: Api<
   maxVersion: 2,
   flexibleFrom: 2,
   throttlesFrom: 1,
+  requestFields: {
+    dirs: [{
+      path: true,
+      topics: [{
+        name: true,
+        partitions: true,
+      }],
+    }],
+  },
   encodeRequest: encodeAlterReplicaLogDirsRequest,
   decodeResponse: decodeAlterReplicaLogDirsResponse,
 };

@@ -764,6 +764,16 @@ export const AlterShareGroupOffsets: Api<
   maxVersion: 0,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    groupId: true,
+    topics: [{
+      topicName: true,
+      partitions: [{
+        partitionIndex: true,
+        startOffset: true,
+      }],
+    }],
+  },
   encodeRequest: encodeAlterShareGroupOffsetsRequest,
   decodeResponse: decodeAlterShareGroupOffsetsResponse,
 };

@@ -687,6 +687,19 @@ export const AlterUserScramCredentials: Api<
   maxVersion: 0,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    deletions: [{
+      name: true,
+      mechanism: true,
+    }],
+    upsertions: [{
+      name: true,
+      mechanism: true,
+      iterations: true,
+      salt: true,
+      saltedPassword: true,
+    }],
+  },
   encodeRequest: encodeAlterUserScramCredentialsRequest,
   decodeResponse: decodeAlterUserScramCredentialsResponse,
 };

@@ -851,6 +851,12 @@ export const ApiVersions: Api<ApiVersionsRequestInit, ApiVersionsResponse> = {
   maxVersion: 5,
   flexibleFrom: 3,
   throttlesFrom: 2,
+  requestFields: {
+    clientSoftwareName: true,
+    clientSoftwareVersion: true,
+    clusterId: true,
+    nodeId: true,
+  },
   encodeRequest: encodeApiVersionsRequest,
   decodeResponse: decodeApiVersionsResponse,
 };

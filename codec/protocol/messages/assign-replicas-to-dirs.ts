@@ -870,6 +870,19 @@ export const AssignReplicasToDirs: Api<
   maxVersion: 0,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    brokerId: true,
+    brokerEpoch: true,
+    directories: [{
+      id: true,
+      topics: [{
+        topicId: true,
+        partitions: [{
+          partitionIndex: true,
+        }],
+      }],
+    }],
+  },
   encodeRequest: encodeAssignReplicasToDirsRequest,
   decodeResponse: decodeAssignReplicasToDirsResponse,
 };

@@ -1083,6 +1083,24 @@ export const BeginQuorumEpoch: Api<BeginQuorumEpochRequestInit, BeginQuorumEpoch
   minVersion: 0,
   maxVersion: 1,
   flexibleFrom: 1,
+  requestFields: {
+    clusterId: true,
+    voterId: true,
+    topics: [{
+      topicName: true,
+      partitions: [{
+        partitionIndex: true,
+        voterDirectoryId: true,
+        leaderId: true,
+        leaderEpoch: true,
+      }],
+    }],
+    leaderEndpoints: [{
+      name: true,
+      host: true,
+      port: true,
+    }],
+  },
   encodeRequest: encodeBeginQuorumEpochRequest,
   decodeResponse: decodeBeginQuorumEpochResponse,
 };

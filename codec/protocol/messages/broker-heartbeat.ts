@@ -555,6 +555,15 @@ export const BrokerHeartbeat: Api<BrokerHeartbeatRequestInit, BrokerHeartbeatRes
   maxVersion: 2,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    brokerId: true,
+    brokerEpoch: true,
+    currentMetadataOffset: true,
+    wantFence: true,
+    wantShutDown: true,
+    offlineLogDirs: true,
+    cordonedLogDirs: true,
+  },
   encodeRequest: encodeBrokerHeartbeatRequest,
   decodeResponse: decodeBrokerHeartbeatResponse,
 };

@@ -785,6 +785,27 @@ export const BrokerRegistration: Api<BrokerRegistrationRequestInit, BrokerRegist
   maxVersion: 4,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    brokerId: true,
+    clusterId: true,
+    incarnationId: true,
+    listeners: [{
+      name: true,
+      host: true,
+      port: true,
+      securityProtocol: true,
+    }],
+    features: [{
+      name: true,
+      minSupportedVersion: true,
+      maxSupportedVersion: true,
+    }],
+    rack: true,
+    isMigratingZkBroker: true,
+    logDirs: true,
+    previousBrokerEpoch: true,
+    pod: true,
+  },
   encodeRequest: encodeBrokerRegistrationRequest,
   decodeResponse: decodeBrokerRegistrationResponse,
 };

@@ -1026,6 +1026,10 @@ export const ConsumerGroupDescribe: Api<
   maxVersion: 1,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    groupIds: true,
+    includeAuthorizedOperations: true,
+  },
   encodeRequest: encodeConsumerGroupDescribeRequest,
   decodeResponse: decodeConsumerGroupDescribeResponse,
 };

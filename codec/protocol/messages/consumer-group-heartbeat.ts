@@ -894,6 +894,21 @@ export const ConsumerGroupHeartbeat: Api<
   maxVersion: 1,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    groupId: true,
+    memberId: true,
+    memberEpoch: true,
+    instanceId: true,
+    rackId: true,
+    rebalanceTimeoutMs: true,
+    subscribedTopicNames: true,
+    subscribedTopicRegex: true,
+    serverAssignor: true,
+    topicPartitions: [{
+      topicId: true,
+      partitions: true,
+    }],
+  },
   encodeRequest: encodeConsumerGroupHeartbeatRequest,
   decodeResponse: decodeConsumerGroupHeartbeatResponse,
 };

@@ -445,6 +445,10 @@ export const ControlledShutdown: Api<ControlledShutdownRequestInit, ControlledSh
   minVersion: 0,
   maxVersion: 3,
   flexibleFrom: 3,
+  requestFields: {
+    brokerId: true,
+    brokerEpoch: true,
+  },
   encodeRequest: encodeControlledShutdownRequest,
   decodeResponse: decodeControlledShutdownResponse,
 };

@@ -653,6 +653,22 @@ export const ControllerRegistration: Api<
   maxVersion: 0,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    controllerId: true,
+    incarnationId: true,
+    zkMigrationReady: true,
+    listeners: [{
+      name: true,
+      host: true,
+      port: true,
+      securityProtocol: true,
+    }],
+    features: [{
+      name: true,
+      minSupportedVersion: true,
+      maxSupportedVersion: true,
+    }],
+  },
   encodeRequest: encodeControllerRegistrationRequest,
   decodeResponse: decodeControllerRegistrationResponse,
 };

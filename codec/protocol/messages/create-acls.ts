@@ -581,6 +581,17 @@ export const CreateAcls: Api<CreateAclsRequestInit, CreateAclsResponse> = {
   maxVersion: 3,
   flexibleFrom: 2,
   throttlesFrom: 1,
+  requestFields: {
+    creations: [{
+      resourceType: true,
+      resourceName: true,
+      resourcePatternType: true,
+      principal: true,
+      host: true,
+      operation: true,
+      permissionType: true,
+    }],
+  },
   encodeRequest: encodeCreateAclsRequest,
   decodeResponse: decodeCreateAclsResponse,
 };

@@ -700,6 +700,15 @@ export const CreateDelegationToken: Api<
   maxVersion: 3,
   flexibleFrom: 2,
   throttlesFrom: 1,
+  requestFields: {
+    ownerPrincipalType: true,
+    ownerPrincipalName: true,
+    renewers: [{
+      principalType: true,
+      principalName: true,
+    }],
+    maxLifetimeMs: true,
+  },
   encodeRequest: encodeCreateDelegationTokenRequest,
   decodeResponse: decodeCreateDelegationTokenResponse,
 };

@@ -675,6 +675,17 @@ export const CreatePartitions: Api<CreatePartitionsRequestInit, CreatePartitions
   maxVersion: 3,
   flexibleFrom: 2,
   throttlesFrom: 1,
+  requestFields: {
+    topics: [{
+      name: true,
+      count: true,
+      assignments: [{
+        brokerIds: true,
+      }],
+    }],
+    timeoutMs: true,
+    validateOnly: true,
+  },
   encodeRequest: encodeCreatePartitionsRequest,
   decodeResponse: decodeCreatePartitionsResponse,
 };

@@ -1081,6 +1081,23 @@ export const CreateTopics: Api<CreateTopicsRequestInit, CreateTopicsResponse> = 
   maxVersion: 7,
   flexibleFrom: 5,
   throttlesFrom: 3,
+  requestFields: {
+    topics: [{
+      name: true,
+      numPartitions: true,
+      replicationFactor: true,
+      assignments: [{
+        partitionIndex: true,
+        brokerIds: true,
+      }],
+      configs: [{
+        name: true,
+        value: true,
+      }],
+    }],
+    timeoutMs: true,
+    validateOnly: true,
+  },
   encodeRequest: encodeCreateTopicsRequest,
   decodeResponse: decodeCreateTopicsResponse,
 };

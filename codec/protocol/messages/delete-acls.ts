@@ -825,6 +825,17 @@ export const DeleteAcls: Api<DeleteAclsRequestInit, DeleteAclsResponse> = {
   maxVersion: 3,
   flexibleFrom: 2,
   throttlesFrom: 1,
+  requestFields: {
+    filters: [{
+      resourceTypeFilter: true,
+      resourceNameFilter: true,
+      patternTypeFilter: true,
+      principalFilter: true,
+      hostFilter: true,
+      operation: true,
+      permissionType: true,
+    }],
+  },
   encodeRequest: encodeDeleteAclsRequest,
   decodeResponse: decodeDeleteAclsResponse,
 };

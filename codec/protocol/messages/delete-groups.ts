@@ -412,6 +412,9 @@ export const DeleteGroups: Api<DeleteGroupsRequestInit, DeleteGroupsResponse> = 
   maxVersion: 3,
   flexibleFrom: 2,
   throttlesFrom: 1,
+  requestFields: {
+    groupsNames: true,
+  },
   encodeRequest: encodeDeleteGroupsRequest,
   decodeResponse: decodeDeleteGroupsResponse,
 };

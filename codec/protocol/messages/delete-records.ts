@@ -714,6 +714,16 @@ export const DeleteRecords: Api<DeleteRecordsRequestInit, DeleteRecordsResponse>
   maxVersion: 2,
   flexibleFrom: 2,
   throttlesFrom: 1,
+  requestFields: {
+    topics: [{
+      name: true,
+      partitions: [{
+        partitionIndex: true,
+        offset: true,
+      }],
+    }],
+    timeoutMs: true,
+  },
   encodeRequest: encodeDeleteRecordsRequest,
   decodeResponse: decodeDeleteRecordsResponse,
 };

@@ -583,6 +583,12 @@ export const DeleteShareGroupOffsets: Api<
   maxVersion: 0,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    groupId: true,
+    topics: [{
+      topicName: true,
+    }],
+  },
   encodeRequest: encodeDeleteShareGroupOffsetsRequest,
   decodeResponse: decodeDeleteShareGroupOffsetsResponse,
 };

@@ -668,6 +668,15 @@ export const DeleteShareGroupState: Api<
   minVersion: 0,
   maxVersion: 0,
   flexibleFrom: 0,
+  requestFields: {
+    groupId: true,
+    topics: [{
+      topicId: true,
+      partitions: [{
+        partition: true,
+      }],
+    }],
+  },
   encodeRequest: encodeDeleteShareGroupStateRequest,
   decodeResponse: decodeDeleteShareGroupStateResponse,
 };

@@ -582,6 +582,14 @@ export const DeleteTopics: Api<DeleteTopicsRequestInit, DeleteTopicsResponse> = 
   maxVersion: 6,
   flexibleFrom: 4,
   throttlesFrom: 2,
+  requestFields: {
+    topics: [{
+      name: true,
+      topicId: true,
+    }],
+    topicNames: true,
+    timeoutMs: true,
+  },
   encodeRequest: encodeDeleteTopicsRequest,
   decodeResponse: decodeDeleteTopicsResponse,
 };

@@ -723,6 +723,15 @@ export const DescribeAcls: Api<DescribeAclsRequestInit, DescribeAclsResponse> = 
   maxVersion: 3,
   flexibleFrom: 2,
   throttlesFrom: 1,
+  requestFields: {
+    resourceTypeFilter: true,
+    resourceNameFilter: true,
+    patternTypeFilter: true,
+    principalFilter: true,
+    hostFilter: true,
+    operation: true,
+    permissionType: true,
+  },
   encodeRequest: encodeDescribeAclsRequest,
   decodeResponse: decodeDescribeAclsResponse,
 };

@@ -793,6 +793,14 @@ export const DescribeClientQuotas: Api<
   maxVersion: 1,
   flexibleFrom: 1,
   throttlesFrom: 0,
+  requestFields: {
+    components: [{
+      entityType: true,
+      matchType: true,
+      match: true,
+    }],
+    strict: true,
+  },
   encodeRequest: encodeDescribeClientQuotasRequest,
   decodeResponse: decodeDescribeClientQuotasResponse,
 };

@@ -673,6 +673,11 @@ export const DescribeCluster: Api<DescribeClusterRequestInit, DescribeClusterRes
   minVersion: 0,
   maxVersion: 2,
   flexibleFrom: 0,
+  requestFields: {
+    includeClusterAuthorizedOperations: true,
+    endpointType: true,
+    includeFencedBrokers: true,
+  },
   encodeRequest: encodeDescribeClusterRequest,
   decodeResponse: decodeDescribeClusterResponse,
 };

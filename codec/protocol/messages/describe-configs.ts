@@ -983,6 +983,15 @@ export const DescribeConfigs: Api<DescribeConfigsRequestInit, DescribeConfigsRes
   maxVersion: 4,
   flexibleFrom: 4,
   throttlesFrom: 2,
+  requestFields: {
+    resources: [{
+      resourceType: true,
+      resourceName: true,
+      configurationKeys: true,
+    }],
+    includeSynonyms: true,
+    includeDocumentation: true,
+  },
   encodeRequest: encodeDescribeConfigsRequest,
   decodeResponse: decodeDescribeConfigsResponse,
 };

@@ -810,6 +810,12 @@ export const DescribeDelegationToken: Api<
   maxVersion: 3,
   flexibleFrom: 2,
   throttlesFrom: 1,
+  requestFields: {
+    owners: [{
+      principalType: true,
+      principalName: true,
+    }],
+  },
   encodeRequest: encodeDescribeDelegationTokenRequest,
   decodeResponse: decodeDescribeDelegationTokenResponse,
 };

@@ -746,6 +746,10 @@ export const DescribeGroups: Api<DescribeGroupsRequestInit, DescribeGroupsRespon
   maxVersion: 6,
   flexibleFrom: 5,
   throttlesFrom: 2,
+  requestFields: {
+    groups: true,
+    includeAuthorizedOperations: true,
+  },
   encodeRequest: encodeDescribeGroupsRequest,
   decodeResponse: decodeDescribeGroupsResponse,
 };

@@ -840,6 +840,12 @@ export const DescribeLogDirs: Api<DescribeLogDirsRequestInit, DescribeLogDirsRes
   maxVersion: 5,
   flexibleFrom: 2,
   throttlesFrom: 1,
+  requestFields: {
+    topics: [{
+      topic: true,
+      partitions: true,
+    }],
+  },
   encodeRequest: encodeDescribeLogDirsRequest,
   decodeResponse: decodeDescribeLogDirsResponse,
 };

@@ -779,6 +779,12 @@ export const DescribeProducers: Api<DescribeProducersRequestInit, DescribeProduc
   maxVersion: 0,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    topics: [{
+      name: true,
+      partitionIndexes: true,
+    }],
+  },
   encodeRequest: encodeDescribeProducersRequest,
   decodeResponse: decodeDescribeProducersResponse,
 };

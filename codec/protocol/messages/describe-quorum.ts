@@ -1122,6 +1122,14 @@ export const DescribeQuorum: Api<DescribeQuorumRequestInit, DescribeQuorumRespon
   minVersion: 0,
   maxVersion: 2,
   flexibleFrom: 0,
+  requestFields: {
+    topics: [{
+      topicName: true,
+      partitions: [{
+        partitionIndex: true,
+      }],
+    }],
+  },
   encodeRequest: encodeDescribeQuorumRequest,
   decodeResponse: decodeDescribeQuorumResponse,
 };

@@ -922,6 +922,15 @@ export const DescribeShareGroupOffsets: Api<
   maxVersion: 1,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    groups: [{
+      groupId: true,
+      topics: [{
+        topicName: true,
+        partitions: true,
+      }],
+    }],
+  },
   encodeRequest: encodeDescribeShareGroupOffsetsRequest,
   decodeResponse: decodeDescribeShareGroupOffsetsResponse,
 };

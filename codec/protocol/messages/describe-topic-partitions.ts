@@ -1021,6 +1021,16 @@ export const DescribeTopicPartitions: Api<
   maxVersion: 0,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    topics: [{
+      name: true,
+    }],
+    responsePartitionLimit: true,
+    cursor: {
+      topicName: true,
+      partitionIndex: true,
+    },
+  },
   encodeRequest: encodeDescribeTopicPartitionsRequest,
   decodeResponse: decodeDescribeTopicPartitionsResponse,
 };

@@ -628,6 +628,9 @@ export const DescribeTransactions: Api<
   maxVersion: 0,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    transactionalIds: true,
+  },
   encodeRequest: encodeDescribeTransactionsRequest,
   decodeResponse: decodeDescribeTransactionsResponse,
 };

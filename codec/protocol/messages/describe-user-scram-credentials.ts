@@ -640,6 +640,11 @@ export const DescribeUserScramCredentials: Api<
   maxVersion: 0,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    users: [{
+      name: true,
+    }],
+  },
   encodeRequest: encodeDescribeUserScramCredentialsRequest,
   decodeResponse: decodeDescribeUserScramCredentialsResponse,
 };

@@ -658,6 +658,14 @@ export const ElectLeaders: Api<ElectLeadersRequestInit, ElectLeadersResponse> = 
   maxVersion: 2,
   flexibleFrom: 2,
   throttlesFrom: 0,
+  requestFields: {
+    electionType: true,
+    topicPartitions: [{
+      topic: true,
+      partitions: true,
+    }],
+    timeoutMs: true,
+  },
   encodeRequest: encodeElectLeadersRequest,
   decodeResponse: decodeElectLeadersResponse,
 };

@@ -1164,6 +1164,27 @@ export const EndQuorumEpoch: Api<EndQuorumEpochRequestInit, EndQuorumEpochRespon
   minVersion: 0,
   maxVersion: 1,
   flexibleFrom: 1,
+  requestFields: {
+    clusterId: true,
+    topics: [{
+      topicName: true,
+      partitions: [{
+        partitionIndex: true,
+        leaderId: true,
+        leaderEpoch: true,
+        preferredSuccessors: true,
+        preferredCandidates: [{
+          candidateId: true,
+          candidateDirectoryId: true,
+        }],
+      }],
+    }],
+    leaderEndpoints: [{
+      name: true,
+      host: true,
+      port: true,
+    }],
+  },
   encodeRequest: encodeEndQuorumEpochRequest,
   decodeResponse: decodeEndQuorumEpochResponse,
 };

@@ -393,6 +393,12 @@ export const EndTxn: Api<EndTxnRequestInit, EndTxnResponse> = {
   maxVersion: 5,
   flexibleFrom: 3,
   throttlesFrom: 1,
+  requestFields: {
+    transactionalId: true,
+    producerId: true,
+    producerEpoch: true,
+    committed: true,
+  },
   encodeRequest: encodeEndTxnRequest,
   decodeResponse: decodeEndTxnResponse,
 };

@@ -308,6 +308,11 @@ export const Envelope: Api<EnvelopeRequestInit, EnvelopeResponse> = {
   minVersion: 0,
   maxVersion: 0,
   flexibleFrom: 0,
+  requestFields: {
+    requestData: true,
+    requestPrincipal: true,
+    clientHostAddress: true,
+  },
   encodeRequest: encodeEnvelopeRequest,
   decodeResponse: decodeEnvelopeResponse,
 };

@@ -373,6 +373,10 @@ export const ExpireDelegationToken: Api<
   maxVersion: 2,
   flexibleFrom: 2,
   throttlesFrom: 1,
+  requestFields: {
+    hmac: true,
+    expiryTimePeriodMs: true,
+  },
   encodeRequest: encodeExpireDelegationTokenRequest,
   decodeResponse: decodeExpireDelegationTokenResponse,
 };

@@ -1334,6 +1334,24 @@ export const FetchSnapshot: Api<FetchSnapshotRequestInit, FetchSnapshotResponse>
   maxVersion: 1,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    clusterId: true,
+    replicaId: true,
+    maxBytes: true,
+    topics: [{
+      name: true,
+      partitions: [{
+        partition: true,
+        currentLeaderEpoch: true,
+        snapshotId: {
+          endOffset: true,
+          epoch: true,
+        },
+        position: true,
+        replicaDirectoryId: true,
+      }],
+    }],
+  },
   encodeRequest: encodeFetchSnapshotRequest,
   decodeResponse: decodeFetchSnapshotResponse,
 };

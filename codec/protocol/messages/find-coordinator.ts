@@ -661,6 +661,11 @@ export const FindCoordinator: Api<FindCoordinatorRequestInit, FindCoordinatorRes
   maxVersion: 6,
   flexibleFrom: 3,
   throttlesFrom: 2,
+  requestFields: {
+    key: true,
+    keyType: true,
+    coordinatorKeys: true,
+  },
   encodeRequest: encodeFindCoordinatorRequest,
   decodeResponse: decodeFindCoordinatorResponse,
 };

@@ -490,6 +490,9 @@ export const GetTelemetrySubscriptions: Api<
   maxVersion: 0,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    clientInstanceId: true,
+  },
   encodeRequest: encodeGetTelemetrySubscriptionsRequest,
   decodeResponse: decodeGetTelemetrySubscriptionsResponse,
 };

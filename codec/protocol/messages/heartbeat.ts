@@ -338,6 +338,12 @@ export const Heartbeat: Api<HeartbeatRequestInit, HeartbeatResponse> = {
   maxVersion: 4,
   flexibleFrom: 4,
   throttlesFrom: 2,
+  requestFields: {
+    groupId: true,
+    generationId: true,
+    memberId: true,
+    groupInstanceId: true,
+  },
   encodeRequest: encodeHeartbeatRequest,
   decodeResponse: decodeHeartbeatResponse,
 };

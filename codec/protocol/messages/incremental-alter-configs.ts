@@ -723,6 +723,18 @@ export const IncrementalAlterConfigs: Api<
   maxVersion: 1,
   flexibleFrom: 1,
   throttlesFrom: 0,
+  requestFields: {
+    resources: [{
+      resourceType: true,
+      resourceName: true,
+      configs: [{
+        name: true,
+        configOperation: true,
+        value: true,
+      }],
+    }],
+    validateOnly: true,
+  },
   encodeRequest: encodeIncrementalAlterConfigsRequest,
   decodeResponse: decodeIncrementalAlterConfigsResponse,
 };

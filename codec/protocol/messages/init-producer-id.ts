@@ -521,6 +521,14 @@ export const InitProducerId: Api<InitProducerIdRequestInit, InitProducerIdRespon
   maxVersion: 6,
   flexibleFrom: 2,
   throttlesFrom: 1,
+  requestFields: {
+    transactionalId: true,
+    transactionTimeoutMs: true,
+    producerId: true,
+    producerEpoch: true,
+    enable2Pc: true,
+    keepPreparedTxn: true,
+  },
   encodeRequest: encodeInitProducerIdRequest,
   decodeResponse: decodeInitProducerIdResponse,
 };

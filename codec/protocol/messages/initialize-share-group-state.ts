@@ -712,6 +712,17 @@ export const InitializeShareGroupState: Api<
   minVersion: 0,
   maxVersion: 0,
   flexibleFrom: 0,
+  requestFields: {
+    groupId: true,
+    topics: [{
+      topicId: true,
+      partitions: [{
+        partition: true,
+        stateEpoch: true,
+        startOffset: true,
+      }],
+    }],
+  },
   encodeRequest: encodeInitializeShareGroupStateRequest,
   decodeResponse: decodeInitializeShareGroupStateResponse,
 };

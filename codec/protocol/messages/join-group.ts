@@ -786,6 +786,19 @@ export const JoinGroup: Api<JoinGroupRequestInit, JoinGroupResponse> = {
   maxVersion: 9,
   flexibleFrom: 6,
   throttlesFrom: 3,
+  requestFields: {
+    groupId: true,
+    sessionTimeoutMs: true,
+    rebalanceTimeoutMs: true,
+    memberId: true,
+    groupInstanceId: true,
+    protocolType: true,
+    protocols: [{
+      name: true,
+      metadata: true,
+    }],
+    reason: true,
+  },
   encodeRequest: encodeJoinGroupRequest,
   decodeResponse: decodeJoinGroupResponse,
 };

@@ -571,6 +571,15 @@ export const LeaveGroup: Api<LeaveGroupRequestInit, LeaveGroupResponse> = {
   maxVersion: 5,
   flexibleFrom: 4,
   throttlesFrom: 2,
+  requestFields: {
+    groupId: true,
+    memberId: true,
+    members: [{
+      memberId: true,
+      groupInstanceId: true,
+      reason: true,
+    }],
+  },
   encodeRequest: encodeLeaveGroupRequest,
   decodeResponse: decodeLeaveGroupResponse,
 };

@@ -453,6 +453,9 @@ export const ListConfigResources: Api<
   maxVersion: 1,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    resourceTypes: true,
+  },
   encodeRequest: encodeListConfigResourcesRequest,
   decodeResponse: decodeListConfigResourcesResponse,
 };

@@ -480,6 +480,10 @@ export const ListGroups: Api<ListGroupsRequestInit, ListGroupsResponse> = {
   maxVersion: 5,
   flexibleFrom: 3,
   throttlesFrom: 2,
+  requestFields: {
+    statesFilter: true,
+    typesFilter: true,
+  },
   encodeRequest: encodeListGroupsRequest,
   decodeResponse: decodeListGroupsResponse,
 };

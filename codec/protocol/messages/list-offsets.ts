@@ -870,6 +870,20 @@ export const ListOffsets: Api<ListOffsetsRequestInit, ListOffsetsResponse> = {
   maxVersion: 11,
   flexibleFrom: 6,
   throttlesFrom: 3,
+  requestFields: {
+    replicaId: true,
+    isolationLevel: true,
+    topics: [{
+      name: true,
+      partitions: [{
+        partitionIndex: true,
+        currentLeaderEpoch: true,
+        timestamp: true,
+        maxNumOffsets: true,
+      }],
+    }],
+    timeoutMs: true,
+  },
   encodeRequest: encodeListOffsetsRequest,
   decodeResponse: decodeListOffsetsResponse,
 };

@@ -675,6 +675,13 @@ export const ListPartitionReassignments: Api<
   maxVersion: 0,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    timeoutMs: true,
+    topics: [{
+      name: true,
+      partitionIndexes: true,
+    }],
+  },
   encodeRequest: encodeListPartitionReassignmentsRequest,
   decodeResponse: decodeListPartitionReassignmentsResponse,
 };

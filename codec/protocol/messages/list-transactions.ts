@@ -563,6 +563,12 @@ export const ListTransactions: Api<ListTransactionsRequestInit, ListTransactions
   maxVersion: 2,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    stateFilters: true,
+    producerIdFilters: true,
+    durationFilter: true,
+    transactionalIdPattern: true,
+  },
   encodeRequest: encodeListTransactionsRequest,
   decodeResponse: decodeListTransactionsResponse,
 };

@@ -1139,6 +1139,15 @@ export const Metadata: Api<MetadataRequestInit, MetadataResponse> = {
   maxVersion: 13,
   flexibleFrom: 9,
   throttlesFrom: 6,
+  requestFields: {
+    topics: [{
+      topicId: true,
+      name: true,
+    }],
+    allowAutoTopicCreation: true,
+    includeClusterAuthorizedOperations: true,
+    includeTopicAuthorizedOperations: true,
+  },
   encodeRequest: encodeMetadataRequest,
   decodeResponse: decodeMetadataResponse,
 };

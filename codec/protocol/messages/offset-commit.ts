@@ -889,6 +889,24 @@ export const OffsetCommit: Api<OffsetCommitRequestInit, OffsetCommitResponse> = 
       { path: ["topics"], nameField: "name" },
     ],
   },
+  requestFields: {
+    groupId: true,
+    generationIdOrMemberEpoch: true,
+    memberId: true,
+    groupInstanceId: true,
+    retentionTimeMs: true,
+    topics: [{
+      name: true,
+      topicId: true,
+      partitions: [{
+        partitionIndex: true,
+        committedOffset: true,
+        committedLeaderEpoch: true,
+        commitTimestamp: true,
+        committedMetadata: true,
+      }],
+    }],
+  },
   encodeRequest: encodeOffsetCommitRequest,
   decodeResponse: decodeOffsetCommitResponse,
 };

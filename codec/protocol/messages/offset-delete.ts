@@ -609,6 +609,15 @@ export const OffsetDelete: Api<OffsetDeleteRequestInit, OffsetDeleteResponse> = 
   maxVersion: 0,
   flexibleFrom: null,
   throttlesFrom: 0,
+  requestFields: {
+    groupId: true,
+    topics: [{
+      name: true,
+      partitions: [{
+        partitionIndex: true,
+      }],
+    }],
+  },
   encodeRequest: encodeOffsetDeleteRequest,
   decodeResponse: decodeOffsetDeleteResponse,
 };

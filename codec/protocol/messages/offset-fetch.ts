@@ -1367,6 +1367,24 @@ export const OffsetFetch: Api<OffsetFetchRequestInit, OffsetFetchResponse> = {
       { path: ["groups", "topics"], nameField: "name" },
     ],
   },
+  requestFields: {
+    groupId: true,
+    topics: [{
+      name: true,
+      partitionIndexes: true,
+    }],
+    groups: [{
+      groupId: true,
+      memberId: true,
+      memberEpoch: true,
+      topics: [{
+        name: true,
+        topicId: true,
+        partitionIndexes: true,
+      }],
+    }],
+    requireStable: true,
+  },
   encodeRequest: encodeOffsetFetchRequest,
   decodeResponse: decodeOffsetFetchResponse,
 };

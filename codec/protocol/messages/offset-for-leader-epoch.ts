@@ -797,6 +797,17 @@ export const OffsetForLeaderEpoch: Api<
   maxVersion: 4,
   flexibleFrom: 4,
   throttlesFrom: 2,
+  requestFields: {
+    replicaId: true,
+    topics: [{
+      topic: true,
+      partitions: [{
+        partition: true,
+        currentLeaderEpoch: true,
+        leaderEpoch: true,
+      }],
+    }],
+  },
   encodeRequest: encodeOffsetForLeaderEpochRequest,
   decodeResponse: decodeOffsetForLeaderEpochResponse,
 };

@@ -1285,6 +1285,19 @@ export const Produce: Api<ProduceRequestInit, ProduceResponse> = {
       { path: ["responses"], nameField: "name" },
     ],
   },
+  requestFields: {
+    transactionalId: true,
+    acks: true,
+    timeoutMs: true,
+    topicData: [{
+      name: true,
+      topicId: true,
+      partitionData: [{
+        index: true,
+        records: true,
+      }],
+    }],
+  },
   encodeRequest: encodeProduceRequest,
   decodeResponse: decodeProduceResponse,
 };

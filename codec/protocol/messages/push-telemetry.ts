@@ -378,6 +378,13 @@ export const PushTelemetry: Api<PushTelemetryRequestInit, PushTelemetryResponse>
   maxVersion: 0,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    clientInstanceId: true,
+    subscriptionId: true,
+    terminating: true,
+    compressionType: true,
+    metrics: true,
+  },
   encodeRequest: encodePushTelemetryRequest,
   decodeResponse: decodePushTelemetryResponse,
 };

@@ -788,6 +788,16 @@ export const ReadShareGroupStateSummary: Api<
   minVersion: 0,
   maxVersion: 1,
   flexibleFrom: 0,
+  requestFields: {
+    groupId: true,
+    topics: [{
+      topicId: true,
+      partitions: [{
+        partition: true,
+        leaderEpoch: true,
+      }],
+    }],
+  },
   encodeRequest: encodeReadShareGroupStateSummaryRequest,
   decodeResponse: decodeReadShareGroupStateSummaryResponse,
 };

@@ -870,6 +870,16 @@ export const ReadShareGroupState: Api<
   minVersion: 0,
   maxVersion: 0,
   flexibleFrom: 0,
+  requestFields: {
+    groupId: true,
+    topics: [{
+      topicId: true,
+      partitions: [{
+        partition: true,
+        leaderEpoch: true,
+      }],
+    }],
+  },
   encodeRequest: encodeReadShareGroupStateRequest,
   decodeResponse: decodeReadShareGroupStateResponse,
 };

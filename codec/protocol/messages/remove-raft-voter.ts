@@ -362,6 +362,11 @@ export const RemoveRaftVoter: Api<RemoveRaftVoterRequestInit, RemoveRaftVoterRes
   maxVersion: 0,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    clusterId: true,
+    voterId: true,
+    voterDirectoryId: true,
+  },
   encodeRequest: encodeRemoveRaftVoterRequest,
   decodeResponse: decodeRemoveRaftVoterResponse,
 };

@@ -373,6 +373,10 @@ export const RenewDelegationToken: Api<
   maxVersion: 2,
   flexibleFrom: 2,
   throttlesFrom: 1,
+  requestFields: {
+    hmac: true,
+    renewPeriodMs: true,
+  },
   encodeRequest: encodeRenewDelegationTokenRequest,
   decodeResponse: decodeRenewDelegationTokenResponse,
 };

@@ -363,6 +363,9 @@ export const SaslAuthenticate: Api<SaslAuthenticateRequestInit, SaslAuthenticate
   minVersion: 0,
   maxVersion: 2,
   flexibleFrom: 2,
+  requestFields: {
+    authBytes: true,
+  },
   encodeRequest: encodeSaslAuthenticateRequest,
   decodeResponse: decodeSaslAuthenticateResponse,
 };

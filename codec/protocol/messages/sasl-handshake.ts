@@ -298,6 +298,9 @@ export const SaslHandshake: Api<SaslHandshakeRequestInit, SaslHandshakeResponse>
   minVersion: 0,
   maxVersion: 1,
   flexibleFrom: null,
+  requestFields: {
+    mechanism: true,
+  },
   encodeRequest: encodeSaslHandshakeRequest,
   decodeResponse: decodeSaslHandshakeResponse,
 };

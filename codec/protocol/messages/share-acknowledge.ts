@@ -1185,6 +1185,23 @@ export const ShareAcknowledge: Api<ShareAcknowledgeRequestInit, ShareAcknowledge
   maxVersion: 2,
   flexibleFrom: 0,
   throttlesFrom: 1,
+  requestFields: {
+    groupId: true,
+    memberId: true,
+    shareSessionEpoch: true,
+    isRenewAck: true,
+    topics: [{
+      topicId: true,
+      partitions: [{
+        partitionIndex: true,
+        acknowledgementBatches: [{
+          firstOffset: true,
+          lastOffset: true,
+          acknowledgeTypes: true,
+        }],
+      }],
+    }],
+  },
   encodeRequest: encodeShareAcknowledgeRequest,
   decodeResponse: decodeShareAcknowledgeResponse,
 };

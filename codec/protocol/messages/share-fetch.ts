@@ -1606,6 +1606,34 @@ export const ShareFetch: Api<ShareFetchRequestInit, ShareFetchResponse> = {
   maxVersion: 2,
   flexibleFrom: 0,
   throttlesFrom: 1,
+  requestFields: {
+    groupId: true,
+    memberId: true,
+    shareSessionEpoch: true,
+    maxWaitMs: true,
+    minBytes: true,
+    maxBytes: true,
+    maxRecords: true,
+    batchSize: true,
+    shareAcquireMode: true,
+    isRenewAck: true,
+    topics: [{
+      topicId: true,
+      partitions: [{
+        partitionIndex: true,
+        partitionMaxBytes: true,
+        acknowledgementBatches: [{
+          firstOffset: true,
+          lastOffset: true,
+          acknowledgeTypes: true,
+        }],
+      }],
+    }],
+    forgottenTopicsData: [{
+      topicId: true,
+      partitions: true,
+    }],
+  },
   encodeRequest: encodeShareFetchRequest,
   decodeResponse: decodeShareFetchResponse,
 };

@@ -925,6 +925,10 @@ export const ShareGroupDescribe: Api<ShareGroupDescribeRequestInit, ShareGroupDe
   maxVersion: 1,
   flexibleFrom: 0,
   throttlesFrom: 1,
+  requestFields: {
+    groupIds: true,
+    includeAuthorizedOperations: true,
+  },
   encodeRequest: encodeShareGroupDescribeRequest,
   decodeResponse: decodeShareGroupDescribeResponse,
 };

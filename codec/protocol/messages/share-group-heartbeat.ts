@@ -675,6 +675,13 @@ export const ShareGroupHeartbeat: Api<
   maxVersion: 1,
   flexibleFrom: 0,
   throttlesFrom: 1,
+  requestFields: {
+    groupId: true,
+    memberId: true,
+    memberEpoch: true,
+    rackId: true,
+    subscribedTopicNames: true,
+  },
   encodeRequest: encodeShareGroupHeartbeatRequest,
   decodeResponse: decodeShareGroupHeartbeatResponse,
 };

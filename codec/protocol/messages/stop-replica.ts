@@ -919,6 +919,29 @@ export const StopReplica: Api<StopReplicaRequestInit, StopReplicaResponse> = {
   minVersion: 0,
   maxVersion: 4,
   flexibleFrom: 2,
+  requestFields: {
+    controllerId: true,
+    isKRaftController: true,
+    controllerEpoch: true,
+    brokerEpoch: true,
+    deletePartitions: true,
+    ungroupedPartitions: [{
+      topicName: true,
+      partitionIndex: true,
+    }],
+    topics: [{
+      name: true,
+      partitionIndexes: true,
+    }],
+    topicStates: [{
+      topicName: true,
+      partitionStates: [{
+        partitionIndex: true,
+        leaderEpoch: true,
+        deletePartition: true,
+      }],
+    }],
+  },
   encodeRequest: encodeStopReplicaRequest,
   decodeResponse: decodeStopReplicaResponse,
 };

@@ -2403,6 +2403,11 @@ export const StreamsGroupDescribe: Api<
   maxVersion: 1,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    groupIds: true,
+    includeAuthorizedOperations: true,
+    includeTopologyDescription: true,
+  },
   encodeRequest: encodeStreamsGroupDescribeRequest,
   decodeResponse: decodeStreamsGroupDescribeResponse,
 };

@@ -2348,6 +2348,79 @@ export const StreamsGroupHeartbeat: Api<
   maxVersion: 1,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    groupId: true,
+    memberId: true,
+    memberEpoch: true,
+    endpointInformationEpoch: true,
+    instanceId: true,
+    rackId: true,
+    rebalanceTimeoutMs: true,
+    topology: {
+      epoch: true,
+      subtopologies: [{
+        subtopologyId: true,
+        sourceTopics: true,
+        sourceTopicRegex: true,
+        stateChangelogTopics: [{
+          name: true,
+          partitions: true,
+          replicationFactor: true,
+          topicConfigs: [{
+            key: true,
+            value: true,
+          }],
+        }],
+        repartitionSinkTopics: true,
+        repartitionSourceTopics: [{
+          name: true,
+          partitions: true,
+          replicationFactor: true,
+          topicConfigs: [{
+            key: true,
+            value: true,
+          }],
+        }],
+        copartitionGroups: [{
+          sourceTopics: true,
+          sourceTopicRegex: true,
+          repartitionSourceTopics: true,
+        }],
+      }],
+    },
+    activeTasks: [{
+      subtopologyId: true,
+      partitions: true,
+    }],
+    standbyTasks: [{
+      subtopologyId: true,
+      partitions: true,
+    }],
+    warmupTasks: [{
+      subtopologyId: true,
+      partitions: true,
+    }],
+    processId: true,
+    userEndpoint: {
+      host: true,
+      port: true,
+    },
+    clientTags: [{
+      key: true,
+      value: true,
+    }],
+    taskOffsets: [{
+      subtopologyId: true,
+      partition: true,
+      offset: true,
+    }],
+    taskEndOffsets: [{
+      subtopologyId: true,
+      partition: true,
+      offset: true,
+    }],
+    shutdownApplication: true,
+  },
   encodeRequest: encodeStreamsGroupHeartbeatRequest,
   decodeResponse: decodeStreamsGroupHeartbeatResponse,
 };

@@ -944,6 +944,42 @@ export const StreamsGroupTopologyDescriptionUpdate: Api<
   maxVersion: 0,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    groupId: true,
+    memberId: true,
+    topologyEpoch: true,
+    topologyDescription: {
+      subtopologies: [{
+        subtopologyId: true,
+        nodes: [{
+          name: true,
+          nodeType: true,
+          sourceTopics: true,
+          sinkTopic: true,
+          stores: true,
+          successors: true,
+        }],
+      }],
+      globalStores: [{
+        source: {
+          name: true,
+          nodeType: true,
+          sourceTopics: true,
+          sinkTopic: true,
+          stores: true,
+          successors: true,
+        },
+        processor: {
+          name: true,
+          nodeType: true,
+          sourceTopics: true,
+          sinkTopic: true,
+          stores: true,
+          successors: true,
+        },
+      }],
+    },
+  },
   encodeRequest: encodeStreamsGroupTopologyDescriptionUpdateRequest,
   decodeResponse: decodeStreamsGroupTopologyDescriptionUpdateResponse,
 };

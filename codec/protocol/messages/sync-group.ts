@@ -565,6 +565,18 @@ export const SyncGroup: Api<SyncGroupRequestInit, SyncGroupResponse> = {
   maxVersion: 5,
   flexibleFrom: 4,
   throttlesFrom: 2,
+  requestFields: {
+    groupId: true,
+    generationId: true,
+    memberId: true,
+    groupInstanceId: true,
+    protocolType: true,
+    protocolName: true,
+    assignments: [{
+      memberId: true,
+      assignment: true,
+    }],
+  },
   encodeRequest: encodeSyncGroupRequest,
   decodeResponse: decodeSyncGroupResponse,
 };

@@ -941,6 +941,25 @@ export const TxnOffsetCommit: Api<TxnOffsetCommitRequestInit, TxnOffsetCommitRes
       { path: ["topics"], nameField: "name" },
     ],
   },
+  requestFields: {
+    transactionalId: true,
+    groupId: true,
+    producerId: true,
+    producerEpoch: true,
+    generationIdOrMemberEpoch: true,
+    memberId: true,
+    groupInstanceId: true,
+    topics: [{
+      name: true,
+      topicId: true,
+      partitions: [{
+        partitionIndex: true,
+        committedOffset: true,
+        committedLeaderEpoch: true,
+        committedMetadata: true,
+      }],
+    }],
+  },
   encodeRequest: encodeTxnOffsetCommitRequest,
   decodeResponse: decodeTxnOffsetCommitResponse,
 };

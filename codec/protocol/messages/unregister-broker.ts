@@ -327,6 +327,9 @@ export const UnregisterBroker: Api<UnregisterBrokerRequestInit, UnregisterBroker
   maxVersion: 0,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    brokerId: true,
+  },
   encodeRequest: encodeUnregisterBrokerRequest,
   decodeResponse: decodeUnregisterBrokerResponse,
 };

@@ -339,6 +339,9 @@ export const UnregisterController: Api<
   maxVersion: 0,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    controllerId: true,
+  },
   encodeRequest: encodeUnregisterControllerRequest,
   decodeResponse: decodeUnregisterControllerResponse,
 };

@@ -647,6 +647,16 @@ export const UpdateFeatures: Api<UpdateFeaturesRequestInit, UpdateFeaturesRespon
   maxVersion: 2,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    timeoutMs: true,
+    featureUpdates: [{
+      feature: true,
+      maxVersionLevel: true,
+      allowDowngrade: true,
+      upgradeType: true,
+    }],
+    validateOnly: true,
+  },
   encodeRequest: encodeUpdateFeaturesRequest,
   decodeResponse: decodeUpdateFeaturesResponse,
 };

@@ -756,6 +756,21 @@ export const UpdateRaftVoter: Api<UpdateRaftVoterRequestInit, UpdateRaftVoterRes
   maxVersion: 0,
   flexibleFrom: 0,
   throttlesFrom: 0,
+  requestFields: {
+    clusterId: true,
+    currentLeaderEpoch: true,
+    voterId: true,
+    voterDirectoryId: true,
+    listeners: [{
+      name: true,
+      host: true,
+      port: true,
+    }],
+    kRaftVersionFeature: {
+      minSupportedVersion: true,
+      maxSupportedVersion: true,
+    },
+  },
   encodeRequest: encodeUpdateRaftVoterRequest,
   decodeResponse: decodeUpdateRaftVoterResponse,
 };

@@ -976,6 +976,23 @@ export const Vote: Api<VoteRequestInit, VoteResponse> = {
   minVersion: 0,
   maxVersion: 2,
   flexibleFrom: 0,
+  requestFields: {
+    clusterId: true,
+    voterId: true,
+    topics: [{
+      topicName: true,
+      partitions: [{
+        partitionIndex: true,
+        replicaEpoch: true,
+        replicaId: true,
+        replicaDirectoryId: true,
+        voterDirectoryId: true,
+        lastOffsetEpoch: true,
+        lastOffset: true,
+        preVote: true,
+      }],
+    }],
+  },
   encodeRequest: encodeVoteRequest,
   decodeResponse: decodeVoteResponse,
 };

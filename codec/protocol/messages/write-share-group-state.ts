@@ -910,6 +910,25 @@ export const WriteShareGroupState: Api<
   minVersion: 0,
   maxVersion: 1,
   flexibleFrom: 0,
+  requestFields: {
+    groupId: true,
+    topics: [{
+      topicId: true,
+      partitions: [{
+        partition: true,
+        stateEpoch: true,
+        leaderEpoch: true,
+        startOffset: true,
+        deliveryCompleteCount: true,
+        stateBatches: [{
+          firstOffset: true,
+          lastOffset: true,
+          deliveryState: true,
+          deliveryCount: true,
+        }],
+      }],
+    }],
+  },
   encodeRequest: encodeWriteShareGroupStateRequest,
   decodeResponse: decodeWriteShareGroupStateResponse,
 };

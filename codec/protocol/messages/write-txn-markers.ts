@@ -861,6 +861,19 @@ export const WriteTxnMarkers: Api<WriteTxnMarkersRequestInit, WriteTxnMarkersRes
   minVersion: 0,
   maxVersion: 2,
   flexibleFrom: 1,
+  requestFields: {
+    markers: [{
+      producerId: true,
+      producerEpoch: true,
+      transactionResult: true,
+      topics: [{
+        name: true,
+        partitionIndexes: true,
+      }],
+      coordinatorEpoch: true,
+      transactionVersion: true,
+    }],
+  },
   encodeRequest: encodeWriteTxnMarkersRequest,
   decodeResponse: decodeWriteTxnMarkersResponse,
 };

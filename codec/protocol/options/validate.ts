@@ -152,7 +152,7 @@ export function isPromise(value: unknown): value is Promise<unknown> {
 }
 
 /** A promise or a Map has no properties, so it would pass for an object that sets no option. */
-function isRecord(value: unknown): value is { readonly [name: string]: unknown } {
+export function isRecord(value: unknown): value is { readonly [name: string]: unknown } {
   return typeof value === "object" && value !== null && !(Symbol.iterator in value) &&
     !isPromise(value);
 }

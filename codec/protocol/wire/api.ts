@@ -34,10 +34,21 @@ export interface Api<Req, Res> {
     /** The lists of topics in a response. */
     readonly response: readonly TopicList[];
   };
+  /** The fields of a request, in all versions. If present, clients reject any other field. */
+  readonly requestFields?: FieldNames | undefined;
   /** Encodes a request body, without size prefix or header, into a new array. */
   encodeRequest(message: Req, version: number): Uint8Array;
   /** Decodes a response body, without size prefix or header. */
   decodeResponse(body: Uint8Array, version: number, options?: DecodeOptions): Res;
+}
+
+/** The names of the fields of a struct, such as `{ topics: [{ name: true }], timeoutMs: true }`. */
+export interface FieldNames {
+  /**
+   * The fields of a nested struct, in brackets for an array of structs. Any other field is `true`,
+   * or `false` if it is allowed but not encoded.
+   */
+  readonly [name: string]: boolean | FieldNames | [FieldNames];
 }
 
 /** The location of a list of topics in a message. Each entry has a name and a `topicId`. */

@@ -7,7 +7,7 @@
  * @module
  */
 export type { Shape, StructShape } from "../json/shape.ts";
-export type { Api, MessageCodec, ServerApi, TopicList } from "./api.ts";
+export type { Api, FieldNames, MessageCodec, ServerApi, TopicList } from "./api.ts";
 export { Cursor, type Key } from "./cursor.ts";
 export { detach } from "./detach.ts";
 export { type Bytes, type Read, runDecode, runEncode, type Write } from "./entry.ts";

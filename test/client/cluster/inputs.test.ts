@@ -12,9 +12,10 @@ describe("A call", () => {
     const call = { ...CALL, api: Metadata };
     expect(cluster.handle({ ...call, message: { topics: [] } }, 0)).toEqual({ ok: true });
     // @ts-expect-error: Metadata has no such field.
-    cluster.handle({ ...call, message: { topix: 3 } }, 0);
+    expect(() => cluster.handle({ ...call, message: { topix: 3 } }, 0)).toThrow("unknown field");
     // @ts-expect-error: Valid fields do not hide a misspelt one.
-    cluster.handle({ ...call, message: { topics: [], allowAutoCreation: true } }, 0);
+    expect(() => cluster.handle({ ...call, message: { topics: [], allowAutoCreation: true } }, 0))
+      .toThrow("unknown field");
   });
 
   it("has a response that readResponse returns only for the same API", () => {

@@ -319,7 +319,10 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
   });
 
   describe(`the pending calls of a ${name}`, () => {
-    const large = { padding: new Uint8Array(30 << 20), ...DESCRIBE_CLUSTER };
+    const large = {
+      unknownTaggedFields: [{ tag: 99, data: new Uint8Array(30 << 20) }],
+      ...DESCRIBE_CLUSTER,
+    };
     for (
       const [limit, message, count] of [["10000 calls", DESCRIBE_CLUSTER, 10_000], [
         "64 MiB",

@@ -91,7 +91,7 @@ for (const connect of BOTH_CLIENTS) {
         const protocol = { protocolType: "test", protocolName: "p" };
         const protocols = [{ name: "p", metadata: new Uint8Array() }];
         const join = {
-          ...protocol,
+          protocolType: protocol.protocolType,
           groupId: "g",
           sessionTimeoutMs: 10_000,
           rebalanceTimeoutMs: 10_000,
