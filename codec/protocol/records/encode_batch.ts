@@ -1,7 +1,15 @@
+import { checkFieldNames } from "../options/field_names.ts";
 import { validateOptions } from "../options/validate.ts";
-import { type Bytes, EncodeError, isBytes, runEncode } from "../wire/mod.ts";
+import { type Bytes, EncodeError, type FieldNames, isBytes, runEncode } from "../wire/mod.ts";
 import { byteCount } from "../wire/writer.ts";
-import type { BatchInit, Compress, CompressionCodec } from "./batch.ts";
+import type {
+  Batch,
+  BatchInit,
+  Compress,
+  CompressionCodec,
+  LogRecord,
+  RecordInit,
+} from "./batch.ts";
 import { compressGzip } from "./compression/gzip.ts";
 import { compressLz4 } from "./compression/lz4.ts";
 import { findNativeCompressor, ZSTD_RUNTIMES } from "./compression/native.ts";
@@ -16,10 +24,46 @@ const BUILT_IN: { readonly [codec in CompressionCodec]?: Compress } = {
   lz4: compressLz4,
 };
 
+// The fields that are `false` are allowed so that a decoded batch or record can be encoded again.
+const RECORD_FIELDS: Record<keyof (RecordInit & LogRecord), boolean> = {
+  timestamp: true,
+  createTimestamp: true,
+  key: true,
+  value: true,
+  headers: true, // Both fields of a header are required, so a misspelling fails anyway.
+  offset: true,
+  sequence: false,
+};
+
+const BATCH_FIELDS: Record<keyof (BatchInit & Batch), FieldNames[string]> = {
+  records: [RECORD_FIELDS],
+  codec: true,
+  baseOffset: true,
+  lastOffset: true,
+  partitionLeaderEpoch: true,
+  timestampType: true,
+  isTransactional: true,
+  isControl: true,
+  deleteHorizonMs: true,
+  baseTimestamp: true,
+  maxTimestamp: true,
+  producerId: true,
+  producerEpoch: true,
+  baseSequence: true,
+  offset: false,
+  bytes: false,
+  magic: false,
+  crc: false,
+  crcValid: false,
+  attributes: false,
+  count: false,
+  block: false,
+};
+
 /**
  * Encodes a record batch of magic 2.
  *
- * @throws {EncodeError} If a value is invalid, or the codec has no compressor.
+ * @throws {EncodeError} If a field is unknown or invalid, or the codec has no compressor.
  * @throws {OptionsError} If an option is unknown or invalid.
  * @throws {TypeError} If a compressor does not return a `Uint8Array`.
  * @example
@@ -83,7 +127,7 @@ export async function appendCompressed(
  * Encodes an uncompressed batch. Unlike {@linkcode encodeBatch}, it is synchronous and does not add
  * the compression codecs to a bundle.
  *
- * @throws {EncodeError} If a value is invalid, or `codec` is not `"none"`.
+ * @throws {EncodeError} If a field is unknown or invalid, or `codec` is not `"none"`.
  */
 export function encodePlainBatch(init: BatchInit): Bytes {
   const plain = encodeUncompressed(init);
@@ -97,5 +141,6 @@ export function encodePlainBatch(init: BatchInit): Bytes {
 
 /** Encodes the batch as it is before compression, without its length and checksum. */
 function encodeUncompressed(init: BatchInit): Bytes {
+  checkFieldNames("Batch", init, BATCH_FIELDS);
   return runEncode("Batch", 0, 0, writeBatch, init, 0);
 }

@@ -21,6 +21,32 @@ import {
 const T = 1_700_000_000_000n;
 const one: readonly RecordInit[] = [{ timestamp: T, value: Uint8Array.of(1) }];
 
+describe("An unknown field", () => {
+  const cases: [subject: string, init: object, message: string][] = [
+    [
+      "a batch",
+      { compression: "lz4", records: one },
+      'Batch: unknown field "compression". Known fields: records, codec, ',
+    ],
+    [
+      "a record",
+      { records: [...one, { timestamp: T, Value: Uint8Array.of(1) }] },
+      'Batch.records[1]: unknown field "Value". Did you mean "value"?',
+    ],
+    [
+      "a header",
+      { records: [{ timestamp: T, headers: [{ key: "k", Value: null }] }] },
+      "Batch.records[0].headers[0].value: expected Uint8Array or null",
+    ],
+  ];
+  for (const [subject, init, message] of cases) {
+    it(`of ${subject} is rejected`, async () => {
+      expect(() => encodePlainBatch(init as BatchInit)).toThrow(message);
+      await expect(encodeBatch(init as BatchInit)).rejects.toThrow(message);
+    });
+  }
+});
+
 describe("encodePlainBatch()", () => {
   it("applies defaults to everything except records and timestamps", () => {
     const bytes = encodePlainBatch({ records: [{ timestamp: T }, { timestamp: T + 5n }] });
