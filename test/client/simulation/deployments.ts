@@ -52,6 +52,11 @@ export class Deployment {
     });
   }
 
+  /** Without transactions, an instance that takes over again repeats records, as in Java. */
+  get #mayFailBack(): boolean {
+    return this.#service.kind === "partitions" && this.#service.copies;
+  }
+
   async run(): Promise<void> {
     const world = this.#world;
     world.trace(() => toJson(this.#service));
@@ -71,7 +76,11 @@ export class Deployment {
     world.phase = "recovery";
     for (const partition of this.#outcomes.keys()) world.append(partition, 5);
     const deadlineMs = world.clock.nowMs() + MAX_CATCH_UP_MS;
-    while (this.#check().length > 0 && world.clock.nowMs() < deadlineMs) await world.sleep(2_000);
+    while (this.#check().length > 0 && world.clock.nowMs() < deadlineMs) {
+      await world.sleep(2_000);
+      // An instance that has taken over again fails at its next record, and is then restarted.
+      if (this.#mayFailBack && !this.#running[0]!.isOpen) await this.#replace(this.#running.pop()!);
+    }
     await Promise.all([...this.#running, ...this.#standbys].map((it) => it.stop()));
     for (const problem of this.#check()) world.reportProblem(problem);
   }
@@ -91,6 +100,8 @@ export class Deployment {
       ? ["join", "join", "join", "standBy"] as const
       : isMember
       ? ["join", "join", "standBy", "leave", "replace", "subscribe"] as const
+      : this.#mayFailBack
+      ? ["standBy", "standBy", "leave", "replace", "replace", "failBack", "failBack"] as const
       : ["standBy", "standBy", "leave", "replace", "replace", "replace"] as const;
     switch (world.choose("step", steps)) {
       case "join":
@@ -102,6 +113,8 @@ export class Deployment {
         return await (this.#standbys.shift() ?? this.#running.pop()!).stop();
       case "replace":
         return await this.#replace(this.#running.shift()!);
+      case "failBack":
+        return await this.#takeTurns(this.#running.shift()!);
       case "subscribe":
         return await world.random.one(this.#running).changeTopics();
     }
@@ -123,6 +136,25 @@ export class Deployment {
     }
     await this.#start(next, old);
     if (moment === "afterLoop") await this.#pause().then(() => old.stop());
+  }
+
+  /** Two instances take over from each other several times, and keep their consumers if they can. */
+  async #takeTurns(active: Instance): Promise<void> {
+    let deposed: Instance | undefined;
+    for (let turns = this.#world.random.one([2, 2, 3, 4]); turns > 0; turns--) {
+      active.depose();
+      let next = deposed;
+      if (next?.isOpen) await next.takeOverAgain(active);
+      else {
+        await deposed?.stop();
+        next = await this.#takeStandby(active);
+        await next.startLoop(active);
+      }
+      [active, deposed] = [next, active];
+      await this.#pause();
+    }
+    await deposed!.stop();
+    this.#running.push(active);
   }
 
   /** Returns a standby, or else connects another instance. */

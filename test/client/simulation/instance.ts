@@ -53,6 +53,9 @@ export class Instance implements Application {
   #consumer!: Consumer;
   #writer: Writer | undefined;
   #loop: Promise<void> | undefined;
+  #hasLoopFailed = false;
+  /** Whether it keeps its consumer while another instance is active. */
+  #isDeposed = false;
   #isFenced = false;
   #isStopping = false;
   #hasAborted = false;
@@ -78,6 +81,10 @@ export class Instance implements Application {
   /** Whether it has `partitions` and no loop, so that another instance may be reading them. */
   get #isStandby(): boolean {
     return this.#service.kind === "partitions" && !this.#loop;
+  }
+
+  get isOpen(): boolean {
+    return this.#process.isRunning && this.#consumer.status().state !== "closed";
   }
 
   /** Connects the consumer. The replacement of an `old` instance may connect its producer first. */
@@ -120,10 +127,31 @@ export class Instance implements Application {
     if (this.#service.copies && !this.#writer) await this.#connectProducer(old);
     this.#world.trace(() => `${name} starts its loop`);
     if (this.#isStandby) { for (const it of this.#outcomes.keys()) this.#beginReading(it); }
+    this.#hasLoopFailed = false;
     this.#loop = LOOPS[this.#service.loop](this.#consumer, this).catch(async (error) => {
+      this.#hasLoopFailed = true;
       this.#checkError(error);
-      await this.#process.close();
+      // If the loop's body has thrown, `close` is the first to report the consumer's own failure.
+      if (!this.isOpen) await this.#consumer.close().catch((error) => this.#checkError(error));
+      if (!this.#isDeposed) await this.#process.close();
     });
+  }
+
+  /** Keeps the consumer, against the guide's advice. Its loop pauses, or runs until it is fenced. */
+  depose(): void {
+    this.#isDeposed = true;
+    const pauses = this.#world.choose("deposed", ["paused", "unaware"]) === "paused";
+    if (pauses && this.isOpen) this.#consumer.pause();
+  }
+
+  /** Continues with the old consumer and a new producer. */
+  async takeOverAgain(old: Instance): Promise<void> {
+    this.#world.note("tookOverAgain", this.#process.name);
+    await this.#connectProducer(old);
+    this.#isDeposed = false;
+    if (!this.isOpen) return;
+    this.#consumer.resume();
+    if (this.#hasLoopFailed) await this.startLoop();
   }
 
   /** Causes a rebalance in which the group keeps its members. */
@@ -192,6 +220,7 @@ export class Instance implements Application {
 
   #checkError(error: unknown): void {
     const world = this.#world;
+    if (`${error}`.includes("another instance has taken over")) world.note("overtaken");
     if (this.#isFenced && error instanceof ClientError) return world.note("fenced");
     // A static member does not leave when it closes, so a rebalance waits for its session to expire.
     // A cooperative member's commit may have to wait for that rebalance, but `close` has a deadline.

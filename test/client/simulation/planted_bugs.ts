@@ -30,6 +30,7 @@ type Problem =
   | "without a loop"
   | "never processed"
   | "copied twice"
+  | "before it began to read"
   | "has not stored"
   | "at a healthy cluster";
 
@@ -1024,6 +1025,24 @@ export const BUGS: readonly Bug[] = [
     file: "consumer/group/committer.ts",
     correct: "this.#positions.restartIfOutdated(partition, { ...found, finished }, metadata)",
     wrong: "false",
+    kinds: ["before it began to read"],
+    series: "deployments",
+    isRelevant: hasPartitions,
+  },
+  {
+    name: "takes over again without reading the group's offsets",
+    file: "consumer/group/transaction_inputs.ts",
+    correct: "unchecked.length === 0",
+    wrong: "true",
+    kinds: ["copied twice"],
+    series: "deployments",
+    isRelevant: hasPartitions,
+  },
+  {
+    name: "reads the group's offsets only for its first producer",
+    file: "consumer/group/transaction_inputs.ts",
+    correct: "this.#checkedProducers.get(it) !== producer",
+    wrong: "!this.#checkedProducers.has(it)",
     kinds: ["copied twice"],
     series: "deployments",
     isRelevant: hasPartitions,

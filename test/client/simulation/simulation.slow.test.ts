@@ -100,6 +100,7 @@ describe(`A service in ${COMBINATIONS.length} simulated deployments`, () => {
       stopOld:beforeConnecting stopOld:beforeLoop stopOld:afterLoop
       connectFirst:producer connectFirst:consumer aborted:planned aborted:NOT_ASSIGNED
       standby:commit standby:seekStored standby:endStored
+      step:failBack deposed:paused deposed:unaware tookOverAgain overtaken
     `.trim().split(/\s+/);
     expect(expected.filter((name) => !seen.has(name))).toEqual([]);
   });
