@@ -37,7 +37,8 @@ export interface LeaderGroup<Partition> {
  * ListOffsets. Every partition is in exactly one group.
  *
  * @param view The metadata, from `client.view()`.
- * @param partitions Objects with a `topic`, a `partition` and any other properties.
+ * @param partitions Objects with a `topic`, a `partition` and any other properties. To pass the
+ *   `topics` of a group straight to Fetch, give the objects only properties that Fetch has.
  * @example
  * ```ts
  * import assert from "node:assert/strict";

@@ -24,12 +24,14 @@ export function checkFieldNames(subject: string, struct: unknown, fields: FieldN
 /**
  * Returns the first unknown field, if there is one.
  *
+ * @param parent The struct that has `struct` in one of its arrays.
  * @param accepted The names, by position, that earlier elements of the same array had. Elements
  *   usually have the same fields, and looking each name up made `encodeBatch` a fifth slower.
  */
 function findUnknownField(
   struct: unknown,
   fields: FieldNames,
+  parent: { readonly [name: string]: unknown } = {},
   accepted: string[] = [],
 ): { path: Path; problem: string } | undefined {
   if (!isRecord(struct)) return undefined;
@@ -44,6 +46,8 @@ function findUnknownField(
     if (!Object.hasOwn(struct, name)) continue;
     if (!Object.hasOwn(fields, name)) {
       if (DECODER_FIELDS.includes(name)) continue;
+      // A partition may repeat the name of its topic, as in the result of `groupByLeader`.
+      if (Object.hasOwn(parent, name) && parent[name] === struct[name]) continue;
       return { path: [], problem: describeUnknownField(name, fields) };
     }
     const value = struct[name];
@@ -54,7 +58,7 @@ function findUnknownField(
       const names: string[] = [];
       // Stop at a hole, as the encoder does, because a sparse array can have any length.
       for (let i = 0; i < value.length && value[i] !== undefined; i++) {
-        const found = findUnknownField(value[i], nested[0], names);
+        const found = findUnknownField(value[i], nested[0], struct, names);
         if (found) return { ...found, path: [name, i, ...found.path] };
       }
     }

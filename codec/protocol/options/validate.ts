@@ -169,7 +169,9 @@ export const aBoolean: Check = {
 /** Accepts any string. */
 export const aString: Check = { expected: "a string", test: (value) => typeof value === "string" };
 
-/** Accepts the host that the proxy or a fake cluster reports to clients. It may be an IPv6 address. */
+/**
+ * Accepts the host that the proxy or a fake cluster reports to clients. It may be an IPv6 address.
+ */
 export const anAdvertisedHost: Check = {
   expected: "a host without a port (each broker is advertised with the port that it has here, " +
     "so publish or forward the ports under the same numbers)",

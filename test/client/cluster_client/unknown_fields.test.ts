@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Api } from "kafka-wire";
-import { Cluster, createSendCommand } from "kafka-wire/client-parts";
-import { CreateTopics, decodeMetadataRequest, Metadata, Produce } from "kafka-wire/messages";
+import { Cluster, createSendCommand, groupByLeader } from "kafka-wire/client-parts";
+import { CreateTopics, decodeMetadataRequest, Fetch, Metadata, Produce } from "kafka-wire/messages";
 import { clientApis } from "../../../codec/protocol/catalog/client_apis.ts";
 import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
 import type { StructShape } from "../../../codec/protocol/json/shape.ts";
@@ -37,6 +37,18 @@ describe("A request with an unknown field", () => {
       expect(t.count("CreateTopics")).toBe(0);
     });
   }
+
+  scenario("is sent if a partition only repeats its topic, as after groupByLeader", async (t) => {
+    const client = await t.connectCluster({ topics: ["orders"] });
+    const partition = { topic: "orders", partition: 0, fetchOffset: 0n, partitionMaxBytes: 100 };
+    const limits = { maxWaitMs: 0, minBytes: 1 };
+    const { route, topics } = groupByLeader(client.view(), [partition])[0]!;
+    expect((await client.call(Fetch, { ...limits, topics }, { route })).responses.length).toBe(1);
+    await expect(
+      client.call(Fetch, { ...limits, topics: [{ topic: "other", partitions: [partition] }] }),
+    )
+      .rejects.toThrow('unknown field "topic"');
+  });
 
   scenario("is rejected by send", async (t) => {
     const client = await t.connectCluster();
