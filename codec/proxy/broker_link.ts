@@ -48,10 +48,19 @@ export function validateLinkSettings(settings: LinkSettings): void {
   new BrokerLink({ ...settings, host: "localhost", port: 9092 }); // It does nothing until it is opened.
 }
 
-/** Returns valid settings in a form with which all links use one OAuth token. */
-export function shareLinkToken(settings: LinkSettings): LinkSettings {
-  const { sasl, socketConnectionSetupTimeoutMs: setupMs } = resolveOptions(settings, LINK_OPTIONS);
-  return { ...settings, ...sasl && { sasl: shareToken(sasl, createClientClock(), setupMs) } };
+/** Returns valid settings in a form with which all links use one OAuth token and one dialer. */
+export function shareLinkSettings(settings: LinkSettings): LinkSettings {
+  const { sasl, dialer, socketConnectionSetupTimeoutMs: setupMs } = resolveOptions(
+    settings,
+    LINK_OPTIONS,
+  );
+  // A new dialer reads the trust store, which takes 200 ms for a bundle of public authorities.
+  const secured = typeof settings.tls === "object" && !settings.dialer && { tls: true, dialer };
+  return {
+    ...settings,
+    ...secured,
+    ...sasl && { sasl: shareToken(sasl, createClientClock(), setupMs) },
+  };
 }
 
 /** A byte stream to a broker, for the requests of another program. */

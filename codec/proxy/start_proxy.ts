@@ -9,7 +9,7 @@ import { invalidOption, throwOnErrors } from "../protocol/options/validate.ts";
 import {
   BrokerLink,
   type LinkTarget,
-  shareLinkToken,
+  shareLinkSettings,
   validateLinkSettings,
 } from "./broker_link.ts";
 import {
@@ -88,7 +88,7 @@ export async function startProxyWithDialer(
     const expected = "a name or address of this machine that clients can connect to";
     throwOnErrors([invalidOption("advertisedHost", expected, advertisedHost)]);
   }
-  const linkSettings = shareLinkToken(pickOptions(copyOptions(options), LINK_OPTIONS));
+  const linkSettings = shareLinkSettings(pickOptions(copyOptions(options), LINK_OPTIONS));
   const proxy = new Proxy(settings, { ...linkSettings, ...relayDialer && { dialer: relayDialer } });
   const port = await proxy.routes.listen(settings.port);
   // Without a fixed port, no client can know the proxy from an earlier run.

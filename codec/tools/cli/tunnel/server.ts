@@ -23,7 +23,7 @@ import { formatAddress } from "../../../client/machine/address.ts";
 import type { Endpoint } from "../../../client/redirect/decision.ts";
 import { parseHost, splitHostPort } from "../../../client/redirect/host.ts";
 import { quote } from "../../../protocol/wire/escape.ts";
-import { BrokerLink, shareLinkToken } from "../../../proxy/broker_link.ts";
+import { BrokerLink, shareLinkSettings } from "../../../proxy/broker_link.ts";
 import type { LinkSettings } from "../../../proxy/options.ts";
 import { LINGER_MS, Relay, type RelayOptions } from "../../../proxy/relay.ts";
 import { describeFailure } from "../client/errors.ts";
@@ -64,7 +64,7 @@ const SHUTDOWN_TIMEOUT_MS = 1_000;
 /** Starts a tunnel. It rejects if it cannot listen on the address. */
 export async function startTunnel(options: TunnelOptions): Promise<Tunnel> {
   const { listen, origins, log } = options;
-  const settings = shareLinkToken(options.settings ?? {});
+  const settings = shareLinkSettings(options.settings ?? {});
   const brokers = new Map(options.brokers.map((it) => [toBrokerKey(it.host, `${it.port}`), it]));
   const clientSockets = new Set<Socket>();
   const links = new Set<BrokerLink>();
