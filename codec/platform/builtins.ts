@@ -17,9 +17,9 @@ export function findBuiltin<Module>(name: string): Module | undefined {
 /**
  * Returns the result of `use`, or `undefined` if the module is missing or `use` throws.
  *
- * Some runtimes and polyfills, such as unenv, have stubs of Node's functions that throw when called,
- * and the lookup itself can be such a stub. So only a call shows whether a feature works. Do not
- * pass a user's data in that call, or invalid data would look like a missing feature.
+ * Some runtimes and polyfills, such as unenv, have stubs of Node's functions that throw when
+ * called, and the lookup itself can be such a stub. So only a call shows whether a feature works.
+ * Do not pass a user's data in that call, or invalid data would look like a missing feature.
  */
 export function tryBuiltin<Module, Result>(
   name: string,

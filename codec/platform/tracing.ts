@@ -17,7 +17,8 @@ export type TracingChannel = Record<EventName, Channel> & {
 /** Returns a tracing channel, or `undefined` if the runtime has none. */
 export function findTracingChannel(name: string): TracingChannel | undefined {
   type Module = { tracingChannel(name: string): TracingChannel };
-  // Do not try `tracePromise` too. It throws at the top level of a Worker, where tracing is enabled.
+  // Do not try `tracePromise` too. It throws at the top level of a Worker, where tracing is
+  // enabled.
   return tryBuiltin("node:diagnostics_channel", (module: Module) => module.tracingChannel(name));
 }
 

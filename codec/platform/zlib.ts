@@ -32,7 +32,9 @@ interface ZlibCodec {
 /** The decompressors that are known to work, so that not every batch pays for a trial. */
 const working = /* @__PURE__ */ new WeakSet<SyncCodec>();
 
-/** Returns the runtime's functions for a format, or `undefined` if they are missing or are stubs. */
+/**
+ * Returns the runtime's functions for a format, or `undefined` if they are missing or are stubs.
+ */
 export function findZlibCodec(format: "gzip" | "zstd"): ZlibCodec | undefined {
   return tryBuiltin("node:zlib", (zlib: Zlib) => {
     const [compressAsync, compressSync, decompressSync] = format === "gzip"

@@ -149,7 +149,7 @@ describe("a producer with a quota", () => {
       t.cluster[fault](1);
       const failing = producer.send(ORDER).catch((error) => error);
       await t.untilEqual(() => producer.status().state, "stalled");
-      expectOtherStall(producer.status(), "has not responded");
+      expectOtherStall(producer.status(), fault === "stop" ? "ECONNREFUSED" : "has not responded");
       expect((await failing).message).not.toContain("quota");
     }, ONE_BROKER);
   }

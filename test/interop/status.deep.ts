@@ -101,7 +101,9 @@ describe("a producer and consumers", () => {
     try {
       await t.waitForAll("stalled", 20_000);
       for (const client of t.clients) {
-        expect(client.status().error!.message).toContain(`node 2 at ${bootstrapServers[1]}`);
+        expect(client.status().error!.message).toMatch(
+          new RegExp(`node 2 .*${bootstrapServers[1]}`),
+        );
       }
     } finally {
       await cluster.thaw(2);

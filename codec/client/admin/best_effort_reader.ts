@@ -8,8 +8,7 @@ import type { Route } from "../cluster/inputs.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import type { Context } from "../context/context.ts";
 import type { ContextSettings } from "../context/options.ts";
-import { ADVICE } from "../errors/advice.ts";
-import { addContext, addLastFailure, toClientError } from "../errors/causes.ts";
+import { addContext, toClientError } from "../errors/causes.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { createResponseError } from "../errors/response_errors.ts";
 import { formatAddress } from "../machine/address.ts";
@@ -74,14 +73,7 @@ export class BestEffortReader implements Caller {
   async call<Req, Res>(api: Api<Req, Res>, request: Req, route: Route = "any"): Promise<Res> {
     const known = this.#findTimeout(route);
     if (known) throw known;
-    const { client, clock, cluster } = this.#context;
-    const startMs = clock.nowMs();
-    const { node: nodeId, coordinator } = Object(route) as { node?: number; coordinator?: string };
-    // Prepare the text for a timeout now. By the time the request fails, the broker and its address
-    // may have disappeared from the metadata.
-    const subject = nodeId === undefined
-      ? coordinator ? "the coordinator has not" : "no broker has"
-      : `${this.#describeNode(nodeId)} has not`;
+    const { client } = this.#context;
     try {
       return await (route === "any"
         ? readFromAnyBroker(this.#context, api, request, this.waitMs)
@@ -89,13 +81,10 @@ export class BestEffortReader implements Caller {
     } catch (error) {
       if (!(error instanceof ClientError) || error.reason !== "CALL_TIMEOUT") throw error;
       if (error.code === "THROTTLED") throw error;
-      const problem = `${subject} responded within ${this.waitMs} ms` +
-        (coordinator ? await this.#describeSilentBrokers() : "");
-      const { reason, sent } = error;
-      const timeout = addLastFailure(
-        new ClientError(problem, { reason, sent, nodeId, advice: ADVICE.callTimeout }),
-        cluster.findConnectionFailure(startMs, nodeId),
-      );
+      const isHeld = typeof route === "object" && "coordinator" in route && error.sent === "maybe";
+      const problem = `no response within ${this.waitMs} ms: ${error.problem}` +
+        (isHeld ? await this.#describeSilentBrokers() : "");
+      const timeout = new ClientError(problem, { ...error, action: undefined, outcome: undefined });
       this.#timeouts.set(JSON.stringify(route), timeout);
       throw timeout;
     }
@@ -204,11 +193,6 @@ export class BestEffortReader implements Caller {
     return this.#timeouts.get(JSON.stringify(route));
   }
 
-  #describeNode(nodeId: number): string {
-    const node = this.#context.cluster.view.nodes.find((it) => it.nodeId === nodeId);
-    return `node ${nodeId}${node ? ` at ${formatAddress(node)}` : ""}`;
-  }
-
   /**
    * Probes all brokers after a request to a coordinator has timed out, and returns a sentence for
    * the error that names those that do not respond. The coordinator itself may be healthy: to
@@ -217,8 +201,10 @@ export class BestEffortReader implements Caller {
   async #describeSilentBrokers(): Promise<string> {
     const { client, cluster } = this.#context;
     const timeoutMs = Math.ceil(this.waitMs / 2);
-    const names = await Promise.all(cluster.view.nodes.map(async ({ nodeId }) => {
-      const [name, route] = [this.#describeNode(nodeId), { node: nodeId }];
+    const names = await Promise.all(cluster.view.nodes.map(async (node) => {
+      const [name, route] = [`node ${node.nodeId} at ${formatAddress(node)}`, {
+        node: node.nodeId,
+      }];
       if (this.#findTimeout(route)) return name;
       const probe = client.call(Metadata, { topics: [] }, { route, timeoutMs, idempotent: true });
       return await probe.then(() => [], () => name);

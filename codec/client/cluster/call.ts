@@ -1,5 +1,5 @@
 import { ApiKey } from "../../protocol/catalog/constants.ts";
-import type { RequestFailureReason } from "../connection/effects.ts";
+import type { Cause } from "./effects.ts";
 import type { CallCommand, ClusterInput, CoordinatorRoute, Route } from "./inputs.ts";
 import type { NodeConnection } from "./node_connection.ts";
 
@@ -68,7 +68,8 @@ export class Call<Kind extends Command = Command> {
   sentVersion = -1;
   sentSize = 0;
   nodeId: number | undefined;
-  lastFailure: RequestFailureReason | undefined;
+  /** Why the attempt has received no response. */
+  failure: Cause | undefined;
   errorCode: number | undefined;
 
   // Only `RequestQueue` changes the following fields.

@@ -4,7 +4,8 @@
 // Each keeps its own state, and uses only the components listed before it:
 //
 //   MetadataCache     the known nodes, partition leaders and coordinators
-//   NodeHealth        recent connection attempts and failures
+//   NodeHealth        which nodes to avoid, and when to try them again
+//   FailureLog        the failures that explain a timeout
 //   RefreshSchedule   when metadata is due, and for which topics
 //   ConnectionPool    the `Connection` machines, of which a node can have up to three
 //   NodeSelector      the least loaded of several nodes
@@ -32,8 +33,7 @@ import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import type { MetadataResponse } from "../../protocol/messages/metadata.ts";
 import { throwOnErrors } from "../../protocol/options/validate.ts";
 import { DecodeError } from "../../protocol/wire/mod.ts";
-import { checkRequestFields } from "../connection/calls.ts";
-import { LENIENT_DECODING } from "../connection/calls.ts";
+import { checkRequestFields, LENIENT_DECODING } from "../connection/calls.ts";
 import type {
   ConnectionEffect,
   RequestFailureReason,
@@ -50,12 +50,13 @@ import type { Command, RequestCall } from "./call.ts";
 import { ConnectionPool } from "./connection_pool.ts";
 import { Dispatcher } from "./dispatcher.ts";
 import { DropMonitor } from "./drop_monitor.ts";
-import type { ClusterEffect } from "./effects.ts";
+import type { Cause, ClusterEffect } from "./effects.ts";
 import { ClusterEngine, type Timer, TIMERS } from "./engine.ts";
 import { collectErrorCodes, getThrottleMs, isStaleMetadataError } from "./error_codes.ts";
-import type { ClusterInput, Route } from "./inputs.ts";
+import { FailureLog, type LoggedFailure } from "./failure_log.ts";
+import type { ClusterInput } from "./inputs.ts";
 import { MetadataCache } from "./metadata_cache.ts";
-import { MetadataUpdater, type RefreshFailure } from "./metadata_updater.ts";
+import { MetadataUpdater } from "./metadata_updater.ts";
 import type { NodeConnection } from "./node_connection.ts";
 import { NodeHealth } from "./node_health.ts";
 import { NodeSelector } from "./node_selector.ts";
@@ -70,9 +71,9 @@ import { listPartitionResults } from "./partition_results.ts";
 import { RedirectMonitor } from "./redirect_monitor.ts";
 import { RefreshSchedule } from "./refresh_schedule.ts";
 import { RequestQueue } from "./request_queue.ts";
-import { resolveRoute } from "./routes.ts";
 import { validateInput } from "./validate_input.ts";
 import type { ClusterView } from "./view.ts";
+import type { RouteWait } from "./wait_causes.ts";
 
 /** The cluster's timers that `postponeTimeouts` delays. Each connection delays its own too. */
 const TIMEOUTS: readonly Timer[] = ["callDeadline", "drainTimeout"];
@@ -109,6 +110,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   readonly #engine: ClusterEngine;
   readonly #queue = new RequestQueue();
   readonly #health = new NodeHealth();
+  readonly #failures = new FailureLog();
   readonly #cache: MetadataCache;
   readonly #schedule: RefreshSchedule;
   readonly #pool: ConnectionPool;
@@ -155,7 +157,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     const selector = new NodeSelector(engine, pool, health);
     const drops = new DropMonitor(engine);
     this.#drops = drops;
-    const components = { settings, engine, queue, cache, schedule, pool, health, selector, drops };
+    const records = { cache, health, drops, failures: this.#failures };
+    const components = { settings, engine, queue, schedule, pool, selector, ...records };
     this.#dispatcher = new Dispatcher(components);
     this.#updater = new MetadataUpdater(components, redirects, this.#dispatcher);
   }
@@ -232,34 +235,23 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     return connection && this.#dispatcher.isReady(connection) ? connection.versions : undefined;
   }
 
-  /**
-   * @internal Returns the ID of the node that a route leads to. If the metadata does not name a
-   *   single node, it returns the node that was chosen for a pending call with this route.
-   */
-  findNodeId(route: Route): number | undefined {
-    const destination = resolveRoute(route, this.#cache, this.#settings.usesControllers);
-    if (destination.type === "node") return destination.node.id;
-    return [...this.#queue.all()].find((it) => it.route === route && it.nodeId !== undefined)
-      ?.nodeId;
+  /** @internal Returns why work is still waiting, as a call that timed out now would report it. */
+  explainWait(wait: RouteWait, nowMs: number): Cause {
+    this.#engine.advance(nowMs, "tick");
+    return this.#dispatcher.explain(wait);
+  }
+
+  /** @internal Returns the latest failure of each node that has not been reached since. */
+  listFailures(): LoggedFailure[] {
+    return this.#failures.list();
   }
 
   /**
-   * @internal Returns when the latest throttle ends on the connection that this route uses. The
-   *   time may be in the past. If the route could use any of several connections, it returns the
-   *   earliest end. If no connection is ready, it returns `-Infinity`, because the requests are
-   *   then waiting for a connection and not for a quota.
+   * @internal Returns when the latest throttle ends on a node's main connection, if it is ready.
    */
-  findThrottleEndMs(route: Route, nodeId: number | undefined): number {
-    const { coordinator, leader, node } = Object(route);
-    let connections: (NodeConnection | undefined)[] = [];
-    if (nodeId !== undefined) {
-      connections = [this.#pool.find(nodeId, coordinator ? "coordinator" : "main")];
-    } else if (leader === undefined && node === undefined) {
-      // No node has been chosen yet, so the request or its FindCoordinator could go to any broker.
-      connections = [...this.#pool.all()].filter(({ kind }) => kind === "main");
-    }
-    const endsMs = connections.flatMap((it) => it?.state === "ready" ? it.throttledUntilMs : []);
-    return endsMs.length > 0 ? Math.min(...endsMs) : -Infinity;
+  findThrottleEndMs(nodeId: number): number {
+    const connection = this.#pool.find(nodeId);
+    return connection?.state === "ready" ? connection.throttledUntilMs : -Infinity;
   }
 
   /**
@@ -270,9 +262,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     return this.#pool.keptBootstrap !== undefined;
   }
 
-  /** @internal Why the last metadata refresh failed, if it did. */
-  get refreshFailure(): RefreshFailure | undefined {
-    return this.#updater.failure;
+  /** @internal Whether `allNodesDown` has been emitted since a connection last became ready. */
+  get areAllNodesDown(): boolean {
+    return this.#hasReportedOutage;
   }
 
   get #nextDeadlineMs(): number {
@@ -422,7 +414,13 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         const call = this.#queue.takeRequest(effect.id);
         if (!call) return this.#updater.handleRequestFailure(connection, effect);
         this.#recordFailure(connection, call, effect.reason);
-        return this.#dispatcher.handleRequestFailure(call, effect, this.#state === "closed");
+        const cause = connection.explainFailure(effect.reason);
+        return this.#dispatcher.handleRequestFailure(
+          call,
+          effect.sent,
+          cause,
+          this.#state === "closed",
+        );
       }
       // A connection emits `hint` after a failure that suggests that the metadata is out of date.
       case "hint":
@@ -448,13 +446,6 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case "redirectDecided":
         return this.#redirects.recordTarget(connection, effect.target);
       case "stateChanged": {
-        // A connection that fails emits `stateChanged`, then `requestFailed` for each request, and
-        // only then `disconnected`. The errors of those requests need the details in
-        // `disconnected`, so look ahead and record the failure now.
-        const disconnect = connection.peekDisconnect();
-        if (disconnect && !connection.isRetired && !isRoutine(disconnect.reason)) {
-          this.#health.recordFailure(connection, disconnect, this.#engine.nowMs);
-        }
         const node = this.#cache.findNode(connection.nodeId);
         return node && connection.retarget(node);
       }
@@ -467,8 +458,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
    */
   #handleResponse(connection: NodeConnection, call: RequestCall, event: ResponseEvent): void {
     if (connection.invalidatedBy) {
-      const failure = { sent: "maybe", reason: connection.invalidatedBy } as const;
-      return this.#dispatcher.handleRequestFailure(call, failure, this.#state === "closed");
+      const cause = connection.explainFailure(connection.invalidatedBy);
+      return this.#dispatcher.handleRequestFailure(call, "maybe", cause, this.#state === "closed");
     }
     const { api } = call.command;
     let response, throttleMs, errorCodes;
@@ -526,7 +517,10 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   #handleReady(connection: NodeConnection): void {
     this.#hasReportedOutage = this.#wasDropped = false;
     this.#pool.handleReady(connection);
-    if (!connection.isRetired) this.#health.recordReady(connection.nodeId);
+    if (!connection.isRetired) {
+      this.#health.recordReady(connection.nodeId);
+      this.#failures.recordReady(connection);
+    }
     this.#redirects.handleReady(connection);
     this.#drops.recordReady(connection);
     this.#updater.handleReady(connection);
@@ -534,6 +528,10 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
 
   #handleDisconnect(connection: NodeConnection, event: Disconnected): void {
     const { reason, detail } = event;
+    if (!connection.isRetired && !isRoutine(reason)) {
+      this.#health.recordFailure(connection, event, this.#engine.nowMs);
+      this.#failures.recordFailure(connection, event, this.#engine.nowMs);
+    }
     this.#pool.retireKeptBootstrap();
     this.#wasDropped ||= reason === "PEER_IDLE_CLOSE";
     if (reason === "PEER_IDLE_CLOSE" && detail.code === "NO_RESPONSE") {

@@ -1,6 +1,7 @@
 import type { ConnectionPool } from "./connection_pool.ts";
 import type { DropMonitor } from "./drop_monitor.ts";
 import type { ClusterEngine } from "./engine.ts";
+import type { FailureLog } from "./failure_log.ts";
 import type { MetadataCache } from "./metadata_cache.ts";
 import type { NodeHealth } from "./node_health.ts";
 import type { NodeSelector } from "./node_selector.ts";
@@ -19,6 +20,7 @@ export abstract class ClusterComponents {
   declare readonly schedule: RefreshSchedule;
   declare readonly pool: ConnectionPool;
   declare readonly health: NodeHealth;
+  declare readonly failures: FailureLog;
   declare readonly selector: NodeSelector;
   declare readonly drops: DropMonitor;
   declare readonly queue: RequestQueue;

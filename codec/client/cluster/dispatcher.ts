@@ -6,13 +6,13 @@ import {
 } from "../../protocol/messages/find-coordinator.ts";
 import { escapeControls } from "../../protocol/wire/escape.ts";
 import { describeUnsupportedApi, findCommonVersion, hasResponse } from "../connection/calls.ts";
-import type { FailureDetail, RequestFailureReason } from "../connection/effects.ts";
+import type { FailureDetail } from "../connection/effects.ts";
 import { addTopicIds, lacksTopicId, listRequiredLookups } from "../connection/topic_ids.ts";
 import { type FatalReason, getMessage } from "../machine/failure.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import { Call, type Command, type RequestCall } from "./call.ts";
 import { ClusterComponents } from "./components.ts";
-import type { CallFailedEvent } from "./effects.ts";
+import type { CallFailedEvent, Cause } from "./effects.ts";
 import {
   formatErrorCode,
   isFatalLookupError,
@@ -23,8 +23,9 @@ import type { CallCommand, CoordinatorRoute } from "./inputs.ts";
 import type { NodeConnection } from "./node_connection.ts";
 import type { PartitionResult } from "./partition_results.ts";
 import type { Backlog } from "./request_queue.ts";
-import { describeRoute, isRoleRoute, listGroupNodes, resolveRoute } from "./routes.ts";
+import { describeRoute, isRoleRoute, isSameRoute, listGroupNodes, resolveRoute } from "./routes.ts";
 import { aTopicName } from "./validate_input.ts";
+import { describeErrorCode, explainWait, type RouteWait } from "./wait_causes.ts";
 
 /** How often metadata is refreshed while calls wait for a connection. */
 const BACKLOG_CHECK_INTERVAL_MS = 1_000;
@@ -106,11 +107,15 @@ export class Dispatcher extends ClusterComponents {
         // the node is also missing from metadata that arrived after the call started.
         const isGone = this.cache.generation > call.startGeneration &&
           !this.cache.isBootstrapping;
-        return isGone ? this.fail(call, "NODE_GONE") : this.#awaitRefresh(call);
+        return isGone ? this.#failAsGone(call) : this.#awaitRefresh(call);
       }
       case "unsupported":
-        return this.fail(call, "NODE_GONE");
+        return this.#failAsGone(call);
     }
+  }
+
+  #failAsGone(call: Call): void {
+    this.fail(call, "NODE_GONE", describeRoute(call.route, this.cache, this.settings)!);
   }
 
   /**
@@ -254,13 +259,13 @@ export class Dispatcher extends ClusterComponents {
   #send(call: Call, connection: NodeConnection): void {
     const { lookup } = call;
     if (lookup && this.queue.listAwaitingCoordinator(lookup).length === 0) {
-      return this.fail(call, "ABORTED"); // No call needs this coordinator any more.
+      return this.fail(call, "ABORTED", "no call needs this coordinator any more");
     }
     call.nodeId = connection.nodeId;
     // A call can still be pending after its deadline, because timeouts are postponed when the
     // process has been paused. It is about to time out, so fail it while it is certainly unsent. If
     // it were sent now, the caller could not know whether it had taken effect.
-    if (call.deadlineMs < this.engine.nowMs) return this.fail(call, "CALL_TIMEOUT");
+    if (call.deadlineMs < this.engine.nowMs) return this.#timeOut(call);
     if (!call.hasRequest()) {
       this.queue.remove(call);
       const { id } = call.command;
@@ -409,10 +414,9 @@ export class Dispatcher extends ClusterComponents {
     );
     for (const call of this.queue.all()) {
       if (haveAllFailed ? this.queue.isInFlight(call) : !backlog?.calls.has(call)) continue;
-      call.lastFailure = undefined;
-      call.errorCode = detail.errorCode;
       call.nodeId ??= connection.nodeId;
-      this.fail(call, reason, detail.message);
+      const { message, errorCode } = detail;
+      this.#end(call, reason, { detail: message, errorCode, connectionFailure: detail });
     }
   }
 
@@ -498,6 +502,7 @@ export class Dispatcher extends ClusterComponents {
     this.cache.setCoordinator(lookup, nodeId);
     for (const waiting of this.queue.endCoordinatorLookup(lookup)) {
       if (waiting.errorCode === call.errorCode) waiting.errorCode = undefined;
+      if (waiting.failure === call.failure) waiting.failure = undefined;
       this.queue.reroute(waiting);
     }
   }
@@ -505,30 +510,33 @@ export class Dispatcher extends ClusterComponents {
   /** Handles a request that has ended without a response. */
   handleRequestFailure(
     call: RequestCall,
-    { sent, reason }: { readonly sent: "no" | "maybe"; readonly reason: RequestFailureReason },
+    sent: "no" | "maybe",
+    cause: Cause,
     isClosed: boolean,
   ): void {
     if (!this.queue.isPending(call)) return;
     this.queue.reroute(call);
     this.cache.invalidateCoordinator(call.route);
-    call.lastFailure = reason;
-    call.errorCode = undefined;
+    this.#recordAttempt(call, cause, undefined);
     if (sent === "maybe") call.sent = sent;
     if (isClosed) this.failAsClosed(call);
     else if (sent === "no") return;
     else if (call.command.idempotent) this.#retry(call);
-    else this.fail(call, "OUTCOME_UNKNOWN");
+    else this.#end(call, "OUTCOME_UNKNOWN", cause);
+  }
+
+  /**
+   * Notes why an attempt has failed. The failure of a lookup also holds up the calls that need it.
+   */
+  #recordAttempt(call: Call, failure: Cause | undefined, errorCode: number | undefined): void {
+    const waiting = call.lookup ? this.queue.listAwaitingCoordinator(call.lookup) : [];
+    for (const affected of [call, ...waiting]) Object.assign(affected, { failure, errorCode });
   }
 
   #retryAfterError(call: RequestCall, errorCode: number, hasNewLeader = false): void {
     this.queue.reroute(call);
     call.sent = "maybe";
-    call.lastFailure = undefined;
-    call.errorCode = errorCode;
-    // If a call times out while it waits for this lookup, its failure should name the error.
-    for (const waiting of call.lookup ? this.queue.listAwaitingCoordinator(call.lookup) : []) {
-      waiting.errorCode = errorCode;
-    }
+    this.#recordAttempt(call, undefined, errorCode);
     if (errorCode !== ErrorCode.COORDINATOR_LOAD_IN_PROGRESS) {
       this.cache.invalidateCoordinator(call.route);
     }
@@ -542,7 +550,9 @@ export class Dispatcher extends ClusterComponents {
    * The caller must have rerouted the call already.
    */
   #retry(call: RequestCall): void {
-    if (call.retryCount === call.command.retries) return this.fail(call, "RETRIES_EXHAUSTED");
+    if (call.retryCount === call.command.retries) {
+      return this.#end(call, "RETRIES_EXHAUSTED", this.#toWait(call).lastAttempt!);
+    }
     call.backoffUntilMs = this.engine.nowMs + this.engine.getRetryBackoffMs(call.retryCount++);
     call.topicLookupGeneration = undefined;
     const mayHaveMoved = isRoleRoute(call.route) &&
@@ -572,7 +582,7 @@ export class Dispatcher extends ClusterComponents {
 
   #expire(call: Call): void {
     const { connection, route } = call;
-    this.fail(call, "CALL_TIMEOUT");
+    this.#timeOut(call);
     if (!connection) return;
     // The node may be frozen. Prefer other nodes until it responds again, instead of waiting for
     // its connection to time out, which can take much longer.
@@ -587,18 +597,34 @@ export class Dispatcher extends ClusterComponents {
     this.fail(call, "CLOSED", "the client is closed");
   }
 
-  /** Ends a pending call with `callFailed`. */
+  /** Fails a pending call for a reason that `detail` explains. */
   fail(
     call: Call,
     reason: CallFailedEvent["reason"],
-    detail: string = this.#describeFailure(call),
+    detail: string,
     thrown?: { readonly error: unknown },
   ): void {
-    const { command: { id }, lookup, nodeId } = call;
-    const failure = nodeId === undefined ? undefined : this.health.findFailure(nodeId);
-    const wasWaiting = reason === "CALL_TIMEOUT" && !this.queue.isInFlight(call);
-    const lastFailure = call.lastFailure ?? (wasWaiting ? failure?.reason : undefined);
-    const errorCode = reason === "CALL_TIMEOUT" ? this.#findErrorCode(call) : call.errorCode;
+    this.#end(call, reason, { ...this.#toWait(call).lastAttempt, detail, ...thrown });
+  }
+
+  #timeOut(call: Call): void {
+    const cause = explainWait(this.#toWait(call), this);
+    const detail = call.command.type === "refreshMetadata"
+      ? `no metadata within ${this.settings.defaultApiTimeoutMs} ms: ${cause.detail}`
+      : cause.detail;
+    // For a request that must not be repeated, an error code says that it has had no effect. That
+    // holds after a rejected attempt, whatever has happened since, but not for an attempt in
+    // flight.
+    let { errorCode } = cause;
+    if (call.hasRequest() && !call.command.idempotent && call.sent === "maybe") {
+      errorCode = this.queue.isInFlight(call) ? undefined : errorCode ?? call.errorCode;
+    }
+    this.#end(call, "CALL_TIMEOUT", { ...cause, detail, errorCode });
+  }
+
+  /** Ends a pending call with `callFailed`. */
+  #end(call: Call, reason: CallFailedEvent["reason"], cause: Cause): void {
+    const { command: { id }, lookup } = call;
     const sent = this.queue.isInFlight(call) ? "maybe" : call.sent;
     this.queue.remove(call);
     if (lookup) {
@@ -608,55 +634,44 @@ export class Dispatcher extends ClusterComponents {
         // starts a new lookup.
         if (reason === "CALL_TIMEOUT") this.queue.reroute(waiting);
         else {
-          waiting.errorCode = errorCode;
-          waiting.lastFailure = lastFailure ?? waiting.lastFailure;
-          waiting.nodeId ??= nodeId;
-          this.fail(waiting, reason, `FindCoordinator failed: ${detail}`, thrown);
+          waiting.nodeId ??= call.nodeId;
+          this.#end(waiting, reason, {
+            ...cause,
+            detail: `FindCoordinator failed: ${cause.detail}`,
+          });
         }
       }
       return;
     }
+    const { nodeId = call.nodeId ?? -1, ...others } = cause;
     this.engine.emit({
       type: "callFailed",
       id,
       reason,
       sent,
-      ...(lastFailure !== undefined && { lastFailure }),
-      ...(errorCode !== undefined && { errorCode }),
-      ...(nodeId !== undefined && nodeId >= 0 && { nodeId }),
-      detail: escapeControls(detail),
-      ...(failure && { connectionFailure: failure.detail }),
-      ...thrown,
+      ...Object.fromEntries(Object.entries(others).filter(([, value]) => value !== undefined)),
+      ...nodeId >= 0 && { nodeId },
+      detail: escapeControls(cause.detail),
     });
   }
 
-  /** Returns the error code that explains why a call has not completed, if there is one. */
-  #findErrorCode(call: Call): number | undefined {
-    const { route, errorCode } = call;
-    if (typeof route !== "object" || !("leader" in route) || this.queue.isInFlight(call)) {
-      return errorCode;
-    }
-    return this.cache.findLeaderError(route.leader, route.partition) ?? errorCode;
+  /**
+   * Explains a client's wait, which can span many calls. A pending call with the same route has
+   * the latest news, such as the result of its coordinator lookup.
+   */
+  explain(wait: RouteWait): Cause {
+    const call = isRoleRoute(wait.route) &&
+      [...this.queue.all()].find(({ route }) => isSameRoute(route, wait.route));
+    if (!call) return explainWait(wait, this);
+    const { nodeId = wait.nodeId, lastAttempt = wait.lastAttempt } = this.#toWait(call);
+    return explainWait({ ...wait, nodeId, lastAttempt }, this);
   }
 
-  #describeFailure(call: Call): string {
-    const { route, nodeId, lastFailure } = call;
-    if (call.command.type === "refreshMetadata") {
-      return `no response within ${this.settings.defaultApiTimeoutMs} ms`;
-    }
-    const status = describeRoute(route, this);
-    const node = nodeId === undefined ? "a broker" : this.cache.describeNode(nodeId);
-    const failure = nodeId === undefined ? undefined : this.health.findFailure(nodeId)?.detail;
-    if (this.queue.isInFlight(call)) {
-      const explanation = failure ? `. Last connection failure: ${failure.message}` : "";
-      return `${node} has not responded${explanation}`;
-    }
-    const errorCode = this.#findErrorCode(call);
-    if (errorCode !== undefined) {
-      return `the last error was ${formatErrorCode(errorCode)}; ${status}`;
-    }
-    if (nodeId === undefined || lastFailure === undefined) return status;
-    return failure?.message ?? `the request to ${node} failed with ${lastFailure}; ${status}`;
+  #toWait(call: Call): RouteWait {
+    const { route, startMs: sinceMs, nodeId } = call;
+    const lastAttempt = describeErrorCode(call.errorCode) ?? call.failure;
+    const sentOn = this.queue.isInFlight(call) ? call.connection : undefined;
+    return { route, sinceMs, nodeId, lastAttempt, sentOn };
   }
 }
 

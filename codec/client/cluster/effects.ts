@@ -102,18 +102,35 @@ export interface CallFailedEvent {
     | "CLOSED";
   /** Whether a broker may have received the request. `"no"` guarantees that none has. */
   readonly sent: "no" | "maybe";
-  /** Why the last attempt failed, if it received no response. */
+  /** The reason of the connection failure that has kept the call from getting a response. */
   readonly lastFailure?: RequestFailureReason;
+  /** The details of `lastFailure`, or of `reason` if that is a connection failure itself. */
+  readonly connectionFailure?: FailureDetail;
   /** The Kafka error code of the last attempt, or of the lookup that the call waited for. */
   readonly errorCode?: number;
+  /** `THROTTLED` if the call has timed out because of a quota. */
+  readonly code?: "THROTTLED";
   /** The node that the call was last sent to or queued for. */
   readonly nodeId?: number;
-  /** A human-readable explanation. */
+  /** A human-readable explanation. For a timeout, it names the cause. Log it with `advice`. */
   readonly detail: string;
-  /** The most recent connection failure of that node, unless it has reconnected since. */
-  readonly connectionFailure?: FailureDetail;
+  /** What to do about a cause that is easy to misread, such as a wrong advertised listener. */
+  readonly advice?: string;
   /** For `ENCODE` and `DECODE`, what the API's encoder or decoder threw. */
   readonly error?: unknown;
+}
+
+/** The fields of a `CallFailedEvent` that say why the call has failed. */
+export interface Cause {
+  readonly detail: string;
+  readonly advice?: string | undefined;
+  readonly nodeId?: number | undefined;
+  readonly errorCode?: number | undefined;
+  readonly code?: "THROTTLED" | undefined;
+  readonly lastFailure?: RequestFailureReason | undefined;
+  readonly connectionFailure?:
+    | { readonly [Field in keyof FailureDetail]?: FailureDetail[Field] | undefined }
+    | undefined;
 }
 
 /** An event of the cluster as a whole. `seq` numbers all effects of a cluster, starting at 0. */

@@ -4,7 +4,6 @@ import { describeUnsupportedApi, findCommonVersion } from "../connection/calls.t
 import type { RequestFailureReason, ResponseEvent } from "../connection/effects.ts";
 import type { Disconnected } from "../connection/rejected_logins.ts";
 import { exponentialBackoff } from "../machine/backoff.ts";
-import type { FailureReason } from "../machine/failure.ts";
 import { ClusterComponents } from "./components.ts";
 import type { Dispatcher } from "./dispatcher.ts";
 import { formatErrorCode, getThrottleMs } from "./error_codes.ts";
@@ -41,15 +40,6 @@ const MAX_UNCHANGED_RESPONSES = 3;
  */
 const REPLACED_AFTER_MS = { all: 10_000, some: 300_000 };
 
-/** Why a metadata refresh failed: either its connection failed, or the response was unusable. */
-export interface RefreshFailure {
-  readonly message: string;
-  readonly lastFailure?: FailureReason;
-  readonly code?: string | undefined;
-  readonly tlsProblem?: Disconnected["detail"]["tlsProblem"];
-  readonly errorCode?: number;
-}
-
 /** Sends metadata requests, applies their responses, and rebootstraps when they keep failing. */
 export class MetadataUpdater extends ClusterComponents {
   readonly #redirects: RedirectMonitor;
@@ -58,18 +48,12 @@ export class MetadataUpdater extends ClusterComponents {
   #rebootstrapCount = 0;
   #nextRebootstrapMs = -Infinity;
   #triggerHeldUntilMs = -Infinity;
-  #failure: RefreshFailure | undefined;
 
   constructor(components: ClusterComponents, redirects: RedirectMonitor, dispatcher: Dispatcher) {
     super(components);
     this.#redirects = redirects;
     this.#dispatcher = dispatcher;
     this.#api = components.settings.usesControllers ? CONTROLLER_METADATA : BROKER_METADATA;
-  }
-
-  /** Why the last refresh failed, if it did. */
-  get failure(): RefreshFailure | undefined {
-    return this.#failure;
   }
 
   /** Sends a refresh if one is due, or starts the connection that it needs. */
@@ -180,9 +164,13 @@ export class MetadataUpdater extends ClusterComponents {
   }
 
   /** Counts a connection failure as a failed refresh if a refresh is waiting for a connection. */
-  handleDisconnect({ reason, detail: { message, code, tlsProblem } }: Disconnected): void {
+  handleDisconnect({ reason: lastFailure, phase, detail }: Disconnected): void {
     if (this.schedule.dueSinceMs === undefined) return;
-    this.#failure = { message: `failed: ${message}`, lastFailure: reason, code, tlsProblem };
+    // A node that fails only when it is asked for metadata looks healthy after each reconnect.
+    if (phase === "ready") {
+      const cause = { detail: `failed: ${detail.message}`, lastFailure, connectionFailure: detail };
+      this.failures.recordRefreshFailure(cause);
+    }
     if (!this.schedule.isDue) return;
     // Stop avoiding the nodes whose last metadata was unusable or out of date. If all the other
     // nodes are unreachable, the client would otherwise never ask the only nodes that respond.
@@ -229,9 +217,11 @@ export class MetadataUpdater extends ClusterComponents {
     const knownId = this.cache.clusterId;
     const isOtherCluster = clusterId !== null && knownId !== null && clusterId !== knownId;
     if (errorCode !== ErrorCode.NONE || nodes.length === 0) {
-      this.#failure = errorCode === ErrorCode.NONE
-        ? { message: "returned no usable broker" }
-        : { message: `returned ${formatErrorCode(errorCode)}`, errorCode };
+      this.failures.recordRefreshFailure(
+        errorCode === ErrorCode.NONE
+          ? { detail: "returned no usable broker" }
+          : { detail: `returned ${formatErrorCode(errorCode)}`, errorCode },
+      );
       this.#handleUnusableResponse(connection);
     } else if (isOtherCluster && this.settings.metadataClusterCheckEnable) {
       this.#rejectOtherCluster(connection, id, clusterId);
@@ -293,7 +283,6 @@ export class MetadataUpdater extends ClusterComponents {
     const { cache } = this;
     const { isFull } = this.schedule.inFlight!;
     const { isBootstrapping: wasBootstrapping, generation } = cache;
-    this.#failure = undefined;
     this.health.forgetForeign();
     this.#rebootstrapCount = 0;
     this.#nextRebootstrapMs = Math.min(
@@ -303,6 +292,7 @@ export class MetadataUpdater extends ClusterComponents {
 
     const changes = cache.updateNodes(update);
     this.health.forget(changes.removed);
+    this.failures.recordRefresh((id) => cache.findNode(id));
     this.pool.applyNodeChanges(changes);
     if (wasBootstrapping) this.pool.endBootstrap(source);
     this.#redirects.checkForCollapses();

@@ -6,9 +6,10 @@ import type {
   VersionTable,
 } from "../connection/effects.ts";
 import type { ConnectionInput } from "../connection/inputs.ts";
-import type { Disconnected } from "../connection/rejected_logins.ts";
+import { formatAddress } from "../machine/address.ts";
 import type { CommandResult } from "../machine/machine.ts";
 import type { Endpoint } from "../redirect/decision.ts";
+import type { Cause } from "./effects.ts";
 import type { ClusterEngine } from "./engine.ts";
 import type { Node } from "./node.ts";
 import type { ClusterNode } from "./view.ts";
@@ -79,6 +80,11 @@ export class NodeConnection {
   /** The address of the latest attempt, after redirection. */
   get dialled(): Endpoint | null {
     return this.#dialled;
+  }
+
+  /** Where the latest attempt has gone, as `host:port`, whether or not it was redirected. */
+  get target(): string {
+    return formatAddress(this.#dialled ?? this.#advertised);
   }
 
   /** When the connection's next timer fires, as of the last `updateDeadline`. */
@@ -183,11 +189,15 @@ export class NodeConnection {
   }
 
   /**
-   * Looks ahead for a `disconnected` event without removing it. Returns it if it is the next
-   * effect, or if only `requestFailed` events come before it.
+   * Returns the cause of a request's failure. A connection that fails emits `requestFailed` for
+   * each request, and only then `disconnected`, so this looks ahead for the details.
    */
-  peekDisconnect(): Disconnected | undefined {
+  explainFailure(lastFailure: RequestFailureReason): Cause {
     const next = this.#machine.peekEffects().find(({ type }) => type !== "requestFailed");
-    return next?.type === "disconnected" ? next : undefined;
+    const connectionFailure = next?.type === "disconnected" ? next.detail : undefined;
+    const name = this.nodeId < 0 ? this.target : `node ${this.nodeId}`;
+    const detail = connectionFailure?.message ??
+      `the request to ${name} failed with ${lastFailure}`;
+    return { detail, lastFailure, connectionFailure };
   }
 }

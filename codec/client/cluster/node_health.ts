@@ -1,4 +1,3 @@
-import type { FailureDetail } from "../connection/effects.ts";
 import { type Disconnected, RejectedLogins } from "../connection/rejected_logins.ts";
 import type { FailureReason } from "../machine/failure.ts";
 import type { NodeConnection } from "./node_connection.ts";
@@ -14,14 +13,13 @@ const NOT_REACHED: readonly FailureReason[] = [
 /** Why a connection to a node failed. */
 export interface NodeFailure {
   readonly reason: FailureReason;
-  readonly detail: FailureDetail;
   /** Whether another attempt is unlikely to help. */
   readonly isFinal: boolean;
 }
 
 /**
  * Remembers how each node has behaved recently. `NodeSelector` and `MetadataUpdater` use this to
- * avoid bad nodes, and `Dispatcher` to explain why a call has failed.
+ * avoid bad nodes. Errors take their causes from `FailureLog` instead.
  *
  * A node is called foreign if it has returned metadata with the ID of another cluster.
  */
@@ -151,9 +149,9 @@ export class NodeHealth {
 
   recordFailure(connection: NodeConnection, event: Disconnected, nowMs: number): void {
     const { nodeId, hasAnotherAddress } = connection;
-    const { reason, detail } = event;
+    const { reason } = event;
     const isFinal = this.#rejectedLogins.recordFailure(nodeId, event, nowMs);
-    this.#failures.set(nodeId, { reason, detail, isFinal });
+    this.#failures.set(nodeId, { reason, isFinal });
     // One address that cannot be reached says little about the node. For example, `localhost` can
     // resolve to ::1 first, while the broker listens only on 127.0.0.1.
     if (!hasAnotherAddress || !NOT_REACHED.includes(reason)) this.#down.add(nodeId);

@@ -1,11 +1,10 @@
 // Maps a route to nodes using the cached metadata, and describes why a route is unavailable.
 
-import type { ClusterComponents } from "./components.ts";
-import type { ConnectionPool } from "./connection_pool.ts";
 import type { CoordinatorRoute, Route } from "./inputs.ts";
 import type { MetadataCache } from "./metadata_cache.ts";
 import type { Node } from "./node.ts";
 import type { ConnectionKind } from "./node_connection.ts";
+import type { TopicPartition } from "./partitions.ts";
 import type { GroupRoute } from "./request_queue.ts";
 
 /** Where a call goes, according to the current metadata. */
@@ -77,61 +76,45 @@ export function isRoleRoute(route: Route): boolean {
     typeof route === "object" && ("leader" in route || "coordinator" in route);
 }
 
-/** Describes the state of a route's destination, for the `detail` of a failed call. */
-export function describeRoute(route: Route, components: ClusterComponents): string {
-  const { cache, pool, health, settings: { usesControllers } } = components;
-  const describeFailures = (nodes: readonly Node[]) =>
-    nodes.flatMap(({ id }) => health.findFailure(id)?.detail.message ?? []).join("; ") ||
-    "no node is ready";
-  const describeNode = (nodeId: number, role?: string, kind: ConnectionKind = "main") => {
-    if (nodeId < 0) return `${role} is unknown`;
-    const name = role ? `${role} (node ${nodeId})` : `node ${nodeId}`;
-    const node = cache.findNode(nodeId);
-    if (!node) {
-      const ids = cache.nodes.map(({ id }) => id).join(", ");
-      return `${name} is not in the metadata, which lists nodes ${ids}`;
-    }
-    return health.findFailure(nodeId)?.detail.message ??
-      `${name} at ${node.host}:${node.port} is ${describeState(pool, nodeId, kind)}`;
-  };
-  if (typeof route === "object" && usesControllers && !("node" in route)) {
-    return "routes to leaders, coordinators and pods require brokers to bootstrap from, not controllers";
+/** Returns what the metadata lacks for a route, or `undefined` if the route leads to a node. */
+export function describeRoute(
+  route: Route,
+  cache: MetadataCache,
+  { usesControllers }: { readonly usesControllers: boolean },
+): string | undefined {
+  const { type } = resolveRoute(route, cache, usesControllers);
+  if (type === "node" || type === "group") return undefined;
+  if (type === "unsupported") {
+    return usesControllers
+      ? "routes to leaders, coordinators and pods require brokers to bootstrap from, not controllers"
+      : 'the route "controllerQuorum" requires bootstrap controllers';
   }
-  if (route === "controllerQuorum") {
-    if (!usesControllers) return 'the route "controllerQuorum" requires bootstrap controllers';
-    route = "any";
+  if (cache.isBootstrapping) return "the client has no metadata";
+  if (typeof route === "string") return "the controller is unknown";
+  if ("node" in route) {
+    const ids = cache.nodes.map(({ id }) => id).join(", ");
+    return `node ${route.node} is not in the metadata, which lists nodes ${ids}`;
   }
-  if (typeof route === "object" && "node" in route && route.node < 0) {
-    return health.findFailure(route.node)?.detail.message ??
-      `${cache.describeNode(route.node)} is ${describeState(pool, route.node, "main")}`;
-  }
-  if (cache.isBootstrapping) return `no metadata yet; ${describeFailures(cache.bootstrapNodes)}`;
-  if (route === "any" || route === "bootstrap") {
-    return describeFailures(listGroupNodes(route, cache));
-  }
-  if (route === "controller") return describeNode(cache.controllerId, "the controller");
-  if ("node" in route) return describeNode(route.node);
   if ("leader" in route) {
-    const name = `${route.leader}-${route.partition}`;
-    const partition = cache.findPartition(route.leader, route.partition);
-    if (partition) return describeNode(partition.leaderId, `the leader of ${name}`);
-    const missing = cache.hasTopic(route.leader) ? `partition ${name}` : `topic ${route.leader}`;
-    return `${missing} is not in the metadata`;
+    const name = `partition ${route.leader}-${route.partition}`;
+    const replicas = cache.findPartition(route.leader, route.partition)?.replicas;
+    if (replicas) return `${name} has no leader (replicas: ${replicas.join(", ")})`;
+    return `${
+      cache.hasTopic(route.leader) ? name : `topic ${route.leader}`
+    } is not in the metadata`;
   }
   if ("pod" in route) {
-    const members = listGroupNodes(route, cache);
-    if (members.length > 0) return describeFailures(members);
     const pods = [...new Set(cache.nodes.flatMap(({ pod }) => pod ?? []))].join(", ");
     return `no broker is in pod ${route.pod} (known pods: ${pods || "none"})`;
   }
-  const role = `the coordinator of ${route.coordinator} ${route.key}`;
-  return describeNode(cache.findCoordinator(route) ?? -1, role, "coordinator");
+  return `the coordinator of ${route.coordinator} ${route.key} is unknown`;
 }
 
-function describeState(pool: ConnectionPool, nodeId: number, kind: ConnectionKind): string {
-  const connection = pool.find(nodeId, kind);
-  if (!connection?.isActive) return "not connected";
-  if (connection.state === "negotiating") return "negotiating API versions";
-  if (connection.load.probe === "running") return "not responding after an idle period";
-  return connection.state === "ready" ? "connected" : "connecting";
+/** Returns the route to a node that serves a partition, or to its leader if `nodeId` is -1. */
+export function toPartitionRoute({ topic, partition }: TopicPartition, nodeId: number): Route {
+  return nodeId < 0 ? { leader: topic, partition } : { node: nodeId };
+}
+
+export function isSameRoute(a: Route, b: Route): boolean {
+  return JSON.stringify(a) === JSON.stringify(b);
 }

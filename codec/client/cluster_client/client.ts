@@ -4,18 +4,22 @@ import { type Api, EncodeError } from "../../protocol/wire/mod.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { CallFailedEvent } from "../cluster/effects.ts";
 import type { ClusterInput, Route } from "../cluster/inputs.ts";
+import { describeFailures, findFatal } from "../cluster/wait_causes.ts";
 import { hasResponse } from "../connection/calls.ts";
+import { isRetriable } from "../connection/failure.ts";
 import { Driver } from "../driver/driver.ts";
-import { createFailureError, type Failure } from "../errors/causes.ts";
+import { createFailureError, type Failure, toErrorFields } from "../errors/causes.ts";
 import { ClientError } from "../errors/client_error.ts";
-import { describeThrottle, type QuotaDetails, THROTTLE_GRACE_MS } from "../errors/quota.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import { AbortListeners } from "./abort_listeners.ts";
-import { BootstrapFailures } from "./bootstrap_failures.ts";
 import { createCallCommand, estimateSize } from "./call_command.ts";
 import { type MachineEvent, type NewEvent, toClientEvent } from "./events.ts";
 import type { CallOptions, ClientSettings } from "./options.ts";
-import { createLimitedEmitter, findAttemptKey, type LimitedEmitter } from "./repeated_events.ts";
+import {
+  createLimitedEmitter,
+  findAttemptedAddress,
+  type LimitedEmitter,
+} from "./repeated_events.ts";
 import { describeStall, StallMonitor } from "./stall_monitor.ts";
 
 /** Supports `await using`, if the compiler's libraries declare `Symbol.asyncDispose`. */
@@ -118,6 +122,10 @@ const MAX_PENDING_BYTES = 64 << 20;
 const MIN_LIMITED_BYTES = 4096;
 
 const CLOSED: Failure = { reason: "CLOSED", problem: "the client is closed" };
+const ALL_NODES_DOWN: Failure = {
+  reason: "ALL_NODES_DOWN",
+  problem: "no bootstrap server is usable",
+};
 
 /**
  * The failure of a client that is used outside the Cloudflare Worker request that connected it. A
@@ -150,7 +158,7 @@ export class BaseClient {
   readonly #observers = new Set<(event: MachineEvent) => void>();
   readonly #operations = new Map<number, Operation>();
   readonly #abortListeners = new AbortListeners((ids, signal) => this.#abort(ids, toAbort(signal)));
-  #connecting: { readonly id: number; readonly failures: BootstrapFailures } | undefined;
+  #connecting: { readonly id: number; readonly kind: "broker" | "cluster" } | undefined;
   #closing: Promise<void> | undefined;
   #onMachineClosed = () => {};
   #setupMs = 0;
@@ -158,7 +166,7 @@ export class BaseClient {
   #pendingBytes = 0;
 
   constructor(machine: Cluster, settings: ClientSettings) {
-    this.#emitter = createLimitedEmitter(settings);
+    this.#emitter = createLimitedEmitter(settings, machine);
     this.emit = this.#emitter.emit;
     this.stalls = new StallMonitor(settings.clock, this.emit);
     this.#settings = settings;
@@ -180,12 +188,12 @@ export class BaseClient {
    */
   async connect(command: Command, kind: "broker" | "cluster"): Promise<this & AsyncDisposal> {
     const { clock, retryConnect, signal } = this.#settings;
-    const failures = new BootstrapFailures(kind, retryConnect);
-    this.#connecting = { id: command.id, failures };
-    const sinceMs = clock.nowMs();
+    this.#connecting = { id: command.id, kind };
+    const wait = { route: "any", sinceMs: clock.nowMs() } as const;
     const unwatch = this.stalls.watch(() => {
-      const problem = describeStall(clock.nowMs() - sinceMs);
-      return this.#createError(command, { reason: "STALLED", problem });
+      const cause = toErrorFields(this.machine.explainWait(wait, clock.nowMs()));
+      const problem = `${describeStall(clock.nowMs() - wait.sinceMs)}: ${cause.problem}`;
+      return createFailureError("connect", { ...cause, reason: "STALLED", problem });
     });
     try {
       for (;;) {
@@ -194,7 +202,9 @@ export class BaseClient {
           return makeDisposable(this);
         } catch (error) {
           const isTimeout = error instanceof ClientError && error.reason === "CALL_TIMEOUT";
-          if (isTimeout && failures.shouldRetry) continue;
+          // If one server rejects the password while another is down, the other may still return
+          // and accept it. But the rejection must not stay hidden for ever, so give up now.
+          if (isTimeout && retryConnect && !findFatal(this.machine.listFailures())) continue;
           await this.close();
           throw error;
         }
@@ -299,22 +309,6 @@ export class BaseClient {
   }
 
   /**
-   * Returns the details for an error if a quota explains why requests with this route are slow, and
-   * otherwise `undefined`.
-   *
-   * A throttle that ended within the last `THROTTLE_GRACE_MS` also counts, because the next
-   * response takes a while. However, a throttle that ended in the first half of the caller's wait
-   * does not count, because most of the wait had another cause.
-   *
-   * @param waitedMs How long the caller has been waiting. With 0, only a current throttle counts.
-   */
-  findThrottle(route: Route, nodeId: number | undefined, waitedMs = 0): QuotaDetails | undefined {
-    const sinceMs = this.#settings.clock.nowMs() - Math.min(waitedMs / 2, THROTTLE_GRACE_MS);
-    const isThrottled = this.machine.findThrottleEndMs(route, nodeId) >= sinceMs;
-    return isThrottled ? describeThrottle(nodeId) : undefined;
-  }
-
-  /**
    * Adapts a call's failure before it becomes an error. This version adds the route. The broker
    * client overrides it, because it has no routes.
    */
@@ -408,15 +402,18 @@ export class BaseClient {
       }
     }
     const clientEvent = toClientEvent(event, this.#settings.clock.nowMs());
-    if (clientEvent) this.#emitter.emit(clientEvent, findAttemptKey(event));
+    if (clientEvent) this.#emitter.emit(clientEvent, findAttemptedAddress(event));
     for (const observer of this.#observers) void Promise.resolve(event).then(observer);
-    const failure = this.#connecting?.failures.handleEvent(event);
-    if (failure) this.#abort([this.#connecting!.id], failure);
+    if (this.#connecting && this.machine.areAllNodesDown) {
+      const isRetried = this.#settings.retryConnect &&
+        this.machine.listFailures().some(({ reason }) => isRetriable(reason));
+      if (!isRetried) this.#abort([this.#connecting.id], ALL_NODES_DOWN);
+    }
     if (event.type === "closed" && event.connection === undefined) this.#onMachineClosed();
   }
 
   #toError({ command, abortedBy }: Operation, event: CallFailedEvent): unknown {
-    const { reason, sent, detail, nodeId, errorCode, lastFailure, connectionFailure } = event;
+    const { reason, sent, detail } = event;
     if (reason === "ENCODE" || reason === "DECODE") return event.error;
     if (reason === "ABORTED") return this.#createError(command, { ...abortedBy!, sent });
     if (reason === "UNSUPPORTED_VERSION") {
@@ -426,36 +423,34 @@ export class BaseClient {
         detail,
       );
     }
-    if (reason === "CALL_TIMEOUT" && errorCode === undefined) {
-      const throttle = this.findThrottle(command.route ?? "any", nodeId);
-      if (throttle) return this.#createError(command, { reason, sent, nodeId, ...throttle });
-    }
-    const { code, tlsProblem, advertised, dialled } = connectionFailure ?? {};
-    const details = { sent, lastFailure, nodeId, errorCode, code, tlsProblem, advertised, dialled };
-    const failure = this.#addRefreshFailure({ reason, problem: detail, ...details });
-    return this.#createError(command, failure);
+    return this.#createError(command, { reason, sent, ...toErrorFields(event) });
   }
 
   /**
-   * If a call has timed out unsent and without any other known cause, it was probably waiting for
-   * metadata. So this adds the reason why the last metadata refresh failed, if it did.
+   * Adds the failure of each bootstrap server to the failure that has ended `connect`. The reason
+   * becomes that of a server if a retry cannot cure it, or if the client has only that server.
    */
-  #addRefreshFailure(failure: Failure): Failure {
-    const { refreshFailure } = this.machine;
-    const hasCause = failure.sent === "maybe" || failure.lastFailure || failure.errorCode;
-    if (failure.reason !== "CALL_TIMEOUT" || !refreshFailure || hasCause) return failure;
-    // `lastFailure` is set if the refresh failed because of its connection. Do not add that while
-    // the client is connecting, because `#createError` then lists the connection failures anyway.
-    if (refreshFailure.lastFailure && this.#connecting) return failure;
-    const { message, ...details } = refreshFailure;
-    const problem = `${failure.problem}; the last attempt to fetch metadata ${message}`;
-    return { ...failure, ...details, problem };
+  #addServerFailures(failure: Failure): Failure {
+    const all = this.machine.listFailures();
+    const fatal = findFatal(all);
+    const main = fatal ?? all.at(-1);
+    if (!main) return failure;
+    const { reason, phase, detail: { message, ...details } } = main;
+    if (failure.reason === "CALL_TIMEOUT") {
+      return failure.lastFailure === reason ? { ...failure, phase, ...details } : failure;
+    }
+    const isCause = failure.reason === "ALL_NODES_DOWN" || failure.reason === reason;
+    if (isCause && this.#connecting!.kind === "broker") {
+      return { reason, phase, problem: message, ...details };
+    }
+    const summary = (isCause ? ALL_NODES_DOWN : failure).problem;
+    const problem = describeFailures(summary, all, main).detail;
+    const reasons = fatal && isCause ? { reason } : { lastFailure: reason };
+    return { ...failure, problem, phase, ...reasons, ...details };
   }
 
   #createError(command: Command, failure: Failure): ClientError {
-    if (this.#connecting) {
-      return createFailureError("connect", this.#connecting.failures.addTo(failure));
-    }
+    if (this.#connecting) return createFailureError("connect", this.#addServerFailures(failure));
     if (command.type === "refreshMetadata") return createFailureError("refresh metadata", failure);
     const described = this.describe(failure, command.route);
     if (command.type !== "call") return createFailureError("wait for a node", described);

@@ -11,7 +11,6 @@ import {
 import type { ClusterView } from "../cluster/view.ts";
 import { aRoute, aTopicName } from "../cluster/validate_input.ts";
 import type { VersionTable } from "../connection/effects.ts";
-import { ClientError } from "../errors/client_error.ts";
 import { type OptionTable, resolveOptions } from "../machine/options.ts";
 import { type AsyncDisposal, BaseClient, type Client, type Command } from "./client.ts";
 import {
@@ -173,21 +172,6 @@ export class ClusterClientImpl extends BaseClient {
    */
   connectAhead(route: Route): void {
     this.ready(route, { timeoutMs: CONNECT_AHEAD_MS }).catch(() => {});
-  }
-
-  /**
-   * Connects to any broker, and resolves once an advertised address is known to work. The bootstrap
-   * server can be reachable while the advertised listeners are wrong, and waiting for a broker
-   * reports that mistake early.
-   *
-   * If a broker advertises the bootstrap server's address, that address has already worked, so this
-   * resolves at once.
-   */
-  async waitForReachableBroker(timeoutMs: number): Promise<void> {
-    if (this.machine.hasKeptBootstrap) return this.connectAhead("any");
-    await this.ready("any", { timeoutMs }).catch((error: ClientError) => {
-      throw new ClientError(error.problem, { ...error, action: "reach a broker" });
-    });
   }
 
   async refreshMetadata(options: { readonly signal?: AbortSignal } = {}): Promise<ClusterView> {

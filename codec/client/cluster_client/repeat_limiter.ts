@@ -44,9 +44,11 @@ export class RepeatLimiter<Event> {
     repeats.held = { event, count: (repeats.held?.count ?? 0) + 1 };
   }
 
-  /** Reports the repetitions so far. Later ones still wait for the end of their interval. */
-  flush(): void {
-    for (const repeats of this.#repeats.values()) this.#reportHeld(repeats);
+  /** Reports the chosen repetitions so far. Later ones still wait for the end of their interval. */
+  flush(isChosen: (event: Event) => boolean = () => true): void {
+    for (const repeats of this.#repeats.values()) {
+      if (repeats.held && isChosen(repeats.held.event)) this.#reportHeld(repeats);
+    }
   }
 
   /** Flushes, and holds no more events back. */

@@ -1,6 +1,8 @@
 // Decides which events are repetitions, so that an outage does not flood the application's log.
 
+import type { Cluster } from "../cluster/cluster.ts";
 import { formatAddress } from "../machine/address.ts";
+import type { Endpoint } from "../redirect/decision.ts";
 import {
   type ClientEvent,
   createEmitter,
@@ -28,16 +30,15 @@ export interface LimitedEmitter {
   /**
    * Reports an event, or counts it as a repetition.
    *
-   * @param repeatKey Events with the same key count as repetitions of each other. The default is
-   *   `findRepeatKey(event)`.
+   * @param attempted The advertised address, if the event is a failed attempt to connect.
    */
-  emit(event: NewEvent, repeatKey?: string): void;
+  emit(event: NewEvent, attempted?: Endpoint): void;
   /** Reports the repetitions that are still being counted, and stops their timers. */
   close(): void;
 }
 
 /** Like `createEmitter`, but `onEvent` gets the repetitions of a failure only once a minute. */
-export function createLimitedEmitter(settings: ClientSettings): LimitedEmitter {
+export function createLimitedEmitter(settings: ClientSettings, machine: Cluster): LimitedEmitter {
   const { onEvent, clock } = settings;
   const report = createEmitter(settings);
   // Without `onEvent`, events go to the console, which `createEmitter` already limits more
@@ -45,13 +46,26 @@ export function createLimitedEmitter(settings: ClientSettings): LimitedEmitter {
   if (!onEvent || unlimitedListeners.has(onEvent)) {
     return { emit: (event) => report(event), close() {} };
   }
-  const limiter = new RepeatLimiter(clock, REMINDER_MS, report);
+  const limiter = new RepeatLimiter<{ event: NewEvent; address: Endpoint | undefined }>(
+    clock,
+    REMINDER_MS,
+    ({ event }, repeats) => report(event, repeats),
+  );
+  const isFailing = ({ host, port }: Endpoint) =>
+    machine.listFailures().some(({ detail: { advertised } }) =>
+      advertised.host === host && advertised.port === port
+    );
   return {
-    emit(event, repeatKey = findRepeatKey(event)) {
-      if (repeatKey !== undefined) return limiter.add(repeatKey, event);
+    emit(event, attempted) {
+      const key = findRepeatKey(event, attempted);
+      const address = "error" in event ? event.error.advertised : attempted;
+      if (key !== undefined) return limiter.add(key, { event, address });
       // Report the failures that were held back before reporting the recovery. If they came after
-      // it, they would look like a new problem.
-      if (event.type === "connected" || event.type === "recovered") limiter.flush();
+      // it, they would look like a new problem. An address that still fails has not recovered.
+      if (event.type === "recovered") limiter.flush();
+      if (event.type === "connected") {
+        limiter.flush(({ address }) => !address || !isFailing(address));
+      }
       report(event);
     },
     close: () => limiter.close(),
@@ -63,8 +77,10 @@ export function createLimitedEmitter(settings: ClientSettings): LimitedEmitter {
  * be held back. Changes of state and events about particular records are never held back, because
  * an application may need to act on every one.
  */
-function findRepeatKey(event: NewEvent): string | undefined {
+function findRepeatKey(event: NewEvent, attempted: Endpoint | undefined): string | undefined {
   switch (event.type) {
+    case "disconnected":
+      return attempted && `${event.reason} ${formatAddress(attempted)}`;
     case "retrying":
     case "commitFailed":
     case "memberIgnored": {
@@ -80,12 +96,12 @@ function findRepeatKey(event: NewEvent): string | undefined {
 }
 
 /**
- * Returns the key under which failed attempts to connect count as repetitions: the reason and the
- * address. The loss of a working connection has no key, so it is always reported.
+ * Returns the advertised address of a failed attempt to connect. The loss of a working connection
+ * is not such an attempt, so it is always reported.
  */
-export function findAttemptKey(event: MachineEvent): string | undefined {
+export function findAttemptedAddress(event: MachineEvent): Endpoint | undefined {
   if (event.type !== "disconnected") return undefined;
-  const { phase, reason, detail: { advertised } } = event;
-  if (phase === "ready" || phase === "draining") return undefined;
-  return `${reason} ${formatAddress(advertised)}`;
+  return event.phase === "ready" || event.phase === "draining"
+    ? undefined
+    : event.detail.advertised;
 }

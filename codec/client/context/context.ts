@@ -2,11 +2,21 @@ import { trackRequest } from "../../platform/workers.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
 import type { Route } from "../cluster/inputs.ts";
+import { isSameRoute } from "../cluster/routes.ts";
 import { type AsyncDisposal, makeDisposable, OTHER_REQUEST } from "../cluster_client/client.ts";
 import { type ClusterClientImpl, connectClusterClient } from "../cluster_client/cluster_client.ts";
 import type { NewEvent } from "../cluster_client/events.ts";
+import { describeStall } from "../cluster_client/stall_monitor.ts";
+import type { VersionTable } from "../connection/effects.ts";
 import type { Clock } from "../driver/clock.ts";
-import { createFailureError, toClientError } from "../errors/causes.ts";
+import { findAdvice } from "../errors/advice.ts";
+import {
+  createFailureError,
+  type Failure,
+  toCause,
+  toClientError,
+  toErrorFields,
+} from "../errors/causes.ts";
 import { ClientError, isTransient } from "../errors/client_error.ts";
 import { exponentialBackoff } from "../machine/backoff.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
@@ -55,6 +65,8 @@ export class Context<Settings extends ContextSettings> {
     locksLost: 0,
   };
   readonly #resultListeners: ResultListener[] = [];
+  /** The running calls of `retry`. */
+  readonly #retries = new Set<{ readonly work: BrokerTask; error?: ClientError }>();
   readonly #isOtherRequest = trackRequest();
   #removeFromOpenClients = () => {};
 
@@ -87,8 +99,17 @@ export class Context<Settings extends ContextSettings> {
     } catch (error) {
       await context.close();
       if (!signal?.aborted) throw error;
-      const problem = "the signal was aborted";
-      throw createFailureError("connect", { reason: "ABORTED", problem, cause: signal.reason });
+      // The signal is often a timeout, so say what has kept the client from connecting.
+      const failure = {
+        reason: "ABORTED",
+        problem: "the signal was aborted",
+        cause: signal.reason,
+      } as const;
+      const explained = context.explain({ ...failure, action: "connect" }, {
+        route: "any",
+        sinceMs: -Infinity,
+      });
+      throw explained.lastFailure ? explained : createFailureError("connect", failure);
     }
     if (!context.tasks.isClosed) {
       const { clientId, groupId } = settings;
@@ -107,7 +128,7 @@ export class Context<Settings extends ContextSettings> {
     this.cluster = new ClusterWatcher(client, this.tasks);
     client.observe((event) => {
       try {
-        this.cluster.handleEvent(event, this.clock.nowMs());
+        this.cluster.handleEvent(event);
       } catch (error) {
         this.tasks.fail(error);
       }
@@ -135,9 +156,37 @@ export class Context<Settings extends ContextSettings> {
   watch(listWaiting: () => Iterable<BrokerTask & Wait>): () => void {
     return this.client.stalls.watch((overdueMs) => {
       for (const work of listWaiting()) {
-        if (work.sinceMs <= overdueMs) return this.cluster.explainStall(work, this.clock.nowMs());
+        if (work.sinceMs > overdueMs) continue;
+        const problem = describeStall(this.clock.nowMs() - work.sinceMs);
+        return this.explain({ reason: "STALLED", action: work.action, problem }, work);
       }
     });
+  }
+
+  /**
+   * Returns the error for work that has waited too long for a broker. `failure` says what has not
+   * happened, and this adds why. Its `advice` is used only if no cause is known.
+   */
+  explain(failure: Failure, wait: Pick<BrokerTask, "route"> & Wait): ClientError {
+    const { route, sinceMs } = wait;
+    // Work can wait for a request that another task is retrying, such as the end of a transaction.
+    const error = wait.error ??
+      [...this.#retries].find(({ work, error }) =>
+        error && route !== "any" && isSameRoute(work.route, route)
+      )
+        ?.error;
+    const lastAttempt = error && toCause(error);
+    const cause = toErrorFields(
+      this.client.machine.explainWait(
+        { route, sinceMs, nodeId: error?.nodeId, lastAttempt },
+        this.clock.nowMs(),
+      ),
+    );
+    const isKnown = cause.lastFailure !== undefined || cause.errorCode !== undefined;
+    const advice = cause.advice ?? (isKnown ? undefined : failure.advice) ??
+      findAdvice({ ...cause, reason: "STALLED" });
+    const problem = `${failure.problem}: ${cause.problem}`;
+    return new ClientError(problem, { ...cause, cause: error, ...failure, advice });
   }
 
   /**
@@ -166,6 +215,31 @@ export class Context<Settings extends ContextSettings> {
    */
   observeResults(listener: ResultListener): void {
     this.#resultListeners.push(listener);
+  }
+
+  /** Connects to any broker, and returns its API versions. A long wait counts as a stall. */
+  async reachBroker(timeoutMs?: number): Promise<VersionTable> {
+    const work = { action: "reach a broker", route: "any", sinceMs: this.clock.nowMs() } as const;
+    const unwatch = this.watch(() => [work]);
+    const { versions } = await this.client.ready("any", { timeoutMs }).catch(
+      (error: ClientError) => {
+        throw new ClientError(error.problem, { ...error, action: work.action });
+      },
+    ).finally(unwatch);
+    return versions;
+  }
+
+  /**
+   * Connects to any broker, and resolves once an advertised address is known to work. The bootstrap
+   * server can be reachable while the advertised listeners are wrong, and waiting for a broker
+   * reports that mistake early.
+   *
+   * If a broker advertises the bootstrap server's address, that address has already worked, so this
+   * resolves at once.
+   */
+  async checkAdvertisedAddress(timeoutMs?: number): Promise<void> {
+    if (this.client.machine.hasKeptBootstrap) this.client.connectAhead("any");
+    else await this.reachBroker(timeoutMs);
   }
 
   /** Sends a request once, without the retries of the cluster client. */
@@ -198,9 +272,11 @@ export class Context<Settings extends ContextSettings> {
     deadlineMs: number = Infinity,
     shouldRetry: typeof isTransient = isTransient,
   ): Promise<Result> {
-    let lastError: ClientError | undefined;
+    const retry: { work: BrokerTask; error?: ClientError } = { work };
     const sinceMs = this.clock.nowMs();
-    const unwatch = this.watch(() => [{ ...work, sinceMs, error: lastError }]);
+    const unwatch = this.watch(() => [{ ...work, sinceMs, error: retry.error }]);
+    this.#retries.add(retry);
+    let wasSent = false;
     try {
       for (let failures = 0;; failures++) {
         const remainingMs = Math.max(deadlineMs - this.clock.nowMs(), 1);
@@ -209,18 +285,17 @@ export class Context<Settings extends ContextSettings> {
         } catch (error) {
           if (!shouldRetry(error)) throw error;
           const delayMs = this.getBackoffMs(failures, error.errorCode);
+          wasSent ||= error.sent === "maybe";
           if (this.clock.nowMs() + delayMs >= deadlineMs) {
-            // The last attempt may have timed out only because the deadline was near. The error of
-            // the attempt before it is then more useful.
-            const isCutShort = error.reason === "CALL_TIMEOUT" && lastError?.sent === "maybe";
-            throw isCutShort ? lastError : error;
+            throw chooseFinalError(error, retry.error, wasSent);
           }
-          lastError = error;
+          retry.error = error;
           this.emit({ type: "retrying", level: "debug", error });
           await this.tasks.sleep(delayMs);
         }
       }
     } finally {
+      this.#retries.delete(retry);
       unwatch();
     }
   }
@@ -257,4 +332,21 @@ export class Context<Settings extends ContextSettings> {
       status: () => this.getStatus(this.tasks.isClosed ? "closed" : "running", Infinity),
     };
   }
+}
+
+/**
+ * Returns the error for a series of attempts that has reached its deadline. The last attempt may
+ * have timed out only because the deadline was near. If it names no cause, the error of the attempt
+ * before it is more useful.
+ */
+function chooseFinalError(
+  last: ClientError,
+  previous: ClientError | undefined,
+  wasSent: boolean,
+): ClientError {
+  const isCutShort = last.reason === "CALL_TIMEOUT" && !last.lastFailure && !last.errorCode &&
+    !last.code;
+  const error = isCutShort && (previous?.sent === "maybe" || previous?.errorCode) ? previous : last;
+  if (!wasSent || error.sent === "maybe") return error;
+  return new ClientError(error.problem, { ...error, sent: "maybe", outcome: undefined });
 }

@@ -27,7 +27,7 @@ export interface ClientStatus {
 export interface BrokerTask {
   /** What the work does, as a phrase that can follow "Cannot", such as "get a producer ID". */
   readonly action: string;
-  /** Where the work's requests go. Node -1 stands for a partition whose leader is unknown. */
+  /** Where the work's requests go. */
   readonly route: Route;
 }
 

@@ -6,6 +6,7 @@
 // own wording for each entry, in tools/cli/client/errors.ts.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { CHECK_ADVERTISED } from "../cluster/wait_causes.ts";
 import type { ClientErrorReason, ErrorDetails } from "./client_error.ts";
 
 /** Advice that names an option or a method, which the CLI replaces with its own wording. */
@@ -13,6 +14,7 @@ export const ADVICE = {
   checkRedirector: "Check the redirector option.",
   checkHost: "Check the host name, or add a redirect rule.",
   checkAddress: "Check the address and the network, or add a redirect rule.",
+  checkAdvertised: CHECK_ADVERTISED as typeof CHECK_ADVERTISED,
   checkListener: "Check that the port is a Kafka listener that matches the tls and sasl options.",
   checkAuthorities:
     "The trust store (tls.ca) needs the root authority of the broker's certificate, and any intermediate authority that the broker does not send. Also check that no certificate has expired.",
@@ -152,7 +154,7 @@ export function findErrorAdvice(errorCode: number | undefined): string | undefin
 
 /** Returns the advice for a failed connection or call. */
 export function findAdvice(failure: ErrorDetails): string | undefined {
-  const { reason, action, lastFailure, errorCode, code = "", route, nodeId } = failure;
+  const { reason, action, lastFailure, errorCode, code = "" } = failure;
   if (errorCode !== undefined && BY_ERROR_CODE[errorCode]) return BY_ERROR_CODE[errorCode];
   const isConsequence = CONSEQUENCES.includes(reason);
   if (isConsequence && errorCode !== undefined && !lastFailure) {
@@ -182,19 +184,18 @@ export function findAdvice(failure: ErrorDetails): string | undefined {
     if (code === "DNS") return BY_REASON.DNS_FAILED;
     if (code === "REDIRECTOR") return BY_REASON.REDIRECT_FAILED;
     if (code === "MECHANISM") return BY_REASON.TOKEN_UNAVAILABLE;
+    // The client has connected with these options before, so they are not to blame.
+    if (action !== "connect") return BY_REASON.STALLED;
   }
   // TOO_LARGE means that a response has exceeded the frame limit, so advise raising that limit,
   // except while connecting. The first response on a connection has a fixed limit, which is
   // exceeded only by a server that does not speak Kafka's protocol.
   if (code === "TOO_LARGE" && action !== "connect") return ADVICE.frameSize;
   // A listener that requires SASL disconnects when the first request arrives without a login.
-  if (reason === "ALL_NODES_DOWN" && (root === "PEER_CLOSED" || root === "PEER_RESET")) {
-    return ADVICE.checkListener;
-  }
-  if (
-    root === "CALL_TIMEOUT" && nodeId === undefined && typeof route === "object" && "pod" in route
-  ) {
-    return "Check the name of the pod, and that its brokers are running.";
+  if (isConsequence && (root === "PEER_CLOSED" || root === "PEER_RESET")) {
+    return action === "connect" || code === "PEER_NOT_TLS"
+      ? ADVICE.checkListener
+      : "Check the broker's log, and any proxy or firewall in between.";
   }
   return BY_REASON[root] ?? BY_REASON[reason];
 }

@@ -2,8 +2,7 @@
 // `ClientError` of one step in a larger action.
 
 import { DecodeError, EncodeError } from "../../protocol/wire/mod.ts";
-import type { FailureDetail } from "../connection/effects.ts";
-import type { FailureReason } from "../machine/failure.ts";
+import type { Cause } from "../cluster/effects.ts";
 import { findAdvice, findErrorAdvice } from "./advice.ts";
 import { ClientError, type ErrorDetails } from "./client_error.ts";
 
@@ -13,7 +12,10 @@ export type Failure = ErrorDetails & Pick<ClientError, "problem">;
 /** Returns the error for an action, such as `call Metadata`, with the advice for its failure. */
 export function createFailureError(action: string, failure: Failure): ClientError {
   const details = { ...failure, action };
-  return new ClientError(failure.problem, { advice: findAdvice(details), ...details });
+  return new ClientError(failure.problem, {
+    ...details,
+    advice: failure.advice ?? findAdvice(details),
+  });
 }
 
 /**
@@ -54,17 +56,21 @@ export function describeCause({ action, problem }: ClientError): string {
   return action ? `cannot ${action}: ${problem}` : problem;
 }
 
+/** Converts a cause that the `Cluster` machine has found to the fields of an error. */
+export function toErrorFields(cause: Cause): Omit<Failure, "reason"> {
+  const { detail: problem, lastFailure, errorCode, advice, connectionFailure } = cause;
+  const nodeId = cause.nodeId! >= 0 ? cause.nodeId : undefined;
+  const { code = cause.code, tlsProblem, advertised, dialled } = connectionFailure ?? {};
+  return { problem, lastFailure, errorCode, nodeId, advice, code, tlsProblem, advertised, dialled };
+}
+
 /**
- * Returns a copy of a timeout error that also names the last connection failure, which probably
- * caused the timeout. Without such a failure, it returns the error unchanged.
+ * Converts the error of an attempt to a cause for `explainWait`. The timeout of a call is no cause,
+ * unless it has an error code: it has only described the connections as they were at that time.
  */
-export function addLastFailure(
-  error: ClientError,
-  failure: FailureDetail & { readonly reason: FailureReason } | undefined,
-): ClientError {
-  if (!failure) return error;
-  const { reason: lastFailure, code, tlsProblem, message } = failure;
-  const details = { ...error, cause: error.cause, lastFailure, code, tlsProblem };
-  const problem = `${error.problem}. Last connection failure: ${message}`;
-  return new ClientError(problem, { ...details, advice: findAdvice(details) });
+export function toCause(error: ClientError): Cause | undefined {
+  const { reason, route, problem: detail, lastFailure, errorCode, advice } = error;
+  if (reason === "CALL_TIMEOUT" && route && errorCode === undefined) return undefined;
+  const code = reason === "THROTTLED" ? reason : undefined;
+  return { detail, lastFailure, errorCode, advice, code, connectionFailure: lastFailure && error };
 }

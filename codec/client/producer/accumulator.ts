@@ -8,7 +8,8 @@ import { describePartition } from "../cluster/partitions.ts";
 import { ADVICE } from "../errors/advice.ts";
 import { ClientError, isTransient } from "../errors/client_error.ts";
 import { isFatalLookupError } from "../cluster/error_codes.ts";
-import { addContext, addLastFailure, toClientError } from "../errors/causes.ts";
+import { toPartitionRoute } from "../cluster/routes.ts";
+import { addContext, toClientError } from "../errors/causes.ts";
 import { coalesce } from "../context/coalesce.ts";
 import type { BrokerTask, Wait } from "../context/status.ts";
 import { createResponseError } from "../errors/response_errors.ts";
@@ -129,7 +130,7 @@ export class Accumulator implements QueueOwner {
     // With a custom partitioner, strings do not share a buffer. The partitioner may keep the key
     // and the value, or call `send`, and the next record would overwrite them.
     this.#strings = new StringEncoder(context.settings.partitioner ? 0 : STRING_BUFFER_BYTES);
-    context.watch(() => this.#listWaiting());
+    context.watch(() => this.listWaiting());
   }
 
   get usedMemory(): number {
@@ -221,20 +222,9 @@ export class Accumulator implements QueueOwner {
     return this.#topics.get(topic)?.allQueues ?? [];
   }
 
-  /**
-   * Returns any one topic or partition that still has records, with its last error. A transaction
-   * that times out uses it to report what it was waiting for.
-   */
-  findPending():
-    | { topic: string; partition?: number; leaderId?: number; lastError?: ClientError | undefined }
-    | undefined {
-    for (const { name, lastError } of this.#topicsBeingLookedUp) return { topic: name, lastError };
-    return this.activeQueues.values().next().value;
-  }
-
   /** Rejects every record that has not been acknowledged. */
   failAll(error: ClientError): void {
-    for (const topic of this.#topicsBeingLookedUp) this.#failWaiting(topic, error, Infinity);
+    for (const topic of this.#topicsBeingLookedUp) this.#failWaiting(topic, error);
     for (const queue of this.activeQueues) queue.failAll(error);
     this.context.tasks.notify();
   }
@@ -363,16 +353,23 @@ export class Accumulator implements QueueOwner {
   /**
    * Lists the topics that wait for metadata, and the partitions that wait for an acknowledgement.
    */
-  *#listWaiting(): Iterable<BrokerTask & Wait> {
+  *listWaiting(): Iterable<BrokerTask & Wait & { topic: string; partition?: number }> {
     for (const topic of this.#topicsBeingLookedUp) {
       if (!needsMetadata(topic)) continue;
       const action = `send to ${describePartition({ topic: topic.name })}`;
-      yield { action, route: "any", sinceMs: topic.lookupMs, error: topic.lastError };
+      yield {
+        action,
+        topic: topic.name,
+        route: "any",
+        sinceMs: topic.lookupMs,
+        error: topic.lastError,
+      };
     }
     for (const queue of this.activeQueues) {
       const sinceMs = queue.progressMs + (this.context.settings.lingerMs ?? 0);
       const action = `send to ${describePartition(queue)}`;
-      yield { action, route: { node: queue.leaderId }, sinceMs, error: queue.lastError };
+      const { topic, partition, leaderId, lastError: error } = queue;
+      yield { action, topic, partition, route: toPartitionRoute(queue, leaderId), sinceMs, error };
     }
   }
 
@@ -484,23 +481,16 @@ export class Accumulator implements QueueOwner {
     const maxWaitMs = Math.min(settings.maxBlockMs, settings.deliveryTimeoutMs);
     const getDeadlineMs = () =>
       Math.min(...topics.map(({ waiting }) => waiting[0]?.deadlineMs ?? clock.nowMs() + maxWaitMs));
-    const timeout = new ClientError("its metadata has not arrived in time", {
+    const behind = new ClientError("some brokers do not know all its partitions yet", {
       reason: "CALL_TIMEOUT",
     });
-    for (const topic of topics) topic.lastError = timeout;
-    let failedAtMs = clock.nowMs();
+    for (const topic of topics) delete topic.lastError;
     // Waits for a promise, and meanwhile fails the records that expire. The Metadata request is not
     // cancelled at a record's deadline. With a steady stream of records, the oldest is always about
     // to expire, so every request would be cancelled before it could succeed.
     const expireDuring = async (promise: Promise<unknown>) => {
       while (!await context.tasks.waitFor(promise, getDeadlineMs())) {
-        // If a connection has failed since the last attempt, that attempt's error is out of date.
-        // For example, do not blame a topic that was being created if the brokers are now down.
-        const isOutOfDate = context.cluster.findConnectionFailure(failedAtMs) !== undefined;
-        for (const topic of topics) {
-          if (isOutOfDate) topic.lastError = timeout;
-          this.#failWaiting(topic, topic.lastError!, clock.nowMs());
-        }
+        for (const topic of topics) this.#expireWaiting(topic, clock.nowMs());
       }
     };
     for (let failures = 0; (topics = this.#endLookUps(topics)).length > 0; failures++) {
@@ -518,12 +508,11 @@ export class Accumulator implements QueueOwner {
       // cluster client's refresh does not hold up the other topics of the request.
       for (let open = topics; open.length > 0;) {
         await expireDuring(context.tasks.waitUntil(() => open.some(isDecided), deadlineMs));
-        failedAtMs = clock.nowMs();
         const decided = open.filter(isDecided);
         for (const topic of decided) {
           const problem = findProblem(topic.name) ?? this.#enqueueWaiting(topic);
-          const error = problem === "behind" ? timeout : problem;
-          if (error) this.#handleLookUpFailure(topic, error, failedAtMs);
+          const error = problem === "behind" ? behind : problem;
+          if (error) this.#handleLookUpFailure(topic, error, clock.nowMs());
         }
         topics = this.#endLookUps(topics);
         open = open.filter((topic) => topics.includes(topic) && !decided.includes(topic));
@@ -608,25 +597,28 @@ export class Accumulator implements QueueOwner {
     topic.missingSinceMs = isMissing ? Math.min(topic.missingSinceMs, nowMs) : Infinity;
     const isDeleted = nowMs >= topic.missingSinceMs + MAX_MISSING_MS;
     if (isDeleted) { for (const queue of listMissingQueues(topic)) queue.failAll(error); }
-    this.#failWaiting(topic, error, isTransient(error) && !isDeleted ? nowMs : Infinity);
+    if (isTransient(error) && !isDeleted) this.#expireWaiting(topic, nowMs);
+    else this.#failWaiting(topic, error);
   }
 
-  /** Rejects the waiting records whose deadline is at or before `expiryMs`. */
-  #failWaiting(topic: Topic, cause: ClientError, expiryMs: number): void {
-    const count = topic.waiting.findIndex(({ deadlineMs }) => deadlineMs > expiryMs);
-    const sinceMs = (topic.waiting[0]?.receipt.deadlineMs ?? Infinity) -
-      this.context.settings.deliveryTimeoutMs;
-    const failure = expiryMs === Infinity
-      ? undefined
-      : this.context.cluster.findConnectionFailure(sinceMs);
-    const throttle = cause.reason === "CALL_TIMEOUT" && !cause.code &&
-      this.context.client.findThrottle("any", undefined);
-    const error = throttle
-      ? new ClientError(`${cause.problem}: ${throttle.problem}`, { ...cause, ...throttle })
-      : addLastFailure(cause, failure);
-    for (
-      const { record, receipt, memory } of topic.waiting.splice(0, count < 0 ? Infinity : count)
-    ) {
+  /** Rejects the waiting records that have reached their deadline. */
+  #expireWaiting(topic: Topic, nowMs: number): void {
+    const count = topic.waiting.findIndex(({ deadlineMs }) => deadlineMs > nowMs);
+    if (count === 0) return;
+    const { lastError: error, lookupMs: sinceMs } = topic;
+    const failure = {
+      reason: "CALL_TIMEOUT",
+      problem: "its metadata has not arrived in time",
+    } as const;
+    const timeout = this.context.explain(failure, { route: "any", sinceMs, error });
+    // If a broker's error code is still the cause, the metadata has arrived, and has that code.
+    const isRejected = error?.reason === "ERROR_RESPONSE" && timeout.errorCode === error.errorCode;
+    this.#failWaiting(topic, isRejected ? error : timeout, count < 0 ? Infinity : count);
+  }
+
+  /** Rejects the oldest `count` waiting records. */
+  #failWaiting(topic: Topic, error: ClientError, count = Infinity): void {
+    for (const { record, receipt, memory } of topic.waiting.splice(0, count)) {
       this.#usedMemory -= memory;
       const details = { topic: topic.name, partition: record.partition, sent: "no" } as const;
       this.context.counters.recordErrors++;

@@ -30,7 +30,7 @@ import { Context } from "../context/context.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { rejectEmptiedBatch } from "../context/delivered_batches.ts";
 import { followDynamicConfig } from "../context/dynamic_config.ts";
-import { addContext, addLastFailure, toClientError } from "../errors/causes.ts";
+import { addContext, toClientError } from "../errors/causes.ts";
 import type { ClusterClientImpl } from "../cluster_client/cluster_client.ts";
 import { resolveClientOptions } from "../cluster_client/options.ts";
 import { validateCloseOptions } from "../context/options.ts";
@@ -194,14 +194,8 @@ class ProducerImpl {
         await this.#requestProducerId(deadlineMs);
         context.tasks.spawn(() => this.#replaceExhaustedIds());
       }
-    } catch (thrown) {
-      if (!(thrown instanceof ClientError)) throw thrown;
-      // After a rebootstrap, the cluster client no longer knows why it could not reach the brokers.
-      // Its timeout then has no cause, so add the last connection failure that has been seen.
-      const hasNoCause = thrown.reason === "CALL_TIMEOUT" && thrown.sent === "no" &&
-        !thrown.lastFailure && !thrown.errorCode;
-      const failure = hasNoCause ? context.cluster.findConnectionFailure(-Infinity) : undefined;
-      const error = addLastFailure(thrown, failure);
+    } catch (error) {
+      if (!(error instanceof ClientError)) throw error;
       if (transactionalId !== undefined) {
         const action = `initialize the transactional ID ${JSON.stringify(transactionalId)}`;
         throw addContext(action, error, { sent: "no" });
@@ -338,7 +332,7 @@ class ProducerImpl {
     const context = this.#context;
     const work = { action: "get a producer ID", route: "any" } as const;
     const id = await context.retry(work, async (timeoutMs) => {
-      if (this.#earlyInitCall) await context.client.waitForReachableBroker(timeoutMs);
+      if (this.#earlyInitCall) await context.checkAdvertisedAddress(timeoutMs);
       const call = () => context.call(InitProducerId, PRODUCER_ID_REQUEST, "any", timeoutMs);
       // The early call may have timed out unsent while the client was still connecting. In that
       // case, make a new call at once.

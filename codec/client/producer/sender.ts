@@ -3,7 +3,9 @@ import { Produce, type ProduceResponse } from "../../protocol/messages/produce.t
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { ADVICE } from "../errors/advice.ts";
 import { ClientError, isTransient } from "../errors/client_error.ts";
-import { addLastFailure, describeCause, toClientError } from "../errors/causes.ts";
+import type { Route } from "../cluster/inputs.ts";
+import { toPartitionRoute } from "../cluster/routes.ts";
+import { toClientError } from "../errors/causes.ts";
 import { coalesce } from "../context/coalesce.ts";
 import { LinkCapacity } from "../context/link_capacity.ts";
 import type { VersionTable } from "../connection/effects.ts";
@@ -21,6 +23,8 @@ import type { PartitionQueue, RecordErrors } from "./partition_queue.ts";
 export interface SendPolicy {
   /** The Produce API, limited to the versions that match the transaction protocol in use. */
   readonly produceApi: typeof Produce;
+  /** The route of the request that has to succeed before `maySend` allows more, if any. */
+  readonly awaitedRoute?: Route | undefined;
   /** Returns whether a partition may be written to now. */
   maySend(queue: PartitionQueue): boolean;
 }
@@ -254,25 +258,16 @@ export class Sender {
    * Returns the error for the records of a queue's oldest batch that have reached their deadline.
    */
   #createTimeout(queue: PartitionQueue): ClientError {
-    const { client, clock, cluster, settings } = this.#context;
-    const { leaderId } = queue;
-    const { createdMs } = queue.batches[0]!;
+    const { cluster, settings } = this.#context;
     const topicError = cluster.view.errorCodeOf(queue.topic);
-    const cause = topicError !== undefined ? createResponseError(topicError) : queue.lastError;
-    const failure = cluster.findConnectionFailure(createdMs, leaderId);
-    const throttle = leaderId >= 0 && cause?.errorCode === undefined
-      ? client.findThrottle({ node: leaderId }, leaderId, clock.nowMs() - createdMs)
-      : undefined;
-    const { errorCode, lastFailure, advice = ADVICE.deliveryTimeout } = cause ?? {};
-    let problem =
+    const error = topicError !== undefined ? createResponseError(topicError) : queue.lastError;
+    const route = this.#policy.awaitedRoute ?? toPartitionRoute(queue, queue.leaderId);
+    const problem =
       `it was not acknowledged within the delivery timeout of ${settings.deliveryTimeoutMs} ms`;
-    if (throttle && !failure) {
-      const details = { reason: "DELIVERY_TIMEOUT", ...throttle, cause } as const;
-      return new ClientError(`${problem}: ${throttle.problem}`, details);
-    }
-    if (!failure) problem += `: ${cause ? describeCause(cause) : describeLeader(queue)}`;
-    const details = { reason: "DELIVERY_TIMEOUT", advice, errorCode, lastFailure, cause } as const;
-    return addLastFailure(new ClientError(problem, details), failure);
+    return this.#context.explain(
+      { reason: "DELIVERY_TIMEOUT", problem, advice: ADVICE.deliveryTimeout },
+      { route, sinceMs: queue.batches[0]!.createdMs, error },
+    );
   }
 
   /**
@@ -506,11 +501,6 @@ export class Sender {
     }
     return { transactionalId, acks, timeoutMs, topicData };
   }
-}
-
-function describeLeader({ leaderId }: PartitionQueue): string {
-  if (leaderId < 0) return "the partition has no leader";
-  return `its leader, node ${leaderId}, is unreachable or too slow`;
 }
 
 function readResult(result: PartitionResponse | undefined): Acknowledgement | ClientError {

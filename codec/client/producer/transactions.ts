@@ -1,8 +1,9 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { groupBy } from "../../protocol/group_by.ts";
+import type { Route } from "../cluster/inputs.ts";
 import { describePartition, formatPartition } from "../cluster/partitions.ts";
 import { ClientError, type ClientErrorReason, hasErrorCode } from "../errors/client_error.ts";
-import { addContext, describeCause, toClientError } from "../errors/causes.ts";
+import { addContext, describeCause, type Failure, toClientError } from "../errors/causes.ts";
 import type { TransactionInput, TransactionOutcome } from "../context/transaction_input.ts";
 import type { Accumulator } from "./accumulator.ts";
 import type { Backpressure } from "./backpressure.ts";
@@ -124,7 +125,7 @@ export class TransactionManager {
       if (this.#failure) throw addContext(action, this.#failure, { sent: "no" });
       if (!isReady) {
         const problem = "the previous one has not ended within maxBlockMs";
-        throw new ClientError(problem, { reason: "CALL_TIMEOUT", action });
+        throw this.#explainTimeout({ reason: "CALL_TIMEOUT", action, problem });
       }
       for (const input of inputs) input.checkCurrent();
       const transaction = new OpenTransaction(this.#components);
@@ -188,7 +189,12 @@ export class TransactionManager {
     }
     if (hasEnded) return;
     const problem = "the coordinator has not confirmed it within maxBlockMs";
-    throw new ClientError(problem, { reason: "OUTCOME_UNKNOWN", action: "commit", ...unknown });
+    throw this.#explainTimeout({
+      reason: "OUTCOME_UNKNOWN",
+      action: "commit",
+      problem,
+      ...unknown,
+    });
   }
 
   async #abort(transaction: OpenTransaction): Promise<void> {
@@ -272,6 +278,13 @@ export class TransactionManager {
     const { context } = this.#components;
     return context.tasks.waitFor(promise, context.clock.nowMs() + context.settings.maxBlockMs);
   }
+
+  /** Returns the error for a `#waitFor` that has timed out. */
+  #explainTimeout(failure: Failure): ClientError {
+    const { context, coordinator } = this.#components;
+    const sinceMs = context.clock.nowMs() - context.settings.maxBlockMs;
+    return context.explain(failure, { route: coordinator.work.route, sinceMs });
+  }
 }
 
 function isFatal(error: unknown): boolean {
@@ -322,6 +335,10 @@ class OpenTransaction implements SendPolicy {
   /** Whether any request of this transaction may have been sent. If not, it needs no EndTxn. */
   get hasStarted(): boolean {
     return this.#hasStarted;
+  }
+
+  get awaitedRoute(): Route | undefined {
+    return this.#isAddingPartitions ? this.#components.coordinator.work.route : undefined;
   }
 
   get callbackState(): "onStack" | "waiting" | "finished" {
@@ -540,26 +557,20 @@ class OpenTransaction implements SendPolicy {
   }
 
   #createTimeoutError(): ClientError {
-    const { context: { settings, client }, accumulator } = this.#components;
-    const pending = accumulator.findPending();
-    const { topic, partition, leaderId = -1, lastError: cause } = pending ?? {};
-    const throttle = leaderId >= 0 && cause?.errorCode === undefined
-      ? client.findThrottle({ node: leaderId }, leaderId, settings.transactionTimeoutMs)
-      : undefined;
-    const why = throttle?.problem ?? (cause && describeCause(cause));
-    const isReading = this.#bulkSends.size > 0;
-    const problem = `the transaction has not finished within transactionTimeoutMs ` +
-      `(${settings.transactionTimeoutMs} ms). ` +
-      (pending
-        ? `Records for ${describePartition(pending)} are not acknowledged`
-        : isReading
-        ? "The source of a sendAll has not ended"
-        : "Its callback is still running") +
-      (why ? `: ${why}` : "");
-    const advice = pending || isReading
-      ? cause?.advice
-      : "Note that transactions cannot be nested.";
-    const details = { reason: "TRANSACTION_ABORTED", advice, topic, partition, cause } as const;
-    return this.#failure ??= new ClientError(problem, { ...details, ...throttle });
+    const { context, accumulator } = this.#components;
+    const reason = "TRANSACTION_ABORTED";
+    const summary = "the transaction has not finished within transactionTimeoutMs " +
+      `(${context.settings.transactionTimeoutMs} ms)`;
+    const [pending] = accumulator.listWaiting();
+    if (pending) {
+      const { topic, partition } = pending;
+      const problem = `${summary}. Records for ${describePartition(pending)} are not acknowledged`;
+      const wait = { ...pending, route: this.awaitedRoute ?? pending.route };
+      return this.#failure ??= context.explain({ reason, problem, topic, partition }, wait);
+    }
+    const advice = "Note that transactions cannot be nested.";
+    return this.#failure ??= this.#bulkSends.size > 0
+      ? new ClientError(`${summary}. The source of a sendAll has not ended`, { reason })
+      : new ClientError(`${summary}. Its callback is still running`, { reason, advice });
   }
 }

@@ -77,14 +77,14 @@ export class ShareMembership {
    * @throws {ClientError} If the broker is too old for this share consumer, or the option
    *   `maxApiVersions` excludes a version that it needs.
    */
-  static async checkSupport({ client, settings }: ShareContext): Promise<void> {
+  static async checkSupport(context: ShareContext): Promise<void> {
     const action = "use a share group";
-    checkVersionCaps(settings, action, {
+    checkVersionCaps(context.settings, action, {
       Metadata: FIRST_TOPIC_ID_VERSION,
       ShareFetch: MIN_FETCH_VERSION,
       ShareAcknowledge: MIN_FETCH_VERSION,
     });
-    const { versions } = await client.ready("any");
+    const versions = await context.reachBroker();
     if ((versions[ApiKey.ShareFetch]?.max ?? 0) >= MIN_FETCH_VERSION) return;
     const details = { action, advice: NEEDS_KAFKA };
     throw new ClientError("the broker is too old", { reason: "UNSUPPORTED_VERSION", ...details });

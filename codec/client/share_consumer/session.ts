@@ -150,7 +150,7 @@ export class ShareSession {
 
   get #remainingThrottleMs(): number {
     const { client, clock } = this.#owner.context;
-    const endMs = client.machine.findThrottleEndMs({ node: this.nodeId }, this.nodeId);
+    const endMs = client.machine.findThrottleEndMs(this.nodeId);
     return Math.max(Math.ceil(endMs - clock.nowMs()), 0);
   }
 

@@ -59,7 +59,7 @@ describe("describeGroup during an outage", () => {
     site.cluster.freeze(1);
     const failing = catchClientError(admin.describeGroup("g"));
     expect(await site.measure(failing)).toBeLessThan(SECONDS);
-    expect((await failing).message).toMatch(/its coordinator: node 1 at broker-1:9092 has not/);
+    expect((await failing).message).toMatch(/its coordinator: .*broker-1:9092: connect timed out/);
   }, UNREPLICATED);
 
   scenario("names the broker that a share group's coordinator is waiting for", async (site) => {
@@ -122,7 +122,7 @@ describe("describeGroup during an outage", () => {
     }
     const { message, lastFailure } = await catchClientError(admin.describeGroup("g"));
     expect([message, lastFailure])
-      .toEqual([expect.stringContaining("no broker has responded"), "CONNECT_REFUSED"]);
+      .toEqual([expect.stringContaining("the client has no connection"), "CONNECT_REFUSED"]);
   });
 
   scenario("does not take a closed client for an outage", async (site) => {

@@ -211,10 +211,16 @@ describe("The detail of a failed cluster call", () => {
 
   it("describes the state of the connection that the call waited for", () => {
     const h = startCluster({}, [0, 1, 2]).setMode("blackHole", 0).setMode("silent", 1);
-    expect(explain(h, LEADER)).toBe("the leader of t-0 (node 0) at b0.test:9092 is connecting");
-    expect(explain(h, { node: 1 })).toBe("node 1 at b1.test:9092 is negotiating API versions");
-    expect(explain(startCluster().setMode("silent"), "any")).toBe("no node is ready");
-    expect(explain(h.hold("ListGroups", 2), { node: 2 })).toBe("node 2 has not responded");
+    expect(explain(h, LEADER)).toBe(
+      'the client is still connecting to node 0 at b0.test:9092, in state "tcp"',
+    );
+    expect(explain(h, { node: 1 })).toBe("node 1 at b1.test:9092 has not responded to ApiVersions");
+    expect(explain(startCluster().setMode("silent"), "any")).toMatch(
+      /^node \d .* has not responded to ApiVersions$/,
+    );
+    expect(explain(h.hold("ListGroups", 2), { node: 2 })).toBe(
+      "node 2 at b2.test:9092 has not responded",
+    );
   });
 
   it("lists the connection failures of a pod's members", () => {
@@ -225,7 +231,7 @@ describe("The detail of a failed cluster call", () => {
   it("includes the error code that the broker returned", () => {
     expect(explain(startCluster().respondWith(1, 6), LEADER))
       .toBe(
-        "the last error was NOT_LEADER_OR_FOLLOWER; the leader of t-0 (node 1) at b1.test:9092 is connected",
+        "the last error was NOT_LEADER_OR_FOLLOWER",
       );
   });
 
@@ -237,13 +243,15 @@ describe("The detail of a failed cluster call", () => {
       .toContain("partition t-4 is not in the metadata");
     expect(explain(h, { pod: "red" })).toBe("no broker is in pod red (known pods: blue)");
     expect(explain(new ClusterHarness().setMode("down"), "any"))
-      .toMatch(/^no metadata yet; .*boot/);
+      .toMatch(/^the client has no connection.*bootstrap server/);
   });
 
   it("states whether the coordinator was found", () => {
     const h = startCluster({}, [1]).connect(1).hold("FindCoordinator", 1);
-    expect(explain(h, COORDINATOR)).toBe("the coordinator of group g is unknown");
+    expect(explain(h, COORDINATOR)).toBe(
+      "the coordinator of group g is unknown; node 1 at b1.test:9092 has not responded",
+    );
     expect(explain(h.release(1).setMode("blackHole", 1), COORDINATOR))
-      .toBe("the coordinator of group g (node 1) at b1.test:9092 is connecting");
+      .toBe('the client is still connecting to node 1 at b1.test:9092, in state "tcp"');
   });
 });

@@ -99,7 +99,7 @@ describe("A cluster call to a pod", () => {
     const h = start().connect(2).setMode("blackHole", 1);
     expect(h.servedBy(h.call({ pod: "blue" }))).toBe(3);
     expect(h.kill(3).summarize(h.call({ pod: "blue" }, { timeoutMs: 6_000 })))
-      .toContain("CALL_TIMEOUT, sent no");
+      .toMatch(/CALL_TIMEOUT CONNECT_(REFUSED|TIMEOUT), sent no/);
   });
 
   it("waits until the metadata lists a member", () => {

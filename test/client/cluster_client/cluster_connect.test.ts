@@ -144,7 +144,7 @@ describe("connectCluster when the bootstrap servers fail", () => {
         world.connecting({ defaultApiTimeoutMs: 500 }),
       )),
     );
-    expect(message).toContain("no response within 500 ms");
+    expect(message).toMatch(/no metadata within 500 ms: .*b3:9093 has not responded/);
     expect(message).toMatch(/Connection failures: .*b[12]:909[12]/);
     expectNothingLeft(world);
   });

@@ -41,7 +41,7 @@ describe("ClientError", () => {
     expect((await Promise.all(errors)).map(String)).toEqual(
       [
         "has not responded. The broker may have received the request.",
-        "is connected. The request was not sent.",
+        "has not responded. The request was not sent.",
       ].map((text) =>
         `ClientError: Cannot call Echo (CALL_TIMEOUT): b1.internal:9092 ${text} ` +
         `Check the broker, or increase the timeout.`
@@ -68,7 +68,6 @@ describe("ClientError", () => {
       [{ reason: "CALL_TIMEOUT", errorCode: 5 }, "Check the state of the cluster."],
       [{ reason: "ERROR_RESPONSE", errorCode: 29 }, "Check the ACLs"],
       [{ reason: "ALL_NODES_DOWN", lastFailure: "PEER_CLOSED" }, "Check that the port is a Kafka"],
-      [{ reason: "CALL_TIMEOUT", route: { pod: "p" } }, "Check the name of the pod"],
     ] as const
   ) {
     it(`suggests the remedy for the cause of ${JSON.stringify(failure)}`, () => {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { ClientEvent } from "kafka-wire";
+import { MetadataServer } from "kafka-wire/messages/metadata";
 import { Deployment, ONE_BROKER } from "../../support/kit.ts";
 import { track } from "../../support/promises.ts";
 import { captureWarnings } from "../../support/warnings.ts";
@@ -125,8 +126,22 @@ describe("a failure that repeats", () => {
     await world.end();
     const index = events.findIndex(({ type }) => type === "connected");
     expect(events[index - 1]!.repeats).toBeGreaterThan(1);
-    expect(events.slice(index).filter(({ repeats }) => repeats)).toEqual([]);
+    // The other two servers have not been reached, so their counts come with the recovery.
+    expect(summarize(events.slice(index + 1)))
+      .toEqual(["info disconnected", "info disconnected", "info recovered"]);
   });
+
+  it("stays limited while connections to another address succeed", () =>
+    new Deployment(ONE_BROKER).run(async (t) => {
+      t.edit(MetadataServer, { brokers: [{ nodeId: 1, host: "broker-1", port: 19999 }] });
+      const events: ClientEvent[] = [];
+      await t.connectProducer({ maxBlockMs: 55_000, onEvent: (it) => events.push(it) }).catch(
+        () => {},
+      );
+      const failures = events.filter(({ type }) => type === "disconnected");
+      expect(failures.length).toBe(2);
+      expect(count(failures)).toBeGreaterThan(20);
+    }));
 
   it("is not reported after a recovery that needs no new connection", () =>
     new Deployment(ONE_BROKER).run(async (t) => {

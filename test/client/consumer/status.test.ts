@@ -149,7 +149,7 @@ describeGroups("a consumer's status", (group) => {
     const reader = await t.start(group);
     await t.sleep(12_000);
     expect(reader.consumer.status().error?.message)
-      .toMatch(/group "g".*no coordinator.*offsets\.topic\.replication\.factor/);
+      .toMatch(/group "g".*coordinator of group g is unknown.*offsets\.topic\.replication\.factor/);
     repair();
     await expectRecovery(t, reader);
     t.fail("OffsetCommit", LOADING, { times: Infinity });

@@ -468,7 +468,7 @@ describe("a delivery timeout", () => {
       t.network.held.add("Produce");
       const error = await send();
       expect(error.errorCode).toBeUndefined();
-      expect(error.message).toMatch(/node 1, is unreachable or too slow. It may have been written/);
+      expect(error.message).toMatch(/node 1 at .* has not responded. It may have been written/);
     }));
 
   for (const [which, nodeId] of [["an earlier", 2], ["another broker's", 1]] as const) {

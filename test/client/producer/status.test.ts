@@ -23,7 +23,7 @@ describe("a producer's status", () => {
       await t.sleep(15_000);
       expect(t.producer.status()).toEqual({ state: "running", oldestRecordAgeMs: 0 });
       const sending = t.send("b", { partition: 1 });
-      expect(await expectStall(t)).toMatch(/partition 1 .* node 2 at broker-2:9092 has not resp/);
+      expect(await expectStall(t)).toMatch(/partition 1 .* broker-2:9092: connect timed out/);
       expect(t.producer.status().oldestRecordAgeMs).toBe(12_000);
       t.cluster.start(2);
       await sending;

@@ -429,7 +429,7 @@ for (const transactionVersion of [1, 2] as const) {
           const both = (it: Transaction) => [write(it, "x", 0), write(it, "y", 1)];
           const error = await catchClientError(t.producer.transaction(both, { input }));
           expect(error).toMatchObject({ sent: "no", topic: "orders", partition: 1 });
-          expect(error.message).toContain(limit);
+          expect(error.message).toMatch(/5000 ms.* partition orders-1 has no leader/);
           expect(t.listRequests("EndTxn")).toMatchObject([{ body: { committed: false } }]);
           expect([await t.readLog(), listCommitted(t)]).toEqual(["", []]);
         }));

@@ -67,7 +67,9 @@ async function run(site: Deployment, line: string, overrides: Partial<CliIo> = {
   return { status, lines, lastError: splitLines(err).at(-1), durationMs: clock.nowMs() - startMs };
 }
 
-for (const [outage, cause] of [["stop", "no leader"], ["freeze", "has not responded"]] as const) {
+for (
+  const [outage, cause] of [["stop", "no leader"], ["freeze", "no connection to node 2"]] as const
+) {
   describe(`after a ${outage} of one broker`, () => {
     const runPartly = async (site: Deployment, line: string) => {
       await fill(site);

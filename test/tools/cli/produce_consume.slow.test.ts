@@ -65,7 +65,7 @@ describe("kafka-wire consume", () => {
     cluster.stop(1);
     await eventually(() =>
       expect(printed.err).toMatch(
-        /^Cannot read topic "orders", .*STALLED.* node 1 at 127\.0\.0\.1/m,
+        /^Cannot read topic "orders", .*STALLED.* node 1\b.* 127\.0\.0\.1.* ECONNREFUSED/m,
       )
     );
     cluster.start(1);

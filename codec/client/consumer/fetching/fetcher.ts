@@ -1,4 +1,5 @@
 import type { FetchResponse } from "../../../protocol/messages/fetch.ts";
+import type { TopicPartition } from "../../cluster/partitions.ts";
 import { coalesce } from "../../context/coalesce.ts";
 import { LinkCapacity } from "../../context/link_capacity.ts";
 import { DeadlineTimer } from "../../driver/clock.ts";
@@ -98,6 +99,11 @@ export class Fetcher {
     this.#timer = new DeadlineTimer(context.clock, () => this.#run());
     context.tasks.onClose(() => this.#timer.set(Infinity));
     context.watch(() => this.#isStopped ? [] : waits.list((it) => this.#getBroker(it)));
+  }
+
+  /** Returns the error of an assigned partition's last request, if that has failed. */
+  findError(partition: TopicPartition): ClientError | undefined {
+    return this.#components.waits.findError(partition);
   }
 
   /**

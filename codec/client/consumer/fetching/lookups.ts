@@ -111,7 +111,7 @@ export class Lookups {
     // failing, a successful ListOffsets must not hide that. The exception is a partition with a
     // full buffer or a provisional position, which needs no Fetch at the moment.
     const isProgress = (it: FetchingPartition) =>
-      !waits.hasFailed(it) || isFull(it) || it.isProvisional;
+      !waits.findError(it) || isFull(it) || it.isProvisional;
     const onResult = (it: FetchingPartition, end: EpochOffset) =>
       positions.handleLogEnd(it, end.offset);
     return this.#apply(partitions, sending, onResult, isProgress);

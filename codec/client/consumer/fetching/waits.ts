@@ -1,7 +1,8 @@
-import { describePartition } from "../../cluster/partitions.ts";
+import { describePartition, type TopicPartition } from "../../cluster/partitions.ts";
+import { toPartitionRoute } from "../../cluster/routes.ts";
+import { THROTTLE_GRACE_MS } from "../../cluster/wait_causes.ts";
 import type { BrokerTask, Wait } from "../../context/status.ts";
 import type { ClientError } from "../../errors/client_error.ts";
-import { THROTTLE_GRACE_MS } from "../../errors/quota.ts";
 import type { Assignment } from "../assignment.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { FetchingPartition } from "../partition_access.ts";
@@ -17,15 +18,15 @@ export class Waits {
    * The partitions that have no leader, whose last request has failed, or whose last response was
    * empty because of a quota.
    */
-  readonly #waits = new WeakMap<FetchingPartition, Wait>();
+  readonly #waits = new WeakMap<TopicPartition, Wait>();
 
   constructor(context: ConsumerContext, assignment: Assignment<FetchingPartition>) {
     this.#context = context;
     this.#assignment = assignment;
   }
 
-  hasFailed(partition: FetchingPartition): boolean {
-    return this.#waits.get(partition)?.error !== undefined;
+  findError(partition: TopicPartition): ClientError | undefined {
+    return this.#waits.get(partition)?.error;
   }
 
   /** Notes that a partition is waiting. If it was already, the earlier start time is kept. */
@@ -63,7 +64,7 @@ export class Waits {
       // broker has still not responded. The broker may have frozen in the meantime.
       const isOutdated = wait?.error?.reason === "THROTTLED" && silentMs > THROTTLE_GRACE_MS;
       const error = isOutdated ? undefined : wait?.error;
-      yield { action, route: { node: sourceId }, sinceMs, error };
+      yield { action, route: toPartitionRoute(partition, sourceId), sinceMs, error };
     }
   }
 

@@ -152,10 +152,13 @@ export class Committer {
   #commitSeeks(partitions: readonly CommittingPartition[], timeoutMs: number): Promise<void>[] {
     return partitions.filter(({ isSeeking }) => isSeeking).map((partition) => {
       const isSeeking = () => partition.isSeeking && !partition.error;
+      const route = { leader: partition.topic, partition: partition.partition };
+      const wait = { route, sinceMs: this.#context.clock.nowMs() };
+      const failure = describeTimeout(partition, "the offset of a seek has not been found");
       return this.#defer(
-        partition,
         isSeeking,
-        "the offset of a seek has not been found",
+        () =>
+          this.#context.explain(failure, { ...wait, error: this.#fetcher.findError(partition) }),
         timeoutMs,
         () => {
           const error = partition.signal.reason ?? (partition.isSeeking && partition.error);
@@ -284,13 +287,11 @@ export class Committer {
     if (!partition) return commit();
     const { defaultApiTimeoutMs } = this.#context.settings;
     const isHeld = () => partition.awaitsTransaction;
-    return this.#defer(
-      partition,
-      isHeld,
-      "a transaction of its records has not ended",
-      defaultApiTimeoutMs,
-      commit,
-    );
+    const createError = () => {
+      const failure = describeTimeout(partition, "a transaction of its records has not ended");
+      return new ClientError(failure.problem, failure);
+    };
+    return this.#defer(isHeld, createError, defaultApiTimeoutMs, commit);
   }
 
   /**
@@ -298,10 +299,12 @@ export class Committer {
    * for `partition`, because a commit that arrived later would overwrite that offset.
    */
   async prepareTransaction(partition: CommittingPartition, deadlineMs: number): Promise<void> {
+    const sinceMs = this.#context.clock.nowMs();
     // The wait rejects if the consumer closes. That can be ignored, because the transaction's next
     // check finds that the partition is no longer assigned.
     if (await this.#waitForPending(deadlineMs).catch(() => true)) return;
-    throw createTimeoutError(partition, "an earlier commit has not ended");
+    const failure = describeTimeout(partition, "an earlier commit has not ended");
+    throw this.#context.explain(failure, { route: this.#coordinator, sinceMs });
   }
 
   #waitForPending(deadlineMs?: number): Promise<boolean> {
@@ -399,12 +402,11 @@ export class Committer {
 
   /**
    * Calls `commit` as soon as `isHeld` returns false. If that takes longer than `timeoutMs`, it
-   * throws an error with `problem` as its message.
+   * throws the result of `createError`.
    */
   async #defer(
-    partition: CommittingPartition,
     isHeld: () => boolean,
-    problem: string,
+    createError: () => ClientError,
     timeoutMs: number,
     commit: () => Promise<void>,
   ): Promise<void> {
@@ -413,8 +415,7 @@ export class Committer {
     this.#deferredCount++;
     try {
       while (isHeld()) {
-        if (await tasks.waitUntil(() => !isHeld(), deadlineMs)) continue;
-        throw createTimeoutError(partition, problem);
+        if (!await tasks.waitUntil(() => !isHeld(), deadlineMs)) throw createError();
       }
     } finally {
       this.#deferredCount--;
@@ -716,7 +717,7 @@ export async function waitForCommits(commits: readonly Promise<void>[]): Promise
   }
 }
 
-function createTimeoutError({ topic, partition, key }: CommittingPartition, problem: string) {
+function describeTimeout({ topic, partition, key }: CommittingPartition, problem: string) {
   const details = { action: `commit the offset of ${key}`, topic, partition };
-  return new ClientError(`${problem} in time`, { reason: "CALL_TIMEOUT", ...details });
+  return { reason: "CALL_TIMEOUT", problem: `${problem} in time`, ...details } as const;
 }

@@ -39,8 +39,8 @@ export class ConsumerMembership extends Membership {
   #unreleasedSinceMs: number | undefined;
 
   /** @throws {ClientError} If the brokers do not have this protocol. */
-  static async checkSupport({ client }: MembershipComponents["context"]): Promise<void> {
-    const { versions } = await client.ready("any");
+  static async checkSupport(context: MembershipComponents["context"]): Promise<void> {
+    const versions = await context.reachBroker();
     if (!versions[ApiKey.ConsumerGroupHeartbeat]) throw createUnsupportedError();
   }
 

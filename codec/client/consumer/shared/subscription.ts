@@ -7,7 +7,7 @@ import type { Context } from "../../context/context.ts";
 import type { ContextSettings } from "../../context/options.ts";
 import type { BrokerTask, Wait } from "../../context/status.ts";
 import { ADVICE } from "../../errors/advice.ts";
-import { addContext, addLastFailure, toClientError } from "../../errors/causes.ts";
+import { addContext, toClientError } from "../../errors/causes.ts";
 import { ClientError, type ErrorDetails } from "../../errors/client_error.ts";
 import { createResponseError } from "../../errors/response_errors.ts";
 import { aSubscription, type ConsumerSettings } from "../options.ts";
@@ -260,21 +260,15 @@ export class Subscription {
 
   /** Waits until a broker can be reached, and starts to connect to the leaders meanwhile. */
   async #connect(): Promise<void> {
-    const { client, clock, cluster, settings } = this.#context;
-    const startMs = clock.nowMs();
+    const { cluster, settings } = this.#context;
     // Connect to an arbitrary broker first, and only then to the leaders. In the other order,
     // Metadata requests would always use a leader's connection, and wait there behind the long
     // polls of Fetch.
-    const connecting = client.waitForReachableBroker(settings.defaultApiTimeoutMs);
+    const connecting = this.#context.checkAdvertisedAddress();
     const leaders = cluster.listLeaders(this.listPartitions());
     if (settings.groupId === undefined || settings.partitions) cluster.connectAhead(leaders);
     else cluster.connectSpeculatively(leaders);
-    await connecting.catch((error) => {
-      // A rebootstrap makes the cluster client forget why it could not reach the brokers, so its
-      // timeout error may name no cause. In that case, add the last connection failure.
-      const hasNoCause = error.reason === "CALL_TIMEOUT" && !error.lastFailure;
-      throw addLastFailure(error, hasNoCause ? cluster.findConnectionFailure(startMs) : undefined);
-    });
+    await connecting;
   }
 
   /**
@@ -350,12 +344,10 @@ export class Subscription {
     startMs: number,
     details: Pick<ErrorDetails, "action" | "topic">,
   ): ClientError {
-    const { cluster, settings } = this.#context;
-    const error = new ClientError(
-      `no broker has returned the metadata within ${settings.defaultApiTimeoutMs} ms`,
-      { reason: "CALL_TIMEOUT", advice: ADVICE.apiTimeout, ...details },
-    );
-    return addLastFailure(error, cluster.findConnectionFailure(startMs));
+    const { defaultApiTimeoutMs } = this.#context.settings;
+    const problem = `no broker has returned the metadata within ${defaultApiTimeoutMs} ms`;
+    const failure = { reason: "CALL_TIMEOUT", problem, advice: ADVICE.apiTimeout } as const;
+    return this.#context.explain({ ...failure, ...details }, { route: "any", sinceMs: startMs });
   }
 
   #createError(topic: string, partition?: number): ClientError {
