@@ -44,6 +44,7 @@ import { isRetriable, isRoutine } from "../connection/failure.ts";
 import type { Disconnected } from "../connection/rejected_logins.ts";
 import { findConnectionConflicts, type NodeOptions } from "../connection/options.ts";
 import { addTopicNames } from "../connection/topic_ids.ts";
+import { readErrorCode } from "../connection/version_negotiator.ts";
 import { OK } from "../machine/engine.ts";
 import type { CommandResult, Machine } from "../machine/machine.ts";
 import type { Command, RequestCall } from "./call.ts";
@@ -254,14 +255,6 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     return connection?.state === "ready" ? connection.throttledUntilMs : -Infinity;
   }
 
-  /**
-   * @internal Whether the bootstrap connection is still in use after the first metadata. It is kept
-   *   for a while if a broker advertises the same address. See `ConnectionPool.endBootstrap`.
-   */
-  get hasKeptBootstrap(): boolean {
-    return this.#pool.keptBootstrap !== undefined;
-  }
-
   /** @internal Whether `allNodesDown` has been emitted since a connection last became ready. */
   get areAllNodesDown(): boolean {
     return this.#hasReportedOutage;
@@ -406,11 +399,14 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         this.#health.recordResponse(connection.nodeId);
         const call = this.#queue.takeRequest(effect.id);
         if (call) return this.#handleResponse(connection, call, effect);
+        if (connection.endIdentityCheck(effect.id)) return this.#handleIdentity(connection, effect);
         return this.#updater.handleResponse(connection, effect);
       }
       case "completed":
         return this.#dispatcher.handleFlushed(this.#queue.takeRequest(effect.id)!);
       case "requestFailed": {
+        // After a failed identity check, the handshake of the next attempt makes the check instead.
+        if (connection.endIdentityCheck(effect.id)) return;
         const call = this.#queue.takeRequest(effect.id);
         if (!call) return this.#updater.handleRequestFailure(connection, effect);
         this.#recordFailure(connection, call, effect.reason);
@@ -505,6 +501,17 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     this.#dispatcher.handleResponse(call, response, errorCodes, results);
   }
 
+  /** Replaces an adopted bootstrap connection, unless its broker has confirmed the node ID. */
+  #handleIdentity(connection: NodeConnection, { body }: ResponseEvent): void {
+    const errorCode = readErrorCode(body);
+    if (errorCode === ErrorCode.NONE) return;
+    if (errorCode === ErrorCode.REBOOTSTRAP_REQUIRED) {
+      this.#redirects.reportMisroute(connection, "identity");
+    }
+    this.#pool.retire(connection);
+    this.#queue.rerouteBacklog(connection);
+  }
+
   #recordFailure(
     connection: NodeConnection,
     call: RequestCall,
@@ -532,7 +539,6 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       this.#health.recordFailure(connection, event, this.#engine.nowMs);
       this.#failures.recordFailure(connection, event, this.#engine.nowMs);
     }
-    this.#pool.retireKeptBootstrap();
     this.#wasDropped ||= reason === "PEER_IDLE_CLOSE";
     if (reason === "PEER_IDLE_CLOSE" && detail.code === "NO_RESPONSE") {
       // An idle connection did not respond to its probe, the ApiVersions request that checks

@@ -1,10 +1,11 @@
 import { ApiKey } from "../../protocol/catalog/constants.ts";
+import { ApiVersions } from "../../protocol/messages/api-versions.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
+import type { NodeIdentity } from "../connection/address_selector.ts";
 import { encodeSendCommand } from "../connection/calls.ts";
 import { Connection } from "../connection/connection.ts";
 import type { SendCommand } from "../connection/inputs.ts";
-import { FIRST_VERSION_WITH_IDS } from "../connection/version_negotiator.ts";
-import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
+import { FIRST_VERSION_WITH_IDS, SOFTWARE } from "../connection/version_negotiator.ts";
 import type { RedirectInput, Redirector } from "../redirect/decision.ts";
 import type { ClusterEngine } from "./engine.ts";
 import type { MetadataCache, NodeChanges } from "./metadata_cache.ts";
@@ -63,20 +64,12 @@ export class ConnectionPool {
   #canVerifyIdentity = false;
   #createdCount = 0;
   #nextRequestId = 0;
-  #keptBootstrap: NodeConnection | undefined;
 
   constructor(engine: ClusterEngine, cache: MetadataCache, health: NodeHealth) {
     this.#engine = engine;
     this.#cache = cache;
     this.#health = health;
     this.#redirector = engine.settings.redirector;
-  }
-
-  /**
-   * The bootstrap connection, if it is still in use after the first metadata. See `endBootstrap`.
-   */
-  get keptBootstrap(): NodeConnection | undefined {
-    return this.#keptBootstrap;
   }
 
   get redirector(): Redirector | null {
@@ -138,7 +131,8 @@ export class ConnectionPool {
   find(nodeId: number, kind: ConnectionKind = "main"): NodeConnection | undefined {
     const slot = this.#slots[kind].get(nodeId);
     const connection = slot && this.#connections.get(slot.id);
-    return connection?.isRetired ? undefined : connection;
+    // The slot of a bootstrap server still refers to its connection after a node has adopted it.
+    return connection?.nodeId === nodeId && !connection.isRetired ? connection : undefined;
   }
 
   /** Returns the connections of all kinds that are in use for a node. */
@@ -161,9 +155,9 @@ export class ConnectionPool {
     return created;
   }
 
-  #createMachine(id: string, node: Node, kind: ConnectionKind): Connection {
+  #getIdentity(node: Node, kind: ConnectionKind): NodeIdentity {
     const { settings } = this.#engine;
-    const cache = this.#cache;
+    const { clusterId } = this.#cache;
     const isBootstrap = node.id < 0;
     let purpose: RedirectInput["purpose"] = kind === "main" ? "broker" : "coordinator";
     if (isBootstrap && !settings.onlyNode) purpose = "bootstrap";
@@ -176,15 +170,20 @@ export class ConnectionPool {
     // if it is short, printable ASCII.
     const verifiesIdentity = !isBootstrap && settings.metadataClusterCheckEnable &&
       settings.metadataRecoveryStrategy !== "none" && this.#canVerifyIdentity &&
-      /^[ -~]{1,255}$/.test(cache.clusterId ?? "");
+      /^[ -~]{1,255}$/.test(clusterId ?? "");
+    const nodeId = isBootstrap ? null : node.id;
+    return { nodeId, purpose, clusterId: verifiesIdentity ? clusterId : null };
+  }
+
+  #createMachine(id: string, node: Node, kind: ConnectionKind): Connection {
+    const { settings } = this.#engine;
+    const cache = this.#cache;
     return new Connection({
       ...settings,
       ...node.toClusterNode(),
       ...kind === "spare" && { connectionsMaxIdleMs: SPARE_MAX_IDLE_MS },
-      nodeId: isBootstrap ? null : node.id,
-      purpose,
+      ...this.#getIdentity(node, kind),
       seed: settings.seed + Math.imul(++this.#createdCount, SEED_STEP) | 0,
-      clusterId: verifiesIdentity ? cache.clusterId : null,
       ...settings.onlyNode,
     }, {
       read: () => ({
@@ -205,9 +204,7 @@ export class ConnectionPool {
 
   handleReady(connection: NodeConnection): void {
     connection.revalidate();
-    if (connection === this.find(connection.nodeId)) this.retireKeptBootstrap();
-    const version = connection.versions[ApiKey.ApiVersions]?.max ?? 0;
-    this.#canVerifyIdentity ||= version >= FIRST_VERSION_WITH_IDS;
+    this.#canVerifyIdentity ||= supportsIdentityCheck(connection);
   }
 
   /** Encodes a request for this connection, as a `send` command. Throws if the encoder throws. */
@@ -237,32 +234,31 @@ export class ConnectionPool {
   /**
    * Retires the bootstrap connections, now that one of them, `source`, has returned metadata.
    *
-   * As an exception, `source` is kept if a node advertises the same address and there is no
-   * redirector. Metadata requests and idempotent calls with the route `"any"` can then use
-   * `source`, instead of waiting for a new connection. It is retired as soon as any node's main
-   * connection is ready, or any connection is lost.
-   *
-   * If no node advertised its address, or if there were a redirector, `source` could work although
-   * every node is unreachable, which would hide a wrong advertised listener or redirect rule.
-   *
-   * `source` never becomes the connection to the node that advertises its address, because a load
-   * balancer may have led it to a different broker.
+   * As an exception, a node adopts `source` as its main connection if no other node advertises that
+   * address and there is no redirector. A new connection would be opened in exactly the same way,
+   * at the cost of another TLS handshake and login. Returns whether `source` has been adopted.
    */
-  endBootstrap(source: NodeConnection): void {
-    const { host, port } = source.advertised;
-    const isKept = source.state === "ready" && this.#redirector === null &&
-      this.#cache.nodes.some((node) => node.host === host && node.port === port);
-    this.#keptBootstrap = isKept ? source : undefined;
+  endBootstrap(source: NodeConnection): boolean {
+    const node = this.#cache.findNodeAt(source.advertised);
+    const isAdopted = node !== undefined && this.#redirector === null && source.load.isOpen;
+    if (isAdopted) this.#adopt(source, node);
     for (const { id } of this.#cache.bootstrapNodes) {
       const connection = this.find(id);
-      if (connection && connection !== this.#keptBootstrap) this.retire(connection);
+      if (connection) this.retire(connection);
     }
+    return isAdopted;
   }
 
-  retireKeptBootstrap(): void {
-    // Nothing is wrong with the connection, so set no practical limit on how long it may take to
-    // finish its requests. Each of them still has its own timeout.
-    if (this.#keptBootstrap) this.retire(this.#keptBootstrap, MAX_TIMEOUT_MS);
+  #adopt(connection: NodeConnection, node: Node): void {
+    const count = this.#slots.main.get(node.id)?.count ?? 0;
+    this.#slots.main.set(node.id, { id: connection.id, count });
+    const identity = this.#getIdentity(node, "main");
+    connection.assign(node, identity);
+    // A load balancer may have led the connection to another broker. A new connection would find
+    // that out in its handshake (KIP-1242), so ask the same question here.
+    if (identity.clusterId === null || !supportsIdentityCheck(connection)) return;
+    const request = { ...SOFTWARE, clusterId: identity.clusterId, nodeId: node.id };
+    connection.startIdentityCheck(this.encode(connection, ApiVersions, request));
   }
 
   /**
@@ -271,7 +267,6 @@ export class ConnectionPool {
    */
   applyRedirector(redirector: Redirector | null): NodeConnection[] {
     this.#redirector = redirector;
-    this.retireKeptBootstrap();
     const obsolete: NodeConnection[] = [];
     for (const connection of this.#connections.values()) {
       const node = this.#cache.findNode(connection.nodeId);
@@ -285,13 +280,9 @@ export class ConnectionPool {
   }
 
   /** Takes a connection out of use. It finishes its requests in flight and closes. */
-  retire(
-    connection: NodeConnection,
-    timeoutMs: number = this.#engine.settings.requestTimeoutMs,
-  ): void {
-    if (connection === this.#keptBootstrap) this.#keptBootstrap = undefined;
+  retire(connection: NodeConnection): void {
     connection.markRetired();
-    connection.handle({ type: "drain", timeoutMs });
+    connection.handle({ type: "drain" });
   }
 
   /**
@@ -299,7 +290,6 @@ export class ConnectionPool {
    * handled yet are discarded, because they may come from another cluster.
    */
   invalidateAll(): void {
-    this.#keptBootstrap = undefined;
     for (const connection of this.#connections.values()) {
       connection.markRetired();
       connection.invalidate("INVALIDATED");
@@ -307,4 +297,8 @@ export class ConnectionPool {
       connection.handle({ type: "close" });
     }
   }
+}
+
+function supportsIdentityCheck({ versions }: NodeConnection): boolean {
+  return (versions[ApiKey.ApiVersions]?.max ?? 0) >= FIRST_VERSION_WITH_IDS;
 }

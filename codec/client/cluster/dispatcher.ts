@@ -147,8 +147,7 @@ export class Dispatcher extends ClusterComponents {
 
   /** Returns whether a call to this connection would be written at once. */
   isReady(connection: NodeConnection): boolean {
-    const { isOpen, probe } = connection.load;
-    return isOpen && probe === "none" && !this.queue.hasUnsentCalls(connection.nodeId) &&
+    return connection.isAvailable && !this.queue.hasUnsentCalls(connection.nodeId) &&
       this.#holdUntilMs <= this.engine.nowMs;
   }
 
@@ -193,30 +192,12 @@ export class Dispatcher extends ClusterComponents {
     this.queue.forEachGroup((route, calls) => {
       for (const call of calls) {
         const selected = this.selector.select(listGroupNodes(route, this.cache));
-        if (typeof selected === "string") return;
+        if (typeof selected === "string" || selected.isCheckingIdentity && route !== "any") return;
         // FindCoordinator must not wait behind a Fetch, because a heartbeat may be waiting for it.
         if (call.lookup && this.queue.isBlocked(selected)) this.#sendOnSpare(call, selected);
         else this.#send(call, selected);
       }
     });
-    if (this.pool.keptBootstrap) this.#sendToBootstrap();
-  }
-
-  /**
-   * Sends calls with the route `"any"` on the bootstrap connection, so that they need not wait for
-   * the first connection to a broker.
-   *
-   * Only idempotent calls are sent this way. If the brokers turn out to be unreachable, a
-   * rebootstrap closes the bootstrap connection. A call in flight that is not idempotent could not
-   * be retried, and would fail with an unknown outcome.
-   */
-  #sendToBootstrap(): void {
-    for (const call of this.queue.listAwaitingGroup("any")) {
-      if (!call.hasRequest() || !call.command.idempotent) continue;
-      const connection = this.selector.selectBootstrap();
-      if (!connection) return;
-      this.#send(call, connection);
-    }
   }
 
   #sendBacklog(connection: NodeConnection, backlog: Backlog): void {

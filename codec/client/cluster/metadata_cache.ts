@@ -1,6 +1,7 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
+import type { Endpoint } from "../redirect/decision.ts";
 import { describeHost } from "../redirect/host.ts";
 import type { ClusterEngine } from "./engine.ts";
 import type { CoordinatorRoute, Route } from "./inputs.ts";
@@ -125,16 +126,16 @@ export class MetadataCache {
     return id < 0 ? this.#bootstrapNodes[-1 - id] : this.#nodesById.get(id);
   }
 
-  /**
-   * Names a node for a message, such as "node 3". A bootstrap address is "host:port", followed by
-   * the ID of the node that advertises the same address, if exactly one does.
-   */
+  /** Returns the node that advertises an address, if exactly one does. */
+  findNodeAt({ host, port }: Endpoint): Node | undefined {
+    const [node, other] = this.#nodes.filter((it) => it.host === host && it.port === port);
+    return other ? undefined : node;
+  }
+
+  /** Names a node for a message, such as "node 3". A bootstrap address is "host:port". */
   describeNode(id: number): string {
     const server = id < 0 && this.findNode(id);
-    if (!server) return `node ${id}`;
-    const { host, port } = server;
-    const [node, other] = this.nodes.filter((it) => it.host === host && it.port === port);
-    return `${host}:${port}${node && !other ? ` (the address of node ${node.id})` : ""}`;
+    return server ? `${server.host}:${server.port}` : `node ${id}`;
   }
 
   hasTopic(name: string): boolean {

@@ -118,7 +118,6 @@ export class MetadataUpdater extends ClusterComponents {
     // other requests in flight, so it would be chosen as the least loaded node every time.
     const preferred = nodes.filter(({ id }) => !this.health.hasBadMetadata(id));
     const selected = this.selector.select(preferred);
-    if (selected === "wait") return this.selector.selectBootstrap() ?? selected;
     const hasOthers = preferred.length < nodes.length;
     return selected === "none" && hasOthers ? this.selector.select(nodes) : selected;
   }
@@ -294,7 +293,10 @@ export class MetadataUpdater extends ClusterComponents {
     this.health.forget(changes.removed);
     this.failures.recordRefresh((id) => cache.findNode(id));
     this.pool.applyNodeChanges(changes);
-    if (wasBootstrapping) this.pool.endBootstrap(source);
+    if (wasBootstrapping && this.pool.endBootstrap(source)) {
+      this.health.recordReady(source.nodeId);
+      this.failures.recordReady(source);
+    }
     this.#redirects.checkForCollapses();
 
     const { hasChanged, isStale } = cache.updateTopics(update, isFull);

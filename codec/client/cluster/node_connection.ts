@@ -1,3 +1,4 @@
+import type { NodeIdentity } from "../connection/address_selector.ts";
 import type { Connection, ConnectionLoad } from "../connection/connection.ts";
 import type {
   ConnectionEffect,
@@ -5,7 +6,7 @@ import type {
   RequestFailureReason,
   VersionTable,
 } from "../connection/effects.ts";
-import type { ConnectionInput } from "../connection/inputs.ts";
+import type { ConnectionInput, SendCommand } from "../connection/inputs.ts";
 import { formatAddress } from "../machine/address.ts";
 import type { CommandResult } from "../machine/machine.ts";
 import type { Endpoint } from "../redirect/decision.ts";
@@ -35,7 +36,6 @@ export type ConnectionKind = "main" | "coordinator" | "spare";
 export class NodeConnection {
   /** Identifies the connection to the driver, as the `connection` field of effects and reports. */
   readonly id: string;
-  readonly nodeId: number;
   readonly kind: ConnectionKind;
   readonly #machine: Connection;
   readonly #engine: ClusterEngine;
@@ -43,6 +43,7 @@ export class NodeConnection {
   readonly #unread: NodeConnection[];
   #advertised: ClusterNode;
   #isRetired = false;
+  #identityCheckId: number | undefined;
   #invalidatedBy: RequestFailureReason | null = null;
   #dialled: Endpoint | null = null;
   #deadlineMs = Infinity;
@@ -56,12 +57,23 @@ export class NodeConnection {
     unread: NodeConnection[],
   ) {
     this.id = id;
-    this.nodeId = node.id;
     this.kind = kind;
     this.#advertised = node.toClusterNode();
     this.#machine = machine;
     this.#engine = engine;
     this.#unread = unread;
+  }
+
+  get nodeId(): number {
+    return this.#advertised.nodeId;
+  }
+
+  /**
+   * Whether the broker has yet to confirm that it is the node that has adopted this connection.
+   * Until then, the connection may carry only requests that any broker can serve.
+   */
+  get isCheckingIdentity(): boolean {
+    return this.#identityCheckId !== undefined;
   }
 
   /**
@@ -132,14 +144,37 @@ export class NodeConnection {
     return this.#machine.step(input, this.#engine.nowMs);
   }
 
+  /** Whether a request for this node can be sent now. */
+  get isAvailable(): boolean {
+    const { isOpen, probe } = this.load;
+    return isOpen && probe === "none" && !this.isCheckingIdentity;
+  }
+
   /**
-   * Returns whether the connection accepts a request now. If it has been idle for a long time, this
-   * returns `false` and starts a probe: an ApiVersions request that checks that it is still alive.
+   * Returns `isAvailable`. If the connection has been idle for a long time, this returns `false`
+   * and starts a probe: an ApiVersions request that checks that it is still alive.
    */
   prepareToSend(): boolean {
-    const { isOpen, probe } = this.load;
-    if (probe === "due") this.handle({ type: "probe" });
-    return isOpen && probe === "none";
+    if (this.isAvailable) return true;
+    if (this.load.probe === "due") this.handle({ type: "probe" });
+    return false;
+  }
+
+  /** Hands a bootstrap connection over to `node`. See `ConnectionPool.endBootstrap`. */
+  assign(node: Node, identity: NodeIdentity): void {
+    this.#advertised = node.toClusterNode();
+    this.#machine.assign(this.#advertised, identity);
+  }
+
+  startIdentityCheck(request: SendCommand): void {
+    if (this.handle(request).ok) this.#identityCheckId = request.id;
+  }
+
+  /** Ends the identity check if `requestId` is its request, and returns whether it was. */
+  endIdentityCheck(requestId: number): boolean {
+    if (requestId !== this.#identityCheckId) return false;
+    this.#identityCheckId = undefined;
+    return true;
   }
 
   /**

@@ -77,8 +77,9 @@ export class NodeSelector {
         } else if (isOpen && inFlight < minInFlight) {
           ready = connection;
           minInFlight = inFlight;
-        } else if (state === "ready") hasBusyBootstrap ||= node.id < 0;
-        else if (nowMs < this.#waitLimitMs(node.id)) connecting = node.id;
+        } else if (state === "ready") {
+          hasBusyBootstrap ||= node.id < 0 || connection.isCheckingIdentity;
+        } else if (nowMs < this.#waitLimitMs(node.id)) connecting = node.id;
       }
     }
     if (ready) {
@@ -87,6 +88,7 @@ export class NodeSelector {
     }
     // A bootstrap server is connected, but cannot take a request now. Connecting to a second one
     // would be a waste, because bootstrap servers are needed only until the first metadata arrives.
+    // The same goes for a connection that has just been adopted, and is writing its identity check.
     if (hasBusyBootstrap) return "wait";
     if (unconfirmed) unconfirmed.prepareToSend();
     else if (connecting !== undefined) {
@@ -97,17 +99,6 @@ export class NodeSelector {
     } else if (nextAttemptMs < Infinity) this.#engine.wakeBy("retry", nextAttemptMs);
     else if (!hasBusyNode && !nodes.every(({ id }) => health.hasRejectedClient(id))) return "none";
     return "wait";
-  }
-
-  /**
-   * Returns the bootstrap connection, if it is still in use after the first metadata and accepts a
-   * request now. See `ConnectionPool.endBootstrap`.
-   */
-  selectBootstrap(): NodeConnection | undefined {
-    const kept = this.#pool.keptBootstrap;
-    if (!kept || this.#health.hasBadMetadata(kept.nodeId)) return undefined;
-    const { isOpen, probe } = kept.load;
-    return isOpen && probe === "none" ? kept : undefined;
   }
 
   /**

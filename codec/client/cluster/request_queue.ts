@@ -208,10 +208,6 @@ export class RequestQueue {
     this.#move(call, group.calls);
   }
 
-  listAwaitingGroup(route: Extract<GroupRoute, string>): Iterable<Call> {
-    return this.#groups.get(route)?.calls ?? [];
-  }
-
   /** Passes each group's calls to `send`, and then drops the groups that have become empty. */
   forEachGroup(send: (route: GroupRoute, calls: ReadonlySet<Call>) => void): void {
     this.#groups.forEach(({ route, calls }, key) => {

@@ -97,8 +97,7 @@ function findDependencies(
   }
   // Any of several nodes could serve the work, or the metadata or the lookup that it waits for.
   const nodes = listGroupNodes(destination.type === "group" ? destination.route : "any", cache);
-  const connections = [...nodes.map(({ id }) => pool.find(id)), pool.keptBootstrap]
-    .flatMap((it) => it?.isActive ? it : []);
+  const connections = nodes.map(({ id }) => pool.find(id)).flatMap((it) => it?.isActive ? it : []);
   // After a rebootstrap, the failures of the forgotten nodes say why it was needed.
   if (cache.isBootstrapping) return { nodeId, connections, failed: recent };
   const isConnected = connections.some(({ state }) => state === "ready");

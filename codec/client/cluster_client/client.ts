@@ -258,10 +258,8 @@ export class BaseClient {
     timeoutMs: number,
   ): Promise<Res> {
     const id = this.createId();
-    // `idempotent` causes no retry here, because of `retries: 0`. It is set for two other effects.
-    // A lost connection fails the call with RETRIES_EXHAUSTED instead of OUTCOME_UNKNOWN. And a
-    // call with the route `"any"` can be sent on the bootstrap connection, instead of waiting for a
-    // new connection (see `ConnectionPool.endBootstrap`).
+    // `idempotent` causes no retry here, because of `retries: 0`. It is set so that a lost
+    // connection fails the call with RETRIES_EXHAUSTED instead of OUTCOME_UNKNOWN.
     const idempotent = hasResponse(api, message);
     const command = {
       type: "call",

@@ -37,6 +37,9 @@ export interface AdvertisedNode extends Endpoint {
   readonly pod: string | null;
 }
 
+/** Which node a connection is for, and what the client uses it for. */
+export type NodeIdentity = Pick<ConnectionSettings, "nodeId" | "clusterId" | "purpose">;
+
 /** The outcome of redirection. `source` is absent if no redirector made a valid decision. */
 export type Redirection = ResolvedDecision & {
   readonly source?: {
@@ -72,6 +75,7 @@ export const ALL_ADDRESSES_REJECTED = "the rules exclude every address of the ho
 export class AddressSelector {
   private candidateIndex = 0;
   private node: AdvertisedNode;
+  private currentIdentity: NodeIdentity;
   /** The number of `retarget` commands so far. */
   private generation = 0;
   private candidates: readonly Candidate[] = [];
@@ -93,9 +97,14 @@ export class AddressSelector {
   ) {
     const { host, port, rack, pod } = options;
     this.node = { host, port, rack, pod };
+    this.currentIdentity = options;
     this.options = options;
     this.history = history;
     this.cluster = cluster;
+  }
+
+  get identity(): NodeIdentity {
+    return this.currentIdentity;
   }
 
   get advertised(): Endpoint {
@@ -162,17 +171,17 @@ export class AddressSelector {
   }
 
   private redirectInput({ host, port, rack, pod }: AdvertisedNode = this.node): RedirectInput {
-    const { options } = this;
+    const { purpose, nodeId, clusterId } = this.identity;
     const cluster = this.cluster?.read();
     const { attempt, setupFailures, lastFailure } = this.history;
     return {
-      purpose: options.purpose,
-      nodeId: options.nodeId,
+      purpose,
+      nodeId,
       ...describeHost(host),
       port,
       rack,
       pod,
-      clusterId: cluster ? cluster.clusterId : options.clusterId,
+      clusterId: cluster ? cluster.clusterId : clusterId,
       attempt,
       setupFailures,
       ...(lastFailure && { lastFailure }),
@@ -267,6 +276,12 @@ export class AddressSelector {
     this.addressIndex = 0;
   }
 
+  /** Records which node advertises the address. */
+  assign(node: AdvertisedNode, identity: NodeIdentity): void {
+    this.node = node;
+    this.currentIdentity = identity;
+  }
+
   /** Updates the advertised node. Returns whether its host or port changed. */
   retarget(command: InputOf<"retarget">): boolean {
     const { host, port, rack = this.node.rack, pod = this.node.pod } = command;
@@ -285,7 +300,8 @@ export class AddressSelector {
   /** Adds the advertised and the dialled address to a failure. */
   describe({ message, code, errorCode, tlsProblem }: Failure): FailureDetail {
     const { advertised, dialled, excludedCount } = this;
-    const { nodeId, purpose, addressFamily } = this.options;
+    const { nodeId, purpose } = this.identity;
+    const { addressFamily } = this.options;
     const origin = purpose === "bootstrap" ? "bootstrap server" : "advertised";
     let where = `${origin} ${formatAddress(advertised)}`;
     if (nodeId !== null) where = `node ${nodeId} ${where}`;

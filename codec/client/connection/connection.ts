@@ -40,6 +40,7 @@ import {
   ALL_ADDRESSES_REJECTED,
   type ClusterInfo,
   isPending,
+  type NodeIdentity,
   type Redirection,
 } from "./address_selector.ts";
 import { AttemptHistory } from "./attempt_history.ts";
@@ -234,7 +235,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     this.history = new AttemptHistory(this.options, this.engine.random);
     this.addresses = new AddressSelector(this.options, this.history, cluster);
     this.requests = new InFlightRequests(this.options, this.engine, cluster);
-    this.negotiator = new VersionNegotiator(this.options, this.requests);
+    this.negotiator = new VersionNegotiator(this.options, this.requests, this.addresses);
     this.session = new SaslSession(sasl, this.engine, this.requests);
   }
 
@@ -315,6 +316,11 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
   /** @internal Returns whether the redirector would now send `node` to a different address. */
   wouldDialElsewhere(node: AdvertisedNode): boolean {
     return this.addresses.wouldDialElsewhere(node);
+  }
+
+  /** @internal Makes a bootstrap connection the connection of the node that has its address. */
+  assign(node: AdvertisedNode, identity: NodeIdentity): void {
+    this.addresses.assign(node, identity);
   }
 
   /**
@@ -538,8 +544,8 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     if (!source) return;
     this.engine.emit({
       type: "redirectDecided",
-      nodeId: this.options.nodeId,
-      purpose: this.options.purpose,
+      nodeId: this.addresses.identity.nodeId,
+      purpose: this.addresses.identity.purpose,
       from: this.addresses.advertised,
       ...source,
       target: target ? { host: target.host, port: target.port } : null,

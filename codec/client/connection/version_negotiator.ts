@@ -1,6 +1,7 @@
 import { VERSION } from "../../platform/version.ts";
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ApiVersions, type ApiVersionsResponse } from "../../protocol/messages/api-versions.ts";
+import type { AddressSelector } from "./address_selector.ts";
 import { LENIENT_DECODING } from "./calls.ts";
 import type { VersionTable } from "./effects.ts";
 import type { Failure } from "./failure.ts";
@@ -36,22 +37,24 @@ export class VersionNegotiator {
   private version = 0;
   private readonly options: ConnectionSettings;
   private readonly requests: InFlightRequests;
+  private readonly addresses: AddressSelector;
 
-  constructor(options: ConnectionSettings, requests: InFlightRequests) {
+  constructor(options: ConnectionSettings, requests: InFlightRequests, addresses: AddressSelector) {
     this.options = options;
     this.requests = requests;
+    this.addresses = addresses;
   }
 
   /**
    * The node and cluster IDs that we expect, and whether the broker has confirmed them (KIP-1242).
    */
   get identity(): { nodeId: number | null; clusterId: string | null; verified: boolean } {
-    const { nodeId, clusterId } = this.options;
+    const { nodeId, clusterId } = this.addresses.identity;
     return { nodeId, clusterId, verified: this.version >= FIRST_VERSION_WITH_IDS };
   }
 
   private get ids(): { clusterId: string; nodeId: number } | undefined {
-    const { nodeId, clusterId } = this.options;
+    const { nodeId, clusterId } = this.addresses.identity;
     return clusterId !== null && nodeId !== null && nodeId >= 0 ? { clusterId, nodeId } : undefined;
   }
 
@@ -90,8 +93,7 @@ export class VersionNegotiator {
   /** @throws {DecodeError} If the response is malformed. */
   handleResponse({ request, body }: InternalResponse): StepResult {
     // A broker that does not know the request's version responds with version 0 (KIP-511).
-    const isUnsupported = body.length >= 2 &&
-      (body[0]! << 8 | body[1]!) === ErrorCode.UNSUPPORTED_VERSION;
+    const isUnsupported = readErrorCode(body) === ErrorCode.UNSUPPORTED_VERSION;
     if (isUnsupported && request.apiVersion > 0 && !this.hasRetried) {
       this.hasRetried = true;
       this.send(Math.max(Math.min(readMaxVersion(body), request.apiVersion), 0), request.timeoutMs);
@@ -115,6 +117,11 @@ export class VersionNegotiator {
     this.versions = createVersionTable(apiKeys, this.options.maxApiVersions);
     return "done";
   }
+}
+
+/** Returns the error code of an ApiVersions response, which comes first in every version. */
+export function readErrorCode(body: Uint8Array): number | undefined {
+  return body.length >= 2 ? body[0]! << 8 | body[1]! : undefined;
 }
 
 /** Returns the versions in an ApiVersions response that the client may use. */

@@ -217,7 +217,11 @@ export class Context<Settings extends ContextSettings> {
     this.#resultListeners.push(listener);
   }
 
-  /** Connects to any broker, and returns its API versions. A long wait counts as a stall. */
+  /**
+   * Connects to any broker, and returns its API versions. A long wait counts as a stall. The
+   * bootstrap server can be reachable while the advertised listeners are wrong, so a client that is
+   * connecting calls this to report that mistake early.
+   */
   async reachBroker(timeoutMs?: number): Promise<VersionTable> {
     const work = { action: "reach a broker", route: "any", sinceMs: this.clock.nowMs() } as const;
     const unwatch = this.watch(() => [work]);
@@ -227,19 +231,6 @@ export class Context<Settings extends ContextSettings> {
       },
     ).finally(unwatch);
     return versions;
-  }
-
-  /**
-   * Connects to any broker, and resolves once an advertised address is known to work. The bootstrap
-   * server can be reachable while the advertised listeners are wrong, and waiting for a broker
-   * reports that mistake early.
-   *
-   * If a broker advertises the bootstrap server's address, that address has already worked, so this
-   * resolves at once.
-   */
-  async checkAdvertisedAddress(timeoutMs?: number): Promise<void> {
-    if (this.client.machine.hasKeptBootstrap) this.client.connectAhead("any");
-    else await this.reachBroker(timeoutMs);
   }
 
   /** Sends a request once, without the retries of the cluster client. */

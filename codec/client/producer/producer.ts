@@ -332,7 +332,7 @@ class ProducerImpl {
     const context = this.#context;
     const work = { action: "get a producer ID", route: "any" } as const;
     const id = await context.retry(work, async (timeoutMs) => {
-      if (this.#earlyInitCall) await context.checkAdvertisedAddress(timeoutMs);
+      if (this.#earlyInitCall) await context.reachBroker(timeoutMs);
       const call = () => context.call(InitProducerId, PRODUCER_ID_REQUEST, "any", timeoutMs);
       // The early call may have timed out unsent while the client was still connecting. In that
       // case, make a new call at once.

@@ -162,7 +162,7 @@ describe("an admin client with a frozen bootstrap server", () => {
     const admin = await site.connectAdmin(options);
     site.cluster.freeze(3);
     expect((await catchClientError(admin.listGroups())).message)
-      .toContain("broker-3:9092 (the address of node 3) has not responded");
+      .toContain("node 3 at broker-3:9092 has not responded");
   });
 
   scenario("connects to the next one within seconds", async (site) => {

@@ -46,7 +46,7 @@ describe("A failed ClusterClient.call", () => {
     ] as const
   ) {
     it(`has the details of ${expected.reason}`, async () => {
-      const world = await new ClusterWorld().begin();
+      const world = await new ClusterWorld().begin({ bootstrapServers: "b1:9091" });
       world.broker(2).injectFault(fault);
       expect(await world.failure(world.client.call(DescribeCluster, DESCRIBE_CLUSTER, options)))
         .toEqual(expected);

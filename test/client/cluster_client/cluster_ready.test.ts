@@ -5,10 +5,11 @@ import { ClusterWorld } from "./worlds.ts";
 
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
 const route = { node: 2 };
+const VIA_NODE_1 = { bootstrapServers: "b1:9091" };
 
 describe("ClusterClient.ready", () => {
   it("connects to the node and returns its versions, without sending a request", async () => {
-    const world = await new ClusterWorld().begin();
+    const world = await new ClusterWorld().begin(VIA_NODE_1);
     const before = world.requests(2);
     const { nodeId, versions } = await world.run(world.client.ready(route));
     expect([nodeId, versions[DescribeCluster.key]?.min, world.requests(2)]).toEqual([2, 0, before]);
@@ -27,7 +28,7 @@ describe("ClusterClient.ready", () => {
   });
 
   it("fails like a call that was not sent", async () => {
-    const world = await new ClusterWorld().begin();
+    const world = await new ClusterWorld().begin(VIA_NODE_1);
     const { client } = world;
     world.broker(2).injectFault({ kind: "refuse", times: Infinity });
     const controller = new AbortController();
@@ -47,7 +48,7 @@ describe("ClusterClient.ready", () => {
   });
 
   it("rejects an invalid route or option", async () => {
-    const world = await new ClusterWorld().begin();
+    const world = await new ClusterWorld().begin(VIA_NODE_1);
     await expect(world.client.ready({ node: -1 })).rejects.toThrow(/route/);
     await expect(world.client.ready(route, { timeoutMs: 0 })).rejects.toThrow(/timeoutMs/);
     await world.end();

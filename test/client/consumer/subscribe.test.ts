@@ -108,8 +108,10 @@ describe("subscribe", () => {
     const reader = await startReading(t, { topics: ["orders", "refunds"], metadataMaxAgeMs: 500 });
     await reader.consumer.subscribe(["orders"]);
     await t.sleep(2_000);
-    expect(reader.requests("Metadata").at(-1).topics).toMatchObject([{ name: "orders" }]);
-  }, TWO_TOPICS);
+    // The network does not list a request that has waited behind a Fetch, so ask the broker.
+    const last = t.cluster.broker(1).requests.findLast(({ apiName }) => apiName === "Metadata");
+    expect(last!.body).toMatchObject({ topics: [{ name: "orders" }] });
+  }, { ...TWO_TOPICS, brokers: 1 });
 
   scenario('does not move the start of a topic that it keeps with "latest"', async (t) => {
     t.append(3);

@@ -94,7 +94,10 @@ describe("a broker whose responses cannot be decoded", () => {
         for (const broker of site.cluster.brokers) {
           broker.on(broken, (request, context) => context.next(request));
         }
-        site.cluster.injectFault({ kind: "error", api: "Heartbeat", errorCode: NOT_COORDINATOR });
+        // Make the member find its coordinator and join again.
+        for (const errorCode of [NOT_COORDINATOR, ErrorCode.REBALANCE_IN_PROGRESS]) {
+          site.cluster.injectFault({ kind: "error", api: "Heartbeat", errorCode });
+        }
         await site.clock.advance(20_000);
       }, { metadataMaxAgeMs: 1_000 });
       expect(warnings).toMatchObject([{ api }]);

@@ -128,6 +128,7 @@ describe("a timeout of a cluster client", () => {
     const client = await site.connectCluster();
     site.cluster.broker(1).disconnect();
     site.cluster.injectFault({ kind: "refuse", times: Infinity });
+    await site.clock.advance(100);
     const errors = await site.clock.run(Promise.all([
       catchClientError(client.refreshMetadata()),
       catchClientError(client.call(ListGroups, {})),

@@ -97,6 +97,13 @@ for (const [size, brokers] of [["one broker", 1], ["three brokers", 3]] as const
   });
 }
 
+describe("If the bootstrap server is the leader", () => {
+  it("a producer needs one connection and five round trips", async () => {
+    const site = new Site(1);
+    expect([await site.produce(), site.network.sockets.length]).toEqual([5, 1]);
+  });
+});
+
 describe("In a large cluster", () => {
   it("the requests that go with the first metadata open no second bootstrap connection", async () => {
     const site = new Site(12, "broker-1:9092,broker-2:9092,broker-3:9092");
@@ -108,10 +115,10 @@ describe("In a large cluster", () => {
     expect(socketsAtLookup).toBe(1);
   });
 
-  it("a producer connects only to the leader and to one other broker", async () => {
+  it("a producer connects only to the leader and to the bootstrap server", async () => {
     const site = new Site(12);
     expect(await site.produce()).toBeLessThanOrEqual(7);
-    expect(site.network.sockets.length).toBeLessThanOrEqual(3);
+    expect(site.network.sockets.length).toBe(2);
   });
 
   it("a member connects to the leaders only once it has their partitions", async () => {
@@ -121,7 +128,7 @@ describe("In a large cluster", () => {
       if (apiName === "SyncGroup") socketsAtSync = site.network.sockets.length;
     };
     expect(await site.consume(GROUP)).toBeLessThanOrEqual(12);
-    expect(socketsAtSync).toBe(3);
+    expect(socketsAtSync).toBe(2);
   });
 });
 
@@ -130,7 +137,7 @@ describe("A connection that a producer has opened ahead", () => {
     const { clock, network, options } = new Site(3);
     const producer = await clock.run(connectProducer({ ...options, connectionsMaxIdleMs: 20_000 }));
     await clock.advance(60_000);
-    expect([network.sockets.length, network.listOpenSockets()]).toEqual([4, []]);
+    expect([network.sockets.length, network.listOpenSockets()]).toEqual([3, []]);
     await clock.run(producer.close());
   });
 
@@ -160,7 +167,7 @@ describe("If a load balancer has the address that broker 1 advertises, and first
   it("a producer's record goes straight to broker 1", async () => {
     const site = createSite();
     const connecting = connectProducer(site.options);
-    expect(await site.count(connecting, (it) => it.send({ ...RECORD, topic: "first" }))).toBe(6);
+    expect(await site.count(connecting, (it) => it.send({ ...RECORD, topic: "first" }))).toBe(7);
     expect(listApis(site, 2)).toContain("InitProducerId");
     expect(listApis(site, 2)).not.toContain("Produce");
   });

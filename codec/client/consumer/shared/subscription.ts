@@ -264,7 +264,7 @@ export class Subscription {
     // Connect to an arbitrary broker first, and only then to the leaders. In the other order,
     // Metadata requests would always use a leader's connection, and wait there behind the long
     // polls of Fetch.
-    const connecting = this.#context.checkAdvertisedAddress();
+    const connecting = this.#context.reachBroker();
     const leaders = cluster.listLeaders(this.listPartitions());
     if (settings.groupId === undefined || settings.partitions) cluster.connectAhead(leaders);
     else cluster.connectSpeculatively(leaders);

@@ -36,7 +36,8 @@ interface TrackedCall {
 }
 
 interface TrackedConnection {
-  readonly nodeId: number;
+  /** Negative for a bootstrap connection, until an effect shows that a node has adopted it. */
+  nodeId: number;
   attemptStartMs: number;
   attempt: number;
   address: string;
@@ -284,6 +285,9 @@ export class InvariantChecker {
         this.#isOutageReported = false;
         this.#frozenNodeIds.delete(connection.nodeId);
         return;
+      case "disconnected":
+        if (connection.nodeId < 0) connection.nodeId = effect.nodeId ?? connection.nodeId;
+        return;
       case "closed":
         connection.isClosed = true;
         return;
@@ -345,7 +349,9 @@ export class InvariantChecker {
     const isRefresh = apiKey === ApiKey.Metadata || apiKey === ApiKey.DescribeCluster;
     const token = readFrameToken(apiKey, write.bytes) ?? -1;
     const call = this.#callsByToken.get(token);
-    if (call?.command.retries === 0 && Object(call.command.route).node !== undefined) {
+    const { node } = Object(call?.command.route);
+    if (connection.nodeId < 0) connection.nodeId = node ?? connection.nodeId;
+    if (call?.command.retries === 0 && node !== undefined) {
       this.#check(
         "calls to one node without retries are written in order",
         token > (this.#lastOrderedTokens.get(connection.nodeId) ?? -1),
@@ -444,6 +450,7 @@ export class InvariantChecker {
       (!this.isCaughtUp || event.latencyMs === this.#nowMs - call.startMs);
     this.#check("a call receives its own response, from the node of its route", isOwn, describe);
     if (!respondedOn) return;
+    if (respondedOn.nodeId < 0) respondedOn.nodeId = event.nodeId ?? respondedOn.nodeId;
     this.#check(
       "connections from before a rebootstrap are no longer used",
       !respondedOn.isBeforeRebootstrap,

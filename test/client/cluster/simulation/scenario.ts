@@ -148,7 +148,7 @@ export function createScenario(seed: number, isLongRun = false): Scenario {
 function createOptions(random: Random, isFast: boolean, isHealthy: boolean): AnyClusterOptions {
   const maybe = (percent: number, options: Partial<AnyClusterOptions>) =>
     random.chance(percent) && options;
-  const triggers = isHealthy ? [4_000, 300_000] : isFast ? [0, 500, 4_000] : [20_000, 300_000];
+  const triggers = isHealthy ? [4_000, 300_000] : isFast ? [0, 50, 500, 4_000] : [20_000, 300_000];
   return {
     seed: random.below(2 ** 31),
     metadataMaxAgeMs: random.one(
