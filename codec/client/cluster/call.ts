@@ -1,6 +1,6 @@
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import type { Cause } from "./effects.ts";
-import type { CallCommand, ClusterInput, CoordinatorRoute, Route } from "./inputs.ts";
+import type { CallCommand, ClusterInput, CoordinatorRoute, RefreshScope, Route } from "./inputs.ts";
 import type { NodeConnection } from "./node_connection.ts";
 
 const BLOCKING_APIS: readonly number[] = /* @__PURE__ */ (() => [
@@ -32,6 +32,7 @@ export type Command =
     readonly type: "refreshMetadata";
     readonly id: number;
     readonly route: Route;
+    readonly scope: RefreshScope | undefined;
     readonly timeoutMs?: undefined;
   };
 

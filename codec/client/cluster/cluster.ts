@@ -289,9 +289,10 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         break;
       case "refreshMetadata":
         this.#health.forgetRejections();
-        this.#schedule.forceRefresh();
+        if (input.scope) this.#schedule.addScope(input.scope);
+        else this.#schedule.forceRefresh();
         if (input.id === undefined) break;
-        return this.#start({ type: input.type, id: input.id, route: "any" });
+        return this.#start({ type: input.type, id: input.id, scope: input.scope, route: "any" });
       case "setRedirector":
         for (const retired of this.#pool.applyRedirector(input.redirector)) {
           this.#queue.rerouteBacklog(retired);

@@ -72,7 +72,9 @@ export class Dispatcher extends ClusterComponents {
   #route(call: Call): void {
     const { command, route } = call;
     if (command.type === "refreshMetadata") {
-      if (this.schedule.lastFullSuccessCount < call.minRefreshCount) {
+      const { lastSuccessCount, lastFullSuccessCount } = this.schedule;
+      if ((command.scope ? lastSuccessCount : lastFullSuccessCount) < call.minRefreshCount) {
+        for (const topic of command.scope?.topics ?? []) this.schedule.requestTopic(topic);
         return this.queue.awaitMetadata(call);
       }
       this.queue.remove(call);

@@ -28,6 +28,18 @@ export type Route =
 
 export type CoordinatorRoute = Extract<Route, { readonly coordinator: string }>;
 
+/**
+ * The topics that a `refreshMetadata` call waits for.
+ *
+ * @internal
+ */
+export interface RefreshScope {
+  /** These are added to the topics of `useTopics`. */
+  readonly topics: readonly string[];
+  /** Those of `topics` that a broker is first asked to create, once. */
+  readonly topicsToCreate: readonly string[];
+}
+
 /** Starts a call, which ends with exactly one `callCompleted` or `callFailed` event. */
 export interface CallCommand<Req = unknown> {
   /** The type of this command. */
@@ -84,7 +96,12 @@ export type ClusterInput<Req = unknown> =
    * ends with `metadataRefreshed` once a Metadata request sent after this command has succeeded, or
    * with `callFailed`.
    */
-  | { readonly type: "refreshMetadata"; readonly id?: number | undefined }
+  | {
+    readonly type: "refreshMetadata";
+    readonly id?: number | undefined;
+    /** @internal Limits the refresh to some topics, for the producer. */
+    readonly scope?: RefreshScope | undefined;
+  }
   /** Changes the redirector, and replaces the connections for which it chooses another address. */
   | { readonly type: "setRedirector"; readonly redirector: Redirector | null }
   /**

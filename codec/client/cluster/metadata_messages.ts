@@ -39,16 +39,22 @@ export interface MetadataUpdate {
   readonly isIncomplete: boolean;
 }
 
-/** An API whose request is a list of topic names, or `null` for all topics. */
-export type MetadataApi = Api<readonly string[] | null, MetadataUpdate>;
+export interface MetadataQuery {
+  /** The names of the topics, or `null` for all topics. */
+  readonly names: readonly string[] | null;
+  readonly mayCreate: boolean;
+}
+
+export type MetadataApi = Api<MetadataQuery, MetadataUpdate>;
 
 export const BROKER_METADATA: MetadataApi = /* @__PURE__ */ (() => ({
   ...Metadata,
-  encodeRequest(names: readonly string[] | null, version: number) {
+  encodeRequest({ names, mayCreate }: MetadataQuery, version: number) {
     // Version 0 has no null array. It uses the empty array for "all topics".
     const topics = names?.map((name) => ({ name })) ?? (version === 0 ? [] : null);
     // Versions before 4 cannot turn off automatic topic creation.
-    return Metadata.encodeRequest({ topics, allowAutoTopicCreation: version < 4 }, version);
+    const allowAutoTopicCreation = mayCreate || version < 4;
+    return Metadata.encodeRequest({ topics, allowAutoTopicCreation }, version);
   },
   decodeResponse(body: Uint8Array, version: number) {
     const response = Metadata.decodeResponse(body, version, LENIENT_DECODING);
@@ -82,7 +88,7 @@ export const CONTROLLER_METADATA: MetadataApi = /* @__PURE__ */ (() => ({
   ...DescribeCluster,
   // Version 0 has no endpoint type.
   minVersion: 1,
-  encodeRequest: (_topics: readonly string[] | null, version: number) =>
+  encodeRequest: (_query: MetadataQuery, version: number) =>
     DescribeCluster.encodeRequest(
       { includeClusterAuthorizedOperations: false, endpointType: EndpointType.CONTROLLER },
       version,

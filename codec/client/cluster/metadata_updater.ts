@@ -128,8 +128,8 @@ export class MetadataUpdater extends ClusterComponents {
 
   #send(connection: NodeConnection): void {
     const { schedule } = this;
-    const isFull = schedule.isNextFull;
-    if (isFull) {
+    const kind = schedule.nextKind;
+    if (kind === "full") {
       schedule.expireIdleTopics(() =>
         [...this.queue.all()].flatMap(({ route }) =>
           typeof route === "object" && "leader" in route ? route.leader : []
@@ -137,8 +137,9 @@ export class MetadataUpdater extends ClusterComponents {
       );
       this.cache.pruneFailedTopics((topic) => schedule.isInUse(topic));
     }
-    const request = this.pool.encode(connection, this.#api, schedule.listTopics(isFull));
-    if (connection.handle(request).ok) schedule.recordSent(request.id, isFull);
+    const query = { names: schedule.listTopics(kind), mayCreate: kind === "create" };
+    const request = this.pool.encode(connection, this.#api, query);
+    if (connection.handle(request).ok) schedule.recordSent(request.id, kind);
     else this.#failRefresh();
   }
 
@@ -280,7 +281,7 @@ export class MetadataUpdater extends ClusterComponents {
 
   #apply(update: MetadataUpdate, source: NodeConnection): void {
     const { cache } = this;
-    const { isFull } = this.schedule.inFlight!;
+    const isFull = this.schedule.inFlight!.kind === "full";
     const { isBootstrapping: wasBootstrapping, generation } = cache;
     this.health.forgetForeign();
     this.#rebootstrapCount = 0;

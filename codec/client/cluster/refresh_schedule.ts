@@ -1,21 +1,34 @@
 import type { ClusterEngine } from "./engine.ts";
+import type { RefreshScope } from "./inputs.ts";
+
+/**
+ * The most topics in a request that creates topics. A broker creates all the missing topics of a
+ * request together, and refuses to create more than 10,000 partitions at once.
+ */
+const MAX_TOPICS_TO_CREATE = 100;
+
+/**
+ * What a metadata request asks for:
+ *
+ * - `full`: every topic in use.
+ * - `partial`: the topics that are missing from the cache, or that a command has named.
+ * - `create`: missing topics that the broker should create. That permission applies to a whole
+ *   request, so the other kinds never give it. They would recreate a topic that has been deleted.
+ */
+export type RefreshKind = "full" | "partial" | "create";
 
 /** A metadata request that is in flight. */
 export interface Refresh {
   readonly requestId: number;
-  /** Whether the request lists every topic in use, rather than only the new ones. */
-  readonly isFull: boolean;
+  readonly kind: RefreshKind;
 }
 
 /**
  * Decides when metadata is refreshed and for which topics, like the Java client's `Metadata` class.
  *
- * A full refresh asks for every topic in use. A partial refresh asks only for the topics that are
- * missing from the cache, or that an `addTopics` command has named.
- *
  * At most one refresh is in flight, and the next one waits at least `retryBackoffMs`. That delay
  * grows while refreshes fail or return nothing new (KIP-580). A refresh for a new topic does not
- * wait.
+ * wait, and neither does one that creates topics.
  */
 export class RefreshSchedule {
   readonly #engine: ClusterEngine;
@@ -26,6 +39,7 @@ export class RefreshSchedule {
   readonly #routedTopics = new Map<string, number>();
   /** The topics for the next partial refresh. */
   readonly #newTopics = new Set<string>();
+  readonly #topicsToCreate = new Set<string>();
 
   #needsFull = true;
   #needsPartial = false;
@@ -36,10 +50,13 @@ export class RefreshSchedule {
    */
   #followUp: "no" | "ifUnchanged" | "always" = "no";
   #endedCount = 0;
+  #lastSuccessCount = 0;
   #lastFullSuccessCount = 0;
 
   #dueSinceMs: number | undefined;
   #lastEndMs = -Infinity;
+  /** Whether the next full or partial refresh skips the backoff. */
+  #isUrgent = false;
   #lastFullSuccessMs = -Infinity;
   #failures = 0;
   #failureDelayMs = 0;
@@ -65,6 +82,11 @@ export class RefreshSchedule {
    */
   get nextEndedCount(): number {
     return this.#endedCount + (this.#inFlight ? 2 : 1);
+  }
+
+  /** The value that `endedCount` had after the latest full or partial refresh that succeeded. */
+  get lastSuccessCount(): number {
+    return this.#lastSuccessCount;
   }
 
   /** The value that `endedCount` had after the latest full refresh that succeeded. */
@@ -93,6 +115,7 @@ export class RefreshSchedule {
     if (this.#engine.settings.onlyNode) return Infinity;
     const expiryMs = this.#lastFullSuccessMs + this.#engine.settings.metadataMaxAgeMs;
     const isRequested = this.#needsFull || this.#needsPartial;
+    if (isRequested && this.#isUrgent || this.#topicsToCreate.size > 0) return -Infinity;
     const requestedMs = isRequested ? this.#lastEndMs + this.#unchangedDelayMs : Infinity;
     return Math.max(this.#lastEndMs + this.#failureDelayMs, Math.min(expiryMs, requestedMs));
   }
@@ -102,9 +125,9 @@ export class RefreshSchedule {
     return !this.#inFlight && this.#engine.nowMs >= this.dueMs;
   }
 
-  /** Whether the next refresh must list every topic in use. */
-  get isNextFull(): boolean {
-    return this.#needsFull || !this.#needsPartial || this.#isExpired;
+  get nextKind(): RefreshKind {
+    if (this.#topicsToCreate.size > 0) return "create";
+    return this.#needsFull || !this.#needsPartial || this.#isExpired ? "full" : "partial";
   }
 
   get #isExpired(): boolean {
@@ -154,6 +177,15 @@ export class RefreshSchedule {
     this.#skipBackoff();
   }
 
+  /** Applies the scope of a `refreshMetadata` command. */
+  addScope({ topics, topicsToCreate }: RefreshScope): void {
+    for (const topic of topics) {
+      this.#requestIfNew(topic);
+      this.#explicitTopics?.add(topic);
+    }
+    for (const topic of topicsToCreate) this.#topicsToCreate.add(topic);
+  }
+
   /** Records that a call is routed to a partition of `topic`. */
   touchTopic(topic: string): void {
     this.#requestIfNew(topic);
@@ -187,8 +219,9 @@ export class RefreshSchedule {
   }
 
   /** Returns the topics for a refresh, or `null` for all topics. */
-  listTopics(isFull: boolean): readonly string[] | null {
-    if (!isFull) return [...this.#newTopics];
+  listTopics(kind: RefreshKind): readonly string[] | null {
+    if (kind === "create") return [...this.#topicsToCreate].slice(0, MAX_TOPICS_TO_CREATE);
+    if (kind === "partial") return [...this.#newTopics];
     if (this.#explicitTopics === null) return null;
     return [...new Set([...this.#explicitTopics, ...this.#routedTopics.keys()])];
   }
@@ -197,10 +230,15 @@ export class RefreshSchedule {
     this.#dueSinceMs ??= this.#engine.nowMs;
   }
 
-  recordSent(requestId: number, isFull: boolean): void {
+  recordSent(requestId: number, kind: RefreshKind): void {
+    this.#inFlight = { requestId, kind };
+    if (kind === "create") {
+      for (const topic of this.listTopics(kind)!) this.#topicsToCreate.delete(topic);
+      return;
+    }
     if (this.#isExpired) this.#resetUnchanged();
-    this.#inFlight = { requestId, isFull };
-    if (isFull) this.#needsFull = false;
+    if (kind === "full") this.#needsFull = false;
+    this.#isUrgent = false;
     this.#needsPartial = false;
     this.#newTopics.clear();
   }
@@ -212,7 +250,8 @@ export class RefreshSchedule {
    * @param topics The topics that the response has described.
    */
   recordSuccess(hasChanged: boolean, topics: readonly { readonly name: string }[]): void {
-    const { isFull } = this.#inFlight!;
+    const { kind } = this.#inFlight!;
+    const isFull = kind === "full";
     const needsFollowUp = this.#followUp === "always" ||
       this.#followUp === "ifUnchanged" && !(isFull && hasChanged);
     this.#recordEnd();
@@ -226,6 +265,10 @@ export class RefreshSchedule {
     this.#dueSinceMs = undefined;
     this.#failures = 0;
     this.#failureDelayMs = this.#computeBackoff(0);
+    // The broker creates topics after it has responded, so that response is expected to bring
+    // nothing new. It also says nothing about the other topics that calls are waiting for.
+    if (kind === "create") return;
+    this.#lastSuccessCount = this.#endedCount;
     if (hasChanged) this.#resetUnchanged();
     else this.#unchangedDelayMs = this.#computeBackoff(this.#unchangedResponses++);
   }
@@ -234,6 +277,9 @@ export class RefreshSchedule {
     this.#recordEnd();
     this.#resetUnchanged();
     this.#failureDelayMs = this.#computeBackoff(this.#failures++);
+    this.#isUrgent = false;
+    // By the end of an outage, nobody may want these topics any more. Whoever does will ask again.
+    this.#topicsToCreate.clear();
     this.#needsFull = true;
   }
 
@@ -243,6 +289,7 @@ export class RefreshSchedule {
     this.#skipBackoff();
     this.#dueSinceMs = this.#engine.nowMs;
     this.#failures = 0;
+    this.#topicsToCreate.clear();
     this.#needsFull = true;
   }
 
@@ -254,7 +301,7 @@ export class RefreshSchedule {
   }
 
   #skipBackoff(): void {
-    this.#lastEndMs = -Infinity;
+    this.#isUrgent = true;
     this.#resetUnchanged();
   }
 

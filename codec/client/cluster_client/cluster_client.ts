@@ -1,6 +1,6 @@
 import { anArrayOf, nullable, required, validateOptions } from "../../protocol/options/validate.ts";
 import { Cluster } from "../cluster/cluster.ts";
-import type { Route } from "../cluster/inputs.ts";
+import type { RefreshScope, Route } from "../cluster/inputs.ts";
 import {
   CLUSTER_OPTIONS,
   type ClusterOptions,
@@ -185,8 +185,9 @@ export class ClusterClientImpl extends BaseClient {
     this.driver.handle({ type: "useTopics", topics });
   }
 
-  addTopics(topics: readonly string[]): void {
-    if (topics.length > 0) this.driver.handle({ type: "addTopics", topics });
+  /** Resolves once a Metadata request that is sent from now on has described these topics. */
+  async refreshTopics(scope: RefreshScope): Promise<void> {
+    await this.start({ type: "refreshMetadata", id: this.createId(), scope }, undefined);
   }
 
   setRedirector(option: ClusterClientOptions["redirector"] = null): void {

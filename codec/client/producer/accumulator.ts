@@ -1,12 +1,11 @@
 import { findTracingChannel, hasSubscribers } from "../../platform/tracing.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { Metadata } from "../../protocol/messages/metadata.ts";
 import { estimateBatchSize } from "../../protocol/records/batch_builder.ts";
 import { BufferPool } from "../../protocol/records/buffer_pool.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { describePartition } from "../cluster/partitions.ts";
 import { ADVICE } from "../errors/advice.ts";
-import { ClientError, isTransient } from "../errors/client_error.ts";
+import { type ClientError, isTransient } from "../errors/client_error.ts";
 import { isFatalLookupError } from "../cluster/error_codes.ts";
 import { toPartitionRoute } from "../cluster/routes.ts";
 import { addContext, toClientError } from "../errors/causes.ts";
@@ -42,12 +41,6 @@ const STRING_BUFFER_BYTES = 64 << 10;
  * time out.
  */
 const MAX_MISSING_MS = 10_000;
-
-/**
- * The most topics in one Metadata request of the producer. A broker creates all the missing topics
- * of a request together, and refuses to create more than 10,000 partitions at once.
- */
-const MAX_TOPICS_PER_LOOKUP = 100;
 
 /**
  * How many unused topics keep their queues and sequence numbers, at about 1 kB for each partition.
@@ -101,7 +94,7 @@ interface Topic {
  *
  * Usually the topic's metadata is known, and a record goes straight into the `PartitionQueue` of
  * its partition, from which `Sender` takes the batches. Otherwise the record waits in a list, while
- * a lookup sends Metadata requests for the topic until it succeeds or no record is left waiting.
+ * a lookup follows the cluster client's metadata refreshes until no record is left waiting.
  */
 export class Accumulator implements QueueOwner {
   readonly context: ProducerContext;
@@ -117,6 +110,7 @@ export class Accumulator implements QueueOwner {
   readonly #topicsBeingLookedUp = new Set<Topic>();
   /** The topics whose lookup has yet to start. */
   readonly #topicsToLookUp: Topic[] = [];
+  #usedMemory = 0;
   #addedMemory = 0;
   #lastId = 0;
   /** The ID of the last record before the latest flush. Records up to this ID do not linger. */
@@ -435,10 +429,15 @@ export class Accumulator implements QueueOwner {
     const errorCode = view.errorCodeOf(name);
     if (errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
       // The topic does not exist, or has been deleted. Emptying `queues` makes its records start a
-      // lookup, whose Metadata request can make the broker create the topic.
+      // lookup, which can ask the broker to create the topic.
       topic.queues = [];
     } else if (errorCode !== undefined && isFatalLookupError(errorCode)) {
-      for (const queue of allQueues) queue.failAll(createResponseError(errorCode));
+      const error = createResponseError(errorCode);
+      // If the topic was missing, the broker has refused to create it. The lookup would not see
+      // that, because the next refresh reports the topic as missing again. The queued batches keep
+      // waiting, because the topic may exist after all. See `MAX_MISSING_MS`.
+      if (isMissingTopic(topic.lastError)) this.#failWaiting(topic, error);
+      else for (const queue of allQueues) queue.failAll(error);
       topic.queues = [];
     }
     this.#startLookUp(topic);
@@ -458,107 +457,63 @@ export class Accumulator implements QueueOwner {
    * `send` share their Metadata requests.
    */
   readonly #startLookUps = coalesce(() => {
-    const { client, tasks } = this.context;
-    const topics = this.#topicsToLookUp;
-    client.addTopics(topics.filter((it) => !this.#topicsInUse.has(it)).map(({ name }) => name));
+    const topics = this.#topicsToLookUp.splice(0);
     for (const topic of topics) this.#topicsInUse.add(topic);
-    while (topics.length > 0) {
-      tasks.spawn(() => this.#lookUp(topics.splice(0, MAX_TOPICS_PER_LOOKUP)));
-    }
+    this.context.tasks.spawn(() => this.#lookUp(topics));
   });
-  #usedMemory = 0;
 
   /**
-   * Requests the metadata of these topics, and repeats that with backoff for as long as any of
-   * their records need it. Meanwhile, it fails the waiting records that reach their deadline.
+   * Waits for one refresh of these topics after another, for as long as any of their records need
+   * metadata. The cluster client backs off between the refreshes.
    */
   async #lookUp(topics: readonly Topic[]): Promise<void> {
     const { context } = this;
-    const { clock, settings } = context;
-    // If only a topic's queued batches need the metadata, `waiting` is empty and gives us no
-    // deadline. In that case, check again after this long. A record that is sent meanwhile cannot
-    // expire any sooner.
-    const maxWaitMs = Math.min(settings.maxBlockMs, settings.deliveryTimeoutMs);
-    const getDeadlineMs = () =>
-      Math.min(...topics.map(({ waiting }) => waiting[0]?.deadlineMs ?? clock.nowMs() + maxWaitMs));
-    const behind = new ClientError("some brokers do not know all its partitions yet", {
-      reason: "CALL_TIMEOUT",
-    });
-    for (const topic of topics) delete topic.lastError;
-    // Waits for a promise, and meanwhile fails the records that expire. The Metadata request is not
-    // cancelled at a record's deadline. With a steady stream of records, the oldest is always about
-    // to expire, so every request would be cancelled before it could succeed.
-    const expireDuring = async (promise: Promise<unknown>) => {
-      while (!await context.tasks.waitFor(promise, getDeadlineMs())) {
-        for (const topic of topics) this.#expireWaiting(topic, clock.nowMs());
+    const { client, clock, settings, tasks } = context;
+    while ((topics = this.#endLookUps(topics)).length > 0) {
+      const { lastError } = topics[0]!;
+      if (lastError) context.emit({ type: "retrying", level: "debug", error: lastError });
+      // Ask to create only the topics that the last refresh did not find. So any number of topics
+      // that exist need only one request.
+      const missing = topics.filter(({ lastError }) => isMissingTopic(lastError));
+      const refreshing = client.refreshTopics({
+        topics: topics.map(({ name }) => name),
+        topicsToCreate: settings.allowAutoCreateTopics ? missing.map(({ name }) => name) : [],
+      });
+      const failure = await this.#expireDuring(refreshing, topics).catch(toClientError);
+      if (tasks.isClosed) return;
+      for (const topic of topics) {
+        const error = failure ?? this.#enqueueWaiting(topic);
+        if (error) this.#handleLookUpFailure(topic, error, clock.nowMs());
       }
-    };
-    for (let failures = 0; (topics = this.#endLookUps(topics)).length > 0; failures++) {
-      // If the request fails, its error is the result for every topic.
-      const loading = this.#loadMetadata(topics).catch((thrown) => () => toClientError(thrown));
-      await expireDuring(loading);
-      const findProblem = await loading;
-      // A topic is "behind" if our response lists its partitions, but the cluster client's metadata
-      // does not have them all yet. The cluster client's refresh can reach a broker that lags too,
-      // so wait for it only briefly before starting another attempt.
-      const deadlineMs = clock.nowMs() + settings.retryBackoffMaxMs;
-      const isDecided = ({ name }: Topic) =>
-        findProblem(name) !== "behind" || clock.nowMs() >= deadlineMs;
-      // Handle each topic as soon as its result is known, so that a topic that still waits for the
-      // cluster client's refresh does not hold up the other topics of the request.
-      for (let open = topics; open.length > 0;) {
-        await expireDuring(context.tasks.waitUntil(() => open.some(isDecided), deadlineMs));
-        const decided = open.filter(isDecided);
-        for (const topic of decided) {
-          const problem = findProblem(topic.name) ?? this.#enqueueWaiting(topic);
-          const error = problem === "behind" ? behind : problem;
-          if (error) this.#handleLookUpFailure(topic, error, clock.nowMs());
-        }
-        topics = this.#endLookUps(topics);
-        open = open.filter((topic) => topics.includes(topic) && !decided.includes(topic));
+      // A call can fail at once, for example if too many are pending.
+      if (failure) await this.#expireDuring(tasks.sleep(settings.retryBackoffMs), topics);
+    }
+  }
+
+  /** Waits for a promise, and meanwhile fails the waiting records that reach their deadline. */
+  async #expireDuring(promise: Promise<void>, topics: readonly Topic[]): Promise<undefined> {
+    const { clock, settings, tasks } = this.context;
+    for (;;) {
+      // A record that is sent during the wait cannot expire before this time.
+      let deadlineMs = clock.nowMs() + Math.min(settings.maxBlockMs, settings.deliveryTimeoutMs);
+      for (const { waiting: [oldest] } of topics) {
+        if (oldest) deadlineMs = Math.min(deadlineMs, oldest.deadlineMs);
       }
-      if (topics.length === 0) return;
-      context.emit({ type: "retrying", level: "debug", error: topics[0]!.lastError! });
-      await expireDuring(context.tasks.sleep(context.getBackoffMs(failures)));
+      if (await tasks.waitFor(promise, deadlineMs)) return;
+      for (const topic of topics) this.#expireWaiting(topic, clock.nowMs());
     }
   }
 
   /** Ends the lookups that no record needs any more, and returns the other topics. */
   #endLookUps(topics: readonly Topic[]): Topic[] {
     const ended = topics.filter((topic) => !needsMetadata(topic));
-    for (const topic of ended) this.#topicsBeingLookedUp.delete(topic);
+    for (const topic of ended) {
+      this.#topicsBeingLookedUp.delete(topic);
+      delete topic.lastError;
+    }
     this.releaseUnusedTopics(ended);
     this.context.tasks.notify();
     return topics.filter((topic) => this.#topicsBeingLookedUp.has(topic));
-  }
-
-  /**
-   * Sends a Metadata request for these topics. The producer needs this request in addition to the
-   * cluster client's refreshes, because those never ask the broker to create a topic.
-   *
-   * Returns a function that gives the result for a topic: an error, or `undefined` if the topic is
-   * ready, or `"behind"` while the cluster client's metadata still lacks some of its partitions.
-   */
-  async #loadMetadata(
-    topics: readonly Topic[],
-  ): Promise<(name: string) => ClientError | "behind" | undefined> {
-    const { context } = this;
-    const names = topics.map(({ name }) => name);
-    const request = {
-      topics: names.map((name) => ({ name })),
-      allowAutoTopicCreation: context.settings.allowAutoCreateTopics,
-    };
-    const response = await context.call(Metadata, request, "any");
-    const found = new Map(response.topics.map((topic) => [topic.name, topic]));
-    const isBehind = (name: string) =>
-      found.get(name)?.errorCode === ErrorCode.NONE &&
-      context.cluster.view.partitionsOf(name).length < found.get(name)!.partitions.length;
-    context.client.addTopics(names.filter(isBehind));
-    return (name) => {
-      const { errorCode, partitions } = found.get(name) ?? {};
-      if (!errorCode && partitions?.length) return isBehind(name) ? "behind" : undefined;
-      return createResponseError(errorCode || ErrorCode.LEADER_NOT_AVAILABLE);
-    };
   }
 
   /**
@@ -567,8 +522,11 @@ export class Accumulator implements QueueOwner {
    */
   #enqueueWaiting(topic: Topic): ClientError | undefined {
     this.#updateTopic(topic);
-    if (topic.queues.length === 0) return createResponseError(ErrorCode.LEADER_NOT_AVAILABLE);
-    const nowMs = this.context.clock.nowMs();
+    const { cluster: { view }, clock } = this.context;
+    if (view.partitionsOf(topic.name).length === 0) {
+      return createResponseError(view.errorCodeOf(topic.name) ?? ErrorCode.LEADER_NOT_AVAILABLE);
+    }
+    const nowMs = clock.nowMs();
     // If a custom partitioner calls `send`, that record joins the end of `waiting`, and this loop
     // reaches it too.
     for (const { record, receipt, memory } of topic.waiting) {
@@ -591,7 +549,7 @@ export class Accumulator implements QueueOwner {
    * missing for `MAX_MISSING_MS`, it fails them all.
    */
   #handleLookUpFailure(topic: Topic, error: ClientError, nowMs: number): void {
-    const isMissing = error.errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION &&
+    const isMissing = isMissingTopic(error) &&
       (topic.allQueues.length > 0 || !this.context.settings.allowAutoCreateTopics);
     topic.lastError = error;
     topic.missingSinceMs = isMissing ? Math.min(topic.missingSinceMs, nowMs) : Infinity;
@@ -604,7 +562,7 @@ export class Accumulator implements QueueOwner {
   /** Rejects the waiting records that have reached their deadline. */
   #expireWaiting(topic: Topic, nowMs: number): void {
     const count = topic.waiting.findIndex(({ deadlineMs }) => deadlineMs > nowMs);
-    if (count === 0) return;
+    if (count === 0 || topic.waiting.length === 0) return;
     const { lastError: error, lookupMs: sinceMs } = topic;
     const failure = {
       reason: "CALL_TIMEOUT",
@@ -626,6 +584,10 @@ export class Accumulator implements QueueOwner {
     }
     this.context.tasks.notify();
   }
+}
+
+function isMissingTopic(error: ClientError | undefined): boolean {
+  return error?.errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
 }
 
 function hasBatches(queues: readonly PartitionQueue[]): boolean {

@@ -5,6 +5,7 @@ import { ErrorCode } from "kafka-wire";
 import { type MetadataRequest, MetadataServer } from "kafka-wire/messages/metadata";
 import { FakeCluster } from "kafka-wire/testing";
 import { storedZstd } from "../../interop/stored_zstd.ts";
+import { intervals } from "../../support/cluster_harness.ts";
 import { range } from "../../support/lists.ts";
 import { catchClientError } from "../../support/promises.ts";
 import {
@@ -23,7 +24,7 @@ import {
 function editTopics(
   t: ProducerDeployment,
   durationMs: number,
-  edit: (partitions: readonly object[], isOfLookup: boolean) => object | false,
+  edit: (partitions: readonly object[], mayCreate: boolean) => object | false,
 ): void {
   const endMs = t.clock.nowMs() + durationMs;
   for (const broker of t.cluster.brokers) {
@@ -109,23 +110,92 @@ describe("a record that waits for metadata", () => {
       expect([await t.measure(flushing) < 500, await t.readLog()]).toEqual([true, "a"]);
     }));
 
-  for (const isLookup of [true, false]) {
-    it(`backs off while ${isLookup ? "its lookup" : "the refresh"} reports no partitions`, () =>
-      withProducer({}, async (t) => {
-        const endMs = t.clock.nowMs() + 3_000;
-        editTopics(t, 3_000, (_, isOfLookup) => isOfLookup === isLookup && { partitions: [] });
-        expect(await t.send("a")).toEqual([0]);
-        expect(t.clock.nowMs()).toBeLessThan(endMs + 3_000);
-        expect(t.listRequests("Metadata").length).toBeLessThan(40);
-      }));
-  }
-
-  it("is not rejected for a new partition that a lagging broker does not report yet", () =>
+  it("backs off while its topic has no partitions", () =>
     withProducer({}, async (t) => {
+      const endMs = t.clock.nowMs() + 3_000;
+      editTopics(t, 3_000, () => ({ partitions: [] }));
+      expect(await t.send("a")).toEqual([0]);
+      expect(t.clock.nowMs()).toBeLessThan(endMs + 3_000);
+      expect(t.listRequests("Metadata").length).toBeLessThan(15);
+    }));
+
+  it("is not rejected for a new partition by a refresh that was already in flight", () =>
+    withProducer({ cluster: { brokers: 1, ...placeOn(1) }, metadataMaxAgeMs: 5_000 }, async (t) => {
       await t.send("a");
+      const count = t.listRequests("Metadata").length;
+      t.network.listener("broker-1:9092").latencyMs = 1_000;
+      await t.until(() => t.listRequests("Metadata").length > count);
       t.cluster.addPartitions({ name: "orders", partitions: 2 }, false);
-      editTopics(t, 3_000, (all, isOfLookup) => !isOfLookup && { partitions: all.slice(0, 1) });
       expect(await t.send("b", { partition: 1 })).toEqual([0]);
+    }));
+
+  it("waits for no backoff after the refresh for another new topic", () =>
+    withProducer({
+      cluster: { topics: [{ name: "orders" }, { name: "other" }] },
+      retryBackoffMs: 1_000,
+    }, async (t) => {
+      t.network.setLink({ latencyMs: 20 });
+      t.send("a");
+      await t.sleep(5);
+      expect(await t.measure(t.send("b", { topic: "other" }))).toBeLessThan(500);
+    }));
+});
+
+describe("the creation of a missing topic", () => {
+  const cluster = AUTO_CREATION;
+  const listCreations = (t: ProducerDeployment) =>
+    t.listRequests("Metadata").map(({ body }) => body as MetadataRequest)
+      .filter((it) => it.allowAutoTopicCreation).map((it) => it.topics!.map(({ name }) => name));
+  const refuseCreation = (t: ProducerDeployment, durationMs: number) =>
+    editTopics(t, durationMs, (_, mayCreate) => ({
+      errorCode: ErrorCode[mayCreate ? "TOPIC_AUTHORIZATION_FAILED" : "UNKNOWN_TOPIC_OR_PARTITION"],
+      partitions: [],
+    }));
+
+  it("is requested for at most 100 topics at a time, without a backoff in between", () =>
+    withProducer({ cluster }, async (t) => {
+      const sending = Promise.all(range(250).map((i) => t.send("a", { topic: `new-${i}` })));
+      expect(await t.measure(sending)).toBeLessThan(250);
+      expect(new Set((await sending).flat())).toEqual(new Set([0]));
+      expect(listCreations(t).map(({ length }) => length)).toEqual([100, 100, 50]);
+    }));
+
+  it("is requested for a deleted topic only when a record needs it", () =>
+    withProducer({ cluster, metadataMaxAgeMs: 100 }, async (t) => {
+      await t.send("a", { topic: "first" });
+      t.cluster.deleteTopic("first");
+      await t.send("b", { topic: "second" });
+      await t.sleep(5_000);
+      expect(listCreations(t)).toEqual([["first"], ["second"]]);
+      expect(await t.send("c", { topic: "first" })).toEqual([0]);
+    }));
+
+  it("is not resumed after an outage in which the records have failed", () =>
+    withProducer({ cluster, maxBlockMs: 1_000 }, async (t) => {
+      editTopics(t, 100, (_, mayCreate) => {
+        if (mayCreate) { for (const id of [1, 2, 3]) t.cluster.stop(id); }
+        return false;
+      });
+      await Promise.all(range(250).map((i) => t.send("a", { topic: `new-${i}` })));
+      for (const id of [1, 2, 3]) t.cluster.start(id);
+      await t.sleep(30_000);
+      expect(listCreations(t)).toHaveLength(1);
+    }));
+
+  it("fails the waiting records at once if the broker refuses it", () =>
+    withProducer({}, async (t) => {
+      refuseCreation(t, Infinity);
+      const sending = t.send("a");
+      expect(await t.measure(sending)).toBeLessThan(500);
+      expect(await sending).toEqual(["TOPIC_AUTHORIZATION_FAILED no"]);
+    }));
+
+  it("fails no queued record if it is refused by a broker that lags behind", () =>
+    withProducer({ metadataMaxAgeMs: 500, lingerMs: 2_000 }, async (t) => {
+      const sending = t.send("a");
+      await t.sleep(200);
+      refuseCreation(t, 3_000);
+      expect(await sending).toEqual([0]);
     }));
 });
 
@@ -135,11 +205,11 @@ describe("the first records to many topics", () => {
   const countTopics = (t: ProducerDeployment) =>
     t.listRequests("Metadata").map(({ body }) => (body as MetadataRequest).topics!.length);
 
-  it("share a few Metadata requests if they are sent together", () =>
+  it("share one Metadata request if they are sent together", () =>
     withProducer({ cluster }, async (t) => {
       const outcomes = await Promise.all(names.map((topic) => t.send("ab", { topic })));
       expect(outcomes).toEqual(names.map(() => [0, 1]));
-      expect(countTopics(t).length).toBeLessThan(10);
+      expect(countTopics(t)).toEqual([0, 150]);
     }));
 
   it("request only the new topic if they are sent one after the other", () =>
@@ -175,16 +245,14 @@ describe("the first records to many topics", () => {
           for (const topic of response.topics) {
             const fail = (errorCode: number) => Object.assign(topic, { errorCode, partitions: [] });
             if (topic.name === denied) fail(ErrorCode.TOPIC_AUTHORIZATION_FAILED);
-            if (topic.name === late && !request.allowAutoTopicCreation) {
-              fail(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
-            }
+            if (topic.name === late) fail(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
           }
           return response;
         });
       }
       const sends = [late, denied, "in valid", healthy].map((topic) => t.send("a", { topic }));
       expect((await Promise.all(sends)).flat()).toEqual([
-        "CALL_TIMEOUT no",
+        "UNKNOWN_TOPIC_OR_PARTITION no",
         "TOPIC_AUTHORIZATION_FAILED no",
         "INVALID_TOPIC_EXCEPTION no",
         0,
@@ -247,7 +315,10 @@ describe("a change of a topic's metadata", () => {
     withProducer({ metadataMaxAgeMs: 4_000, metadataMaxIdleMs: 8_000 }, async (t) => {
       for (const _ of range(8)) await Promise.all([t.send("a"), t.sleep(3_000)]);
       const listBodies = () => t.listRequests("Metadata").map((it) => it.body as MetadataRequest);
-      expect(listBodies().filter((it) => it.allowAutoTopicCreation)).toHaveLength(1);
+      // The first request is sent while connecting, and the second for the first record.
+      const [, ...timesMs] = t.listRequests("Metadata").map(({ atMs }) => atMs);
+      expect(Math.min(...intervals(timesMs))).toBeGreaterThan(3_900);
+      expect(listBodies().slice(1).filter(({ topics }) => topics!.length === 0)).toEqual([]);
       await t.sleep(30_000);
       expect(listBodies().at(-1)!.topics).toEqual([]);
     }));

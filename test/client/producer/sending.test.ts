@@ -408,7 +408,7 @@ describe("a producer's topics", () => {
       expect(await t.measure(t.send("a"))).toBeLessThan(500);
       expect(await t.measure(failing)).toBeLessThanOrEqual(5_000);
       expect((await failing).message).toMatch(/"odrers".*UNKNOWN_TOPIC_OR_PARTITION/);
-      await t.sleep(1_000);
+      await t.sleep(3_000);
       const count = t.listRequests("Metadata").length;
       await t.sleep(60_000);
       expect(t.listRequests("Metadata")).toHaveLength(count);
