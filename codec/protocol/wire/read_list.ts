@@ -40,7 +40,8 @@ export function orNull<T>(n: number, read: (n: number) => T): T | null {
 export function allocateList<T>(r: Reader, n: number, cost: number): T[] {
   if (n === 0) return EMPTY as never[]; // The caller has no elements to store.
   r.charge(LIST_COST + n * cost + (n > 4 ? GROWTH_COST : 0), n);
-  return n > 4 ? [] : [null, null, null, null].slice(0, n) as T[];
+  if (n > 4) return [];
+  return new Array(n);
 }
 
 /** Reads `n` primitive elements. */
