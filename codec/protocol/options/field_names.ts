@@ -58,12 +58,22 @@ function findUnknownField(
       const names: string[] = [];
       // Stop at a hole, as the encoder does, because a sparse array can have any length.
       for (let i = 0; i < value.length && value[i] !== undefined; i++) {
+        if (i > 0 && hasOnlyNames(value[i], names)) continue;
         const found = findUnknownField(value[i], nested[0], struct, names);
         if (found) return { ...found, path: [name, i, ...found.path] };
       }
     }
   }
   return undefined;
+}
+
+/** A shortcut for the elements of an array. Unlike `findUnknownField`, V8 can inline it. */
+function hasOnlyNames(struct: unknown, accepted: readonly string[]): boolean {
+  // For a string or bytes in place of a struct, `for…in` would first list every index.
+  if (typeof struct !== "object" || ArrayBuffer.isView(struct)) return false;
+  let position = 0;
+  for (const name in struct) if (accepted[position++] !== name) return false;
+  return true;
 }
 
 function describeUnknownField(name: string, fields: FieldNames): string {

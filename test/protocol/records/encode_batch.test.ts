@@ -34,6 +34,11 @@ describe("An unknown field", () => {
       'Batch.records[1]: unknown field "Value". Did you mean "value"?',
     ],
     [
+      "a record that also has the fields of earlier records",
+      { records: [...one, ...one, { ...one[0], header: [] }] },
+      'Batch.records[2]: unknown field "header". Did you mean "headers"?',
+    ],
+    [
       "a header",
       { records: [{ timestamp: T, headers: [{ key: "k", Value: null }] }] },
       "Batch.records[0].headers[0].value: expected Uint8Array or null",
