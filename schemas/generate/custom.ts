@@ -70,7 +70,8 @@ export function generateCustom(inputs: Files, builtIn: Files): CustomOutput {
         ...secretPaths(file.messages, allOverlays),
         ...file.messages.flatMap(listRecordFields),
       ];
-      const code = emitMessageFile({ ...file, secrets }, "kafka-wire/runtime", BANNER);
+      const custom = { ...file, secrets, isCustom: true };
+      const code = emitMessageFile(custom, "kafka-wire/runtime", BANNER);
       return [`${file.file}.ts`, code] as const;
     });
   const skipped = defined.filter(({ validVersions }) => isEmpty(validVersions));

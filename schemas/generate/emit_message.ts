@@ -27,6 +27,8 @@ export interface MessageFile {
   readonly throttlesFrom: number | null;
   /** The secrets that the codecs list themselves, because the catalog does not cover them. */
   readonly secrets?: readonly SecretPath[];
+  /** Whether the file is for an application, whose types lack the `@internal` properties. */
+  readonly isCustom?: boolean;
 }
 
 /** A row of `apiKeys` in `schemas/codes.json`. */
@@ -86,12 +88,12 @@ export function emitMessageFile(
   runtime = "../wire/mod.ts",
   banner?: string,
 ): string {
-  const { name, messages, secrets = [] } = file;
+  const { name, messages } = file;
   const first = messages[0]!;
   const isApi = messages.length === 2;
   const imports = new Imports();
   const body = new Lines();
-  for (const message of messages) emitMessage(body, message, imports, secrets);
+  for (const message of messages) emitMessage(body, message, imports, file);
   if (isApi) emitApiConstants(body, file, imports);
   for (const message of messages) emitShapes(body, message, imports);
   checkDeclarations(first, `${body}`, imports);
@@ -134,15 +136,10 @@ function checkDeclarations(message: MessageSpec, code: string, imports: Imports)
   }
 }
 
-function emitMessage(
-  out: Lines,
-  message: MessageSpec,
-  imports: Imports,
-  secrets: readonly SecretPath[],
-): void {
+function emitMessage(out: Lines, message: MessageSpec, imports: Imports, file: MessageFile): void {
   const structs = buildStructModels(message);
   emitPublicFunctions(out, message, imports);
-  emitCodec(out, message, imports, secrets.filter((secret) => secret.message === message.name));
+  emitCodec(out, message, imports, file);
   emitTypes(out, structs, imports);
   const code = new Lines();
   emitReaders(code, structs, imports);
@@ -211,13 +208,9 @@ function emitPublicFunctions(out: Lines, message: MessageSpec, imports: Imports)
   out.add("");
 }
 
-function emitCodec(
-  out: Lines,
-  message: MessageSpec,
-  imports: Imports,
-  secrets: readonly SecretPath[],
-): void {
+function emitCodec(out: Lines, message: MessageSpec, imports: Imports, file: MessageFile): void {
   const { name, type, module, apiKey, validVersions } = message;
+  const secrets = file.secrets?.filter((secret) => secret.message === name) ?? [];
   const codecType = `${imports.type("MessageCodec")}<${name}, ${name}Init>`;
   emitConstant(
     out,
@@ -234,12 +227,13 @@ function emitCodec(
       ...secrets.length > 0 ? [`secrets: [${secrets.map(formatSecret).join(", ")}],`] : [],
       `decode: decode${name},`,
       `encode: encode${name},`,
+      ...type === "header" && !file.isCustom ? [`write: write${name},`] : [],
     ],
   );
 }
 
 function emitApiConstants(out: Lines, file: MessageFile, imports: Imports): void {
-  const { name, throttlesFrom } = file;
+  const { name, throttlesFrom, isCustom } = file;
   const [request, response] = file.messages as [MessageSpec, MessageSpec];
   const common = [
     `name: "${name}",`,
@@ -262,6 +256,7 @@ function emitApiConstants(out: Lines, file: MessageFile, imports: Imports): void
     emitTopicIds(out, request, response);
     out.block("requestFields: {", "},", () => emitFieldNames(out, request, request));
     out.add(`encodeRequest: encode${request.name},`, `decodeResponse: decode${response.name},`);
+    if (!isCustom) out.add(formatBodyWriter(request));
   }).add("");
   const server = `${name}Server: ${
     imports.type("ServerApi")
@@ -274,8 +269,13 @@ function emitApiConstants(out: Lines, file: MessageFile, imports: Imports): void
       ...common,
       `decodeRequest: decode${request.name},`,
       `encodeResponse: encode${response.name},`,
+      ...isCustom ? [] : [formatBodyWriter(response)],
     ],
   );
+}
+
+function formatBodyWriter({ name, type, validVersions: { lowest, highest } }: MessageSpec): string {
+  return `${type}Writer: [encode${name}, ${lowest}, ${highest}, write${name}],`;
 }
 
 /** Emits the properties of a `FieldNames` object. */

@@ -3,20 +3,20 @@
 import { ApiKey } from "../catalog/constants.ts";
 import {
   decodeRequestHeader,
-  encodeRequestHeader,
   type RequestHeader,
+  RequestHeaderCodec,
 } from "../messages/request-header.ts";
 import {
   decodeResponseHeader,
-  encodeResponseHeader,
   type ResponseHeader,
+  ResponseHeaderCodec,
 } from "../messages/response-header.ts";
-import type { Api, ServerApi } from "../wire/api.ts";
+import type { Api, BodyWriter, ServerApi } from "../wire/api.ts";
 import { toDataView } from "../wire/bytes.ts";
-import type { Bytes } from "../wire/entry.ts";
+import { type Bytes, runEncode } from "../wire/entry.ts";
 import { DecodeError, EncodeError } from "../wire/errors.ts";
 import { type DecodeOptions, formatByteCount, Reader, type TaggedField } from "../wire/reader.ts";
-import { describeKind, isBytes } from "../wire/writer.ts";
+import { describeKind, isBytes, type Writer } from "../wire/writer.ts";
 import {
   createFrameError,
   createNegativeSizeError,
@@ -76,16 +76,20 @@ export function encodeRequestFrame<Req>(
   message: NoInfer<Req>,
   version: number,
 ): Bytes {
-  const body = api.encodeRequest(message, version);
   const { correlationId, clientId = null, unknownTaggedFields } = header;
-  const headerBytes = encodeRequestHeader({
+  const fields = {
     requestApiKey: api.key,
     requestApiVersion: version,
     correlationId,
     clientId,
     unknownTaggedFields,
-  }, chooseRequestHeader(api, version));
-  return joinFrame(`${api.name}Request`, headerBytes, body);
+  };
+  const headerVersion = chooseRequestHeader(api, version);
+  const write = (w: Writer) => RequestHeaderCodec.write!(w, fields, headerVersion);
+  const frame = tryWriteFrame(write, api.requestWriter, api.encodeRequest, message, version);
+  if (frame) return frame;
+  const body = api.encodeRequest(message, version);
+  return joinFrame(`${api.name}Request`, RequestHeaderCodec.encode(fields, headerVersion), body);
 }
 
 /**
@@ -156,11 +160,14 @@ export function encodeResponseFrame<Res>(
   message: NoInfer<Res>,
   version: number,
 ): Bytes {
-  const body = api.encodeResponse(message, version);
   const { correlationId, unknownTaggedFields } = header;
+  const fields = { correlationId, unknownTaggedFields };
   const headerVersion = chooseResponseHeader(api, version);
-  const headerBytes = encodeResponseHeader({ correlationId, unknownTaggedFields }, headerVersion);
-  return joinFrame(`${api.name}Response`, headerBytes, body);
+  const write = (w: Writer) => ResponseHeaderCodec.write!(w, fields, headerVersion);
+  const frame = tryWriteFrame(write, api.responseWriter, api.encodeResponse, message, version);
+  if (frame) return frame;
+  const body = api.encodeResponse(message, version);
+  return joinFrame(`${api.name}Response`, ResponseHeaderCodec.encode(fields, headerVersion), body);
 }
 
 /**
@@ -352,6 +359,37 @@ function createApiKeyError(expected: string, apiKey: number): DecodeError {
     expected,
     found: `API key ${apiKey}`,
   });
+}
+
+/**
+ * Writes the size, the header and the body in one pass. That allocates one array instead of three,
+ * and allocating takes longer than encoding a small message.
+ *
+ * Returns `undefined` if the body and the header must be encoded separately: for a custom encoder,
+ * and for invalid input, so that the error names the part that is wrong.
+ */
+function tryWriteFrame<T>(
+  writeHeader: (w: Writer) => void,
+  bodyWriter: BodyWriter | undefined,
+  encodeBody: (message: T, version: number) => Uint8Array,
+  message: T,
+  version: number,
+): Bytes | undefined {
+  if (!bodyWriter) return undefined;
+  const [builtInEncoder, minVersion, maxVersion, writeBody] = bodyWriter;
+  if (encodeBody !== builtInEncoder) return undefined; // As in `{ ...Metadata, encodeRequest }`.
+  const writeFrame = (w: Writer) => {
+    const start = w.reserve(PREFIX);
+    writeHeader(w);
+    writeBody(w, message as never, version);
+    w.view.setInt32(start, w.position - start - PREFIX);
+  };
+  try {
+    return runEncode("frame", minVersion, maxVersion, writeFrame, message, version);
+  } catch (error) {
+    if (error instanceof EncodeError) return undefined;
+    throw error;
+  }
 }
 
 function joinFrame(name: string, header: Uint8Array, body: Uint8Array): Bytes {

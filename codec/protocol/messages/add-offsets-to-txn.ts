@@ -384,6 +384,7 @@ export const AddOffsetsToTxn: Api<AddOffsetsToTxnRequestInit, AddOffsetsToTxnRes
   },
   encodeRequest: encodeAddOffsetsToTxnRequest,
   decodeResponse: decodeAddOffsetsToTxnResponse,
+  requestWriter: [encodeAddOffsetsToTxnRequest, 0, 4, writeAddOffsetsToTxnRequest],
 };
 
 /** The AddOffsetsToTxn API for servers: decodes requests and encodes responses. */
@@ -398,6 +399,7 @@ export const AddOffsetsToTxnServer: ServerApi<
   flexibleFrom: 3,
   decodeRequest: decodeAddOffsetsToTxnRequest,
   encodeResponse: encodeAddOffsetsToTxnResponse,
+  responseWriter: [encodeAddOffsetsToTxnResponse, 0, 4, writeAddOffsetsToTxnResponse],
 };
 
 /** Describes AddOffsetsToTxnRequest for `formatJson` and `parseJson`. */

@@ -1054,6 +1054,7 @@ export const AddPartitionsToTxn: Api<AddPartitionsToTxnRequestInit, AddPartition
   },
   encodeRequest: encodeAddPartitionsToTxnRequest,
   decodeResponse: decodeAddPartitionsToTxnResponse,
+  requestWriter: [encodeAddPartitionsToTxnRequest, 0, 5, writeAddPartitionsToTxnRequest],
 };
 
 /** The AddPartitionsToTxn API for servers: decodes requests and encodes responses. */
@@ -1068,6 +1069,7 @@ export const AddPartitionsToTxnServer: ServerApi<
   flexibleFrom: 3,
   decodeRequest: decodeAddPartitionsToTxnRequest,
   encodeResponse: encodeAddPartitionsToTxnResponse,
+  responseWriter: [encodeAddPartitionsToTxnResponse, 0, 5, writeAddPartitionsToTxnResponse],
 };
 
 const addPartitionsToTxnRequestTopicShape: StructShape = {

@@ -536,6 +536,7 @@ export const AddRaftVoter: Api<AddRaftVoterRequestInit, AddRaftVoterResponse> = 
   },
   encodeRequest: encodeAddRaftVoterRequest,
   decodeResponse: decodeAddRaftVoterResponse,
+  requestWriter: [encodeAddRaftVoterRequest, 0, 1, writeAddRaftVoterRequest],
 };
 
 /** The AddRaftVoter API for servers: decodes requests and encodes responses. */
@@ -547,6 +548,7 @@ export const AddRaftVoterServer: ServerApi<AddRaftVoterRequest, AddRaftVoterResp
   flexibleFrom: 0,
   decodeRequest: decodeAddRaftVoterRequest,
   encodeResponse: encodeAddRaftVoterResponse,
+  responseWriter: [encodeAddRaftVoterResponse, 0, 1, writeAddRaftVoterResponse],
 };
 
 const addRaftVoterRequestListenerShape: StructShape = {

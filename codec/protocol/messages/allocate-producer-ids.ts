@@ -384,6 +384,7 @@ export const AllocateProducerIds: Api<
   },
   encodeRequest: encodeAllocateProducerIdsRequest,
   decodeResponse: decodeAllocateProducerIdsResponse,
+  requestWriter: [encodeAllocateProducerIdsRequest, 0, 0, writeAllocateProducerIdsRequest],
 };
 
 /** The AllocateProducerIds API for servers: decodes requests and encodes responses. */
@@ -398,6 +399,7 @@ export const AllocateProducerIdsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeAllocateProducerIdsRequest,
   encodeResponse: encodeAllocateProducerIdsResponse,
+  responseWriter: [encodeAllocateProducerIdsResponse, 0, 0, writeAllocateProducerIdsResponse],
 };
 
 /** Describes AllocateProducerIdsRequest for `formatJson` and `parseJson`. */

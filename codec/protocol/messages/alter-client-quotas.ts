@@ -862,6 +862,7 @@ export const AlterClientQuotas: Api<AlterClientQuotasRequestInit, AlterClientQuo
   },
   encodeRequest: encodeAlterClientQuotasRequest,
   decodeResponse: decodeAlterClientQuotasResponse,
+  requestWriter: [encodeAlterClientQuotasRequest, 0, 1, writeAlterClientQuotasRequest],
 };
 
 /** The AlterClientQuotas API for servers: decodes requests and encodes responses. */
@@ -876,6 +877,7 @@ export const AlterClientQuotasServer: ServerApi<
   flexibleFrom: 1,
   decodeRequest: decodeAlterClientQuotasRequest,
   encodeResponse: encodeAlterClientQuotasResponse,
+  responseWriter: [encodeAlterClientQuotasResponse, 0, 1, writeAlterClientQuotasResponse],
 };
 
 const alterClientQuotasRequestEntityDataShape: StructShape = {

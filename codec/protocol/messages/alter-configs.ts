@@ -671,6 +671,7 @@ export const AlterConfigs: Api<AlterConfigsRequestInit, AlterConfigsResponse> = 
   },
   encodeRequest: encodeAlterConfigsRequest,
   decodeResponse: decodeAlterConfigsResponse,
+  requestWriter: [encodeAlterConfigsRequest, 0, 2, writeAlterConfigsRequest],
 };
 
 /** The AlterConfigs API for servers: decodes requests and encodes responses. */
@@ -682,6 +683,7 @@ export const AlterConfigsServer: ServerApi<AlterConfigsRequest, AlterConfigsResp
   flexibleFrom: 2,
   decodeRequest: decodeAlterConfigsRequest,
   encodeResponse: encodeAlterConfigsResponse,
+  responseWriter: [encodeAlterConfigsResponse, 0, 2, writeAlterConfigsResponse],
 };
 
 const alterConfigsRequestAlterableConfigShape: StructShape = {

@@ -830,6 +830,12 @@ export const AlterPartitionReassignments: Api<
   },
   encodeRequest: encodeAlterPartitionReassignmentsRequest,
   decodeResponse: decodeAlterPartitionReassignmentsResponse,
+  requestWriter: [
+    encodeAlterPartitionReassignmentsRequest,
+    0,
+    1,
+    writeAlterPartitionReassignmentsRequest,
+  ],
 };
 
 /**
@@ -846,6 +852,12 @@ export const AlterPartitionReassignmentsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeAlterPartitionReassignmentsRequest,
   encodeResponse: encodeAlterPartitionReassignmentsResponse,
+  responseWriter: [
+    encodeAlterPartitionReassignmentsResponse,
+    0,
+    1,
+    writeAlterPartitionReassignmentsResponse,
+  ],
 };
 
 const alterPartitionReassignmentsRequestReassignablePartitionShape: StructShape = {

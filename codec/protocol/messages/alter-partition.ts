@@ -1071,6 +1071,7 @@ export const AlterPartition: Api<AlterPartitionRequestInit, AlterPartitionRespon
   },
   encodeRequest: encodeAlterPartitionRequest,
   decodeResponse: decodeAlterPartitionResponse,
+  requestWriter: [encodeAlterPartitionRequest, 0, 3, writeAlterPartitionRequest],
 };
 
 /** The AlterPartition API for servers: decodes requests and encodes responses. */
@@ -1082,6 +1083,7 @@ export const AlterPartitionServer: ServerApi<AlterPartitionRequest, AlterPartiti
   flexibleFrom: 0,
   decodeRequest: decodeAlterPartitionRequest,
   encodeResponse: encodeAlterPartitionResponse,
+  responseWriter: [encodeAlterPartitionResponse, 0, 3, writeAlterPartitionResponse],
 };
 
 const alterPartitionRequestBrokerStateShape: StructShape = {

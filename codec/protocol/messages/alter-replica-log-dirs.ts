@@ -718,6 +718,7 @@ export const AlterReplicaLogDirs: Api<
   },
   encodeRequest: encodeAlterReplicaLogDirsRequest,
   decodeResponse: decodeAlterReplicaLogDirsResponse,
+  requestWriter: [encodeAlterReplicaLogDirsRequest, 0, 2, writeAlterReplicaLogDirsRequest],
 };
 
 /** The AlterReplicaLogDirs API for servers: decodes requests and encodes responses. */
@@ -732,6 +733,7 @@ export const AlterReplicaLogDirsServer: ServerApi<
   flexibleFrom: 2,
   decodeRequest: decodeAlterReplicaLogDirsRequest,
   encodeResponse: encodeAlterReplicaLogDirsResponse,
+  responseWriter: [encodeAlterReplicaLogDirsResponse, 0, 2, writeAlterReplicaLogDirsResponse],
 };
 
 const alterReplicaLogDirsRequestAlterReplicaLogDirTopicShape: StructShape = {

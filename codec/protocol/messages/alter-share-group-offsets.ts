@@ -776,6 +776,7 @@ export const AlterShareGroupOffsets: Api<
   },
   encodeRequest: encodeAlterShareGroupOffsetsRequest,
   decodeResponse: decodeAlterShareGroupOffsetsResponse,
+  requestWriter: [encodeAlterShareGroupOffsetsRequest, 0, 0, writeAlterShareGroupOffsetsRequest],
 };
 
 /** The AlterShareGroupOffsets API for servers: decodes requests and encodes responses. */
@@ -790,6 +791,7 @@ export const AlterShareGroupOffsetsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeAlterShareGroupOffsetsRequest,
   encodeResponse: encodeAlterShareGroupOffsetsResponse,
+  responseWriter: [encodeAlterShareGroupOffsetsResponse, 0, 0, writeAlterShareGroupOffsetsResponse],
 };
 
 const alterShareGroupOffsetsRequestPartitionShape: StructShape = {

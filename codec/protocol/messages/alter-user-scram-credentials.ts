@@ -702,6 +702,12 @@ export const AlterUserScramCredentials: Api<
   },
   encodeRequest: encodeAlterUserScramCredentialsRequest,
   decodeResponse: decodeAlterUserScramCredentialsResponse,
+  requestWriter: [
+    encodeAlterUserScramCredentialsRequest,
+    0,
+    0,
+    writeAlterUserScramCredentialsRequest,
+  ],
 };
 
 /** The AlterUserScramCredentials API for servers: decodes requests and encodes responses. */
@@ -716,6 +722,12 @@ export const AlterUserScramCredentialsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeAlterUserScramCredentialsRequest,
   encodeResponse: encodeAlterUserScramCredentialsResponse,
+  responseWriter: [
+    encodeAlterUserScramCredentialsResponse,
+    0,
+    0,
+    writeAlterUserScramCredentialsResponse,
+  ],
 };
 
 const alterUserScramCredentialsRequestScramCredentialDeletionShape: StructShape = {

@@ -859,6 +859,7 @@ export const ApiVersions: Api<ApiVersionsRequestInit, ApiVersionsResponse> = {
   },
   encodeRequest: encodeApiVersionsRequest,
   decodeResponse: decodeApiVersionsResponse,
+  requestWriter: [encodeApiVersionsRequest, 0, 5, writeApiVersionsRequest],
 };
 
 /** The ApiVersions API for servers: decodes requests and encodes responses. */
@@ -870,6 +871,7 @@ export const ApiVersionsServer: ServerApi<ApiVersionsRequest, ApiVersionsRespons
   flexibleFrom: 3,
   decodeRequest: decodeApiVersionsRequest,
   encodeResponse: encodeApiVersionsResponse,
+  responseWriter: [encodeApiVersionsResponse, 0, 5, writeApiVersionsResponse],
 };
 
 /** Describes ApiVersionsRequest for `formatJson` and `parseJson`. */

@@ -885,6 +885,7 @@ export const AssignReplicasToDirs: Api<
   },
   encodeRequest: encodeAssignReplicasToDirsRequest,
   decodeResponse: decodeAssignReplicasToDirsResponse,
+  requestWriter: [encodeAssignReplicasToDirsRequest, 0, 0, writeAssignReplicasToDirsRequest],
 };
 
 /** The AssignReplicasToDirs API for servers: decodes requests and encodes responses. */
@@ -899,6 +900,7 @@ export const AssignReplicasToDirsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeAssignReplicasToDirsRequest,
   encodeResponse: encodeAssignReplicasToDirsResponse,
+  responseWriter: [encodeAssignReplicasToDirsResponse, 0, 0, writeAssignReplicasToDirsResponse],
 };
 
 const assignReplicasToDirsRequestPartitionDataShape: StructShape = {

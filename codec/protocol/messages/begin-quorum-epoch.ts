@@ -1103,6 +1103,7 @@ export const BeginQuorumEpoch: Api<BeginQuorumEpochRequestInit, BeginQuorumEpoch
   },
   encodeRequest: encodeBeginQuorumEpochRequest,
   decodeResponse: decodeBeginQuorumEpochResponse,
+  requestWriter: [encodeBeginQuorumEpochRequest, 0, 1, writeBeginQuorumEpochRequest],
 };
 
 /** The BeginQuorumEpoch API for servers: decodes requests and encodes responses. */
@@ -1117,6 +1118,7 @@ export const BeginQuorumEpochServer: ServerApi<
   flexibleFrom: 1,
   decodeRequest: decodeBeginQuorumEpochRequest,
   encodeResponse: encodeBeginQuorumEpochResponse,
+  responseWriter: [encodeBeginQuorumEpochResponse, 0, 1, writeBeginQuorumEpochResponse],
 };
 
 const beginQuorumEpochRequestPartitionDataShape: StructShape = {

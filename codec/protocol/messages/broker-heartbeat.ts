@@ -566,6 +566,7 @@ export const BrokerHeartbeat: Api<BrokerHeartbeatRequestInit, BrokerHeartbeatRes
   },
   encodeRequest: encodeBrokerHeartbeatRequest,
   decodeResponse: decodeBrokerHeartbeatResponse,
+  requestWriter: [encodeBrokerHeartbeatRequest, 0, 2, writeBrokerHeartbeatRequest],
 };
 
 /** The BrokerHeartbeat API for servers: decodes requests and encodes responses. */
@@ -580,6 +581,7 @@ export const BrokerHeartbeatServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeBrokerHeartbeatRequest,
   encodeResponse: encodeBrokerHeartbeatResponse,
+  responseWriter: [encodeBrokerHeartbeatResponse, 0, 2, writeBrokerHeartbeatResponse],
 };
 
 /** Describes BrokerHeartbeatRequest for `formatJson` and `parseJson`. */

@@ -808,6 +808,7 @@ export const BrokerRegistration: Api<BrokerRegistrationRequestInit, BrokerRegist
   },
   encodeRequest: encodeBrokerRegistrationRequest,
   decodeResponse: decodeBrokerRegistrationResponse,
+  requestWriter: [encodeBrokerRegistrationRequest, 0, 4, writeBrokerRegistrationRequest],
 };
 
 /** The BrokerRegistration API for servers: decodes requests and encodes responses. */
@@ -822,6 +823,7 @@ export const BrokerRegistrationServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeBrokerRegistrationRequest,
   encodeResponse: encodeBrokerRegistrationResponse,
+  responseWriter: [encodeBrokerRegistrationResponse, 0, 4, writeBrokerRegistrationResponse],
 };
 
 const brokerRegistrationRequestListenerShape: StructShape = {

@@ -1032,6 +1032,7 @@ export const ConsumerGroupDescribe: Api<
   },
   encodeRequest: encodeConsumerGroupDescribeRequest,
   decodeResponse: decodeConsumerGroupDescribeResponse,
+  requestWriter: [encodeConsumerGroupDescribeRequest, 0, 1, writeConsumerGroupDescribeRequest],
 };
 
 /** The ConsumerGroupDescribe API for servers: decodes requests and encodes responses. */
@@ -1046,6 +1047,7 @@ export const ConsumerGroupDescribeServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeConsumerGroupDescribeRequest,
   encodeResponse: encodeConsumerGroupDescribeResponse,
+  responseWriter: [encodeConsumerGroupDescribeResponse, 0, 1, writeConsumerGroupDescribeResponse],
 };
 
 /** Describes ConsumerGroupDescribeRequest for `formatJson` and `parseJson`. */

@@ -911,6 +911,7 @@ export const ConsumerGroupHeartbeat: Api<
   },
   encodeRequest: encodeConsumerGroupHeartbeatRequest,
   decodeResponse: decodeConsumerGroupHeartbeatResponse,
+  requestWriter: [encodeConsumerGroupHeartbeatRequest, 0, 1, writeConsumerGroupHeartbeatRequest],
 };
 
 /** The ConsumerGroupHeartbeat API for servers: decodes requests and encodes responses. */
@@ -925,6 +926,7 @@ export const ConsumerGroupHeartbeatServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeConsumerGroupHeartbeatRequest,
   encodeResponse: encodeConsumerGroupHeartbeatResponse,
+  responseWriter: [encodeConsumerGroupHeartbeatResponse, 0, 1, writeConsumerGroupHeartbeatResponse],
 };
 
 const consumerGroupHeartbeatRequestTopicPartitionsShape: StructShape = {

@@ -451,6 +451,7 @@ export const ControlledShutdown: Api<ControlledShutdownRequestInit, ControlledSh
   },
   encodeRequest: encodeControlledShutdownRequest,
   decodeResponse: decodeControlledShutdownResponse,
+  requestWriter: [encodeControlledShutdownRequest, 0, 3, writeControlledShutdownRequest],
 };
 
 /** The ControlledShutdown API for servers: decodes requests and encodes responses. */
@@ -465,6 +466,7 @@ export const ControlledShutdownServer: ServerApi<
   flexibleFrom: 3,
   decodeRequest: decodeControlledShutdownRequest,
   encodeResponse: encodeControlledShutdownResponse,
+  responseWriter: [encodeControlledShutdownResponse, 0, 3, writeControlledShutdownResponse],
 };
 
 /** Describes ControlledShutdownRequest for `formatJson` and `parseJson`. */

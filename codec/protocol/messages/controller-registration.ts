@@ -671,6 +671,7 @@ export const ControllerRegistration: Api<
   },
   encodeRequest: encodeControllerRegistrationRequest,
   decodeResponse: decodeControllerRegistrationResponse,
+  requestWriter: [encodeControllerRegistrationRequest, 0, 0, writeControllerRegistrationRequest],
 };
 
 /** The ControllerRegistration API for servers: decodes requests and encodes responses. */
@@ -685,6 +686,7 @@ export const ControllerRegistrationServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeControllerRegistrationRequest,
   encodeResponse: encodeControllerRegistrationResponse,
+  responseWriter: [encodeControllerRegistrationResponse, 0, 0, writeControllerRegistrationResponse],
 };
 
 const controllerRegistrationRequestListenerShape: StructShape = {

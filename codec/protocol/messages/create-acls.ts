@@ -594,6 +594,7 @@ export const CreateAcls: Api<CreateAclsRequestInit, CreateAclsResponse> = {
   },
   encodeRequest: encodeCreateAclsRequest,
   decodeResponse: decodeCreateAclsResponse,
+  requestWriter: [encodeCreateAclsRequest, 0, 3, writeCreateAclsRequest],
 };
 
 /** The CreateAcls API for servers: decodes requests and encodes responses. */
@@ -605,6 +606,7 @@ export const CreateAclsServer: ServerApi<CreateAclsRequest, CreateAclsResponseIn
   flexibleFrom: 2,
   decodeRequest: decodeCreateAclsRequest,
   encodeResponse: encodeCreateAclsResponse,
+  responseWriter: [encodeCreateAclsResponse, 0, 3, writeCreateAclsResponse],
 };
 
 const createAclsRequestAclCreationShape: StructShape = {

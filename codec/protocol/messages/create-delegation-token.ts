@@ -711,6 +711,7 @@ export const CreateDelegationToken: Api<
   },
   encodeRequest: encodeCreateDelegationTokenRequest,
   decodeResponse: decodeCreateDelegationTokenResponse,
+  requestWriter: [encodeCreateDelegationTokenRequest, 0, 3, writeCreateDelegationTokenRequest],
 };
 
 /** The CreateDelegationToken API for servers: decodes requests and encodes responses. */
@@ -725,6 +726,7 @@ export const CreateDelegationTokenServer: ServerApi<
   flexibleFrom: 2,
   decodeRequest: decodeCreateDelegationTokenRequest,
   encodeResponse: encodeCreateDelegationTokenResponse,
+  responseWriter: [encodeCreateDelegationTokenResponse, 0, 3, writeCreateDelegationTokenResponse],
 };
 
 const createDelegationTokenRequestCreatableRenewersShape: StructShape = {

@@ -688,6 +688,7 @@ export const CreatePartitions: Api<CreatePartitionsRequestInit, CreatePartitions
   },
   encodeRequest: encodeCreatePartitionsRequest,
   decodeResponse: decodeCreatePartitionsResponse,
+  requestWriter: [encodeCreatePartitionsRequest, 0, 3, writeCreatePartitionsRequest],
 };
 
 /** The CreatePartitions API for servers: decodes requests and encodes responses. */
@@ -702,6 +703,7 @@ export const CreatePartitionsServer: ServerApi<
   flexibleFrom: 2,
   decodeRequest: decodeCreatePartitionsRequest,
   encodeResponse: encodeCreatePartitionsResponse,
+  responseWriter: [encodeCreatePartitionsResponse, 0, 3, writeCreatePartitionsResponse],
 };
 
 const createPartitionsRequestAssignmentShape: StructShape = {

@@ -1100,6 +1100,7 @@ export const CreateTopics: Api<CreateTopicsRequestInit, CreateTopicsResponse> = 
   },
   encodeRequest: encodeCreateTopicsRequest,
   decodeResponse: decodeCreateTopicsResponse,
+  requestWriter: [encodeCreateTopicsRequest, 0, 7, writeCreateTopicsRequest],
 };
 
 /** The CreateTopics API for servers: decodes requests and encodes responses. */
@@ -1111,6 +1112,7 @@ export const CreateTopicsServer: ServerApi<CreateTopicsRequest, CreateTopicsResp
   flexibleFrom: 5,
   decodeRequest: decodeCreateTopicsRequest,
   encodeResponse: encodeCreateTopicsResponse,
+  responseWriter: [encodeCreateTopicsResponse, 0, 7, writeCreateTopicsResponse],
 };
 
 const createTopicsRequestCreatableReplicaAssignmentShape: StructShape = {

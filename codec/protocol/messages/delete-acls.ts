@@ -838,6 +838,7 @@ export const DeleteAcls: Api<DeleteAclsRequestInit, DeleteAclsResponse> = {
   },
   encodeRequest: encodeDeleteAclsRequest,
   decodeResponse: decodeDeleteAclsResponse,
+  requestWriter: [encodeDeleteAclsRequest, 0, 3, writeDeleteAclsRequest],
 };
 
 /** The DeleteAcls API for servers: decodes requests and encodes responses. */
@@ -849,6 +850,7 @@ export const DeleteAclsServer: ServerApi<DeleteAclsRequest, DeleteAclsResponseIn
   flexibleFrom: 2,
   decodeRequest: decodeDeleteAclsRequest,
   encodeResponse: encodeDeleteAclsResponse,
+  responseWriter: [encodeDeleteAclsResponse, 0, 3, writeDeleteAclsResponse],
 };
 
 const deleteAclsRequestFilterShape: StructShape = {

@@ -417,6 +417,7 @@ export const DeleteGroups: Api<DeleteGroupsRequestInit, DeleteGroupsResponse> = 
   },
   encodeRequest: encodeDeleteGroupsRequest,
   decodeResponse: decodeDeleteGroupsResponse,
+  requestWriter: [encodeDeleteGroupsRequest, 0, 3, writeDeleteGroupsRequest],
 };
 
 /** The DeleteGroups API for servers: decodes requests and encodes responses. */
@@ -428,6 +429,7 @@ export const DeleteGroupsServer: ServerApi<DeleteGroupsRequest, DeleteGroupsResp
   flexibleFrom: 2,
   decodeRequest: decodeDeleteGroupsRequest,
   encodeResponse: encodeDeleteGroupsResponse,
+  responseWriter: [encodeDeleteGroupsResponse, 0, 3, writeDeleteGroupsResponse],
 };
 
 /** Describes DeleteGroupsRequest for `formatJson` and `parseJson`. */

@@ -726,6 +726,7 @@ export const DeleteRecords: Api<DeleteRecordsRequestInit, DeleteRecordsResponse>
   },
   encodeRequest: encodeDeleteRecordsRequest,
   decodeResponse: decodeDeleteRecordsResponse,
+  requestWriter: [encodeDeleteRecordsRequest, 0, 2, writeDeleteRecordsRequest],
 };
 
 /** The DeleteRecords API for servers: decodes requests and encodes responses. */
@@ -737,6 +738,7 @@ export const DeleteRecordsServer: ServerApi<DeleteRecordsRequest, DeleteRecordsR
   flexibleFrom: 2,
   decodeRequest: decodeDeleteRecordsRequest,
   encodeResponse: encodeDeleteRecordsResponse,
+  responseWriter: [encodeDeleteRecordsResponse, 0, 2, writeDeleteRecordsResponse],
 };
 
 const deleteRecordsRequestPartitionShape: StructShape = {

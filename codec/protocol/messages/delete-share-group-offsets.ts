@@ -591,6 +591,7 @@ export const DeleteShareGroupOffsets: Api<
   },
   encodeRequest: encodeDeleteShareGroupOffsetsRequest,
   decodeResponse: decodeDeleteShareGroupOffsetsResponse,
+  requestWriter: [encodeDeleteShareGroupOffsetsRequest, 0, 0, writeDeleteShareGroupOffsetsRequest],
 };
 
 /** The DeleteShareGroupOffsets API for servers: decodes requests and encodes responses. */
@@ -605,6 +606,12 @@ export const DeleteShareGroupOffsetsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeDeleteShareGroupOffsetsRequest,
   encodeResponse: encodeDeleteShareGroupOffsetsResponse,
+  responseWriter: [
+    encodeDeleteShareGroupOffsetsResponse,
+    0,
+    0,
+    writeDeleteShareGroupOffsetsResponse,
+  ],
 };
 
 const deleteShareGroupOffsetsRequestTopicShape: StructShape = {

@@ -679,6 +679,7 @@ export const DeleteShareGroupState: Api<
   },
   encodeRequest: encodeDeleteShareGroupStateRequest,
   decodeResponse: decodeDeleteShareGroupStateResponse,
+  requestWriter: [encodeDeleteShareGroupStateRequest, 0, 0, writeDeleteShareGroupStateRequest],
 };
 
 /** The DeleteShareGroupState API for servers: decodes requests and encodes responses. */
@@ -693,6 +694,7 @@ export const DeleteShareGroupStateServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeDeleteShareGroupStateRequest,
   encodeResponse: encodeDeleteShareGroupStateResponse,
+  responseWriter: [encodeDeleteShareGroupStateResponse, 0, 0, writeDeleteShareGroupStateResponse],
 };
 
 const deleteShareGroupStateRequestPartitionDataShape: StructShape = {

@@ -592,6 +592,7 @@ export const DeleteTopics: Api<DeleteTopicsRequestInit, DeleteTopicsResponse> = 
   },
   encodeRequest: encodeDeleteTopicsRequest,
   decodeResponse: decodeDeleteTopicsResponse,
+  requestWriter: [encodeDeleteTopicsRequest, 0, 6, writeDeleteTopicsRequest],
 };
 
 /** The DeleteTopics API for servers: decodes requests and encodes responses. */
@@ -603,6 +604,7 @@ export const DeleteTopicsServer: ServerApi<DeleteTopicsRequest, DeleteTopicsResp
   flexibleFrom: 4,
   decodeRequest: decodeDeleteTopicsRequest,
   encodeResponse: encodeDeleteTopicsResponse,
+  responseWriter: [encodeDeleteTopicsResponse, 0, 6, writeDeleteTopicsResponse],
 };
 
 const deleteTopicsRequestDeleteTopicStateShape: StructShape = {

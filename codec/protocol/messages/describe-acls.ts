@@ -734,6 +734,7 @@ export const DescribeAcls: Api<DescribeAclsRequestInit, DescribeAclsResponse> = 
   },
   encodeRequest: encodeDescribeAclsRequest,
   decodeResponse: decodeDescribeAclsResponse,
+  requestWriter: [encodeDescribeAclsRequest, 0, 3, writeDescribeAclsRequest],
 };
 
 /** The DescribeAcls API for servers: decodes requests and encodes responses. */
@@ -745,6 +746,7 @@ export const DescribeAclsServer: ServerApi<DescribeAclsRequest, DescribeAclsResp
   flexibleFrom: 2,
   decodeRequest: decodeDescribeAclsRequest,
   encodeResponse: encodeDescribeAclsResponse,
+  responseWriter: [encodeDescribeAclsResponse, 0, 3, writeDescribeAclsResponse],
 };
 
 /** Describes DescribeAclsRequest for `formatJson` and `parseJson`. */

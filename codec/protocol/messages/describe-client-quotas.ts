@@ -803,6 +803,7 @@ export const DescribeClientQuotas: Api<
   },
   encodeRequest: encodeDescribeClientQuotasRequest,
   decodeResponse: decodeDescribeClientQuotasResponse,
+  requestWriter: [encodeDescribeClientQuotasRequest, 0, 1, writeDescribeClientQuotasRequest],
 };
 
 /** The DescribeClientQuotas API for servers: decodes requests and encodes responses. */
@@ -817,6 +818,7 @@ export const DescribeClientQuotasServer: ServerApi<
   flexibleFrom: 1,
   decodeRequest: decodeDescribeClientQuotasRequest,
   encodeResponse: encodeDescribeClientQuotasResponse,
+  responseWriter: [encodeDescribeClientQuotasResponse, 0, 1, writeDescribeClientQuotasResponse],
 };
 
 const describeClientQuotasRequestComponentDataShape: StructShape = {

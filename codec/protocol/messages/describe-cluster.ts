@@ -680,6 +680,7 @@ export const DescribeCluster: Api<DescribeClusterRequestInit, DescribeClusterRes
   },
   encodeRequest: encodeDescribeClusterRequest,
   decodeResponse: decodeDescribeClusterResponse,
+  requestWriter: [encodeDescribeClusterRequest, 0, 2, writeDescribeClusterRequest],
 };
 
 /** The DescribeCluster API for servers: decodes requests and encodes responses. */
@@ -694,6 +695,7 @@ export const DescribeClusterServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeDescribeClusterRequest,
   encodeResponse: encodeDescribeClusterResponse,
+  responseWriter: [encodeDescribeClusterResponse, 0, 2, writeDescribeClusterResponse],
 };
 
 /** Describes DescribeClusterRequest for `formatJson` and `parseJson`. */

@@ -994,6 +994,7 @@ export const DescribeConfigs: Api<DescribeConfigsRequestInit, DescribeConfigsRes
   },
   encodeRequest: encodeDescribeConfigsRequest,
   decodeResponse: decodeDescribeConfigsResponse,
+  requestWriter: [encodeDescribeConfigsRequest, 0, 4, writeDescribeConfigsRequest],
 };
 
 /** The DescribeConfigs API for servers: decodes requests and encodes responses. */
@@ -1008,6 +1009,7 @@ export const DescribeConfigsServer: ServerApi<
   flexibleFrom: 4,
   decodeRequest: decodeDescribeConfigsRequest,
   encodeResponse: encodeDescribeConfigsResponse,
+  responseWriter: [encodeDescribeConfigsResponse, 0, 4, writeDescribeConfigsResponse],
 };
 
 const describeConfigsRequestResourceShape: StructShape = {

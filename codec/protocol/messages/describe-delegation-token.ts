@@ -818,6 +818,7 @@ export const DescribeDelegationToken: Api<
   },
   encodeRequest: encodeDescribeDelegationTokenRequest,
   decodeResponse: decodeDescribeDelegationTokenResponse,
+  requestWriter: [encodeDescribeDelegationTokenRequest, 0, 3, writeDescribeDelegationTokenRequest],
 };
 
 /** The DescribeDelegationToken API for servers: decodes requests and encodes responses. */
@@ -832,6 +833,12 @@ export const DescribeDelegationTokenServer: ServerApi<
   flexibleFrom: 2,
   decodeRequest: decodeDescribeDelegationTokenRequest,
   encodeResponse: encodeDescribeDelegationTokenResponse,
+  responseWriter: [
+    encodeDescribeDelegationTokenResponse,
+    0,
+    3,
+    writeDescribeDelegationTokenResponse,
+  ],
 };
 
 const describeDelegationTokenRequestOwnerShape: StructShape = {

@@ -752,6 +752,7 @@ export const DescribeGroups: Api<DescribeGroupsRequestInit, DescribeGroupsRespon
   },
   encodeRequest: encodeDescribeGroupsRequest,
   decodeResponse: decodeDescribeGroupsResponse,
+  requestWriter: [encodeDescribeGroupsRequest, 0, 6, writeDescribeGroupsRequest],
 };
 
 /** The DescribeGroups API for servers: decodes requests and encodes responses. */
@@ -763,6 +764,7 @@ export const DescribeGroupsServer: ServerApi<DescribeGroupsRequest, DescribeGrou
   flexibleFrom: 5,
   decodeRequest: decodeDescribeGroupsRequest,
   encodeResponse: encodeDescribeGroupsResponse,
+  responseWriter: [encodeDescribeGroupsResponse, 0, 6, writeDescribeGroupsResponse],
 };
 
 /** Describes DescribeGroupsRequest for `formatJson` and `parseJson`. */

@@ -848,6 +848,7 @@ export const DescribeLogDirs: Api<DescribeLogDirsRequestInit, DescribeLogDirsRes
   },
   encodeRequest: encodeDescribeLogDirsRequest,
   decodeResponse: decodeDescribeLogDirsResponse,
+  requestWriter: [encodeDescribeLogDirsRequest, 0, 5, writeDescribeLogDirsRequest],
 };
 
 /** The DescribeLogDirs API for servers: decodes requests and encodes responses. */
@@ -862,6 +863,7 @@ export const DescribeLogDirsServer: ServerApi<
   flexibleFrom: 2,
   decodeRequest: decodeDescribeLogDirsRequest,
   encodeResponse: encodeDescribeLogDirsResponse,
+  responseWriter: [encodeDescribeLogDirsResponse, 0, 5, writeDescribeLogDirsResponse],
 };
 
 const describeLogDirsRequestDescribableLogDirTopicShape: StructShape = {

@@ -787,6 +787,7 @@ export const DescribeProducers: Api<DescribeProducersRequestInit, DescribeProduc
   },
   encodeRequest: encodeDescribeProducersRequest,
   decodeResponse: decodeDescribeProducersResponse,
+  requestWriter: [encodeDescribeProducersRequest, 0, 0, writeDescribeProducersRequest],
 };
 
 /** The DescribeProducers API for servers: decodes requests and encodes responses. */
@@ -801,6 +802,7 @@ export const DescribeProducersServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeDescribeProducersRequest,
   encodeResponse: encodeDescribeProducersResponse,
+  responseWriter: [encodeDescribeProducersResponse, 0, 0, writeDescribeProducersResponse],
 };
 
 const describeProducersRequestTopicRequestShape: StructShape = {

@@ -1132,6 +1132,7 @@ export const DescribeQuorum: Api<DescribeQuorumRequestInit, DescribeQuorumRespon
   },
   encodeRequest: encodeDescribeQuorumRequest,
   decodeResponse: decodeDescribeQuorumResponse,
+  requestWriter: [encodeDescribeQuorumRequest, 0, 2, writeDescribeQuorumRequest],
 };
 
 /** The DescribeQuorum API for servers: decodes requests and encodes responses. */
@@ -1143,6 +1144,7 @@ export const DescribeQuorumServer: ServerApi<DescribeQuorumRequest, DescribeQuor
   flexibleFrom: 0,
   decodeRequest: decodeDescribeQuorumRequest,
   encodeResponse: encodeDescribeQuorumResponse,
+  responseWriter: [encodeDescribeQuorumResponse, 0, 2, writeDescribeQuorumResponse],
 };
 
 const describeQuorumRequestPartitionDataShape: StructShape = {

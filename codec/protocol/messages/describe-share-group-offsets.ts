@@ -933,6 +933,12 @@ export const DescribeShareGroupOffsets: Api<
   },
   encodeRequest: encodeDescribeShareGroupOffsetsRequest,
   decodeResponse: decodeDescribeShareGroupOffsetsResponse,
+  requestWriter: [
+    encodeDescribeShareGroupOffsetsRequest,
+    0,
+    1,
+    writeDescribeShareGroupOffsetsRequest,
+  ],
 };
 
 /** The DescribeShareGroupOffsets API for servers: decodes requests and encodes responses. */
@@ -947,6 +953,12 @@ export const DescribeShareGroupOffsetsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeDescribeShareGroupOffsetsRequest,
   encodeResponse: encodeDescribeShareGroupOffsetsResponse,
+  responseWriter: [
+    encodeDescribeShareGroupOffsetsResponse,
+    0,
+    1,
+    writeDescribeShareGroupOffsetsResponse,
+  ],
 };
 
 const describeShareGroupOffsetsRequestTopicShape: StructShape = {

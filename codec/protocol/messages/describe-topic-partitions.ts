@@ -1033,6 +1033,7 @@ export const DescribeTopicPartitions: Api<
   },
   encodeRequest: encodeDescribeTopicPartitionsRequest,
   decodeResponse: decodeDescribeTopicPartitionsResponse,
+  requestWriter: [encodeDescribeTopicPartitionsRequest, 0, 0, writeDescribeTopicPartitionsRequest],
 };
 
 /** The DescribeTopicPartitions API for servers: decodes requests and encodes responses. */
@@ -1047,6 +1048,12 @@ export const DescribeTopicPartitionsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeDescribeTopicPartitionsRequest,
   encodeResponse: encodeDescribeTopicPartitionsResponse,
+  responseWriter: [
+    encodeDescribeTopicPartitionsResponse,
+    0,
+    0,
+    writeDescribeTopicPartitionsResponse,
+  ],
 };
 
 const describeTopicPartitionsRequestTopicRequestShape: StructShape = {

@@ -633,6 +633,7 @@ export const DescribeTransactions: Api<
   },
   encodeRequest: encodeDescribeTransactionsRequest,
   decodeResponse: decodeDescribeTransactionsResponse,
+  requestWriter: [encodeDescribeTransactionsRequest, 0, 0, writeDescribeTransactionsRequest],
 };
 
 /** The DescribeTransactions API for servers: decodes requests and encodes responses. */
@@ -647,6 +648,7 @@ export const DescribeTransactionsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeDescribeTransactionsRequest,
   encodeResponse: encodeDescribeTransactionsResponse,
+  responseWriter: [encodeDescribeTransactionsResponse, 0, 0, writeDescribeTransactionsResponse],
 };
 
 /** Describes DescribeTransactionsRequest for `formatJson` and `parseJson`. */

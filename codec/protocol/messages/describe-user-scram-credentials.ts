@@ -647,6 +647,12 @@ export const DescribeUserScramCredentials: Api<
   },
   encodeRequest: encodeDescribeUserScramCredentialsRequest,
   decodeResponse: decodeDescribeUserScramCredentialsResponse,
+  requestWriter: [
+    encodeDescribeUserScramCredentialsRequest,
+    0,
+    0,
+    writeDescribeUserScramCredentialsRequest,
+  ],
 };
 
 /**
@@ -663,6 +669,12 @@ export const DescribeUserScramCredentialsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeDescribeUserScramCredentialsRequest,
   encodeResponse: encodeDescribeUserScramCredentialsResponse,
+  responseWriter: [
+    encodeDescribeUserScramCredentialsResponse,
+    0,
+    0,
+    writeDescribeUserScramCredentialsResponse,
+  ],
 };
 
 const describeUserScramCredentialsRequestUserNameShape: StructShape = {

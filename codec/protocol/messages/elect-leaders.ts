@@ -668,6 +668,7 @@ export const ElectLeaders: Api<ElectLeadersRequestInit, ElectLeadersResponse> = 
   },
   encodeRequest: encodeElectLeadersRequest,
   decodeResponse: decodeElectLeadersResponse,
+  requestWriter: [encodeElectLeadersRequest, 0, 2, writeElectLeadersRequest],
 };
 
 /** The ElectLeaders API for servers: decodes requests and encodes responses. */
@@ -679,6 +680,7 @@ export const ElectLeadersServer: ServerApi<ElectLeadersRequest, ElectLeadersResp
   flexibleFrom: 2,
   decodeRequest: decodeElectLeadersRequest,
   encodeResponse: encodeElectLeadersResponse,
+  responseWriter: [encodeElectLeadersResponse, 0, 2, writeElectLeadersResponse],
 };
 
 const electLeadersRequestTopicPartitionsShape: StructShape = {

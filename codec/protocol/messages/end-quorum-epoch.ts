@@ -1187,6 +1187,7 @@ export const EndQuorumEpoch: Api<EndQuorumEpochRequestInit, EndQuorumEpochRespon
   },
   encodeRequest: encodeEndQuorumEpochRequest,
   decodeResponse: decodeEndQuorumEpochResponse,
+  requestWriter: [encodeEndQuorumEpochRequest, 0, 1, writeEndQuorumEpochRequest],
 };
 
 /** The EndQuorumEpoch API for servers: decodes requests and encodes responses. */
@@ -1198,6 +1199,7 @@ export const EndQuorumEpochServer: ServerApi<EndQuorumEpochRequest, EndQuorumEpo
   flexibleFrom: 1,
   decodeRequest: decodeEndQuorumEpochRequest,
   encodeResponse: encodeEndQuorumEpochResponse,
+  responseWriter: [encodeEndQuorumEpochResponse, 0, 1, writeEndQuorumEpochResponse],
 };
 
 const endQuorumEpochRequestReplicaInfoShape: StructShape = {

@@ -401,6 +401,7 @@ export const EndTxn: Api<EndTxnRequestInit, EndTxnResponse> = {
   },
   encodeRequest: encodeEndTxnRequest,
   decodeResponse: decodeEndTxnResponse,
+  requestWriter: [encodeEndTxnRequest, 0, 5, writeEndTxnRequest],
 };
 
 /** The EndTxn API for servers: decodes requests and encodes responses. */
@@ -412,6 +413,7 @@ export const EndTxnServer: ServerApi<EndTxnRequest, EndTxnResponseInit> = {
   flexibleFrom: 3,
   decodeRequest: decodeEndTxnRequest,
   encodeResponse: encodeEndTxnResponse,
+  responseWriter: [encodeEndTxnResponse, 0, 5, writeEndTxnResponse],
 };
 
 /** Describes EndTxnRequest for `formatJson` and `parseJson`. */

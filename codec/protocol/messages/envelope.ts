@@ -315,6 +315,7 @@ export const Envelope: Api<EnvelopeRequestInit, EnvelopeResponse> = {
   },
   encodeRequest: encodeEnvelopeRequest,
   decodeResponse: decodeEnvelopeResponse,
+  requestWriter: [encodeEnvelopeRequest, 0, 0, writeEnvelopeRequest],
 };
 
 /** The Envelope API for servers: decodes requests and encodes responses. */
@@ -326,6 +327,7 @@ export const EnvelopeServer: ServerApi<EnvelopeRequest, EnvelopeResponseInit> = 
   flexibleFrom: 0,
   decodeRequest: decodeEnvelopeRequest,
   encodeResponse: encodeEnvelopeResponse,
+  responseWriter: [encodeEnvelopeResponse, 0, 0, writeEnvelopeResponse],
 };
 
 /** Describes EnvelopeRequest for `formatJson` and `parseJson`. */

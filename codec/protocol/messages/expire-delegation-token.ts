@@ -379,6 +379,7 @@ export const ExpireDelegationToken: Api<
   },
   encodeRequest: encodeExpireDelegationTokenRequest,
   decodeResponse: decodeExpireDelegationTokenResponse,
+  requestWriter: [encodeExpireDelegationTokenRequest, 0, 2, writeExpireDelegationTokenRequest],
 };
 
 /** The ExpireDelegationToken API for servers: decodes requests and encodes responses. */
@@ -393,6 +394,7 @@ export const ExpireDelegationTokenServer: ServerApi<
   flexibleFrom: 2,
   decodeRequest: decodeExpireDelegationTokenRequest,
   encodeResponse: encodeExpireDelegationTokenResponse,
+  responseWriter: [encodeExpireDelegationTokenResponse, 0, 2, writeExpireDelegationTokenResponse],
 };
 
 /** Describes ExpireDelegationTokenRequest for `formatJson` and `parseJson`. */

@@ -1354,6 +1354,7 @@ export const FetchSnapshot: Api<FetchSnapshotRequestInit, FetchSnapshotResponse>
   },
   encodeRequest: encodeFetchSnapshotRequest,
   decodeResponse: decodeFetchSnapshotResponse,
+  requestWriter: [encodeFetchSnapshotRequest, 0, 1, writeFetchSnapshotRequest],
 };
 
 /** The FetchSnapshot API for servers: decodes requests and encodes responses. */
@@ -1365,6 +1366,7 @@ export const FetchSnapshotServer: ServerApi<FetchSnapshotRequest, FetchSnapshotR
   flexibleFrom: 0,
   decodeRequest: decodeFetchSnapshotRequest,
   encodeResponse: encodeFetchSnapshotResponse,
+  responseWriter: [encodeFetchSnapshotResponse, 0, 1, writeFetchSnapshotResponse],
 };
 
 const fetchSnapshotRequestSnapshotIdShape: StructShape = {

@@ -2188,6 +2188,7 @@ export const Fetch: Api<FetchRequestInit, FetchResponse> = {
   },
   encodeRequest: encodeFetchRequest,
   decodeResponse: decodeFetchResponse,
+  requestWriter: [encodeFetchRequest, 0, 18, writeFetchRequest],
 };
 
 /** The Fetch API for servers: decodes requests and encodes responses. */
@@ -2199,6 +2200,7 @@ export const FetchServer: ServerApi<FetchRequest, FetchResponseInit> = {
   flexibleFrom: 12,
   decodeRequest: decodeFetchRequest,
   encodeResponse: encodeFetchResponse,
+  responseWriter: [encodeFetchResponse, 0, 18, writeFetchResponse],
 };
 
 const fetchRequestReplicaStateShape: StructShape = {

@@ -668,6 +668,7 @@ export const FindCoordinator: Api<FindCoordinatorRequestInit, FindCoordinatorRes
   },
   encodeRequest: encodeFindCoordinatorRequest,
   decodeResponse: decodeFindCoordinatorResponse,
+  requestWriter: [encodeFindCoordinatorRequest, 0, 6, writeFindCoordinatorRequest],
 };
 
 /** The FindCoordinator API for servers: decodes requests and encodes responses. */
@@ -682,6 +683,7 @@ export const FindCoordinatorServer: ServerApi<
   flexibleFrom: 3,
   decodeRequest: decodeFindCoordinatorRequest,
   encodeResponse: encodeFindCoordinatorResponse,
+  responseWriter: [encodeFindCoordinatorResponse, 0, 6, writeFindCoordinatorResponse],
 };
 
 /** Describes FindCoordinatorRequest for `formatJson` and `parseJson`. */

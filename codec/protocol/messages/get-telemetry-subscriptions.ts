@@ -495,6 +495,12 @@ export const GetTelemetrySubscriptions: Api<
   },
   encodeRequest: encodeGetTelemetrySubscriptionsRequest,
   decodeResponse: decodeGetTelemetrySubscriptionsResponse,
+  requestWriter: [
+    encodeGetTelemetrySubscriptionsRequest,
+    0,
+    0,
+    writeGetTelemetrySubscriptionsRequest,
+  ],
 };
 
 /** The GetTelemetrySubscriptions API for servers: decodes requests and encodes responses. */
@@ -509,6 +515,12 @@ export const GetTelemetrySubscriptionsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeGetTelemetrySubscriptionsRequest,
   encodeResponse: encodeGetTelemetrySubscriptionsResponse,
+  responseWriter: [
+    encodeGetTelemetrySubscriptionsResponse,
+    0,
+    0,
+    writeGetTelemetrySubscriptionsResponse,
+  ],
 };
 
 /** Describes GetTelemetrySubscriptionsRequest for `formatJson` and `parseJson`. */

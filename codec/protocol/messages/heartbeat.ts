@@ -346,6 +346,7 @@ export const Heartbeat: Api<HeartbeatRequestInit, HeartbeatResponse> = {
   },
   encodeRequest: encodeHeartbeatRequest,
   decodeResponse: decodeHeartbeatResponse,
+  requestWriter: [encodeHeartbeatRequest, 0, 4, writeHeartbeatRequest],
 };
 
 /** The Heartbeat API for servers: decodes requests and encodes responses. */
@@ -357,6 +358,7 @@ export const HeartbeatServer: ServerApi<HeartbeatRequest, HeartbeatResponseInit>
   flexibleFrom: 4,
   decodeRequest: decodeHeartbeatRequest,
   encodeResponse: encodeHeartbeatResponse,
+  responseWriter: [encodeHeartbeatResponse, 0, 4, writeHeartbeatResponse],
 };
 
 /** Describes HeartbeatRequest for `formatJson` and `parseJson`. */

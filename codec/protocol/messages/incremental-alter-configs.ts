@@ -737,6 +737,7 @@ export const IncrementalAlterConfigs: Api<
   },
   encodeRequest: encodeIncrementalAlterConfigsRequest,
   decodeResponse: decodeIncrementalAlterConfigsResponse,
+  requestWriter: [encodeIncrementalAlterConfigsRequest, 0, 1, writeIncrementalAlterConfigsRequest],
 };
 
 /** The IncrementalAlterConfigs API for servers: decodes requests and encodes responses. */
@@ -751,6 +752,12 @@ export const IncrementalAlterConfigsServer: ServerApi<
   flexibleFrom: 1,
   decodeRequest: decodeIncrementalAlterConfigsRequest,
   encodeResponse: encodeIncrementalAlterConfigsResponse,
+  responseWriter: [
+    encodeIncrementalAlterConfigsResponse,
+    0,
+    1,
+    writeIncrementalAlterConfigsResponse,
+  ],
 };
 
 const incrementalAlterConfigsRequestAlterableConfigShape: StructShape = {

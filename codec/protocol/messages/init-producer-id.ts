@@ -531,6 +531,7 @@ export const InitProducerId: Api<InitProducerIdRequestInit, InitProducerIdRespon
   },
   encodeRequest: encodeInitProducerIdRequest,
   decodeResponse: decodeInitProducerIdResponse,
+  requestWriter: [encodeInitProducerIdRequest, 0, 6, writeInitProducerIdRequest],
 };
 
 /** The InitProducerId API for servers: decodes requests and encodes responses. */
@@ -542,6 +543,7 @@ export const InitProducerIdServer: ServerApi<InitProducerIdRequest, InitProducer
   flexibleFrom: 2,
   decodeRequest: decodeInitProducerIdRequest,
   encodeResponse: encodeInitProducerIdResponse,
+  responseWriter: [encodeInitProducerIdResponse, 0, 6, writeInitProducerIdResponse],
 };
 
 /** Describes InitProducerIdRequest for `formatJson` and `parseJson`. */

@@ -725,6 +725,12 @@ export const InitializeShareGroupState: Api<
   },
   encodeRequest: encodeInitializeShareGroupStateRequest,
   decodeResponse: decodeInitializeShareGroupStateResponse,
+  requestWriter: [
+    encodeInitializeShareGroupStateRequest,
+    0,
+    0,
+    writeInitializeShareGroupStateRequest,
+  ],
 };
 
 /** The InitializeShareGroupState API for servers: decodes requests and encodes responses. */
@@ -739,6 +745,12 @@ export const InitializeShareGroupStateServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeInitializeShareGroupStateRequest,
   encodeResponse: encodeInitializeShareGroupStateResponse,
+  responseWriter: [
+    encodeInitializeShareGroupStateResponse,
+    0,
+    0,
+    writeInitializeShareGroupStateResponse,
+  ],
 };
 
 const initializeShareGroupStateRequestPartitionDataShape: StructShape = {

@@ -801,6 +801,7 @@ export const JoinGroup: Api<JoinGroupRequestInit, JoinGroupResponse> = {
   },
   encodeRequest: encodeJoinGroupRequest,
   decodeResponse: decodeJoinGroupResponse,
+  requestWriter: [encodeJoinGroupRequest, 0, 9, writeJoinGroupRequest],
 };
 
 /** The JoinGroup API for servers: decodes requests and encodes responses. */
@@ -812,6 +813,7 @@ export const JoinGroupServer: ServerApi<JoinGroupRequest, JoinGroupResponseInit>
   flexibleFrom: 6,
   decodeRequest: decodeJoinGroupRequest,
   encodeResponse: encodeJoinGroupResponse,
+  responseWriter: [encodeJoinGroupResponse, 0, 9, writeJoinGroupResponse],
 };
 
 const joinGroupRequestProtocolShape: StructShape = {

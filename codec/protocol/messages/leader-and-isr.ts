@@ -1258,6 +1258,7 @@ export const LeaderAndIsr: Api<LeaderAndIsrRequestInit, LeaderAndIsrResponse> = 
   },
   encodeRequest: encodeLeaderAndIsrRequest,
   decodeResponse: decodeLeaderAndIsrResponse,
+  requestWriter: [encodeLeaderAndIsrRequest, 0, 7, writeLeaderAndIsrRequest],
 };
 
 /** The LeaderAndIsr API for servers: decodes requests and encodes responses. */
@@ -1269,6 +1270,7 @@ export const LeaderAndIsrServer: ServerApi<LeaderAndIsrRequest, LeaderAndIsrResp
   flexibleFrom: 4,
   decodeRequest: decodeLeaderAndIsrRequest,
   encodeResponse: encodeLeaderAndIsrResponse,
+  responseWriter: [encodeLeaderAndIsrResponse, 0, 7, writeLeaderAndIsrResponse],
 };
 
 const leaderAndIsrRequestPartitionStateShape: StructShape = {

@@ -582,6 +582,7 @@ export const LeaveGroup: Api<LeaveGroupRequestInit, LeaveGroupResponse> = {
   },
   encodeRequest: encodeLeaveGroupRequest,
   decodeResponse: decodeLeaveGroupResponse,
+  requestWriter: [encodeLeaveGroupRequest, 0, 5, writeLeaveGroupRequest],
 };
 
 /** The LeaveGroup API for servers: decodes requests and encodes responses. */
@@ -593,6 +594,7 @@ export const LeaveGroupServer: ServerApi<LeaveGroupRequest, LeaveGroupResponseIn
   flexibleFrom: 4,
   decodeRequest: decodeLeaveGroupRequest,
   encodeResponse: encodeLeaveGroupResponse,
+  responseWriter: [encodeLeaveGroupResponse, 0, 5, writeLeaveGroupResponse],
 };
 
 const leaveGroupRequestMemberIdentityShape: StructShape = {

@@ -458,6 +458,7 @@ export const ListConfigResources: Api<
   },
   encodeRequest: encodeListConfigResourcesRequest,
   decodeResponse: decodeListConfigResourcesResponse,
+  requestWriter: [encodeListConfigResourcesRequest, 0, 1, writeListConfigResourcesRequest],
 };
 
 /** The ListConfigResources API for servers: decodes requests and encodes responses. */
@@ -472,6 +473,7 @@ export const ListConfigResourcesServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeListConfigResourcesRequest,
   encodeResponse: encodeListConfigResourcesResponse,
+  responseWriter: [encodeListConfigResourcesResponse, 0, 1, writeListConfigResourcesResponse],
 };
 
 /** Describes ListConfigResourcesRequest for `formatJson` and `parseJson`. */

@@ -486,6 +486,7 @@ export const ListGroups: Api<ListGroupsRequestInit, ListGroupsResponse> = {
   },
   encodeRequest: encodeListGroupsRequest,
   decodeResponse: decodeListGroupsResponse,
+  requestWriter: [encodeListGroupsRequest, 0, 5, writeListGroupsRequest],
 };
 
 /** The ListGroups API for servers: decodes requests and encodes responses. */
@@ -497,6 +498,7 @@ export const ListGroupsServer: ServerApi<ListGroupsRequest, ListGroupsResponseIn
   flexibleFrom: 3,
   decodeRequest: decodeListGroupsRequest,
   encodeResponse: encodeListGroupsResponse,
+  responseWriter: [encodeListGroupsResponse, 0, 5, writeListGroupsResponse],
 };
 
 /** Describes ListGroupsRequest for `formatJson` and `parseJson`. */

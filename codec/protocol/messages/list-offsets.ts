@@ -886,6 +886,7 @@ export const ListOffsets: Api<ListOffsetsRequestInit, ListOffsetsResponse> = {
   },
   encodeRequest: encodeListOffsetsRequest,
   decodeResponse: decodeListOffsetsResponse,
+  requestWriter: [encodeListOffsetsRequest, 0, 11, writeListOffsetsRequest],
 };
 
 /** The ListOffsets API for servers: decodes requests and encodes responses. */
@@ -897,6 +898,7 @@ export const ListOffsetsServer: ServerApi<ListOffsetsRequest, ListOffsetsRespons
   flexibleFrom: 6,
   decodeRequest: decodeListOffsetsRequest,
   encodeResponse: encodeListOffsetsResponse,
+  responseWriter: [encodeListOffsetsResponse, 0, 11, writeListOffsetsResponse],
 };
 
 const listOffsetsRequestPartitionShape: StructShape = {

@@ -684,6 +684,12 @@ export const ListPartitionReassignments: Api<
   },
   encodeRequest: encodeListPartitionReassignmentsRequest,
   decodeResponse: decodeListPartitionReassignmentsResponse,
+  requestWriter: [
+    encodeListPartitionReassignmentsRequest,
+    0,
+    0,
+    writeListPartitionReassignmentsRequest,
+  ],
 };
 
 /** The ListPartitionReassignments API for servers: decodes requests and encodes responses. */
@@ -698,6 +704,12 @@ export const ListPartitionReassignmentsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeListPartitionReassignmentsRequest,
   encodeResponse: encodeListPartitionReassignmentsResponse,
+  responseWriter: [
+    encodeListPartitionReassignmentsResponse,
+    0,
+    0,
+    writeListPartitionReassignmentsResponse,
+  ],
 };
 
 const listPartitionReassignmentsRequestTopicsShape: StructShape = {

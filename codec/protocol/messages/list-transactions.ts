@@ -571,6 +571,7 @@ export const ListTransactions: Api<ListTransactionsRequestInit, ListTransactions
   },
   encodeRequest: encodeListTransactionsRequest,
   decodeResponse: decodeListTransactionsResponse,
+  requestWriter: [encodeListTransactionsRequest, 0, 2, writeListTransactionsRequest],
 };
 
 /** The ListTransactions API for servers: decodes requests and encodes responses. */
@@ -585,6 +586,7 @@ export const ListTransactionsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeListTransactionsRequest,
   encodeResponse: encodeListTransactionsResponse,
+  responseWriter: [encodeListTransactionsResponse, 0, 2, writeListTransactionsResponse],
 };
 
 /** Describes ListTransactionsRequest for `formatJson` and `parseJson`. */

@@ -1150,6 +1150,7 @@ export const Metadata: Api<MetadataRequestInit, MetadataResponse> = {
   },
   encodeRequest: encodeMetadataRequest,
   decodeResponse: decodeMetadataResponse,
+  requestWriter: [encodeMetadataRequest, 0, 13, writeMetadataRequest],
 };
 
 /** The Metadata API for servers: decodes requests and encodes responses. */
@@ -1161,6 +1162,7 @@ export const MetadataServer: ServerApi<MetadataRequest, MetadataResponseInit> = 
   flexibleFrom: 9,
   decodeRequest: decodeMetadataRequest,
   encodeResponse: encodeMetadataResponse,
+  responseWriter: [encodeMetadataResponse, 0, 13, writeMetadataResponse],
 };
 
 const metadataRequestTopicShape: StructShape = {

@@ -909,6 +909,7 @@ export const OffsetCommit: Api<OffsetCommitRequestInit, OffsetCommitResponse> = 
   },
   encodeRequest: encodeOffsetCommitRequest,
   decodeResponse: decodeOffsetCommitResponse,
+  requestWriter: [encodeOffsetCommitRequest, 0, 10, writeOffsetCommitRequest],
 };
 
 /** The OffsetCommit API for servers: decodes requests and encodes responses. */
@@ -920,6 +921,7 @@ export const OffsetCommitServer: ServerApi<OffsetCommitRequest, OffsetCommitResp
   flexibleFrom: 8,
   decodeRequest: decodeOffsetCommitRequest,
   encodeResponse: encodeOffsetCommitResponse,
+  responseWriter: [encodeOffsetCommitResponse, 0, 10, writeOffsetCommitResponse],
 };
 
 const offsetCommitRequestPartitionShape: StructShape = {

@@ -620,6 +620,7 @@ export const OffsetDelete: Api<OffsetDeleteRequestInit, OffsetDeleteResponse> = 
   },
   encodeRequest: encodeOffsetDeleteRequest,
   decodeResponse: decodeOffsetDeleteResponse,
+  requestWriter: [encodeOffsetDeleteRequest, 0, 0, writeOffsetDeleteRequest],
 };
 
 /** The OffsetDelete API for servers: decodes requests and encodes responses. */
@@ -631,6 +632,7 @@ export const OffsetDeleteServer: ServerApi<OffsetDeleteRequest, OffsetDeleteResp
   flexibleFrom: null,
   decodeRequest: decodeOffsetDeleteRequest,
   encodeResponse: encodeOffsetDeleteResponse,
+  responseWriter: [encodeOffsetDeleteResponse, 0, 0, writeOffsetDeleteResponse],
 };
 
 const offsetDeleteRequestPartitionShape: StructShape = {

@@ -1387,6 +1387,7 @@ export const OffsetFetch: Api<OffsetFetchRequestInit, OffsetFetchResponse> = {
   },
   encodeRequest: encodeOffsetFetchRequest,
   decodeResponse: decodeOffsetFetchResponse,
+  requestWriter: [encodeOffsetFetchRequest, 0, 10, writeOffsetFetchRequest],
 };
 
 /** The OffsetFetch API for servers: decodes requests and encodes responses. */
@@ -1398,6 +1399,7 @@ export const OffsetFetchServer: ServerApi<OffsetFetchRequest, OffsetFetchRespons
   flexibleFrom: 6,
   decodeRequest: decodeOffsetFetchRequest,
   encodeResponse: encodeOffsetFetchResponse,
+  responseWriter: [encodeOffsetFetchResponse, 0, 10, writeOffsetFetchResponse],
 };
 
 const offsetFetchRequestTopicShape: StructShape = {

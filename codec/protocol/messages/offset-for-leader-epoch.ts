@@ -810,6 +810,7 @@ export const OffsetForLeaderEpoch: Api<
   },
   encodeRequest: encodeOffsetForLeaderEpochRequest,
   decodeResponse: decodeOffsetForLeaderEpochResponse,
+  requestWriter: [encodeOffsetForLeaderEpochRequest, 0, 4, writeOffsetForLeaderEpochRequest],
 };
 
 /** The OffsetForLeaderEpoch API for servers: decodes requests and encodes responses. */
@@ -824,6 +825,7 @@ export const OffsetForLeaderEpochServer: ServerApi<
   flexibleFrom: 4,
   decodeRequest: decodeOffsetForLeaderEpochRequest,
   encodeResponse: encodeOffsetForLeaderEpochResponse,
+  responseWriter: [encodeOffsetForLeaderEpochResponse, 0, 4, writeOffsetForLeaderEpochResponse],
 };
 
 const offsetForLeaderEpochRequestOffsetForLeaderPartitionShape: StructShape = {

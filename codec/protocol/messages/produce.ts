@@ -1300,6 +1300,7 @@ export const Produce: Api<ProduceRequestInit, ProduceResponse> = {
   },
   encodeRequest: encodeProduceRequest,
   decodeResponse: decodeProduceResponse,
+  requestWriter: [encodeProduceRequest, 0, 13, writeProduceRequest],
 };
 
 /** The Produce API for servers: decodes requests and encodes responses. */
@@ -1311,6 +1312,7 @@ export const ProduceServer: ServerApi<ProduceRequest, ProduceResponseInit> = {
   flexibleFrom: 9,
   decodeRequest: decodeProduceRequest,
   encodeResponse: encodeProduceResponse,
+  responseWriter: [encodeProduceResponse, 0, 13, writeProduceResponse],
 };
 
 const produceRequestPartitionProduceDataShape: StructShape = {

@@ -387,6 +387,7 @@ export const PushTelemetry: Api<PushTelemetryRequestInit, PushTelemetryResponse>
   },
   encodeRequest: encodePushTelemetryRequest,
   decodeResponse: decodePushTelemetryResponse,
+  requestWriter: [encodePushTelemetryRequest, 0, 0, writePushTelemetryRequest],
 };
 
 /** The PushTelemetry API for servers: decodes requests and encodes responses. */
@@ -398,6 +399,7 @@ export const PushTelemetryServer: ServerApi<PushTelemetryRequest, PushTelemetryR
   flexibleFrom: 0,
   decodeRequest: decodePushTelemetryRequest,
   encodeResponse: encodePushTelemetryResponse,
+  responseWriter: [encodePushTelemetryResponse, 0, 0, writePushTelemetryResponse],
 };
 
 /** Describes PushTelemetryRequest for `formatJson` and `parseJson`. */

@@ -800,6 +800,12 @@ export const ReadShareGroupStateSummary: Api<
   },
   encodeRequest: encodeReadShareGroupStateSummaryRequest,
   decodeResponse: decodeReadShareGroupStateSummaryResponse,
+  requestWriter: [
+    encodeReadShareGroupStateSummaryRequest,
+    0,
+    1,
+    writeReadShareGroupStateSummaryRequest,
+  ],
 };
 
 /** The ReadShareGroupStateSummary API for servers: decodes requests and encodes responses. */
@@ -814,6 +820,12 @@ export const ReadShareGroupStateSummaryServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeReadShareGroupStateSummaryRequest,
   encodeResponse: encodeReadShareGroupStateSummaryResponse,
+  responseWriter: [
+    encodeReadShareGroupStateSummaryResponse,
+    0,
+    1,
+    writeReadShareGroupStateSummaryResponse,
+  ],
 };
 
 const readShareGroupStateSummaryRequestPartitionDataShape: StructShape = {

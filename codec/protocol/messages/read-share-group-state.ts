@@ -882,6 +882,7 @@ export const ReadShareGroupState: Api<
   },
   encodeRequest: encodeReadShareGroupStateRequest,
   decodeResponse: decodeReadShareGroupStateResponse,
+  requestWriter: [encodeReadShareGroupStateRequest, 0, 0, writeReadShareGroupStateRequest],
 };
 
 /** The ReadShareGroupState API for servers: decodes requests and encodes responses. */
@@ -896,6 +897,7 @@ export const ReadShareGroupStateServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeReadShareGroupStateRequest,
   encodeResponse: encodeReadShareGroupStateResponse,
+  responseWriter: [encodeReadShareGroupStateResponse, 0, 0, writeReadShareGroupStateResponse],
 };
 
 const readShareGroupStateRequestPartitionDataShape: StructShape = {

@@ -369,6 +369,7 @@ export const RemoveRaftVoter: Api<RemoveRaftVoterRequestInit, RemoveRaftVoterRes
   },
   encodeRequest: encodeRemoveRaftVoterRequest,
   decodeResponse: decodeRemoveRaftVoterResponse,
+  requestWriter: [encodeRemoveRaftVoterRequest, 0, 0, writeRemoveRaftVoterRequest],
 };
 
 /** The RemoveRaftVoter API for servers: decodes requests and encodes responses. */
@@ -383,6 +384,7 @@ export const RemoveRaftVoterServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeRemoveRaftVoterRequest,
   encodeResponse: encodeRemoveRaftVoterResponse,
+  responseWriter: [encodeRemoveRaftVoterResponse, 0, 0, writeRemoveRaftVoterResponse],
 };
 
 /** Describes RemoveRaftVoterRequest for `formatJson` and `parseJson`. */

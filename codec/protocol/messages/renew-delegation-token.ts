@@ -379,6 +379,7 @@ export const RenewDelegationToken: Api<
   },
   encodeRequest: encodeRenewDelegationTokenRequest,
   decodeResponse: decodeRenewDelegationTokenResponse,
+  requestWriter: [encodeRenewDelegationTokenRequest, 0, 2, writeRenewDelegationTokenRequest],
 };
 
 /** The RenewDelegationToken API for servers: decodes requests and encodes responses. */
@@ -393,6 +394,7 @@ export const RenewDelegationTokenServer: ServerApi<
   flexibleFrom: 2,
   decodeRequest: decodeRenewDelegationTokenRequest,
   encodeResponse: encodeRenewDelegationTokenResponse,
+  responseWriter: [encodeRenewDelegationTokenResponse, 0, 2, writeRenewDelegationTokenResponse],
 };
 
 /** Describes RenewDelegationTokenRequest for `formatJson` and `parseJson`. */

@@ -73,6 +73,7 @@ export const RequestHeaderCodec: MessageCodec<RequestHeader, RequestHeaderInit> 
   flexibleFrom: 2,
   decode: decodeRequestHeader,
   encode: encodeRequestHeader,
+  write: writeRequestHeader,
 };
 
 /**

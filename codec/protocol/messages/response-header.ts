@@ -69,6 +69,7 @@ export const ResponseHeaderCodec: MessageCodec<ResponseHeader, ResponseHeaderIni
   flexibleFrom: 1,
   decode: decodeResponseHeader,
   encode: encodeResponseHeader,
+  write: writeResponseHeader,
 };
 
 /**

@@ -368,6 +368,7 @@ export const SaslAuthenticate: Api<SaslAuthenticateRequestInit, SaslAuthenticate
   },
   encodeRequest: encodeSaslAuthenticateRequest,
   decodeResponse: decodeSaslAuthenticateResponse,
+  requestWriter: [encodeSaslAuthenticateRequest, 0, 2, writeSaslAuthenticateRequest],
 };
 
 /** The SaslAuthenticate API for servers: decodes requests and encodes responses. */
@@ -382,6 +383,7 @@ export const SaslAuthenticateServer: ServerApi<
   flexibleFrom: 2,
   decodeRequest: decodeSaslAuthenticateRequest,
   encodeResponse: encodeSaslAuthenticateResponse,
+  responseWriter: [encodeSaslAuthenticateResponse, 0, 2, writeSaslAuthenticateResponse],
 };
 
 /** Describes SaslAuthenticateRequest for `formatJson` and `parseJson`. */

@@ -303,6 +303,7 @@ export const SaslHandshake: Api<SaslHandshakeRequestInit, SaslHandshakeResponse>
   },
   encodeRequest: encodeSaslHandshakeRequest,
   decodeResponse: decodeSaslHandshakeResponse,
+  requestWriter: [encodeSaslHandshakeRequest, 0, 1, writeSaslHandshakeRequest],
 };
 
 /** The SaslHandshake API for servers: decodes requests and encodes responses. */
@@ -314,6 +315,7 @@ export const SaslHandshakeServer: ServerApi<SaslHandshakeRequest, SaslHandshakeR
   flexibleFrom: null,
   decodeRequest: decodeSaslHandshakeRequest,
   encodeResponse: encodeSaslHandshakeResponse,
+  responseWriter: [encodeSaslHandshakeResponse, 0, 1, writeSaslHandshakeResponse],
 };
 
 /** Describes SaslHandshakeRequest for `formatJson` and `parseJson`. */

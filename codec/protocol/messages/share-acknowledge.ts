@@ -1204,6 +1204,7 @@ export const ShareAcknowledge: Api<ShareAcknowledgeRequestInit, ShareAcknowledge
   },
   encodeRequest: encodeShareAcknowledgeRequest,
   decodeResponse: decodeShareAcknowledgeResponse,
+  requestWriter: [encodeShareAcknowledgeRequest, 0, 2, writeShareAcknowledgeRequest],
 };
 
 /** The ShareAcknowledge API for servers: decodes requests and encodes responses. */
@@ -1218,6 +1219,7 @@ export const ShareAcknowledgeServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeShareAcknowledgeRequest,
   encodeResponse: encodeShareAcknowledgeResponse,
+  responseWriter: [encodeShareAcknowledgeResponse, 0, 2, writeShareAcknowledgeResponse],
 };
 
 const shareAcknowledgeRequestAcknowledgementBatchShape: StructShape = {

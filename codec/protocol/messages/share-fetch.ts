@@ -1636,6 +1636,7 @@ export const ShareFetch: Api<ShareFetchRequestInit, ShareFetchResponse> = {
   },
   encodeRequest: encodeShareFetchRequest,
   decodeResponse: decodeShareFetchResponse,
+  requestWriter: [encodeShareFetchRequest, 0, 2, writeShareFetchRequest],
 };
 
 /** The ShareFetch API for servers: decodes requests and encodes responses. */
@@ -1647,6 +1648,7 @@ export const ShareFetchServer: ServerApi<ShareFetchRequest, ShareFetchResponseIn
   flexibleFrom: 0,
   decodeRequest: decodeShareFetchRequest,
   encodeResponse: encodeShareFetchResponse,
+  responseWriter: [encodeShareFetchResponse, 0, 2, writeShareFetchResponse],
 };
 
 const shareFetchRequestAcknowledgementBatchShape: StructShape = {

@@ -931,6 +931,7 @@ export const ShareGroupDescribe: Api<ShareGroupDescribeRequestInit, ShareGroupDe
   },
   encodeRequest: encodeShareGroupDescribeRequest,
   decodeResponse: decodeShareGroupDescribeResponse,
+  requestWriter: [encodeShareGroupDescribeRequest, 0, 1, writeShareGroupDescribeRequest],
 };
 
 /** The ShareGroupDescribe API for servers: decodes requests and encodes responses. */
@@ -945,6 +946,7 @@ export const ShareGroupDescribeServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeShareGroupDescribeRequest,
   encodeResponse: encodeShareGroupDescribeResponse,
+  responseWriter: [encodeShareGroupDescribeResponse, 0, 1, writeShareGroupDescribeResponse],
 };
 
 /** Describes ShareGroupDescribeRequest for `formatJson` and `parseJson`. */

@@ -684,6 +684,7 @@ export const ShareGroupHeartbeat: Api<
   },
   encodeRequest: encodeShareGroupHeartbeatRequest,
   decodeResponse: decodeShareGroupHeartbeatResponse,
+  requestWriter: [encodeShareGroupHeartbeatRequest, 0, 1, writeShareGroupHeartbeatRequest],
 };
 
 /** The ShareGroupHeartbeat API for servers: decodes requests and encodes responses. */
@@ -698,6 +699,7 @@ export const ShareGroupHeartbeatServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeShareGroupHeartbeatRequest,
   encodeResponse: encodeShareGroupHeartbeatResponse,
+  responseWriter: [encodeShareGroupHeartbeatResponse, 0, 1, writeShareGroupHeartbeatResponse],
 };
 
 /** Describes ShareGroupHeartbeatRequest for `formatJson` and `parseJson`. */

@@ -944,6 +944,7 @@ export const StopReplica: Api<StopReplicaRequestInit, StopReplicaResponse> = {
   },
   encodeRequest: encodeStopReplicaRequest,
   decodeResponse: decodeStopReplicaResponse,
+  requestWriter: [encodeStopReplicaRequest, 0, 4, writeStopReplicaRequest],
 };
 
 /** The StopReplica API for servers: decodes requests and encodes responses. */
@@ -955,6 +956,7 @@ export const StopReplicaServer: ServerApi<StopReplicaRequest, StopReplicaRespons
   flexibleFrom: 2,
   decodeRequest: decodeStopReplicaRequest,
   encodeResponse: encodeStopReplicaResponse,
+  responseWriter: [encodeStopReplicaResponse, 0, 4, writeStopReplicaResponse],
 };
 
 const stopReplicaRequestPartitionV0Shape: StructShape = {

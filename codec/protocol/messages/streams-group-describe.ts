@@ -2410,6 +2410,7 @@ export const StreamsGroupDescribe: Api<
   },
   encodeRequest: encodeStreamsGroupDescribeRequest,
   decodeResponse: decodeStreamsGroupDescribeResponse,
+  requestWriter: [encodeStreamsGroupDescribeRequest, 0, 1, writeStreamsGroupDescribeRequest],
 };
 
 /** The StreamsGroupDescribe API for servers: decodes requests and encodes responses. */
@@ -2424,6 +2425,7 @@ export const StreamsGroupDescribeServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeStreamsGroupDescribeRequest,
   encodeResponse: encodeStreamsGroupDescribeResponse,
+  responseWriter: [encodeStreamsGroupDescribeResponse, 0, 1, writeStreamsGroupDescribeResponse],
 };
 
 /** Describes StreamsGroupDescribeRequest for `formatJson` and `parseJson`. */

@@ -2423,6 +2423,7 @@ export const StreamsGroupHeartbeat: Api<
   },
   encodeRequest: encodeStreamsGroupHeartbeatRequest,
   decodeResponse: decodeStreamsGroupHeartbeatResponse,
+  requestWriter: [encodeStreamsGroupHeartbeatRequest, 0, 1, writeStreamsGroupHeartbeatRequest],
 };
 
 /** The StreamsGroupHeartbeat API for servers: decodes requests and encodes responses. */
@@ -2437,6 +2438,7 @@ export const StreamsGroupHeartbeatServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeStreamsGroupHeartbeatRequest,
   encodeResponse: encodeStreamsGroupHeartbeatResponse,
+  responseWriter: [encodeStreamsGroupHeartbeatResponse, 0, 1, writeStreamsGroupHeartbeatResponse],
 };
 
 const streamsGroupHeartbeatRequestKeyValueShape: StructShape = {

@@ -982,6 +982,12 @@ export const StreamsGroupTopologyDescriptionUpdate: Api<
   },
   encodeRequest: encodeStreamsGroupTopologyDescriptionUpdateRequest,
   decodeResponse: decodeStreamsGroupTopologyDescriptionUpdateResponse,
+  requestWriter: [
+    encodeStreamsGroupTopologyDescriptionUpdateRequest,
+    0,
+    0,
+    writeStreamsGroupTopologyDescriptionUpdateRequest,
+  ],
 };
 
 /**
@@ -998,6 +1004,12 @@ export const StreamsGroupTopologyDescriptionUpdateServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeStreamsGroupTopologyDescriptionUpdateRequest,
   encodeResponse: encodeStreamsGroupTopologyDescriptionUpdateResponse,
+  responseWriter: [
+    encodeStreamsGroupTopologyDescriptionUpdateResponse,
+    0,
+    0,
+    writeStreamsGroupTopologyDescriptionUpdateResponse,
+  ],
 };
 
 const streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeShape: StructShape = {

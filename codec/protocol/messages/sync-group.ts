@@ -579,6 +579,7 @@ export const SyncGroup: Api<SyncGroupRequestInit, SyncGroupResponse> = {
   },
   encodeRequest: encodeSyncGroupRequest,
   decodeResponse: decodeSyncGroupResponse,
+  requestWriter: [encodeSyncGroupRequest, 0, 5, writeSyncGroupRequest],
 };
 
 /** The SyncGroup API for servers: decodes requests and encodes responses. */
@@ -590,6 +591,7 @@ export const SyncGroupServer: ServerApi<SyncGroupRequest, SyncGroupResponseInit>
   flexibleFrom: 4,
   decodeRequest: decodeSyncGroupRequest,
   encodeResponse: encodeSyncGroupResponse,
+  responseWriter: [encodeSyncGroupResponse, 0, 5, writeSyncGroupResponse],
 };
 
 const syncGroupRequestAssignmentShape: StructShape = {

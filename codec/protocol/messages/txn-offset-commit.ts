@@ -962,6 +962,7 @@ export const TxnOffsetCommit: Api<TxnOffsetCommitRequestInit, TxnOffsetCommitRes
   },
   encodeRequest: encodeTxnOffsetCommitRequest,
   decodeResponse: decodeTxnOffsetCommitResponse,
+  requestWriter: [encodeTxnOffsetCommitRequest, 0, 6, writeTxnOffsetCommitRequest],
 };
 
 /** The TxnOffsetCommit API for servers: decodes requests and encodes responses. */
@@ -976,6 +977,7 @@ export const TxnOffsetCommitServer: ServerApi<
   flexibleFrom: 3,
   decodeRequest: decodeTxnOffsetCommitRequest,
   encodeResponse: encodeTxnOffsetCommitResponse,
+  responseWriter: [encodeTxnOffsetCommitResponse, 0, 6, writeTxnOffsetCommitResponse],
 };
 
 const txnOffsetCommitRequestPartitionShape: StructShape = {

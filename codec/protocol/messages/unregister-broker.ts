@@ -332,6 +332,7 @@ export const UnregisterBroker: Api<UnregisterBrokerRequestInit, UnregisterBroker
   },
   encodeRequest: encodeUnregisterBrokerRequest,
   decodeResponse: decodeUnregisterBrokerResponse,
+  requestWriter: [encodeUnregisterBrokerRequest, 0, 0, writeUnregisterBrokerRequest],
 };
 
 /** The UnregisterBroker API for servers: decodes requests and encodes responses. */
@@ -346,6 +347,7 @@ export const UnregisterBrokerServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeUnregisterBrokerRequest,
   encodeResponse: encodeUnregisterBrokerResponse,
+  responseWriter: [encodeUnregisterBrokerResponse, 0, 0, writeUnregisterBrokerResponse],
 };
 
 /** Describes UnregisterBrokerRequest for `formatJson` and `parseJson`. */

@@ -344,6 +344,7 @@ export const UnregisterController: Api<
   },
   encodeRequest: encodeUnregisterControllerRequest,
   decodeResponse: decodeUnregisterControllerResponse,
+  requestWriter: [encodeUnregisterControllerRequest, 0, 0, writeUnregisterControllerRequest],
 };
 
 /** The UnregisterController API for servers: decodes requests and encodes responses. */
@@ -358,6 +359,7 @@ export const UnregisterControllerServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeUnregisterControllerRequest,
   encodeResponse: encodeUnregisterControllerResponse,
+  responseWriter: [encodeUnregisterControllerResponse, 0, 0, writeUnregisterControllerResponse],
 };
 
 /** Describes UnregisterControllerRequest for `formatJson` and `parseJson`. */

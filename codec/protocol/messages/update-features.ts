@@ -659,6 +659,7 @@ export const UpdateFeatures: Api<UpdateFeaturesRequestInit, UpdateFeaturesRespon
   },
   encodeRequest: encodeUpdateFeaturesRequest,
   decodeResponse: decodeUpdateFeaturesResponse,
+  requestWriter: [encodeUpdateFeaturesRequest, 0, 2, writeUpdateFeaturesRequest],
 };
 
 /** The UpdateFeatures API for servers: decodes requests and encodes responses. */
@@ -670,6 +671,7 @@ export const UpdateFeaturesServer: ServerApi<UpdateFeaturesRequest, UpdateFeatur
   flexibleFrom: 0,
   decodeRequest: decodeUpdateFeaturesRequest,
   encodeResponse: encodeUpdateFeaturesResponse,
+  responseWriter: [encodeUpdateFeaturesResponse, 0, 2, writeUpdateFeaturesResponse],
 };
 
 const updateFeaturesRequestFeatureUpdateKeyShape: StructShape = {

@@ -1159,6 +1159,7 @@ export const UpdateMetadata: Api<UpdateMetadataRequestInit, UpdateMetadataRespon
   },
   encodeRequest: encodeUpdateMetadataRequest,
   decodeResponse: decodeUpdateMetadataResponse,
+  requestWriter: [encodeUpdateMetadataRequest, 0, 8, writeUpdateMetadataRequest],
 };
 
 /** The UpdateMetadata API for servers: decodes requests and encodes responses. */
@@ -1170,6 +1171,7 @@ export const UpdateMetadataServer: ServerApi<UpdateMetadataRequest, UpdateMetada
   flexibleFrom: 6,
   decodeRequest: decodeUpdateMetadataRequest,
   encodeResponse: encodeUpdateMetadataResponse,
+  responseWriter: [encodeUpdateMetadataResponse, 0, 8, writeUpdateMetadataResponse],
 };
 
 const updateMetadataRequestPartitionStateShape: StructShape = {

@@ -773,6 +773,7 @@ export const UpdateRaftVoter: Api<UpdateRaftVoterRequestInit, UpdateRaftVoterRes
   },
   encodeRequest: encodeUpdateRaftVoterRequest,
   decodeResponse: decodeUpdateRaftVoterResponse,
+  requestWriter: [encodeUpdateRaftVoterRequest, 0, 0, writeUpdateRaftVoterRequest],
 };
 
 /** The UpdateRaftVoter API for servers: decodes requests and encodes responses. */
@@ -787,6 +788,7 @@ export const UpdateRaftVoterServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeUpdateRaftVoterRequest,
   encodeResponse: encodeUpdateRaftVoterResponse,
+  responseWriter: [encodeUpdateRaftVoterResponse, 0, 0, writeUpdateRaftVoterResponse],
 };
 
 const updateRaftVoterRequestListenerShape: StructShape = {

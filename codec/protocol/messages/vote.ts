@@ -995,6 +995,7 @@ export const Vote: Api<VoteRequestInit, VoteResponse> = {
   },
   encodeRequest: encodeVoteRequest,
   decodeResponse: decodeVoteResponse,
+  requestWriter: [encodeVoteRequest, 0, 2, writeVoteRequest],
 };
 
 /** The Vote API for servers: decodes requests and encodes responses. */
@@ -1006,6 +1007,7 @@ export const VoteServer: ServerApi<VoteRequest, VoteResponseInit> = {
   flexibleFrom: 0,
   decodeRequest: decodeVoteRequest,
   encodeResponse: encodeVoteResponse,
+  responseWriter: [encodeVoteResponse, 0, 2, writeVoteResponse],
 };
 
 const voteRequestPartitionDataShape: StructShape = {

@@ -931,6 +931,7 @@ export const WriteShareGroupState: Api<
   },
   encodeRequest: encodeWriteShareGroupStateRequest,
   decodeResponse: decodeWriteShareGroupStateResponse,
+  requestWriter: [encodeWriteShareGroupStateRequest, 0, 1, writeWriteShareGroupStateRequest],
 };
 
 /** The WriteShareGroupState API for servers: decodes requests and encodes responses. */
@@ -945,6 +946,7 @@ export const WriteShareGroupStateServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeWriteShareGroupStateRequest,
   encodeResponse: encodeWriteShareGroupStateResponse,
+  responseWriter: [encodeWriteShareGroupStateResponse, 0, 1, writeWriteShareGroupStateResponse],
 };
 
 const writeShareGroupStateRequestStateBatchShape: StructShape = {

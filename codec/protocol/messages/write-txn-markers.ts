@@ -876,6 +876,7 @@ export const WriteTxnMarkers: Api<WriteTxnMarkersRequestInit, WriteTxnMarkersRes
   },
   encodeRequest: encodeWriteTxnMarkersRequest,
   decodeResponse: decodeWriteTxnMarkersResponse,
+  requestWriter: [encodeWriteTxnMarkersRequest, 0, 2, writeWriteTxnMarkersRequest],
 };
 
 /** The WriteTxnMarkers API for servers: decodes requests and encodes responses. */
@@ -890,6 +891,7 @@ export const WriteTxnMarkersServer: ServerApi<
   flexibleFrom: 1,
   decodeRequest: decodeWriteTxnMarkersRequest,
   encodeResponse: encodeWriteTxnMarkersResponse,
+  responseWriter: [encodeWriteTxnMarkersResponse, 0, 2, writeWriteTxnMarkersResponse],
 };
 
 const writeTxnMarkersRequestWritableTxnMarkerTopicShape: StructShape = {

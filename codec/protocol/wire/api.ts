@@ -1,5 +1,6 @@
 import type { SecretField } from "../catalog/secrets.ts";
 import type { DecodeOptions } from "./reader.ts";
+import type { Writer } from "./writer.ts";
 
 /**
  * The client side of a Kafka API: it encodes requests and decodes responses.
@@ -38,9 +39,23 @@ export interface Api<Req, Res> {
   readonly requestFields?: FieldNames | undefined;
   /** Encodes a request body, without size prefix or header, into a new array. */
   encodeRequest(message: Req, version: number): Uint8Array;
+  /** @internal */
+  readonly requestWriter?: BodyWriter;
   /** Decodes a response body, without size prefix or header. */
   decodeResponse(body: Uint8Array, version: number, options?: DecodeOptions): Res;
 }
+
+/**
+ * A built-in encoder and its parts, with which a body can be written straight into its frame.
+ *
+ * @internal
+ */
+export type BodyWriter = readonly [
+  encode: unknown,
+  minVersion: number,
+  maxVersion: number,
+  write: (w: Writer, message: never, version: number) => void,
+];
 
 /** The names of the fields of a struct, such as `{ topics: [{ name: true }], timeoutMs: true }`. */
 export interface FieldNames {
@@ -70,6 +85,8 @@ export interface ServerApi<Req, Res>
   decodeRequest(body: Uint8Array, version: number, options?: DecodeOptions): Req;
   /** Encodes a response body, without size prefix or header. */
   encodeResponse(message: Res, version: number): Uint8Array;
+  /** @internal */
+  readonly responseWriter?: BodyWriter;
 }
 
 /**
@@ -118,4 +135,6 @@ export interface MessageCodec<T = object, Init = T> {
   decode(body: Uint8Array, version: number, options?: DecodeOptions): T;
   /** Encodes the message into a new array. */
   encode(message: Init, version: number): Uint8Array;
+  /** @internal Writes a header into its frame. Other messages do not have it. */
+  write?(w: Writer, message: Init, version: number): void;
 }

@@ -14,6 +14,7 @@ import { splitRequestFrame } from "../../../codec/protocol/frame/frames.ts";
 import { ApiVersions, ApiVersionsServer } from "kafka-wire/messages/api-versions";
 import { DescribeCluster, DescribeClusterServer } from "kafka-wire/messages/describe-cluster";
 import { Metadata, MetadataServer } from "kafka-wire/messages/metadata";
+import { Produce, ProduceServer } from "kafka-wire/messages/produce";
 import { decodeRequestHeader, encodeRequestHeader } from "kafka-wire/messages/request-header";
 import { decodeResponseHeader, encodeResponseHeader } from "kafka-wire/messages/response-header";
 import { concat } from "../../support/bytes.ts";
@@ -455,6 +456,35 @@ describe("frame encoders", () => {
       expect((error as Error).message.slice(0, start.length)).toBe(start);
     }
   });
+
+  it("use the encoder that a copy of an API has replaced", () => {
+    const header = { correlationId: 7 };
+    const encode = () => Uint8Array.of(0xaa);
+    const client = { ...Metadata, encodeRequest: encode };
+    const server = { ...DescribeClusterServer, encodeResponse: encode };
+    expect(encodeRequestFrame(client, header, { topics: null }, 1))
+      .toEqual(fromHex("0000000b 0003 0001 00000007 ffff aa"));
+    expect(encodeResponseFrame(server, header, cluster, 1))
+      .toEqual(fromHex("00000006 00000007 00 aa"));
+  });
+
+  it("reject a version that a copy of an API claims but its encoder lacks", () => {
+    const api = { ...Metadata, maxVersion: 99 };
+    expect(() => encodeRequestFrame(api, { correlationId: 7 }, { topics: null }, 99))
+      .toThrow("Cannot encode MetadataRequest: expected version 0 to ");
+  });
+
+  for (const size of [1, 5_000, 100_000]) {
+    it(`return a frame with ${size} bytes of records in a buffer of its own`, () => {
+      const records = new Uint8Array(size).fill(7);
+      const topicData = [{ name: "t", partitionData: [{ index: 0, records }] }];
+      const message = { acks: 1, timeoutMs: 1, topicData };
+      const frame = encodeRequestFrame(Produce, { correlationId: 7 }, message, 9);
+      expect(frame.buffer.byteLength).toBe(frame.length);
+      const { body } = decodeRequestFrame(ProduceServer, frame);
+      expect(toHex(body.topicData[0]!.partitionData[0]!.records!)).toBe(toHex(records));
+    });
+  }
 
   it("reject a frame larger than 2^31 - 1 bytes before allocating it", () => {
     const body = { length: 2 ** 31 - 1 } as Uint8Array;
