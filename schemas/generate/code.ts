@@ -68,9 +68,9 @@ const RUNTIME_FUNCTION =
 /** Returns the name of the local variable that holds a field in a generated function. */
 export function localName({ spec, message }: StructModel, field: FieldSpec): string {
   const name = fieldName(field.name);
-  // Writers call functions such as `writeFetchRequestTopic`, and declare `hasRack` and `atPort`.
+  // Writers call functions such as `writeFetchRequestTopic`, and declare `hasRack`.
   const type = /^(?:write|new|isDefault)(.+)/.exec(name)?.[1];
-  const sibling = /^(?:has|at)(.+)/.exec(name)?.[1];
+  const sibling = /^has(.+)/.exec(name)?.[1];
   const isTaken = RESERVED_NAMES.has(name) || RUNTIME_FUNCTION.test(name) ||
     type?.startsWith(message.name) || spec.fields.some((other) => other.name === sibling);
   return isTaken ? `${name}_` : name; // No name in a schema has an underscore.

@@ -118,7 +118,12 @@ function emitListWriter(ctx: Context): void {
 /** Emits code that writes the struct in `m`. */
 function emitFields(ctx: Context): void {
   emitPattern(ctx);
-  for (const run of groupFixedSizeRuns(ctx)) emitRun(ctx, run);
+  const runs = groupFixedSizeRuns(ctx);
+  const firstShared = runs.find((run) => run.length > 1);
+  for (const run of runs) {
+    if (run.length === 1) emitField(ctx, run[0]!);
+    else emitRun(ctx, run, run === firstShared);
+  }
   emitTags(ctx);
 }
 
@@ -127,17 +132,16 @@ function emitPattern({ out, struct, structs, imports }: Context): void {
 }
 
 /**
- * Groups adjacent fixed-size fields that exist in all versions, so that they share one `reserve`
- * call.
+ * Groups adjacent fixed-size fields, so that they share one `reserve` call. Including a field that
+ * some versions lack takes more code, which pays off only in the elements of an array.
  */
-function groupFixedSizeRuns(
-  { struct: { spec, context } }: Context,
-): readonly (readonly FieldSpec[])[] {
+function groupFixedSizeRuns({ struct }: Context): readonly (readonly FieldSpec[])[] {
   const runs: FieldSpec[][] = [];
   let open = false; // Whether the last run can be extended.
-  for (const field of spec.fields) {
+  for (const field of struct.spec.fields) {
+    const isEverWritten = versionsIn(struct.context).some((v) => isMandatory(field, v));
     const fixed = fixedSize(field) !== null &&
-      versionsIn(context).every((v) => isMandatory(field, v));
+      (struct.isElement ? isEverWritten : isAlwaysWritten(struct, field));
     if (fixed && open) runs.at(-1)!.push(field);
     else runs.push([field]);
     open = fixed;
@@ -145,27 +149,32 @@ function groupFixedSizeRuns(
   return runs;
 }
 
-function emitRun(ctx: Context, run: readonly FieldSpec[]): void {
-  if (run.length === 1) {
-    emitField(ctx, run[0]!);
-    return;
-  }
-  const { out, imports } = ctx;
-  const start = `at${run[0]!.name}`;
-  out.add(`const ${start} = w.reserve(${run.reduce((sum, field) => sum + fixedSize(field)!, 0)});`);
-  let offset = 0;
-  for (const field of run) {
-    const put = imports.value(functionName("put", field.type.kind));
-    const p = offset === 0 ? start : `${start} + ${offset}`;
-    out.add(`${put}(w, ${p}, ${formatKey(field)}, ${localName(ctx.struct, field)});`);
-    offset += fixedSize(field)!;
-  }
+function isAlwaysWritten({ context }: StructModel, field: FieldSpec): boolean {
+  return versionsIn(context).every((v) => isMandatory(field, v));
 }
 
-function emitField(ctx: Context, field: FieldSpec): void {
+/** Reserves space for all fields of a run, and gives back what the version has not used. */
+function emitRun(ctx: Context, run: readonly FieldSpec[], isFirst: boolean): void {
+  const { out, struct, imports } = ctx;
+  const size = run.reduce((sum, field) => sum + fixedSize(field)!, 0);
+  const isExact = run.every((field) => isAlwaysWritten(struct, field));
+  out.add(`${isFirst ? "let " : ""}p = w.reserve(${size});`);
+  for (const field of run) {
+    const put = imports.value(functionName("put", field.type.kind));
+    const call = `${put}(w, p, ${formatKey(field)}, ${localName(struct, field)});`;
+    emitField(ctx, field, isExact && field === run.at(-1) ? call : `p = ${call}`);
+  }
+  if (!isExact) out.add("w.position = p;");
+}
+
+/** @param put The statement that stores the field, if its space has been reserved. */
+function emitField(ctx: Context, field: FieldSpec, put?: string): void {
   const { out, struct: { context } } = ctx;
   const mandatory = findRange(context, (v) => isMandatory(field, v));
-  const render = cacheByLayout(field, (v) => formatStatement(ctx, field, v, mandatory));
+  const render = cacheByLayout(field, (v) => {
+    if (isMandatory(field, v)) return put ?? formatWrite(ctx, field, v, mandatory);
+    return requiresDefault(field, v) ? formatRequireDefault(ctx, field) : "";
+  });
   emitCases(out, splitIntoStatements(context, render));
 }
 
@@ -179,9 +188,7 @@ function emitCases(out: Lines, cases: readonly Case[]): void {
   });
 }
 
-function formatStatement(ctx: Context, field: FieldSpec, v: number, mandatory: Versions): string {
-  if (isMandatory(field, v)) return formatWrite(ctx, field, v, mandatory);
-  if (!requiresDefault(field, v)) return "";
+function formatRequireDefault(ctx: Context, field: FieldSpec): string {
   return `${ctx.imports.value("requireDefault")}(w, ${formatKey(field)}, ${
     formatDefaultTest(ctx, field)
   }, "${formatVersions(field.versions)}");`;

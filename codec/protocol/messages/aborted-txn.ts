@@ -165,11 +165,11 @@ function readAbortedTxn(r: Reader): AbortedTxn {
 
 function writeAbortedTxn(w: Writer, m: AbortedTxnInit): void {
   const { producerId, firstOffset, lastOffset, lastStableOffset, unknownTaggedFields } = m;
-  const atProducerId = w.reserve(32);
-  putInt64(w, atProducerId, "producerId", producerId);
-  putInt64(w, atProducerId + 8, "firstOffset", firstOffset);
-  putInt64(w, atProducerId + 16, "lastOffset", lastOffset);
-  putInt64(w, atProducerId + 24, "lastStableOffset", lastStableOffset);
+  let p = w.reserve(32);
+  p = putInt64(w, p, "producerId", producerId);
+  p = putInt64(w, p, "firstOffset", firstOffset);
+  p = putInt64(w, p, "lastOffset", lastOffset);
+  putInt64(w, p, "lastStableOffset", lastStableOffset);
   requireNoTags(w, unknownTaggedFields);
 }
 

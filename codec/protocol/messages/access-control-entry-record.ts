@@ -276,16 +276,16 @@ function writeAccessControlEntryRecord(w: Writer, m: AccessControlEntryRecordIni
     permissionType,
     unknownTaggedFields,
   } = m;
-  const atId = w.reserve(17);
-  putUuid(w, atId, "id", id);
-  putInt8(w, atId + 16, "resourceType", resourceType);
+  let p = w.reserve(17);
+  p = putUuid(w, p, "id", id);
+  putInt8(w, p, "resourceType", resourceType);
   writeString(w, "resourceName", resourceName, COMPACT);
   writeInt8(w, "patternType", patternType);
   writeString(w, "principal", principal, COMPACT);
   writeString(w, "host", host, COMPACT);
-  const atOperation = w.reserve(2);
-  putInt8(w, atOperation, "operation", operation);
-  putInt8(w, atOperation + 1, "permissionType", permissionType);
+  p = w.reserve(2);
+  p = putInt8(w, p, "operation", operation);
+  putInt8(w, p, "permissionType", permissionType);
   writeUnknownTags(w, unknownTaggedFields);
 }
 

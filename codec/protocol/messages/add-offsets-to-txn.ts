@@ -206,9 +206,9 @@ function writeAddOffsetsToTxnRequest(
   const flexible = version >= 3;
   const { transactionalId, producerId, producerEpoch, groupId, unknownTaggedFields } = m;
   writeString(w, "transactionalId", transactionalId, flexible);
-  const atProducerId = w.reserve(10);
-  putInt64(w, atProducerId, "producerId", producerId);
-  putInt16(w, atProducerId + 8, "producerEpoch", producerEpoch);
+  let p = w.reserve(10);
+  p = putInt64(w, p, "producerId", producerId);
+  putInt16(w, p, "producerEpoch", producerEpoch);
   writeString(w, "groupId", groupId, flexible);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else requireNoTags(w, unknownTaggedFields);
@@ -348,9 +348,9 @@ function writeAddOffsetsToTxnResponse(
 ): void {
   const flexible = version >= 3;
   const { throttleTimeMs = 0, errorCode = 0, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.reserve(6);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
+  let p = w.reserve(6);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  putInt16(w, p, "errorCode", errorCode);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else requireNoTags(w, unknownTaggedFields);
 }

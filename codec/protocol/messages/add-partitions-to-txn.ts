@@ -469,10 +469,10 @@ function writeAddPartitionsToTxnRequestTransactionList(
       unknownTaggedFields,
     } = m;
     writeString(w, "transactionalId", transactionalId, COMPACT);
-    const atProducerId = w.reserve(11);
-    putInt64(w, atProducerId, "producerId", producerId);
-    putInt16(w, atProducerId + 8, "producerEpoch", producerEpoch);
-    putBool(w, atProducerId + 10, "verifyOnly", verifyOnly);
+    let p = w.reserve(11);
+    p = putInt64(w, p, "producerId", producerId);
+    p = putInt16(w, p, "producerEpoch", producerEpoch);
+    putBool(w, p, "verifyOnly", verifyOnly);
     writeAddPartitionsToTxnRequestTopicList(
       w,
       topics,
@@ -918,9 +918,9 @@ function writeAddPartitionsToTxnResponsePartitionResultList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, partitionErrorCode, unknownTaggedFields } = m;
-    const atPartitionIndex = w.reserve(6);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt16(w, atPartitionIndex + 4, "partitionErrorCode", partitionErrorCode);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    putInt16(w, p, "partitionErrorCode", partitionErrorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();

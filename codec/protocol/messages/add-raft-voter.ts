@@ -341,10 +341,10 @@ function writeAddRaftVoterRequest(w: Writer, m: AddRaftVoterRequestInit, version
     unknownTaggedFields,
   } = m;
   writeNullableString(w, "clusterId", clusterId, COMPACT);
-  const atTimeoutMs = w.reserve(24);
-  putInt32(w, atTimeoutMs, "timeoutMs", timeoutMs);
-  putInt32(w, atTimeoutMs + 4, "voterId", voterId);
-  putUuid(w, atTimeoutMs + 8, "voterDirectoryId", voterDirectoryId);
+  let p = w.reserve(24);
+  p = putInt32(w, p, "timeoutMs", timeoutMs);
+  p = putInt32(w, p, "voterId", voterId);
+  putUuid(w, p, "voterDirectoryId", voterDirectoryId);
   writeAddRaftVoterRequestListenerList(
     w,
     listeners,
@@ -494,9 +494,9 @@ function readAddRaftVoterResponse(r: Reader): AddRaftVoterResponse {
 
 function writeAddRaftVoterResponse(w: Writer, m: AddRaftVoterResponseInit): void {
   const { throttleTimeMs = 0, errorCode = 0, errorMessage = "", unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.reserve(6);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
+  let p = w.reserve(6);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  putInt16(w, p, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   writeUnknownTags(w, unknownTaggedFields);
 }

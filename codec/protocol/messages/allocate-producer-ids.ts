@@ -166,9 +166,9 @@ function readAllocateProducerIdsRequest(r: Reader): AllocateProducerIdsRequest {
 
 function writeAllocateProducerIdsRequest(w: Writer, m: AllocateProducerIdsRequestInit): void {
   const { brokerId, brokerEpoch = MINUS_ONE, unknownTaggedFields } = m;
-  const atBrokerId = w.reserve(12);
-  putInt32(w, atBrokerId, "brokerId", brokerId);
-  putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);
+  let p = w.reserve(12);
+  p = putInt32(w, p, "brokerId", brokerId);
+  putInt64(w, p, "brokerEpoch", brokerEpoch);
   writeUnknownTags(w, unknownTaggedFields);
 }
 
@@ -347,11 +347,11 @@ function writeAllocateProducerIdsResponse(w: Writer, m: AllocateProducerIdsRespo
     producerIdLen,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.reserve(18);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  putInt64(w, atThrottleTimeMs + 6, "producerIdStart", producerIdStart);
-  putInt32(w, atThrottleTimeMs + 14, "producerIdLen", producerIdLen);
+  let p = w.reserve(18);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  p = putInt16(w, p, "errorCode", errorCode);
+  p = putInt64(w, p, "producerIdStart", producerIdStart);
+  putInt32(w, p, "producerIdLen", producerIdLen);
   writeUnknownTags(w, unknownTaggedFields);
 }
 

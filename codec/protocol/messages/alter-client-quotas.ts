@@ -431,9 +431,9 @@ function writeAlterClientQuotasRequestOpDataList(
     w.enterElement(i, m);
     const { key: key_, value, remove = false, unknownTaggedFields } = m;
     writeString(w, "key", key_, flexible);
-    const atValue = w.reserve(9);
-    putFloat64(w, atValue, "value", value);
-    putBool(w, atValue + 8, "remove", remove);
+    let p = w.reserve(9);
+    p = putFloat64(w, p, "value", value);
+    putBool(w, p, "remove", remove);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();

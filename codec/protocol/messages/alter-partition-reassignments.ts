@@ -739,9 +739,9 @@ function writeAlterPartitionReassignmentsResponseReassignablePartitionResponseLi
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, errorCode = 0, errorMessage = "", unknownTaggedFields } = m;
-    const atPartitionIndex = w.reserve(6);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    putInt16(w, p, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();

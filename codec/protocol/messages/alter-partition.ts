@@ -24,6 +24,7 @@ import {
   putInt16,
   putInt32,
   putInt64,
+  putInt8,
   readCount,
   type Reader,
   readInt16,
@@ -42,9 +43,7 @@ import {
   type StructShape,
   type TaggedField,
   writeCount,
-  writeInt32,
   writeInt32s,
-  writeInt8,
   type Writer,
   writeString,
   writeUnknownTags,
@@ -487,9 +486,9 @@ function writeAlterPartitionRequestBrokerStateList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { brokerId, brokerEpoch = MINUS_ONE, unknownTaggedFields } = m;
-    const atBrokerId = w.reserve(12);
-    putInt32(w, atBrokerId, "brokerId", brokerId);
-    putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);
+    let p = w.reserve(12);
+    p = putInt32(w, p, "brokerId", brokerId);
+    putInt64(w, p, "brokerEpoch", brokerEpoch);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -513,9 +512,9 @@ function writeAlterPartitionRequestPartitionDataList(
       partitionEpoch,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.reserve(8);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt32(w, atPartitionIndex + 4, "leaderEpoch", leaderEpoch);
+    let p = w.reserve(8);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    putInt32(w, p, "leaderEpoch", leaderEpoch);
     if (version >= 3) requireDefault(w, "newIsr", isEmptyList(newIsr), "0-2");
     else writeInt32s(w, "newIsr", newIsr, COMPACT);
     if (version >= 3) {
@@ -526,9 +525,11 @@ function writeAlterPartitionRequestPartitionDataList(
       );
     }
     else requireDefault(w, "newIsrWithEpochs", isEmptyList(newIsrWithEpochs), "3+");
-    if (version >= 1) writeInt8(w, "leaderRecoveryState", leaderRecoveryState);
+    p = w.reserve(5);
+    if (version >= 1) p = putInt8(w, p, "leaderRecoveryState", leaderRecoveryState);
     else requireDefault(w, "leaderRecoveryState", leaderRecoveryState === 0, "1+");
-    writeInt32(w, "partitionEpoch", partitionEpoch);
+    p = putInt32(w, p, "partitionEpoch", partitionEpoch);
+    w.position = p;
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -563,9 +564,9 @@ function writeAlterPartitionRequest(
   version: number,
 ): void {
   const { brokerId, brokerEpoch = MINUS_ONE, topics, unknownTaggedFields } = m;
-  const atBrokerId = w.reserve(12);
-  putInt32(w, atBrokerId, "brokerId", brokerId);
-  putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);
+  let p = w.reserve(12);
+  p = putInt32(w, p, "brokerId", brokerId);
+  putInt64(w, p, "brokerEpoch", brokerEpoch);
   writeAlterPartitionRequestTopicDataList(
     w,
     topics,
@@ -967,14 +968,16 @@ function writeAlterPartitionResponsePartitionDataList(
       partitionEpoch,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.reserve(14);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-    putInt32(w, atPartitionIndex + 6, "leaderId", leaderId);
-    putInt32(w, atPartitionIndex + 10, "leaderEpoch", leaderEpoch);
+    let p = w.reserve(14);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    p = putInt16(w, p, "errorCode", errorCode);
+    p = putInt32(w, p, "leaderId", leaderId);
+    putInt32(w, p, "leaderEpoch", leaderEpoch);
     writeInt32s(w, "isr", isr, COMPACT);
-    if (version >= 1) writeInt8(w, "leaderRecoveryState", leaderRecoveryState);
-    writeInt32(w, "partitionEpoch", partitionEpoch);
+    p = w.reserve(5);
+    if (version >= 1) p = putInt8(w, p, "leaderRecoveryState", leaderRecoveryState);
+    p = putInt32(w, p, "partitionEpoch", partitionEpoch);
+    w.position = p;
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -1009,9 +1012,9 @@ function writeAlterPartitionResponse(
   version: number,
 ): void {
   const { throttleTimeMs = 0, errorCode = 0, topics, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.reserve(6);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
+  let p = w.reserve(6);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  putInt16(w, p, "errorCode", errorCode);
   writeAlterPartitionResponseTopicDataList(
     w,
     topics,

@@ -311,9 +311,9 @@ function writeAlterShareGroupOffsetsRequestPartitionList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, startOffset, unknownTaggedFields } = m;
-    const atPartitionIndex = w.reserve(12);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt64(w, atPartitionIndex + 4, "startOffset", startOffset);
+    let p = w.reserve(12);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    putInt64(w, p, "startOffset", startOffset);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -688,9 +688,9 @@ function writeAlterShareGroupOffsetsResponsePartitionList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, errorCode = 0, errorMessage = null, unknownTaggedFields } = m;
-    const atPartitionIndex = w.reserve(6);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    putInt16(w, p, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
@@ -729,9 +729,9 @@ function writeAlterShareGroupOffsetsResponse(
     responses,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.reserve(6);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
+  let p = w.reserve(6);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  putInt16(w, p, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   writeAlterShareGroupOffsetsResponseTopicList(
     w,

@@ -391,9 +391,9 @@ function writeAlterUserScramCredentialsRequestScramCredentialUpsertionList(
     w.enterElement(i, m);
     const { name, mechanism, iterations, salt, saltedPassword, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
-    const atMechanism = w.reserve(5);
-    putInt8(w, atMechanism, "mechanism", mechanism);
-    putInt32(w, atMechanism + 1, "iterations", iterations);
+    let p = w.reserve(5);
+    p = putInt8(w, p, "mechanism", mechanism);
+    putInt32(w, p, "iterations", iterations);
     writeBytes(w, "salt", salt, COMPACT);
     writeBytes(w, "saltedPassword", saltedPassword, COMPACT);
     writeUnknownTags(w, unknownTaggedFields);

@@ -714,10 +714,10 @@ function writeApiVersionsResponseApiVersionList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { apiKey, minVersion, maxVersion, unknownTaggedFields } = m;
-    const atApiKey = w.reserve(6);
-    putInt16(w, atApiKey, "apiKey", apiKey);
-    putInt16(w, atApiKey + 2, "minVersion", minVersion);
-    putInt16(w, atApiKey + 4, "maxVersion", maxVersion);
+    let p = w.reserve(6);
+    p = putInt16(w, p, "apiKey", apiKey);
+    p = putInt16(w, p, "minVersion", minVersion);
+    putInt16(w, p, "maxVersion", maxVersion);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();
@@ -734,9 +734,9 @@ function writeApiVersionsResponseSupportedFeatureKeyList(
     w.enterElement(i, m);
     const { name, minVersion, maxVersion, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
-    const atMinVersion = w.reserve(4);
-    putInt16(w, atMinVersion, "minVersion", minVersion);
-    putInt16(w, atMinVersion + 2, "maxVersion", maxVersion);
+    let p = w.reserve(4);
+    p = putInt16(w, p, "minVersion", minVersion);
+    putInt16(w, p, "maxVersion", maxVersion);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -752,9 +752,9 @@ function writeApiVersionsResponseFinalizedFeatureKeyList(
     w.enterElement(i, m);
     const { name, maxVersionLevel, minVersionLevel, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
-    const atMaxVersionLevel = w.reserve(4);
-    putInt16(w, atMaxVersionLevel, "maxVersionLevel", maxVersionLevel);
-    putInt16(w, atMaxVersionLevel + 2, "minVersionLevel", minVersionLevel);
+    let p = w.reserve(4);
+    p = putInt16(w, p, "maxVersionLevel", maxVersionLevel);
+    putInt16(w, p, "minVersionLevel", minVersionLevel);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }

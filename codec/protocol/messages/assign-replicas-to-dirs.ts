@@ -424,9 +424,9 @@ function writeAssignReplicasToDirsRequestDirectoryDataList(
 
 function writeAssignReplicasToDirsRequest(w: Writer, m: AssignReplicasToDirsRequestInit): void {
   const { brokerId, brokerEpoch = MINUS_ONE, directories, unknownTaggedFields } = m;
-  const atBrokerId = w.reserve(12);
-  putInt32(w, atBrokerId, "brokerId", brokerId);
-  putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);
+  let p = w.reserve(12);
+  p = putInt32(w, p, "brokerId", brokerId);
+  putInt64(w, p, "brokerEpoch", brokerEpoch);
   writeAssignReplicasToDirsRequestDirectoryDataList(
     w,
     directories,
@@ -786,9 +786,9 @@ function writeAssignReplicasToDirsResponsePartitionDataList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, errorCode = 0, unknownTaggedFields } = m;
-    const atPartitionIndex = w.reserve(6);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    putInt16(w, p, "errorCode", errorCode);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -836,9 +836,9 @@ function writeAssignReplicasToDirsResponseDirectoryDataList(
 
 function writeAssignReplicasToDirsResponse(w: Writer, m: AssignReplicasToDirsResponseInit): void {
   const { throttleTimeMs = 0, errorCode = 0, directories, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.reserve(6);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
+  let p = w.reserve(6);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  putInt16(w, p, "errorCode", errorCode);
   writeAssignReplicasToDirsResponseDirectoryDataList(
     w,
     directories,

@@ -23,6 +23,7 @@ import {
   type MessageCodec,
   putInt16,
   putInt32,
+  putUuid,
   readCount,
   type Reader,
   readInt16,
@@ -51,7 +52,6 @@ import {
   writeTagsBefore,
   writeUint16,
   writeUnknownTags,
-  writeUuid,
   ZERO_UUID,
 } from "../wire/mod.ts";
 
@@ -476,11 +476,12 @@ function writeBeginQuorumEpochRequestPartitionDataList(
       leaderEpoch,
       unknownTaggedFields,
     } = m;
-    writeInt32(w, "partitionIndex", partitionIndex);
-    if (version >= 1) writeUuid(w, "voterDirectoryId", voterDirectoryId);
-    const atLeaderId = w.reserve(8);
-    putInt32(w, atLeaderId, "leaderId", leaderId);
-    putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
+    let p = w.reserve(28);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    if (version >= 1) p = putUuid(w, p, "voterDirectoryId", voterDirectoryId);
+    p = putInt32(w, p, "leaderId", leaderId);
+    p = putInt32(w, p, "leaderEpoch", leaderEpoch);
+    w.position = p;
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();
@@ -981,11 +982,11 @@ function writeBeginQuorumEpochResponsePartitionDataList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, errorCode = 0, leaderId, leaderEpoch, unknownTaggedFields } = m;
-    const atPartitionIndex = w.reserve(14);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-    putInt32(w, atPartitionIndex + 6, "leaderId", leaderId);
-    putInt32(w, atPartitionIndex + 10, "leaderEpoch", leaderEpoch);
+    let p = w.reserve(14);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    p = putInt16(w, p, "errorCode", errorCode);
+    p = putInt32(w, p, "leaderId", leaderId);
+    putInt32(w, p, "leaderEpoch", leaderEpoch);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();

@@ -300,12 +300,12 @@ function writeBrokerHeartbeatRequest(
     cordonedLogDirs = null,
     unknownTaggedFields,
   } = m;
-  const atBrokerId = w.reserve(22);
-  putInt32(w, atBrokerId, "brokerId", brokerId);
-  putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);
-  putInt64(w, atBrokerId + 12, "currentMetadataOffset", currentMetadataOffset);
-  putBool(w, atBrokerId + 20, "wantFence", wantFence);
-  putBool(w, atBrokerId + 21, "wantShutDown", wantShutDown);
+  let p = w.reserve(22);
+  p = putInt32(w, p, "brokerId", brokerId);
+  p = putInt64(w, p, "brokerEpoch", brokerEpoch);
+  p = putInt64(w, p, "currentMetadataOffset", currentMetadataOffset);
+  p = putBool(w, p, "wantFence", wantFence);
+  putBool(w, p, "wantShutDown", wantShutDown);
   if (version <= 0) requireDefault(w, "offlineLogDirs", isEmptyList(offlineLogDirs), "1+");
   if (version <= 1) requireDefault(w, "cordonedLogDirs", cordonedLogDirs === null, "2+");
   const hasOfflineLogDirs = version >= 1 && !isEmptyList(offlineLogDirs);
@@ -526,12 +526,12 @@ function writeBrokerHeartbeatResponse(w: Writer, m: BrokerHeartbeatResponseInit)
     shouldShutDown,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.reserve(9);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  putBool(w, atThrottleTimeMs + 6, "isCaughtUp", isCaughtUp);
-  putBool(w, atThrottleTimeMs + 7, "isFenced", isFenced);
-  putBool(w, atThrottleTimeMs + 8, "shouldShutDown", shouldShutDown);
+  let p = w.reserve(9);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  p = putInt16(w, p, "errorCode", errorCode);
+  p = putBool(w, p, "isCaughtUp", isCaughtUp);
+  p = putBool(w, p, "isFenced", isFenced);
+  putBool(w, p, "shouldShutDown", shouldShutDown);
   writeUnknownTags(w, unknownTaggedFields);
 }
 

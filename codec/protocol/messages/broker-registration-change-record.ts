@@ -289,9 +289,9 @@ function writeBrokerRegistrationChangeRecord(
     cordonedLogDirs = null,
     unknownTaggedFields,
   } = m;
-  const atBrokerId = w.reserve(12);
-  putInt32(w, atBrokerId, "brokerId", brokerId);
-  putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);
+  let p = w.reserve(12);
+  p = putInt32(w, p, "brokerId", brokerId);
+  putInt64(w, p, "brokerEpoch", brokerEpoch);
   if (version <= 0) requireDefault(w, "inControlledShutdown", inControlledShutdown === 0, "1+");
   if (version <= 1) requireDefault(w, "logDirs", isEmptyList(logDirs), "2+");
   if (version <= 2) requireDefault(w, "cordonedLogDirs", cordonedLogDirs === null, "3+");

@@ -531,9 +531,9 @@ function writeBrokerRegistrationRequestListenerList(
     const { name, host, port, securityProtocol, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeString(w, "host", host, COMPACT);
-    const atPort = w.reserve(4);
-    putUint16(w, atPort, "port", port);
-    putInt16(w, atPort + 2, "securityProtocol", securityProtocol);
+    let p = w.reserve(4);
+    p = putUint16(w, p, "port", port);
+    putInt16(w, p, "securityProtocol", securityProtocol);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -549,9 +549,9 @@ function writeBrokerRegistrationRequestFeatureList(
     w.enterElement(i, m);
     const { name, minSupportedVersion, maxSupportedVersion, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
-    const atMinSupportedVersion = w.reserve(4);
-    putInt16(w, atMinSupportedVersion, "minSupportedVersion", minSupportedVersion);
-    putInt16(w, atMinSupportedVersion + 2, "maxSupportedVersion", maxSupportedVersion);
+    let p = w.reserve(4);
+    p = putInt16(w, p, "minSupportedVersion", minSupportedVersion);
+    putInt16(w, p, "maxSupportedVersion", maxSupportedVersion);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -756,10 +756,10 @@ function readBrokerRegistrationResponse(r: Reader): BrokerRegistrationResponse {
 
 function writeBrokerRegistrationResponse(w: Writer, m: BrokerRegistrationResponseInit): void {
   const { throttleTimeMs = 0, errorCode = 0, brokerEpoch = MINUS_ONE, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.reserve(14);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  putInt64(w, atThrottleTimeMs + 6, "brokerEpoch", brokerEpoch);
+  let p = w.reserve(14);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  p = putInt16(w, p, "errorCode", errorCode);
+  putInt64(w, p, "brokerEpoch", brokerEpoch);
   writeUnknownTags(w, unknownTaggedFields);
 }
 

@@ -259,9 +259,9 @@ function writeClientQuotaRecord(w: Writer, m: ClientQuotaRecordInit): void {
   const { entity, key: key_, value, remove, unknownTaggedFields } = m;
   writeClientQuotaRecordEntityDataList(w, entity, writeCount(w, "entity", entity, COMPACT));
   writeString(w, "key", key_, COMPACT);
-  const atValue = w.reserve(9);
-  putFloat64(w, atValue, "value", value);
-  putBool(w, atValue + 8, "remove", remove);
+  let p = w.reserve(9);
+  p = putFloat64(w, p, "value", value);
+  putBool(w, p, "remove", remove);
   writeUnknownTags(w, unknownTaggedFields);
 }
 

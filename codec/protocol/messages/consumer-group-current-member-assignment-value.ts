@@ -381,10 +381,10 @@ function writeConsumerGroupCurrentMemberAssignmentValue(
     partitionsPendingRevocation,
     unknownTaggedFields,
   } = m;
-  const atMemberEpoch = w.reserve(9);
-  putInt32(w, atMemberEpoch, "memberEpoch", memberEpoch);
-  putInt32(w, atMemberEpoch + 4, "previousMemberEpoch", previousMemberEpoch);
-  putInt8(w, atMemberEpoch + 8, "state", state);
+  let p = w.reserve(9);
+  p = putInt32(w, p, "memberEpoch", memberEpoch);
+  p = putInt32(w, p, "previousMemberEpoch", previousMemberEpoch);
+  putInt8(w, p, "state", state);
   writeConsumerGroupCurrentMemberAssignmentValueTopicPartitionsList(
     w,
     assignedPartitions,

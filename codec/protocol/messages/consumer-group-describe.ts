@@ -970,9 +970,9 @@ function writeConsumerGroupDescribeResponseDescribedGroupList(
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
     writeString(w, "groupId", groupId, COMPACT);
     writeString(w, "groupState", groupState, COMPACT);
-    const atGroupEpoch = w.reserve(8);
-    putInt32(w, atGroupEpoch, "groupEpoch", groupEpoch);
-    putInt32(w, atGroupEpoch + 4, "assignmentEpoch", assignmentEpoch);
+    let p = w.reserve(8);
+    p = putInt32(w, p, "groupEpoch", groupEpoch);
+    putInt32(w, p, "assignmentEpoch", assignmentEpoch);
     writeString(w, "assignorName", assignorName, COMPACT);
     writeConsumerGroupDescribeResponseMemberList(
       w,

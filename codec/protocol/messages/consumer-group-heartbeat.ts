@@ -854,14 +854,14 @@ function writeConsumerGroupHeartbeatResponse(
     assignment = null,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.reserve(6);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
+  let p = w.reserve(6);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  putInt16(w, p, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   writeNullableString(w, "memberId", memberId, COMPACT);
-  const atMemberEpoch = w.reserve(8);
-  putInt32(w, atMemberEpoch, "memberEpoch", memberEpoch);
-  putInt32(w, atMemberEpoch + 4, "heartbeatIntervalMs", heartbeatIntervalMs);
+  p = w.reserve(8);
+  p = putInt32(w, p, "memberEpoch", memberEpoch);
+  putInt32(w, p, "heartbeatIntervalMs", heartbeatIntervalMs);
   if (writePresence(w, assignment)) {
     writeConsumerGroupHeartbeatResponseAssignment(w, "assignment", assignment);
   }

@@ -197,9 +197,9 @@ function writeConsumerGroupRegularExpressionValue(
     writeCount(w, "topics", topics, COMPACT),
     (w, i, x) => writeString(w, i, x, COMPACT),
   );
-  const atVersion = w.reserve(16);
-  putInt64(w, atVersion, "version", version_);
-  putInt64(w, atVersion + 8, "timestamp", timestamp);
+  let p = w.reserve(16);
+  p = putInt64(w, p, "version", version_);
+  putInt64(w, p, "timestamp", timestamp);
   writeUnknownTags(w, unknownTaggedFields);
 }
 

@@ -418,9 +418,9 @@ function writeControllerRegistrationRequestListenerList(
     const { name, host, port, securityProtocol, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeString(w, "host", host, COMPACT);
-    const atPort = w.reserve(4);
-    putUint16(w, atPort, "port", port);
-    putInt16(w, atPort + 2, "securityProtocol", securityProtocol);
+    let p = w.reserve(4);
+    p = putUint16(w, p, "port", port);
+    putInt16(w, p, "securityProtocol", securityProtocol);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -436,9 +436,9 @@ function writeControllerRegistrationRequestFeatureList(
     w.enterElement(i, m);
     const { name, minSupportedVersion, maxSupportedVersion, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
-    const atMinSupportedVersion = w.reserve(4);
-    putInt16(w, atMinSupportedVersion, "minSupportedVersion", minSupportedVersion);
-    putInt16(w, atMinSupportedVersion + 2, "maxSupportedVersion", maxSupportedVersion);
+    let p = w.reserve(4);
+    p = putInt16(w, p, "minSupportedVersion", minSupportedVersion);
+    putInt16(w, p, "maxSupportedVersion", maxSupportedVersion);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -453,10 +453,10 @@ function writeControllerRegistrationRequest(w: Writer, m: ControllerRegistration
     features,
     unknownTaggedFields,
   } = m;
-  const atControllerId = w.reserve(21);
-  putInt32(w, atControllerId, "controllerId", controllerId);
-  putUuid(w, atControllerId + 4, "incarnationId", incarnationId);
-  putBool(w, atControllerId + 20, "zkMigrationReady", zkMigrationReady);
+  let p = w.reserve(21);
+  p = putInt32(w, p, "controllerId", controllerId);
+  p = putUuid(w, p, "incarnationId", incarnationId);
+  putBool(w, p, "zkMigrationReady", zkMigrationReady);
   writeControllerRegistrationRequestListenerList(
     w,
     listeners,
@@ -623,9 +623,9 @@ function writeControllerRegistrationResponse(
   m: ControllerRegistrationResponseInit,
 ): void {
   const { throttleTimeMs = 0, errorCode = 0, errorMessage = "", unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.reserve(6);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
+  let p = w.reserve(6);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  putInt16(w, p, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -322,9 +322,9 @@ function writeCreateAclsRequestAclCreationList(
     else requireDefault(w, "resourcePatternType", resourcePatternType === 3, "1+");
     writeString(w, "principal", principal, flexible);
     writeString(w, "host", host, flexible);
-    const atOperation = w.reserve(2);
-    putInt8(w, atOperation, "operation", operation);
-    putInt8(w, atOperation + 1, "permissionType", permissionType);
+    let p = w.reserve(2);
+    p = putInt8(w, p, "operation", operation);
+    putInt8(w, p, "permissionType", permissionType);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();

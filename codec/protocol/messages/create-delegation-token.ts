@@ -665,10 +665,10 @@ function writeCreateDelegationTokenResponse(
     writeString(w, "tokenRequesterPrincipalName", tokenRequesterPrincipalName, flexible);
   }
   else requireDefault(w, "tokenRequesterPrincipalName", tokenRequesterPrincipalName === "", "3+");
-  const atIssueTimestampMs = w.reserve(24);
-  putInt64(w, atIssueTimestampMs, "issueTimestampMs", issueTimestampMs);
-  putInt64(w, atIssueTimestampMs + 8, "expiryTimestampMs", expiryTimestampMs);
-  putInt64(w, atIssueTimestampMs + 16, "maxTimestampMs", maxTimestampMs);
+  let p = w.reserve(24);
+  p = putInt64(w, p, "issueTimestampMs", issueTimestampMs);
+  p = putInt64(w, p, "expiryTimestampMs", expiryTimestampMs);
+  putInt64(w, p, "maxTimestampMs", maxTimestampMs);
   writeString(w, "tokenId", tokenId, flexible);
   writeBytes(w, "hmac", hmac, flexible);
   writeInt32(w, "throttleTimeMs", throttleTimeMs);

@@ -388,9 +388,9 @@ function writeCreatePartitionsRequest(
     writeCount(w, "topics", topics, flexible),
     version,
   );
-  const atTimeoutMs = w.reserve(5);
-  putInt32(w, atTimeoutMs, "timeoutMs", timeoutMs);
-  putBool(w, atTimeoutMs + 4, "validateOnly", validateOnly);
+  let p = w.reserve(5);
+  p = putInt32(w, p, "timeoutMs", timeoutMs);
+  putBool(w, p, "validateOnly", validateOnly);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else requireNoTags(w, unknownTaggedFields);
 }

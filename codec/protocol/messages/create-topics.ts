@@ -25,6 +25,7 @@ import {
   putInt16,
   putInt32,
   putInt8,
+  putUuid,
   readBool,
   readCount,
   type Reader,
@@ -58,7 +59,6 @@ import {
   writeTagCount,
   writeTagsBefore,
   writeUnknownTags,
-  writeUuid,
   ZERO_UUID,
 } from "../wire/mod.ts";
 
@@ -514,9 +514,9 @@ function writeCreateTopicsRequestCreatableTopicList(
       unknownTaggedFields,
     } = m;
     writeString(w, "name", name, flexible);
-    const atNumPartitions = w.reserve(6);
-    putInt32(w, atNumPartitions, "numPartitions", numPartitions);
-    putInt16(w, atNumPartitions + 4, "replicationFactor", replicationFactor);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "numPartitions", numPartitions);
+    putInt16(w, p, "replicationFactor", replicationFactor);
     writeCreateTopicsRequestCreatableReplicaAssignmentList(
       w,
       assignments,
@@ -988,10 +988,10 @@ function writeCreateTopicsResponseCreatableTopicConfigsList(
     const { name, value, readOnly, configSource = -1, isSensitive, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeNullableString(w, "value", value, COMPACT);
-    const atReadOnly = w.reserve(3);
-    putBool(w, atReadOnly, "readOnly", readOnly);
-    putInt8(w, atReadOnly + 1, "configSource", configSource);
-    putBool(w, atReadOnly + 2, "isSensitive", isSensitive);
+    let p = w.reserve(3);
+    p = putBool(w, p, "readOnly", readOnly);
+    p = putInt8(w, p, "configSource", configSource);
+    putBool(w, p, "isSensitive", isSensitive);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -1019,11 +1019,15 @@ function writeCreateTopicsResponseCreatableTopicResultList(
       unknownTaggedFields,
     } = m;
     writeString(w, "name", name, flexible);
-    if (version >= 7) writeUuid(w, "topicId", topicId);
-    writeInt16(w, "errorCode", errorCode);
+    let p = w.reserve(18);
+    if (version >= 7) p = putUuid(w, p, "topicId", topicId);
+    p = putInt16(w, p, "errorCode", errorCode);
+    w.position = p;
     if (version >= 1) writeNullableString(w, "errorMessage", errorMessage, flexible);
-    if (version >= 5) writeInt32(w, "numPartitions", numPartitions);
-    if (version >= 5) writeInt16(w, "replicationFactor", replicationFactor);
+    p = w.reserve(6);
+    if (version >= 5) p = putInt32(w, p, "numPartitions", numPartitions);
+    if (version >= 5) p = putInt16(w, p, "replicationFactor", replicationFactor);
+    w.position = p;
     if (version >= 5) {
       writeCreateTopicsResponseCreatableTopicConfigsList(
         w,

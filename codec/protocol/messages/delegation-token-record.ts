@@ -263,10 +263,10 @@ function writeDelegationTokenRecord(w: Writer, m: DelegationTokenRecordInit): vo
     writeCount(w, "renewers", renewers, COMPACT),
     (w, i, x) => writeString(w, i, x, COMPACT),
   );
-  const atIssueTimestamp = w.reserve(24);
-  putInt64(w, atIssueTimestamp, "issueTimestamp", issueTimestamp);
-  putInt64(w, atIssueTimestamp + 8, "maxTimestamp", maxTimestamp);
-  putInt64(w, atIssueTimestamp + 16, "expirationTimestamp", expirationTimestamp);
+  let p = w.reserve(24);
+  p = putInt64(w, p, "issueTimestamp", issueTimestamp);
+  p = putInt64(w, p, "maxTimestamp", maxTimestamp);
+  putInt64(w, p, "expirationTimestamp", expirationTimestamp);
   writeString(w, "tokenId", tokenId, COMPACT);
   writeUnknownTags(w, unknownTaggedFields);
 }

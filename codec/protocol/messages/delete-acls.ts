@@ -319,9 +319,9 @@ function writeDeleteAclsRequestFilterList(
     else requireDefault(w, "patternTypeFilter", patternTypeFilter === 3, "1+");
     writeNullableString(w, "principalFilter", principalFilter, flexible);
     writeNullableString(w, "hostFilter", hostFilter, flexible);
-    const atOperation = w.reserve(2);
-    putInt8(w, atOperation, "operation", operation);
-    putInt8(w, atOperation + 1, "permissionType", permissionType);
+    let p = w.reserve(2);
+    p = putInt8(w, p, "operation", operation);
+    putInt8(w, p, "permissionType", permissionType);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();
@@ -758,9 +758,9 @@ function writeDeleteAclsResponseMatchingAclList(
     else requireDefault(w, "patternType", patternType === 3, "1+");
     writeString(w, "principal", principal, flexible);
     writeString(w, "host", host, flexible);
-    const atOperation = w.reserve(2);
-    putInt8(w, atOperation, "operation", operation);
-    putInt8(w, atOperation + 1, "permissionType", permissionType);
+    let p = w.reserve(2);
+    p = putInt8(w, p, "operation", operation);
+    putInt8(w, p, "permissionType", permissionType);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();

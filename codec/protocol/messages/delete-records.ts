@@ -307,9 +307,9 @@ function writeDeleteRecordsRequestPartitionList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, offset, unknownTaggedFields } = m;
-    const atPartitionIndex = w.reserve(12);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt64(w, atPartitionIndex + 4, "offset", offset);
+    let p = w.reserve(12);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    putInt64(w, p, "offset", offset);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();
@@ -642,10 +642,10 @@ function writeDeleteRecordsResponsePartitionResultList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, lowWatermark, errorCode = 0, unknownTaggedFields } = m;
-    const atPartitionIndex = w.reserve(14);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt64(w, atPartitionIndex + 4, "lowWatermark", lowWatermark);
-    putInt16(w, atPartitionIndex + 12, "errorCode", errorCode);
+    let p = w.reserve(14);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    p = putInt64(w, p, "lowWatermark", lowWatermark);
+    putInt16(w, p, "errorCode", errorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();

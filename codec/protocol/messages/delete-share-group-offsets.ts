@@ -526,9 +526,9 @@ function writeDeleteShareGroupOffsetsResponseTopicList(
     w.enterElement(i, m);
     const { topicName, topicId, errorCode = 0, errorMessage = null, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
-    const atTopicId = w.reserve(18);
-    putUuid(w, atTopicId, "topicId", topicId);
-    putInt16(w, atTopicId + 16, "errorCode", errorCode);
+    let p = w.reserve(18);
+    p = putUuid(w, p, "topicId", topicId);
+    putInt16(w, p, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
@@ -546,9 +546,9 @@ function writeDeleteShareGroupOffsetsResponse(
     responses,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.reserve(6);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
+  let p = w.reserve(6);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  putInt16(w, p, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   writeDeleteShareGroupOffsetsResponseTopicList(
     w,

@@ -606,9 +606,9 @@ function writeDeleteShareGroupStateResponsePartitionResultList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partition, errorCode = 0, errorMessage = null, unknownTaggedFields } = m;
-    const atPartition = w.reserve(6);
-    putInt32(w, atPartition, "partition", partition);
-    putInt16(w, atPartition + 4, "errorCode", errorCode);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "partition", partition);
+    putInt16(w, p, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();

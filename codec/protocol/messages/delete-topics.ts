@@ -21,6 +21,8 @@ import {
   type InvalidText,
   isEmptyList,
   type MessageCodec,
+  putInt16,
+  putUuid,
   readCount,
   type Reader,
   readInt16,
@@ -39,7 +41,6 @@ import {
   type StructShape,
   type TaggedField,
   writeCount,
-  writeInt16,
   writeInt32,
   writeList,
   writeNullableString,
@@ -538,8 +539,10 @@ function writeDeleteTopicsResponseDeletableTopicResultList(
     } = m;
     if (version >= 6) writeNullableString(w, "name", name, flexible);
     else writeString(w, "name", name, flexible);
-    if (version >= 6) writeUuid(w, "topicId", topicId);
-    writeInt16(w, "errorCode", errorCode);
+    let p = w.reserve(18);
+    if (version >= 6) p = putUuid(w, p, "topicId", topicId);
+    p = putInt16(w, p, "errorCode", errorCode);
+    w.position = p;
     if (version >= 5) writeNullableString(w, "errorMessage", errorMessage, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);

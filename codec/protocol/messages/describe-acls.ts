@@ -266,9 +266,9 @@ function writeDescribeAclsRequest(w: Writer, m: DescribeAclsRequestInit, version
   else requireDefault(w, "patternTypeFilter", patternTypeFilter === 3, "1+");
   writeNullableString(w, "principalFilter", principalFilter, flexible);
   writeNullableString(w, "hostFilter", hostFilter, flexible);
-  const atOperation = w.reserve(2);
-  putInt8(w, atOperation, "operation", operation);
-  putInt8(w, atOperation + 1, "permissionType", permissionType);
+  let p = w.reserve(2);
+  p = putInt8(w, p, "operation", operation);
+  putInt8(w, p, "permissionType", permissionType);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else requireNoTags(w, unknownTaggedFields);
 }
@@ -645,9 +645,9 @@ function writeDescribeAclsResponseAclDescriptionList(
     const { principal, host, operation, permissionType, unknownTaggedFields } = m;
     writeString(w, "principal", principal, flexible);
     writeString(w, "host", host, flexible);
-    const atOperation = w.reserve(2);
-    putInt8(w, atOperation, "operation", operation);
-    putInt8(w, atOperation + 1, "permissionType", permissionType);
+    let p = w.reserve(2);
+    p = putInt8(w, p, "operation", operation);
+    putInt8(w, p, "permissionType", permissionType);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();
@@ -690,9 +690,9 @@ function writeDescribeAclsResponse(w: Writer, m: DescribeAclsResponseInit, versi
     resources,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.reserve(6);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
+  let p = w.reserve(6);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  putInt16(w, p, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, flexible);
   writeDescribeAclsResponseResourceList(
     w,

@@ -757,9 +757,9 @@ function writeDescribeClientQuotasResponse(
 ): void {
   const flexible = version >= 1;
   const { throttleTimeMs = 0, errorCode = 0, errorMessage = "", entries, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.reserve(6);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
+  let p = w.reserve(6);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  putInt16(w, p, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, flexible);
   writeDescribeClientQuotasResponseEntryDataList(
     w,

@@ -635,9 +635,9 @@ function writeDescribeClusterResponse(
     clusterAuthorizedOperations = -2147483648,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.reserve(6);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
+  let p = w.reserve(6);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  putInt16(w, p, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   if (version >= 1) writeInt8(w, "endpointType", endpointType);
   else requireDefault(w, "endpointType", endpointType === 1, "1+");

@@ -19,6 +19,8 @@ import {
   type InvalidText,
   type MessageCodec,
   orNull,
+  putBool,
+  putInt8,
   readBool,
   readCount,
   type Reader,
@@ -890,11 +892,13 @@ function writeDescribeConfigsResponseResourceResultList(
     } = m;
     writeString(w, "name", name, flexible);
     writeNullableString(w, "value", value, flexible);
-    writeBool(w, "readOnly", readOnly);
+    let p = w.reserve(4);
+    p = putBool(w, p, "readOnly", readOnly);
     if (version >= 1) requireDefault(w, "isDefault", isDefault === false, "0");
-    else writeBool(w, "isDefault", isDefault);
-    if (version >= 1) writeInt8(w, "configSource", configSource);
-    writeBool(w, "isSensitive", isSensitive);
+    else p = putBool(w, p, "isDefault", isDefault);
+    if (version >= 1) p = putInt8(w, p, "configSource", configSource);
+    p = putBool(w, p, "isSensitive", isSensitive);
+    w.position = p;
     if (version >= 1) {
       writeDescribeConfigsResponseSynonymList(
         w,

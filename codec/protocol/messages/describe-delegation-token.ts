@@ -750,10 +750,10 @@ function writeDescribeDelegationTokenResponseDescribedDelegationTokenList(
       writeString(w, "tokenRequesterPrincipalName", tokenRequesterPrincipalName, flexible);
     }
     else requireDefault(w, "tokenRequesterPrincipalName", tokenRequesterPrincipalName === "", "3+");
-    const atIssueTimestamp = w.reserve(24);
-    putInt64(w, atIssueTimestamp, "issueTimestamp", issueTimestamp);
-    putInt64(w, atIssueTimestamp + 8, "expiryTimestamp", expiryTimestamp);
-    putInt64(w, atIssueTimestamp + 16, "maxTimestamp", maxTimestamp);
+    let p = w.reserve(24);
+    p = putInt64(w, p, "issueTimestamp", issueTimestamp);
+    p = putInt64(w, p, "expiryTimestamp", expiryTimestamp);
+    putInt64(w, p, "maxTimestamp", maxTimestamp);
     writeString(w, "tokenId", tokenId, flexible);
     writeBytes(w, "hmac", hmac, flexible);
     writeDescribeDelegationTokenResponseDescribedDelegationTokenRenewerList(

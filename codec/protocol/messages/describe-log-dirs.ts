@@ -39,12 +39,10 @@ import {
   type Shape,
   type StructShape,
   type TaggedField,
-  writeBool,
   writeCount,
   writeInt16,
   writeInt32,
   writeInt32s,
-  writeInt64,
   writeNullableCount,
   type Writer,
   writeString,
@@ -730,11 +728,11 @@ function writeDescribeLogDirsResponsePartitionList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, partitionSize, offsetLag, isFutureKey, unknownTaggedFields } = m;
-    const atPartitionIndex = w.reserve(21);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt64(w, atPartitionIndex + 4, "partitionSize", partitionSize);
-    putInt64(w, atPartitionIndex + 12, "offsetLag", offsetLag);
-    putBool(w, atPartitionIndex + 20, "isFutureKey", isFutureKey);
+    let p = w.reserve(21);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    p = putInt64(w, p, "partitionSize", partitionSize);
+    p = putInt64(w, p, "offsetLag", offsetLag);
+    putBool(w, p, "isFutureKey", isFutureKey);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();
@@ -792,9 +790,11 @@ function writeDescribeLogDirsResponseResultList(
       writeCount(w, "topics", topics, flexible),
       version,
     );
-    if (version >= 4) writeInt64(w, "totalBytes", totalBytes);
-    if (version >= 4) writeInt64(w, "usableBytes", usableBytes);
-    if (version >= 5) writeBool(w, "isCordoned", isCordoned);
+    let p = w.reserve(17);
+    if (version >= 4) p = putInt64(w, p, "totalBytes", totalBytes);
+    if (version >= 4) p = putInt64(w, p, "usableBytes", usableBytes);
+    if (version >= 5) p = putBool(w, p, "isCordoned", isCordoned);
+    w.position = p;
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();

@@ -688,13 +688,13 @@ function writeDescribeProducersResponseProducerStateList(
       currentTxnStartOffset = MINUS_ONE,
       unknownTaggedFields,
     } = m;
-    const atProducerId = w.reserve(36);
-    putInt64(w, atProducerId, "producerId", producerId);
-    putInt32(w, atProducerId + 8, "producerEpoch", producerEpoch);
-    putInt32(w, atProducerId + 12, "lastSequence", lastSequence);
-    putInt64(w, atProducerId + 16, "lastTimestamp", lastTimestamp);
-    putInt32(w, atProducerId + 24, "coordinatorEpoch", coordinatorEpoch);
-    putInt64(w, atProducerId + 28, "currentTxnStartOffset", currentTxnStartOffset);
+    let p = w.reserve(36);
+    p = putInt64(w, p, "producerId", producerId);
+    p = putInt32(w, p, "producerEpoch", producerEpoch);
+    p = putInt32(w, p, "lastSequence", lastSequence);
+    p = putInt64(w, p, "lastTimestamp", lastTimestamp);
+    p = putInt32(w, p, "coordinatorEpoch", coordinatorEpoch);
+    putInt64(w, p, "currentTxnStartOffset", currentTxnStartOffset);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -715,9 +715,9 @@ function writeDescribeProducersResponsePartitionResponseList(
       activeProducers,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.reserve(6);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    putInt16(w, p, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
     writeDescribeProducersResponseProducerStateList(
       w,

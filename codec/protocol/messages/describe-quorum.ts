@@ -24,6 +24,7 @@ import {
   putInt16,
   putInt32,
   putInt64,
+  putUuid,
   readCount,
   type Reader,
   readInt16,
@@ -44,13 +45,11 @@ import {
   writeCount,
   writeInt16,
   writeInt32,
-  writeInt64,
   writeNullableString,
   type Writer,
   writeString,
   writeUint16,
   writeUnknownTags,
-  writeUuid,
   ZERO_UUID,
 } from "../wire/mod.ts";
 
@@ -967,12 +966,14 @@ function writeDescribeQuorumResponseReplicaStateList(
       lastCaughtUpTimestamp = MINUS_ONE,
       unknownTaggedFields,
     } = m;
-    writeInt32(w, "replicaId", replicaId);
-    if (version >= 2) writeUuid(w, "replicaDirectoryId", replicaDirectoryId);
+    let p = w.reserve(44);
+    p = putInt32(w, p, "replicaId", replicaId);
+    if (version >= 2) p = putUuid(w, p, "replicaDirectoryId", replicaDirectoryId);
     else requireDefault(w, "replicaDirectoryId", replicaDirectoryId === ZERO_UUID, "2+");
-    writeInt64(w, "logEndOffset", logEndOffset);
-    if (version >= 1) writeInt64(w, "lastFetchTimestamp", lastFetchTimestamp);
-    if (version >= 1) writeInt64(w, "lastCaughtUpTimestamp", lastCaughtUpTimestamp);
+    p = putInt64(w, p, "logEndOffset", logEndOffset);
+    if (version >= 1) p = putInt64(w, p, "lastFetchTimestamp", lastFetchTimestamp);
+    if (version >= 1) p = putInt64(w, p, "lastCaughtUpTimestamp", lastCaughtUpTimestamp);
+    w.position = p;
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -998,14 +999,14 @@ function writeDescribeQuorumResponsePartitionDataList(
       observers,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.reserve(6);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    putInt16(w, p, "errorCode", errorCode);
     if (version >= 2) writeNullableString(w, "errorMessage", errorMessage, COMPACT);
-    const atLeaderId = w.reserve(16);
-    putInt32(w, atLeaderId, "leaderId", leaderId);
-    putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
-    putInt64(w, atLeaderId + 8, "highWatermark", highWatermark);
+    p = w.reserve(16);
+    p = putInt32(w, p, "leaderId", leaderId);
+    p = putInt32(w, p, "leaderEpoch", leaderEpoch);
+    putInt64(w, p, "highWatermark", highWatermark);
     writeDescribeQuorumResponseReplicaStateList(
       w,
       currentVoters,

@@ -20,6 +20,7 @@ import {
   type MessageCodec,
   MINUS_ONE,
   orNull,
+  putInt16,
   putInt32,
   putInt64,
   readCount,
@@ -43,7 +44,6 @@ import {
   writeInt16,
   writeInt32,
   writeInt32s,
-  writeInt64,
   writeNullableCount,
   writeNullableString,
   type Writer,
@@ -824,12 +824,13 @@ function writeDescribeShareGroupOffsetsResponsePartitionList(
       errorMessage = null,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.reserve(16);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt64(w, atPartitionIndex + 4, "startOffset", startOffset);
-    putInt32(w, atPartitionIndex + 12, "leaderEpoch", leaderEpoch);
-    if (version >= 1) writeInt64(w, "lag", lag);
-    writeInt16(w, "errorCode", errorCode);
+    let p = w.reserve(26);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    p = putInt64(w, p, "startOffset", startOffset);
+    p = putInt32(w, p, "leaderEpoch", leaderEpoch);
+    if (version >= 1) p = putInt64(w, p, "lag", lag);
+    p = putInt16(w, p, "errorCode", errorCode);
+    w.position = p;
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();

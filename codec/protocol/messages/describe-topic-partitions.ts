@@ -910,11 +910,11 @@ function writeDescribeTopicPartitionsResponsePartitionList(
       offlineReplicas,
       unknownTaggedFields,
     } = m;
-    const atErrorCode = w.reserve(14);
-    putInt16(w, atErrorCode, "errorCode", errorCode);
-    putInt32(w, atErrorCode + 2, "partitionIndex", partitionIndex);
-    putInt32(w, atErrorCode + 6, "leaderId", leaderId);
-    putInt32(w, atErrorCode + 10, "leaderEpoch", leaderEpoch);
+    let p = w.reserve(14);
+    p = putInt16(w, p, "errorCode", errorCode);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    p = putInt32(w, p, "leaderId", leaderId);
+    putInt32(w, p, "leaderEpoch", leaderEpoch);
     writeInt32s(w, "replicaNodes", replicaNodes, COMPACT);
     writeInt32s(w, "isrNodes", isrNodes, COMPACT);
     writeList(
@@ -954,9 +954,9 @@ function writeDescribeTopicPartitionsResponseTopicList(
     } = m;
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "name", name, COMPACT);
-    const atTopicId = w.reserve(17);
-    putUuid(w, atTopicId, "topicId", topicId);
-    putBool(w, atTopicId + 16, "isInternal", isInternal);
+    let p = w.reserve(17);
+    p = putUuid(w, p, "topicId", topicId);
+    putBool(w, p, "isInternal", isInternal);
     writeDescribeTopicPartitionsResponsePartitionList(
       w,
       partitions,

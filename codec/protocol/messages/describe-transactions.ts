@@ -579,11 +579,11 @@ function writeDescribeTransactionsResponseTransactionStateList(
     writeInt16(w, "errorCode", errorCode);
     writeString(w, "transactionalId", transactionalId, COMPACT);
     writeString(w, "transactionState", transactionState, COMPACT);
-    const atTransactionTimeoutMs = w.reserve(22);
-    putInt32(w, atTransactionTimeoutMs, "transactionTimeoutMs", transactionTimeoutMs);
-    putInt64(w, atTransactionTimeoutMs + 4, "transactionStartTimeMs", transactionStartTimeMs);
-    putInt64(w, atTransactionTimeoutMs + 12, "producerId", producerId);
-    putInt16(w, atTransactionTimeoutMs + 20, "producerEpoch", producerEpoch);
+    let p = w.reserve(22);
+    p = putInt32(w, p, "transactionTimeoutMs", transactionTimeoutMs);
+    p = putInt64(w, p, "transactionStartTimeMs", transactionStartTimeMs);
+    p = putInt64(w, p, "producerId", producerId);
+    putInt16(w, p, "producerEpoch", producerEpoch);
     writeDescribeTransactionsResponseTopicDataList(
       w,
       topics,

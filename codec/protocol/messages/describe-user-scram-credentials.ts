@@ -571,9 +571,9 @@ function writeDescribeUserScramCredentialsResponseCredentialInfoList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { mechanism, iterations, unknownTaggedFields } = m;
-    const atMechanism = w.reserve(5);
-    putInt8(w, atMechanism, "mechanism", mechanism);
-    putInt32(w, atMechanism + 1, "iterations", iterations);
+    let p = w.reserve(5);
+    p = putInt8(w, p, "mechanism", mechanism);
+    putInt32(w, p, "iterations", iterations);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -606,9 +606,9 @@ function writeDescribeUserScramCredentialsResponse(
   m: DescribeUserScramCredentialsResponseInit,
 ): void {
   const { throttleTimeMs = 0, errorCode = 0, errorMessage = "", results, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.reserve(6);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
+  let p = w.reserve(6);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  putInt16(w, p, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   writeDescribeUserScramCredentialsResponseResultList(
     w,

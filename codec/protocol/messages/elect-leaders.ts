@@ -588,9 +588,9 @@ function writeElectLeadersResponsePartitionResultList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionId, errorCode = 0, errorMessage = "", unknownTaggedFields } = m;
-    const atPartitionId = w.reserve(6);
-    putInt32(w, atPartitionId, "partitionId", partitionId);
-    putInt16(w, atPartitionId + 4, "errorCode", errorCode);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "partitionId", partitionId);
+    putInt16(w, p, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);

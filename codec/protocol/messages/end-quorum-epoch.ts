@@ -539,9 +539,9 @@ function writeEndQuorumEpochRequestReplicaInfoList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { candidateId, candidateDirectoryId, unknownTaggedFields } = m;
-    const atCandidateId = w.reserve(20);
-    putInt32(w, atCandidateId, "candidateId", candidateId);
-    putUuid(w, atCandidateId + 4, "candidateDirectoryId", candidateDirectoryId);
+    let p = w.reserve(20);
+    p = putInt32(w, p, "candidateId", candidateId);
+    putUuid(w, p, "candidateDirectoryId", candidateDirectoryId);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -565,10 +565,10 @@ function writeEndQuorumEpochRequestPartitionDataList(
       preferredCandidates = EMPTY,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.reserve(12);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt32(w, atPartitionIndex + 4, "leaderId", leaderId);
-    putInt32(w, atPartitionIndex + 8, "leaderEpoch", leaderEpoch);
+    let p = w.reserve(12);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    p = putInt32(w, p, "leaderId", leaderId);
+    putInt32(w, p, "leaderEpoch", leaderEpoch);
     if (version <= 0) writeInt32s(w, "preferredSuccessors", preferredSuccessors, flexible);
     if (version >= 1) {
       writeEndQuorumEpochRequestReplicaInfoList(
@@ -1061,11 +1061,11 @@ function writeEndQuorumEpochResponsePartitionDataList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, errorCode = 0, leaderId, leaderEpoch, unknownTaggedFields } = m;
-    const atPartitionIndex = w.reserve(14);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-    putInt32(w, atPartitionIndex + 6, "leaderId", leaderId);
-    putInt32(w, atPartitionIndex + 10, "leaderEpoch", leaderEpoch);
+    let p = w.reserve(14);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    p = putInt16(w, p, "errorCode", errorCode);
+    p = putInt32(w, p, "leaderId", leaderId);
+    putInt32(w, p, "leaderEpoch", leaderEpoch);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();

@@ -194,10 +194,10 @@ function writeEndTxnRequest(w: Writer, m: EndTxnRequestInit, version: number): v
   const flexible = version >= 3;
   const { transactionalId, producerId, producerEpoch, committed, unknownTaggedFields } = m;
   writeString(w, "transactionalId", transactionalId, flexible);
-  const atProducerId = w.reserve(11);
-  putInt64(w, atProducerId, "producerId", producerId);
-  putInt16(w, atProducerId + 8, "producerEpoch", producerEpoch);
-  putBool(w, atProducerId + 10, "committed", committed);
+  let p = w.reserve(11);
+  p = putInt64(w, p, "producerId", producerId);
+  p = putInt16(w, p, "producerEpoch", producerEpoch);
+  putBool(w, p, "committed", committed);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else requireNoTags(w, unknownTaggedFields);
 }
@@ -362,9 +362,9 @@ function writeEndTxnResponse(w: Writer, m: EndTxnResponseInit, version: number):
     producerEpoch = -1,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.reserve(6);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
+  let p = w.reserve(6);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  putInt16(w, p, "errorCode", errorCode);
   if (version >= 5) writeInt64(w, "producerId", producerId);
   if (version >= 5) writeInt16(w, "producerEpoch", producerEpoch);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);

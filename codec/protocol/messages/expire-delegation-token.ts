@@ -343,10 +343,10 @@ function writeExpireDelegationTokenResponse(
 ): void {
   const flexible = version >= 2;
   const { errorCode = 0, expiryTimestampMs, throttleTimeMs = 0, unknownTaggedFields } = m;
-  const atErrorCode = w.reserve(14);
-  putInt16(w, atErrorCode, "errorCode", errorCode);
-  putInt64(w, atErrorCode + 2, "expiryTimestampMs", expiryTimestampMs);
-  putInt32(w, atErrorCode + 10, "throttleTimeMs", throttleTimeMs);
+  let p = w.reserve(14);
+  p = putInt16(w, p, "errorCode", errorCode);
+  p = putInt64(w, p, "expiryTimestampMs", expiryTimestampMs);
+  putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else requireNoTags(w, unknownTaggedFields);
 }

@@ -480,9 +480,9 @@ function writeFetchSnapshotRequestSnapshotId(
 ): void {
   w.enterStruct(key, m);
   const { endOffset, epoch, unknownTaggedFields } = m;
-  const atEndOffset = w.reserve(12);
-  putInt64(w, atEndOffset, "endOffset", endOffset);
-  putInt32(w, atEndOffset + 8, "epoch", epoch);
+  let p = w.reserve(12);
+  p = putInt64(w, p, "endOffset", endOffset);
+  putInt32(w, p, "epoch", epoch);
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
@@ -504,9 +504,9 @@ function writeFetchSnapshotRequestPartitionSnapshotList(
       replicaDirectoryId = ZERO_UUID,
       unknownTaggedFields,
     } = m;
-    const atPartition = w.reserve(8);
-    putInt32(w, atPartition, "partition", partition);
-    putInt32(w, atPartition + 4, "currentLeaderEpoch", currentLeaderEpoch);
+    let p = w.reserve(8);
+    p = putInt32(w, p, "partition", partition);
+    putInt32(w, p, "currentLeaderEpoch", currentLeaderEpoch);
     writeFetchSnapshotRequestSnapshotId(w, "snapshotId", snapshotId);
     writeInt64(w, "position", position);
     const hasReplicaDirectoryId = version >= 1 && replicaDirectoryId !== ZERO_UUID;
@@ -552,9 +552,9 @@ function writeFetchSnapshotRequest(w: Writer, m: FetchSnapshotRequestInit, versi
     topics,
     unknownTaggedFields,
   } = m;
-  const atReplicaId = w.reserve(8);
-  putInt32(w, atReplicaId, "replicaId", replicaId);
-  putInt32(w, atReplicaId + 4, "maxBytes", maxBytes);
+  let p = w.reserve(8);
+  p = putInt32(w, p, "replicaId", replicaId);
+  putInt32(w, p, "maxBytes", maxBytes);
   writeFetchSnapshotRequestTopicSnapshotList(
     w,
     topics,
@@ -1170,9 +1170,9 @@ function writeFetchSnapshotResponseSnapshotId(
 ): void {
   w.enterStruct(key, m);
   const { endOffset, epoch, unknownTaggedFields } = m;
-  const atEndOffset = w.reserve(12);
-  putInt64(w, atEndOffset, "endOffset", endOffset);
-  putInt32(w, atEndOffset + 8, "epoch", epoch);
+  let p = w.reserve(12);
+  p = putInt64(w, p, "endOffset", endOffset);
+  putInt32(w, p, "epoch", epoch);
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
@@ -1192,9 +1192,9 @@ function writeFetchSnapshotResponseLeaderIdAndEpoch(
 ): void {
   w.enterStruct(key, m);
   const { leaderId, leaderEpoch, unknownTaggedFields } = m;
-  const atLeaderId = w.reserve(8);
-  putInt32(w, atLeaderId, "leaderId", leaderId);
-  putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
+  let p = w.reserve(8);
+  p = putInt32(w, p, "leaderId", leaderId);
+  putInt32(w, p, "leaderEpoch", leaderEpoch);
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
@@ -1217,13 +1217,13 @@ function writeFetchSnapshotResponsePartitionSnapshotList(
       unalignedRecords,
       unknownTaggedFields,
     } = m;
-    const atIndex = w.reserve(6);
-    putInt32(w, atIndex, "index", index);
-    putInt16(w, atIndex + 4, "errorCode", errorCode);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "index", index);
+    putInt16(w, p, "errorCode", errorCode);
     writeFetchSnapshotResponseSnapshotId(w, "snapshotId", snapshotId);
-    const atSize = w.reserve(16);
-    putInt64(w, atSize, "size", size);
-    putInt64(w, atSize + 8, "position", position);
+    p = w.reserve(16);
+    p = putInt64(w, p, "size", size);
+    putInt64(w, p, "position", position);
     writeRecords(w, "unalignedRecords", unalignedRecords, COMPACT);
     const hasCurrentLeader = !isDefaultFetchSnapshotResponseLeaderIdAndEpoch(currentLeader);
     let unknown = writeTagCount(w, unknownTaggedFields, hasCurrentLeader ? 1 : 0);
@@ -1287,9 +1287,9 @@ function writeFetchSnapshotResponse(
     nodeEndpoints = EMPTY,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.reserve(6);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
+  let p = w.reserve(6);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  putInt16(w, p, "errorCode", errorCode);
   writeFetchSnapshotResponseTopicSnapshotList(w, topics, writeCount(w, "topics", topics, COMPACT));
   if (version <= 0) requireDefault(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "1+");
   const hasNodeEndpoints = version >= 1 && !isEmptyList(nodeEndpoints);

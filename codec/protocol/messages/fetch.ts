@@ -814,9 +814,9 @@ function isDefaultFetchRequestReplicaState(m: FetchRequestReplicaStateInit | nul
 function writeFetchRequestReplicaState(w: Writer, key: Key, m: FetchRequestReplicaStateInit): void {
   w.enterStruct(key, m);
   const { replicaId = -1, replicaEpoch = MINUS_ONE, unknownTaggedFields } = m;
-  const atReplicaId = w.reserve(12);
-  putInt32(w, atReplicaId, "replicaId", replicaId);
-  putInt64(w, atReplicaId + 4, "replicaEpoch", replicaEpoch);
+  let p = w.reserve(12);
+  p = putInt32(w, p, "replicaId", replicaId);
+  putInt64(w, p, "replicaEpoch", replicaEpoch);
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
@@ -842,13 +842,15 @@ function writeFetchRequestPartitionList(
       highWatermark = 9223372036854775807n,
       unknownTaggedFields,
     } = m;
-    writeInt32(w, "partition", partition);
-    if (version >= 9) writeInt32(w, "currentLeaderEpoch", currentLeaderEpoch);
-    writeInt64(w, "fetchOffset", fetchOffset);
-    if (version >= 12) writeInt32(w, "lastFetchedEpoch", lastFetchedEpoch);
+    let p = w.reserve(32);
+    p = putInt32(w, p, "partition", partition);
+    if (version >= 9) p = putInt32(w, p, "currentLeaderEpoch", currentLeaderEpoch);
+    p = putInt64(w, p, "fetchOffset", fetchOffset);
+    if (version >= 12) p = putInt32(w, p, "lastFetchedEpoch", lastFetchedEpoch);
     else requireDefault(w, "lastFetchedEpoch", lastFetchedEpoch === -1, "12+");
-    if (version >= 5) writeInt64(w, "logStartOffset", logStartOffset);
-    writeInt32(w, "partitionMaxBytes", partitionMaxBytes);
+    if (version >= 5) p = putInt64(w, p, "logStartOffset", logStartOffset);
+    p = putInt32(w, p, "partitionMaxBytes", partitionMaxBytes);
+    w.position = p;
     if (flexible) {
       const hasReplicaDirectoryId = version >= 17 && replicaDirectoryId !== ZERO_UUID;
       const hasHighWatermark = version >= 18 && highWatermark !== 9223372036854775807n;
@@ -942,9 +944,9 @@ function writeFetchRequest(w: Writer, m: FetchRequestInit, version: number): voi
   if (version <= 14) {
     requireDefault(w, "replicaState", isDefaultFetchRequestReplicaState(replicaState), "15+");
   }
-  const atMaxWaitMs = w.reserve(8);
-  putInt32(w, atMaxWaitMs, "maxWaitMs", maxWaitMs);
-  putInt32(w, atMaxWaitMs + 4, "minBytes", minBytes);
+  let p = w.reserve(8);
+  p = putInt32(w, p, "maxWaitMs", maxWaitMs);
+  putInt32(w, p, "minBytes", minBytes);
   if (version >= 3) writeInt32(w, "maxBytes", maxBytes);
   if (version >= 4) writeInt8(w, "isolationLevel", isolationLevel);
   if (version >= 7) writeInt32(w, "sessionId", sessionId);
@@ -1858,9 +1860,9 @@ function writeFetchResponseEpochEndOffset(
 ): void {
   w.enterStruct(key, m);
   const { epoch = -1, endOffset = MINUS_ONE, unknownTaggedFields } = m;
-  const atEpoch = w.reserve(12);
-  putInt32(w, atEpoch, "epoch", epoch);
-  putInt64(w, atEpoch + 4, "endOffset", endOffset);
+  let p = w.reserve(12);
+  p = putInt32(w, p, "epoch", epoch);
+  putInt64(w, p, "endOffset", endOffset);
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
@@ -1880,9 +1882,9 @@ function writeFetchResponseLeaderIdAndEpoch(
 ): void {
   w.enterStruct(key, m);
   const { leaderId = -1, leaderEpoch = -1, unknownTaggedFields } = m;
-  const atLeaderId = w.reserve(8);
-  putInt32(w, atLeaderId, "leaderId", leaderId);
-  putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
+  let p = w.reserve(8);
+  p = putInt32(w, p, "leaderId", leaderId);
+  putInt32(w, p, "leaderEpoch", leaderEpoch);
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
@@ -1896,9 +1898,9 @@ function isDefaultFetchResponseSnapshotId(m: FetchResponseSnapshotIdInit | null)
 function writeFetchResponseSnapshotId(w: Writer, key: Key, m: FetchResponseSnapshotIdInit): void {
   w.enterStruct(key, m);
   const { endOffset = MINUS_ONE, epoch = -1, unknownTaggedFields } = m;
-  const atEndOffset = w.reserve(12);
-  putInt64(w, atEndOffset, "endOffset", endOffset);
-  putInt32(w, atEndOffset + 8, "epoch", epoch);
+  let p = w.reserve(12);
+  p = putInt64(w, p, "endOffset", endOffset);
+  putInt32(w, p, "epoch", epoch);
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
@@ -1914,9 +1916,9 @@ function writeFetchResponseAbortedTransactionList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { producerId, firstOffset, unknownTaggedFields } = m;
-    const atProducerId = w.reserve(16);
-    putInt64(w, atProducerId, "producerId", producerId);
-    putInt64(w, atProducerId + 8, "firstOffset", firstOffset);
+    let p = w.reserve(16);
+    p = putInt64(w, p, "producerId", producerId);
+    putInt64(w, p, "firstOffset", firstOffset);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();
@@ -1947,12 +1949,13 @@ function writeFetchResponsePartitionDataList(
       records,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.reserve(14);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-    putInt64(w, atPartitionIndex + 6, "highWatermark", highWatermark);
-    if (version >= 4) writeInt64(w, "lastStableOffset", lastStableOffset);
-    if (version >= 5) writeInt64(w, "logStartOffset", logStartOffset);
+    let p = w.reserve(30);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    p = putInt16(w, p, "errorCode", errorCode);
+    p = putInt64(w, p, "highWatermark", highWatermark);
+    if (version >= 4) p = putInt64(w, p, "lastStableOffset", lastStableOffset);
+    if (version >= 5) p = putInt64(w, p, "logStartOffset", logStartOffset);
+    w.position = p;
     if (version <= 11) {
       requireDefault(
         w,

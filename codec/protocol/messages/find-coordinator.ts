@@ -593,9 +593,9 @@ function writeFindCoordinatorResponseCoordinatorList(
     writeString(w, "key", key_, COMPACT);
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, COMPACT);
-    const atPort = w.reserve(6);
-    putInt32(w, atPort, "port", port);
-    putInt16(w, atPort + 4, "errorCode", errorCode);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "port", port);
+    putInt16(w, p, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();

@@ -443,21 +443,21 @@ function writeGetTelemetrySubscriptionsResponse(
     requestedMetrics,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.reserve(26);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  putUuid(w, atThrottleTimeMs + 6, "clientInstanceId", clientInstanceId);
-  putInt32(w, atThrottleTimeMs + 22, "subscriptionId", subscriptionId);
+  let p = w.reserve(26);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  p = putInt16(w, p, "errorCode", errorCode);
+  p = putUuid(w, p, "clientInstanceId", clientInstanceId);
+  putInt32(w, p, "subscriptionId", subscriptionId);
   writeList(
     w,
     acceptedCompressionTypes,
     writeCount(w, "acceptedCompressionTypes", acceptedCompressionTypes, COMPACT),
     writeInt8,
   );
-  const atPushIntervalMs = w.reserve(9);
-  putInt32(w, atPushIntervalMs, "pushIntervalMs", pushIntervalMs);
-  putInt32(w, atPushIntervalMs + 4, "telemetryMaxBytes", telemetryMaxBytes);
-  putBool(w, atPushIntervalMs + 8, "deltaTemporality", deltaTemporality);
+  p = w.reserve(9);
+  p = putInt32(w, p, "pushIntervalMs", pushIntervalMs);
+  p = putInt32(w, p, "telemetryMaxBytes", telemetryMaxBytes);
+  putBool(w, p, "deltaTemporality", deltaTemporality);
   writeList(
     w,
     requestedMetrics,

@@ -18,6 +18,7 @@ import {
   type InvalidText,
   type MessageCodec,
   MINUS_ONE,
+  putInt32,
   readBytes,
   readCount,
   type Reader,
@@ -421,8 +422,10 @@ function writeGroupMetadataValueMemberMetadataList(
     if (version >= 3) writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
     writeString(w, "clientId", clientId, flexible);
     writeString(w, "clientHost", clientHost, flexible);
-    if (version >= 1) writeInt32(w, "rebalanceTimeout", rebalanceTimeout);
-    writeInt32(w, "sessionTimeout", sessionTimeout);
+    let p = w.reserve(8);
+    if (version >= 1) p = putInt32(w, p, "rebalanceTimeout", rebalanceTimeout);
+    p = putInt32(w, p, "sessionTimeout", sessionTimeout);
+    w.position = p;
     writeBytes(w, "subscription", subscription, flexible);
     writeBytes(w, "assignment", assignment, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);

@@ -487,11 +487,11 @@ function writeInitProducerIdResponse(
     ongoingTxnProducerEpoch = -1,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.reserve(16);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  putInt64(w, atThrottleTimeMs + 6, "producerId", producerId);
-  putInt16(w, atThrottleTimeMs + 14, "producerEpoch", producerEpoch);
+  let p = w.reserve(16);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  p = putInt16(w, p, "errorCode", errorCode);
+  p = putInt64(w, p, "producerId", producerId);
+  putInt16(w, p, "producerEpoch", producerEpoch);
   if (version >= 6) writeInt64(w, "ongoingTxnProducerId", ongoingTxnProducerId);
   else requireDefault(w, "ongoingTxnProducerId", ongoingTxnProducerId === MINUS_ONE, "6+");
   if (version >= 6) writeInt16(w, "ongoingTxnProducerEpoch", ongoingTxnProducerEpoch);

@@ -334,10 +334,10 @@ function writeInitializeShareGroupStateRequestPartitionDataList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partition, stateEpoch, startOffset, unknownTaggedFields } = m;
-    const atPartition = w.reserve(16);
-    putInt32(w, atPartition, "partition", partition);
-    putInt32(w, atPartition + 4, "stateEpoch", stateEpoch);
-    putInt64(w, atPartition + 8, "startOffset", startOffset);
+    let p = w.reserve(16);
+    p = putInt32(w, p, "partition", partition);
+    p = putInt32(w, p, "stateEpoch", stateEpoch);
+    putInt64(w, p, "startOffset", startOffset);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -647,9 +647,9 @@ function writeInitializeShareGroupStateResponsePartitionResultList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partition, errorCode = 0, errorMessage = null, unknownTaggedFields } = m;
-    const atPartition = w.reserve(6);
-    putInt32(w, atPartition, "partition", partition);
-    putInt16(w, atPartition + 4, "errorCode", errorCode);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "partition", partition);
+    putInt16(w, p, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();

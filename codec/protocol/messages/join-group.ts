@@ -744,9 +744,9 @@ function writeJoinGroupResponse(w: Writer, m: JoinGroupResponseInit, version: nu
     unknownTaggedFields,
   } = m;
   if (version >= 2) writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  const atErrorCode = w.reserve(6);
-  putInt16(w, atErrorCode, "errorCode", errorCode);
-  putInt32(w, atErrorCode + 2, "generationId", generationId);
+  let p = w.reserve(6);
+  p = putInt16(w, p, "errorCode", errorCode);
+  putInt32(w, p, "generationId", generationId);
   if (version >= 7) writeNullableString(w, "protocolType", protocolType, flexible);
   if (version >= 7) writeNullableString(w, "protocolName", protocolName, flexible);
   else writeString(w, "protocolName", protocolName, flexible);

@@ -138,9 +138,9 @@ function readKRaftVersionRecord(r: Reader): KRaftVersionRecord {
 
 function writeKRaftVersionRecord(w: Writer, m: KRaftVersionRecordInit): void {
   const { version: version_, kRaftVersion, unknownTaggedFields } = m;
-  const atVersion = w.reserve(4);
-  putInt16(w, atVersion, "version", version_);
-  putInt16(w, atVersion + 2, "kRaftVersion", kRaftVersion);
+  let p = w.reserve(4);
+  p = putInt16(w, p, "version", version_);
+  putInt16(w, p, "kRaftVersion", kRaftVersion);
   writeUnknownTags(w, unknownTaggedFields);
 }
 

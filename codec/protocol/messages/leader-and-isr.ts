@@ -22,8 +22,10 @@ import {
   isEmptyList,
   type MessageCodec,
   MINUS_ONE,
+  putBool,
   putInt16,
   putInt32,
+  putInt8,
   readBool,
   readCount,
   type Reader,
@@ -719,19 +721,21 @@ function writeLeaderAndIsrRequestPartitionStateList(
       unknownTaggedFields,
     } = m;
     if (version <= 1) writeString(w, "topicName", topicName, flexible);
-    const atPartitionIndex = w.reserve(16);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt32(w, atPartitionIndex + 4, "controllerEpoch", controllerEpoch);
-    putInt32(w, atPartitionIndex + 8, "leader", leader);
-    putInt32(w, atPartitionIndex + 12, "leaderEpoch", leaderEpoch);
+    let p = w.reserve(16);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    p = putInt32(w, p, "controllerEpoch", controllerEpoch);
+    p = putInt32(w, p, "leader", leader);
+    putInt32(w, p, "leaderEpoch", leaderEpoch);
     writeInt32s(w, "isr", isr, flexible);
     writeInt32(w, "partitionEpoch", partitionEpoch);
     writeInt32s(w, "replicas", replicas, flexible);
     if (version >= 3) writeInt32s(w, "addingReplicas", addingReplicas, flexible);
     if (version >= 3) writeInt32s(w, "removingReplicas", removingReplicas, flexible);
-    if (version >= 1) writeBool(w, "isNew", isNew);
-    if (version >= 6) writeInt8(w, "leaderRecoveryState", leaderRecoveryState);
+    p = w.reserve(2);
+    if (version >= 1) p = putBool(w, p, "isNew", isNew);
+    if (version >= 6) p = putInt8(w, p, "leaderRecoveryState", leaderRecoveryState);
     else requireDefault(w, "leaderRecoveryState", leaderRecoveryState === 0, "6+");
+    w.position = p;
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();
@@ -1135,9 +1139,9 @@ function writeLeaderAndIsrResponsePartitionErrorList(
     w.enterElement(i, m);
     const { topicName = "", partitionIndex, errorCode = 0, unknownTaggedFields } = m;
     if (version <= 4) writeString(w, "topicName", topicName, flexible);
-    const atPartitionIndex = w.reserve(6);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    putInt16(w, p, "errorCode", errorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();

@@ -18,6 +18,7 @@ import {
   type MessageCodec,
   putInt16,
   putInt32,
+  putUuid,
   readCount,
   type Reader,
   readInt16,
@@ -31,10 +32,8 @@ import {
   type StructShape,
   type TaggedField,
   writeCount,
-  writeInt32,
   type Writer,
   writeUnknownTags,
-  writeUuid,
   ZERO_UUID,
 } from "../wire/mod.ts";
 
@@ -267,9 +266,11 @@ function writeLeaderChangeMessageVoterList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { voterId, voterDirectoryId = ZERO_UUID, unknownTaggedFields } = m;
-    writeInt32(w, "voterId", voterId);
-    if (version >= 1) writeUuid(w, "voterDirectoryId", voterDirectoryId);
+    let p = w.reserve(20);
+    p = putInt32(w, p, "voterId", voterId);
+    if (version >= 1) p = putUuid(w, p, "voterDirectoryId", voterDirectoryId);
     else requireDefault(w, "voterDirectoryId", voterDirectoryId === ZERO_UUID, "1+");
+    w.position = p;
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -277,9 +278,9 @@ function writeLeaderChangeMessageVoterList(
 
 function writeLeaderChangeMessage(w: Writer, m: LeaderChangeMessageInit, version: number): void {
   const { version: version_, leaderId, voters, grantingVoters, unknownTaggedFields } = m;
-  const atVersion = w.reserve(6);
-  putInt16(w, atVersion, "version", version_);
-  putInt32(w, atVersion + 2, "leaderId", leaderId);
+  let p = w.reserve(6);
+  p = putInt16(w, p, "version", version_);
+  putInt32(w, p, "leaderId", leaderId);
   writeLeaderChangeMessageVoterList(w, voters, writeCount(w, "voters", voters, COMPACT), version);
   writeLeaderChangeMessageVoterList(
     w,

@@ -418,9 +418,9 @@ function writeListConfigResourcesResponse(
   version: number,
 ): void {
   const { throttleTimeMs = 0, errorCode = 0, configResources, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.reserve(6);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
+  let p = w.reserve(6);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  putInt16(w, p, "errorCode", errorCode);
   writeListConfigResourcesResponseConfigResourceList(
     w,
     configResources,

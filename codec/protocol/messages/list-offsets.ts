@@ -22,6 +22,7 @@ import {
   MINUS_ONE,
   putInt16,
   putInt32,
+  putInt64,
   readCount,
   type Reader,
   readInt16,
@@ -390,11 +391,13 @@ function writeListOffsetsRequestPartitionList(
       maxNumOffsets = 1,
       unknownTaggedFields,
     } = m;
-    writeInt32(w, "partitionIndex", partitionIndex);
-    if (version >= 4) writeInt32(w, "currentLeaderEpoch", currentLeaderEpoch);
-    writeInt64(w, "timestamp", timestamp);
+    let p = w.reserve(20);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    if (version >= 4) p = putInt32(w, p, "currentLeaderEpoch", currentLeaderEpoch);
+    p = putInt64(w, p, "timestamp", timestamp);
     if (version >= 1) requireDefault(w, "maxNumOffsets", maxNumOffsets === 1, "0");
-    else writeInt32(w, "maxNumOffsets", maxNumOffsets);
+    else p = putInt32(w, p, "maxNumOffsets", maxNumOffsets);
+    w.position = p;
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();
@@ -787,9 +790,9 @@ function writeListOffsetsResponsePartitionResponseList(
       leaderEpoch = -1,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.reserve(6);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    putInt16(w, p, "errorCode", errorCode);
     if (version >= 1) requireDefault(w, "oldStyleOffsets", isEmptyList(oldStyleOffsets), "0");
     else {
       writeList(
@@ -799,12 +802,14 @@ function writeListOffsetsResponsePartitionResponseList(
         writeInt64,
       );
     }
-    if (version >= 1) writeInt64(w, "timestamp", timestamp);
+    p = w.reserve(20);
+    if (version >= 1) p = putInt64(w, p, "timestamp", timestamp);
     else requireDefault(w, "timestamp", timestamp === MINUS_ONE, "1+");
-    if (version >= 1) writeInt64(w, "offset", offset);
+    if (version >= 1) p = putInt64(w, p, "offset", offset);
     else requireDefault(w, "offset", offset === MINUS_ONE, "1+");
-    if (version >= 4) writeInt32(w, "leaderEpoch", leaderEpoch);
+    if (version >= 4) p = putInt32(w, p, "leaderEpoch", leaderEpoch);
     else requireDefault(w, "leaderEpoch", leaderEpoch === -1, "4+");
+    w.position = p;
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();

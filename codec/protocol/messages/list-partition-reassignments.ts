@@ -640,9 +640,9 @@ function writeListPartitionReassignmentsResponse(
   m: ListPartitionReassignmentsResponseInit,
 ): void {
   const { throttleTimeMs = 0, errorCode = 0, errorMessage = "", topics, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.reserve(6);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
+  let p = w.reserve(6);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  putInt16(w, p, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   writeListPartitionReassignmentsResponseOngoingTopicReassignmentList(
     w,

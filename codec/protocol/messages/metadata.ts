@@ -22,8 +22,10 @@ import {
   type InvalidText,
   type MessageCodec,
   orNull,
+  putBool,
   putInt16,
   putInt32,
+  putUuid,
   readBool,
   readCount,
   type Reader,
@@ -1025,11 +1027,12 @@ function writeMetadataResponsePartitionList(
       offlineReplicas = EMPTY,
       unknownTaggedFields,
     } = m;
-    const atErrorCode = w.reserve(10);
-    putInt16(w, atErrorCode, "errorCode", errorCode);
-    putInt32(w, atErrorCode + 2, "partitionIndex", partitionIndex);
-    putInt32(w, atErrorCode + 6, "leaderId", leaderId);
-    if (version >= 7) writeInt32(w, "leaderEpoch", leaderEpoch);
+    let p = w.reserve(14);
+    p = putInt16(w, p, "errorCode", errorCode);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    p = putInt32(w, p, "leaderId", leaderId);
+    if (version >= 7) p = putInt32(w, p, "leaderEpoch", leaderEpoch);
+    w.position = p;
     writeInt32s(w, "replicaNodes", replicaNodes, flexible);
     writeInt32s(w, "isrNodes", isrNodes, flexible);
     if (version >= 5) writeInt32s(w, "offlineReplicas", offlineReplicas, flexible);
@@ -1061,8 +1064,10 @@ function writeMetadataResponseTopicList(
     writeInt16(w, "errorCode", errorCode);
     if (version >= 12) writeNullableString(w, "name", name, flexible);
     else writeString(w, "name", name, flexible);
-    if (version >= 10) writeUuid(w, "topicId", topicId);
-    if (version >= 1) writeBool(w, "isInternal", isInternal);
+    let p = w.reserve(17);
+    if (version >= 10) p = putUuid(w, p, "topicId", topicId);
+    if (version >= 1) p = putBool(w, p, "isInternal", isInternal);
+    w.position = p;
     writeMetadataResponsePartitionList(
       w,
       partitions,

@@ -468,12 +468,13 @@ function writeOffsetCommitRequestPartitionList(
       committedMetadata = "",
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.reserve(12);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt64(w, atPartitionIndex + 4, "committedOffset", committedOffset);
-    if (version >= 6) writeInt32(w, "committedLeaderEpoch", committedLeaderEpoch);
-    if (version === 1) writeInt64(w, "commitTimestamp", commitTimestamp);
+    let p = w.reserve(24);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    p = putInt64(w, p, "committedOffset", committedOffset);
+    if (version >= 6) p = putInt32(w, p, "committedLeaderEpoch", committedLeaderEpoch);
+    if (version === 1) p = putInt64(w, p, "commitTimestamp", commitTimestamp);
     else requireDefault(w, "commitTimestamp", commitTimestamp === MINUS_ONE, "1");
+    w.position = p;
     writeNullableString(w, "committedMetadata", committedMetadata, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
@@ -815,9 +816,9 @@ function writeOffsetCommitResponsePartitionList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, errorCode = 0, unknownTaggedFields } = m;
-    const atPartitionIndex = w.reserve(6);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    putInt16(w, p, "errorCode", errorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();

@@ -552,9 +552,9 @@ function writeOffsetDeleteResponsePartitionList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, errorCode = 0, unknownTaggedFields } = m;
-    const atPartitionIndex = w.reserve(6);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    putInt16(w, p, "errorCode", errorCode);
     requireNoTags(w, unknownTaggedFields);
     w.up();
   }
@@ -582,9 +582,9 @@ function writeOffsetDeleteResponseTopicList(
 
 function writeOffsetDeleteResponse(w: Writer, m: OffsetDeleteResponseInit): void {
   const { errorCode = 0, throttleTimeMs = 0, topics, unknownTaggedFields } = m;
-  const atErrorCode = w.reserve(6);
-  putInt16(w, atErrorCode, "errorCode", errorCode);
-  putInt32(w, atErrorCode + 2, "throttleTimeMs", throttleTimeMs);
+  let p = w.reserve(6);
+  p = putInt16(w, p, "errorCode", errorCode);
+  putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   writeOffsetDeleteResponseTopicList(w, topics, writeCount(w, "topics", topics, CLASSIC));
   requireNoTags(w, unknownTaggedFields);
 }

@@ -1196,10 +1196,11 @@ function writeOffsetFetchResponsePartitionList(
       errorCode = 0,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.reserve(12);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt64(w, atPartitionIndex + 4, "committedOffset", committedOffset);
-    if (version >= 5) writeInt32(w, "committedLeaderEpoch", committedLeaderEpoch);
+    let p = w.reserve(16);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    p = putInt64(w, p, "committedOffset", committedOffset);
+    if (version >= 5) p = putInt32(w, p, "committedLeaderEpoch", committedLeaderEpoch);
+    w.position = p;
     writeNullableString(w, "metadata", metadata, flexible);
     writeInt16(w, "errorCode", errorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -1248,10 +1249,10 @@ function writeOffsetFetchResponsePartitionsList(
       errorCode = 0,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.reserve(16);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt64(w, atPartitionIndex + 4, "committedOffset", committedOffset);
-    putInt32(w, atPartitionIndex + 12, "committedLeaderEpoch", committedLeaderEpoch);
+    let p = w.reserve(16);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    p = putInt64(w, p, "committedOffset", committedOffset);
+    putInt32(w, p, "committedLeaderEpoch", committedLeaderEpoch);
     writeNullableString(w, "metadata", metadata, COMPACT);
     writeInt16(w, "errorCode", errorCode);
     writeUnknownTags(w, unknownTaggedFields);

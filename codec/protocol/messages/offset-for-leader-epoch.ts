@@ -21,6 +21,7 @@ import {
   MINUS_ONE,
   putInt16,
   putInt32,
+  putInt64,
   readCount,
   type Reader,
   readInt16,
@@ -37,7 +38,6 @@ import {
   type TaggedField,
   writeCount,
   writeInt32,
-  writeInt64,
   type Writer,
   writeString,
   writeUnknownTags,
@@ -343,9 +343,11 @@ function writeOffsetForLeaderEpochRequestOffsetForLeaderPartitionList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partition, currentLeaderEpoch = -1, leaderEpoch, unknownTaggedFields } = m;
-    writeInt32(w, "partition", partition);
-    if (version >= 2) writeInt32(w, "currentLeaderEpoch", currentLeaderEpoch);
-    writeInt32(w, "leaderEpoch", leaderEpoch);
+    let p = w.reserve(12);
+    p = putInt32(w, p, "partition", partition);
+    if (version >= 2) p = putInt32(w, p, "currentLeaderEpoch", currentLeaderEpoch);
+    p = putInt32(w, p, "leaderEpoch", leaderEpoch);
+    w.position = p;
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();
@@ -720,11 +722,12 @@ function writeOffsetForLeaderEpochResponseEpochEndOffsetList(
       endOffset = MINUS_ONE,
       unknownTaggedFields,
     } = m;
-    const atErrorCode = w.reserve(6);
-    putInt16(w, atErrorCode, "errorCode", errorCode);
-    putInt32(w, atErrorCode + 2, "partition", partition);
-    if (version >= 1) writeInt32(w, "leaderEpoch", leaderEpoch);
-    writeInt64(w, "endOffset", endOffset);
+    let p = w.reserve(18);
+    p = putInt16(w, p, "errorCode", errorCode);
+    p = putInt32(w, p, "partition", partition);
+    if (version >= 1) p = putInt32(w, p, "leaderEpoch", leaderEpoch);
+    p = putInt64(w, p, "endOffset", endOffset);
+    w.position = p;
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();

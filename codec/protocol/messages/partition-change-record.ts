@@ -393,9 +393,9 @@ function writePartitionChangeRecord(
     lastKnownElr = null,
     unknownTaggedFields,
   } = m;
-  const atPartitionId = w.reserve(20);
-  putInt32(w, atPartitionId, "partitionId", partitionId);
-  putUuid(w, atPartitionId + 4, "topicId", topicId);
+  let p = w.reserve(20);
+  p = putInt32(w, p, "partitionId", partitionId);
+  putUuid(w, p, "topicId", topicId);
   if (version <= 0) requireDefault(w, "directories", directories === null, "1+");
   if (version <= 1) {
     requireDefault(w, "eligibleLeaderReplicas", eligibleLeaderReplicas === null, "2+");

@@ -393,17 +393,17 @@ function writePartitionRecord(w: Writer, m: PartitionRecordInit, version: number
     lastKnownElr = null,
     unknownTaggedFields,
   } = m;
-  const atPartitionId = w.reserve(20);
-  putInt32(w, atPartitionId, "partitionId", partitionId);
-  putUuid(w, atPartitionId + 4, "topicId", topicId);
+  let p = w.reserve(20);
+  p = putInt32(w, p, "partitionId", partitionId);
+  putUuid(w, p, "topicId", topicId);
   writeInt32s(w, "replicas", replicas, COMPACT);
   writeInt32s(w, "isr", isr, COMPACT);
   writeInt32s(w, "removingReplicas", removingReplicas, COMPACT);
   writeInt32s(w, "addingReplicas", addingReplicas, COMPACT);
   writeInt32(w, "leader", leader);
-  const atLeaderEpoch = w.reserve(8);
-  putInt32(w, atLeaderEpoch, "leaderEpoch", leaderEpoch);
-  putInt32(w, atLeaderEpoch + 4, "partitionEpoch", partitionEpoch);
+  p = w.reserve(8);
+  p = putInt32(w, p, "leaderEpoch", leaderEpoch);
+  putInt32(w, p, "partitionEpoch", partitionEpoch);
   if (version >= 1) {
     writeList(w, directories, writeCount(w, "directories", directories, COMPACT), writeUuid);
   }

@@ -49,7 +49,6 @@ import {
   type TaggedField,
   writeCount,
   writeInt32,
-  writeInt64,
   writeNullableRecords,
   writeNullableString,
   type Writer,
@@ -420,9 +419,9 @@ function writeProduceRequest(w: Writer, m: ProduceRequestInit, version: number):
   const { transactionalId = null, acks, timeoutMs, topicData, unknownTaggedFields } = m;
   if (version >= 3) writeNullableString(w, "transactionalId", transactionalId, flexible);
   else requireDefault(w, "transactionalId", transactionalId === null, "3+");
-  const atAcks = w.reserve(6);
-  putInt16(w, atAcks, "acks", acks);
-  putInt32(w, atAcks + 2, "timeoutMs", timeoutMs);
+  let p = w.reserve(6);
+  p = putInt16(w, p, "acks", acks);
+  putInt32(w, p, "timeoutMs", timeoutMs);
   writeProduceRequestTopicProduceDataList(
     w,
     topicData,
@@ -1110,9 +1109,9 @@ function writeProduceResponseLeaderIdAndEpoch(
 ): void {
   w.enterStruct(key, m);
   const { leaderId = -1, leaderEpoch = -1, unknownTaggedFields } = m;
-  const atLeaderId = w.reserve(8);
-  putInt32(w, atLeaderId, "leaderId", leaderId);
-  putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
+  let p = w.reserve(8);
+  p = putInt32(w, p, "leaderId", leaderId);
+  putInt32(w, p, "leaderEpoch", leaderEpoch);
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
@@ -1138,12 +1137,13 @@ function writeProduceResponsePartitionProduceResponseList(
       currentLeader = newProduceResponseLeaderIdAndEpoch(),
       unknownTaggedFields,
     } = m;
-    const atIndex = w.reserve(14);
-    putInt32(w, atIndex, "index", index);
-    putInt16(w, atIndex + 4, "errorCode", errorCode);
-    putInt64(w, atIndex + 6, "baseOffset", baseOffset);
-    if (version >= 2) writeInt64(w, "logAppendTimeMs", logAppendTimeMs);
-    if (version >= 5) writeInt64(w, "logStartOffset", logStartOffset);
+    let p = w.reserve(30);
+    p = putInt32(w, p, "index", index);
+    p = putInt16(w, p, "errorCode", errorCode);
+    p = putInt64(w, p, "baseOffset", baseOffset);
+    if (version >= 2) p = putInt64(w, p, "logAppendTimeMs", logAppendTimeMs);
+    if (version >= 5) p = putInt64(w, p, "logStartOffset", logStartOffset);
+    w.position = p;
     if (version >= 8) {
       writeProduceResponseBatchIndexAndErrorMessageList(
         w,

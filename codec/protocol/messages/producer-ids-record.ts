@@ -154,10 +154,10 @@ function readProducerIdsRecord(r: Reader): ProducerIdsRecord {
 
 function writeProducerIdsRecord(w: Writer, m: ProducerIdsRecordInit): void {
   const { brokerId, brokerEpoch = MINUS_ONE, nextProducerId, unknownTaggedFields } = m;
-  const atBrokerId = w.reserve(20);
-  putInt32(w, atBrokerId, "brokerId", brokerId);
-  putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);
-  putInt64(w, atBrokerId + 12, "nextProducerId", nextProducerId);
+  let p = w.reserve(20);
+  p = putInt32(w, p, "brokerId", brokerId);
+  p = putInt64(w, p, "brokerEpoch", brokerEpoch);
+  putInt64(w, p, "nextProducerId", nextProducerId);
   writeUnknownTags(w, unknownTaggedFields);
 }
 

@@ -329,15 +329,15 @@ function writeProducerSnapshotProducerEntryList(
       currentTxnFirstOffset,
       unknownTaggedFields,
     } = m;
-    const atProducerId = w.reserve(46);
-    putInt64(w, atProducerId, "producerId", producerId);
-    putInt16(w, atProducerId + 8, "epoch", epoch);
-    putInt32(w, atProducerId + 10, "lastSequence", lastSequence);
-    putInt64(w, atProducerId + 14, "lastOffset", lastOffset);
-    putInt32(w, atProducerId + 22, "offsetDelta", offsetDelta);
-    putInt64(w, atProducerId + 26, "timestamp", timestamp);
-    putInt32(w, atProducerId + 34, "coordinatorEpoch", coordinatorEpoch);
-    putInt64(w, atProducerId + 38, "currentTxnFirstOffset", currentTxnFirstOffset);
+    let p = w.reserve(46);
+    p = putInt64(w, p, "producerId", producerId);
+    p = putInt16(w, p, "epoch", epoch);
+    p = putInt32(w, p, "lastSequence", lastSequence);
+    p = putInt64(w, p, "lastOffset", lastOffset);
+    p = putInt32(w, p, "offsetDelta", offsetDelta);
+    p = putInt64(w, p, "timestamp", timestamp);
+    p = putInt32(w, p, "coordinatorEpoch", coordinatorEpoch);
+    putInt64(w, p, "currentTxnFirstOffset", currentTxnFirstOffset);
     requireNoTags(w, unknownTaggedFields);
     w.up();
   }

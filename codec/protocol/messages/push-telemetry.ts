@@ -213,11 +213,11 @@ function writePushTelemetryRequest(w: Writer, m: PushTelemetryRequestInit): void
     metrics,
     unknownTaggedFields,
   } = m;
-  const atClientInstanceId = w.reserve(22);
-  putUuid(w, atClientInstanceId, "clientInstanceId", clientInstanceId);
-  putInt32(w, atClientInstanceId + 16, "subscriptionId", subscriptionId);
-  putBool(w, atClientInstanceId + 20, "terminating", terminating);
-  putInt8(w, atClientInstanceId + 21, "compressionType", compressionType);
+  let p = w.reserve(22);
+  p = putUuid(w, p, "clientInstanceId", clientInstanceId);
+  p = putInt32(w, p, "subscriptionId", subscriptionId);
+  p = putBool(w, p, "terminating", terminating);
+  putInt8(w, p, "compressionType", compressionType);
   writeBytes(w, "metrics", metrics, COMPACT);
   writeUnknownTags(w, unknownTaggedFields);
 }
@@ -352,9 +352,9 @@ function readPushTelemetryResponse(r: Reader): PushTelemetryResponse {
 
 function writePushTelemetryResponse(w: Writer, m: PushTelemetryResponseInit): void {
   const { throttleTimeMs = 0, errorCode = 0, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.reserve(6);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
+  let p = w.reserve(6);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  putInt16(w, p, "errorCode", errorCode);
   writeUnknownTags(w, unknownTaggedFields);
 }
 

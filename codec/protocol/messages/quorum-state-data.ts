@@ -305,10 +305,10 @@ function writeQuorumStateData(w: Writer, m: QuorumStateDataInit, version: number
   } = m;
   if (version >= 1) requireDefault(w, "clusterId", clusterId === "", "0");
   else writeString(w, "clusterId", clusterId, COMPACT);
-  const atLeaderId = w.reserve(12);
-  putInt32(w, atLeaderId, "leaderId", leaderId);
-  putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
-  putInt32(w, atLeaderId + 8, "votedId", votedId);
+  let p = w.reserve(12);
+  p = putInt32(w, p, "leaderId", leaderId);
+  p = putInt32(w, p, "leaderEpoch", leaderEpoch);
+  putInt32(w, p, "votedId", votedId);
   if (version >= 1) writeUuid(w, "votedDirectoryId", votedDirectoryId);
   else requireDefault(w, "votedDirectoryId", votedDirectoryId === ZERO_UUID, "1+");
   if (version >= 1) requireDefault(w, "appliedOffset", appliedOffset === 0n, "0");

@@ -37,7 +37,6 @@ import {
   type StructShape,
   type TaggedField,
   writeCount,
-  writeInt32,
   writeNullableString,
   type Writer,
   writeString,
@@ -315,9 +314,9 @@ function writeReadShareGroupStateSummaryRequestPartitionDataList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partition, leaderEpoch, unknownTaggedFields } = m;
-    const atPartition = w.reserve(8);
-    putInt32(w, atPartition, "partition", partition);
-    putInt32(w, atPartition + 4, "leaderEpoch", leaderEpoch);
+    let p = w.reserve(8);
+    p = putInt32(w, p, "partition", partition);
+    putInt32(w, p, "leaderEpoch", leaderEpoch);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -714,15 +713,16 @@ function writeReadShareGroupStateSummaryResponsePartitionResultList(
       deliveryCompleteCount = -1,
       unknownTaggedFields,
     } = m;
-    const atPartition = w.reserve(6);
-    putInt32(w, atPartition, "partition", partition);
-    putInt16(w, atPartition + 4, "errorCode", errorCode);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "partition", partition);
+    putInt16(w, p, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
-    const atStateEpoch = w.reserve(16);
-    putInt32(w, atStateEpoch, "stateEpoch", stateEpoch);
-    putInt32(w, atStateEpoch + 4, "leaderEpoch", leaderEpoch);
-    putInt64(w, atStateEpoch + 8, "startOffset", startOffset);
-    if (version >= 1) writeInt32(w, "deliveryCompleteCount", deliveryCompleteCount);
+    p = w.reserve(20);
+    p = putInt32(w, p, "stateEpoch", stateEpoch);
+    p = putInt32(w, p, "leaderEpoch", leaderEpoch);
+    p = putInt64(w, p, "startOffset", startOffset);
+    if (version >= 1) p = putInt32(w, p, "deliveryCompleteCount", deliveryCompleteCount);
+    w.position = p;
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }

@@ -313,9 +313,9 @@ function writeReadShareGroupStateRequestPartitionDataList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partition, leaderEpoch, unknownTaggedFields } = m;
-    const atPartition = w.reserve(8);
-    putInt32(w, atPartition, "partition", partition);
-    putInt32(w, atPartition + 4, "leaderEpoch", leaderEpoch);
+    let p = w.reserve(8);
+    p = putInt32(w, p, "partition", partition);
+    putInt32(w, p, "leaderEpoch", leaderEpoch);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -774,11 +774,11 @@ function writeReadShareGroupStateResponseStateBatchList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { firstOffset, lastOffset, deliveryState, deliveryCount, unknownTaggedFields } = m;
-    const atFirstOffset = w.reserve(19);
-    putInt64(w, atFirstOffset, "firstOffset", firstOffset);
-    putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
-    putInt8(w, atFirstOffset + 16, "deliveryState", deliveryState);
-    putInt16(w, atFirstOffset + 17, "deliveryCount", deliveryCount);
+    let p = w.reserve(19);
+    p = putInt64(w, p, "firstOffset", firstOffset);
+    p = putInt64(w, p, "lastOffset", lastOffset);
+    p = putInt8(w, p, "deliveryState", deliveryState);
+    putInt16(w, p, "deliveryCount", deliveryCount);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -801,13 +801,13 @@ function writeReadShareGroupStateResponsePartitionResultList(
       stateBatches,
       unknownTaggedFields,
     } = m;
-    const atPartition = w.reserve(6);
-    putInt32(w, atPartition, "partition", partition);
-    putInt16(w, atPartition + 4, "errorCode", errorCode);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "partition", partition);
+    putInt16(w, p, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
-    const atStateEpoch = w.reserve(12);
-    putInt32(w, atStateEpoch, "stateEpoch", stateEpoch);
-    putInt64(w, atStateEpoch + 4, "startOffset", startOffset);
+    p = w.reserve(12);
+    p = putInt32(w, p, "stateEpoch", stateEpoch);
+    putInt64(w, p, "startOffset", startOffset);
     writeReadShareGroupStateResponseStateBatchList(
       w,
       stateBatches,

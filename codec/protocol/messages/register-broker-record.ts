@@ -554,9 +554,9 @@ function writeRegisterBrokerRecordBrokerEndpointList(
     const { name, host, port, securityProtocol, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeString(w, "host", host, COMPACT);
-    const atPort = w.reserve(4);
-    putUint16(w, atPort, "port", port);
-    putInt16(w, atPort + 2, "securityProtocol", securityProtocol);
+    let p = w.reserve(4);
+    p = putUint16(w, p, "port", port);
+    putInt16(w, p, "securityProtocol", securityProtocol);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -572,9 +572,9 @@ function writeRegisterBrokerRecordBrokerFeatureList(
     w.enterElement(i, m);
     const { name, minSupportedVersion, maxSupportedVersion, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
-    const atMinSupportedVersion = w.reserve(4);
-    putInt16(w, atMinSupportedVersion, "minSupportedVersion", minSupportedVersion);
-    putInt16(w, atMinSupportedVersion + 2, "maxSupportedVersion", maxSupportedVersion);
+    let p = w.reserve(4);
+    p = putInt16(w, p, "minSupportedVersion", minSupportedVersion);
+    putInt16(w, p, "maxSupportedVersion", maxSupportedVersion);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -599,9 +599,9 @@ function writeRegisterBrokerRecord(w: Writer, m: RegisterBrokerRecordInit, versi
   writeInt32(w, "brokerId", brokerId);
   if (version >= 2) writeBool(w, "isMigratingZkBroker", isMigratingZkBroker);
   else requireDefault(w, "isMigratingZkBroker", isMigratingZkBroker === false, "2+");
-  const atIncarnationId = w.reserve(24);
-  putUuid(w, atIncarnationId, "incarnationId", incarnationId);
-  putInt64(w, atIncarnationId + 16, "brokerEpoch", brokerEpoch);
+  let p = w.reserve(24);
+  p = putUuid(w, p, "incarnationId", incarnationId);
+  putInt64(w, p, "brokerEpoch", brokerEpoch);
   writeRegisterBrokerRecordBrokerEndpointList(
     w,
     endPoints,

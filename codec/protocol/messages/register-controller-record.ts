@@ -410,9 +410,9 @@ function writeRegisterControllerRecordControllerEndpointList(
     const { name, host, port, securityProtocol, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeString(w, "host", host, COMPACT);
-    const atPort = w.reserve(4);
-    putUint16(w, atPort, "port", port);
-    putInt16(w, atPort + 2, "securityProtocol", securityProtocol);
+    let p = w.reserve(4);
+    p = putUint16(w, p, "port", port);
+    putInt16(w, p, "securityProtocol", securityProtocol);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -428,9 +428,9 @@ function writeRegisterControllerRecordControllerFeatureList(
     w.enterElement(i, m);
     const { name, minSupportedVersion, maxSupportedVersion, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
-    const atMinSupportedVersion = w.reserve(4);
-    putInt16(w, atMinSupportedVersion, "minSupportedVersion", minSupportedVersion);
-    putInt16(w, atMinSupportedVersion + 2, "maxSupportedVersion", maxSupportedVersion);
+    let p = w.reserve(4);
+    p = putInt16(w, p, "minSupportedVersion", minSupportedVersion);
+    putInt16(w, p, "maxSupportedVersion", maxSupportedVersion);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -445,10 +445,10 @@ function writeRegisterControllerRecord(w: Writer, m: RegisterControllerRecordIni
     features,
     unknownTaggedFields,
   } = m;
-  const atControllerId = w.reserve(21);
-  putInt32(w, atControllerId, "controllerId", controllerId);
-  putUuid(w, atControllerId + 4, "incarnationId", incarnationId);
-  putBool(w, atControllerId + 20, "zkMigrationReady", zkMigrationReady);
+  let p = w.reserve(21);
+  p = putInt32(w, p, "controllerId", controllerId);
+  p = putUuid(w, p, "incarnationId", incarnationId);
+  putBool(w, p, "zkMigrationReady", zkMigrationReady);
   writeRegisterControllerRecordControllerEndpointList(
     w,
     endPoints,

@@ -558,9 +558,9 @@ function writeRemoteLogSegmentMetadataRecordTopicIdPartitionEntry(
   w.enterStruct(key, m);
   const { name, id, partition, unknownTaggedFields } = m;
   writeString(w, "name", name, COMPACT);
-  const atId = w.reserve(20);
-  putUuid(w, atId, "id", id);
-  putInt32(w, atId + 16, "partition", partition);
+  let p = w.reserve(20);
+  p = putUuid(w, p, "id", id);
+  putInt32(w, p, "partition", partition);
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
@@ -587,9 +587,9 @@ function writeRemoteLogSegmentMetadataRecordSegmentLeaderEpochEntryList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { leaderEpoch, offset, unknownTaggedFields } = m;
-    const atLeaderEpoch = w.reserve(12);
-    putInt32(w, atLeaderEpoch, "leaderEpoch", leaderEpoch);
-    putInt64(w, atLeaderEpoch + 4, "offset", offset);
+    let p = w.reserve(12);
+    p = putInt32(w, p, "leaderEpoch", leaderEpoch);
+    putInt64(w, p, "offset", offset);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -618,12 +618,12 @@ function writeRemoteLogSegmentMetadataRecord(
     "remoteLogSegmentId",
     remoteLogSegmentId,
   );
-  const atStartOffset = w.reserve(36);
-  putInt64(w, atStartOffset, "startOffset", startOffset);
-  putInt64(w, atStartOffset + 8, "endOffset", endOffset);
-  putInt32(w, atStartOffset + 16, "brokerId", brokerId);
-  putInt64(w, atStartOffset + 20, "maxTimestampMs", maxTimestampMs);
-  putInt64(w, atStartOffset + 28, "eventTimestampMs", eventTimestampMs);
+  let p = w.reserve(36);
+  p = putInt64(w, p, "startOffset", startOffset);
+  p = putInt64(w, p, "endOffset", endOffset);
+  p = putInt32(w, p, "brokerId", brokerId);
+  p = putInt64(w, p, "maxTimestampMs", maxTimestampMs);
+  putInt64(w, p, "eventTimestampMs", eventTimestampMs);
   writeRemoteLogSegmentMetadataRecordSegmentLeaderEpochEntryList(
     w,
     segmentLeaderEpochs,

@@ -413,9 +413,9 @@ function writeRemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { leaderEpoch, offset, unknownTaggedFields } = m;
-    const atLeaderEpoch = w.reserve(12);
-    putInt32(w, atLeaderEpoch, "leaderEpoch", leaderEpoch);
-    putInt64(w, atLeaderEpoch + 4, "offset", offset);
+    let p = w.reserve(12);
+    p = putInt32(w, p, "leaderEpoch", leaderEpoch);
+    putInt64(w, p, "offset", offset);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -439,13 +439,13 @@ function writeRemoteLogSegmentMetadataSnapshotRecord(
     txnIndexEmpty = false,
     unknownTaggedFields,
   } = m;
-  const atSegmentId = w.reserve(52);
-  putUuid(w, atSegmentId, "segmentId", segmentId);
-  putInt64(w, atSegmentId + 16, "startOffset", startOffset);
-  putInt64(w, atSegmentId + 24, "endOffset", endOffset);
-  putInt32(w, atSegmentId + 32, "brokerId", brokerId);
-  putInt64(w, atSegmentId + 36, "maxTimestampMs", maxTimestampMs);
-  putInt64(w, atSegmentId + 44, "eventTimestampMs", eventTimestampMs);
+  let p = w.reserve(52);
+  p = putUuid(w, p, "segmentId", segmentId);
+  p = putInt64(w, p, "startOffset", startOffset);
+  p = putInt64(w, p, "endOffset", endOffset);
+  p = putInt32(w, p, "brokerId", brokerId);
+  p = putInt64(w, p, "maxTimestampMs", maxTimestampMs);
+  putInt64(w, p, "eventTimestampMs", eventTimestampMs);
   writeRemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryList(
     w,
     segmentLeaderEpochs,

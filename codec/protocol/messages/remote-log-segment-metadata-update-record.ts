@@ -368,9 +368,9 @@ function writeRemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry(
   w.enterStruct(key, m);
   const { name, id, partition, unknownTaggedFields } = m;
   writeString(w, "name", name, COMPACT);
-  const atId = w.reserve(20);
-  putUuid(w, atId, "id", id);
-  putInt32(w, atId + 16, "partition", partition);
+  let p = w.reserve(20);
+  p = putUuid(w, p, "id", id);
+  putInt32(w, p, "partition", partition);
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
@@ -409,9 +409,9 @@ function writeRemoteLogSegmentMetadataUpdateRecord(
     "remoteLogSegmentId",
     remoteLogSegmentId,
   );
-  const atBrokerId = w.reserve(12);
-  putInt32(w, atBrokerId, "brokerId", brokerId);
-  putInt64(w, atBrokerId + 4, "eventTimestampMs", eventTimestampMs);
+  let p = w.reserve(12);
+  p = putInt32(w, p, "brokerId", brokerId);
+  putInt64(w, p, "eventTimestampMs", eventTimestampMs);
   writeNullableBytes(w, "customMetadata", customMetadata, COMPACT);
   writeInt8(w, "remoteLogSegmentState", remoteLogSegmentState);
   writeUnknownTags(w, unknownTaggedFields);

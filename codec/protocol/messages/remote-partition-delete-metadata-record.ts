@@ -283,9 +283,9 @@ function writeRemotePartitionDeleteMetadataRecordTopicIdPartitionEntry(
   w.enterStruct(key, m);
   const { name, id, partition, unknownTaggedFields } = m;
   writeString(w, "name", name, COMPACT);
-  const atId = w.reserve(20);
-  putUuid(w, atId, "id", id);
-  putInt32(w, atId + 16, "partition", partition);
+  let p = w.reserve(20);
+  p = putUuid(w, p, "id", id);
+  putInt32(w, p, "partition", partition);
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
@@ -306,10 +306,10 @@ function writeRemotePartitionDeleteMetadataRecord(
     "topicIdPartition",
     topicIdPartition,
   );
-  const atBrokerId = w.reserve(13);
-  putInt32(w, atBrokerId, "brokerId", brokerId);
-  putInt64(w, atBrokerId + 4, "eventTimestampMs", eventTimestampMs);
-  putInt8(w, atBrokerId + 12, "remotePartitionDeleteState", remotePartitionDeleteState);
+  let p = w.reserve(13);
+  p = putInt32(w, p, "brokerId", brokerId);
+  p = putInt64(w, p, "eventTimestampMs", eventTimestampMs);
+  putInt8(w, p, "remotePartitionDeleteState", remotePartitionDeleteState);
   writeUnknownTags(w, unknownTaggedFields);
 }
 

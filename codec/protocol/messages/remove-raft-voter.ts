@@ -181,9 +181,9 @@ function readRemoveRaftVoterRequest(r: Reader): RemoveRaftVoterRequest {
 function writeRemoveRaftVoterRequest(w: Writer, m: RemoveRaftVoterRequestInit): void {
   const { clusterId, voterId, voterDirectoryId, unknownTaggedFields } = m;
   writeNullableString(w, "clusterId", clusterId, COMPACT);
-  const atVoterId = w.reserve(20);
-  putInt32(w, atVoterId, "voterId", voterId);
-  putUuid(w, atVoterId + 4, "voterDirectoryId", voterDirectoryId);
+  let p = w.reserve(20);
+  p = putInt32(w, p, "voterId", voterId);
+  putUuid(w, p, "voterDirectoryId", voterDirectoryId);
   writeUnknownTags(w, unknownTaggedFields);
 }
 
@@ -334,9 +334,9 @@ function readRemoveRaftVoterResponse(r: Reader): RemoveRaftVoterResponse {
 
 function writeRemoveRaftVoterResponse(w: Writer, m: RemoveRaftVoterResponseInit): void {
   const { throttleTimeMs = 0, errorCode = 0, errorMessage = "", unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.reserve(6);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
+  let p = w.reserve(6);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  putInt16(w, p, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -179,10 +179,10 @@ function readRequestHeader(r: Reader, version: number): RequestHeader {
 function writeRequestHeader(w: Writer, m: RequestHeaderInit, version: number): void {
   const flexible = version >= 2;
   const { requestApiKey, requestApiVersion, correlationId, clientId = "", unknownTaggedFields } = m;
-  const atRequestApiKey = w.reserve(8);
-  putInt16(w, atRequestApiKey, "requestApiKey", requestApiKey);
-  putInt16(w, atRequestApiKey + 2, "requestApiVersion", requestApiVersion);
-  putInt32(w, atRequestApiKey + 4, "correlationId", correlationId);
+  let p = w.reserve(8);
+  p = putInt16(w, p, "requestApiKey", requestApiKey);
+  p = putInt16(w, p, "requestApiVersion", requestApiVersion);
+  putInt32(w, p, "correlationId", correlationId);
   if (version >= 1) writeNullableString(w, "clientId", clientId, CLASSIC);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else requireNoTags(w, unknownTaggedFields);

@@ -454,9 +454,9 @@ function writeShareAcknowledgeRequestAcknowledgementBatchList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { firstOffset, lastOffset, acknowledgeTypes, unknownTaggedFields } = m;
-    const atFirstOffset = w.reserve(16);
-    putInt64(w, atFirstOffset, "firstOffset", firstOffset);
-    putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
+    let p = w.reserve(16);
+    p = putInt64(w, p, "firstOffset", firstOffset);
+    putInt64(w, p, "lastOffset", lastOffset);
     writeList(
       w,
       acknowledgeTypes,
@@ -1063,9 +1063,9 @@ function writeShareAcknowledgeResponseLeaderIdAndEpoch(
 ): void {
   w.enterStruct(key, m);
   const { leaderId, leaderEpoch, unknownTaggedFields } = m;
-  const atLeaderId = w.reserve(8);
-  putInt32(w, atLeaderId, "leaderId", leaderId);
-  putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
+  let p = w.reserve(8);
+  p = putInt32(w, p, "leaderId", leaderId);
+  putInt32(w, p, "leaderEpoch", leaderEpoch);
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
@@ -1085,9 +1085,9 @@ function writeShareAcknowledgeResponsePartitionDataList(
       currentLeader,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.reserve(6);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    putInt16(w, p, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
     writeShareAcknowledgeResponseLeaderIdAndEpoch(w, "currentLeader", currentLeader);
     writeUnknownTags(w, unknownTaggedFields);
@@ -1147,9 +1147,9 @@ function writeShareAcknowledgeResponse(
     nodeEndpoints,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.reserve(6);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
+  let p = w.reserve(6);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  putInt16(w, p, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   if (version >= 2) writeInt32(w, "acquisitionLockTimeoutMs", acquisitionLockTimeoutMs);
   writeShareAcknowledgeResponseTopicResponseList(

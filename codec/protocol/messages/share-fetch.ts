@@ -655,9 +655,9 @@ function writeShareFetchRequestAcknowledgementBatchList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { firstOffset, lastOffset, acknowledgeTypes, unknownTaggedFields } = m;
-    const atFirstOffset = w.reserve(16);
-    putInt64(w, atFirstOffset, "firstOffset", firstOffset);
-    putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
+    let p = w.reserve(16);
+    p = putInt64(w, p, "firstOffset", firstOffset);
+    putInt64(w, p, "lastOffset", lastOffset);
     writeList(
       w,
       acknowledgeTypes,
@@ -684,9 +684,11 @@ function writeShareFetchRequestFetchPartitionList(
       acknowledgementBatches = EMPTY,
       unknownTaggedFields,
     } = m;
-    writeInt32(w, "partitionIndex", partitionIndex);
+    let p = w.reserve(8);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
     if (version >= 1) requireDefault(w, "partitionMaxBytes", partitionMaxBytes === 0, "0");
-    else writeInt32(w, "partitionMaxBytes", partitionMaxBytes);
+    else p = putInt32(w, p, "partitionMaxBytes", partitionMaxBytes);
+    w.position = p;
     writeShareFetchRequestAcknowledgementBatchList(
       w,
       acknowledgementBatches,
@@ -753,11 +755,11 @@ function writeShareFetchRequest(w: Writer, m: ShareFetchRequestInit, version: nu
   } = m;
   writeNullableString(w, "groupId", groupId, COMPACT);
   writeNullableString(w, "memberId", memberId, COMPACT);
-  const atShareSessionEpoch = w.reserve(16);
-  putInt32(w, atShareSessionEpoch, "shareSessionEpoch", shareSessionEpoch);
-  putInt32(w, atShareSessionEpoch + 4, "maxWaitMs", maxWaitMs);
-  putInt32(w, atShareSessionEpoch + 8, "minBytes", minBytes);
-  putInt32(w, atShareSessionEpoch + 12, "maxBytes", maxBytes);
+  let p = w.reserve(16);
+  p = putInt32(w, p, "shareSessionEpoch", shareSessionEpoch);
+  p = putInt32(w, p, "maxWaitMs", maxWaitMs);
+  p = putInt32(w, p, "minBytes", minBytes);
+  putInt32(w, p, "maxBytes", maxBytes);
   if (version >= 1) writeInt32(w, "maxRecords", maxRecords);
   else requireDefault(w, "maxRecords", maxRecords === 0, "1+");
   if (version >= 1) writeInt32(w, "batchSize", batchSize);
@@ -1450,9 +1452,9 @@ function writeShareFetchResponseLeaderIdAndEpoch(
 ): void {
   w.enterStruct(key, m);
   const { leaderId, leaderEpoch, unknownTaggedFields } = m;
-  const atLeaderId = w.reserve(8);
-  putInt32(w, atLeaderId, "leaderId", leaderId);
-  putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
+  let p = w.reserve(8);
+  p = putInt32(w, p, "leaderId", leaderId);
+  putInt32(w, p, "leaderEpoch", leaderEpoch);
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
@@ -1466,10 +1468,10 @@ function writeShareFetchResponseAcquiredRecordsList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { firstOffset, lastOffset, deliveryCount, unknownTaggedFields } = m;
-    const atFirstOffset = w.reserve(18);
-    putInt64(w, atFirstOffset, "firstOffset", firstOffset);
-    putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
-    putInt16(w, atFirstOffset + 16, "deliveryCount", deliveryCount);
+    let p = w.reserve(18);
+    p = putInt64(w, p, "firstOffset", firstOffset);
+    p = putInt64(w, p, "lastOffset", lastOffset);
+    putInt16(w, p, "deliveryCount", deliveryCount);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -1495,9 +1497,9 @@ function writeShareFetchResponsePartitionDataList(
       acquiredRecords,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.reserve(6);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    putInt16(w, p, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
     writeInt16(w, "acknowledgeErrorCode", acknowledgeErrorCode);
     writeNullableString(w, "acknowledgeErrorMessage", acknowledgeErrorMessage, COMPACT);
@@ -1564,9 +1566,9 @@ function writeShareFetchResponse(w: Writer, m: ShareFetchResponseInit, version: 
     nodeEndpoints,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.reserve(6);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
+  let p = w.reserve(6);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  putInt16(w, p, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   if (version >= 1) writeInt32(w, "acquisitionLockTimeoutMs", acquisitionLockTimeoutMs);
   else requireDefault(w, "acquisitionLockTimeoutMs", acquisitionLockTimeoutMs === 0, "1+");

@@ -878,9 +878,9 @@ function writeShareGroupDescribeResponseDescribedGroupList(
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
     writeString(w, "groupId", groupId, COMPACT);
     writeString(w, "groupState", groupState, COMPACT);
-    const atGroupEpoch = w.reserve(8);
-    putInt32(w, atGroupEpoch, "groupEpoch", groupEpoch);
-    putInt32(w, atGroupEpoch + 4, "assignmentEpoch", assignmentEpoch);
+    let p = w.reserve(8);
+    p = putInt32(w, p, "groupEpoch", groupEpoch);
+    putInt32(w, p, "assignmentEpoch", assignmentEpoch);
     writeString(w, "assignorName", assignorName, COMPACT);
     writeShareGroupDescribeResponseMemberList(
       w,

@@ -151,9 +151,9 @@ function readShareGroupMetadataValue(r: Reader): ShareGroupMetadataValue {
 
 function writeShareGroupMetadataValue(w: Writer, m: ShareGroupMetadataValueInit): void {
   const { epoch, metadataHash, unknownTaggedFields } = m;
-  const atEpoch = w.reserve(12);
-  putInt32(w, atEpoch, "epoch", epoch);
-  putInt64(w, atEpoch + 4, "metadataHash", metadataHash);
+  let p = w.reserve(12);
+  p = putInt32(w, p, "epoch", epoch);
+  putInt64(w, p, "metadataHash", metadataHash);
   writeUnknownTags(w, unknownTaggedFields);
 }
 

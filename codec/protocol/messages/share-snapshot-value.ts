@@ -376,11 +376,11 @@ function writeShareSnapshotValueStateBatchList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { firstOffset, lastOffset, deliveryState, deliveryCount, unknownTaggedFields } = m;
-    const atFirstOffset = w.reserve(19);
-    putInt64(w, atFirstOffset, "firstOffset", firstOffset);
-    putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
-    putInt8(w, atFirstOffset + 16, "deliveryState", deliveryState);
-    putInt16(w, atFirstOffset + 17, "deliveryCount", deliveryCount);
+    let p = w.reserve(19);
+    p = putInt64(w, p, "firstOffset", firstOffset);
+    p = putInt64(w, p, "lastOffset", lastOffset);
+    p = putInt8(w, p, "deliveryState", deliveryState);
+    putInt16(w, p, "deliveryCount", deliveryCount);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -398,14 +398,14 @@ function writeShareSnapshotValue(w: Writer, m: ShareSnapshotValueInit): void {
     stateBatches,
     unknownTaggedFields,
   } = m;
-  const atSnapshotEpoch = w.reserve(20);
-  putInt32(w, atSnapshotEpoch, "snapshotEpoch", snapshotEpoch);
-  putInt32(w, atSnapshotEpoch + 4, "stateEpoch", stateEpoch);
-  putInt32(w, atSnapshotEpoch + 8, "leaderEpoch", leaderEpoch);
-  putInt64(w, atSnapshotEpoch + 12, "startOffset", startOffset);
-  const atCreateTimestamp = w.reserve(16);
-  putInt64(w, atCreateTimestamp, "createTimestamp", createTimestamp);
-  putInt64(w, atCreateTimestamp + 8, "writeTimestamp", writeTimestamp);
+  let p = w.reserve(20);
+  p = putInt32(w, p, "snapshotEpoch", snapshotEpoch);
+  p = putInt32(w, p, "stateEpoch", stateEpoch);
+  p = putInt32(w, p, "leaderEpoch", leaderEpoch);
+  putInt64(w, p, "startOffset", startOffset);
+  p = w.reserve(16);
+  p = putInt64(w, p, "createTimestamp", createTimestamp);
+  putInt64(w, p, "writeTimestamp", writeTimestamp);
   writeShareSnapshotValueStateBatchList(
     w,
     stateBatches,

@@ -153,9 +153,9 @@ function readShareUpdateKey(r: Reader): ShareUpdateKey {
 function writeShareUpdateKey(w: Writer, m: ShareUpdateKeyInit): void {
   const { groupId, topicId, partition, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
-  const atTopicId = w.reserve(20);
-  putUuid(w, atTopicId, "topicId", topicId);
-  putInt32(w, atTopicId + 16, "partition", partition);
+  let p = w.reserve(20);
+  p = putUuid(w, p, "topicId", topicId);
+  putInt32(w, p, "partition", partition);
   requireNoTags(w, unknownTaggedFields);
 }
 

@@ -318,11 +318,11 @@ function writeShareUpdateValueStateBatchList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { firstOffset, lastOffset, deliveryState, deliveryCount, unknownTaggedFields } = m;
-    const atFirstOffset = w.reserve(19);
-    putInt64(w, atFirstOffset, "firstOffset", firstOffset);
-    putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
-    putInt8(w, atFirstOffset + 16, "deliveryState", deliveryState);
-    putInt16(w, atFirstOffset + 17, "deliveryCount", deliveryCount);
+    let p = w.reserve(19);
+    p = putInt64(w, p, "firstOffset", firstOffset);
+    p = putInt64(w, p, "lastOffset", lastOffset);
+    p = putInt8(w, p, "deliveryState", deliveryState);
+    putInt16(w, p, "deliveryCount", deliveryCount);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -337,10 +337,10 @@ function writeShareUpdateValue(w: Writer, m: ShareUpdateValueInit): void {
     stateBatches,
     unknownTaggedFields,
   } = m;
-  const atSnapshotEpoch = w.reserve(16);
-  putInt32(w, atSnapshotEpoch, "snapshotEpoch", snapshotEpoch);
-  putInt32(w, atSnapshotEpoch + 4, "leaderEpoch", leaderEpoch);
-  putInt64(w, atSnapshotEpoch + 8, "startOffset", startOffset);
+  let p = w.reserve(16);
+  p = putInt32(w, p, "snapshotEpoch", snapshotEpoch);
+  p = putInt32(w, p, "leaderEpoch", leaderEpoch);
+  putInt64(w, p, "startOffset", startOffset);
   writeShareUpdateValueStateBatchList(
     w,
     stateBatches,

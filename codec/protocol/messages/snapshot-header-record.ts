@@ -146,9 +146,9 @@ function readSnapshotHeaderRecord(r: Reader): SnapshotHeaderRecord {
 
 function writeSnapshotHeaderRecord(w: Writer, m: SnapshotHeaderRecordInit): void {
   const { version: version_, lastContainedLogTimestamp, unknownTaggedFields } = m;
-  const atVersion = w.reserve(10);
-  putInt16(w, atVersion, "version", version_);
-  putInt64(w, atVersion + 2, "lastContainedLogTimestamp", lastContainedLogTimestamp);
+  let p = w.reserve(10);
+  p = putInt16(w, p, "version", version_);
+  putInt64(w, p, "lastContainedLogTimestamp", lastContainedLogTimestamp);
   writeUnknownTags(w, unknownTaggedFields);
 }
 

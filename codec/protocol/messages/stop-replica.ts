@@ -588,10 +588,10 @@ function writeStopReplicaRequestPartitionStateList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, leaderEpoch = -1, deletePartition, unknownTaggedFields } = m;
-    const atPartitionIndex = w.reserve(9);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt32(w, atPartitionIndex + 4, "leaderEpoch", leaderEpoch);
-    putBool(w, atPartitionIndex + 8, "deletePartition", deletePartition);
+    let p = w.reserve(9);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    p = putInt32(w, p, "leaderEpoch", leaderEpoch);
+    putBool(w, p, "deletePartition", deletePartition);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -878,9 +878,9 @@ function writeStopReplicaResponsePartitionErrorList(
     w.enterElement(i, m);
     const { topicName, partitionIndex, errorCode = 0, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, flexible);
-    const atPartitionIndex = w.reserve(6);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    putInt16(w, p, "errorCode", errorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();

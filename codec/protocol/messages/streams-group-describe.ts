@@ -1958,9 +1958,9 @@ function writeStreamsGroupDescribeResponseTopicInfoList(
     w.enterElement(i, m);
     const { name, partitions, replicationFactor, topicConfigs, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
-    const atPartitions = w.reserve(6);
-    putInt32(w, atPartitions, "partitions", partitions);
-    putInt16(w, atPartitions + 4, "replicationFactor", replicationFactor);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "partitions", partitions);
+    putInt16(w, p, "replicationFactor", replicationFactor);
     writeStreamsGroupDescribeResponseKeyValueList(
       w,
       topicConfigs,
@@ -2055,9 +2055,9 @@ function writeStreamsGroupDescribeResponseTaskOffsetList(
     w.enterElement(i, m);
     const { subtopologyId, partition, offset, unknownTaggedFields } = m;
     writeString(w, "subtopologyId", subtopologyId, COMPACT);
-    const atPartition = w.reserve(12);
-    putInt32(w, atPartition, "partition", partition);
-    putInt64(w, atPartition + 4, "offset", offset);
+    let p = w.reserve(12);
+    p = putInt32(w, p, "partition", partition);
+    putInt64(w, p, "offset", offset);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -2333,9 +2333,9 @@ function writeStreamsGroupDescribeResponseDescribedGroupList(
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
     writeString(w, "groupId", groupId, COMPACT);
     writeString(w, "groupState", groupState, COMPACT);
-    const atGroupEpoch = w.reserve(8);
-    putInt32(w, atGroupEpoch, "groupEpoch", groupEpoch);
-    putInt32(w, atGroupEpoch + 4, "assignmentEpoch", assignmentEpoch);
+    let p = w.reserve(8);
+    p = putInt32(w, p, "groupEpoch", groupEpoch);
+    putInt32(w, p, "assignmentEpoch", assignmentEpoch);
     if (writePresence(w, topology)) {
       writeStreamsGroupDescribeResponseTopology(w, "topology", topology);
     }

@@ -1194,9 +1194,9 @@ function writeStreamsGroupHeartbeatRequestTopicInfoList(
     w.enterElement(i, m);
     const { name, partitions, replicationFactor, topicConfigs, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
-    const atPartitions = w.reserve(6);
-    putInt32(w, atPartitions, "partitions", partitions);
-    putInt16(w, atPartitions + 4, "replicationFactor", replicationFactor);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "partitions", partitions);
+    putInt16(w, p, "replicationFactor", replicationFactor);
     writeStreamsGroupHeartbeatRequestKeyValueList(
       w,
       topicConfigs,
@@ -1352,9 +1352,9 @@ function writeStreamsGroupHeartbeatRequestTaskOffsetList(
     w.enterElement(i, m);
     const { subtopologyId, partition, offset, unknownTaggedFields } = m;
     writeString(w, "subtopologyId", subtopologyId, COMPACT);
-    const atPartition = w.reserve(12);
-    putInt32(w, atPartition, "partition", partition);
-    putInt64(w, atPartition + 4, "offset", offset);
+    let p = w.reserve(12);
+    p = putInt32(w, p, "partition", partition);
+    putInt64(w, p, "offset", offset);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -1383,9 +1383,9 @@ function writeStreamsGroupHeartbeatRequest(w: Writer, m: StreamsGroupHeartbeatRe
   } = m;
   writeString(w, "groupId", groupId, COMPACT);
   writeString(w, "memberId", memberId, COMPACT);
-  const atMemberEpoch = w.reserve(8);
-  putInt32(w, atMemberEpoch, "memberEpoch", memberEpoch);
-  putInt32(w, atMemberEpoch + 4, "endpointInformationEpoch", endpointInformationEpoch);
+  let p = w.reserve(8);
+  p = putInt32(w, p, "memberEpoch", memberEpoch);
+  putInt32(w, p, "endpointInformationEpoch", endpointInformationEpoch);
   writeNullableString(w, "instanceId", instanceId, COMPACT);
   writeNullableString(w, "rackId", rackId, COMPACT);
   writeInt32(w, "rebalanceTimeoutMs", rebalanceTimeoutMs);
@@ -2276,14 +2276,14 @@ function writeStreamsGroupHeartbeatResponse(
     partitionsByUserEndpoint = null,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.reserve(6);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
+  let p = w.reserve(6);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  putInt16(w, p, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   writeString(w, "memberId", memberId, COMPACT);
-  const atMemberEpoch = w.reserve(8);
-  putInt32(w, atMemberEpoch, "memberEpoch", memberEpoch);
-  putInt32(w, atMemberEpoch + 4, "heartbeatIntervalMs", heartbeatIntervalMs);
+  p = w.reserve(8);
+  p = putInt32(w, p, "memberEpoch", memberEpoch);
+  putInt32(w, p, "heartbeatIntervalMs", heartbeatIntervalMs);
   if (version >= 1) {
     requireDefault(w, "acceptableRecoveryLagLegacy", acceptableRecoveryLagLegacy === 0, "0");
   }

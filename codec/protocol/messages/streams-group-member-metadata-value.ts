@@ -463,9 +463,9 @@ function writeStreamsGroupMemberMetadataValue(
   writeNullableString(w, "rackId", rackId, COMPACT);
   writeString(w, "clientId", clientId, COMPACT);
   writeString(w, "clientHost", clientHost, COMPACT);
-  const atRebalanceTimeoutMs = w.reserve(8);
-  putInt32(w, atRebalanceTimeoutMs, "rebalanceTimeoutMs", rebalanceTimeoutMs);
-  putInt32(w, atRebalanceTimeoutMs + 4, "topologyEpoch", topologyEpoch);
+  let p = w.reserve(8);
+  p = putInt32(w, p, "rebalanceTimeoutMs", rebalanceTimeoutMs);
+  putInt32(w, p, "topologyEpoch", topologyEpoch);
   writeString(w, "processId", processId, COMPACT);
   if (writePresence(w, userEndpoint)) {
     writeStreamsGroupMemberMetadataValueEndpoint(w, "userEndpoint", userEndpoint);

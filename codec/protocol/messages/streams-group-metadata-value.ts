@@ -354,9 +354,9 @@ function writeStreamsGroupMetadataValue(w: Writer, m: StreamsGroupMetadataValueI
     failedDescriptionTopologyEpoch = -1,
     unknownTaggedFields,
   } = m;
-  const atEpoch = w.reserve(12);
-  putInt32(w, atEpoch, "epoch", epoch);
-  putInt64(w, atEpoch + 4, "metadataHash", metadataHash);
+  let p = w.reserve(12);
+  p = putInt32(w, p, "epoch", epoch);
+  putInt64(w, p, "metadataHash", metadataHash);
   const hasValidatedTopologyEpoch = validatedTopologyEpoch !== -1;
   const hasLastAssignmentConfigs = !isEmptyList(lastAssignmentConfigs);
   const hasStoredDescriptionTopologyEpoch = storedDescriptionTopologyEpoch !== -1;

@@ -607,9 +607,9 @@ function writeStreamsGroupTopologyValueTopicInfoList(
     w.enterElement(i, m);
     const { name, partitions, replicationFactor, topicConfigs, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
-    const atPartitions = w.reserve(6);
-    putInt32(w, atPartitions, "partitions", partitions);
-    putInt16(w, atPartitions + 4, "replicationFactor", replicationFactor);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "partitions", partitions);
+    putInt16(w, p, "replicationFactor", replicationFactor);
     writeStreamsGroupTopologyValueTopicConfigList(
       w,
       topicConfigs,

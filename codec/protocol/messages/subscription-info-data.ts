@@ -41,7 +41,6 @@ import {
   writeBytes,
   writeCount,
   writeInt32,
-  writeInt64,
   writeInt8,
   writeNullableString,
   type Writer,
@@ -618,9 +617,9 @@ function writeSubscriptionInfoDataTaskIdList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { topicGroupId, partition, unknownTaggedFields } = m;
-    const attopicGroupId = w.reserve(8);
-    putInt32(w, attopicGroupId, "topicGroupId", topicGroupId);
-    putInt32(w, attopicGroupId + 4, "partition", partition);
+    let p = w.reserve(8);
+    p = putInt32(w, p, "topicGroupId", topicGroupId);
+    putInt32(w, p, "partition", partition);
     requireNoTags(w, unknownTaggedFields);
     w.up();
   }
@@ -635,9 +634,9 @@ function writeSubscriptionInfoDataPartitionToOffsetSumList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partition, offsetSum, unknownTaggedFields } = m;
-    const atpartition = w.reserve(12);
-    putInt32(w, atpartition, "partition", partition);
-    putInt64(w, atpartition + 4, "offsetSum", offsetSum);
+    let p = w.reserve(12);
+    p = putInt32(w, p, "partition", partition);
+    putInt64(w, p, "offsetSum", offsetSum);
     requireNoTags(w, unknownTaggedFields);
     w.up();
   }
@@ -660,11 +659,13 @@ function writeSubscriptionInfoDataTaskOffsetSumList(
       partitionToOffsetSum = EMPTY,
       unknownTaggedFields,
     } = m;
-    writeInt32(w, "topicGroupId", topicGroupId);
-    if (version >= 10) writeInt32(w, "partition", partition);
+    let p = w.reserve(16);
+    p = putInt32(w, p, "topicGroupId", topicGroupId);
+    if (version >= 10) p = putInt32(w, p, "partition", partition);
     else requireDefault(w, "partition", partition === 0, "10+");
-    if (version >= 10) writeInt64(w, "offsetSum", offsetSum);
+    if (version >= 10) p = putInt64(w, p, "offsetSum", offsetSum);
     else requireDefault(w, "offsetSum", offsetSum === 0n, "10+");
+    w.position = p;
     if (version >= 10) writeNullableString(w, "namedTopology", namedTopology, CLASSIC);
     else requireDefault(w, "namedTopology", namedTopology === "", "10+");
     if (version >= 10) {

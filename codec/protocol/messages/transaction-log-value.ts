@@ -452,28 +452,18 @@ function writeTransactionLogValue(w: Writer, m: TransactionLogValueInit, version
   if (version <= 0) requireDefault(w, "nextProducerId", nextProducerId === MINUS_ONE, "1+");
   writeInt16(w, "producerEpoch", producerEpoch);
   if (version <= 0) requireDefault(w, "nextProducerEpoch", nextProducerEpoch === -1, "1+");
-  const atTransactionTimeoutMs = w.reserve(5);
-  putInt32(w, atTransactionTimeoutMs, "transactionTimeoutMs", transactionTimeoutMs);
-  putInt8(w, atTransactionTimeoutMs + 4, "transactionStatus", transactionStatus);
+  let p = w.reserve(5);
+  p = putInt32(w, p, "transactionTimeoutMs", transactionTimeoutMs);
+  putInt8(w, p, "transactionStatus", transactionStatus);
   writeTransactionLogValuePartitionsSchemaList(
     w,
     transactionPartitions,
     writeNullableCount(w, "transactionPartitions", transactionPartitions, flexible),
     version,
   );
-  const atTransactionLastUpdateTimestampMs = w.reserve(16);
-  putInt64(
-    w,
-    atTransactionLastUpdateTimestampMs,
-    "transactionLastUpdateTimestampMs",
-    transactionLastUpdateTimestampMs,
-  );
-  putInt64(
-    w,
-    atTransactionLastUpdateTimestampMs + 8,
-    "transactionStartTimestampMs",
-    transactionStartTimestampMs,
-  );
+  p = w.reserve(16);
+  p = putInt64(w, p, "transactionLastUpdateTimestampMs", transactionLastUpdateTimestampMs);
+  putInt64(w, p, "transactionStartTimestampMs", transactionStartTimestampMs);
   if (version <= 0) {
     requireDefault(w, "clientTransactionVersion", clientTransactionVersion === 0, "1+");
   }

@@ -488,10 +488,11 @@ function writeTxnOffsetCommitRequestPartitionList(
       committedMetadata = "",
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.reserve(12);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt64(w, atPartitionIndex + 4, "committedOffset", committedOffset);
-    if (version >= 2) writeInt32(w, "committedLeaderEpoch", committedLeaderEpoch);
+    let p = w.reserve(16);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    p = putInt64(w, p, "committedOffset", committedOffset);
+    if (version >= 2) p = putInt32(w, p, "committedLeaderEpoch", committedLeaderEpoch);
+    w.position = p;
     writeNullableString(w, "committedMetadata", committedMetadata, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
@@ -543,9 +544,9 @@ function writeTxnOffsetCommitRequest(
   } = m;
   writeString(w, "transactionalId", transactionalId, flexible);
   writeString(w, "groupId", groupId, flexible);
-  const atProducerId = w.reserve(10);
-  putInt64(w, atProducerId, "producerId", producerId);
-  putInt16(w, atProducerId + 8, "producerEpoch", producerEpoch);
+  let p = w.reserve(10);
+  p = putInt64(w, p, "producerId", producerId);
+  putInt16(w, p, "producerEpoch", producerEpoch);
   if (version >= 3) writeInt32(w, "generationIdOrMemberEpoch", generationIdOrMemberEpoch);
   else requireDefault(w, "generationIdOrMemberEpoch", generationIdOrMemberEpoch === -1, "3+");
   if (version >= 3) writeString(w, "memberId", memberId, flexible);
@@ -857,9 +858,9 @@ function writeTxnOffsetCommitResponsePartitionList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, errorCode = 0, unknownTaggedFields } = m;
-    const atPartitionIndex = w.reserve(6);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    putInt16(w, p, "errorCode", errorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();

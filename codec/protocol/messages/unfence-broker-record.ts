@@ -144,9 +144,9 @@ function readUnfenceBrokerRecord(r: Reader): UnfenceBrokerRecord {
 
 function writeUnfenceBrokerRecord(w: Writer, m: UnfenceBrokerRecordInit): void {
   const { id, epoch, unknownTaggedFields } = m;
-  const atId = w.reserve(12);
-  putInt32(w, atId, "id", id);
-  putInt64(w, atId + 4, "epoch", epoch);
+  let p = w.reserve(12);
+  p = putInt32(w, p, "id", id);
+  putInt64(w, p, "epoch", epoch);
   writeUnknownTags(w, unknownTaggedFields);
 }
 

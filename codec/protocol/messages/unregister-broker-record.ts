@@ -152,9 +152,9 @@ function readUnregisterBrokerRecord(r: Reader): UnregisterBrokerRecord {
 
 function writeUnregisterBrokerRecord(w: Writer, m: UnregisterBrokerRecordInit): void {
   const { brokerId, brokerEpoch, unknownTaggedFields } = m;
-  const atBrokerId = w.reserve(12);
-  putInt32(w, atBrokerId, "brokerId", brokerId);
-  putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);
+  let p = w.reserve(12);
+  p = putInt32(w, p, "brokerId", brokerId);
+  putInt64(w, p, "brokerEpoch", brokerEpoch);
   writeUnknownTags(w, unknownTaggedFields);
 }
 

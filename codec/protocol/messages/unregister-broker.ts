@@ -300,9 +300,9 @@ function readUnregisterBrokerResponse(r: Reader): UnregisterBrokerResponse {
 
 function writeUnregisterBrokerResponse(w: Writer, m: UnregisterBrokerResponseInit): void {
   const { throttleTimeMs = 0, errorCode = 0, errorMessage = "", unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.reserve(6);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
+  let p = w.reserve(6);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  putInt16(w, p, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   writeUnknownTags(w, unknownTaggedFields);
 }

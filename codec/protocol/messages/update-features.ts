@@ -20,8 +20,10 @@ import {
   EMPTY,
   type InvalidText,
   type MessageCodec,
+  putBool,
   putInt16,
   putInt32,
+  putInt8,
   readBool,
   readCount,
   type Reader,
@@ -42,7 +44,6 @@ import {
   writeCount,
   writeInt16,
   writeInt32,
-  writeInt8,
   writeNullableString,
   type Writer,
   writeString,
@@ -310,11 +311,13 @@ function writeUpdateFeaturesRequestFeatureUpdateKeyList(
       unknownTaggedFields,
     } = m;
     writeString(w, "feature", feature, COMPACT);
-    writeInt16(w, "maxVersionLevel", maxVersionLevel);
+    let p = w.reserve(4);
+    p = putInt16(w, p, "maxVersionLevel", maxVersionLevel);
     if (version >= 1) requireDefault(w, "allowDowngrade", allowDowngrade === false, "0");
-    else writeBool(w, "allowDowngrade", allowDowngrade);
-    if (version >= 1) writeInt8(w, "upgradeType", upgradeType);
+    else p = putBool(w, p, "allowDowngrade", allowDowngrade);
+    if (version >= 1) p = putInt8(w, p, "upgradeType", upgradeType);
     else requireDefault(w, "upgradeType", upgradeType === 1, "1+");
+    w.position = p;
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -612,9 +615,9 @@ function writeUpdateFeaturesResponse(
     results = EMPTY,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.reserve(6);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
+  let p = w.reserve(6);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  putInt16(w, p, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   if (version <= 1) {
     writeUpdateFeaturesResponseUpdatableFeatureResultList(

@@ -824,11 +824,11 @@ function writeUpdateMetadataRequestPartitionStateList(
       unknownTaggedFields,
     } = m;
     if (version <= 4) writeString(w, "topicName", topicName, flexible);
-    const atPartitionIndex = w.reserve(16);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt32(w, atPartitionIndex + 4, "controllerEpoch", controllerEpoch);
-    putInt32(w, atPartitionIndex + 8, "leader", leader);
-    putInt32(w, atPartitionIndex + 12, "leaderEpoch", leaderEpoch);
+    let p = w.reserve(16);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    p = putInt32(w, p, "controllerEpoch", controllerEpoch);
+    p = putInt32(w, p, "leader", leader);
+    putInt32(w, p, "leaderEpoch", leaderEpoch);
     writeInt32s(w, "isr", isr, flexible);
     writeInt32(w, "zkVersion", zkVersion);
     writeInt32s(w, "replicas", replicas, flexible);

@@ -403,9 +403,9 @@ function writeUpdateRaftVoterRequestKRaftVersionFeature(
 ): void {
   w.enterStruct(key, m);
   const { minSupportedVersion, maxSupportedVersion, unknownTaggedFields } = m;
-  const atMinSupportedVersion = w.reserve(4);
-  putInt16(w, atMinSupportedVersion, "minSupportedVersion", minSupportedVersion);
-  putInt16(w, atMinSupportedVersion + 2, "maxSupportedVersion", maxSupportedVersion);
+  let p = w.reserve(4);
+  p = putInt16(w, p, "minSupportedVersion", minSupportedVersion);
+  putInt16(w, p, "maxSupportedVersion", maxSupportedVersion);
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
@@ -421,10 +421,10 @@ function writeUpdateRaftVoterRequest(w: Writer, m: UpdateRaftVoterRequestInit): 
     unknownTaggedFields,
   } = m;
   writeNullableString(w, "clusterId", clusterId, COMPACT);
-  const atCurrentLeaderEpoch = w.reserve(24);
-  putInt32(w, atCurrentLeaderEpoch, "currentLeaderEpoch", currentLeaderEpoch);
-  putInt32(w, atCurrentLeaderEpoch + 4, "voterId", voterId);
-  putUuid(w, atCurrentLeaderEpoch + 8, "voterDirectoryId", voterDirectoryId);
+  let p = w.reserve(24);
+  p = putInt32(w, p, "currentLeaderEpoch", currentLeaderEpoch);
+  p = putInt32(w, p, "voterId", voterId);
+  putUuid(w, p, "voterDirectoryId", voterDirectoryId);
   writeUpdateRaftVoterRequestListenerList(
     w,
     listeners,
@@ -697,9 +697,9 @@ function writeUpdateRaftVoterResponseCurrentLeader(
 ): void {
   w.enterStruct(key, m);
   const { leaderId = -1, leaderEpoch = -1, host, port, unknownTaggedFields } = m;
-  const atLeaderId = w.reserve(8);
-  putInt32(w, atLeaderId, "leaderId", leaderId);
-  putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
+  let p = w.reserve(8);
+  p = putInt32(w, p, "leaderId", leaderId);
+  putInt32(w, p, "leaderEpoch", leaderEpoch);
   writeString(w, "host", host, COMPACT);
   writeInt32(w, "port", port);
   writeUnknownTags(w, unknownTaggedFields);
@@ -713,9 +713,9 @@ function writeUpdateRaftVoterResponse(w: Writer, m: UpdateRaftVoterResponseInit)
     currentLeader = newUpdateRaftVoterResponseCurrentLeader(),
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.reserve(6);
-  putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
-  putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
+  let p = w.reserve(6);
+  p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
+  putInt16(w, p, "errorCode", errorCode);
   const hasCurrentLeader = !isDefaultUpdateRaftVoterResponseCurrentLeader(currentLeader);
   let unknown = writeTagCount(w, unknownTaggedFields, hasCurrentLeader ? 1 : 0);
   unknown = writeTagsBefore(w, unknown, 0);

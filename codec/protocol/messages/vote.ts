@@ -26,6 +26,7 @@ import {
   putInt16,
   putInt32,
   putInt64,
+  putUuid,
   readBool,
   readCount,
   type Reader,
@@ -45,7 +46,6 @@ import {
   startTag,
   type StructShape,
   type TaggedField,
-  writeBool,
   writeCount,
   writeInt16,
   writeInt32,
@@ -56,7 +56,6 @@ import {
   writeTagsBefore,
   writeUint16,
   writeUnknownTags,
-  writeUuid,
   ZERO_UUID,
 } from "../wire/mod.ts";
 
@@ -435,17 +434,17 @@ function writeVoteRequestPartitionDataList(
       preVote = false,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.reserve(12);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt32(w, atPartitionIndex + 4, "replicaEpoch", replicaEpoch);
-    putInt32(w, atPartitionIndex + 8, "replicaId", replicaId);
-    if (version >= 1) writeUuid(w, "replicaDirectoryId", replicaDirectoryId);
-    if (version >= 1) writeUuid(w, "voterDirectoryId", voterDirectoryId);
-    const atLastOffsetEpoch = w.reserve(12);
-    putInt32(w, atLastOffsetEpoch, "lastOffsetEpoch", lastOffsetEpoch);
-    putInt64(w, atLastOffsetEpoch + 4, "lastOffset", lastOffset);
-    if (version >= 2) writeBool(w, "preVote", preVote);
+    let p = w.reserve(57);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    p = putInt32(w, p, "replicaEpoch", replicaEpoch);
+    p = putInt32(w, p, "replicaId", replicaId);
+    if (version >= 1) p = putUuid(w, p, "replicaDirectoryId", replicaDirectoryId);
+    if (version >= 1) p = putUuid(w, p, "voterDirectoryId", voterDirectoryId);
+    p = putInt32(w, p, "lastOffsetEpoch", lastOffsetEpoch);
+    p = putInt64(w, p, "lastOffset", lastOffset);
+    if (version >= 2) p = putBool(w, p, "preVote", preVote);
     else requireDefault(w, "preVote", preVote === false, "2+");
+    w.position = p;
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -888,12 +887,12 @@ function writeVoteResponsePartitionDataList(
       voteGranted,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.reserve(15);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-    putInt32(w, atPartitionIndex + 6, "leaderId", leaderId);
-    putInt32(w, atPartitionIndex + 10, "leaderEpoch", leaderEpoch);
-    putBool(w, atPartitionIndex + 14, "voteGranted", voteGranted);
+    let p = w.reserve(15);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    p = putInt16(w, p, "errorCode", errorCode);
+    p = putInt32(w, p, "leaderId", leaderId);
+    p = putInt32(w, p, "leaderEpoch", leaderEpoch);
+    putBool(w, p, "voteGranted", voteGranted);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }

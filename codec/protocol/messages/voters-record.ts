@@ -399,9 +399,9 @@ function writeVotersRecordKRaftVersionFeature(
 ): void {
   w.enterStruct(key, m);
   const { minSupportedVersion, maxSupportedVersion, unknownTaggedFields } = m;
-  const atMinSupportedVersion = w.reserve(4);
-  putInt16(w, atMinSupportedVersion, "minSupportedVersion", minSupportedVersion);
-  putInt16(w, atMinSupportedVersion + 2, "maxSupportedVersion", maxSupportedVersion);
+  let p = w.reserve(4);
+  p = putInt16(w, p, "minSupportedVersion", minSupportedVersion);
+  putInt16(w, p, "maxSupportedVersion", maxSupportedVersion);
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
@@ -415,9 +415,9 @@ function writeVotersRecordVoterList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { voterId, voterDirectoryId, endpoints, kRaftVersionFeature, unknownTaggedFields } = m;
-    const atVoterId = w.reserve(20);
-    putInt32(w, atVoterId, "voterId", voterId);
-    putUuid(w, atVoterId + 4, "voterDirectoryId", voterDirectoryId);
+    let p = w.reserve(20);
+    p = putInt32(w, p, "voterId", voterId);
+    putUuid(w, p, "voterDirectoryId", voterDirectoryId);
     writeVotersRecordEndpointList(w, endpoints, writeCount(w, "endpoints", endpoints, COMPACT));
     writeVotersRecordKRaftVersionFeature(w, "kRaftVersionFeature", kRaftVersionFeature);
     writeUnknownTags(w, unknownTaggedFields);

@@ -40,7 +40,6 @@ import {
   type StructShape,
   type TaggedField,
   writeCount,
-  writeInt32,
   writeNullableString,
   type Writer,
   writeString,
@@ -493,11 +492,11 @@ function writeWriteShareGroupStateRequestStateBatchList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { firstOffset, lastOffset, deliveryState, deliveryCount, unknownTaggedFields } = m;
-    const atFirstOffset = w.reserve(19);
-    putInt64(w, atFirstOffset, "firstOffset", firstOffset);
-    putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
-    putInt8(w, atFirstOffset + 16, "deliveryState", deliveryState);
-    putInt16(w, atFirstOffset + 17, "deliveryCount", deliveryCount);
+    let p = w.reserve(19);
+    p = putInt64(w, p, "firstOffset", firstOffset);
+    p = putInt64(w, p, "lastOffset", lastOffset);
+    p = putInt8(w, p, "deliveryState", deliveryState);
+    putInt16(w, p, "deliveryCount", deliveryCount);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -521,12 +520,13 @@ function writeWriteShareGroupStateRequestPartitionDataList(
       stateBatches,
       unknownTaggedFields,
     } = m;
-    const atPartition = w.reserve(20);
-    putInt32(w, atPartition, "partition", partition);
-    putInt32(w, atPartition + 4, "stateEpoch", stateEpoch);
-    putInt32(w, atPartition + 8, "leaderEpoch", leaderEpoch);
-    putInt64(w, atPartition + 12, "startOffset", startOffset);
-    if (version >= 1) writeInt32(w, "deliveryCompleteCount", deliveryCompleteCount);
+    let p = w.reserve(24);
+    p = putInt32(w, p, "partition", partition);
+    p = putInt32(w, p, "stateEpoch", stateEpoch);
+    p = putInt32(w, p, "leaderEpoch", leaderEpoch);
+    p = putInt64(w, p, "startOffset", startOffset);
+    if (version >= 1) p = putInt32(w, p, "deliveryCompleteCount", deliveryCompleteCount);
+    w.position = p;
     writeWriteShareGroupStateRequestStateBatchList(
       w,
       stateBatches,
@@ -847,9 +847,9 @@ function writeWriteShareGroupStateResponsePartitionResultList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partition, errorCode = 0, errorMessage = null, unknownTaggedFields } = m;
-    const atPartition = w.reserve(6);
-    putInt32(w, atPartition, "partition", partition);
-    putInt16(w, atPartition + 4, "errorCode", errorCode);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "partition", partition);
+    putInt16(w, p, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();

@@ -22,6 +22,7 @@ import {
   putInt16,
   putInt32,
   putInt64,
+  putInt8,
   readBool,
   readCount,
   type Reader,
@@ -40,10 +41,8 @@ import {
   type StructShape,
   type TaggedField,
   writeCount,
-  writeInt32,
   writeInt32s,
   writeInt64,
-  writeInt8,
   type Writer,
   writeString,
   writeUnknownTags,
@@ -407,18 +406,20 @@ function writeWriteTxnMarkersRequestWritableTxnMarkerList(
       transactionVersion = 0,
       unknownTaggedFields,
     } = m;
-    const atProducerId = w.reserve(11);
-    putInt64(w, atProducerId, "producerId", producerId);
-    putInt16(w, atProducerId + 8, "producerEpoch", producerEpoch);
-    putBool(w, atProducerId + 10, "transactionResult", transactionResult);
+    let p = w.reserve(11);
+    p = putInt64(w, p, "producerId", producerId);
+    p = putInt16(w, p, "producerEpoch", producerEpoch);
+    putBool(w, p, "transactionResult", transactionResult);
     writeWriteTxnMarkersRequestWritableTxnMarkerTopicList(
       w,
       topics,
       writeCount(w, "topics", topics, flexible),
       version,
     );
-    writeInt32(w, "coordinatorEpoch", coordinatorEpoch);
-    if (version >= 2) writeInt8(w, "transactionVersion", transactionVersion);
+    p = w.reserve(5);
+    p = putInt32(w, p, "coordinatorEpoch", coordinatorEpoch);
+    if (version >= 2) p = putInt8(w, p, "transactionVersion", transactionVersion);
+    w.position = p;
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();
@@ -767,9 +768,9 @@ function writeWriteTxnMarkersResponseWritableTxnMarkerPartitionResultList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, errorCode = 0, unknownTaggedFields } = m;
-    const atPartitionIndex = w.reserve(6);
-    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    let p = w.reserve(6);
+    p = putInt32(w, p, "partitionIndex", partitionIndex);
+    putInt16(w, p, "errorCode", errorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();

@@ -1,8 +1,8 @@
 // Writers for the protocol's primitive types. They are functions rather than methods of `Writer`,
 // so that bundlers can drop the unused ones. `key` names the field or element for error messages.
 //
-// Each fixed-size type has two functions. `writeX` appends a value. `putX` stores it at offset `p`,
-// so that generated code can reserve space once for adjacent fields.
+// Each fixed-size type has two functions. `writeX` appends a value. `putX` stores it at offset `p`
+// and returns the next offset, so that generated code can reserve space once for adjacent fields.
 //
 // The `DataView` setters receive the result of a bit operation, never the field itself, because V8
 // stops inlining a setter once it has seen an integer that is stored as a double.
@@ -26,9 +26,10 @@ export function writeBool(w: Writer, key: Key, x: boolean): void {
 }
 
 /** Stores a boolean at `p`. */
-export function putBool(w: Writer, p: number, key: Key, x: boolean): void {
+export function putBool(w: Writer, p: number, key: Key, x: boolean): number {
   if (typeof x !== "boolean") throw w.typeErrorAt(key, "bool", x);
   w.bytes[p] = x ? 1 : 0;
+  return p + 1;
 }
 
 /** Appends an int8. */
@@ -37,9 +38,10 @@ export function writeInt8(w: Writer, key: Key, x: number): void {
 }
 
 /** Stores an int8 at `p`. */
-export function putInt8(w: Writer, p: number, key: Key, x: number): void {
+export function putInt8(w: Writer, p: number, key: Key, x: number): number {
   if (typeof x !== "number" || (x << 24) >> 24 !== x) throw w.typeErrorAt(key, "int8", x);
   w.view.setInt8(p, (x << 24) >> 24);
+  return p + 1;
 }
 
 /** Appends an int16. */
@@ -48,9 +50,10 @@ export function writeInt16(w: Writer, key: Key, x: number): void {
 }
 
 /** Stores an int16 at `p`. */
-export function putInt16(w: Writer, p: number, key: Key, x: number): void {
+export function putInt16(w: Writer, p: number, key: Key, x: number): number {
   if (typeof x !== "number" || (x << 16) >> 16 !== x) throw w.typeErrorAt(key, "int16", x);
   w.view.setInt16(p, (x << 16) >> 16);
+  return p + 2;
 }
 
 /** Appends a uint16. */
@@ -59,9 +62,10 @@ export function writeUint16(w: Writer, key: Key, x: number): void {
 }
 
 /** Stores a uint16 at `p`. */
-export function putUint16(w: Writer, p: number, key: Key, x: number): void {
+export function putUint16(w: Writer, p: number, key: Key, x: number): number {
   if (typeof x !== "number" || (x & 0xffff) !== x) throw w.typeErrorAt(key, "uint16", x);
   w.view.setUint16(p, x & 0xffff);
+  return p + 2;
 }
 
 /** Appends an int32. */
@@ -70,9 +74,10 @@ export function writeInt32(w: Writer, key: Key, x: number): void {
 }
 
 /** Stores an int32 at `p`. */
-export function putInt32(w: Writer, p: number, key: Key, x: number): void {
+export function putInt32(w: Writer, p: number, key: Key, x: number): number {
   if (typeof x !== "number" || (x | 0) !== x) throw w.typeErrorAt(key, "int32", x);
   w.view.setInt32(p, x | 0);
+  return p + 4;
 }
 
 /** Appends a uint32. */
@@ -81,9 +86,10 @@ export function writeUint32(w: Writer, key: Key, x: number): void {
 }
 
 /** Stores a uint32 at `p`. */
-export function putUint32(w: Writer, p: number, key: Key, x: number): void {
+export function putUint32(w: Writer, p: number, key: Key, x: number): number {
   if (typeof x !== "number" || x >>> 0 !== x) throw w.typeErrorAt(key, "uint32", x);
   w.view.setInt32(p, x | 0);
+  return p + 4;
 }
 
 /** Appends an int64. */
@@ -92,11 +98,12 @@ export function writeInt64(w: Writer, key: Key, x: bigint): void {
 }
 
 /** Stores an int64 at `p`. */
-export function putInt64(w: Writer, p: number, key: Key, x: bigint): void {
+export function putInt64(w: Writer, p: number, key: Key, x: bigint): number {
   if (typeof x !== "bigint" || BigInt.asIntN(64, x) !== x) {
     throw w.typeErrorAt(key, "int64 (bigint)", x);
   }
   w.view.setBigInt64(p, x);
+  return p + 8;
 }
 
 /** Appends an IEEE 754 double. */
@@ -107,10 +114,11 @@ export function writeFloat64(w: Writer, key: Key, x: number): void {
 /**
  * Stores a double at `p`. NaN gets one fixed bit pattern, since engines do not preserve its bits.
  */
-export function putFloat64(w: Writer, p: number, key: Key, x: number): void {
+export function putFloat64(w: Writer, p: number, key: Key, x: number): number {
   if (typeof x !== "number") throw w.typeErrorAt(key, "float64", x);
   if (x === x) w.view.setFloat64(p, x);
   else w.view.setBigInt64(p, 0x7ff8000000000000n);
+  return p + 8;
 }
 
 /** Appends a UUID, given as 22 characters of base64url. */
@@ -119,7 +127,7 @@ export function writeUuid(w: Writer, key: Key, x: string): void {
 }
 
 /** Stores a UUID at `p`. */
-export function putUuid(w: Writer, p: number, key: Key, x: string): void {
+export function putUuid(w: Writer, p: number, key: Key, x: string): number {
   if (x === ZERO_UUID) {
     // V8 inlines these stores, whereas `fill` is a call into its runtime.
     w.view.setFloat64(p, 0);
@@ -128,6 +136,7 @@ export function putUuid(w: Writer, p: number, key: Key, x: string): void {
     const expected = "uuid (22 characters of base64url, as from toKafkaUuid)";
     throw w.typeErrorAt(key, expected, x);
   }
+  return p + 16;
 }
 
 /** Appends an unsigned 32-bit integer as a varint, with a fast path for a single byte. */

@@ -413,16 +413,16 @@ function writeKitchen(w: Writer, m: KitchenInit, version: number): void {
     lateIgn = 8,
     unknownTaggedFields,
   } = m;
-  const atFlag = w.reserve(46);
-  putBool(w, atFlag, "flag", flag);
-  putInt8(w, atFlag + 1, "i8", i8);
-  putInt16(w, atFlag + 2, "i16", i16);
-  putUint16(w, atFlag + 4, "u16", u16);
-  putInt32(w, atFlag + 6, "i32", i32);
-  putUint32(w, atFlag + 10, "u32", u32);
-  putInt64(w, atFlag + 14, "i64", i64);
-  putFloat64(w, atFlag + 22, "f64", f64);
-  putUuid(w, atFlag + 30, "id", id);
+  let p = w.reserve(46);
+  p = putBool(w, p, "flag", flag);
+  p = putInt8(w, p, "i8", i8);
+  p = putInt16(w, p, "i16", i16);
+  p = putUint16(w, p, "u16", u16);
+  p = putInt32(w, p, "i32", i32);
+  p = putUint32(w, p, "u32", u32);
+  p = putInt64(w, p, "i64", i64);
+  p = putFloat64(w, p, "f64", f64);
+  putUuid(w, p, "id", id);
   writeString(w, "s", s, flexible);
   writeNullableString(w, "nS", nS, flexible);
   writeNullableString(w, "oldS", oldS, CLASSIC);
