@@ -1,6 +1,7 @@
 // A node adopts the bootstrap connection if it advertises that connection's address.
 
 import { describe, expect, it } from "vitest";
+import { ErrorCode } from "kafka-wire";
 import type { ClusterOptions } from "../../../codec/client/mod.ts";
 import type { RedirectInput } from "../../../codec/client/redirect/decision.ts";
 import { CLUSTER_ID, ClusterHarness, type NodeSpec } from "../../support/cluster_harness.ts";
@@ -23,10 +24,15 @@ describe("A bootstrap connection to the address of one node", () => {
     expect(h.refresh().timeline("open")).toEqual([`${FIRST} open`]);
   });
 
+  it("is adopted if another node has a different port on the same host", () => {
+    const h = create({}, [1, { nodeId: 2, host: "b1.test", port: 9093 }]).start();
+    expect(h.connect(1).openSockets).toEqual([FIRST]);
+  });
+
   it("fails and reconnects as that node", () => {
     const inputs: RedirectInput[] = [];
     const redirector = (input: RedirectInput) => void inputs.push(input);
-    const h = create({}, [{ nodeId: 1, rack: "r1" }]).start().kill(1, "up");
+    const h = create({}, [{ nodeId: 1, rack: "r1" }]).start().kill(1, "normal");
     expect(h.effects("disconnected")).toMatchObject([{ nodeId: 1 }]);
     expect(h.effects("disconnected")[0]!.detail.message).toContain("node 1 advertised b1.test");
     h.handle({ type: "setRedirector", redirector }).connect(1);
@@ -43,8 +49,15 @@ describe("A bootstrap connection to the address of one node", () => {
   it("is adopted again after a rebootstrap, under a new ID", () => {
     const h = create({}, [1]).start().kill(1);
     const id = h.call({ node: 1 });
-    h.runUntilNext("rebootstrapped").setMode("up");
+    h.runUntilNext("rebootstrapped").setMode("normal");
     expect([h.servedBy(id), h.openSockets]).toEqual([1, [`${FIRST}.2`]]);
+  });
+
+  it("does not make the node reuse the ID of an earlier connection", () => {
+    const h = create({}, [1]).start().moveNode(1, "new.test").refresh().connect(1);
+    h.moveNode(1, "b1.test").kill("new.test:9092").refresh();
+    h.connect(1).moveNode(1, "last.test").refresh().connect(1);
+    expect(h.openSockets).toEqual(["n:1/main.2"]);
   });
 
   const SHARED = [1, { nodeId: 2, host: "b1.test" }];
@@ -80,11 +93,26 @@ describe("The identity check of an adopted connection (KIP-1242)", () => {
     expect(h.openSockets).toEqual(["n:1/main"]);
   });
 
+  it("replaces the connection after any other error, without reporting a misroute", () => {
+    const h = create().handle({ type: "tick" }).runUntilNext("ready");
+    h.fake.injectFault({ kind: "error", api: "ApiVersions", errorCode: ErrorCode.INVALID_REQUEST });
+    expect(h.connect(1).openSockets).toEqual(["n:1/main"]);
+    expect(h.events("misrouteSuspected")).toEqual([]);
+  });
+
+  it("opens no other connection for a call that has to wait for it", () => {
+    const h = startChecking(create({ maxInFlightRequestsPerConnection: 1 }));
+    const id = h.call("any");
+    expect([h.run(10).release(1).servedBy(id), h.openSockets]).toEqual([1, [FIRST]]);
+  });
+
   it("is left to the next handshake if the connection fails", () => {
     const h = startChecking(create());
     const id = h.call({ node: 1 });
-    expect(h.kill(1, "up").servedBy(id)).toBe(1);
-    expect(h.effects("ready").findLast((it) => it.connection === FIRST)!.identity.verified).toBe(true);
+    expect(h.kill(1, "normal").servedBy(id)).toBe(1);
+    expect(h.effects("ready").findLast((it) => it.connection === FIRST)!.identity.verified).toBe(
+      true,
+    );
   });
 
   const OLD = [{ nodeId: 1, versions: { ApiVersions: { min: 0, max: 4 } } }];

@@ -129,6 +129,17 @@ describe("a record that waits for metadata", () => {
       expect(await t.send("b", { partition: 1 })).toEqual([0]);
     }));
 
+  it("fails after maxBlockMs if it joins a refresh whose other records have expired", () =>
+    withProducer({ maxBlockMs: 1_000 }, async (t) => {
+      t.network.held.add("Metadata");
+      await t.send("a");
+      await t.sleep(100);
+      const sending = t.send("b");
+      expect(await t.measure(sending)).toBeLessThan(1_100);
+      expect(await sending).toEqual(["CALL_TIMEOUT no"]);
+      t.network.release();
+    }));
+
   it("waits for no backoff after the refresh for another new topic", () =>
     withProducer({
       cluster: { topics: [{ name: "orders" }, { name: "other" }] },
@@ -169,6 +180,31 @@ describe("the creation of a missing topic", () => {
       expect(listCreations(t)).toEqual([["first"], ["second"]]);
       expect(await t.send("c", { topic: "first" })).toEqual([0]);
     }));
+
+  it("is not requested again when the topic gets a new partition", () =>
+    withProducer({ cluster }, async (t) => {
+      await t.send("a", { topic: "first" });
+      t.cluster.addPartitions({ name: "first", partitions: 2 }, false);
+      expect(await t.send("b", { topic: "first", partition: 1 })).toEqual([0]);
+      expect(listCreations(t)).toEqual([["first"]]);
+    }));
+
+  const INTERRUPTIONS = {
+    "a failed refresh": { brokers: [] },
+    "a rebootstrap": { errorCode: ErrorCode.REBOOTSTRAP_REQUIRED },
+  };
+  for (const [interruption, fields] of Object.entries(INTERRUPTIONS)) {
+    it(`is not resumed after ${interruption} if the records have expired`, () =>
+      withProducer({ cluster: { ...cluster, brokers: 1 }, maxBlockMs: 1_000 }, async (t) => {
+        t.cluster.broker(1).on(MetadataServer, (request, context) => {
+          return { ...context.next(request)!, ...request.allowAutoTopicCreation && fields };
+        });
+        t.network.setLink({ latencyMs: 600 });
+        await Promise.all(range(101).map((i) => t.send("a", { topic: `new-${i}` })));
+        await t.sleep(10_000);
+        expect(listCreations(t)).toHaveLength(1);
+      }));
+  }
 
   it("is not resumed after an outage in which the records have failed", () =>
     withProducer({ cluster, maxBlockMs: 1_000 }, async (t) => {
