@@ -44,22 +44,24 @@ const OWN_LINE = /[→←] (Metadata|DescribeConfigs) v.* (all topics|brokers=|r
 const TSHARK_LINE = /Kafka (Metadata|DescribeConfigs) v\d+ (Request|Response) *$/gm;
 
 /** Measures the selected captures on every runtime, and throws unless every message was decoded. */
-export async function* measureCaptures(settings: Settings): AsyncGenerator<Row> {
-  const cases = Object.entries(CAPTURES).filter(([name]) => name.includes(settings.only));
+export async function measureCaptures(settings: Settings): Promise<void> {
+  const cases = Object.entries(CAPTURES).filter(([name]) => settings.isSelected(name));
   if (cases.length === 0) return;
   const tshark = `tshark ${findTsharkVersion()}`;
   const { rounds, megabytes } = EFFORT[settings.effort];
   const decode = ["node_modules/kafka-wire/dist/kafka-wire.js", "decode", "traffic.pcap"];
   for (const [name, exchanges] of cases) {
     const count = writeCapture(`${APPLICATION}/traffic.pcap`, exchanges, megabytes * 1e6);
+    const rows: Row[] = [];
     for (const runtime of settings.runtimes) {
       const samplers = new Map([
         ["kafka-wire", () => print([...runtime.command, ...decode], OWN_LINE, count)],
         [tshark, () => print([...TSHARK, "-r", "traffic.pcap"], TSHARK_LINE, count)],
       ]);
       const results = await takeTurns(rounds, samplers);
-      yield { section: "captures", name, runtime: runtime.name, results };
+      rows.push({ section: "captures", name, runtime: runtime.name, results });
     }
+    settings.report(name, rows);
   }
 }
 

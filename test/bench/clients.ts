@@ -56,8 +56,8 @@ const CASES: readonly Case[] = [
 ];
 
 /** Measures the selected cases on every runtime, and checks that every record arrives. */
-export async function* measureClients(settings: Settings): AsyncGenerator<Row> {
-  const cases = CASES.filter(([name]) => name.includes(settings.only));
+export async function measureClients(settings: Settings): Promise<void> {
+  const cases = CASES.filter(([name]) => settings.isSelected(name));
   if (cases.length === 0) return;
   const { rounds, scale, ...durations } = EFFORT[settings.effort];
   await using brokerStack = new AsyncDisposableStack();
@@ -85,6 +85,7 @@ export async function* measureClients(settings: Settings): AsyncGenerator<Row> {
     if (workload.kind === "trickle") stack.use(await startTrickle(servers, shared!, valueBytes));
     const target = { brokers: servers.split(","), clientId: "bench" };
     const job = { ...durations, target, valueBytes, workload, backlogs };
+    const rows: Row[] = [];
     for (const runtime of settings.runtimes) {
       const selected = allUsages.filter(({ library }) =>
         settings.clients.includes(library) &&
@@ -102,9 +103,10 @@ export async function* measureClients(settings: Settings): AsyncGenerator<Row> {
       const phases = await runContest(rounds, contenders);
       for (const [phase, results] of phases.entries()) {
         const suffix = phases.length > 1 ? [", cold", ", warm"][phase] : "";
-        yield { section: "clients", name: name + suffix, runtime: runtime.name, results };
+        rows.push({ section: "clients", name: name + suffix, runtime: runtime.name, results });
       }
     }
+    settings.report(name, rows);
   }
 }
 

@@ -25,13 +25,14 @@ const EFFORT = {
 };
 
 /** Measures the selected cases on every runtime. */
-export async function* measureCodecs(settings: Settings): AsyncGenerator<Row> {
+export async function measureCodecs(settings: Settings): Promise<void> {
   const { firstWarmUpMs, warmUpMs, sampleMs, rounds } = EFFORT[settings.effort];
   for (const [section, cases] of [["messages", MESSAGE_CASES], ["batches", BATCH_CASES]] as const) {
+    const rows: Row[] = [];
     for (const runtime of settings.runtimes) {
       using stack = new DisposableStack();
       const workers = new Map<string, Worker>();
-      for (const { name, setups } of cases.filter(({ name }) => name.includes(settings.only))) {
+      for (const { name, setups } of cases.filter(({ name }) => settings.isSelected(name))) {
         const samplers = new Map<string, () => Promise<Sample>>();
         for (const library of Object.keys(setups)) {
           const isFirst = !workers.has(library);
@@ -41,9 +42,10 @@ export async function* measureCodecs(settings: Settings): AsyncGenerator<Row> {
           samplers.set(library, () => worker.run(name, sampleMs));
         }
         const results = await takeTurns(rounds, samplers);
-        yield { section, name, runtime: runtime.name, results };
+        rows.push({ section, name, runtime: runtime.name, results });
       }
     }
+    for (const [name, ofCase] of Map.groupBy(rows, (it) => it.name)) settings.report(name, ofCase);
   }
 }
 

@@ -27,8 +27,8 @@ const CASES = [{ name: "cold start", hasTls: false }, {
 }];
 
 /** Measures the selected cases on every runtime, and checks that every record arrives. */
-export async function* measureColdStarts(settings: Settings): AsyncGenerator<Row> {
-  const cases = CASES.filter(({ name }) => name.includes(settings.only));
+export async function measureColdStarts(settings: Settings): Promise<void> {
+  const cases = CASES.filter(({ name }) => settings.isSelected(name));
   if (cases.length === 0) return;
   const { rounds, processes, brokerWarmUps } = EFFORT[settings.effort];
   await using stack = new AsyncDisposableStack();
@@ -46,6 +46,7 @@ export async function* measureColdStarts(settings: Settings): AsyncGenerator<Row
       await using producer = await connectProducer({ bootstrapServers, tls: hasTls && { ca } });
       await producer.send(record);
     }
+    const rows: Row[] = [];
     for (const runtime of settings.runtimes) {
       const contenders = usages.map((usage) => ({
         library: usage.library,
@@ -65,7 +66,8 @@ export async function* measureColdStarts(settings: Settings): AsyncGenerator<Row
         },
       }));
       const [results] = await runContest(rounds, contenders);
-      yield { section: "coldStart", name, runtime: runtime.name, results: results! };
+      rows.push({ section: "coldStart", name, runtime: runtime.name, results: results! });
     }
+    settings.report(name, rows);
   }
 }

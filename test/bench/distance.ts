@@ -12,7 +12,6 @@ import {
   ClientFailure,
   type Contender,
   type Result,
-  type Row,
   runContest,
   type Runtime,
   type Sample,
@@ -97,10 +96,10 @@ const CASES: readonly Case[] = [
 ];
 
 /** Measures the selected cases on Node. */
-export async function* measureDistance(settings: Settings): AsyncGenerator<Row> {
+export async function measureDistance(settings: Settings): Promise<void> {
   const runtime = settings.runtimes.find(({ name }) => name === "Node");
   const { rounds, jvmWarmUps, scale } = EFFORT[settings.effort];
-  const cases = CASES.filter(({ name }) => name.includes(settings.only))
+  const cases = CASES.filter(({ name }) => settings.isSelected(name))
     .map((it) => ({ ...it, count: Math.ceil(it.count * scale) }));
   if (!runtime || cases.length === 0) return;
 
@@ -134,20 +133,21 @@ export async function* measureDistance(settings: Settings): AsyncGenerator<Row> 
     await runContest(jvmWarmUps, contenders.filter(({ library }) => library === "Java"));
   }
 
-  const results = new Map<Case, Result[]>();
+  const report = ({ section, name }: Case, results: Result[]) =>
+    settings.report(name, [{ section, name, runtime: runtime.name, results }]);
   const { firstRecord = [], narrow = [], wide = [] } = Object.groupBy(cases, (it) => it.section);
   async function runCases(selected: readonly Case[], concurrency: number): Promise<void> {
     const queue = selected.values();
     await Promise.all(list(concurrency, async () => {
       for (const it of queue) {
-        results.set(it, (await runContest(rounds, listContenders(it))).flat());
+        report(it, (await runContest(rounds, listContenders(it))).flat());
       }
     }));
   }
   /** A narrow link takes minutes but little CPU time, so all clients run once and together. */
   async function runNarrowCase(it: Case): Promise<void> {
     const contests = listContenders(it).map((contender) => runContest(1, [contender]));
-    results.set(it, (await Promise.all(contests)).flat(2));
+    report(it, (await Promise.all(contests)).flat(2));
   }
   async function runWideCases(): Promise<void> {
     if (narrow.length > 0) await sleep(START_MS);
@@ -158,9 +158,6 @@ export async function* measureDistance(settings: Settings): AsyncGenerator<Row> 
   // These times include the client's start, which any other work would slow down.
   await runCases(firstRecord, 1);
   await Promise.all([...narrow.map(runNarrowCase), runWideCases()]);
-  for (const it of cases) {
-    yield { section: it.section, name: it.name, runtime: runtime.name, results: results.get(it)! };
-  }
 }
 
 function listUsages({ section, acks, partitions }: Case): readonly Usage[] {

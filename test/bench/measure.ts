@@ -23,13 +23,14 @@ export interface Runtime {
   readonly command: readonly string[];
 }
 
-/** What to measure, and for how long. */
+/** What to measure, for how long, and where the results go. */
 export interface Settings {
   readonly runtimes: readonly Runtime[];
   readonly clients: readonly Library[];
   readonly effort: "full" | "quick";
-  /** Cases run only if their name contains this text. */
-  readonly only: string;
+  readonly isSelected: (name: string) => boolean;
+  /** Receives the rows of a case as soon as it has run on every runtime. */
+  readonly report: (name: string, rows: readonly Row[]) => void;
 }
 
 /** The cost of one message or record. Lower is better for every field. */

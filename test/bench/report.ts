@@ -47,6 +47,9 @@ export function formatRow({ name, runtime, results }: Row): string {
 export function formatPage(template: string, rows: readonly Row[], environment: string): string {
   const select = (section: Row["section"]) => rows.filter((it) => it.section === section);
   const clients = select("clients");
+  // Distant cases run at the same time, and finish in any order.
+  const sort = (section: Row["section"]) =>
+    select(section).sort((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
   const notes = new UsageNotes();
   // The functions run in the order of the page, which is the order of the notes' numbers.
   const parts: Record<string, () => string> = {
@@ -69,8 +72,8 @@ export function formatPage(template: string, rows: readonly Row[], environment: 
     optionalCpu: () => formatByGroup(clients, "cpuMicros", notes),
     optionalThroughput: () => formatByGroup(clients, "wallMicros", notes),
     coldStart: () => formatByRuntime(select("coldStart"), "startMicros", notes),
-    wide: () => formatByGroup(select("wide"), "wallMicros", notes, ["peers", ...OPTIONAL_CLIENTS]),
-    narrow: () => formatByClient(select("narrow"), "wallMicros", notes),
+    wide: () => formatByGroup(sort("wide"), "wallMicros", notes, ["peers", ...OPTIONAL_CLIENTS]),
+    narrow: () => formatByClient(sort("narrow"), "wallMicros", notes),
     firstRecord: () => formatByClient(select("firstRecord"), "roundTrips", notes),
     messages: () => formatByRuntime(select("messages"), "cpuMicros", notes),
     batches: () => formatByRuntime(select("batches"), "cpuMicros", notes),

@@ -2,7 +2,7 @@
 
 import * as esbuild from "esbuild";
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { arch, availableParallelism, cpus, type } from "node:os";
 import process from "node:process";
 import { parseArgs } from "node:util";
@@ -16,11 +16,11 @@ import {
   APPLICATION,
   JAVASCRIPT_CLIENTS,
   OPTIONAL_CLIENTS,
-  type Row,
   type Runtime,
   type Settings,
 } from "./measure.ts";
 import { formatPage, formatRow } from "./report.ts";
+import { readResults, writeResults } from "./results.ts";
 import { findConfluentClient, findJavaClient, getKafkaVersion } from "./workers.ts";
 
 const RESULTS = "build/bench.json";
@@ -34,13 +34,17 @@ const { values } = parseArgs({
     runtime: { type: "string", default: "" },
     quick: { type: "boolean", default: false },
     rival: { type: "string", default: "" },
+    resume: { type: "boolean", default: false },
     page: { type: "boolean", default: false },
   },
 });
 const isFullRun = !values.only && !values.runtime && !values.rival && !values.quick;
+if (values.resume && !isFullRun) throw new Error("--resume cannot be combined with other options");
 if (!values.page) await measure();
 if (values.page || isFullRun) {
-  const { rows, environment } = JSON.parse(readFileSync(RESULTS, "utf8"));
+  const { cases, environment } = readResults(RESULTS);
+  if (!environment) throw new Error("The last run has not finished. Continue it with --resume.");
+  const rows = Object.values(cases).flat();
   const page = formatPage(readFileSync("test/bench/page.md", "utf8"), rows, environment);
   writeFileSync(PAGE, page);
   writeFileSync(CHART, drawChart(page));
@@ -60,6 +64,7 @@ async function measure(): Promise<void> {
     console.log(`${name}'s client is not installed, and is left out. See test/bench/README.md.`);
   }
   const installed = OPTIONAL_CLIENTS.filter((it) => versions[it]);
+  const cases = values.resume ? { ...readResults(RESULTS).cases } : {};
   const settings: Settings = {
     runtimes: [node, deno].filter(({ name }) =>
       name.toLowerCase().includes(values.runtime.toLowerCase())
@@ -67,31 +72,28 @@ async function measure(): Promise<void> {
     clients: [...JAVASCRIPT_CLIENTS, ...installed].filter((name) =>
       name === "kafka-wire" || name.toLowerCase().includes(values.rival.toLowerCase())
     ),
-    only: values.only,
     effort: values.quick ? "quick" : "full",
+    isSelected: (name) => name.includes(values.only) && !(name in cases),
+    report(name, rows) {
+      cases[name] = rows;
+      if (isFullRun) writeResults(RESULTS, { cases });
+      for (const row of rows) console.log(formatRow(row));
+    },
   };
 
   await createApplication();
-  const rows: Row[] = [];
-  // The captures come first, so that the run fails at once if tshark is missing.
-  const parts = [
-    measureCaptures,
-    measureColdStarts,
-    measureClients,
-    measureCodecs,
-    measureDistance,
-  ];
-  for (const measurePart of parts) {
-    for await (const row of measurePart(settings)) {
-      console.log(formatRow(row));
-      rows.push(row);
-    }
+  // The captures come first, so that the run fails at once if one of their programs is missing.
+  await measureCaptures(settings);
+  await measureColdStarts(settings);
+  await measureClients(settings);
+  await measureCodecs(settings);
+  await measureDistance(settings);
+  if (Object.keys(cases).length === 0) {
+    throw new Error(`No case matches ${process.argv.slice(2).join(" ")}`);
   }
-  if (rows.length === 0) throw new Error(`No case matches ${process.argv.slice(2).join(" ")}`);
   if (isFullRun) {
     const environment = describeEnvironment(settings, installed.map((it) => versions[it]!));
-    mkdirSync("build", { recursive: true });
-    writeFileSync(RESULTS, JSON.stringify({ rows, environment }));
+    writeResults(RESULTS, { cases, environment });
   }
 }
 
