@@ -2,12 +2,17 @@
 // own, so that several can run at once.
 
 import { setTimeout as sleep } from "node:timers/promises";
-import { connectConsumer } from "kafka-wire";
 import { Forwarder } from "../interop/cluster/forwarder.ts";
 import type { LinkOptions } from "../support/link.ts";
 import { findFreePort } from "../support/ports.ts";
 import { list } from "./data.ts";
-import { createBacklog, createTopics, startBroker, type Topics } from "./kafka.ts";
+import {
+  createBacklog,
+  createTopics,
+  startBroker,
+  startCoordinator,
+  type Topics,
+} from "./kafka.ts";
 import {
   ClientFailure,
   type Contender,
@@ -216,15 +221,4 @@ async function run(
   return section === "firstRecord"
     ? { roundTrips: (endedAtMs - startedAtMs) / link.roundTripMs }
     : { wallMicros: 1_000 * (endedAtMs - route.firstTransferAtMs) / done };
-}
-
-/** A new broker creates its offsets topic for the first group, which has to retry meanwhile. */
-async function startCoordinator(bootstrapServers: string): Promise<void> {
-  await using topic = await createBacklog(bootstrapServers, 1, VALUE_BYTES);
-  await using consumer = await connectConsumer({
-    bootstrapServers,
-    groupId: topic.name,
-    topics: topic.names,
-  });
-  for await (const _ of consumer) break;
 }

@@ -3,7 +3,13 @@
 import assert from "node:assert/strict";
 import process from "node:process";
 import { setTimeout as sleep } from "node:timers/promises";
-import { connectCluster, connectProducer, throwOnError, type TopicPartition } from "kafka-wire";
+import {
+  connectCluster,
+  connectConsumer,
+  connectProducer,
+  throwOnError,
+  type TopicPartition,
+} from "kafka-wire";
 import { groupByLeader } from "kafka-wire/client-parts";
 import { CreateTopics, DeleteTopics, ListOffsets, OffsetSpec } from "kafka-wire/messages";
 import { Broker } from "../interop/broker.ts";
@@ -38,6 +44,17 @@ export async function startBroker(
   process.on("SIGINT", ignore);
   stack.defer(() => broker.stop().then(() => void process.off("SIGINT", ignore)));
   return broker;
+}
+
+/** A new broker creates its offsets topic for the first group, which has to retry meanwhile. */
+export async function startCoordinator(bootstrapServers: string): Promise<void> {
+  await using topic = await createBacklog(bootstrapServers, 1, 100);
+  await using consumer = await connectConsumer({
+    bootstrapServers,
+    groupId: topic.name,
+    topics: topic.names,
+  });
+  for await (const _ of consumer) break;
 }
 
 /** Creates topics with one replica. The first is called `name`. Disposal deletes them. */

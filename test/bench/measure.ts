@@ -77,6 +77,8 @@ export interface Row {
     | "captures";
   readonly name: string;
   readonly runtime: string;
+  /** The size of a capture. */
+  readonly inputBytes?: number;
   readonly results: readonly Result[];
 }
 
