@@ -2,6 +2,9 @@
 // the first acknowledged record, in a new process.
 
 import { connectProducer } from "kafka-wire";
+import { Forwarder } from "../interop/cluster/forwarder.ts";
+import { Link } from "../support/link.ts";
+import { findFreePort } from "../support/ports.ts";
 import type { ColdStartJob } from "./cold_start_worker.ts";
 import { createKey, createValue } from "./data.ts";
 import { createUsedTopics, startBroker } from "./kafka.ts";
@@ -18,21 +21,51 @@ import { Workers } from "./workers.ts";
 
 /** A round is the median of several processes, so the one that fills the caches does not count. */
 const EFFORT = {
-  full: { rounds: 5, processes: 7, brokerWarmUps: 300 },
+  full: { rounds: 5, processes: 5, brokerWarmUps: 300 },
   quick: { rounds: 1, processes: 3, brokerWarmUps: 30 },
 };
-const CASES = [{ name: "cold start", hasTls: false }, {
-  name: "cold start with TLS",
-  hasTls: true,
-}];
+
+interface Case {
+  readonly name: string;
+  readonly hasTls: boolean;
+}
+
+const LOCAL_CASES = [
+  { name: "cold start", hasTls: false },
+  { name: "cold start with TLS", hasTls: true },
+];
+/** A serverless function and a hosted cluster. */
+const DISTANT_CASE = { name: "cold start with TLS, 10 ms", hasTls: true };
+const LINK = { roundTripMs: 10, bitsPerSecond: 1e9 };
 
 /** Measures the selected cases on every runtime, and checks that every record arrives. */
 export async function measureColdStarts(settings: Settings): Promise<void> {
-  const cases = CASES.filter(({ name }) => settings.isSelected(name));
+  await measureCases(settings, LOCAL_CASES, startBroker);
+  await measureCases(settings, [DISTANT_CASE], startDistantBroker);
+}
+
+/** Starts a broker whose TLS listener is behind the link. */
+async function startDistantBroker(stack: AsyncDisposableStack) {
+  const ssl = await findFreePort();
+  // The broker replaces port 0 with the port that it listens on.
+  const listeners = `PLAINTEXT://127.0.0.1:0,SSL://127.0.0.1:${ssl}`;
+  const { port, ports, ca } = await startBroker(stack, `advertised.listeners=${listeners}`);
+  const link = new Link(LINK);
+  const forwarder = await Forwarder.start(ports.ssl, (...ends) => link.carry(...ends), ssl);
+  stack.defer(() => forwarder.stop());
+  return { port, ports: { ssl }, ca };
+}
+
+async function measureCases(
+  settings: Settings,
+  allCases: readonly Case[],
+  start: typeof startDistantBroker,
+): Promise<void> {
+  const cases = allCases.filter(({ name }) => settings.isSelected(name));
   if (cases.length === 0) return;
   const { rounds, processes, brokerWarmUps } = EFFORT[settings.effort];
   await using stack = new AsyncDisposableStack();
-  const { port, ports, ca } = await startBroker(stack);
+  const { port, ports, ca } = await start(stack);
   const topic = stack.use(await createUsedTopics(`127.0.0.1:${port}`, {}));
   const workers = stack.use(new Workers());
   const record = { topic: topic.name, key: createKey(0), value: createValue(0, 100) };

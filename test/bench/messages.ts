@@ -2,11 +2,13 @@
 
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
+import { encodeRequestFrame } from "kafka-wire";
 import {
   decodeFetchResponse,
   encodeFetchRequest,
   encodeFetchResponse,
 } from "kafka-wire/messages/fetch";
+import { Heartbeat } from "kafka-wire/messages/heartbeat";
 import { decodeMetadataResponse, encodeMetadataResponse } from "kafka-wire/messages/metadata";
 import { type ClusterSize, type CodecCase, createMetadata, getTopicName, list } from "./data.ts";
 import { kafkajs, kafkaTs, kafkatsClient, platformatic } from "./peers/mod.ts";
@@ -17,6 +19,7 @@ const MAX_BYTES = 1 << 20;
 
 /** The versions are the newest that kafkajs implements, and v12 represents the flexible ones. */
 export const MESSAGE_CASES: CodecCase[] = [
+  encodeHeartbeatFrame(),
   encodeFetch(),
   decodeFetch(),
   decodeMetadata("small", 6),
@@ -24,6 +27,49 @@ export const MESSAGE_CASES: CodecCase[] = [
   decodeMetadata("small", 12),
   decodeMetadata("medium", 12),
 ];
+
+/** Most peers frame a request inside their connection, so this does it with their encoders. */
+function encodeHeartbeatFrame(): CodecCase {
+  const [apiKey, apiVersion, correlationId, clientId] = [Heartbeat.key, 3, 7, "billing-1"] as const;
+  const [groupId, generationId] = ["billing", 5];
+  const memberId = "billing-1-6921b4d1-3c3d-455a-a1bd-6b0027501a48";
+  const request = { groupId, generationId, memberId, groupInstanceId: null };
+  const encode = () =>
+    encodeRequestFrame(Heartbeat, { correlationId, clientId }, request, apiVersion);
+  const size = encode().length;
+  const verify = createEncoderVerifier(Buffer.from(encode()));
+  const frameWithKafkajs = kafkajs("protocol/request");
+  const kafkajsRequest = kafkajs("protocol/requests/heartbeat/v3/request")(
+    { ...request, groupGenerationId: generationId },
+  );
+  const { Encoder } = kafkaTs("utils/encoder");
+  const { HEARTBEAT_V3 } = kafkaTs("api/heartbeat/v3");
+  const setups = {
+    "kafka-wire": verify(encode),
+    "@platformatic/kafka": verify(() =>
+      platformatic.Writer.create().appendInt32(size - 4).appendInt16(apiKey).appendInt16(apiVersion)
+        .appendInt32(correlationId).appendString(clientId, false)
+        .appendFrom(platformatic.heartbeatV3.createRequest(groupId, generationId, memberId, null))
+        .buffer
+    ),
+    "kafkajs": verify(async () =>
+      (await frameWithKafkajs({ correlationId, clientId, request: kafkajsRequest })).buffer
+    ),
+    "kafka-ts": verify(() => {
+      const encoder = new Encoder(size).writeInt32(size - 4).writeInt16(apiKey)
+        .writeInt16(apiVersion).writeInt32(correlationId).writeString(clientId);
+      return HEARTBEAT_V3.request(encoder, request).value();
+    }),
+    "@kafkats/client": verify(() => {
+      const encoder = new kafkatsClient.Encoder(size);
+      encoder.writeInt32(size - 4);
+      kafkatsClient.encodeRequestHeader(encoder, { apiKey, apiVersion, correlationId, clientId });
+      kafkatsClient.requests.encodeHeartbeatRequest(encoder, apiVersion, request);
+      return encoder.toBuffer();
+    }),
+  };
+  return { name: "encode a Heartbeat v3 frame", setups };
+}
 
 function encodeFetch(): CodecCase {
   const partitions = PARTITIONS.map(({ partition, offset }) => ({
@@ -76,10 +122,7 @@ function encodeFetch(): CodecCase {
   const createKafkajsRequest = kafkajs("protocol/requests/fetch/v11/request");
   const { Encoder } = kafkaTs("utils/encoder");
   const { FETCH_V11 } = kafkaTs("api/fetch/v11");
-  const verify = (encode: () => Uint8Array | Promise<Uint8Array>) => async () => {
-    assert.deepEqual(Buffer.from(await encode()), expected);
-    return encode;
-  };
+  const verify = createEncoderVerifier(expected);
   const setups = {
     "kafka-wire": verify(() => encodeFetchRequest(request, 11)),
     "@platformatic/kafka": verify(() =>
@@ -140,6 +183,13 @@ function decodeFetch(): CodecCase {
     ),
   };
   return { name: "decode Fetch v11, 100 empty partitions", setups };
+}
+
+function createEncoderVerifier(expected: Buffer) {
+  return (encode: () => Uint8Array | Promise<Uint8Array>) => async () => {
+    assert.deepEqual(Buffer.from(await encode()), expected);
+    return encode;
+  };
 }
 
 type Decode = (bytes: Buffer) => unknown;
