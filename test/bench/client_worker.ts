@@ -314,7 +314,7 @@ async function sendBacklog(
 ): Promise<void> {
   const { ready, send, sendAll } = await client.connectProducer(acks);
   const createRecord = prepareRecords();
-  if (ready) {
+  if (ready && !usage.calls) {
     while (sent < count) {
       await ready();
       void send(createRecord()).then(() => onDone(1));

@@ -66,7 +66,10 @@ const ROLES = [
 const CASES: readonly Case[] = [
   ...ROLES.flatMap((role) =>
     [1, 6].flatMap((partitions) =>
-      DISTANCES.toReversed().map(({ roundTripMs }): Case => ({
+      // With six partitions and 10 ms, every client fills the link.
+      DISTANCES.filter((it) => partitions === 1 || it.roundTripMs > 10).map((
+        { roundTripMs },
+      ): Case => ({
         ...role,
         section: "wide",
         name: `${role.name}, ${partitions} partition${

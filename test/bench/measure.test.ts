@@ -47,6 +47,12 @@ describe("compare", () => {
     expect(compare([own, result("kafkajs", 30)], "cpuMicros")?.verdict).toBe("unclear");
   });
 
+  it("claims no lead for a usage of kafka-wire that has run only once", () => {
+    const lucky = result("kafka-wire", 5);
+    expect(compare([own, lucky, result("kafkajs", 30, 30)], "cpuMicros", "peers", lucky))
+      .toMatchObject({ ratio: 6, verdict: "unclear" });
+  });
+
   it("applies the spread to a loss too", () => {
     expect(compare([own, result("kafkajs", 5, 9)], "cpuMicros")?.verdict).toBe("unclear");
   });
@@ -72,6 +78,11 @@ describe("runContest", () => {
         contender("Confluent", { cpuMicros: 50, wallMicros: 50 }),
       ),
     ).toEqual([5, 5, 1, 5, 5]);
+  });
+
+  it("repeats kafka-wire's defaults although another usage is far better", async () => {
+    const others = [10, 50].map((it) => contender("kafka-wire", { cpuMicros: it, wallMicros: it }));
+    expect(await countRuns(own, ...others)).toEqual([5, 5, 1]);
   });
 
   it("finds the best rival although its first round was bad", async () => {

@@ -64,7 +64,7 @@ export interface Result {
   readonly failure?: string;
 }
 
-/** The results of one case on one runtime, with kafka-wire's first. */
+/** The results of one case on one runtime, starting with kafka-wire's defaults. */
 export interface Row {
   readonly section:
     | "clients"
@@ -121,8 +121,8 @@ const FAR_BEHIND = 1.5;
 
 /**
  * Runs contenders in turns, and returns their results for each phase. All run in the first round.
- * Repeating all of them would take hours, so the later rounds are for kafka-wire and for whichever
- * rivals have the best medians so far.
+ * Repeating all of them would take hours, so the later rounds are for kafka-wire's defaults, which
+ * come first, and for the usages of each group that have the best medians so far.
  *
  * @throws {ClientFailure} If kafka-wire fails. The failure of a rival is part of its result.
  */
@@ -143,8 +143,9 @@ export async function runContest(
   let phases: Result[][] = [];
   for (let round = 0; round < rounds; round++) {
     const places = round === 1 ? SECOND_ROUND_PLACES : 1;
-    const running = contenders.filter((_, index) =>
-      round === 0 || phases.some((results) => isAmongBest(results[index]!, results, places))
+    const running = contenders.filter(({ library }, index) =>
+      round === 0 || (index === 0 && library === "kafka-wire") ||
+      phases.some((results) => isAmongBest(results[index]!, results, places))
     );
     for (const contender of rotate(running, round)) {
       try {
@@ -189,27 +190,37 @@ export interface Comparison {
   readonly verdict: "ahead" | "unclear" | "behind";
 }
 
-/** Compares kafka-wire with the best of a group, if any of it has a result. */
+/** Compares a usage of kafka-wire with the best of a group, if any of it has a result. */
 export function compare(
   results: readonly Result[],
   metric: Metric,
   group: Group = "peers",
+  own: Result = results[0]!,
 ): Comparison | undefined {
   const rivals = rank(results.filter((it) => getGroup(it) === group), metric);
-  const [own, rival] = [results[0]!, rivals[0]];
+  const [rival] = rivals;
   if (!rival) return undefined;
   const ownValues = listValues(own, metric);
   const ratio = getMedian(rival, metric) / getMedian(own, metric);
   const lowest = Math.min(...rivals.flatMap((it) => listValues(it, metric))) /
     Math.max(...ownValues);
   const highest = Math.max(...listValues(rival, metric)) / Math.min(...ownValues);
-  const hasSpread = rival.samples.length > 1;
+  const hasSpread = own.samples.length > 1 && rival.samples.length > 1;
   const verdict = lowest > 1 && hasSpread ? "ahead" : highest < 1 ? "behind" : "unclear";
   return { rival, ratio, lowest, highest, verdict };
 }
 
+/** Returns the usage of a library that has the best median. */
+export function findBest(
+  results: readonly Result[],
+  metric: Metric,
+  library = "kafka-wire",
+): Result | undefined {
+  return rank(results.filter((it) => it.library === library), metric)[0];
+}
+
 /** Returns the results that have a metric, from the best median to the worst. */
-export function rank(results: readonly Result[], metric: Metric): Result[] {
+function rank(results: readonly Result[], metric: Metric): Result[] {
   return results.filter((it) => hasMetric(it, metric))
     .sort((a, b) => getMedian(a, metric) - getMedian(b, metric));
 }

@@ -1,15 +1,16 @@
 // Formats the results for the terminal and for the documentation.
 
+import { HIGHLIGHTS } from "./highlights.ts";
 import {
   compare,
   type Comparison,
+  findBest,
   getMedian,
   type Group,
   hasMetric,
   JAVASCRIPT_CLIENTS,
   type Metric,
   OPTIONAL_CLIENTS,
-  rank,
   type Result,
   type Row,
 } from "./measure.ts";
@@ -17,7 +18,7 @@ import {
 const METRICS: Record<Metric, [name: string, format: (value: number) => string]> = {
   cpuMicros: ["CPU time", formatTime],
   wallMicros: ["throughput", (micros) => `${formatNumber(1e6 / micros)}/s`],
-  peakBytes: ["peak memory", (bytes) => `${formatNumber(bytes / 1e6)} MB`],
+  peakBytes: ["peak memory", formatSize],
   networkBytes: ["traffic", (bytes) => `${formatNumber(bytes)} B`],
   p50Micros: ["median latency", formatTime],
   p99Micros: ["p99 latency", formatTime],
@@ -26,6 +27,10 @@ const METRICS: Record<Metric, [name: string, format: (value: number) => string]>
 };
 const ALL_METRICS = Object.keys(METRICS) as Metric[];
 const ALL_CLIENTS = [...JAVASCRIPT_CLIENTS, ...OPTIONAL_CLIENTS];
+/** Leads from kafka-wire's defaults to its best usage. */
+const ARROW = " → ";
+/** A usage that gains less than this factor would only repeat the numbers of the defaults. */
+const MIN_GAIN = 1.02;
 
 /** Formats a row for the terminal: the medians of every usage, and the rounds of the first metric. */
 export function formatRow({ name, runtime, results }: Row): string {
@@ -53,8 +58,12 @@ export function formatPage(template: string, rows: readonly Row[], environment: 
   const notes = new UsageNotes();
   // The functions run in the order of the page, which is the order of the notes' numbers.
   const parts: Record<string, () => string> = {
+    highlights: () => formatHighlights(rows),
     summary: () =>
       formatTable(["Comparison", "Ahead", "Within the spread", "Behind", "Weakest case"], [
+        ...summarize("Messages", select("messages"), "cpuMicros"),
+        ...summarize("Record batches", select("batches"), "cpuMicros"),
+        ...summarize("Captures", select("captures"), "cpuMicros"),
         ...ALL_METRICS.flatMap((metric) => summarize("JavaScript clients", clients, metric)),
         ...summarize("JavaScript clients, cold start", select("coldStart"), "startMicros"),
         ...summarize("JavaScript clients at a distance", select("wide"), "wallMicros"),
@@ -63,21 +72,18 @@ export function formatPage(template: string, rows: readonly Row[], environment: 
           ...summarize(name, clients, "wallMicros", name),
           ...summarize(`${name} at a distance`, select("wide"), "wallMicros", name),
         ]),
-        ...summarize("Messages", select("messages"), "cpuMicros"),
-        ...summarize("Record batches", select("batches"), "cpuMicros"),
-        ...summarize("Captures", select("captures"), "cpuMicros"),
       ]),
     clients: () => formatByRuntime(clients, "cpuMicros", notes),
-    traffic: () => formatByRuntime(clients, "networkBytes", notes),
+    consumers: () => formatOwnUsages(findRow(rows, "consume, 100 B"), notes),
     optionalCpu: () => formatByGroup(clients, "cpuMicros", notes),
-    optionalThroughput: () => formatByGroup(clients, "wallMicros", notes),
     coldStart: () => formatByRuntime(select("coldStart"), "startMicros", notes),
     wide: () => formatByGroup(sort("wide"), "wallMicros", notes, ["peers", ...OPTIONAL_CLIENTS]),
-    narrow: () => formatByClient(sort("narrow"), "wallMicros", notes),
+    narrow: () => formatByClient(sort("narrow"), "wallMicros"),
     firstRecord: () => formatByClient(select("firstRecord"), "roundTrips", notes),
     messages: () => formatByRuntime(select("messages"), "cpuMicros", notes),
     batches: () => formatByRuntime(select("batches"), "cpuMicros", notes),
     captures: () => formatByRuntime(select("captures"), "cpuMicros", notes),
+    realSize: () => formatSize(findRow(rows, "real traffic, JSON").inputBytes!),
     usages: () => notes.format(),
     failures: () => formatFailures(rows),
     environment: () => environment,
@@ -102,6 +108,39 @@ class UsageNotes {
   }
 }
 
+function findRow(rows: readonly Row[], name: string): Row {
+  const row = rows.find((it) => it.name === name && it.runtime === "Node");
+  if (!row) throw new Error(`The page needs the case "${name}", which the results do not have`);
+  return row;
+}
+
+function formatHighlights(rows: readonly Row[]): string {
+  const cases = HIGHLIGHTS.map(({ title, name, metric = "cpuMicros", group }) => {
+    const { results } = findRow(rows, name);
+    const comparisons = compareOwn(results, metric, group);
+    const rival = comparisons[0]?.rival;
+    return [
+      title,
+      formatOwn(results, metric),
+      rival ? `${formatMedian(rival, metric)} ${rival.library}` : "–",
+      comparisons.map(formatVerdict).join(ARROW) || "–",
+    ];
+  });
+  return formatTable(["Case", "kafka-wire", "Best rival", "Ratio"], cases);
+}
+
+/** Formats a table with the CPU time and the memory of each usage of kafka-wire. */
+function formatOwnUsages({ results }: Row, notes: UsageNotes): string {
+  const usages = results.filter((it) => it.library === "kafka-wire").map((own) => [
+    own.usage || "`for await`",
+    ...(["cpuMicros", "peakBytes"] as const).flatMap((metric) => {
+      const comparison = compare(results, metric, "peers", own);
+      return [formatMedian(own, metric), formatComparisons(comparison ? [comparison] : [], notes)];
+    }),
+  ]);
+  return formatTable(["Usage", "CPU time", "Ratio", "Peak memory", "Ratio"], usages);
+}
+
 /** Returns a line of the summary, or none if the group has no such results. */
 function summarize(
   subject: string,
@@ -110,17 +149,21 @@ function summarize(
   group?: Group,
 ): string[][] {
   const cases = rows.flatMap((row) => {
-    const comparison = compare(row.results, metric, group);
-    return comparison ? { ...row, ...comparison } : [];
-  }).sort((a, b) => a.ratio - b.ratio);
+    const [defaults, best] = compareOwn(row.results, metric, group);
+    return defaults ? { ...row, defaults, best: best ?? defaults } : [];
+  }).sort((a, b) => a.defaults.ratio - b.defaults.ratio);
   if (cases.length === 0) return [];
-  const counts = ["ahead", "unclear", "behind"]
-    .map((verdict) => `${cases.filter((it) => it.verdict === verdict).length}`);
-  const { ratio, name, runtime } = cases[0]!;
+  const formatBoth = (format: (usage: "defaults" | "best") => string | number) =>
+    [...new Set([format("defaults"), format("best")])].join(ARROW);
+  const counts = ["ahead", "unclear", "behind"].map((verdict) =>
+    formatBoth((usage) => cases.filter((it) => it[usage].verdict === verdict).length)
+  );
+  const weakest = cases[0]!;
+  const ratios = formatBoth((usage) => `${formatRatio(weakest[usage].ratio)}×`);
   return [[
     `${subject}: ${METRICS[metric][0]}`,
     ...counts,
-    `${formatRatio(ratio)}× ${name} (${runtime})`,
+    `${ratios} ${weakest.name} (${weakest.runtime})`,
   ]];
 }
 
@@ -131,8 +174,8 @@ function formatByRuntime(allRows: readonly Row[], metric: Metric, notes: UsageNo
   const cases = [...new Set(rows.map(({ name }) => name))].map((name) => [
     name,
     ...rows.filter((it) => it.name === name).flatMap(({ results }) => [
-      formatMedian(results[0]!, metric),
-      formatComparison(compare(results, metric), notes),
+      formatOwn(results, metric, notes),
+      formatComparisons(compareOwn(results, metric), notes),
     ]),
   ]);
   return formatTable(["Case", ...runtimes.flatMap((name) => [name, "Ratio"])], cases);
@@ -146,10 +189,10 @@ function formatByGroup(
   groups: readonly Group[] = OPTIONAL_CLIENTS,
 ): string {
   const cases = rows.flatMap(({ name, results }) => {
-    const comparisons = groups.map((group) => compare(results, metric, group));
-    if (!comparisons.some(Boolean)) return [];
-    const cells = comparisons.map((it) => formatComparison(it, notes));
-    return [[name, formatMedian(results[0]!, metric), ...cells]];
+    const comparisons = groups.map((group) => compareOwn(results, metric, group));
+    if (comparisons.flat().length === 0) return [];
+    const own = formatOwn(results, metric, notes);
+    return [[name, own, ...comparisons.map((it) => formatComparisons(it, notes))]];
   });
   if (cases.length === 0) return "These clients were not installed.";
   const titles = groups.map((it) => it === "peers" ? "Best JavaScript client" : it);
@@ -157,26 +200,48 @@ function formatByGroup(
 }
 
 /** Formats a table with the result of each client's best usage. */
-function formatByClient(rows: readonly Row[], metric: Metric, notes: UsageNotes): string {
+function formatByClient(rows: readonly Row[], metric: Metric, notes?: UsageNotes): string {
   const cases = rows.map(({ name, results }) => [
     name,
     ...ALL_CLIENTS.map((library) => {
-      const usages = results.filter((it) => it.library === library);
-      const [best] = rank(usages, metric);
-      if (best) return formatMedian(best, metric) + notes.cite(best);
-      return usages.length > 0 ? "failed" : "–";
+      if (library === "kafka-wire") return formatOwn(results, metric, notes);
+      const best = findBest(results, metric, library);
+      if (best) return formatMedian(best, metric) + (notes?.cite(best) ?? "");
+      return results.some((it) => it.library === library) ? "failed" : "–";
     }),
   ]);
   return formatTable(["Case", ...ALL_CLIENTS], cases);
 }
 
-function formatComparison(comparison: Comparison | undefined, notes: UsageNotes): string {
-  if (!comparison) return "–";
-  const { rival, ratio, lowest, highest, verdict } = comparison;
-  const text = `${verdict === "unclear" ? "≈" : ""}${formatRatio(ratio)}×`;
-  const marked = ratio < 1 ? `**${text}**` : text;
+/** Returns kafka-wire's result with its defaults, and then its best if that is worth showing. */
+function listOwn(results: readonly Result[], metric: Metric): Result[] {
+  const [defaults, best] = [results[0]!, findBest(results, metric)];
+  const isBetter = best && MIN_GAIN * getMedian(best, metric) < getMedian(defaults, metric);
+  return isBetter ? [defaults, best] : [defaults];
+}
+
+function compareOwn(results: readonly Result[], metric: Metric, group?: Group): Comparison[] {
+  return listOwn(results, metric).flatMap((own) => compare(results, metric, group, own) ?? []);
+}
+
+function formatOwn(results: readonly Result[], metric: Metric, notes?: UsageNotes): string {
+  const own = listOwn(results, metric);
+  const note = notes && own[1] ? notes.cite(own[1]) : "";
+  return own.map((it) => formatMedian(it, metric)).join(ARROW) + note;
+}
+
+/** Formats comparisons with the same rival, and the spread of the last. */
+function formatComparisons(comparisons: readonly Comparison[], notes: UsageNotes): string {
+  if (comparisons.length === 0) return "–";
+  const { rival, lowest, highest } = comparisons.at(-1)!;
+  const ratios = comparisons.map(formatVerdict).join(ARROW);
   const name = OPTIONAL_CLIENTS.some((it) => it === rival.library) ? "" : ` ${rival.library}`;
-  return `${marked} (${formatRatio(lowest)}–${formatRatio(highest)})${name}${notes.cite(rival)}`;
+  return `${ratios} (${formatRatio(lowest)}–${formatRatio(highest)})${name}${notes.cite(rival)}`;
+}
+
+function formatVerdict({ ratio, verdict }: Comparison): string {
+  const text = `${verdict === "unclear" ? "≈" : ""}${formatRatio(ratio)}×`;
+  return ratio < 1 ? `**${text}**` : text;
 }
 
 function formatFailures(rows: readonly Row[]): string {
@@ -202,6 +267,10 @@ function formatTable(header: readonly string[], rows: readonly (readonly string[
 function formatRatio(ratio: number): string {
   const digits = ratio < 10 ? 2 : 1;
   return (Math.floor(ratio * 10 ** digits) / 10 ** digits).toFixed(digits);
+}
+
+function formatSize(bytes: number): string {
+  return `${formatNumber(bytes / 1e6)} MB`;
 }
 
 function formatTime(micros: number): string {

@@ -1,8 +1,10 @@
-// The ways in which each rival is tried in each case. The page shows the best. To make a rival
+// The ways in which each client is tried in each case. The page shows the best. To make a client
 // faster, add a line here, and check that its file in peers/ passes those options on.
 //
 // A usage may choose any documented API, size of call or option, as long as the job stays the same:
 // the acknowledgements, idempotence, no compression, the commits, and the broker's default limits.
+//
+// kafka-wire's first usage has its default options and its plainest API. The page shows that too.
 
 import { JAVASCRIPT_CLIENTS, type Library } from "./measure.ts";
 import type { Acks, Usage } from "./peers/client.ts";
@@ -12,7 +14,7 @@ const MIB = 1_024 * KIB;
 
 type Choices = { readonly [library in Library]?: readonly Omit<Usage, "library">[] };
 
-/** Returns kafka-wire's usage first. A JavaScript client without choices has its defaults. */
+/** Returns kafka-wire's usages first. A JavaScript client without choices has its defaults. */
 function listUsages(choices: Choices): Usage[] {
   const defaults: Choices = Object.fromEntries(JAVASCRIPT_CLIENTS.map((it) => [it, [{}]]));
   return Object.entries({ ...defaults, ...choices }).flatMap(([library, usages]) =>
@@ -32,10 +34,15 @@ export function describeUsage({ api, calls, client, producer, consumer }: Usage)
 
 export const DEFAULTS = listUsages({});
 
-export const COLD_START = listUsages({ "@kafkats/client": [{}, { api: "require" }] });
+export const COLD_START = listUsages({
+  "kafka-wire": [{}, { api: "require" }],
+  "@kafkats/client": [{}, { api: "require" }],
+});
 
 /** With -1, the operating system sizes a socket's buffer, as it does for the other clients. */
 const JAVA_PRODUCER = { "batch.size": 128 * KIB, "send.buffer.bytes": -1 };
+
+const LARGE_BATCHES = { batchSize: 256 * KIB };
 
 const CONFLUENT_IN_BULK = {
   api: "flush",
@@ -48,7 +55,7 @@ const CONFLUENT_IN_BULK = {
  * batch, whatever their options, and a long queue of calls only slows them down.
  */
 export const SEND_EACH = listUsages({
-  "kafka-wire": [{ calls: [5_000, 1] }],
+  "kafka-wire": [{ calls: [5_000, 1] }, { calls: [5_000, 1], producer: LARGE_BATCHES }],
   "@platformatic/kafka": [250, 2_500].map((batchSize) => ({
     api: "asStream",
     calls: [2 * batchSize, 1],
@@ -63,7 +70,11 @@ export const SEND_EACH = listUsages({
 
 /** At most 10,000 records are outstanding. Small calls often need less CPU than large ones. */
 export const SEND_IN_BULK = listUsages({
-  "kafka-wire": [{ calls: [5, 1_000] }],
+  "kafka-wire": [
+    { calls: [5, 1_000] },
+    { api: "sendAll", calls: [2, 500], producer: LARGE_BATCHES },
+    { api: "sendAll", calls: [5, 1_000], producer: LARGE_BATCHES },
+  ],
   "@platformatic/kafka": [{ calls: [2, 250] }, { calls: [5, 1_000] }],
   "kafkajs": [{ calls: [2, 1_000] }],
   "kafka-ts": [{ calls: [2, 500] }, { calls: [2, 2_000] }],
@@ -74,7 +85,10 @@ export const SEND_IN_BULK = listUsages({
 
 /** At most 10,000 records are outstanding. A call makes 1,000 batches, so the largest is best. */
 export const SEND_TO_PARTITIONS = listUsages({
-  "kafka-wire": [{ calls: [5, 1_000] }],
+  "kafka-wire": [
+    { calls: [5, 1_000] },
+    { api: "sendAll", calls: [1, 10_000], producer: { maxRequestSize: 4 * MIB } },
+  ],
   "@platformatic/kafka": [{ calls: [1, 10_000] }, { calls: [2, 5_000] }],
   "kafkajs": [{ calls: [1, 10_000] }],
   "kafka-ts": [{ calls: [1, 10_000] }, { calls: [2, 5_000] }],
@@ -89,6 +103,7 @@ export const SEND_TO_PARTITIONS = listUsages({
 });
 
 export const SEND_TO_TOPICS = listUsages({
+  "kafka-wire": [{}, { api: "sendAll" }],
   "@kafkats/client": [{ client: { maxInFlightRequests: 1_000 }, producer: { lingerMs: 0 } }],
 });
 
@@ -104,6 +119,11 @@ export function listLocalConsumers(valueBytes: number): Usage[] {
   const [small, large] = valueBytes < 1_000 ? [64 * KIB, 256 * KIB] : [512 * KIB, MIB];
   const java = { "max.poll.records": 5_000, "receive.buffer.bytes": -1, "check.crcs": false };
   return listUsages({
+    "kafka-wire": [
+      {},
+      { api: "forEachBatch" },
+      { api: "forEachBatch", consumer: { maxPartitionFetchBytes: large, checkCrcs: false } },
+    ],
     "@platformatic/kafka": [2 * small, 4 * small].map((maxBytes) => ({ consumer: { maxBytes } })),
     "kafkajs": [{ consumer: { maxBytesPerPartition: small } }],
     "kafka-ts": [{ consumer: { partitionMaxBytes: large } }],
@@ -125,6 +145,7 @@ export function listLocalConsumers(valueBytes: number): Usage[] {
 export function listWideLinkProducers(acks: Acks, partitions: number): Usage[] {
   const calls: Usage["calls"] = partitions === 1 ? [20, 1_000] : [4, 5_000];
   return listUsages({
+    "kafka-wire": [{}, { calls, producer: { batchSize: 1_000_000 } }],
     "@platformatic/kafka": [{ calls }],
     "kafkajs": [{ calls }],
     "kafka-ts": acks === "all" ? [{ calls }] : [],
@@ -146,6 +167,13 @@ export function listWideLinkConsumers(partitions: number): Usage[] {
   const trySizes = (option: string) =>
     [whole, 6 * MIB / partitions].map((bytes) => ({ consumer: { [option]: bytes } }));
   return listUsages({
+    "kafka-wire": [
+      {},
+      {
+        api: "forEachBatch",
+        consumer: { maxPartitionFetchBytes: whole, fetchMaxBytes: 4 * whole },
+      },
+    ],
     "@platformatic/kafka": trySizes("maxBytesPerPartition"),
     "kafkajs": [{ consumer: { maxBytesPerPartition: whole, maxBytes: whole } }],
     "kafka-ts": trySizes("partitionMaxBytes"),
@@ -158,7 +186,7 @@ export function listWideLinkConsumers(partitions: number): Usage[] {
 /** Long enough for the whole backlog to cross the narrow link in one request or response. */
 const LONG_TIMEOUT_MS = 240_000;
 
-/** Confluent's and Java's clients fill the link with small requests too. */
+/** kafka-wire, Confluent's client and Java's fill the link with small requests too. */
 export function listNarrowLinkProducers(acks: Acks): Usage[] {
   const calls = [1, 5_000] as const;
   const choices = [{ calls, client: { requestTimeout: LONG_TIMEOUT_MS } }];
@@ -173,6 +201,10 @@ export function listNarrowLinkProducers(acks: Acks): Usage[] {
 }
 
 export const NARROW_LINK_CONSUMERS = listUsages({
+  "kafka-wire": [
+    {},
+    { client: { requestTimeoutMs: LONG_TIMEOUT_MS }, consumer: { maxPartitionFetchBytes: MIB } },
+  ],
   "@platformatic/kafka": [{ client: { requestTimeout: LONG_TIMEOUT_MS } }],
   "kafkajs": [{
     client: { requestTimeout: LONG_TIMEOUT_MS },
@@ -188,6 +220,7 @@ export const FIRST_RECORD_PRODUCERS = listUsages({ "Confluent": [{}], "Java": [{
 
 /** Joining a group takes one request with the protocol of KIP-848, and three with the classic one. */
 export const FIRST_RECORD_CONSUMERS = listUsages({
+  "kafka-wire": [{}, { consumer: { groupProtocol: "consumer" } }],
   "@platformatic/kafka": [{ consumer: { groupProtocol: "consumer" } }],
   "kafka-ts": [{ consumer: { groupProtocol: "consumer" } }],
   "Confluent": [{}, { consumer: { "group.protocol": "consumer" } }],
