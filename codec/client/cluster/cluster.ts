@@ -46,7 +46,7 @@ import { findConnectionConflicts, type NodeOptions } from "../connection/options
 import { addTopicNames } from "../connection/topic_ids.ts";
 import { readErrorCode } from "../connection/version_negotiator.ts";
 import { OK } from "../machine/engine.ts";
-import type { CommandResult, Machine } from "../machine/machine.ts";
+import { type CommandResult, type Machine, MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import type { Command, RequestCall } from "./call.ts";
 import { ConnectionPool } from "./connection_pool.ts";
 import { Dispatcher } from "./dispatcher.ts";
@@ -509,7 +509,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     if (errorCode === ErrorCode.REBOOTSTRAP_REQUIRED) {
       this.#redirects.reportMisroute(connection, "identity");
     }
-    this.#pool.retire(connection);
+    // Any broker can serve the requests in flight, so let each of them use its whole timeout.
+    this.#pool.retire(connection, MAX_TIMEOUT_MS);
     this.#queue.rerouteBacklog(connection);
   }
 

@@ -280,9 +280,9 @@ export class ConnectionPool {
   }
 
   /** Takes a connection out of use. It finishes its requests in flight and closes. */
-  retire(connection: NodeConnection): void {
+  retire(connection: NodeConnection, timeoutMs?: number): void {
     connection.markRetired();
-    connection.handle({ type: "drain" });
+    connection.handle({ type: "drain", timeoutMs });
   }
 
   /**

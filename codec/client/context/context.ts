@@ -218,19 +218,18 @@ export class Context<Settings extends ContextSettings> {
   }
 
   /**
-   * Connects to any broker, and returns its API versions. A long wait counts as a stall. The
+   * Connects to any broker, and returns its ID and API versions. A long wait counts as a stall. The
    * bootstrap server can be reachable while the advertised listeners are wrong, so a client that is
    * connecting calls this to report that mistake early.
    */
-  async reachBroker(timeoutMs?: number): Promise<VersionTable> {
+  reachBroker(timeoutMs?: number): Promise<{ nodeId: number; versions: VersionTable }> {
     const work = { action: "reach a broker", route: "any", sinceMs: this.clock.nowMs() } as const;
     const unwatch = this.watch(() => [work]);
-    const { versions } = await this.client.ready("any", { timeoutMs }).catch(
+    return this.client.ready("any", { timeoutMs }).catch(
       (error: ClientError) => {
         throw new ClientError(error.problem, { ...error, action: work.action });
       },
     ).finally(unwatch);
-    return versions;
   }
 
   /** Sends a request once, without the retries of the cluster client. */

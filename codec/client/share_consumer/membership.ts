@@ -84,7 +84,7 @@ export class ShareMembership {
       ShareFetch: MIN_FETCH_VERSION,
       ShareAcknowledge: MIN_FETCH_VERSION,
     });
-    const versions = await context.reachBroker();
+    const { versions } = await context.reachBroker();
     if ((versions[ApiKey.ShareFetch]?.max ?? 0) >= MIN_FETCH_VERSION) return;
     const details = { action, advice: NEEDS_KAFKA };
     throw new ClientError("the broker is too old", { reason: "UNSUPPORTED_VERSION", ...details });

@@ -106,6 +106,15 @@ describe("The identity check of an adopted connection (KIP-1242)", () => {
     expect([h.run(10).release(1).servedBy(id), h.openSockets]).toEqual([1, [FIRST]]);
   });
 
+  it("lets a call on a replaced connection use its whole timeout", () => {
+    const h = create();
+    h.listener(1).broker = h.broker(2);
+    h.hold("ListGroups", 1).handle({ type: "tick" }).runUntilNext("nodesChanged");
+    const id = h.call("any", { timeoutMs: 100_000 });
+    expect(h.run(90_000).states.get(FIRST)).toBe("draining");
+    expect(h.release(1).finish(id)).toMatchObject({ type: "callCompleted" });
+  });
+
   it("is left to the next handshake if the connection fails", () => {
     const h = startChecking(create());
     const id = h.call({ node: 1 });

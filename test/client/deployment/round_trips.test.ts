@@ -102,6 +102,19 @@ describe("If the bootstrap server is the leader", () => {
     const site = new Site(1);
     expect([await site.produce(), site.network.sockets.length]).toEqual([5, 1]);
   });
+
+  it("a consumer's metadata does not wait behind its Fetch", async () => {
+    const { clock, options } = new Site(3);
+    const consumer = await clock.run(
+      connectConsumer({ ...options, topics: ["first"], fetchMaxWaitMs: 20_000 }),
+    );
+    const reading = consumer.forEach(() => {});
+    await clock.advance(5_000);
+    const startMs = clock.nowMs();
+    await clock.run(consumer.subscribe(["first", "orders"]));
+    expect(clock.nowMs() - startMs).toBeLessThan(5_000);
+    await clock.run(Promise.all([consumer.close(), reading]));
+  });
 });
 
 describe("In a large cluster", () => {

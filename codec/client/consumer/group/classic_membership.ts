@@ -89,7 +89,7 @@ export class ClassicMembership extends Membership {
   /** @throws {ClientError} If the member is static, and the brokers do not support that. */
   static async checkSupport(context: MembershipComponents["context"]): Promise<void> {
     if (context.settings.groupInstanceId === undefined) return;
-    const versions = await context.reachBroker();
+    const { versions } = await context.reachBroker();
     if ((versions[ApiKey.JoinGroup]?.max ?? 0) >= FIRST_STATIC_VERSION) return;
     throw new ClientError("the broker does not support that (KIP-345)", {
       reason: "UNSUPPORTED_VERSION",

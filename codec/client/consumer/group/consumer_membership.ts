@@ -40,7 +40,7 @@ export class ConsumerMembership extends Membership {
 
   /** @throws {ClientError} If the brokers do not have this protocol. */
   static async checkSupport(context: MembershipComponents["context"]): Promise<void> {
-    const versions = await context.reachBroker();
+    const { versions } = await context.reachBroker();
     if (!versions[ApiKey.ConsumerGroupHeartbeat]) throw createUnsupportedError();
   }
 

@@ -260,15 +260,17 @@ export class Subscription {
 
   /** Waits until a broker can be reached, and starts to connect to the leaders meanwhile. */
   async #connect(): Promise<void> {
-    const { cluster, settings } = this.#context;
-    // Connect to an arbitrary broker first, and only then to the leaders. In the other order,
-    // Metadata requests would always use a leader's connection, and wait there behind the long
-    // polls of Fetch.
+    const { cluster, random, settings } = this.#context;
     const connecting = this.#context.reachBroker();
     const leaders = cluster.listLeaders(this.listPartitions());
     if (settings.groupId === undefined || settings.partitions) cluster.connectAhead(leaders);
     else cluster.connectSpeculatively(leaders);
-    await connecting;
+    // On a leader's connection, Metadata requests wait behind the long polls of Fetch. So if the
+    // broker that we have reached is a leader, also connect to one that is not.
+    if (!leaders.includes((await connecting).nodeId)) return;
+    const others = cluster.view.nodes.filter(({ nodeId }) => !leaders.includes(nodeId));
+    const other = others[Math.floor(random.draw() * others.length)];
+    if (other) cluster.connectAhead([other.nodeId]);
   }
 
   /**
