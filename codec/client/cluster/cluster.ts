@@ -342,6 +342,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   #run(): void {
     const { nowMs, timers } = this.#engine;
     const { unrouted } = this.#queue;
+    const { generation } = this.#cache;
     for (;;) {
       this.#readConnectionEffects();
       if (this.#state === "closed") return;
@@ -363,6 +364,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         timers.clear("retry");
       }
       if (unrouted.size > 0) this.#dispatcher.routeCalls();
+      // If one refresh follows another at once, the calls go in between, or they could starve.
+      if (this.#cache.generation > generation && this.#schedule.isDue) this.#dispatcher.sendCalls();
       this.#updater.maybeRefresh();
       if (this.#queue.hasCallsToSend) this.#dispatcher.sendCalls();
       const hasWork = this.#pool.hasUnread || unrouted.size > 0;

@@ -34,10 +34,11 @@ export type CoordinatorRoute = Extract<Route, { readonly coordinator: string }>;
  * @internal
  */
 export interface RefreshScope {
-  /** These are added to the topics of `useTopics`. */
   readonly topics: readonly string[];
   /** Those of `topics` that a broker is first asked to create, once. */
   readonly topicsToCreate: readonly string[];
+  /** A first attempt acts like `addTopics`. A retry waits for the backoff. */
+  readonly isRetry: boolean;
 }
 
 /** Starts a call, which ends with exactly one `callCompleted` or `callFailed` event. */

@@ -55,7 +55,7 @@ export class RefreshSchedule {
 
   #dueSinceMs: number | undefined;
   #lastEndMs = -Infinity;
-  /** Whether the next full or partial refresh skips the backoff. */
+  /** Whether the next full or partial refresh skips the backoff, also after one in flight. */
   #isUrgent = false;
   #lastFullSuccessMs = -Infinity;
   #failures = 0;
@@ -178,11 +178,8 @@ export class RefreshSchedule {
   }
 
   /** Applies the scope of a `refreshMetadata` command. */
-  addScope({ topics, topicsToCreate }: RefreshScope): void {
-    for (const topic of topics) {
-      this.#requestIfNew(topic);
-      this.#explicitTopics?.add(topic);
-    }
+  addScope({ topics, topicsToCreate, isRetry }: RefreshScope): void {
+    if (!isRetry) { for (const topic of topics) this.addTopic(topic); }
     for (const topic of topicsToCreate) this.#topicsToCreate.add(topic);
   }
 

@@ -84,7 +84,7 @@ interface Topic {
    * or `Infinity`. See `MAX_MISSING_MS`.
    */
   missingSinceMs: number;
-  /** Why the topic's current lookup has not succeeded. */
+  /** Why the topic's current lookup has not succeeded, which decides whether to create it. */
   lastError?: ClientError;
 }
 
@@ -478,6 +478,7 @@ export class Accumulator implements QueueOwner {
       const refreshing = client.refreshTopics({
         topics: topics.map(({ name }) => name),
         topicsToCreate: settings.allowAutoCreateTopics ? missing.map(({ name }) => name) : [],
+        isRetry: lastError !== undefined,
       });
       const failure = await this.#expireDuring(refreshing, topics).catch(toClientError);
       if (tasks.isClosed) return;

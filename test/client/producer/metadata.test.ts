@@ -140,6 +140,29 @@ describe("a record that waits for metadata", () => {
       t.network.release();
     }));
 
+  it("waits for no backoff if its partition has just been added", () =>
+    withProducer({ retryBackoffMs: 1_000 }, async (t) => {
+      await t.send("a");
+      t.cluster.addPartitions({ name: "orders", partitions: 2 }, false);
+      expect(await t.measure(t.send("b", { partition: 1 }))).toBeLessThan(500);
+    }));
+
+  it("leaves room for Produce requests during a stream of new topics", () =>
+    withProducer({
+      cluster: { brokers: 1, ...NO_CREATION, ...placeOn(1) },
+      maxInFlightRequestsPerConnection: 1,
+      maxBlockMs: 1_000,
+    }, async (t) => {
+      await t.send("a");
+      t.network.setLink({ latencyMs: 20 });
+      const stream = range(200).map((i) =>
+        t.sleep(1 + 7 * i).then(() => t.send("x", { topic: `new-${i}` }))
+      );
+      await t.sleep(100);
+      expect(await t.measure(t.send("b"))).toBeLessThan(300);
+      await Promise.all(stream);
+    }));
+
   it("waits for no backoff after the refresh for another new topic", () =>
     withProducer({
       cluster: { topics: [{ name: "orders" }, { name: "other" }] },
