@@ -57,7 +57,7 @@ export function selectVersion(
     const problem = `version ${highest} does not have this field. Use topics instead.`;
     throw new EncodeError("DeleteTopicsRequest", ["topicNames"], problem);
   }
-  if (!api.topicIds) return highest;
+  if (!api.topicIds || hasNamesAndIds(message, api.topicIds.request)) return highest;
   const { from, request } = api.topicIds;
   const { withoutId, withoutName, selectsAll } = findTopics(message, request);
   // Use a version with names if the ID of a topic is missing. Do the same if the request asks for
@@ -94,7 +94,8 @@ export function moveTopicNames<Req>(api: TopicApi, message: Req, version: number
  * Returns whether a request has a topic without an ID, which some versions of its API would need.
  */
 export function lacksTopicId(api: TopicApi, message: unknown): boolean {
-  return !!api.topicIds && findTopics(message, api.topicIds.request).withoutId !== undefined;
+  if (!api.topicIds || hasNamesAndIds(message, api.topicIds.request)) return false;
+  return findTopics(message, api.topicIds.request).withoutId !== undefined;
 }
 
 /**
@@ -156,12 +157,31 @@ export function addTopicNames(
   findName: (id: string) => string | undefined,
 ): void {
   if (!api.topicIds) return;
-  const names = new Map<string | undefined, string | undefined>();
-  findTopics(request, api.topicIds.request).topics.forEach(({ id, name }) => names.set(id, name));
-  findTopics(response, api.topicIds.response).topics.forEach(({ struct, nameField, name, id }) => {
-    if (name !== undefined || id === undefined) return;
-    struct[nameField] = names.get(id) ?? findName(id) ?? "";
+  const names = new Map<unknown, unknown>();
+  for (const { path, nameField } of api.topicIds.request) {
+    visitStructs(request, path, (topic) => names.set(topic["topicId"], topic[nameField]));
+  }
+  for (const { path, nameField } of api.topicIds.response) {
+    visitStructs(response, path, (topic) => {
+      const id = findTopicId(topic);
+      if (id !== undefined) topic[nameField] ||= names.get(id) || findName(id) || "";
+    });
+  }
+}
+
+/**
+ * Returns whether every topic has both a name and an ID, as in the producer's requests. This is a
+ * shortcut that allocates far less than `findTopics`. It does not look into nested lists.
+ */
+function hasNamesAndIds(message: unknown, lists: readonly TopicList[]): boolean {
+  return lists.every(({ path, nameField }) => {
+    const topics = path.length === 1 && Object(message)[path[0]!];
+    return Array.isArray(topics) && topics.every((it) => it?.[nameField] && findTopicId(it));
   });
+}
+
+function findTopicId({ topicId }: Struct): string | undefined {
+  return topicId === ZERO_UUID ? undefined : topicId as string | undefined;
 }
 
 function findTopics(message: unknown, lists: readonly TopicList[]): Topics {
@@ -174,8 +194,7 @@ function findTopics(message: unknown, lists: readonly TopicList[]): Topics {
   for (const { path: keys, nameField } of lists) {
     const hasNull = visitStructs(message, keys, (struct, path) => {
       const name = struct[nameField] as string || undefined;
-      const topicId = struct["topicId"] as string | undefined;
-      const id = topicId === ZERO_UUID ? undefined : topicId;
+      const id = findTopicId(struct);
       const topic = { struct, nameField, path, name, id };
       found.topics.push(topic);
       if (id === undefined) found.withoutId ??= topic;
