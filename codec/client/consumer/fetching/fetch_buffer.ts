@@ -87,7 +87,8 @@ export class FetchBuffer {
    */
   #decodedBytes = 0;
   readonly #responses: ResponseBatches[] = [];
-  #records: FetchedRecord[] = [];
+  /** The decoded records. Those before `#recordIndex` have been taken, and are `undefined`. */
+  #records: (FetchedRecord | undefined)[] = [];
   #recordIndex = 0;
   /** The offset after the last decoded batch. */
   #decodedOffset: bigint;
@@ -273,7 +274,10 @@ export class FetchBuffer {
 
   /** Removes and returns the next decoded record. */
   take(): FetchedRecord {
-    const record = this.#records[this.#recordIndex++]!;
+    const record = this.#records[this.#recordIndex]!;
+    // Let the record be garbage collected once it is finished. Otherwise every partition would keep
+    // the records of its last turn alive until its next turn.
+    this.#records[this.#recordIndex++] = undefined;
     if (this.decodedCount === 0) this.#records.length = this.#recordIndex = 0;
     return record;
   }
@@ -303,7 +307,7 @@ export class FetchBuffer {
     const { byteLength = 0 } = (next.value ?? next.key)?.buffer ?? {};
     if (byteLength > 2 * this.size) {
       this.#records = this.#records.slice(this.#recordIndex)
-        .map((it) => isIntact(it) ? FetchedRecord.copy(it, ownership, 1) : it);
+        .map((it) => it && isIntact(it) ? FetchedRecord.copy(it, ownership, 1) : it);
       this.#recordIndex = 0;
     }
   }
