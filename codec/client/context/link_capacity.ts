@@ -125,6 +125,11 @@ export class LinkCapacity {
     return Math.min(Math.max(wantedMs, timeoutMs), MAX_TIMEOUT_FACTOR * timeoutMs);
   }
 
+  /** An upper bound of the round trip, or `Infinity` before the first response. */
+  get roundTripMs(): number {
+    return this.#shortestMs;
+  }
+
   /**
    * The size of a Fetch response beyond which a consumer would hardly get faster, or 0 before the
    * link has been measured. It can exceed `getMaxBytes`, so the caller has to apply that limit too.

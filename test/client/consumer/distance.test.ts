@@ -173,6 +173,35 @@ describe("a consumer that is far from its broker", () => {
   });
 });
 
+describe("a consumer with a backlog in six partitions", () => {
+  const cluster = { ...ONE_BROKER, ...withPartitions(6) };
+  const cases = [
+    ["3 MiB from a nearby broker", 1, {}, 3],
+    ["1 MiB for each at a round trip of 5 ms", 5, {}, 6],
+    ["maxPartitionFetchBytes for each from a nearby broker", 1, { maxPartitionFetchBytes: MIB }, 6],
+  ] as const;
+  for (const [name, latencyMs, options, mebibytes] of cases) {
+    scenario(`requests ${name}`, async (t) => {
+      t.link = { latencyMs };
+      const reader = await readBacklog(t, appendBacklog(t, range(0, 6).map(() => 20)), options);
+      const sizes = reader.requests("Fetch").map(({ maxBytes }) => maxBytes);
+      expect(Math.max(...sizes) / MIB).toBeCloseTo(mebibytes, 1);
+    }, cluster);
+  }
+
+  scenario("requests 1 MiB from a nearby broker if decoding multiplies the size", async (t) => {
+    const reader = await t.start();
+    for (const round of [1, 2]) {
+      const records = range(0, 600).map((i) => ({ partition: i % 6, value: "a" }));
+      t.cluster.appendRecords("orders", records);
+      await t.untilEqual(() => reader.records.length, round * 600);
+    }
+    const request = reader.requests("Fetch").filter(({ topics }) => topics.length > 0).at(-1);
+    expect(request.topics[0].partitions).toHaveLength(6);
+    expect(request.maxBytes).toBe(MIB);
+  }, cluster);
+});
+
 describe("a consumer on a narrow link", () => {
   for (const brokers of [1, 6]) {
     scenario(

@@ -29,6 +29,18 @@ import { RESPONSE_OVERHEAD } from "./fetch_buffer.ts";
  * handlers free the memory within this time, and then nothing has to be fetched twice.
  */
 const TRIM_DELAY_MS = 100;
+/**
+ * A broker with a shorter round trip than this is asked for small responses. With 10 ms, a consumer
+ * of many partitions would leave a wide link idle more often, and save little memory.
+ */
+const NEAR_ROUND_TRIP_MS = 5;
+/**
+ * The decoded size of a nearby broker's response, for each whole millisecond of the round trip.
+ * With a third of this, the additional requests cost about 15 % more CPU time for records of 1 kB.
+ * Much larger responses take so long to process that they reach the garbage collector's old
+ * generation, where they pile up. For records of 100 bytes, that took 100 MB more memory.
+ */
+const NEAR_BYTES_PER_MS = 3 << 20;
 
 /** Decides how much each partition may fetch, and trims buffers when others need the memory. */
 export class BufferSpace {
@@ -78,6 +90,17 @@ export class BufferSpace {
     const { batchBytes } = partition.memory;
     const mayUseReserve = isEmpty && batchBytes > 0 && batchBytes <= reservedBytes;
     return mayUseReserve ? Math.min(reservedBytes, maxPartitionFetchBytes) : 0;
+  }
+
+  /** Returns how large a response should be to serve this many partitions. */
+  getWantedBytes(partitionCount: number, roundTripMs: number): number {
+    const { maxPartitionFetchBytes } = this.#context.settings;
+    const bytes = partitionCount * (maxPartitionFetchBytes ?? DEFAULT_PARTITION_BYTES);
+    if (maxPartitionFetchBytes !== undefined || roundTripMs >= NEAR_ROUND_TRIP_MS) return bytes;
+    // Another request costs little time, so the partitions can take turns in small responses.
+    const decodedBytes = NEAR_BYTES_PER_MS * Math.floor(roundTripMs);
+    const nearBytes = Math.floor(decodedBytes / this.#assignment.budget.expansion);
+    return Math.min(bytes, Math.max(nearBytes, DEFAULT_PARTITION_BYTES));
   }
 
   /** Returns the `maxBytes` that the memory allows for a Fetch, if this many brokers are in use. */

@@ -7,7 +7,7 @@ import { toClientError } from "../../errors/causes.ts";
 import { ClientError } from "../../errors/client_error.ts";
 import type { Assignment } from "../assignment.ts";
 import type { Delivery } from "../delivery/delivery.ts";
-import { type ConsumerContext, DEFAULT_PARTITION_BYTES } from "../options.ts";
+import type { ConsumerContext } from "../options.ts";
 import type { FetchingPartition, ReadonlyPartition } from "../partition_access.ts";
 import { BufferSpace } from "./buffer_space.ts";
 import { FetchSession } from "./fetch_session.ts";
@@ -327,15 +327,12 @@ export class Fetcher {
   }
 
   #getResponseBytes(link: LinkCapacity, brokerCount: number, partitionCount: number): number {
-    const { fetchMinBytes, maxPartitionFetchBytes = DEFAULT_PARTITION_BYTES } =
-      this.#components.context.settings;
-    // Ask for the larger of two sizes: enough to keep the network busy, and
-    // `maxPartitionFetchBytes` for each partition. Asking for more would delay seeks and newer
-    // records, which have to wait while a response is in transit.
-    const usefulBytes = Math.max(
-      link.efficientBytes,
-      (partitionCount || 1) * maxPartitionFetchBytes,
-    );
+    const { fetchMinBytes } = this.#components.context.settings;
+    const wantedBytes = this.#space.getWantedBytes(partitionCount || 1, link.roundTripMs);
+    // Ask for the larger of two sizes: enough to keep the network busy, and enough for the
+    // partitions. Asking for more would delay seeks and newer records, which have to wait while a
+    // response is in transit.
+    const usefulBytes = Math.max(link.efficientBytes, wantedBytes);
     const linkBytes = Math.min(usefulBytes, link.getMaxBytes(brokerCount));
     return Math.min(Math.max(linkBytes, fetchMinBytes), this.#space.getResponseBytes(brokerCount));
   }

@@ -114,6 +114,11 @@ export class MemoryBudget implements Limits {
     return this.#totals.unfinishedBytes;
   }
 
+  /** The decoded size divided by the fetched size, for the batch that was decoded last. */
+  get expansion(): number {
+    return this.#totals.expansion;
+  }
+
   /** The part of `maxBufferedBytes` that any partition can fill. */
   get sharedBufferBytes(): number {
     return this.maxBufferedBytes * SHARED_PART;
