@@ -22,7 +22,7 @@ import {
   RESPONSE_HEADER_END,
   SIZE_BYTES,
 } from "./header.ts";
-import { type InFlightRequest, PendingRequests } from "./in_flight.ts";
+import { type InFlightRequest, isAwaited, PendingRequests } from "./in_flight.ts";
 import { inferResponseApi, toVersionKey } from "./inference.ts";
 import { findKnownApi } from "./known_apis.ts";
 import { ListenerCheck } from "./listener_check.ts";
@@ -238,15 +238,15 @@ export class Conversation {
     if (this.#sasl.isClientToken(frame.bytes, this.#isOwnRequest)) {
       return this.#emitToken("request", frame, seq, this.#sasl.addClientToken(this.#requestCount));
     }
-    const { event, body, header } = this.#context.decoder.decodeRequest(frame);
+    const { event, body, skippedAcks, header } = this.#context.decoder.decodeRequest(frame);
     const early = header && this.#takeEarlyResponse(header.correlationId);
     const slot = this.#emitFrame(seq, event, early?.slot);
     if (!header) return;
     this.#recordRequest(header);
 
     const { apiKey, apiVersion } = header;
-    // If a Produce body was not decoded, its acks are unknown and no response is expected.
-    const expectsResponse = apiKey !== ApiKey.Produce || body !== undefined && body["acks"] !== 0;
+    // If a Produce body cannot be decoded, its acks are unknown and no response is expected.
+    const expectsResponse = apiKey !== ApiKey.Produce || (body?.["acks"] ?? skippedAcks ?? 0) !== 0;
     if (expectsResponse) this.#requestCount++;
     if (apiKey === ApiKey.SaslHandshake && apiVersion === 0) {
       const mechanism = body?.["mechanism"] as string | undefined ?? "";
@@ -254,13 +254,14 @@ export class Conversation {
     }
     const ordinal = this.#requestCount;
     const request: InFlightRequest = { slot, header, t: frame.t, expectsResponse, ordinal };
+    if (skippedAcks !== undefined) request.hasHiddenAcks = true;
     const requestData = apiKey === ApiKey.Envelope && body?.["requestData"];
     if (requestData instanceof Uint8Array) {
       request.enclosed = this.#emitEnclosedRequest(toEnclosedFrame(requestData, frame), slot);
     }
     if (early) this.#completeRequest(request, early.frame, early.slot);
     const dropped = early ? undefined : this.#inFlight.add(request);
-    if (dropped?.expectsResponse) this.#countMissingResponse(dropped);
+    if (dropped && isAwaited(dropped)) this.#countMissingResponse(dropped);
   }
 
   #handleResponse(frame: Frame, seq: number): void {

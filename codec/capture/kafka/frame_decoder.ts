@@ -54,6 +54,8 @@ export interface DecodedFrame {
   readonly event: FrameDraft;
   /** The message without redaction, for internal use. Absent if it was not decoded. */
   readonly body?: Struct | undefined;
+  /** The `acks` of a valid Produce request whose body the `decode` option skips. */
+  readonly skippedAcks?: unknown;
 }
 
 /** What is known about a frame before its body is decoded. */
@@ -116,7 +118,7 @@ export class FrameDecoder {
     }
     // The header of an incomplete frame may be incomplete too, which does not make it doubtful.
     if (frame.holeCause && api) delete (header as Mutable<ApiHeader>).guessed;
-    const { event, body } = this.decodeFrame(frame, {
+    const { event, body, skippedAcks } = this.decodeFrame(frame, {
       direction: "request",
       header,
       api,
@@ -127,7 +129,7 @@ export class FrameDecoder {
       fault,
     });
     if (event.kind === "message" && !event.masked) this.#subjects.add(header, event);
-    return { event, body, header };
+    return { event, body, skippedAcks, header };
   }
 
   /**
@@ -209,14 +211,22 @@ export class FrameDecoder {
       this.#checkAmbiguity(frame, info, true);
       const event = this.#createMessage(frame, info, 0);
       if (this.#redact) redactEvent(event, undefined, undefined);
-      return { event };
+      if (codec.name !== "ProduceRequest" || frame.holeCause) return { event };
+      // Without `acks`, the response would be unexpected, and be probed for secrets. That takes
+      // several times as long as decoding both bodies.
+      const body = this.#decodeBody(frame, info, codec);
+      return body instanceof DecodeError ? { event } : { event, skippedAcks: body.message["acks"] };
     }
-    const bytes = frame.bytes.subarray(info.bodyStart);
-    const decoded = decodeBody(codec, bytes, version, this.getLimits(frame));
+    const decoded = this.#decodeBody(frame, info, codec);
     if (decoded instanceof DecodeError) {
       return { event: this.#describeMalformed(frame, info, codec, decoded) };
     }
     return { event: this.#describeMessage(frame, info, codec, decoded), body: decoded.message };
+  }
+
+  #decodeBody(frame: Frame, info: FrameInfo, codec: MessageCodec): Body | DecodeError {
+    const bytes = frame.bytes.subarray(info.bodyStart);
+    return decodeBody(codec, bytes, info.version, this.getLimits(frame));
   }
 
   #describeMessage(frame: Frame, info: FrameInfo, codec: MessageCodec, body: Body): FrameDraft {

@@ -17,6 +17,16 @@ export interface InFlightRequest {
   enclosed?: InFlightRequest | undefined;
   /** Set if a request of another API had the same correlation ID while this one was in flight. */
   hasRival?: boolean;
+  /** Set for a Produce request whose event has no body, because of the `decode` option. */
+  hasHiddenAcks?: boolean;
+}
+
+/**
+ * Returns whether to warn if a request gets no response. The warnings must agree with a summary,
+ * which can only count the requests whose events show that they expect one.
+ */
+export function isAwaited({ expectsResponse, hasHiddenAcks }: InFlightRequest): boolean {
+  return expectsResponse && !hasHiddenAcks;
 }
 
 /** Beyond this many, the oldest requests are dropped: their responses were probably not captured. */
@@ -54,11 +64,11 @@ export class PendingRequests {
     return queue.shift();
   }
 
-  /** Returns the requests that still expect a response, oldest first. */
+  /** Returns the requests whose responses are still awaited, oldest first. */
   pending(): readonly InFlightRequest[] {
     const pending: InFlightRequest[] = [];
     for (const queue of this.#byCorrelationId.values()) {
-      for (const request of queue) if (request.expectsResponse) pending.push(request);
+      for (const request of queue) if (isAwaited(request)) pending.push(request);
     }
     return pending;
   }

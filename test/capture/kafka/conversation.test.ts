@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { type CaptureOptions, KafkaTracker } from "kafka-wire/capture";
-import { registry } from "kafka-wire/messages";
+import { ApiKey, createRegistry, registry } from "kafka-wire/messages";
 import { concat } from "../../support/bytes.ts";
 import {
   ascii,
@@ -74,6 +74,45 @@ describe("Request and response pairing", () => {
       "2 0 > Metadata 8 #1 malformed",
       "3 0 < Metadata 8 #1 of 2",
     ]);
+  });
+});
+
+describe("Produce requests whose bodies are skipped", () => {
+  /** Returns whether the response to request 2 is also decoded as one that has a secret. */
+  function isProbed(decode: CaptureOptions["decode"], firstAcks: number, secondAcks: number) {
+    const codec = registry.api(ApiKey.SaslAuthenticate)!.response;
+    let probes = 0;
+    const spy: typeof codec = {
+      ...codec,
+      decode(...args) {
+        probes++;
+        return codec.decode(...args);
+      },
+    };
+    const tracker = new KafkaTracker(createRegistry([...registry.codecs, spy]), { decode });
+    tracker.push(0, "request", undefined, produceRequest(1, firstAcks));
+    tracker.push(0, "request", undefined, produceRequest(2, secondAcks));
+    const events = tracker.push(0, "response", undefined, produceRecordsResponse(2, 9));
+    expect(selectFrames(events).at(-1)).toMatchObject({
+      direction: "response",
+      apiName: "Produce",
+    });
+    return probes > 0;
+  }
+
+  it("have their responses probed for secrets only if the pairing is in doubt", () => {
+    for (const decode of ["headers", () => false] as const) {
+      expect(isProbed(decode, 0, -1)).toBe(false);
+      expect(isProbed(decode, 1, -1)).toBe(true); // The first response is lost.
+      expect(isProbed(decode, 0, 0)).toBe(true);
+    }
+  });
+
+  it("have no message, and are not reported as unanswered", async () => {
+    const source = createCapture({ requests: [produceRequest(1, 1)], responses: [] });
+    const events = await decodeAll(source, { decode: "headers" });
+    expect(events.map(({ kind }) => kind)).toEqual(["connection", "message", "connection"]);
+    expect(events[1]).not.toHaveProperty("message");
   });
 });
 
