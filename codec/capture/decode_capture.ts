@@ -1,11 +1,12 @@
 import { readChunks } from "../protocol/records/byte_source.ts";
 import { type ByteSource, readSegment } from "../protocol/records/mod.ts";
 import type { Registry } from "../protocol/wire/mod.ts";
-import type { CaptureEvent, CaptureStatistics, MessageEvent } from "./event.ts";
+import type { CaptureEvent, CaptureStatistics } from "./event.ts";
 import { type EventBatches, EventIterator } from "./event_iterator.ts";
 import { labelFile, readPackets } from "./files/read_packets.ts";
 import { KafkaTracker } from "./kafka/kafka_tracker.ts";
-import { fromSegmentEvent, openBatches } from "./kafka/record_sets.ts";
+import { Originals } from "./kafka/originals.ts";
+import { findSelected, fromSegmentEvent, openBatches } from "./kafka/record_sets.ts";
 import { captureLimits, type CaptureOptions } from "./options.ts";
 import type { Mutable, Side } from "./packet.ts";
 import { PacketTracker } from "./packet_tracker.ts";
@@ -142,13 +143,16 @@ export class SourceDecoder {
   }
 
   async *#openRecordBatches(batches: EventBatches): EventBatches {
-    const hasRecords = (event: CaptureEvent): event is MessageEvent =>
-      event.kind === "message" && event.records !== undefined;
     for await (const events of batches) {
       let start = 0;
       for (let i = 0; i < events.length; i++) {
         const event = events[i]!;
-        if (!hasRecords(event)) continue;
+        if (event.kind !== "message" || event.records === undefined) continue;
+        if (!event.records.some((set) => findSelected(set, this.#options))) {
+          // The caller may keep the event, which must not keep the bytes of the capture alive.
+          for (const set of event.records) Originals.delete(set);
+          continue;
+        }
         // Yield after each message, so that only one is held in decompressed form.
         const ready = events.slice(start, i);
         ready.push(await openBatches(event, this.#registry, this.#options));

@@ -25,6 +25,7 @@ import { formatCount, formatNumber } from "../format.ts";
 import { captureLimits, type CaptureOptions, type DecoderLimits } from "../options.ts";
 import type { Mutable } from "../packet.ts";
 import { visitFieldsAt } from "./fields.ts";
+import { type Original, Originals } from "./originals.ts";
 import { ASTERISK, redactRecord } from "./redaction.ts";
 import type { TopicNames } from "./topic_names.ts";
 
@@ -46,12 +47,6 @@ const MAX_COMPRESSION_RATIOS: Readonly<Record<Batch["codec"], number>> = {
   gzip: 1_032,
   zstd: 32_768,
 };
-
-/** The bytes and format of each record set. A redacted event may have neither bytes nor topic. */
-const originals = /* @__PURE__ */ new WeakMap<
-  RecordSet,
-  { bytes: Uint8Array; content: RecordContent }
->();
 
 type OpenOptions = Pick<
   CaptureOptions,
@@ -121,7 +116,7 @@ export function readRecordSets(
     set.batches = batches;
     if (reader.partial > 0) set.partialBytes = reader.partial;
     else if (end < value.length) set.unreadBytes = value.length - end;
-    originals.set(set as RecordSet, { bytes: value, content });
+    Originals.set(set as RecordSet, { bytes: value, content });
     sets.push(set as RecordSet);
     if (count <= maxBatches) return false;
     const problem = "the message has too many batches (limits.messageRecords), so this one " +
@@ -232,17 +227,15 @@ export async function openBatches(
   options: Pick<CaptureOptions, "records" | "decompressors" | "redact" | "showRecords" | "limits"> =
     {},
 ): Promise<MessageEvent> {
-  const { records: depth = "records" } = options;
-  if (event.records === undefined || depth === "batches") return event;
+  if (event.records === undefined || options.records === "batches") return event;
   const opener = new BatchOpener(registry, options);
   const issues = [...event.issues];
   const sets: RecordSet[] = [];
   for (const set of event.records) {
-    const original = originals.get(set);
-    const isSelected = original && (depth === "records" || original.content !== "plain");
+    const original = findSelected(set, options);
     const batches = [...set.batches];
     for (const [i, batch] of batches.entries()) {
-      if (!isSelected || opener.exceededLimit) break;
+      if (!original || opener.exceededLimit) break;
       if (batch.crcValid) batches[i] = await opener.open(batch, original.bytes, original.content);
       if (!opener.exceededLimit) continue;
       const problem = `${opener.exceededLimit}, so this batch and those after it were not opened`;
@@ -251,6 +244,16 @@ export async function openBatches(
     sets.push({ ...set, batches });
   }
   return { ...event, records: sets, issues };
+}
+
+/** Returns the original of a record set, if the `records` option selects it. */
+export function findSelected(
+  set: RecordSet,
+  { records = "records" }: OpenOptions,
+): Original | undefined {
+  const original = Originals.get(set);
+  const isInternal = original?.content !== "plain";
+  return records === "records" || records === "internal" && isInternal ? original : undefined;
 }
 
 /** Opens the batches of one message, which share the limits. */

@@ -1,10 +1,10 @@
 import { encodeRequestFrame } from "kafka-wire";
-import { KafkaTracker, openBatches } from "kafka-wire/capture";
+import { KafkaTracker, type MessageEvent, openBatches } from "kafka-wire/capture";
 import { Produce, registry } from "kafka-wire/messages";
 import { encodePlainBatch } from "kafka-wire/records";
 import { describe, expect, it } from "vitest";
 import { concat } from "../../support/bytes.ts";
-import { selectMessages } from "../support/events.ts";
+import { decodeAll, selectMessages } from "../support/events.ts";
 import {
   createBatch,
   fetchRequest,
@@ -43,6 +43,26 @@ describe("the bytes after the last whole batch", () => {
       expect(fetch(records)).toEqual({ batches: 1, unreadBytes: 30, reasons: ["corrupt"] });
       expect(produce(records)).toEqual({ batches: 1, unreadBytes: 30, reasons: ["corrupt"] });
     }
+  });
+});
+
+describe("a record set", () => {
+  const frame = produceRecordsRequest(1, 9, createBatch("a"));
+  const open = async (event: MessageEvent) =>
+    (await openBatches(event, registry)).records![0]!.batches[0]!.records;
+
+  it("is a plain object that can be opened, although no property or clone has its bytes", async () => {
+    const [event] = selectMessages(await decodeAll(frame, { records: "batches" }));
+    const set = event!.records![0]!;
+    expect(Object.getPrototypeOf(set)).toBe(Object.prototype);
+    expect(Reflect.ownKeys(set)).toEqual(["path", "topic", "partition", "batches"]);
+    expect(await open(event!)).toHaveLength(1);
+    expect(await open(structuredClone(event!))).toBeUndefined();
+  });
+
+  it('of an ordinary topic does not keep its bytes with records: "internal"', async () => {
+    const [event] = selectMessages(await decodeAll(frame, { records: "internal" }));
+    expect(await open(event!)).toBeUndefined();
   });
 });
 
