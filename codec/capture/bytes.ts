@@ -1,5 +1,7 @@
 // Byte helpers that all capture layers share.
 
+import { type ByteSource, readChunks } from "../protocol/records/byte_source.ts";
+
 /**
  * Reads a big-endian int32 without allocating a `DataView`. Bytes past the end count as 0.
  */
@@ -10,4 +12,9 @@ export function readInt32(bytes: Uint8Array, at: number): number {
 /** Copies bytes that are a view of a much larger buffer, so that they do not keep it alive. */
 export function detachBytes(bytes: Uint8Array): Uint8Array {
   return bytes.buffer.byteLength <= 2 * bytes.length ? bytes : new Uint8Array(bytes);
+}
+
+/** Like `readChunks`, for a source that never reuses a chunk. The chunks need not be copied. */
+export function borrowChunks(source: ByteSource): AsyncIterable<Uint8Array> {
+  return Symbol.asyncIterator in source ? source : readChunks(source);
 }

@@ -173,11 +173,15 @@ export class SourceDecoder {
     yield tracker.end();
   }
 
-  async *decodeFiles(sources: readonly ByteSource[]): EventBatches {
+  /** @param read Returns the chunks of a source. Events keep views of them. */
+  async *decodeFiles(
+    sources: readonly ByteSource[],
+    read: typeof readChunks = readChunks,
+  ): EventBatches {
     const files = [];
     try {
       for (const source of sources) {
-        files.push(await peekBytes(readChunks(source), SNIFF_BYTES, isKindEvident));
+        files.push(await peekBytes(read(source), SNIFF_BYTES, isKindEvident));
       }
       const chunks = files.map(({ all }) => all);
       switch (detectCommonKind(files.map(({ first }) => first), this.#registry)) {

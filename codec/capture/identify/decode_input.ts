@@ -1,10 +1,10 @@
 // Decodes what a user has given to `decode` or the inspector. Captures, logs and valid streams go to
 // the capture decoder. A few frames that it would leave unexplained are identified one by one.
 
-import { readChunks } from "../../protocol/records/byte_source.ts";
 import { concatBytes } from "../../protocol/records/concat_bytes.ts";
 import type { ByteSource } from "../../protocol/records/mod.ts";
 import { DecodeError, type Registry } from "../../protocol/wire/mod.ts";
+import { borrowChunks } from "../bytes.ts";
 import { type CaptureReading, SourceDecoder } from "../decode_capture.ts";
 import type { CaptureEvent } from "../event.ts";
 import type { EventBatches } from "../event_iterator.ts";
@@ -47,6 +47,7 @@ export function isIdentified(event: CaptureEvent): boolean {
  * Like `decodeCapture`, but each reading of identified bytes is an event that has a `reading`.
  * Observers do not receive those events, because at most one of them is real.
  *
+ * @param source Its chunks are not copied, so it must not reuse their memory.
  * @throws {DecodeError} During iteration, if the bytes fit no message and are no stream either.
  */
 export function decodeInput(
@@ -61,7 +62,7 @@ export function decodeInput(
     identifyBytes(bytes, registry, { ...identifyOptions, limits: shareLimits(limits, frameCount) });
 
   async function* decodeFile(file: ByteSource): EventBatches {
-    let { first, all } = await peekBytes(readChunks(file), SNIFF_BYTES, isKindEvident);
+    let { first, all } = await peekBytes(borrowChunks(file), SNIFF_BYTES, isKindEvident);
     try {
       const kind = tryDecode(() => detectSourceKind(first, registry));
       if (kind === "text") return yield* decodeText(await readTextFile(all));
@@ -74,7 +75,8 @@ export function decodeInput(
         isStream = frame !== undefined && isValidRequest(await identify(frame));
       }
       if (!isStream) ({ first, all } = await peekBytes(all, MAX_BYTES + 1, isTooLong));
-      yield* decodeBytes(isStream ? undefined : first, () => decoder.decodeFiles([all]));
+      const decodeStream = () => decoder.decodeFiles([all], borrowChunks);
+      yield* decodeBytes(isStream ? undefined : first, decodeStream);
     } finally {
       await all.return!();
     }

@@ -1,5 +1,6 @@
 import { escapeControls } from "../../analysis/text/strings.ts";
-import { type ByteSource, readChunks } from "../../protocol/records/byte_source.ts";
+import { borrowChunks } from "../../capture/bytes.ts";
+import type { ByteSource } from "../../protocol/records/byte_source.ts";
 import { concatBytes } from "../../protocol/records/concat_bytes.ts";
 import { CliError } from "./errors.ts";
 import type { CliIo, InputFile } from "./io.ts";
@@ -35,7 +36,7 @@ export async function* readSource(
   fileName: string,
 ): AsyncGenerator<Uint8Array> {
   try {
-    yield* readChunks(source);
+    yield* borrowChunks(source);
   } catch (error) {
     throw systemError(fileName, error);
   }

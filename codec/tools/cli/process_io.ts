@@ -85,7 +85,8 @@ async function* readFile(name: string, offset?: number): AsyncGenerator<Uint8Arr
       const { bytesRead } = await file.read(buffer, 0, CHUNK_BYTES, offset ?? null);
       if (bytesRead === 0) return;
       if (offset !== undefined) offset += bytesRead;
-      yield buffer.subarray(0, bytesRead);
+      // A pipe may deliver one packet at a time, whose event must not keep the whole buffer alive.
+      yield bytesRead === CHUNK_BYTES ? buffer : buffer.slice(0, bytesRead);
     }
   } finally {
     await file.close();
@@ -94,7 +95,6 @@ async function* readFile(name: string, offset?: number): AsyncGenerator<Uint8Arr
 
 async function* readStandardInput(): AsyncGenerator<Uint8Array> {
   // The decoder relies on `slice()` making a copy, which `Buffer.slice()` does not.
-  for await (const chunk of process.stdin as AsyncIterable<Uint8Array>) {
-    yield new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.byteLength);
-  }
+  // A chunk is copied because it may be a view of a much larger buffer.
+  for await (const chunk of process.stdin as AsyncIterable<Uint8Array>) yield new Uint8Array(chunk);
 }
