@@ -52,7 +52,7 @@ export interface Frame {
 
 export interface DecodedFrame {
   readonly event: FrameDraft;
-  /** The message without redaction, for internal use. Absent if it was not decoded. */
+  /** The message with its credentials unmasked, for internal use. Absent if it was not decoded. */
   readonly body?: Struct | undefined;
   /** The `acks` of a valid Produce request whose body the `decode` option skips. */
   readonly skippedAcks?: unknown;

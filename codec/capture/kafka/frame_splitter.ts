@@ -1,7 +1,6 @@
 // Splits one direction of a connection into frames. Unlike `FrameReader`, it tolerates missing and
 // corrupt data: it reports a gap and searches for the next frame.
 
-import { readInt32 } from "../bytes.ts";
 import type { GapEvent } from "../event.ts";
 import type { CaptureTime } from "../packet.ts";
 import type { BufferBudget, Buffering } from "./buffer_budget.ts";
@@ -94,7 +93,7 @@ export class FrameSplitter implements Buffering {
     let part: StreamPart | undefined;
     if (this.#search) part = this.#continueSearch(this.#search, false, true);
     else {
-      this.#bytesToSkip = SIZE_BYTES + this.#peekSize()! - this.#queue.length;
+      this.#bytesToSkip = SIZE_BYTES + this.#queue.peekInt32()! - this.#queue.length;
       this.#queue.push({ length: this.#bytesToSkip, cause: "discarded", t });
       part = this.#nextPart(false);
     }
@@ -128,7 +127,7 @@ export class FrameSplitter implements Buffering {
     if (this.#search) {
       return this.#continueSearch(this.#search, atEnd, queue.length > maxSearchBytes);
     }
-    const size = this.#peekSize();
+    const size = queue.peekInt32();
     const hasLostSync = size === undefined
       ? queue.holeCause !== undefined
       : size < 0 || size > matcher.maxFrameBytes;
@@ -142,11 +141,6 @@ export class FrameSplitter implements Buffering {
     if (!atEnd) return undefined;
     const slice = queue.take(queue.length);
     return { kind: "gap", slice, cause: "stream-end", resyncedAfter: null };
-  }
-
-  #peekSize(): number | undefined {
-    const bytes = this.#queue.peek(SIZE_BYTES);
-    return bytes.length < SIZE_BYTES ? undefined : readInt32(bytes, 0);
   }
 
   #startSearch(cause: Gap["cause"]): void {

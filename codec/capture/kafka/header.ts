@@ -195,9 +195,9 @@ export function tryDecode<T>(decode: () => T): T | undefined {
 
 const UTF8 = /* @__PURE__ */ new TextDecoder("utf-8", { ignoreBOM: true });
 
-// Consecutive requests nearly always have the same client ID, so the last one is cached.
-let cachedClientIdBytes: Uint8Array = /* @__PURE__ */ new Uint8Array(0);
-let cachedClientId = "";
+/** Recent client IDs, by a hash of their bytes. Comparing bytes is much faster than decoding. */
+const clientIds: { readonly bytes: Uint8Array; readonly text: string }[] = [];
+const CACHE_SLOTS = 61;
 
 /** Returns a request's client ID, or `undefined` if it is truncated or its length is invalid. */
 export function readClientId(frame: Uint8Array): string | null | undefined {
@@ -205,14 +205,17 @@ export function readClientId(frame: Uint8Array): string | null | undefined {
   const length = readInt16(frame, REQUEST_HEADER_END);
   if (length === -1) return null;
   if (length < 0 || CLIENT_ID_START + length > frame.length) return undefined;
-  const cached = cachedClientIdBytes;
-  if (cached.length === length) {
+  let slot = 0;
+  for (let i = 0; i < length; i++) slot = (31 * slot + frame[CLIENT_ID_START + i]!) % CACHE_SLOTS;
+  const cached = clientIds[slot];
+  if (cached?.bytes.length === length) {
     let i = 0;
-    while (i < length && cached[i] === frame[CLIENT_ID_START + i]) i++;
-    if (i === length) return cachedClientId;
+    while (i < length && cached.bytes[i] === frame[CLIENT_ID_START + i]) i++;
+    if (i === length) return cached.text;
   }
   // Copy with the constructor, because slice() on a Node Buffer returns a view.
-  cachedClientIdBytes = new Uint8Array(frame.subarray(CLIENT_ID_START, CLIENT_ID_START + length));
-  cachedClientId = UTF8.decode(cachedClientIdBytes);
-  return cachedClientId;
+  const bytes = new Uint8Array(frame.subarray(CLIENT_ID_START, CLIENT_ID_START + length));
+  const text = UTF8.decode(bytes);
+  clientIds[slot] = { bytes, text };
+  return text;
 }

@@ -2,16 +2,11 @@
 // decoded, and the records later, because decompression is asynchronous.
 
 import { recordFields } from "../../protocol/catalog/field_locations.ts";
-import {
-  type Batch,
-  type LogRecord,
-  readBatches,
-  type SegmentEvent,
-} from "../../protocol/records/mod.ts";
+import type { Batch, LogRecord, SegmentEvent } from "../../protocol/records/mod.ts";
 import type { FieldIssue } from "../../protocol/records/segment_event.ts";
 import { computeChecksum } from "../../protocol/records/layout.ts";
 import { decompressBatch } from "../../protocol/records/open_batch.ts";
-import { parseBatch } from "../../protocol/records/read_batches.ts";
+import { BatchReader, parseBatch } from "../../protocol/records/read_batches.ts";
 import { decodeRecords } from "../../protocol/records/read_records.ts";
 import {
   getRecordContent,
@@ -81,7 +76,7 @@ export function readRecordSets(
     const content = getRecordContent(topic ?? "");
     const batches: RecordBatch[] = [];
     const countBefore = count;
-    const reader = readBatches(value, { crc: "report" });
+    const reader = new BatchReader(value, { crc: "report" });
     let end = 0;
     const addIssue = (error: unknown) => {
       issues.push(toFieldIssue([...path, batches.length], error));

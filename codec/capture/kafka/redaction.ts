@@ -31,7 +31,7 @@ import { formatMask } from "../format.ts";
 import { mapIfChanged } from "../map_if_changed.ts";
 import type { Mutable } from "../packet.ts";
 import type { FrameDraft } from "./event_queue.ts";
-import type { Struct } from "./fields.ts";
+import { type Struct, visitFieldsAt } from "./fields.ts";
 import {
   CLIENT_ID_START,
   findRequestBody,
@@ -225,12 +225,23 @@ export function redactEvent(
     delete event.records;
     delete event.topicNames;
   } else if (event.message) {
-    event.message = masking
-      ? maskText(event.message) as object
-      : redactFields(codec!, event.message, isPlain);
+    const secrets = findSecrets(codec!);
+    if (masking) event.message = maskText(event.message) as object;
+    else if (secrets?.hasCredentials) event.message = redactFields(codec!, event.message, isPlain);
+    else if (secrets) maskRecords(event.message, secrets);
     if (masking && event.records) { // The topic is one of the masked strings.
       for (const set of event.records) delete (set as Mutable<typeof set>).topic;
     }
+  }
+}
+
+/** Masks `records` fields in place, which is much faster than copying every partition. */
+function maskRecords(message: object, { fields }: Secrets): void {
+  for (const { path } of fields) {
+    visitFieldsAt(message, path, (records, _, parents) => {
+      const partition: Mutable<Struct> = parents.at(-1)!;
+      if (records) partition[path.at(-1)!] = mask(records as Uint8Array);
+    });
   }
 }
 

@@ -65,6 +65,12 @@ describe("Request and response pairing", () => {
     expect(await describeCapture(source)).toContain("5 0 < Metadata 12 #3 of 4");
   });
 
+  it("keeps hundreds of alternating client IDs apart", async () => {
+    const ids = Array.from({ length: 400 }, (_, i) => `app-${i % 200}`);
+    const events = await decodeAll(concat(...ids.map((id, i) => metadataRequest(i, 12, id))));
+    expect(selectFrames(events).map(({ header }) => header.clientId)).toEqual(ids);
+  });
+
   it("pairs a valid response with a malformed request", async () => {
     const broken = request(3, 8, 1, pack([[4, 5], [2, 3]]));
     const lines = await describeCapture(
