@@ -1,7 +1,7 @@
 // Decides whether the bytes of an event are invalid. The text, the filter, the summary, the diagnosis
 // and the inspector all ask here, so that none of them can overlook what the decoder has found.
 
-import type { CaptureEvent, DecodeFailure, MessageEvent } from "./event.ts";
+import type { CaptureEvent, DecodeFailure, MessageEvent, RecordSet } from "./event.ts";
 import { groupBy } from "../protocol/group_by.ts";
 import type { FieldIssue } from "../protocol/records/segment_event.ts";
 import { type DecodeReason, formatPath } from "../protocol/wire/mod.ts";
@@ -49,6 +49,9 @@ export function isMalformed(event: CaptureEvent): boolean {
 }
 
 function findCorruptBatches({ records = [], issues, direction }: MessageEvent): Defect[] {
+  // Nearly every message is intact, and finding that out is much faster than listing nothing.
+  const isIntact = ({ batches }: RecordSet) => batches.every(({ issues }) => issues.length === 0);
+  if (issues.length === 0 && records.every(isIntact)) return [];
   // A batch whose header cannot be read ends its set, and is an issue of the message.
   const issuesBySet = groupBy(issues, ({ path }) => `${path.slice(0, records[0]?.path.length)}`);
   return records.flatMap(({ topic, partition, path, batches }) => {
@@ -57,7 +60,6 @@ function findCorruptBatches({ records = [], issues, direction }: MessageEvent): 
       direction === "request" ? { topic, partition } : { topic, partition, offset, lastOffset };
     const defects = batches.filter(({ issues }) => issues.length > 0)
       .flatMap((batch) => describeIssues(batch.issues, locate(batch.baseOffset, batch.lastOffset)));
-    if (issues.length === 0) return defects;
     const next = batches.length > 0 ? batches.at(-1)!.lastOffset + 1n : undefined;
     return [...defects, ...describeIssues(issuesBySet.get(`${path}`) ?? [], locate(next))];
   });

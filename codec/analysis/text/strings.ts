@@ -13,11 +13,13 @@ const MAX_NAME_LENGTH = 255;
 
 /** Matches anything but printable ASCII and the symbols that the formatters print themselves. */
 const UNUSUAL_CHARACTERS = /[^ -~«»×…←→]+/g;
+/** The opposite. Matching a whole line is faster than searching it. */
+const USUAL_TEXT = /^[ -~«»×…←→]*$/;
 
 /** Replaces characters that could move the cursor or hide text with `\uXXXX` escapes. */
 export function escapeControls(text: string): string {
-  // All output passes through here, and this search is much faster than one for Unicode categories.
-  if (text.search(UNUSUAL_CHARACTERS) < 0) return text;
+  // All output passes through here, and this test is much faster than one for Unicode categories.
+  if (USUAL_TEXT.test(text)) return text;
   return text.replace(UNUSUAL_CHARACTERS, (characters) => escapeAllControls(characters));
 }
 
