@@ -198,6 +198,8 @@ const UTF8 = /* @__PURE__ */ new TextDecoder("utf-8", { ignoreBOM: true });
 /** Recent client IDs, by a hash of their bytes. Comparing bytes is much faster than decoding. */
 const clientIds: { readonly bytes: Uint8Array; readonly text: string }[] = [];
 const CACHE_SLOTS = 61;
+/** Longer IDs share one slot, so that corrupt lengths cost neither hashing nor megabytes. */
+const MAX_HASHED_BYTES = 255;
 
 /** Returns a request's client ID, or `undefined` if it is truncated or its length is invalid. */
 export function readClientId(frame: Uint8Array): string | null | undefined {
@@ -205,8 +207,9 @@ export function readClientId(frame: Uint8Array): string | null | undefined {
   const length = readInt16(frame, REQUEST_HEADER_END);
   if (length === -1) return null;
   if (length < 0 || CLIENT_ID_START + length > frame.length) return undefined;
+  const hashed = length <= MAX_HASHED_BYTES ? length : 0;
   let slot = 0;
-  for (let i = 0; i < length; i++) slot = (31 * slot + frame[CLIENT_ID_START + i]!) % CACHE_SLOTS;
+  for (let i = 0; i < hashed; i++) slot = (31 * slot + frame[CLIENT_ID_START + i]!) % CACHE_SLOTS;
   const cached = clientIds[slot];
   if (cached?.bytes.length === length) {
     let i = 0;

@@ -65,8 +65,8 @@ describe("Request and response pairing", () => {
     expect(await describeCapture(source)).toContain("5 0 < Metadata 12 #3 of 4");
   });
 
-  it("keeps hundreds of alternating client IDs apart", async () => {
-    const ids = Array.from({ length: 400 }, (_, i) => `app-${i % 200}`);
+  it("keeps hundreds of alternating client IDs apart, short or long", async () => {
+    const ids = Array.from({ length: 400 }, (_, i) => `app-${i % 200}`.repeat(i < 300 ? 1 : 50));
     const events = await decodeAll(concat(...ids.map((id, i) => metadataRequest(i, 12, id))));
     expect(selectFrames(events).map(({ header }) => header.clientId)).toEqual(ids);
   });
