@@ -189,6 +189,32 @@ describe("a consumer with a backlog in six partitions", () => {
     }, cluster);
   }
 
+  for (const [latencyMs, mebibytes] of [[12, 3], [20, 6]] as const) {
+    scenario(
+      `requests ${mebibytes} MiB at ${latencyMs} ms while its handler is busy`,
+      async (t) => {
+        t.link = { latencyMs };
+        appendBacklog(t, range(0, 6).map(() => 40));
+        const reader = await t.connect({ groupId: "g" });
+        for await (const _ of reader.consumer) {
+          if (reader.requests("Fetch").length >= 3) break;
+          await t.sleep(10);
+        }
+        expect(reader.requests("Fetch")[2].maxBytes / MIB).toBeCloseTo(mebibytes, 1);
+      },
+      cluster,
+    );
+  }
+
+  scenario("requests 1 MiB for each once a nearby broker has become slow", async (t) => {
+    const counts = appendBacklog(t, range(0, 6).map(() => 80));
+    const reader = await readBacklog(t, counts, {}, ({ consumer }) => {
+      t.networks.get(consumer)!.setLink({ latencyMs: 100 });
+    });
+    const sizes = reader.requests("Fetch").map(({ maxBytes }) => maxBytes);
+    expect(Math.max(...sizes)).toBeGreaterThanOrEqual(5 * MIB);
+  }, cluster);
+
   scenario("requests 1 MiB from a nearby broker if decoding multiplies the size", async (t) => {
     const reader = await t.start();
     for (const round of [1, 2]) {

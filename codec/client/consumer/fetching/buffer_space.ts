@@ -30,12 +30,12 @@ import { RESPONSE_OVERHEAD } from "./fetch_buffer.ts";
  */
 const TRIM_DELAY_MS = 100;
 /**
- * A broker with a shorter round trip than this is asked for small responses. With 10 ms, a consumer
+ * Responses are small if a Fetch delays the application by less than this. With 10 ms, a consumer
  * of many partitions would leave a wide link idle more often, and save little memory.
  */
-const NEAR_ROUND_TRIP_MS = 5;
+const NEAR_DELAY_MS = 5;
 /**
- * The decoded size of a nearby broker's response, for each whole millisecond of the round trip.
+ * The decoded size of a nearby broker's response, for each whole millisecond of that delay.
  * With a third of this, the additional requests cost about 15 % more CPU time for records of 1 kB.
  * Much larger responses take so long to process that they reach the garbage collector's old
  * generation, where they pile up. For records of 100 bytes, that took 100 MB more memory.
@@ -92,13 +92,13 @@ export class BufferSpace {
     return mayUseReserve ? Math.min(reservedBytes, maxPartitionFetchBytes) : 0;
   }
 
-  /** Returns how large a response should be to serve this many partitions. */
-  getWantedBytes(partitionCount: number, roundTripMs: number): number {
+  /** Returns the size of a response for this many partitions, if a Fetch costs `delayMs`. */
+  getWantedBytes(partitionCount: number, delayMs: number): number {
     const { maxPartitionFetchBytes } = this.#context.settings;
     const bytes = partitionCount * (maxPartitionFetchBytes ?? DEFAULT_PARTITION_BYTES);
-    if (maxPartitionFetchBytes !== undefined || roundTripMs >= NEAR_ROUND_TRIP_MS) return bytes;
+    if (maxPartitionFetchBytes !== undefined || delayMs >= NEAR_DELAY_MS) return bytes;
     // Another request costs little time, so the partitions can take turns in small responses.
-    const decodedBytes = NEAR_BYTES_PER_MS * Math.floor(roundTripMs);
+    const decodedBytes = NEAR_BYTES_PER_MS * Math.max(Math.floor(delayMs), 1);
     const nearBytes = Math.floor(decodedBytes / this.#assignment.budget.expansion);
     return Math.min(bytes, Math.max(nearBytes, DEFAULT_PARTITION_BYTES));
   }

@@ -29,6 +29,11 @@ const SWEEP_INTERVAL_MS = 1_000;
  * repeated with a lower `maxBytes`.
  */
 const ASSUMED_DOWNLOAD_KBPS = 512;
+/**
+ * From this measured round trip on, a broker is certainly distant. A new process can measure 15 ms
+ * even on loopback, because its first Fetch runs cold code, and later ones overlap with handlers.
+ */
+const DISTANT_ROUND_TRIP_MS = 20;
 
 /**
  * What the fetcher knows about one broker. The entry with the node ID -1 collects the partitions
@@ -52,6 +57,10 @@ interface Broker {
    */
   silentMs: number;
   lastFetchMs: number;
+  /** When a handler first had nothing to do since `lastFetchMs`. */
+  idleSinceMs: number | undefined;
+  /** How much time an additional Fetch would cost the application. See `estimateDelayMs`. */
+  delayMs: number;
 }
 
 /**
@@ -67,6 +76,7 @@ interface Broker {
  */
 export class Fetcher {
   readonly #components: FetchComponents;
+  readonly #delivery: Delivery;
   readonly #space: BufferSpace;
   readonly #responses: Responses;
   readonly #lookups: Lookups;
@@ -93,6 +103,7 @@ export class Fetcher {
   ) {
     const waits = new Waits(context, assignment);
     this.#components = { context, assignment, positions, followers: new Followers(context), waits };
+    this.#delivery = delivery;
     this.#space = new BufferSpace(context, assignment, delivery);
     this.#responses = new Responses(this.#components);
     this.#lookups = new Lookups(this.#components, this.#responses);
@@ -130,6 +141,8 @@ export class Fetcher {
   }
 
   handleIdleLoop(): void {
+    const nowMs = this.#components.context.clock.nowMs();
+    for (const broker of this.#brokers.values()) broker.idleSinceMs ??= nowMs;
     this.#space.watch();
   }
 
@@ -226,6 +239,8 @@ export class Fetcher {
         dueMs: Infinity,
         silentMs: 0,
         lastFetchMs: -Infinity,
+        idleSinceMs: undefined,
+        delayMs: Infinity,
       };
       this.#brokers.set(nodeId, broker);
     }
@@ -319,16 +334,18 @@ export class Fetcher {
     const maxWaitMs = hasFull ? 0 : fetchMaxWaitMs;
     const brokerCount = [...this.#brokers.values()]
       .filter((it) => it.nodeId >= 0 && (it.pending.size > 0 || !it.session.isEmpty)).length;
-    const maxBytes = this.#getResponseBytes(link, brokerCount, open.length);
+    const maxBytes = this.#getResponseBytes(broker, brokerCount, open.length);
     const dueMs = nowMs + maxWaitMs + (hasBacklog ? link.estimateMs(maxBytes, brokerCount) : 0);
     broker.lastFetchMs = nowMs;
+    broker.idleSinceMs = this.#delivery.hasIdleHandler ? nowMs : undefined;
     this.#occupy(broker, dueMs, this.#fetch(broker, open, { maxWaitMs, maxBytes }, nowMs));
     return Infinity;
   }
 
-  #getResponseBytes(link: LinkCapacity, brokerCount: number, partitionCount: number): number {
+  #getResponseBytes(broker: Broker, brokerCount: number, partitionCount: number): number {
+    const { link, delayMs } = broker;
     const { fetchMinBytes } = this.#components.context.settings;
-    const wantedBytes = this.#space.getWantedBytes(partitionCount || 1, link.roundTripMs);
+    const wantedBytes = this.#space.getWantedBytes(partitionCount || 1, delayMs);
     // Ask for the larger of two sizes: enough to keep the network busy, and enough for the
     // partitions. Asking for more would delay seeks and newer records, which have to wait while a
     // response is in transit.
@@ -367,6 +384,7 @@ export class Fetcher {
     const nowMs = context.clock.nowMs();
     if (response instanceof ClientError) link.handleFailure(response, nowMs - sentMs, maxWaitMs);
     else link.handleResponse(countRecordBytes(response), nowMs - sentMs, waitMs);
+    broker.delayMs = estimateDelayMs(broker, nowMs, waitMs);
     const outcomes = session.handleResponse(response, [...partitions, ...pending], nowMs);
     this.#responses.applyFetch(outcomes, sentMs + maxWaitMs, maxWaitMs);
     this.#space.enforceLimit();
@@ -387,6 +405,18 @@ export class Fetcher {
       this.#run();
     });
   }
+}
+
+/**
+ * Returns how long the Fetch that has just ended held up the application, not counting a long poll
+ * of `waitMs`. If the handlers had work for two thirds of its duration, they are the bottleneck,
+ * and the duration says little about the broker: a busy thread is late to read the response.
+ */
+function estimateDelayMs(broker: Broker, nowMs: number, waitMs: number): number {
+  const { link: { roundTripMs }, lastFetchMs, idleSinceMs = nowMs } = broker;
+  const idleMs = nowMs - idleSinceMs;
+  if (roundTripMs < DISTANT_ROUND_TRIP_MS && idleMs < (nowMs - lastFetchMs) / 3) return 0;
+  return Math.max(idleMs - waitMs, roundTripMs);
 }
 
 function countRecordBytes({ responses }: FetchResponse): number {
