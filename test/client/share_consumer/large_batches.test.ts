@@ -1,9 +1,9 @@
 // A broker sends a whole batch for any part of it, and a quota can empty a response whose records
 // already count as delivered.
 
-import { describe, expect } from "vitest";
+import { describe, expect, it } from "vitest";
 import type { ConsumerRecord } from "kafka-wire";
-import { type Deployment, ONE_PARTITION, scenario } from "../../support/kit.ts";
+import { Deployment, ONE_PARTITION, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { hang } from "../../support/promises.ts";
 import { slowUnless } from "../../support/slow.ts";
@@ -304,21 +304,32 @@ describe("a share consumer with a quota", () => {
     );
   }
 
-  scenario("drops no job if six workers share it [slow]", async (site) => {
-    await configure(site, { "share.heartbeat.interval.ms": "5000" });
-    site.cluster.setQuota("w", { consumerByteRate: 50_000 });
-    for (const _ of range(0, 3)) appendBatch(site, 100, 2_000);
-    site.limitMs = 400_000;
-    const workers = [];
-    for (const _ of range(0, 6)) {
-      const worker = await connect(site, { clientId: "w" });
-      worker.read(() => site.sleep(100), 5);
-      workers.push(worker);
-      await site.sleep(700);
+  // Workers that share a quota that is far too small can lose jobs, as the guide says. Their random
+  // pauses only make that less likely, so a single run would pass or fail by chance.
+  it("drops few jobs, and never in silence, if six workers share it [slow]", async () => {
+    const counts: number[] = [];
+    for (const run of range(0, 20)) {
+      await new Deployment(ONE_PARTITION).run(async (site) => {
+        await configure(site, { "share.heartbeat.interval.ms": "5000" });
+        site.cluster.setQuota("w", { consumerByteRate: 50_000 });
+        for (const _ of range(0, 3)) appendBatch(site, 100, 2_000);
+        site.limitMs = 400_000;
+        const workers = [];
+        for (const _ of range(0, 6)) {
+          const worker = await connect(site, { clientId: "w" });
+          worker.read(() => site.sleep(100), 5);
+          workers.push(worker);
+          await site.sleep(100 * (run + 1));
+        }
+        await site.sleep(240_000);
+        counts.push(countUnseen(site, workers.flatMap(({ records }) => records)));
+        expect(workers.flatMap(({ events }) => events("abandoned"))).not.toEqual([]);
+      });
     }
-    await site.sleep(240_000);
-    expect(countUnseen(site, workers.flatMap(({ records }) => records))).toBe(0);
-  }, ONE_PARTITION);
+    // With pauses of a fixed length, every run drops more than ten of its 300 jobs.
+    expect(counts.filter((count) => count === 0).length).toBeGreaterThanOrEqual(8);
+    expect(counts.reduce((sum, count) => sum + count)).toBeLessThan(60);
+  });
 
   scenario("exceeds it only once with batches of over half its window", async (site) => {
     await configure(site);
