@@ -317,7 +317,8 @@ export async function connectMember(
     seeker ??= new Seeker(world, process, consumer, own.acknowledgementMode === "explicit");
   let subscriber: Subscriber | undefined;
   const dawdle = async (listener: string) => {
-    if (subscriber) await subscriber.maybeSubscribe(listener, 15);
+    // Few members that change their topics also lose partitions.
+    if (subscriber) await subscriber.maybeSubscribe(listener, listener === "lost" ? 60 : 15);
     if (random.chance(20)) await process.sleep(random.one([10, 2_000]));
   };
   const onPartitionsAssigned: RebalanceListener = (partitions, consumer) =>
