@@ -393,6 +393,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     while (this.#pool.hasUnread) {
       const connection = this.#pool.takeUnread();
       for (let effect; (effect = connection.poll());) this.#handleEffect(connection, effect);
+      connection.continueIdentityCheck();
     }
   }
 
@@ -409,8 +410,6 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case "completed":
         return this.#dispatcher.handleFlushed(this.#queue.takeRequest(effect.id)!);
       case "requestFailed": {
-        // After a failed identity check, the handshake of the next attempt makes the check instead.
-        if (connection.endIdentityCheck(effect.id)) return;
         const call = this.#queue.takeRequest(effect.id);
         if (!call) return this.#updater.handleRequestFailure(connection, effect);
         this.#recordFailure(connection, call, effect.reason);

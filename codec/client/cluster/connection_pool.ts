@@ -240,7 +240,7 @@ export class ConnectionPool {
    */
   endBootstrap(source: NodeConnection): boolean {
     const node = this.#cache.findNodeAt(source.advertised);
-    const isAdopted = node !== undefined && this.#redirector === null && source.load.isOpen;
+    const isAdopted = node !== undefined && this.#redirector === null && source.state === "ready";
     if (isAdopted) this.#adopt(source, node);
     for (const { id } of this.#cache.bootstrapNodes) {
       const connection = this.find(id);

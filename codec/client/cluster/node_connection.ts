@@ -43,7 +43,7 @@ export class NodeConnection {
   readonly #unread: NodeConnection[];
   #advertised: ClusterNode;
   #isRetired = false;
-  #identityCheckId: number | undefined;
+  #identityCheck: { readonly request: SendCommand; isSent: boolean } | undefined;
   #invalidatedBy: RequestFailureReason | null = null;
   #dialled: Endpoint | null = null;
   #deadlineMs = Infinity;
@@ -73,7 +73,7 @@ export class NodeConnection {
    * Until then, the connection may carry only requests that any broker can serve.
    */
   get isCheckingIdentity(): boolean {
-    return this.#identityCheckId !== undefined;
+    return this.#identityCheck !== undefined;
   }
 
   /**
@@ -167,13 +167,21 @@ export class NodeConnection {
   }
 
   startIdentityCheck(request: SendCommand): void {
-    if (this.handle(request).ok) this.#identityCheckId = request.id;
+    this.#identityCheck = { request, isSent: false };
+  }
+
+  /** Sends the request of the identity check, if it has been waiting and can be sent now. */
+  continueIdentityCheck(): void {
+    const check = this.#identityCheck;
+    if (!check || check.isSent || !this.load.isOpen) return;
+    check.isSent = true;
+    this.handle(check.request);
   }
 
   /** Ends the identity check if `requestId` is its request, and returns whether it was. */
   endIdentityCheck(requestId: number): boolean {
-    if (requestId !== this.#identityCheckId) return false;
-    this.#identityCheckId = undefined;
+    if (requestId !== this.#identityCheck?.request.id) return false;
+    this.#identityCheck = undefined;
     return true;
   }
 
@@ -207,7 +215,9 @@ export class NodeConnection {
     this.#invalidatedBy = reason;
   }
 
+  /** Trusts the connection again after a new handshake, which has its own identity check. */
   revalidate(): void {
+    this.#identityCheck = undefined;
     this.#invalidatedBy = null;
   }
 

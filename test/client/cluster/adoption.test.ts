@@ -64,7 +64,6 @@ describe("A bootstrap connection to the address of one node", () => {
   const OBSTACLES = {
     "there is a redirector": () => create({ redirector: () => null }),
     "another node has the same address": () => create({}, SHARED),
-    "it is throttled": () => create().patchMetadata(() => ({ throttleTimeMs: 50 })),
   };
   for (const [obstacle, createHarness] of Object.entries(OBSTACLES)) {
     it(`is closed instead if ${obstacle}`, () => {
@@ -113,6 +112,12 @@ describe("The identity check of an adopted connection (KIP-1242)", () => {
     const id = h.call("any", { timeoutMs: 100_000 });
     expect(h.run(90_000).states.get(FIRST)).toBe("draining");
     expect(h.release(1).finish(id)).toMatchObject({ type: "callCompleted" });
+  });
+
+  it("waits until a busy connection can take it", () => {
+    const h = create().patchMetadata(() => ({ throttleTimeMs: 50 }));
+    expect([h.servedBy(h.call({ node: 1 })), h.openSockets]).toEqual([1, [FIRST]]);
+    expect(h.requests("ApiVersions")[1]!.atMs).toBeGreaterThan(50);
   });
 
   it("is left to the next handshake if the connection fails", () => {
