@@ -411,7 +411,8 @@ export class InvariantChecker {
     );
     this.#lastRefreshMs = this.#nowMs;
     this.#lastRefreshSocket = socket;
-    this.#maySkipRefreshBackoff = false;
+    // A write that is polled late may be older than the input that allows the next one to skip.
+    if (this.isCaughtUp) this.#maySkipRefreshBackoff = false;
   }
 
   #checkAttempt(call: TrackedCall, connection: TrackedConnection): void {
