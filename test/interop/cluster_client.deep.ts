@@ -385,7 +385,7 @@ describe("ClusterClient", () => {
   });
 
   it("replaces a connection without failing a call when the redirect rules change", async () => {
-    const client = await connect();
+    const client = await connect({ bootstrapServers: `127.0.0.1:${cluster.ports[0]}` });
     const log = new EventLog(client);
     const port = cluster.ports[1]!;
     const [first, second] = [await Forwarder.start(port), await Forwarder.start(port)];
