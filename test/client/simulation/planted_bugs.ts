@@ -404,7 +404,8 @@ export const BUGS: readonly Bug[] = [
     correct: "`${FORMAT} ${hash(groupId)} ${topicId} ${partition} ${offset} `",
     wrong: "`${FORMAT} ${hash(groupId)} ${offset} `",
     kinds: ["skipped", "commitBeyondProcessed"],
-    isRelevant: readsDuring("restoredOffsets"),
+    isRelevant: (plan) => isUneven(plan) && !plan.isUndisturbed,
+    focus: { incidents: ["restoredOffsets"] },
   },
   {
     name: "keeps the previous owner's finished offsets after a seek",
