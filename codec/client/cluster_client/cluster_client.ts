@@ -185,7 +185,7 @@ export class ClusterClientImpl extends BaseClient {
     this.driver.handle({ type: "useTopics", topics });
   }
 
-  /** Resolves once a Metadata request that is sent from now on has described these topics. */
+  /** @internal Resolves once a new Metadata request has described these topics. */
   async refreshTopics(scope: RefreshScope): Promise<void> {
     await this.start({ type: "refreshMetadata", id: this.createId(), scope }, undefined);
   }
