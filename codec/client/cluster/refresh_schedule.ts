@@ -275,7 +275,7 @@ export class RefreshSchedule {
     this.#resetUnchanged();
     this.#failureDelayMs = this.#computeBackoff(this.#failures++);
     this.#isUrgent = false;
-    // By the end of an outage, nobody may want these topics any more. Whoever does will ask again.
+    // The records for these topics may expire during an outage. Otherwise the producer asks again.
     this.#topicsToCreate.clear();
     this.#needsFull = true;
   }
