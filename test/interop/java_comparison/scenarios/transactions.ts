@@ -50,6 +50,9 @@ const PRODUCERS: readonly Scenario[] = [
       { do: "openProducer", properties: { ...TRANSACTIONAL, "linger.ms": 50_000 } },
       { do: "beginTransaction" },
       { do: "startSending", records: [{ value: "a" }] },
+      // Let Java's sender thread go idle. It checks for an abort before it collects the batches
+      // that are ready, so an abort between those two steps makes it send the lingering batch.
+      { do: "sleep", ms: 1_000 },
       { do: "abortTransaction" },
       { do: "awaitSent", mayFail: true },
     ],
