@@ -2,11 +2,11 @@
 // cannot disagree.
 
 import { init } from "./peers/echarts.ts";
-import { readClientRatios } from "./ratios.ts";
+import { readHighlights } from "./ratios.ts";
 
-const WIDTH = 560;
+const WIDTH = 680;
 const ROW_HEIGHT = 25;
-const MARGIN = { top: 116, right: 16, bottom: 32, left: 284 };
+const MARGIN = { top: 116, right: 136, bottom: 32, left: 280 };
 const COLORS = {
   background: { light: "#ffffff", dark: "#0d1117" },
   text: { light: "#1f2328", dark: "#f0f6fc" },
@@ -16,13 +16,13 @@ const COLORS = {
   worse: { light: "#bc4c00", dark: "#f0883e" },
 };
 
-/** Returns an SVG with a bar for each case of the clients on Node, from the best to the worst. */
+/** Returns an SVG with a bar for each case of the page's first table. */
 export function drawChart(page: string): string {
-  const cases = readClientRatios(page).toSorted((a, b) => b.ratio - a.ratio);
+  const cases = readHighlights(page);
   const { background, text, note, better, unclear, worse } = COLORS;
-  // On a logarithmic axis, half as good is as long a bar as twice as good. A third of
-  // each side is left for the labels.
-  const extent = 1.5 * Math.max(1, ...cases.map(({ ratio }) => Math.abs(Math.log2(ratio))));
+  // On a logarithmic axis, half as good is as long a bar as twice as good.
+  const lengths = cases.flatMap(({ ratios }) => ratios.map(({ value }) => Math.log2(value)));
+  const extent = Math.max(2, ...lengths.map(Math.abs));
   const center = (MARGIN.left + WIDTH - MARGIN.right) / 2;
   const height = MARGIN.top + cases.length * ROW_HEIGHT + MARGIN.bottom;
   const chart = init(null, null, { renderer: "svg", ssr: true, width: WIDTH, height });
@@ -31,17 +31,17 @@ export function drawChart(page: string): string {
     backgroundColor: background.light,
     textStyle: { fontFamily: "Helvetica, Arial, sans-serif" },
     title: {
-      text: "kafka-wire against the best of four tuned JavaScript clients",
-      subtext: "That client's CPU time per record divided by kafka-wire's. Node, local broker.\n" +
-        "A grey bar is a difference within the spread between rounds.",
+      text: "kafka-wire against the best tuned JavaScript library, or tshark",
+      subtext: "The rival's cost divided by kafka-wire's, on Node. CPU time, unless stated.\n" +
+        "Upper half of a bar: defaults. Lower half: best usage. Grey: within the spread.",
       left: 8,
       top: 10,
       textStyle: { color: text.light, fontSize: 17 },
       subtextStyle: { color: note.light, fontSize: 14, lineHeight: 19 },
     },
     graphic: [
-      { x: center - 10, align: "right", text: "← uses more CPU", fill: worse.light },
-      { x: center + 10, align: "left", text: "uses less CPU →", fill: better.light },
+      { x: center - 10, align: "right", text: "← worse", fill: worse.light },
+      { x: center + 10, align: "left", text: "better →", fill: better.light },
     ].map(({ x, ...style }) => ({
       type: "text",
       x,
@@ -55,29 +55,30 @@ export function drawChart(page: string): string {
       axisLabel: {
         color: note.light,
         fontSize: 13,
-        customValues: [-1, 0, 1],
+        customValues: [-2, -1, 0, 1, 2],
         formatter: (it: number) => `${2 ** it}×`,
       },
       splitLine: { show: false },
     },
-    yAxis: {
-      data: cases.map(({ name }) => name),
+    yAxis: (["name", "label"] as const).map((column) => ({
+      data: cases.map((it) => it[column]),
       inverse: true,
       axisLabel: { color: text.light, fontSize: 14, interval: 0 },
-      axisLine: { lineStyle: { color: note.light } },
+      axisLine: { show: column === "name", lineStyle: { color: note.light } },
       axisTick: { show: false },
-    },
-    series: {
+    })),
+    // If a case has only one ratio, its two bars merge.
+    series: [0, -1].map((index) => ({
       type: "bar",
       silent: true,
-      barWidth: 15,
-      label: { show: true, color: text.light, fontSize: 13 },
-      data: cases.map(({ ratio, label }) => ({
-        value: Math.log2(ratio),
-        itemStyle: { color: (label.startsWith("≈") ? unclear : ratio < 1 ? worse : better).light },
-        label: { position: ratio < 1 ? "left" : "right", formatter: label },
-      })),
-    },
+      barWidth: 8,
+      barGap: "-10%",
+      data: cases.map(({ ratios }) => {
+        const { value, isUnclear } = ratios.at(index)!;
+        const color = isUnclear ? unclear : value < 1 ? worse : better;
+        return { value: Math.log2(value), itemStyle: { color: color.light } };
+      }),
+    })),
   });
   const svg = chart.renderToSVGString();
   chart.dispose();

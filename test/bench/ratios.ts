@@ -1,17 +1,19 @@
-interface ClientRatio {
+interface Highlight {
   readonly name: string;
-  readonly ratio: number;
-  /** The ratio as the page shows it, with "≈" if it is within the spread between rounds. */
+  /** The ratio with kafka-wire's defaults, and then with its best usage if that is better. */
+  readonly ratios: readonly { value: number; isUnclear: boolean }[];
+  /** The ratios as the page shows them. */
   readonly label: string;
 }
 
-/** Returns the CPU ratio of each case of the clients on Node, from the performance page. */
-export function readClientRatios(page: string): ClientRatio[] {
-  const table = /^## Producers and consumers\n.*?^\| Case \| Node \|(.*?)\n\n/ms.exec(page)?.[1];
-  if (!table) throw new Error("The performance page has no table of the clients on Node");
-  return table.split("\n").slice(2).map((row) => {
-    const [, name, , cell] = row.split("|");
-    const [label, ratio] = /≈?([\d.]+)×/.exec(cell!)!;
-    return { name: name!.trim(), ratio: Number(ratio), label };
+/** Returns the cases of the performance page's first table, unless their rival was missing. */
+export function readHighlights(page: string): Highlight[] {
+  const table = /^\| Case \| kafka-wire \| Best rival \|(.*?)\n\n/ms.exec(page)?.[1];
+  if (!table) throw new Error("The performance page has no table of the highlights");
+  return table.split("\n").slice(2).flatMap((row) => {
+    const [, name, , , label] = row.replaceAll("*", "").split("|").map((it) => it.trim());
+    const ratios = [...label!.matchAll(/(≈?)([\d.]+)×/g)]
+      .map(([, mark, value]) => ({ value: Number(value), isUnclear: mark !== "" }));
+    return ratios.length > 0 ? { name: name!, ratios, label: label! } : [];
   });
 }
