@@ -65,6 +65,7 @@ async function openAndRead(attempt: number, hostname: string, port: number): Pro
     handle({ type: "openFailed", attempt, code: String(e.code ?? e.message) });
   });
   if (socket) {
+    socket.setNoDelay(true);
     const reader = socket.readable.getReader();
     sockets.set(attempt, { abort: () => reader.cancel(), writer: socket.writable.getWriter() });
     handle({ type: "opened", attempt, remote: `${hostname}:${port}` });

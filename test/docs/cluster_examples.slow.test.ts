@@ -1,9 +1,17 @@
 // Runs the cluster programs in docs/examples against fake brokers on real sockets.
 
 import { once } from "node:events";
+import { readFileSync } from "node:fs";
 import { type AddressInfo, createServer, type Server } from "node:net";
-import { describe, expect, it } from "vitest";
-import { FakeBroker, FakeCluster, type FakeTopicInit, serve } from "kafka-wire/testing";
+import { describe, expect, it, onTestFinished } from "vitest";
+import {
+  FakeBroker,
+  FakeCluster,
+  type FakeTopicInit,
+  serve,
+  startCluster,
+} from "kafka-wire/testing";
+import { DENO, Program } from "../client/dialers/run.ts";
 import { runExample } from "./run_example.ts";
 
 /** Serves a fake broker on a free port. */
@@ -58,4 +66,32 @@ describe("the example program", () => {
         "",
       ].join("\n"));
     }));
+});
+
+describe("custom_cluster_client.ts", () => {
+  it("asks three brokers at once, after a refused port and a lost connection", async () => {
+    const read = (name: string) => readFileSync(`test/fixtures/tls/${name}.pem`, "utf8");
+    const kafka = await startCluster({
+      brokers: [1, 2, 3].map((id) => ({ configs: { "message.max.bytes": `${id}000` } })),
+      tls: { cert: read("cert"), key: read("key") },
+      sasl: { users: { alice: "alice-secret" } },
+    });
+    onTestFinished(() => kafka.close());
+    kafka.broker(2).injectFault({ kind: "close", api: "DescribeConfigs" });
+    const addresses = kafka.bootstrapServers.split(",");
+    const command =
+      "run --allow-net --allow-env docs/examples/custom_cluster_client.ts localhost:9093";
+    const rule = `localhost => 127.0.0.1:1 | ${addresses[0]}`;
+    const program = new Program(DENO, [...command.split(" "), rule], {
+      KAFKA_USERNAME: "alice",
+      KAFKA_PASSWORD: "alice-secret",
+      DENO_CERT: "test/fixtures/tls/ca.pem",
+    });
+
+    expect(await program.waitForExit(), program.stderr).toBe(0);
+    expect(program.stderr.match(/^\w+/gm)).toEqual(["CONNECT_REFUSED", "PEER_CLOSED"]);
+    expect(program.stdout.trim().split("\n").sort()).toEqual(
+      addresses.map((address, i) => `Broker ${i + 1} at ${address} accepts ${i + 1}000 bytes`),
+    );
+  });
 });

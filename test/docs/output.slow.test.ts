@@ -86,11 +86,13 @@ describe("the guides", () => {
     },
   );
 
-  it("quote the custom client as it is", () => {
+  it("quote the custom clients as they are", () => {
     const guide = readFileSync("docs/guide/state-machines.md", "utf8");
-    const program = readFileSync("docs/examples/custom_client.ts", "utf8");
+    const programs = ["custom_client", "custom_cluster_client"].map((name) =>
+      readFileSync(`docs/examples/${name}.ts`, "utf8")
+    ).join("");
     for (const code of guide.match(/(?<=```ts ignore\n).*?(?=```)/gs)!) {
-      expect(program).toContain(code);
+      expect(programs).toContain(code);
     }
   });
 

@@ -15,7 +15,7 @@ import { readPem } from "../support/pem.ts";
 import { Broker, CLUSTER_ID } from "./broker.ts";
 import { eventually } from "./eventually.ts";
 import { createAuthority } from "./security/authority.ts";
-import { testCustomClient } from "./security/custom_client.ts";
+import { testCustomClient, testCustomClusterClient } from "./security/custom_client.ts";
 import { Issuer } from "./security/issuer.ts";
 import { PASSPHRASE, type Report, runLogins, type Setup } from "./security/logins.ts";
 import { testOAuth } from "./security/oauth.ts";
@@ -223,6 +223,7 @@ describe("a cluster client", () => {
 });
 
 testCustomClient(broker);
+testCustomClusterClient(broker);
 testOAuth(broker, issuer);
 
 it("the test broker shuts down and stops listening", async () => {
