@@ -75,6 +75,7 @@ export async function checkGroup(
     detail: "No consumer has joined it yet, or it has had none for offsets.retention.minutes.",
     advice: (similar === undefined ? "" : `Did you mean ${quoteName(similar)}? `) + START_ADVICE,
   });
+  return undefined;
 }
 
 async function checkPermission(session: Session, groupId: string, subject: string): Promise<void> {

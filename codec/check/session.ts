@@ -238,6 +238,7 @@ export class Session implements Caller {
       return await step();
     } catch (error) {
       this.skipFailed(subject, toClientError(error));
+      return undefined;
     }
   }
 

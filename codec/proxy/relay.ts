@@ -112,6 +112,7 @@ export class Relay {
       else if (await this.#forwardRequest(frame) === "close") return "close";
       await this.#waitForResponses(MAX_IN_FLIGHT_BYTES);
     }
+    return undefined;
   }
 
   /**

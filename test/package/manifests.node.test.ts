@@ -12,9 +12,8 @@ describe("package.json and deno.json", () => {
     expect(readFileSync("docs/changelog.md", "utf8").split("\n")).toContain(`## ${VERSION}`);
   });
 
-  it("have the names that the README tells Deno's users to import", () => {
-    expect(readme).toContain(`\`jsr:${deno.name}@`);
-    expect(readme).toContain(`\`npm:${npm.name}\``);
+  it("have the name and the version that the README tells Deno's users to import", () => {
+    expect(readme).toContain(`"${npm.name}": "jsr:${deno.name}@^${VERSION}"`);
   });
 
   it("publish the files that the README links to on JSR", () => {

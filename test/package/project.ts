@@ -22,7 +22,12 @@ export const OLDEST = {
 
 /** A new project outside the repository, with the packed package and the files in `application`. */
 export class Project {
-  readonly folder: string = mkdtempSync(join(tmpdir(), "project-"));
+  readonly folder: string;
+
+  /** Creates an empty project in a new subfolder of `parent`. */
+  constructor(parent: string = tmpdir()) {
+    this.folder = mkdtempSync(join(parent, "project-"));
+  }
 
   static async create(): Promise<Project> {
     const project = new Project();

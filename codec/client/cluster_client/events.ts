@@ -207,4 +207,5 @@ export function toClientEvent(event: MachineEvent, nowMs: number): NewEvent | un
       return { type: "misrouted", level: "info", message, nodeIds: [nodeId] };
     }
   }
+  return undefined;
 }

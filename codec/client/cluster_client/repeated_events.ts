@@ -93,6 +93,7 @@ function findRepeatKey(event: NewEvent, attempted: Endpoint | undefined): string
     case "misrouted":
       return event.message;
   }
+  return undefined;
 }
 
 /**

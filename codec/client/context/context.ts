@@ -160,6 +160,7 @@ export class Context<Settings extends ContextSettings> {
         const problem = describeStall(this.clock.nowMs() - work.sinceMs);
         return this.explain({ reason: "STALLED", action: work.action, problem }, work);
       }
+      return undefined;
     });
   }
 

@@ -115,9 +115,12 @@ function toDuplex(socket: WebSocketLike, closed: Promise<number>): Duplex {
   socket.onerror = () => {};
   return pushDuplex(({ receive, end, fail }) => {
     socket.onmessage = ({ data }: { data: ArrayBuffer | string }) => {
-      if (typeof data !== "string") return receive(new Uint8Array(data));
-      const message = "The WebSocket tunnel sent a text message. It must send binary messages.";
-      fail(new ClientError(message, { reason: "PROTOCOL_ERROR", code: "TEXT_FRAME" }));
+      if (typeof data === "string") {
+        const message = "The WebSocket tunnel sent a text message. It must send binary messages.";
+        fail(new ClientError(message, { reason: "PROTOCOL_ERROR", code: "TEXT_FRAME" }));
+      } else {
+        receive(new Uint8Array(data));
+      }
     };
     closed.then((code) => {
       if (CLEAN_CLOSE_CODES.includes(code)) end();

@@ -86,6 +86,7 @@ export class ConsumerGroup extends ModernGroup {
       for (const key of member.target) member.assigned.set(key, generationId);
       this.membersById.set(memberId, member);
     }
+    return undefined;
   }
 
   /** Returns the members for a classic group, if all of them use the classic protocol. */
@@ -349,6 +350,7 @@ export class ConsumerGroup extends ModernGroup {
       );
     }
     this.subscribe(member, topicNames);
+    return undefined;
   }
 
   /** Finds the topics that the members subscribe to, and assigns them. */

@@ -78,6 +78,7 @@ export function findMember<Member extends Identity>(
   for (const member of members.values()) {
     if (member.groupInstanceId === groupInstanceId) return member;
   }
+  return undefined;
 }
 
 /** Returns the error code for a request with this member ID, given the result of `findMember()`. */

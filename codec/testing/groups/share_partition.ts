@@ -233,6 +233,7 @@ export class SharePartition {
       }
     }
     this.#endDeliveries(types);
+    return undefined;
   }
 
   /** Releases the records of a member whose share session has ended. */

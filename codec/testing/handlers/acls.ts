@@ -179,6 +179,7 @@ function validateFilter(filter: Filter): ApiError | undefined {
   ) {
     return invalidRequest("Unknown entryFilter.");
   }
+  return undefined;
 }
 
 /** Closes the connection, as Kafka does for an ACL with the code 0 (UNKNOWN) in any enum. */

@@ -203,6 +203,7 @@ function validateConsumerHeartbeat(
   if (request.subscribedTopicNames === null && request.subscribedTopicRegex === null) {
     return "Either SubscribedTopicNames or SubscribedTopicRegex must be non-null when (re-)joining.";
   }
+  return undefined;
 }
 
 /** Returns the message for an INVALID_REQUEST error, if there is one. */
@@ -214,6 +215,7 @@ function validateShareHeartbeat(request: ShareGroupHeartbeatRequest): string | u
   if (request.memberEpoch === MemberEpoch.JOIN_GROUP && !request.subscribedTopicNames?.length) {
     return "SubscribedTopicNames must be set in first request.";
   }
+  return undefined;
 }
 
 /** Like `findGroup`, for a request of the classic protocol from a member. Has `group` on success. */

@@ -216,6 +216,7 @@ function reassign(
   const expanded = expandIsr(cluster, name, { ...partition, ...started }, caughtUp);
   const completed = advanceReassignment({ ...partition, ...started, ...expanded });
   cluster.changePartition(topic, partition, { ...started, ...expanded, ...completed });
+  return undefined;
 }
 
 /** Removes the replicas that were being added, and keeps those that were being removed. */
@@ -230,6 +231,7 @@ function cancel(cluster: ClusterState, topic: FakeTopic, partition: FakePartitio
     );
   }
   cluster.changePartition(topic, partition, change);
+  return undefined;
 }
 
 function needsElection({ leaderId, replicas }: FakePartition, type: number): boolean {
@@ -260,4 +262,5 @@ function elect(cluster: ClusterState, name: string, index: number, type: number)
   }
   const unclean = type === UNCLEAN && { isr: live, eligibleLeaderReplicas: [], lastKnownElr: [] };
   cluster.changePartition(topic, partition, { leader, ...unclean });
+  return undefined;
 }

@@ -87,4 +87,5 @@ export function validateReplicas(
   }
   const duplicate = replicas.find((id, i) => replicas.indexOf(id) !== i);
   if (duplicate !== undefined) return `${prefix} the broker ${duplicate} more than once.`;
+  return undefined;
 }

@@ -116,7 +116,10 @@ export async function startObservedCluster(
   const listeners = new TcpListeners((socket, { host, port }) => {
     const server = cluster?.servers.find((it) => it.host === host && it.port === port);
     // The ports open before the cluster exists.
-    if (!server) return socket.destroy();
+    if (!server) {
+      socket.destroy();
+      return;
+    }
     // On a dual-stack port, Java reports an IPv4 client without the prefix, and ACLs rely on that.
     const session = server.accept(socket.remoteAddress?.replace(/^::ffff:(?=\d+\.)/, ""));
     // A frozen node does not complete the TLS handshake either.

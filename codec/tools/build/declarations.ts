@@ -22,17 +22,29 @@ export function buildDeclarations(outdir: string): void {
         if (fileName.startsWith(".")) sources.add(posix.join(posix.dirname(source), fileName));
       }
       const path = `${outdir}/types/${source.replace(/\.ts$/, ".d.ts")}`;
-      write(path, compact(text).replace(/((?:from |import ?\(?)"\.[^"]+)\.ts"/g, '$1.js"'));
+      write(path, rewriteImports(compact(text)));
     });
     if (diagnostics.length > 0) throw new Error(`Cannot emit the declarations of ${source}.`);
   }
   for (const [name, source] of Object.entries(ENTRIES)) {
     const target = posix.relative(posix.dirname(`esm/${name}`), `types/${source}`);
-    const text = `export * from "${target.replace(/\.ts$/, ".js")}";\n`;
+    const text = rewriteImports(`export * from "${target}";\n`);
     for (const format of ["esm", "cjs"]) write(`${outdir}/${format}/${name}.d.ts`, text);
   }
   // An ES module can import CommonJS declarations, but not the reverse.
   writePackageType(`${outdir}/types`, "commonjs");
+}
+
+/**
+ * Makes the relative imports lead to declarations. TypeScript takes `x.js` to mean `x.d.ts`, but Deno
+ * does so only inside `node_modules`. It needs the comment if the package is a symbolic link to a
+ * folder elsewhere, as after `npm install ../kafka-wire`.
+ */
+function rewriteImports(text: string): string {
+  return text.replace(
+    /^((?:import|export) .*)"(\.[^"]+)\.ts";/gm,
+    '// @ts-types="$2.d.ts"\n$1"$2.js";',
+  );
 }
 
 /** Indents with tabs, and drops the references to the schemas, which the package does not have. */
