@@ -1,5 +1,4 @@
 import type { ApiName, MessageTypes } from "../protocol/catalog/message_types.ts";
-import { ConfigResourceType } from "../protocol/enums.ts";
 import { findApi } from "../protocol/frame/headers.ts";
 import type { BrokerRegistrationRequest } from "../protocol/messages/broker-registration.ts";
 import {
@@ -15,7 +14,8 @@ import {
 } from "../protocol/options/validate.ts";
 import type { ServerApi } from "../protocol/wire/api.ts";
 import { ClusterState, createUuid, type FakeNode } from "./metadata/cluster_state.ts";
-import type { FakeConfigs } from "./configs/config_store.ts";
+import { type FakeConfigs, rejectConflict } from "./configs/config_store.ts";
+import { BROKER_POD } from "./configs/definitions.ts";
 import type { ReceivedRequest } from "./session/exchange.ts";
 import { BrokerSession, type FakeSession, type SessionHost } from "./session/fake_session.ts";
 import { FetchSessionCache } from "./session/fetch_session_cache.ts";
@@ -144,15 +144,22 @@ export class FakeBroker {
    */
   constructor(options: FakeBrokerOptions = {}) {
     validateOptions(options, BROKER_CHECKS);
-    const { nodeId = 1, host = "localhost", port = 9092, rack = null, pod = null } = options;
+    const { nodeId = 1, host = "localhost", port = 9092, rack = null, configs = {} } = options;
+    rejectConflict(BROKER_POD, configs, options.pod);
     this.host = host;
     this.port = port;
     this.throttleTimeMs = options.throttleTimeMs ?? 0;
     this.versions = options.versions ?? {};
     this.#transactionVersion = options.transactionVersion;
     this.cluster = options.cluster ?? new ClusterState(options);
-    if (!options.cluster) populateCluster(this.cluster, options);
-    this.cluster.configs.set(ConfigResourceType.BROKER, `${nodeId}`, options.configs ?? {});
+    const store = this.cluster.configs;
+    if (!options.cluster) {
+      store.load("", options.defaultConfigs);
+      populateCluster(this.cluster, options);
+    }
+    store.load(`${nodeId}`, configs);
+    const { pod = configs[BROKER_POD]?.trim() ?? store.broker().getString(BROKER_POD) } = options;
+    store.setStatic(`${nodeId}`, BROKER_POD, pod);
     this.node = this.cluster.addNode({ nodeId, host, port, ...options.advertised, rack, pod });
     for (const { api, handle } of BROKER_HANDLERS) this.on(api, handle);
     this.#host = {
@@ -313,11 +320,10 @@ export class FakeBroker {
   }
 }
 
-/** Adds the initial nodes, topics and default configs to a new cluster. */
+/** Adds the initial nodes and topics to a new cluster. */
 export function populateCluster(cluster: ClusterState, options: FakeBrokerOptions): void {
-  const { nodes = [], topics = [], defaultConfigs = {} } = options;
+  const { nodes = [], topics = [] } = options;
   cluster.maxLogBytes = options.maxLogBytes ?? cluster.maxLogBytes;
-  cluster.configs.set(ConfigResourceType.BROKER, "", defaultConfigs);
   for (const node of nodes) cluster.addNode(node);
   for (const topic of topics) cluster.createTopic(topic);
 }

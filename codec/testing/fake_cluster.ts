@@ -12,6 +12,7 @@ import {
   validateOptions,
 } from "../protocol/options/validate.ts";
 import type { OpenBatchOptions } from "../protocol/records/options.ts";
+import { BROKER_POD } from "./configs/definitions.ts";
 import { ClusterState } from "./metadata/cluster_state.ts";
 import { encodePartitionChange } from "./controller/records.ts";
 import {
@@ -24,6 +25,7 @@ import {
   CONTROLLER_CHECKS,
   FakeController,
   type FakeControllerOptions,
+  toCanaryConfigs,
 } from "./fake_controller.ts";
 import type { Fault } from "./faults/faults.ts";
 import { toPartitionKey } from "./groups/assignors.ts";
@@ -157,6 +159,8 @@ export class FakeCluster extends ClusterState {
         }),
       );
     }
+    this.configs.load("", toCanaryConfigs(options));
+    this.configs.load("", options.defaultConfigs);
     for (const node of toNodeList(brokers)) this.#addBroker(node);
     const replicationFactor = Math.min(MAX_DEFAULT_REPLICATION_FACTOR, this.#brokers.length) || 1;
     populateCluster(this, {
@@ -259,6 +263,7 @@ export class FakeCluster extends ClusterState {
     const { host = server.host, port = server.port } = changes;
     if (host !== server.host || port !== server.port) Object.assign(server.node, { host, port });
     Object.assign(server.node, changes.advertised, pickOptions(changes, ["rack", "pod"]));
+    this.configs.setStatic(`${nodeId}`, BROKER_POD, server.node.pod);
     Object.assign(server, pickOptions(changes, ["host", "port", "versions"]));
     if (!(server instanceof FakeController)) this.#findActiveController()?.register(server);
   }

@@ -10,6 +10,8 @@ import {
   type Checks,
   validateOptions,
 } from "../protocol/options/validate.ts";
+import type { FakeConfigs } from "./configs/config_store.ts";
+import { CANARY_INTERVAL, CANARY_POD } from "./configs/definitions.ts";
 import { processHeartbeat, registerBroker } from "./controller/broker_lifecycle.ts";
 import { ControllerState } from "./controller/controller_state.ts";
 import { createControllerHandlers } from "./controller/handlers.ts";
@@ -105,6 +107,14 @@ export const CONTROLLER_CHECKS: Checks<FakeControllerOptions> = {
   placer: aFunction,
 };
 
+/** Returns the configs that the canary options stand for. */
+export function toCanaryConfigs({ canaryInterval, canaryPod }: FakeControllerOptions): FakeConfigs {
+  return {
+    ...canaryInterval !== undefined && { [CANARY_INTERVAL]: `${canaryInterval}` },
+    ...canaryPod !== undefined && { [CANARY_POD]: canaryPod },
+  };
+}
+
 const NODE_OPTION_NAMES = Object.keys(NODE_CHECKS) as (keyof FakeNodeOptions)[];
 
 /** The APIs that a controller serves with a broker's handlers alone. */
@@ -148,9 +158,11 @@ export class FakeController extends FakeBroker {
   constructor(options: FakeControllerOptions = {}) {
     validateOptions(options, CONTROLLER_CHECKS);
     const { nodeId = 100, port = 9093, peer, clock, log, leaderEpoch = 1 } = options;
+    const cluster = peer?.cluster ?? options.cluster ?? new ClusterState(options);
+    if (!peer) cluster.configs.load("", toCanaryConfigs(options));
     const state = peer ? peer.#state : new ControllerState(
-      options.cluster ?? new ClusterState(options),
-      createTopicPlacer(options),
+      cluster,
+      createTopicPlacer(cluster.configs, options),
       () => BigInt(Math.floor(clock?.nowMs() ?? 0)),
     );
     const handlers = createControllerHandlers(state);
@@ -158,7 +170,7 @@ export class FakeController extends FakeBroker {
     const others = BROKER_HANDLERS.map(({ api }) => api.name).filter((it) => !served.includes(it));
     const versions = { ...Object.fromEntries(others.map((it) => [it, null])), ...options.versions };
     const nodeOptions = pickOptions(options as FakeNodeOptions, NODE_OPTION_NAMES);
-    super({ ...nodeOptions, cluster: state.cluster, nodeId, port, versions });
+    super({ ...nodeOptions, cluster, nodeId, port, versions });
     for (const { api, handle } of handlers) this.on(api, handle);
     this.#state = state;
     state.removeBrokerNode(nodeId);

@@ -27,7 +27,7 @@ export interface FakeNodeOptions {
   /** The `broker.rack`. Default `null`. */
   readonly rack?: string | null | undefined;
   /**
-   * The broker's pod (KIP-1095). Default `null`, which omits the tagged field.
+   * The `broker.pod` (KIP-1095). Default `null`, which omits the tagged field.
    *
    * @experimental
    */

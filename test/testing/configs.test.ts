@@ -108,7 +108,8 @@ describe("The configs of a fake broker", () => {
       [{ "ssl.enabled.protocols": "TLSv1.3" }, "does not implement"],
       [{ "sasl.oauthbearer.expected.audience": "a" }, "Use its `sasl` option"],
       [{ "broker.rack": "a" }, "Use its `rack` option"],
-      [{ "broker.pod": "a" }, "Use its `pod` option"],
+      [{ "canary.partition.interval": "-1" }, "Value must be at least 0"],
+      [{ "canary.pod.name": " " }, "String must be non-empty"],
     ] as const
   ) {
     it(`cannot be ${JSON.stringify(configs)}`, () => {
@@ -116,6 +117,74 @@ describe("The configs of a fake broker", () => {
       expect(() => new FakeCluster({ brokers: 1, defaultConfigs: configs })).toThrow(message);
     });
   }
+});
+
+describe("The pod configs of a fake cluster", () => {
+  const canaries = { "canary.partition.interval": "3", "canary.pod.name": "green" };
+  const brokers = [{ pod: "blue" }, { pod: "green" }];
+  const placeTopic = (cluster: FakeCluster) =>
+    cluster.createTopic({ name: "t", partitions: 6 }).partitions.flatMap((it) => it.replicas);
+
+  it("put brokers into pods, until they restart in others", () => {
+    const cluster = new FakeCluster({
+      brokers: [{}, { configs: { "broker.pod": "b" } }, { pod: "c" }, { pod: null }],
+      defaultConfigs: { "broker.pod": "a" },
+    });
+    const expectPods = (...pods: (string | null)[]) => {
+      const { brokers } = call(cluster.broker(1), Metadata, { topics: [] });
+      expect(brokers.map(({ pod }) => pod)).toEqual(pods);
+      expect(brokers.map((it) => cluster.configs.broker(it.nodeId).getString("broker.pod")))
+        .toEqual(pods);
+    };
+    expectPods("a", "b", "c", null);
+    expect(() => cluster.configs.set(BROKER, "2", { "broker.pod": "d" })).toThrow("Restart it");
+    cluster.start(1, { pod: null });
+    cluster.start(2, { pod: "d" });
+    expectPods(null, "d", "c", null);
+    expect(describeOne(cluster.broker(2), [BROKER, "2"], "broker.pod")).toBe("d 4:d");
+    expect(new FakeBroker({ defaultConfigs: { "broker.pod": "a" } }).node.pod).toBe("a");
+  });
+  for (
+    const [source, options] of Object.entries({
+      "defaultConfigs": { defaultConfigs: canaries },
+      "a broker": { brokers: [{ pod: "blue" }, { pod: "green", configs: canaries }] },
+      "a controller": { controllers: [{ configs: canaries }] },
+      "configs, without a controller": { controllers: 0, defaultConfigs: canaries },
+      "options, without a controller": { controllers: 0, canaryInterval: 3, canaryPod: "green" },
+    })
+  ) {
+    it(`place canaries if they come from ${source}`, () => {
+      const cluster = new FakeCluster({ brokers, ...options });
+      expect(placeTopic(cluster)).toEqual([1, 1, 2, 1, 1, 2]);
+      expect(describeOne(cluster.broker(1), [BROKER, "1"], "canary.partition.interval"))
+        .toBe("3 4:3 5:0");
+      cluster.configs.set(BROKER, "", { "default.replication.factor": "2" });
+      expect(create(cluster.broker(1), "u").errorCode).toBe(ErrorCode.INVALID_REPLICATION_FACTOR);
+    });
+  }
+  it("place canaries if a test sets them later", () => {
+    const cluster = new FakeCluster({ brokers, canaryInterval: 2 });
+    cluster.configs.set(BROKER, "", canaries);
+    expect(placeTopic(cluster)).toEqual([1, 1, 2, 1, 1, 2]);
+  });
+  it("cannot contradict an option or another node", () => {
+    for (
+      const options of [
+        { brokers: [{ pod: "a", configs: { "broker.pod": "b" } }] },
+        { canaryInterval: 2, defaultConfigs: canaries },
+        { brokers: [{ configs: canaries }, { configs: { "canary.pod.name": "red" } }] },
+      ]
+    ) expect(() => new FakeCluster(options)).toThrow("it is set to both");
+  });
+  it("cannot be altered by a request, and are not reported unless they are set", () => {
+    const broker = createBroker();
+    for (const name of ["broker.pod", ...Object.keys(canaries)]) {
+      for (const id of ["", "1"]) {
+        expect(alter(broker, [BROKER, id], [[name, "2"]])).toBe(INVALID_REQUEST);
+      }
+      expect(describeAll(broker, [BROKER, "1"]).map((it) => it.name)).not.toContain(name);
+    }
+  });
 });
 
 describe("The configs of a fake topic", () => {

@@ -1,3 +1,6 @@
+import { settingError } from "../../client/machine/options.ts";
+import { canaryRules } from "../../proposals/pods/canary.ts";
+import type { PlacementRules } from "../../proposals/pods/isolation.ts";
 import { ConfigResourceType, ConfigSource } from "../../protocol/enums.ts";
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
 import { suggestNames } from "../../protocol/options/suggest.ts";
@@ -8,6 +11,10 @@ import {
   validateOptions,
 } from "../../protocol/options/validate.ts";
 import {
+  BROKER_POD,
+  CANARY_CONFIGS,
+  CANARY_INTERVAL,
+  CANARY_POD,
   type ConfigDefinition,
   findTopicConflict,
   findUnsupported,
@@ -78,8 +85,11 @@ export interface ConfigSynonym {
 export class ConfigStore {
   /** The configs that requests can alter, keyed by resource type and name. */
   readonly #dynamic = new Map<string, Map<string, string>>();
-  /** The contents of `server.properties`, keyed by broker name. */
-  readonly #static = new Map([["", new Map(Object.entries(PRESETS))]]);
+  /** The contents of `server.properties`, keyed by broker name. `null` hides a shared value. */
+  readonly #static = new Map<string, Map<string, string | null>>([[
+    "",
+    new Map(Object.entries(PRESETS)),
+  ]]);
   /** The results of `getBrokerSynonyms()`, which a request can need for each of its partitions. */
   readonly #synonyms = new Map<string, readonly ConfigSynonym[]>();
   #length = 0;
@@ -103,20 +113,54 @@ export class ConfigStore {
    * in its `server.properties`, so they include the ones that a request cannot alter.
    *
    * @throws {OptionsError} If a config is unknown or invalid, or the fake does not implement it.
+   * Also for `broker.pod`, which a broker declares only when it starts.
    */
   set(resourceType: number, resourceName: string, configs: FakeConfigs): void {
     validateConfigs(resourceType, configs);
-    const entries = Object.entries(configs);
-    if (resourceType === BROKER) {
-      this.#synonyms.clear();
-      const previous = this.#static.get(resourceName) ?? [];
-      this.#static.set(resourceName, new Map([...previous, ...entries]));
-      if (resourceName === "" && configs[MIN_ISR]) {
-        this.alter(BROKER, "", MIN_ISR, configs[MIN_ISR]);
-      }
-    } else {
-      for (const [name, value] of entries) this.alter(resourceType, resourceName, name, value);
+    if (BROKER_POD in configs) {
+      const message = "a running broker cannot change its pod. Restart it with start(id, { pod }).";
+      throwOnErrors([settingError("UNSUPPORTED", BROKER_POD, message)]);
     }
+    for (const [name, value] of Object.entries(configs)) {
+      if (resourceType === BROKER) this.setStatic(resourceName, name, value);
+      else this.alter(resourceType, resourceName, name, value);
+    }
+  }
+
+  /**
+   * Adds the `server.properties` of a node that is starting.
+   *
+   * @throws {OptionsError} If a config is invalid, or contradicts the cluster's canary configs.
+   * @internal
+   */
+  load(brokerName: string, configs: FakeConfigs = {}): void {
+    validateConfigs(BROKER, configs);
+    for (const name of CANARY_CONFIGS) {
+      rejectConflict(name, configs, this.#static.get("")!.get(name));
+    }
+    for (const [name, value] of Object.entries(configs)) this.setStatic(brokerName, name, value);
+  }
+
+  /**
+   * Sets a static config without validating it.
+   *
+   * @internal
+   */
+  setStatic(brokerName: string, name: string, value: string | null): void {
+    const owner = CANARY_CONFIGS.includes(name) ? "" : brokerName;
+    this.#static.set(owner, new Map(this.#static.get(owner)).set(name, value));
+    this.#synonyms.clear();
+    if (owner === "" && name === MIN_ISR) this.alter(BROKER, "", name, value);
+  }
+
+  /**
+   * Returns the rules for placing new partitions (KIP-1095).
+   *
+   * @internal
+   */
+  getPlacementRules(): PlacementRules {
+    const { getNumber, getString } = this.broker();
+    return canaryRules({ interval: getNumber(CANARY_INTERVAL), pod: getString(CANARY_POD)! });
   }
 
   /** Returns the configs of a broker. Without `nodeId`, returns those that all brokers share. */
@@ -227,7 +271,7 @@ export class ConfigStore {
   }
 
   /** @internal */
-  getStatic(nodeId: number | undefined): ReadonlyMap<string, string> {
+  getStatic(nodeId: number | undefined): ReadonlyMap<string, string | null> {
     return new Map([...this.#static.get("")!, ...this.#static.get(`${nodeId}`) ?? []]);
   }
 
@@ -253,6 +297,14 @@ export class ConfigStore {
       getList: (name) => splitList(getString(name) ?? ""),
     };
   }
+}
+
+/** Throws an `OptionsError` if `configs` contradict the value that was set in another way. */
+export function rejectConflict(name: string, configs: FakeConfigs, other?: string | null): void {
+  const value = configs[name];
+  if (value === undefined || other === undefined || value.trim() === other?.trim()) return;
+  const values = `${JSON.stringify(other)} and ${JSON.stringify(value)}`;
+  throwOnErrors([settingError("CONFLICT", name, `it is set to both ${values}. Set it once.`)]);
 }
 
 /** Throws an `OptionsError` if a config is unknown or invalid, or the fake does not implement it. */

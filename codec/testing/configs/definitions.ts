@@ -6,6 +6,7 @@ import {
   CLIENT_METRICS_CONFIGS,
   DYNAMIC_BROKER_CONFIGS,
   GROUP_CONFIGS,
+  POD_CONFIGS,
   READ_ONLY_BROKER_CONFIGS,
   THROTTLE_CONFIGS,
   TOPIC_CONFIGS,
@@ -39,11 +40,18 @@ const DEFINITIONS = new Map<number, ReadonlyMap<string, ConfigDefinition>>([
       ...parseSynonyms(GROUP_CONFIGS, "readOnly"),
       ...parseTable(DYNAMIC_BROKER_CONFIGS),
       ...parseTable(READ_ONLY_BROKER_CONFIGS, "readOnly"),
+      ...parseTable(POD_CONFIGS, "readOnly"),
       ...parseTable(THROTTLE_CONFIGS, "throttle"),
       ...parseTable(AUTHORIZER_CONFIGS, "plugin"),
     ]),
   ],
 ]);
+
+export const BROKER_POD = "broker.pod";
+export const CANARY_INTERVAL = "canary.partition.interval";
+export const CANARY_POD = "canary.pod.name";
+/** These configure the placement of replicas, so a cluster has only one value for each. */
+export const CANARY_CONFIGS: readonly string[] = [CANARY_INTERVAL, CANARY_POD];
 
 const STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 const RACK_AWARE_SELECTOR = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
@@ -83,6 +91,7 @@ export function findValueProblem(definition: ConfigDefinition, value: string): s
       `[${splitList(text).join(", ")}]`,
     );
   }
+  if (name === CANARY_POD && text === "") return fail("String must be non-empty");
   const isOffsetReset = name === "share.auto.offset.reset";
   if (isOffsetReset && !/^(?:earliest|latest)$/.test(text) && !(parseResetDuration(text) >= 0)) {
     return fail(

@@ -5,7 +5,13 @@ import { ConfigResourceType, ConfigSource, ConfigType } from "../../protocol/enu
 import type { DescribeConfigsResponseResourceResult } from "../../protocol/messages/describe-configs.ts";
 import type { FakeNode } from "../metadata/cluster_state.ts";
 import type { ConfigStore, ConfigSynonym } from "./config_store.ts";
-import { findBrokerDefinition, formatValue, getDefinitions } from "./definitions.ts";
+import {
+  BROKER_POD,
+  CANARY_CONFIGS,
+  findBrokerDefinition,
+  formatValue,
+  getDefinitions,
+} from "./definitions.ts";
 
 const { BROKER, BROKER_LOGGER, CLIENT_METRICS, GROUP, TOPIC } = ConfigResourceType;
 
@@ -61,7 +67,7 @@ function describeBroker(store: ConfigStore, brokerName: string, node: FakeNode) 
   const identity = new Map([
     ["advertised.listeners", listener],
     ["broker.id", `${nodeId}`],
-    ["broker.pod", pod],
+    [BROKER_POD, pod],
     ["broker.rack", rack],
     ["listeners", listener],
     ["node.id", `${nodeId}`],
@@ -76,8 +82,9 @@ function describeBroker(store: ConfigStore, brokerName: string, node: FakeNode) 
     for (const source of [store.getDynamic(BROKER, brokerName), store.getStatic(nodeId)]) {
       for (const name of source.keys()) names.add(name);
     }
-    // `broker.pod` is from KIP-1095. A broker without a pod omits it, as Kafka 4.4 does.
-    if (pod === null) names.delete("broker.pod");
+    // The configs of KIP-1095 are omitted unless they are set, because Kafka 4.4 lacks them.
+    if (pod === null) names.delete(BROKER_POD);
+    for (const name of CANARY_CONFIGS) if (!store.getStatic(nodeId).has(name)) names.delete(name);
   }
   return [...names].map((name) => {
     const definition = findBrokerDefinition(name);
@@ -89,7 +96,7 @@ function describeBroker(store: ConfigStore, brokerName: string, node: FakeNode) 
       ...typeof own === "string"
         ? [{ name, value: own, source: ConfigSource.STATIC_BROKER_CONFIG }]
         : [],
-      ...listSynonyms(store, name, isClusterWide ? undefined : nodeId),
+      ...name === BROKER_POD ? [] : listSynonyms(store, name, isClusterWide ? undefined : nodeId),
     ].filter(({ source }) =>
       isClusterWide
         ? source === ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG

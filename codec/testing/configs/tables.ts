@@ -157,6 +157,13 @@ ssl.truststore.type string =JKS
 transaction.partition.verification.enable boolean =true
 `;
 
+/** The read-only broker configs that KIP-1095 proposes. Kafka 4.4 does not have them. */
+export const POD_CONFIGS = `
+broker.pod string
+canary.partition.interval int(0..) =0
+canary.pod.name string =canary-broker
+`;
+
 export const READ_ONLY_BROKER_CONFIGS = `
 add.partitions.to.txn.retry.backoff.max.ms int(0..) =100
 add.partitions.to.txn.retry.backoff.ms int(1..) =20
@@ -169,7 +176,6 @@ auto.create.topics.enable boolean =true
 auto.leader.rebalance.enable boolean =true
 broker.heartbeat.interval.ms int =2000
 broker.id int =-1 !nodeId
-broker.pod string !pod
 broker.rack string !rack
 broker.session.timeout.ms int =9000
 client.quota.callback.class class

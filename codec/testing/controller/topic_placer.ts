@@ -1,4 +1,3 @@
-import { canaryRules } from "../../proposals/pods/canary.ts";
 import {
   PlacementError,
   placePartitions,
@@ -6,6 +5,7 @@ import {
 } from "../../proposals/pods/placement.ts";
 import { createStripedPlacer } from "../../proposals/pods/striped_placer.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import type { ConfigStore } from "../configs/config_store.ts";
 import {
   createReplicationError,
   type PlacementFailure,
@@ -24,8 +24,6 @@ export interface Placement {
 }
 
 interface TopicPlacerOptions {
-  readonly canaryInterval?: number | undefined;
-  readonly canaryPod?: string | undefined;
   readonly carryState?: boolean | undefined;
   readonly seed?: number | undefined;
   readonly placer?: ReplicaPlacer | undefined;
@@ -43,9 +41,8 @@ export type TopicPlacer = (
 ) => Placement;
 
 /** Returns a placer that reports failures with the messages of Kafka's controller. */
-export function createTopicPlacer(options: TopicPlacerOptions): TopicPlacer {
-  const { canaryInterval: interval = 0, canaryPod: pod, carryState = false, seed = 1 } = options;
-  const rules = canaryRules({ interval, ...pod !== undefined && { pod } });
+export function createTopicPlacer(configs: ConfigStore, options: TopicPlacerOptions): TopicPlacer {
+  const { carryState = false, seed = 1 } = options;
   const placer = options.placer ?? createStripedPlacer(seed);
   return (topic, registrations, start = 0) => {
     const { assignments, partitions = 1, replicationFactor = 1 } = topic;
@@ -60,6 +57,7 @@ export function createTopicPlacer(options: TopicPlacerOptions): TopicPlacer {
     );
     const brokers = [...registrations.values()]
       .map(({ node: { nodeId, rack, pod, isFenced } }) => ({ id: nodeId, rack, pod, isFenced }));
+    const rules = configs.getPlacementRules();
     const request = { brokers, start, count: partitions, replicationFactor, rules, carryState };
     try {
       const assignments = placePartitions(request, placer).assignments.map((it) => it.replicas);

@@ -1,3 +1,4 @@
+import { Isolation } from "../../proposals/pods/isolation.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ConfigResourceType, ConfigSource, CoordinatorType } from "../../protocol/enums.ts";
 import type { DeleteAclsResponseMatchingAcl } from "../../protocol/messages/delete-acls.ts";
@@ -276,7 +277,8 @@ export class ClusterState {
     return this.#validateCapacity(init) ??
       (this.writer
         ? this.writer.validatePlacement(init)
-        : validateReplicationFactor(replicaCount, this.liveNodes.length));
+        : validateReplicationFactor(replicaCount, this.liveNodes.length) ??
+          this.#validatePodSizes(init));
   }
 
   /**
@@ -379,6 +381,15 @@ export class ClusterState {
     return { errorCode: ErrorCode.POLICY_VIOLATION, errorMessage };
   }
 
+  #validatePodSizes(init: FakeTopicInit): PlacementFailure | undefined {
+    const { name, assignments, replicationFactor = 1 } = init;
+    if (assignments) return undefined;
+    const placed = this.#assignReplicas(init, this.topic(name)?.partitions.length);
+    if (placed.every(({ length }) => length === replicationFactor)) return undefined;
+    const reason = "Too few brokers are inside or outside the canary pod.";
+    return createReplicationError(replicationFactor, reason);
+  }
+
   #checkTopicIsNew(name: string): void {
     const other = this.findCollidingTopic(name);
     if (!other) return;
@@ -386,15 +397,17 @@ export class ClusterState {
     throw new RangeError(`Cannot create topic "${name}": ${reason}.`);
   }
 
-  /** Assigns replicas round-robin, unless the topic has manual assignments. */
+  /** Assigns replicas round-robin within their pods, unless the topic has manual assignments. */
   #assignReplicas(init: FakeTopicInit, start = 0): readonly (readonly number[])[] {
     const { assignments, partitions = 1, replicationFactor = 1 } = init;
-    const ids = this.liveNodes.map(({ nodeId }) => nodeId);
-    const length = Math.min(replicationFactor, ids.length);
-    return assignments ?? Array.from(
-      { length: partitions },
-      (_, index) => Array.from({ length }, (_, i) => ids[(start + index + i) % ids.length]!),
-    );
+    if (assignments) return assignments;
+    const brokers = this.liveNodes.map(({ nodeId: id, pod }) => ({ id, pod }));
+    const isolation = new Isolation(brokers, this.configs.getPlacementRules());
+    return Array.from({ length: partitions }, (_, index) => {
+      const hosts = isolation.listHosts(isolation.findHome(start + index).home);
+      const length = Math.min(replicationFactor, hosts.length);
+      return Array.from({ length }, (_, i) => hosts[(start + index + i) % hosts.length]!.id);
+    });
   }
 }
 

@@ -91,10 +91,11 @@ export const configScenarios: Scenarios = {
     // The two sides have different static configs, so compare the defaults of each with the table.
     const names = configs.filter(({ configSource }) => configSource === DEFAULT_CONFIG);
     expect(names.filter(({ name }) => !definitions.has(name))).toEqual([]);
-    // The table also has `broker.pod` from KIP-1095, which a broker without a pod omits.
-    expect(configs.map(({ name }) => name)).not.toContain("broker.pod");
+    // The table also has the configs of KIP-1095, which the fake omits unless they are set.
+    const proposed = ["broker.pod", "canary.partition.interval", "canary.pod.name"];
+    expect(configs.filter(({ name }) => proposed.includes(name))).toEqual([]);
     for (const { name, kind, type, defaultValue } of definitions.values()) {
-      if (kind === "plugin" || kind === "throttle" || name === "broker.pod") continue;
+      if (kind === "plugin" || kind === "throttle" || proposed.includes(name)) continue;
       const { synonyms, readOnly, configType } = configs.find((it) => it.name === name)!;
       const synonym = synonyms.find((it) => it.source === DEFAULT_CONFIG && it.name === name);
       expect([name, synonym?.value ?? null, readOnly, configType])

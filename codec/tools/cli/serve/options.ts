@@ -12,7 +12,7 @@ const MAX_PARTITIONS = 10_000;
 export function parseClusterOptions(args: Arguments): StartClusterOptions & { host: string } {
   const brokers = parseBrokers(args);
   const [port = 9092] = args.getIntegers("port", 0, MAX_PORT + 1 - brokers.length);
-  const [canaryInterval = 0] = args.getIntegers("canary-interval", 0, MAX_PARTITIONS);
+  const [canaryInterval] = args.getIntegers("canary-interval", 0, MAX_PARTITIONS);
   const defaultConfigs = args.getPairs("config", /^([^=]+)=(.*)$/s, "NAME=VALUE");
   const users = args.getPairs("user", /^([^:]+):(.+)$/s, "NAME:PASSWORD");
   return {
