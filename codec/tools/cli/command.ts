@@ -23,7 +23,10 @@ export interface Command {
   /** The help text that follows the lists of options. */
   readonly epilogue?: string;
   readonly options: readonly Option[];
-  /** Whether the operands are input files. Otherwise the command validates them itself. */
+  /**
+   * Whether the operands are input files. One is required, unless the command can read a cluster
+   * instead. Other commands validate their operands themselves.
+   */
   readonly readsFiles?: boolean;
   /** Returns whether an argument is an operand, even if it starts with a dash. */
   readonly isOperand?: (text: string) => boolean;
@@ -84,16 +87,21 @@ export const LINK_CONNECTION_OPTIONS: readonly Option[] = CONNECTION_OPTIONS.map
     : option
 );
 
-/** The options of the commands that print a table about a cluster. */
-export const QUERY_OPTIONS: readonly Option[] = [
-  { name: "json", description: "Print JSON instead of a table." },
+/** The options of the commands that read from a cluster. `queryCluster` applies them. */
+export const READER_OPTIONS: readonly Option[] = inSection("Connection options", [
+  ...CONNECTION_OPTIONS,
   {
     name: "timeout",
     value: "MS",
     description:
       "How long to wait for a broker. Default: 30000 for the first connection, and then 5000, or more if the cluster is distant.",
   },
-  ...CONNECTION_OPTIONS,
+]);
+
+/** The options of the commands that print a table about a cluster. */
+export const QUERY_OPTIONS: readonly Option[] = [
+  { name: "json", description: "Print JSON instead of a table." },
+  ...READER_OPTIONS,
 ];
 
 /** The help text on the exit statuses of the commands that print a table about a cluster. */

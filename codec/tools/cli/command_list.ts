@@ -98,7 +98,7 @@ export const TASKS: { readonly [task: string]: readonly CommandEntry[] } = {
     },
     {
       name: "pods",
-      operands: "FILE",
+      operands: "[FILE]",
       summary: "Group brokers by pod (KIP-1095), audit their replicas and plan moves.",
       load: async () => (await import("./commands/pods.ts")).podsCommand,
     },

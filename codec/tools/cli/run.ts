@@ -66,7 +66,8 @@ async function dispatch(
   if (entry.operands === "" && operand !== undefined) {
     throw args.usageError(`Unexpected argument ${formatString(maskAddress(operand))}.`);
   }
-  if (command.readsFiles && operand === undefined) throw args.usageError("Missing input file.");
+  const needsFile = command.readsFiles && !args.accepts("bootstrap-server");
+  if (needsFile && operand === undefined) throw args.usageError("Missing input file.");
   if (command.readsFiles && files.indexOf("-") !== files.lastIndexOf("-")) {
     throw args.usageError("Standard input (-) can be used only once.");
   }

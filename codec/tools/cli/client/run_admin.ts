@@ -63,20 +63,30 @@ export async function runQuery(
   // Kafka's own tools take the name as an option.
   const [name, ...others] = [...args.files, ...args.getAll(kind)];
   if (others.length > 0 || name === "") throw args.usageError(`Name one ${kind}, or none.`);
-  const [timeoutMs] = args.getIntegers("timeout", 1, MAX_INT32);
-  const session = new Session(io, output);
-  const options = readClientOptions(args) as AdminOptions;
-  const admin = await session.connect(connectBestEffortAdmin, options);
-  const reader = admin.createReader(timeoutMs);
   const { list, describe } = READERS[kind];
-  const report = name ? describe(admin, reader, name) : list(admin, reader);
-  const { json, lines, errors = [] } = await session
-    .explainWaits(report, () => "the brokers to respond").finally(() => admin.close());
+  const read = (admin: Admin, reader: BestEffortReader) =>
+    name ? describe(admin, reader, name) : list(admin, reader);
+  const { json, lines, errors = [] } = await queryCluster(args, io, output, read);
   // A script that ignores the exit status must not find a partial result where it expects a whole.
   const result = errors.length > 0 ? { errors, partial: json } : json;
   await output.print(args.has("json") ? [formatJsonLine(result)] : lines);
   for (const error of errors) output.printError(error);
   return errors.length > 0 ? ExitStatus.FAILURE : ExitStatus.SUCCESS;
+}
+
+/** Connects to the cluster that the arguments name, and returns the result of `read`. */
+export async function queryCluster<Result>(
+  args: Arguments,
+  io: CliIo,
+  output: Output,
+  read: (admin: Admin, reader: BestEffortReader) => Promise<Result>,
+): Promise<Result> {
+  const [timeoutMs] = args.getIntegers("timeout", 1, MAX_INT32);
+  const session = new Session(io, output);
+  const options = readClientOptions(args) as AdminOptions;
+  const admin = await session.connect(connectBestEffortAdmin, options);
+  const result = read(admin, admin.createReader(timeoutMs));
+  return session.explainWaits(result, () => "the brokers to respond").finally(() => admin.close());
 }
 
 async function listTopics(admin: Admin, reader: BestEffortReader): Promise<Report> {

@@ -1,10 +1,12 @@
+import { formatString } from "../../../analysis/text/strings.ts";
 import { decodeCapture } from "../../../capture/decode_capture.ts";
 import type { CaptureOptions } from "../../../capture/options.ts";
 import { auditPlacement, canaryRules, planReassignment } from "../../../proposals/pods/mod.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
 import { type Arguments, MAX_INT32 } from "../arguments.ts";
 import { CAPTURE_OPTIONS, parseCaptureOptions } from "../capture_input.ts";
-import type { Command } from "../command.ts";
+import { type Command, inSection, READER_OPTIONS } from "../command.ts";
+import { CONFIG_VARIABLE, SERVERS_VARIABLE } from "../environment.ts";
 import { CliError, ExitStatus } from "../errors.ts";
 import { Input } from "../input.ts";
 import type { CliIo } from "../io.ts";
@@ -22,18 +24,29 @@ import {
   formatAudit,
   formatClusterHeading,
   formatImpossibleMoves,
+  formatPlanGaps,
   formatPodTable,
 } from "../pods/format.ts";
 import { readClusterFromLog } from "../pods/metadata_log.ts";
+
+/** What the command has read, with a name for the heading. A capture can have several clusters. */
+interface Source {
+  readonly name: string;
+  readonly clusters: KnownCluster[];
+}
 
 const DEFAULT_CANARY_POD = "canary-broker";
 
 /** `kafka-wire pods` groups brokers by pod, audits canary placement and plans reassignments. */
 export const podsCommand: Command = {
-  description: `Usage: kafka-wire pods [OPTIONS] FILE
+  description: `Usage: kafka-wire pods -b HOST:PORT [OPTIONS]
+       kafka-wire pods [OPTIONS] FILE
 
 Shows the brokers, racks, leaders and replicas in each pod of a cluster (KIP-1095). With
 --canary-interval, it also checks that canary partitions, and no others, are in the canary pod.
+
+With -b, it reads the topics that you may see, including internal ones, and changes nothing. Let
+any reassignment finish before you use --plan, because brokers list both old and new replicas.
 
 FILE can be:
   - the directory __cluster_metadata-0, or files from it. Include a snapshot, because any segment
@@ -41,7 +54,7 @@ FILE can be:
   - a capture that contains Metadata or DescribeCluster responses
 
 Examples:
-  kafka-wire pods --canary-interval 5 FILE
+  kafka-wire pods -b localhost:9092 --canary-interval 5
   kafka-wire pods --canary-interval 5 --plan FILE > plan.json`,
   options: [
     {
@@ -61,7 +74,8 @@ Examples:
         "kafka-reassign-partitions.",
     },
     { name: "ndjson", description: "Print one JSON object per pod and per issue." },
-    ...CAPTURE_OPTIONS,
+    ...READER_OPTIONS,
+    ...inSection("Capture options", CAPTURE_OPTIONS),
   ],
   readsFiles: true,
   run: runPods,
@@ -74,23 +88,42 @@ async function runPods(args: Arguments, io: CliIo, output: Output): Promise<numb
   args.requireCombination("plan", "canary-interval");
   args.requireCombination("canary-name", "canary-interval");
   args.rejectCombination("plan", "ndjson");
-  const keys = await openKeyLog(args, io);
-  const hints = { ...parseCaptureOptions(args), ...(keys && { keyLog: keys.keyLog }) };
   const canaries = { interval, pod };
 
-  const [paths = [], other] = groupMetadataLogs(await expandLogFiles(args.files, io, output, true));
-  if (other) throw args.usageError("Pass one file, or the files of one metadata log.");
-  const input = await Input.open(paths, io, output);
-  const clusters = await readClusters(input, paths, hints);
+  const read = args.files.length > 0 ? readFromFiles : readFromBrokers;
+  const { name, clusters } = await read(args, io, output);
   try {
     if (args.has("plan")) await printPlan(clusters, canaries, output);
     else if (args.has("ndjson")) await output.print(formatAsJson(clusters, canaries));
-    else await output.print(formatAsText(input.name, clusters, canaries));
+    else await output.print(formatAsText(name, clusters, canaries));
   } catch (error) {
     // The pods functions reject a cluster that exceeds their limits.
     throw error instanceof RangeError ? new CliError(error.message) : error;
   }
   return ExitStatus.SUCCESS;
+}
+
+async function readFromBrokers(args: Arguments, io: CliIo, output: Output): Promise<Source> {
+  const isClusterNamed = READER_OPTIONS.some(({ name }) => args.has(name)) ||
+    [SERVERS_VARIABLE, CONFIG_VARIABLE].some((name) => args.environment.has(name));
+  if (!isClusterNamed) throw args.usageError("Missing --bootstrap-server or an input file.");
+  const unused = CAPTURE_OPTIONS.find(({ name }) => args.has(name));
+  if (unused) throw args.usageError(`--${unused.name} requires an input file.`);
+  const { readLiveCluster } = await import("../pods/live_cluster.ts");
+  const cluster = await readLiveCluster(args, io, output);
+  return { name: `Cluster ${formatString(cluster.clusterId ?? "unknown")}`, clusters: [cluster] };
+}
+
+async function readFromFiles(args: Arguments, io: CliIo, output: Output): Promise<Source> {
+  const unused = READER_OPTIONS.find(({ name }) => args.has(name));
+  if (unused) throw args.usageError(`--${unused.name} cannot be used with an input file.`);
+  const keys = await openKeyLog(args, io);
+  const hints = { ...parseCaptureOptions(args), ...(keys && { keyLog: keys.keyLog }) };
+  const [paths = [], other] = groupMetadataLogs(await expandLogFiles(args.files, io, output, true));
+  if (other) throw args.usageError("Pass one file, or the files of one metadata log.");
+  const input = await Input.open(paths, io, output);
+  const clusters = await readClusters(input, paths, hints);
+  return { name: input.name, clusters };
 }
 
 function readClusters(
@@ -128,11 +161,11 @@ async function printPlan(
     throw new CliError(`Cannot plan a reassignment: ${problem}`);
   }
   const [cluster = { brokers: [], topics: [] }] = clusters;
-  const { reassignment, impossible } = planReassignment({
-    ...cluster,
-    rules: canaryRules(canaries),
-  });
-  for (const line of formatImpossibleMoves(impossible)) output.printError(`Warning: ${line}`);
+  const rules = canaryRules(canaries);
+  const { reassignment, impossible } = planReassignment({ ...cluster, rules });
+  const { findings } = auditPlacement({ ...cluster, rules });
+  const warnings = [...formatPlanGaps(findings), ...formatImpossibleMoves(impossible)];
+  for (const line of warnings) output.printError(`Warning: ${line}`);
   if (reassignment.partitions.length === 0) output.printError("The plan contains no moves.");
   await output.print([JSON.stringify(reassignment)]);
 }
@@ -147,13 +180,13 @@ function formatAsJson(clusters: KnownCluster[], canaries: Canaries): string[] {
   });
 }
 
-function formatAsText(fileName: string, clusters: KnownCluster[], canaries: Canaries): string[] {
+function formatAsText(name: string, clusters: KnownCluster[], canaries: Canaries): string[] {
   if (clusters.length === 0) {
-    return [`${fileName}: no Metadata or DescribeCluster response lists any brokers`];
+    return [`${name}: no Metadata or DescribeCluster response lists any brokers`];
   }
   return clusters.flatMap((cluster) => {
     const { pods, findings } = auditPlacement({ ...cluster, rules: canaryRules(canaries) });
-    const lines = ["", `${fileName}: ${formatClusterHeading(cluster, pods, clusters.length > 1)}`];
+    const lines = ["", `${name}: ${formatClusterHeading(cluster, pods, clusters.length > 1)}`];
     if (pods.length > 0) lines.push("", ...formatPodTable(pods));
     if (canaries.interval > 0) lines.push("", ...formatAudit(findings, canaries));
     return lines;

@@ -119,6 +119,19 @@ function formatIssueRow({ code, topic, partition, brokers, pods, expected }: Pod
   return [subject, ids];
 }
 
+/** Returns why a plan may lack moves, so that an empty one is not taken for a correct placement. */
+export function formatPlanGaps(issues: readonly PodFinding[]): string[] {
+  return issues.flatMap(({ code, pods, brokers }) => {
+    if (code === "DEAD_RULE") {
+      return `Pod ${formatPods(pods)} has no active broker to move canaries to`;
+    }
+    if (code !== "POD_UNKNOWN") return [];
+    return `Moves may be missing, because the pods of these brokers are uncertain: ${
+      formatBrokerIds(brokers)
+    }`;
+  });
+}
+
 /** Returns why partitions are left out of a reassignment plan. */
 export function formatImpossibleMoves(moves: ReassignmentPlan["impossible"]): string[] {
   const lines = moves.slice(0, MAX_LISTED_ISSUES).map(({ topic, partition, reason, pods }) => {

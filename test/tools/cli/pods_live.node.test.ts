@@ -1,0 +1,70 @@
+import { describe, expect, it } from "vitest";
+import { ErrorCode } from "kafka-wire";
+import { MetadataServer } from "kafka-wire/messages/metadata";
+import { FakeCluster, type FakeClusterOptions, memoryDial } from "kafka-wire/testing";
+import { metadataLog, registerBroker } from "./pod_fixtures.ts";
+import { runCli } from "./run_cli.ts";
+
+const PLAN = "-b broker-1 --canary-interval 2 --plan";
+
+/** With an interval of 2, the replica on broker 2 belongs on broker 3. */
+function setUp(options: FakeClusterOptions = {}) {
+  const cluster = new FakeCluster({
+    clusterId: "shop",
+    brokers: [{ pod: "main" }, { pod: "main" }, { pod: "canary-broker" }],
+    topics: [{ name: "orders", assignments: [[1], [2]] }],
+    ...options,
+  });
+  const run = (line: string, variables: Record<string, string> = {}) =>
+    runCli(["pods", ...line.split(" ")], { log: metadataLog(registerBroker(1, "logged", "r1")) }, {
+      dialer: memoryDial(cluster.brokers),
+      getVariable: (name) => variables[name],
+    });
+  return { cluster, run };
+}
+
+describe("kafka-wire pods with a live cluster", () => {
+  it("audits and moves replicas, including those on a fenced broker", async () => {
+    const { cluster, run } = setUp();
+    cluster.stop(2);
+    const { status, out, err } = await run("-b broker-1 --canary-interval 2");
+    expect([status, err]).toEqual([0, ""]);
+    expect(out).toContain("Cluster shop: 3 brokers in 2 pods, 1 topic, 2 partitions");
+    expect(out).toMatch(/^main +1-2 +2 /m);
+    expect(out).toMatch(/LEAK.*\n +orders-1 +broker 2/);
+    expect(JSON.parse((await run(PLAN)).out).partitions)
+      .toEqual([{ topic: "orders", partition: 1, replicas: [3] }]);
+  });
+  for (const range of [{ max: 1 }, null]) {
+    it(`warns of a fenced broker if DescribeCluster is ${range ? "old" : "missing"}`, async () => {
+      const { cluster, run } = setUp({ versions: { DescribeCluster: range } });
+      cluster.stop(2);
+      const { status, err } = await run(PLAN);
+      expect(err).toContain("the pods of these brokers are uncertain: 2");
+      expect(status).toBe(0);
+    });
+  }
+  it("says why a cluster without pods gets an empty plan", async () => {
+    const { err } = await setUp({ brokers: 2 }).run(PLAN);
+    expect(err).toContain("Pod canary-broker has no active broker");
+  });
+  it("fails rather than leave out a topic", async () => {
+    const { cluster, run } = setUp();
+    for (const broker of cluster.brokers) {
+      broker.on(MetadataServer, (request, { next }) => {
+        const response = next(request)!;
+        const errorCode = ErrorCode.UNKNOWN_SERVER_ERROR;
+        return { ...response, topics: response.topics!.map((it) => ({ ...it, errorCode })) };
+      });
+    }
+    const { status, out, err } = await run(PLAN);
+    expect([status, out]).toEqual([1, ""]);
+    expect(err).toMatch(/Cannot read the pods: .*orders/);
+  });
+  it("uses the brokers from the environment only if there is no file", async () => {
+    const { run } = setUp();
+    const variables = { KAFKA_BOOTSTRAP_SERVERS: "broker-1" };
+    expect((await run("--ndjson", variables)).out).toContain('"clusterId":"shop","pod":"main"');
+    expect((await run("--ndjson log", variables)).out).toContain('"pod":"logged"');
+  });
+});
