@@ -165,7 +165,7 @@ export class Diagnosis {
       if (!("kind" in result)) {
         const subject = nameSubject(result.subject, this.#traffic.topicIds);
         const isBroker = this.#brokerClients.has(subject);
-        const isContradicted = !result.reason && contradicted.has(`${name} ${subject}`);
+        const isContradicted = !result.reason && contradicted.has(name, subject);
         return isBroker || isContradicted
           ? []
           : { ...result, subject, reason: result.reason ?? reason };
@@ -177,15 +177,17 @@ export class Diagnosis {
       this.#rules.flatMap(({ check }) => names.has(check!) ? [] : check ?? []),
     );
     // A broker can have several addresses, and passes only if all of them do.
-    const open = new Set(verdicts.flatMap((v) => v.reason ? `${v.name} ${v.subject}` : []));
+    const undecided = verdicts.filter(({ reason }) => reason);
+    const open = new SubjectsByCheck();
+    for (const { name, subject } of undecided) open.add(name, subject);
     return {
       seconds: Math.round(this.#traffic.now * 1_000) / 1_000,
       ...this.#counts,
       brokers: this.#traffic.connections.listBrokers().length,
       scope: verdicts.flatMap(({ scope, reason }) => scope && !reason ? scope : []),
-      checked: listChecks(verdicts.filter(({ name, subject }) => !open.has(`${name} ${subject}`))),
+      checked: listChecks(verdicts.filter(({ name, subject }) => !open.has(name, subject))),
       unchecked: [
-        ...listChecks(verdicts.filter(({ reason }) => reason)),
+        ...listChecks(undecided),
         ...[...absent].map((name) => ({ name, subjects: [], reason: NOT_SHOWN })),
       ],
     };
@@ -225,16 +227,18 @@ export class Diagnosis {
     return mergeCauses(reports);
   }
 
-  /** Returns the passes that a warning or error contradicts, such as `progress group "billing"`. */
-  #listContradicted(results: readonly Result[]): Set<string> {
+  /** Returns the subjects that cannot pass a check, because a warning or error contradicts it. */
+  #listContradicted(results: readonly Result[]): SubjectsByCheck {
     const problems = this.#mergeReports(results).flatMap(({ reports }) => reports)
       .filter(({ severity }) => severity !== "info");
-    return new Set(
-      problems.flatMap(({ contradicts = {} }) => Object.entries(contradicts)).flatMap(
-        ([check, subjects]) =>
-          subjects.map((subject) => `${check} ${nameSubject(subject, this.#traffic.topicIds)}`),
-      ),
-    );
+    const { topicIds } = this.#traffic;
+    const contradicted = new SubjectsByCheck();
+    for (const { contradicts = {} } of problems) {
+      for (const [check, subjects] of Object.entries(contradicts)) {
+        for (const subject of subjects) contradicted.add(check, nameSubject(subject, topicIds));
+      }
+    }
+    return contradicted;
   }
 
   #count(event: CaptureEvent, time: number, connection: Connection | undefined): void {
@@ -263,6 +267,20 @@ export class Diagnosis {
   }
 }
 
+/** A set of subjects, such as `group "billing"`, for each check, such as `progress`. */
+class SubjectsByCheck {
+  readonly #subjects = new Map<string, Set<string>>();
+
+  add(check: string, subject: string): void {
+    const subjects = this.#subjects.get(check) ?? new Set();
+    this.#subjects.set(check, subjects.add(subject));
+  }
+
+  has(check: string, subject: string): boolean {
+    return this.#subjects.get(check)?.has(subject) ?? false;
+  }
+}
+
 /** Returns whether a broker sent a request. Only brokers send AddPartitionsToTxn v4+ (KIP-890). */
 function isFromBroker({ connection, apiKey, version }: Request): boolean {
   return connection.isFollower || apiKey === ApiKey.WriteTxnMarkers ||
@@ -271,15 +289,15 @@ function isFromBroker({ connection, apiKey, version }: Request): boolean {
 
 /** Combines the verdicts that differ only in their subject. */
 function listChecks(verdicts: readonly (Verdict & { name: string })[]): DiagnosisCheck[] {
-  const groups = groupBy(
-    verdicts,
-    ({ name, reason, isRequired, command }) =>
-      reason ? `${name} ${reason} ${isRequired} ${command}` : name,
-  );
+  const groups = groupBy(verdicts, (verdict) => JSON.stringify(toCheck(verdict, [])));
   return [...groups.values()].map((similar) => {
-    const { name, reason, isRequired, command } = similar[0]!;
     const subjects = [...new Set(similar.flatMap(({ subject }) => subject || []))].sort();
-    if (!reason) return { name, subjects };
-    return { name, subjects, reason, ...isRequired && { isRequired }, ...command && { command } };
+    return toCheck(similar[0]!, subjects);
   });
+}
+
+function toCheck(verdict: Verdict & { name: string }, subjects: string[]): DiagnosisCheck {
+  const { name, reason, isRequired, command } = verdict;
+  if (!reason) return { name, subjects };
+  return { name, subjects, reason, ...isRequired && { isRequired }, ...command && { command } };
 }

@@ -134,21 +134,28 @@ async function readBatches(
     }
     return broker ?? (hasRecords ? undefined : describeIdleness(consumer, options));
   };
+  /** Returns an error if reading has ended because of the cluster, and not for lack of records. */
+  const findOutage = () => {
+    const { error: stall } = consumer.status();
+    const broker = findAwaitedBroker();
+    const error = broker ? session.createWaitError(broker) : stall;
+    if (hasTimedOut) return error;
+    // Ctrl-C is the usual way to end, so it is a failure only if the consumer never got to work.
+    const hasWorked = hasRecords || hasJoined() && !stall;
+    return stop.signal.aborted && !hasWorked ? error : undefined;
+  };
 
   const watch = coverage?.watch(consumer, () => clock.nowMs() - idleSinceMs);
   const endings = [handleAll(), waitForAbort(stop.signal), ...watch ? [watch.gaveUp] : []];
   const [handled] = await Promise.allSettled([session.explainWaits(Promise.race(endings), check)]);
   watch?.cancel();
-  const { error: stall } = consumer.status();
-  const broker = findAwaitedBroker();
-  const hasFailed = hasTimedOut || stop.signal.aborted && !hasRecords && (stall || !hasJoined());
+  const outage = findOutage(); // Closing the consumer changes its status.
   const timeoutMs = hasJoined() ? CLOSE_TIMEOUT_MS : LEAVE_TIMEOUT_MS;
   const [closed] = await Promise.allSettled([consumer.close({ timeoutMs })]);
   if (handled.status === "rejected" && !(handled.reason instanceof BrokenPipeError)) {
     throw handled.reason;
   }
-  if (hasFailed && broker) throw session.createWaitError(broker);
-  if (hasFailed && stall) throw stall;
+  if (outage) throw outage;
   if (closed.status === "rejected") throw closed.reason;
 }
 
