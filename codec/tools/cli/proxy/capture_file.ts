@@ -8,7 +8,7 @@ import { PREFIX } from "../../../protocol/frame/frame_size.ts";
 import { CliError } from "../errors.ts";
 import { createOutputFile } from "../output_file.ts";
 
-/** The mode of the file, which contains records. */
+/** The mode of the file, which contains records. It does not restrict readers on Windows. */
 const OWNER_ONLY = 0o600;
 const LINE_FEED = 0x0a;
 const SEGMENT_BYTES = 65_000;
