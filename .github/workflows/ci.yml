@@ -1,4 +1,5 @@
 # Runs the same scripts as .ci/run: the quick ones first, and then the others in parallel.
+# It also runs the smoke test of the packed package on Windows and macOS.
 name: CI
 
 on:
@@ -54,3 +55,38 @@ jobs:
       - *checkout
       - uses: ./.github/actions/install-programs
       - run: npm run ${{ matrix.script }}
+
+  # A release is packed on Linux, so that is the package that the other systems have to run.
+  pack:
+    needs: quick
+    runs-on: ubuntu-24.04
+    container: *debian
+    timeout-minutes: 15
+    steps:
+      - *checkout
+      - run: npm ci --ignore-scripts
+      - run: npm pack && mv kafka-wire-*.tgz kafka-wire.tgz
+      - uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
+        with:
+          name: smoke-package # release.yml calls this workflow, and uses the name "package".
+          path: kafka-wire.tgz
+          if-no-files-found: error
+
+  smoke:
+    needs: pack
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 15
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-2025, macos-15]
+        node: [20.17.0, 24.16.0]
+    steps:
+      - *checkout
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: ${{ matrix.node }}
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          name: smoke-package
+      - run: npm run test:smoke kafka-wire.tgz

@@ -9,5 +9,7 @@ function listScripts(file: string): string[] {
 
 it("the GitHub workflow runs the same scripts as .ci/run", () => {
   expect(listScripts(".ci/run")).toContain("test:interop");
-  expect(listScripts(".github/workflows/ci.yml")).toEqual(listScripts(".ci/run"));
+  // .ci/run has the smoke test as a part of test:package.
+  const expected = [...listScripts(".ci/run"), "test:smoke"].sort();
+  expect(listScripts(".github/workflows/ci.yml")).toEqual(expected);
 });
