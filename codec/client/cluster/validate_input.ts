@@ -93,7 +93,7 @@ const COMMANDS: { readonly [type: string]: Fields } = /* @__PURE__ */ (() => ({
 }))();
 
 /** Throws a `TypeError` if the type of `input` is unknown, or a field is missing or invalid. */
-export function validateInput(input: ClusterInput): void {
+export function validateInput(input: unknown): void {
   const values: Values = Object(input);
   const type = String(values["type"]);
   if ("connection" in values) {

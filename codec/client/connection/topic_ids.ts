@@ -7,6 +7,7 @@
 // messages for it to reject.
 
 import { ApiKey } from "../../protocol/catalog/constants.ts";
+import type { DeleteTopicsRequestInit } from "../../protocol/messages/delete-topics.ts";
 import type { Path } from "../../protocol/wire/errors.ts";
 import { type Api, EncodeError, type TopicList, ZERO_UUID } from "../../protocol/wire/mod.ts";
 import type { VersionTable } from "./effects.ts";
@@ -84,10 +85,10 @@ export function selectVersion(
 export function moveTopicNames<Req>(api: TopicApi, message: Req, version: number): Req {
   if (api.key !== ApiKey.DeleteTopics || version > LAST_VERSION_WITH_TOPIC_NAMES) return message;
   const { topics } = findTopics(message, [{ path: ["topics"], nameField: "name" }]);
-  const { topics: entries, topicNames, ...rest } = Object(message);
+  const { topics: entries, topicNames, ...rest } = (message ?? {}) as DeleteTopicsRequestInit;
   const names = topics.flatMap(({ name, id }) => id === undefined ? name ?? [] : []);
   const isMovable = names.length === entries?.length && !topicNames?.length;
-  return isMovable ? { ...rest, topicNames: names } : message;
+  return isMovable ? { ...rest, topicNames: names } as Req : message;
 }
 
 /**

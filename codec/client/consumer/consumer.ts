@@ -565,7 +565,9 @@ function toPauseTargets(
   targets: PauseTarget | readonly PauseTarget[] | undefined,
 ): PauseTarget[] | undefined {
   return targets === undefined ? undefined : [targets].flat().map((target) => {
-    if (typeof target !== "object" || "partition" in Object(target)) return toPartition(target);
+    if (typeof target !== "object" || target === null || "partition" in target) {
+      return toPartition(target);
+    }
     // Reject any other field. A caller who passes `{ topic, partitions }`, as in kafkajs, does not
     // mean to pause the whole topic.
     validateOptions(target, { topic: required(aTopicName) });

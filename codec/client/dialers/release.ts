@@ -7,7 +7,8 @@ const released = /* @__PURE__ */ new WeakSet<Duplex>();
  * must also close the reader and the writer that it holds.
  */
 export async function release(duplex: Duplex): Promise<void> {
-  if (Object(duplex) !== duplex || released.has(duplex)) return;
+  // A custom dialer can return anything.
+  if (typeof duplex !== "object" || duplex === null || released.has(duplex)) return;
   released.add(duplex);
   await Promise.all([
     ignoreErrors(() => duplex.readable.cancel()),

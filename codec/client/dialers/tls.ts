@@ -61,7 +61,10 @@ export const TLS_CHECKS: Checks<TlsOptions> = /* @__PURE__ */ (() => {
     passphrase: { ...aString, secret: true },
     servername: {
       expected: "a host name, without a port and not an IP address",
-      test: (value) => typeof value === "string" && Object(parseHost(value)).kind === "name",
+      test: (value) => {
+        const host = typeof value === "string" && parseHost(value);
+        return typeof host === "object" && host.kind === "name";
+      },
       secret: true, // It may be a pasted URL with credentials.
     },
     verifyHostname: aBoolean,

@@ -110,7 +110,7 @@ export function resolveOptions<Settings, Options>(
   const options = copyOptions(given as Values);
   const issues = Object.getOwnPropertySymbols(options)
     .filter(({ description }) => description === FILE_FILTER)
-    .flatMap((symbol) => (Object(options)[symbol] as FileFilter)(options, rows));
+    .flatMap((symbol) => (Reflect.get(options, symbol) as FileFilter)(options, rows));
   issues.push(...findOptionIssues(options, rows));
 
   const isInvalid = (name: string) =>
@@ -145,7 +145,9 @@ export function copyOptions<Options extends object>(options: Options): Options {
       const { enumerable, get } = Object.getOwnPropertyDescriptor(it, name)!;
       // An object from another realm, such as a `vm` context, has a different Object.prototype, so
       // the loop visits that prototype too. Skip its `__proto__` getter, which is not an option.
-      if (enumerable || get && name !== "__proto__") entries.push([name, Object(options)[name]]);
+      if (enumerable || get && name !== "__proto__") {
+        entries.push([name, Reflect.get(options, name)]);
+      }
     }
   }
   return Object.fromEntries(entries) as Options;

@@ -281,7 +281,8 @@ export class Accumulator implements QueueOwner {
       return this.#add(input, checkOpen, resolve, reject, isAdmitted);
     }
     const { clientId } = this.context.settings;
-    const trace: SendTrace = { record: Object(input), clientId, headers: {} };
+    // The record has not been validated yet, and a subscriber must not throw on `null`.
+    const trace: SendTrace = { record: input ?? {}, clientId, headers: {} };
     // The caller of `send` does not get the promise of `tracePromise`, because that settles a
     // little later than the record, possibly after a `flush` has resolved. So there are two
     // promises, one for the caller and one for the trace, and the record settles both.

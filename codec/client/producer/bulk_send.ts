@@ -110,17 +110,15 @@ export class BulkSend implements BulkCall {
 
   async #read(records: ProducerRecords): Promise<void> {
     const { backpressure, accumulator: { context: { clock, tasks } } } = this.#owner;
-    const isAsync = Symbol.asyncIterator in Object(records);
-    if (!isAsync && !(Symbol.iterator in Object(records))) {
+    const isAsync = isAsyncIterable(records);
+    if (!isAsync && !isIterable(records)) {
       throw new ClientError("they must be an array, an iterable or an async iterable", {
         reason: "INVALID_RECORD",
         advice: "Pass records such as [{ topic, value }], each with its own topic.",
       });
     }
     try {
-      this.#iterator = isAsync
-        ? (records as AsyncIterable<ProducerRecord>)[Symbol.asyncIterator]()
-        : (records as Iterable<ProducerRecord>)[Symbol.iterator]();
+      this.#iterator = isAsync ? records[Symbol.asyncIterator]() : records[Symbol.iterator]();
     } catch (cause) {
       throw createSourceError(cause);
     }
@@ -256,4 +254,12 @@ export class BulkSend implements BulkCall {
 function createSourceError(cause: unknown): ClientError {
   const problem = "the source of the records threw an exception (see error.cause)";
   return new ClientError(problem, { reason: "SOURCE_FAILED", cause });
+}
+
+function isAsyncIterable(value: unknown): value is AsyncIterable<unknown> {
+  return Symbol.asyncIterator in Object(value);
+}
+
+function isIterable(value: unknown): value is Iterable<unknown> {
+  return Symbol.iterator in Object(value);
 }

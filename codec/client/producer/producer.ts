@@ -373,8 +373,10 @@ class ProducerImpl {
  * only their consumer can create. The records of one assigned partition share a `signal`, which is
  * the key to that consumer's function in `inputFactories`.
  */
-function toTransactionInputs(records: readonly object[]): TransactionInput[] {
-  return [...groupBy(records, (it) => Object(it).signal)].flatMap(([signal, ofPartition]) => {
+function toTransactionInputs(
+  records: readonly { readonly signal: AbortSignal }[],
+): TransactionInput[] {
+  return [...groupBy(records, (it) => it?.signal)].flatMap(([signal, ofPartition]) => {
     const createInputs = inputFactories.get(signal);
     if (createInputs) return createInputs(ofPartition);
     const message =

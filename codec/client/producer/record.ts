@@ -54,7 +54,7 @@ export function serializeRecord(
   strings: StringEncoder,
   traceHeaders?: SendTrace["headers"],
 ): OutgoingRecord {
-  const { topic, key = null, value, headers, timestamp = Date.now() } = Object(record);
+  const { topic, key = null, value, headers, timestamp = Date.now() } = record ?? {};
   const partition = record?.partition ?? undefined;
   if (!aTopicName.test(topic) || topic.length > MAX_TOPIC_LENGTH) {
     const problem = "it must be an object whose topic is the name of a topic";

@@ -69,12 +69,13 @@ export class ByteWindow {
 export function readChunks(source: ByteSource): AsyncIterable<Uint8Array> {
   if (isBytes(source)) return yieldOnce(source);
   if (source instanceof Blob) return readBlob(source);
-  const { [Symbol.asyncIterator]: iterate, getReader } = Object(source);
-  if (typeof getReader === "function") {
-    return validateChunks(readStream(source as ReadableStream<Uint8Array>));
-  }
-  if (typeof iterate === "function") return validateChunks(source as AsyncIterable<Uint8Array>);
+  if (isStream(source)) return validateChunks(readStream(source));
+  if (typeof source?.[Symbol.asyncIterator] === "function") return validateChunks(source);
   throw sourceError("a Uint8Array, a Blob, a ReadableStream or an async iterable", source);
+}
+
+function isStream(value: unknown): value is ReadableStream {
+  return typeof Object(value).getReader === "function";
 }
 
 async function* yieldOnce(bytes: Uint8Array): AsyncGenerator<Uint8Array> {

@@ -449,7 +449,7 @@ describe("a classic group", () => {
   scenario("joins again within a minute if the response to its JoinGroup is lost", async (t) => {
     const a = await t.connect(EAGER);
     a.network.onRequest = ({ apiName, body, socket }) => {
-      if (apiName !== "JoinGroup" || Object(body).memberId === "") return;
+      if (apiName !== "JoinGroup" || body.memberId === "") return;
       a.network.onRequest = undefined;
       socket.drop();
     };

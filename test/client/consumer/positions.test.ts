@@ -87,7 +87,7 @@ describe("the first position without a group", () => {
     const reader = await t.connect();
     await t.sleep(100);
     reader.network.onRequest = ({ apiName, body }) => {
-      const isSearch = apiName === "ListOffsets" && Object(body).topics[0].partitions[0].timestamp;
+      const isSearch = apiName === "ListOffsets" && body.topics[0]!.partitions[0]!.timestamp;
       if (isSearch === 5n) t.cluster.appendRecords("orders", [{ timestamp: 9 }]);
     };
     reader.consumer.seek(P0, new Date(5));

@@ -84,7 +84,8 @@ export class Responses {
   /** Applies a Fetch response. `maxWaitMs` is the value that the request had. */
   applyFetch(outcomes: readonly Outcome<FetchResult>[], dueMs: number, maxWaitMs: number): void {
     const nowMs = this.#components.context.clock.nowMs();
-    const isEmptyPoll = maxWaitMs === 0 && !outcomes.some(([, it]) => Object(it).records?.length);
+    const isEmptyPoll = maxWaitMs === 0 &&
+      !outcomes.some(([, result]) => "records" in result && result.records?.length);
     this.apply(
       outcomes,
       dueMs,

@@ -24,7 +24,8 @@ export function limitDisconnects(context: Context<ContextSettings>): void {
   const tooLargeMs = new Map<string, number>();
   context.observeResults((api, route, error) => {
     if (!error && series.size === 0) return;
-    const key = `${api.name} ${Object(route).node}`;
+    const nodeId = typeof route === "object" && "node" in route ? route.node : undefined;
+    const key = `${api.name} ${nodeId}`;
     const nowMs = context.clock.nowMs();
     // A single frame that seems too large can be stray text, such as a proxy's error page, whose
     // first four bytes were read as a length. So only a second one within `defaultApiTimeoutMs` is
