@@ -8,10 +8,10 @@ export interface Failure {
   readonly untrusted: boolean;
 }
 
-/** Writes `text`, returns the echo and closes the connection. */
+/** Writes `text` as a view into a larger buffer, returns the echo and closes the connection. */
 export async function roundTrip(duplex: Duplex, text: string): Promise<string> {
   const writer = duplex.writable.getWriter();
-  await writer.write(new TextEncoder().encode(text));
+  await writer.write(new TextEncoder().encode(`<${text}>`).subarray(1, -1));
   const reader = duplex.readable.getReader();
   let echo = "";
   while (echo.length < text.length) {

@@ -176,6 +176,12 @@ describe("webSocketDialer streams", () => {
     expect(await getFailure(readText(duplex))).toEqual(failed("TEXT_FRAME"));
   });
 
+  it("send only the bytes of a view into a larger buffer", async () => {
+    const { socket, duplex } = await opened();
+    await duplex.writable.getWriter().write(Uint8Array.of(1, 2, 3, 4).subarray(1, 3));
+    expect(socket.sent).toEqual([Uint8Array.of(2, 3)]);
+  });
+
   it("delay a write while the send buffer is full", async () => {
     const { socket, duplex } = await opened();
     const writer = duplex.writable.getWriter();
