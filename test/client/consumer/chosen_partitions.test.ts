@@ -19,6 +19,22 @@ const HAS_MEMBERS = {
 };
 
 describe("a consumer with partitions and a group", () => {
+  scenario("does not blame members for another error of a commit", async (t) => {
+    t.append(1);
+    const errorCode = ErrorCode.OFFSET_METADATA_TOO_LARGE;
+    for (const api of ["OffsetCommit", "TxnOffsetCommit"]) t.fail(api, errorCode);
+    const expected = { errorCode, message: expect.not.stringContaining("has members") };
+    const producer = await t.connectProducer({ transactionalId: "shop" });
+    const consumer = await t.connectConsumer({
+      ...MANUAL,
+      ...CHOSEN,
+      isolationLevel: "read_committed",
+    });
+    await expect(consumer.commitOffsets([{ ...P0, offset: 0n }])).rejects.toMatchObject(expected);
+    await expect(consumer.forEach((input) => producer.transaction(() => {}, { input })))
+      .rejects.toMatchObject(expected);
+  });
+
   for (const options of [EAGER, KIP_848]) {
     scenario(
       `continues at the offsets of ${JSON.stringify(options)} without joining`,

@@ -710,6 +710,13 @@ describe("A committed list of finished offsets", () => {
     }
   }
 
+  test("is neither applied nor reported after a seek into its records", async (t) => {
+    t.append(6);
+    commitList(t, [toRange(1, 4)]);
+    const { offsets, events } = await watchCommits(t, { ...MANUAL, ...seekTo(3n) });
+    expect([offsets(), events("skippingFinished")]).toEqual([[3, 4, 5], []]);
+  });
+
   test("stays after a seek beyond its records", async (t) => {
     t.append(5);
     await runMember(t, [2]);
