@@ -1,9 +1,19 @@
 import { describe, expect } from "vitest";
 import { KIP_848 } from "../client/consumer/fixtures.ts";
-import { scenario } from "../support/kit.ts";
+import { type Deployment, scenario } from "../support/kit.ts";
 import { check } from "./run_check.ts";
 
 const OPTIONS = { groupId: "g", topics: ["orders"], sessionTimeoutMs: 10_000 };
+
+async function createGroup(site: Deployment): Promise<void> {
+  const admin = await site.connectAdmin();
+  await admin.resetOffsets("g", { topic: "orders", to: "end" });
+}
+
+function removeApi(site: Deployment, api: string): void {
+  site.cluster.stop(1);
+  site.cluster.start(1, { versions: { [api]: null } });
+}
 
 describe("checkCluster on a broker that lacks an API", () => {
   for (
@@ -17,16 +27,11 @@ describe("checkCluster on a broker that lacks an API", () => {
       ["DescribeGroups", 'The permission to join group "g"', 'Group "g"'],
       ["OffsetFetch", 'Group "g"'],
       ["ListOffsets", "Open transactions in orders-0, orders-1"],
-      ["Fetch"],
-      ["ListGroups"],
-      ["ConsumerGroupDescribe"],
     ] as const
   ) {
     scenario(`names ${api} for each step that needs it`, async (site) => {
-      const admin = await site.connectAdmin();
-      await admin.resetOffsets("g", { topic: "orders", to: "end" });
-      site.cluster.stop(1);
-      site.cluster.start(1, { versions: { [api]: null } });
+      await createGroup(site);
+      removeApi(site, api);
       const { text, kinds } = await check(site, OPTIONS);
       for (const subject of subjects) {
         expect(text).toMatch(new RegExp(`not checked ${subject}: .* does not support ${api}\\.`));
@@ -34,6 +39,19 @@ describe("checkCluster on a broker that lacks an API", () => {
       expect(text).not.toContain("lacks the permission");
       // No consumer can work without a coordinator.
       expect(kinds).toEqual(api === "FindCoordinator" ? ["error incomplete-check"] : []);
+    }, { brokers: 1 });
+  }
+
+  for (const api of ["Fetch", "ListGroups", "ConsumerGroupDescribe"]) {
+    scenario(`takes every step for a classic group without ${api}`, async (site) => {
+      await createGroup(site);
+      const before = await check(site, OPTIONS);
+      removeApi(site, api);
+      const { text, kinds, steps } = await check(site, OPTIONS);
+      expect(steps.map(({ result }) => result)).toEqual(before.steps.map(({ result }) => result));
+      expect(text).toMatch(/^passed Group "g"/m);
+      expect(text).not.toMatch(new RegExp(`does not support ${api}|lacks the permission`));
+      expect(kinds).toEqual([]);
     }, { brokers: 1 });
   }
 

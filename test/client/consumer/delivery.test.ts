@@ -212,11 +212,13 @@ describe("the records of a log's batches", () => {
     t.append(50);
     const reader = await t.connect({ until: "end" });
     await t.sleep(1_000);
-    const times = new Set<number>();
+    const times: number[] = [];
     for await (const _ of reader.consumer.batches({ maxRecords: 1 })) {
-      if (times.add(t.clock.nowMs()).size === 1) await t.sleep(200);
+      times.push(t.clock.nowMs());
+      if (times.length === 1) await t.sleep(200);
     }
-    expect(times.size).toBeLessThanOrEqual(3);
+    expect(times).toHaveLength(50);
+    expect(new Set(times).size).toBeLessThanOrEqual(3);
   });
 
   scenario("are delivered although a header's key is not UTF-8", async (t) => {

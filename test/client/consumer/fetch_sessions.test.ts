@@ -201,6 +201,7 @@ describe("a fetch session", () => {
     t.fail("Fetch", ErrorCode.FETCH_SESSION_ID_NOT_FOUND, { times: 200 });
     const reader = await t.start();
     await t.sleep(3_000);
+    expect(reader.requests("Fetch").length).toBeGreaterThan(2);
     expect(reader.requests("Fetch").length).toBeLessThan(20);
   }, ONE_BROKER);
 

@@ -421,6 +421,7 @@ describe("a static classic member that restarts", () => {
   scenario("as the leader rebalances if a topic has come back with fewer partitions", async (t) => {
     const a = await join(t, named("a"));
     const b = await join(t, named("b"));
+    expect(b.consumer.assignment().map(({ topic }) => topic)).toContain("orders");
     await a.consumer.close();
     t.cluster.deleteTopic("orders");
     t.cluster.createTopic({ name: "orders", partitions: 1 });

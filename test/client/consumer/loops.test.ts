@@ -115,8 +115,9 @@ describe("a loop", () => {
     for await (const _ of consumer) {
       expect(() => consumer[Symbol.asyncIterator]()).toThrow(/another loop/);
       await expect(consumer.forEach(hang)).rejects.toThrow(/another loop/);
-      break;
+      return;
     }
+    throw new Error("The loop ended without a record.");
   });
 
   scenario("shares the partitions with another that starts at the same time", async (t) => {
@@ -300,8 +301,9 @@ describe("commit", () => {
       await expect(consumer.commit(record)).rejects.toMatchObject({ sent: "maybe" });
       consumer.seek(P0, 0n);
       await expect(consumer.commit(record)).rejects.toThrow(/will deliver it again/);
-      break;
+      return;
     }
+    throw new Error("The loop ended without a record.");
   });
 
   scenario("without an argument leaves out records that are finished after the call", async (t) => {

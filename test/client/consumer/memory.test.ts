@@ -204,6 +204,7 @@ describe("With a fetchMaxBytes below the size of a batch", () => {
     for (const partition of range(0, 3)) t.append(5, partition);
     const reader = await t.start({ fetchMaxBytes: 3_000, maxPartitionFetchBytes: 100 }, hang);
     await t.sleep(2_000);
+    expect(reader.records).toHaveLength(1);
     expect(reader.requests("Fetch").length).toBeLessThan(30);
   }, { topics: [{ name: "orders", partitions: 3 }] });
 });

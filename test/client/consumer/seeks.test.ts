@@ -317,8 +317,9 @@ describe("A seek throws", () => {
     const consumer = await t.connectConsumer(EXPLICIT);
     for await (const _ of consumer) {
       expectUnsafe(consumer, /end the loop/);
-      break;
+      return;
     }
+    throw new Error("The loop ended without a record.");
   });
 
   test("after a concurrent handler has thrown for a record of a new topic", async (t) => {

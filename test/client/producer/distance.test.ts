@@ -109,11 +109,10 @@ describe("a producer's burst", () => {
       await t.send("a");
       t.network.setLink({ latencyMs: 40 });
       await t.send(createValues(3));
+      expect(Math.max(...listSizesInKb(t))).toBeGreaterThan(500);
       t.network.setLink({ latencyMs: 0 });
-      const count = t.listBatches().length;
-      await t.send(BURST);
-      // The first batch is sent before a response shows that the round trip has changed.
-      expect(Math.max(...listSizesInKb(t).slice(count + 1))).toBeLessThan(100);
+      await t.send("b"); // Its response shows that the round trip has changed.
+      expect(await measureLargestKb(t)).toBe(16);
     }));
 
   const limits: [Options, number][] = [
@@ -162,6 +161,7 @@ describe("a producer's backlog", () => {
     withProducer({ maxRequestSize: 100_000 }, async (t) => {
       t.network.setLink(FAR);
       await t.send(createValues(2));
+      expect(Math.max(...listSizesInKb(t))).toBeGreaterThan(50);
       expect(Math.max(...listSizesInKb(t))).toBeLessThanOrEqual(100);
     }));
 
@@ -181,6 +181,7 @@ describe("a producer's backlog", () => {
       const second = t.send(createValues(1));
       t.network.setLink(NARROW);
       await Promise.all([first, second]);
+      expect(t.log().endOffset).toBe(200n);
       expect(Math.max(...listSizesInKb(t).slice(-4))).toBeLessThan(200);
     }));
 

@@ -364,10 +364,15 @@ describe("a share consumer's fetching", () => {
     await configure(site);
     site.append(100, 0, { bytes: 5_000 });
     const { consumer, read } = await connect(site, { fetchMaxBytes: 10_000 });
-    read(({ offset }) => offset === 50n && hang());
+    // Measure at each record, because the buffer is released while a handler hangs.
+    const buffered: number[] = [];
+    read(({ offset }) => {
+      buffered.push(consumer.metrics().bufferedBytes);
+      return offset === 50n && hang();
+    });
     await site.sleep(5_000);
     expect(consumer.metrics()).toMatchObject({ recordsConsumed: 51 });
-    expect(consumer.metrics().bufferedBytes).toBeLessThan(25_000);
+    expect(Math.max(...buffered, consumer.metrics().bufferedBytes)).toBeLessThan(25_000);
   }, ONE_PARTITION);
 
   scenario("acknowledges a gap although it fetches nothing more", async (site) => {

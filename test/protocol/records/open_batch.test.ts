@@ -122,6 +122,7 @@ describe("openBatch()", () => {
     const records = await openBatch(compressed("lz4", twoRecords), {
       decompressors: { lz4: () => bytes },
     });
+    expect(records).toHaveLength(2);
     expect(records.every(({ value }) => value!.buffer === bytes.buffer)).toBe(true);
   });
   it("applies the record limits", async () => {

@@ -7,6 +7,7 @@ describe("The platform's gzip", () => {
   it("does not allocate the output of a bomb", () => {
     const { block } = gzipZeros(GIB);
     const request = { codec: "gzip", framing: "frame", maxBytes: 1_048_576 } as const;
+    // This needs a process of its own, or the peak of an earlier test could hide the growth.
     const before = process.resourceUsage().maxRSS;
     expect(() => findNativeDecompressor("gzip")!(block, request)).toThrow(
       "larger than 1048576 bytes",
