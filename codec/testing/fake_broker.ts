@@ -31,13 +31,19 @@ export interface FakeBrokerOptions extends FakeNodeOptions {
   /**
    * A cluster to join, such as a `FakeCluster` or another broker's `cluster`. Without it, the
    * broker creates its own cluster from the options below.
+   *
+   * @experimental
    */
   readonly cluster?: ClusterState | undefined;
   /** The cluster ID. Default: a random one. */
   readonly clusterId?: string | undefined;
   /** The topics to create. */
   readonly topics?: readonly FakeTopicInit[] | undefined;
-  /** Other brokers to list in the metadata. They do not accept connections. */
+  /**
+   * Other brokers to list in the metadata. They do not accept connections.
+   *
+   * @experimental
+   */
   readonly nodes?: readonly Parameters<ClusterState["addNode"]>[0][] | undefined;
   /** The static configs of all brokers, such as `num.partitions`. */
   readonly defaultConfigs?: FakeConfigs | undefined;
@@ -115,9 +121,17 @@ const TRANSACTION_V2_VERSIONS = { Produce: 12, TxnOffsetCommit: 5, EndTxn: 5 };
  * if a request is unsupported or malformed. {@linkcode FakeBroker.closeReasons} explains why.
  */
 export class FakeBroker {
-  /** The cluster's nodes, topics and configs. */
+  /**
+   * The cluster's nodes, topics and configs.
+   *
+   * @experimental
+   */
   readonly cluster: ClusterState;
-  /** This broker's entry in the cluster's metadata, including its advertised address. */
+  /**
+   * This broker's entry in the cluster's metadata, including its advertised address.
+   *
+   * @experimental
+   */
   readonly node: FakeNode;
   /** The host that the broker listens on. Changing it does not change `node.host`. */
   host: string;

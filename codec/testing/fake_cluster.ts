@@ -124,7 +124,7 @@ const MAX_DEFAULT_REPLICATION_FACTOR = 3;
  *
  * cluster.stop(leader);
  * assert.notEqual(cluster.findLeader("orders", 0), leader);
- * assert.equal(cluster.liveNodes.length, 2);
+ * assert.equal(cluster.isUp(leader), false);
  * ```
  */
 export class FakeCluster extends ClusterState {

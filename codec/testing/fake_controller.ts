@@ -190,7 +190,11 @@ export class FakeController extends FakeBroker {
     return this.#state.quorum.isLeader(this.node);
   }
 
-  /** The metadata log. */
+  /**
+   * The metadata log.
+   *
+   * @experimental
+   */
   get log(): PartitionLog {
     return this.#state.quorum.log;
   }

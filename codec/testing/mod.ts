@@ -43,13 +43,11 @@ export { FakeBrokerError } from "./fake_broker_error.ts";
 
 // Prepare and inspect the state of a fake
 export type { FakeRecord, FakeRecordInit } from "./log/topic_records.ts";
-export type { ClusterState, FakeNode } from "./metadata/cluster_state.ts";
-export type { FakeTopic, FakeTopicInit } from "./metadata/topic.ts";
-export type { PartitionLog } from "./log/partition_log.ts";
+export type { FakeTopicInit } from "./metadata/topic.ts";
 export type { FakeDelivery } from "./groups/share_partition.ts";
-export type { CommittedOffset, OffsetStore } from "./groups/offset_store.ts";
+export type { CommittedOffset } from "./groups/offset_store.ts";
 export type { StableGroupOptions } from "./groups/wait_for_stable_group.ts";
-export type { ConfigStore, FakeConfigs, FakeConfigValues } from "./configs/config_store.ts";
+export type { FakeConfigs } from "./configs/config_store.ts";
 export { enableClientConfigs } from "./configs/client_configs.ts";
 export { ClientConfigStore } from "./configs/client_config_store.ts";
 
@@ -58,3 +56,10 @@ export type { FakeAction, Fault } from "./faults/faults.ts";
 export type { FakeQuota } from "./session/quotas.ts";
 export type { FaultTarget } from "./faults/fault_target.ts";
 export type { RequestContext } from "./handlers/handler.ts";
+
+// Reach into the stores of a fake
+export type { ClusterState, FakeNode } from "./metadata/cluster_state.ts";
+export type { FakeTopic } from "./metadata/topic.ts";
+export type { PartitionLog } from "./log/partition_log.ts";
+export type { OffsetStore } from "./groups/offset_store.ts";
+export type { ConfigStore, FakeConfigValues } from "./configs/config_store.ts";

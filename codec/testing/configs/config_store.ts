@@ -59,6 +59,8 @@ export type FakeConfigs = Readonly<Record<string, string>>;
 /**
  * The effective configs of a broker, topic or group, including Kafka's defaults. Each method throws
  * a `RangeError` if Kafka has no config with that name.
+ *
+ * @experimental
  */
 export interface FakeConfigValues {
   /** Returns a value as DescribeConfigs reports it, or `null` if it has none. */
@@ -81,6 +83,10 @@ export interface ConfigSynonym {
 /**
  * The configs of a fake cluster. A resource is identified by Kafka's resource type (2 for a topic,
  * 4 for a broker, 32 for a group) and its name. The broker named `""` stands for all brokers.
+ *
+ * This class is experimental, but `set` of a `FakeCluster`'s `configs` is stable.
+ *
+ * @experimental
  */
 export class ConfigStore {
   /** The configs that requests can alter, keyed by resource type and name. */
@@ -163,17 +169,29 @@ export class ConfigStore {
     return canaryRules({ interval: getNumber(CANARY_INTERVAL), pod: getString(CANARY_POD)! });
   }
 
-  /** Returns the configs of a broker. Without `nodeId`, returns those that all brokers share. */
+  /**
+   * Returns the configs of a broker. Without `nodeId`, returns those that all brokers share.
+   *
+   * @experimental
+   */
   broker(nodeId?: number): FakeConfigValues {
     return this.#getValues(BROKER, `${nodeId ?? ""}`, nodeId);
   }
 
-  /** Returns the configs of a topic, with the defaults of the broker `nodeId` or of all brokers. */
+  /**
+   * Returns the configs of a topic, with the defaults of the broker `nodeId` or of all brokers.
+   *
+   * @experimental
+   */
   topic(name: string, nodeId?: number): FakeConfigValues {
     return this.#getValues(TOPIC, name, nodeId);
   }
 
-  /** Returns the configs of a group, with the defaults of the broker `nodeId` or of all brokers. */
+  /**
+   * Returns the configs of a group, with the defaults of the broker `nodeId` or of all brokers.
+   *
+   * @experimental
+   */
   group(groupId: string, nodeId?: number): FakeConfigValues {
     return this.#getValues(GROUP, groupId, nodeId);
   }

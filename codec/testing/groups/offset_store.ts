@@ -24,7 +24,14 @@ interface Entry {
 const COMMITTED = undefined;
 const MAX_DELETED_TOPICS = 10_000;
 
-/** The committed offsets of all groups, and the offsets that open transactions have staged. */
+/**
+ * The committed offsets of all groups, and the offsets that open transactions have staged.
+ *
+ * This class is experimental, but `get`, `list` and `commit` of a `FakeCluster`'s `offsets` are
+ * stable.
+ *
+ * @experimental
+ */
 export class OffsetStore {
   /** Keyed by group ID, then by producer ID, then by partition. */
   readonly #stored = new Map<string, Map<bigint | typeof COMMITTED, Map<string, Entry>>>();
@@ -59,7 +66,11 @@ export class OffsetStore {
     this.#groups.set(groupId, group.set(producerId, entries));
   }
 
-  /** Commits or discards the pending offsets of a producer. */
+  /**
+   * Commits or discards the pending offsets of a producer.
+   *
+   * @experimental
+   */
   endTransaction(producerId: bigint, isCommitted: boolean): void {
     for (const group of this.#groups.values()) {
       const pending = group.get(producerId);
@@ -73,14 +84,22 @@ export class OffsetStore {
     }
   }
 
-  /** Returns the offsets that open transactions have staged for a group (KIP-447). */
+  /**
+   * Returns the offsets that open transactions have staged for a group (KIP-447).
+   *
+   * @experimental
+   */
   listPending(groupId: string): CommittedOffset[] {
     return [...this.#groups.get(groupId) ?? []]
       .flatMap(([producerId, entries]) => producerId === COMMITTED ? [] : [...entries.values()])
       .map((entry) => entry.committed);
   }
 
-  /** Deletes the committed and pending offsets that match, of one group or by default of all. */
+  /**
+   * Deletes the committed and pending offsets that match, of one group or by default of all.
+   *
+   * @experimental
+   */
   delete(matches: (committed: CommittedOffset) => boolean, groupId?: string): void {
     for (const id of groupId === undefined ? this.#groups.keys() : [groupId]) {
       const lists = [...this.#groups.get(id)?.values() ?? []];

@@ -16,9 +16,17 @@ export interface RequestContext<Req = never, Res = unknown> {
   readonly clientHost: string;
   /** The time on the clock of `serve()`, in milliseconds. It is updated before each retry. */
   readonly nowMs: number;
-  /** The node that received the request. */
+  /**
+   * The node that received the request.
+   *
+   * @experimental
+   */
   readonly node: FakeNode;
-  /** The cluster's nodes, topics and configs. */
+  /**
+   * The cluster's nodes, topics and configs.
+   *
+   * @experimental
+   */
   readonly cluster: ClusterState;
   /** The APIs that the broker supports, sorted by key. */
   readonly supportedApis: readonly { apiKey: number; minVersion: number; maxVersion: number }[];

@@ -14,7 +14,11 @@ const BATCH_OVERHEAD_BYTES = 400;
 
 export type StoredBatch = Pick<Batch, "bytes" | "baseOffset" | "lastOffset" | "maxTimestamp">;
 
-/** The record batches of one partition, stored in memory as they were produced. */
+/**
+ * The record batches of one partition, stored in memory as they were produced.
+ *
+ * @experimental
+ */
 export class PartitionLog {
   #batches: StoredBatch[] = [];
   readonly #epochs: { epoch: number; endOffset: bigint }[] = [];

@@ -26,7 +26,11 @@ const DEFAULT_MAX_LOG_BYTES = 256 << 20;
 /** The limit on all partitions. Without it, Metadata requests alone could fill the memory. */
 export const MAX_PARTITIONS = 50_000;
 
-/** A broker as the cluster's metadata describes it. Tests can modify it at any time. */
+/**
+ * A broker as the cluster's metadata describes it. Tests can modify it at any time.
+ *
+ * @experimental
+ */
 export interface FakeNode {
   /** The `node.id`. */
   readonly nodeId: number;
@@ -77,17 +81,30 @@ export interface ApiError {
 /**
  * The nodes, topics and configs that the brokers of one cluster share. Without a controller, leaders
  * change only when a test changes them.
+ *
+ * This class is experimental, but the members that `FakeCluster` inherits from it are stable there,
+ * unless they have the tag themselves.
+ *
+ * @experimental
  */
 export class ClusterState {
   /** The cluster ID. */
   readonly clusterId: string;
-  /** The metadata of all brokers, including fenced ones, keyed by node ID. */
+  /**
+   * The metadata of all brokers, including fenced ones, keyed by node ID.
+   *
+   * @experimental
+   */
   readonly nodes: Map<number, FakeNode> = new Map();
-  /** The configs of topics, brokers and other resources. */
+  /** The configs of topics, brokers and other resources. Only `set` is stable. */
   readonly configs: ConfigStore = new ConfigStore();
-  /** The committed offsets of consumer groups. */
+  /** The committed offsets of consumer groups. Only `get`, `list` and `commit` are stable. */
   readonly offsets: OffsetStore = new OffsetStore();
-  /** The limit on the memory for the records of all topics, in bytes. */
+  /**
+   * The limit on the memory for the records of all topics, in bytes.
+   *
+   * @experimental
+   */
   maxLogBytes: number = DEFAULT_MAX_LOG_BYTES;
   /** @internal */
   readonly groups: GroupCoordinator = new GroupCoordinator(
@@ -149,7 +166,11 @@ export class ClusterState {
     this.clusterId = clusterId ?? createUuid(this.#idPrefix, 0);
   }
 
-  /** The node ID that brokers report as the controller. Default: the lowest live ID, or -1. */
+  /**
+   * The node ID that brokers report as the controller. Default: the lowest live ID, or -1.
+   *
+   * @experimental
+   */
   get controllerId(): number {
     return this.#controllerId ?? this.liveNodes[0]?.nodeId ?? -1;
   }
@@ -158,19 +179,31 @@ export class ClusterState {
     this.#controllerId = nodeId;
   }
 
-  /** The metadata of the brokers that are not fenced, sorted by node ID. */
+  /**
+   * The metadata of the brokers that are not fenced, sorted by node ID.
+   *
+   * @experimental
+   */
   get liveNodes(): readonly FakeNode[] {
     return [...this.nodes.values()]
       .filter(({ isFenced }) => !isFenced)
       .sort((a, b) => a.nodeId - b.nodeId);
   }
 
-  /** The topics, in order of creation. */
+  /**
+   * The topics, in order of creation.
+   *
+   * @experimental
+   */
   get topics(): readonly FakeTopic[] {
     return [...this.#topics.values()];
   }
 
-  /** Returns the topic with this name. */
+  /**
+   * Returns the topic with this name.
+   *
+   * @experimental
+   */
   topic(name: string): FakeTopic | undefined {
     const topic = this.findCollidingTopic(name);
     return topic?.name === name ? topic : undefined;
@@ -185,7 +218,11 @@ export class ClusterState {
     return this.#topics.get(normalizeTopicName(name));
   }
 
-  /** Returns the topic with this ID. */
+  /**
+   * Returns the topic with this ID.
+   *
+   * @experimental
+   */
   topicById(topicId: string): FakeTopic | undefined {
     return this.#topicsById.get(topicId);
   }
@@ -193,6 +230,8 @@ export class ClusterState {
   /**
    * Adds a node to the metadata without starting a broker, replacing any node with the same ID. In
    * a cluster with a controller, the node is listed only after it has registered.
+   *
+   * @experimental
    */
   addNode(
     init: Pick<FakeNode, "nodeId"> & { [Name in keyof FakeNode]?: FakeNode[Name] | undefined },
@@ -270,7 +309,11 @@ export class ClusterState {
     return this.#maxStoredBytes < this.maxLogBytes;
   }
 
-  /** Returns the error that CreateTopics reports if the topic's replicas cannot be placed. */
+  /**
+   * Returns the error that CreateTopics reports if the topic's replicas cannot be placed.
+   *
+   * @experimental
+   */
   validatePlacement(init: FakeTopicInit): { errorCode: number; errorMessage: string } | undefined {
     const { assignments, replicationFactor = 1 } = init;
     const replicaCount = assignments?.[0]?.length ?? replicationFactor;
@@ -285,6 +328,7 @@ export class ClusterState {
    * Returns the live broker that coordinates a group ID or transactional ID.
    *
    * @param keyType 0 for a group, which is the default, or 1 for a transactional ID.
+   * @experimental
    */
   findCoordinator(key: string, keyType?: number): FakeNode | undefined {
     let hash = 0; // Java's String.hashCode(), as in Kafka.

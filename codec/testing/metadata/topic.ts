@@ -11,7 +11,11 @@ const REPLICA_LISTS = [
   "lastKnownElr",
 ] as const;
 
-/** A topic of a fake cluster. */
+/**
+ * A topic of a fake cluster.
+ *
+ * @experimental
+ */
 export interface FakeTopic {
   /** The topic name. */
   readonly name: string;
