@@ -1,12 +1,14 @@
 /**
- * Apache Kafka's clients and wire protocol for Deno, Node, Bun and browsers.
+ * An SDK for Apache Kafka's wire protocol, for Deno, Node, Bun and browsers.
  *
- * Most applications start with {@linkcode connectProducer}, {@linkcode connectConsumer} or
- * {@linkcode connectAdmin}.
- *
- * This entry also has the errors, frames, redirect rules, the `Connection` state machine, and the
- * codecs for BrokerRegistration, RegisterBrokerRecord, Metadata, DescribeCluster and
- * DescribeConfigs. The other messages and Kafka's constants are in `kafka-wire/messages`.
+ * - **Codecs** encode and decode {@linkcode BrokerRegistration}, {@linkcode RegisterBrokerRecord},
+ *   {@linkcode Metadata}, {@linkcode DescribeCluster} and {@linkcode DescribeConfigs}. The other
+ *   messages and Kafka's constants are in `kafka-wire/messages`.
+ * - **State machines** let you build a client on your own transport. {@linkcode Connection} talks
+ *   to one broker. {@linkcode "kafka-wire/client-parts"!Cluster | Cluster} routes requests to all
+ *   brokers, and is in `kafka-wire/client-parts`.
+ * - **Clients** are built from these parts. Start with {@linkcode connectProducer},
+ *   {@linkcode connectConsumer} or {@linkcode connectAdmin}.
  *
  * @example
  * ```ts
@@ -19,6 +21,53 @@
  *
  * @module
  */
+
+// Encode and decode messages
+export * from "./codec/protocol/messages/broker-registration.ts";
+export * from "./codec/protocol/messages/register-broker-record.ts";
+export * from "./codec/protocol/messages/metadata.ts";
+export * from "./codec/protocol/messages/describe-cluster.ts";
+export * from "./codec/protocol/messages/describe-configs.ts";
+export type {
+  Api,
+  Bytes,
+  DecodeLimits,
+  DecodeOptions,
+  InvalidText,
+  MessageCodec,
+  ServerApi,
+  TaggedField,
+} from "./codec/protocol/wire/mod.ts";
+export type { FieldNames, TopicList } from "./codec/protocol/wire/api.ts";
+export type { SecretField } from "./codec/protocol/catalog/secrets.ts";
+
+// Read and write frames
+export {
+  decodeRequestFrame,
+  decodeResponseFrame,
+  encodeRequestFrame,
+  encodeResponseFrame,
+  FrameReader,
+  peekRequestFrame,
+  peekResponseFrame,
+  type RequestFrame,
+  type RequestHeader,
+  type ResponseFrame,
+  type ResponseHeader,
+} from "./codec/protocol/frame/mod.ts";
+
+// Drive the Connection machine
+export { Connection } from "./codec/client/connection/connection.ts";
+export type { ConnectionOptions } from "./codec/client/connection/options.ts";
+export type { ConnectionInput } from "./codec/client/connection/inputs.ts";
+export type {
+  ConnectionEffect,
+  ConnectionEvent,
+  ConnectionState,
+} from "./codec/client/connection/effects.ts";
+
+// Redirect connections
+export * from "./codec/client/redirect/mod.ts";
 
 // Produce records
 export { connectProducer } from "./codec/client/producer/producer.ts";
@@ -144,50 +193,3 @@ export {
   EncodeError,
   type Path,
 } from "./codec/protocol/wire/errors.ts";
-
-// Encode and decode messages
-export * from "./codec/protocol/messages/broker-registration.ts";
-export * from "./codec/protocol/messages/describe-cluster.ts";
-export * from "./codec/protocol/messages/describe-configs.ts";
-export * from "./codec/protocol/messages/metadata.ts";
-export * from "./codec/protocol/messages/register-broker-record.ts";
-export type {
-  Api,
-  Bytes,
-  DecodeLimits,
-  DecodeOptions,
-  InvalidText,
-  MessageCodec,
-  ServerApi,
-  TaggedField,
-} from "./codec/protocol/wire/mod.ts";
-export type { FieldNames, TopicList } from "./codec/protocol/wire/api.ts";
-export type { SecretField } from "./codec/protocol/catalog/secrets.ts";
-
-// Read and write frames
-export {
-  decodeRequestFrame,
-  decodeResponseFrame,
-  encodeRequestFrame,
-  encodeResponseFrame,
-  FrameReader,
-  peekRequestFrame,
-  peekResponseFrame,
-  type RequestFrame,
-  type RequestHeader,
-  type ResponseFrame,
-  type ResponseHeader,
-} from "./codec/protocol/frame/mod.ts";
-
-// Redirect connections
-export * from "./codec/client/redirect/mod.ts";
-
-// Run a connection on your own transport
-export { Connection } from "./codec/client/connection/connection.ts";
-export type { ConnectionOptions } from "./codec/client/connection/options.ts";
-export type { ConnectionInput } from "./codec/client/connection/inputs.ts";
-export type {
-  ConnectionEffect,
-  ConnectionEvent,
-  ConnectionState,
-} from "./codec/client/connection/effects.ts";

@@ -13,3 +13,20 @@
     set,
   });
 }
+
+// The result with exactly the name that was typed comes first. No boost can do that, because Lunr
+// ignores case: `Producer` is a type, but "producer" asks for the guide. A plain word such as
+// "commit" or "SSL" also asks for a guide, even if some type has a member of that name.
+{
+  const PLAIN_WORD = /^(?:[a-z]+|[A-Z]+)$/;
+  const results = document.getElementById("tsd-search-results");
+  new MutationObserver(() => {
+    const query = document.getElementById("tsd-search-input").value.trim();
+    const exact = [...results.children].find((result) => {
+      const name = result.querySelector(".text").textContent.split(".").at(-1);
+      const isMember = result.querySelector("a").hash !== "";
+      return name === query && !(isMember && PLAIN_WORD.test(name));
+    });
+    if (exact?.previousSibling) results.prepend(exact);
+  }).observe(results, { childList: true });
+}

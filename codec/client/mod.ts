@@ -1,7 +1,7 @@
 /**
- * Building blocks for configuring a client or writing your own: dialers, the reader of Java's
- * properties files, the state machines, SASL, and helpers for partitions and groups. The
- * ready-made clients are in `kafka-wire`.
+ * The state machines {@linkcode Connection} and {@linkcode Cluster}, and other parts for writing or
+ * configuring a client: SASL, dialers, the reader of Java's properties files, and helpers for
+ * partitions and groups. The ready-made clients are in `kafka-wire`.
  *
  * @module
  */

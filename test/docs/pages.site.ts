@@ -5,9 +5,17 @@
 import { readdirSync, readFileSync } from "node:fs";
 import process from "node:process";
 import { pathToFileURL } from "node:url";
-import { ErrorCode } from "kafka-wire";
+import * as library from "kafka-wire";
 import { chromium, type Page } from "playwright";
 import { describe, expect, it } from "vitest";
+
+const MESSAGES = [
+  "BrokerRegistration",
+  "RegisterBrokerRecord",
+  "Metadata",
+  "DescribeCluster",
+  "DescribeConfigs",
+];
 
 /** It exits with the process of these tests. */
 const browser = await chromium.launch({
@@ -31,19 +39,27 @@ async function openSearch(target: Page): Promise<void> {
   await target.getByRole("button", { name: "Search" }).click();
 }
 
-/** Returns the title of the first result for each query, or the empty string. */
-async function search(queries: readonly string[], target: Page = searchPage): Promise<string[]> {
-  return await target.locator("#tsd-search-input").evaluate((input: HTMLInputElement, queries) => {
+/** Returns the first result for each query. Its fields are empty if nothing was found. */
+function findFirst(queries: readonly string[], target: Page = searchPage) {
+  return target.locator("#tsd-search-input").evaluate(async (input: HTMLInputElement, queries) => {
     // TypeDoc waits 200 ms for more keys, which adds up over a few hundred queries.
     Object.assign(globalThis, { setTimeout: (callback: () => void) => callback() });
-    return queries.map((query) => {
+    const results = [];
+    for (const query of queries) {
       input.value = query;
       input.dispatchEvent(new Event("input"));
-      const result = document.querySelector("#tsd-search-results .text");
-      result?.querySelector(".parent")?.remove();
-      return result?.textContent ?? "";
-    });
+      await Promise.resolve(); // Lets the page's mutation observers run.
+      const link = document.querySelector("#tsd-search-results a");
+      link?.querySelector(".parent")?.remove();
+      results.push({ title: link?.textContent ?? "", href: link?.getAttribute("href") ?? "" });
+    }
+    return results;
   }, queries);
+}
+
+/** Returns the title of the first result for each query, or the empty string. */
+async function search(queries: readonly string[], target: Page = searchPage): Promise<string[]> {
+  return (await findFirst(queries, target)).map(({ title }) => title);
 }
 
 function readTitle(file: string): string {
@@ -80,14 +96,29 @@ describe("the site's search", () => {
       "KIP-932": "work-queue",
       "KIP-1095": "pods",
       "how to commit": "consuming",
+      "state machine": "state-machines",
+      encode: "messages",
+      producer: "producing",
+      transaction: "transactions",
+      SSL: "security",
     };
     const titles = Object.values(guides).map((name) => readTitle(`docs/guide/${name}.md`));
     expect(await search(Object.keys(guides))).toEqual(titles);
   });
 
   it("finds a symbol first for its name", async () => {
-    const names = ["connectProducer", "ProduceRequest", "lingerMs"];
+    const names = ["connectProducer", "ProduceRequest", "lingerMs", "createTopics", "groupState"];
     expect(await search(names)).toEqual(names);
+  });
+
+  it("finds the page of an export first, even if many other names contain its name", async () => {
+    const files = ["classes", "functions", "interfaces", "types", "variables"]
+      .flatMap((kind) => readdirSync(`docs/api/${kind}`));
+    const toName = (path: string) => /(\w+)(?:-\d)?\.html$/.exec(path)?.[1] ?? path;
+    // All 3,000 names would take minutes. Short names have the most rivals.
+    const names = [...files.map(toName).filter((name) => name.length <= 10), ...MESSAGES];
+    expect(names).toEqual(expect.arrayContaining(["Connection", "Cluster", "Producer"]));
+    expect((await findFirst(names)).map(({ href }) => toName(href))).toEqual(names);
   });
 
   it("finds an option first for its Kafka property", async () => {
@@ -119,7 +150,7 @@ describe("the site's search", () => {
   });
 
   it("finds error codes", async () => {
-    const names = Object.keys(ErrorCode).filter((_, index) => index % 10 === 7);
+    const names = Object.keys(library.ErrorCode).filter((_, index) => index % 10 === 7);
     expect(await search(names)).toEqual(names);
   });
 
@@ -153,20 +184,43 @@ describe("the site", () => {
     expect(await parents.locator("summary").allTextContents()).toEqual(["Find a problem"]);
   });
 
-  it("lists the clients before the generated messages", async () => {
+  it("lists the codecs, then the state machine, the clients and the generated types", async () => {
     await open("modules/kafka-wire.html");
     const entries = page.locator("#tsd-nav-container > li", { hasText: /^kafka-wire/ });
     await entries.first().waitFor();
     const names = await entries.locator("> details > summary").allTextContents();
-    expect([names[0], names.at(-1)]).toEqual(["kafka-wire", "kafka-wire/messages"]);
+    expect(names.slice(0, 2)).toEqual(["kafka-wire", "kafka-wire/messages"]);
 
     const inSidebar = await entries.first().locator("li summary").allTextContents();
-    expect(inSidebar.slice(0, 3))
-      .toEqual(["Produce records", "Consume records", "Administer topics, groups and configs"]);
-    expect(inSidebar.at(-1)).toBe("Generated messages");
+    expect(inSidebar.slice(0, 7)).toEqual([
+      "Encode and decode messages",
+      "Read and write frames",
+      "Drive the Connection machine",
+      "Redirect connections",
+      "Produce records",
+      "Consume records",
+      "Administer topics, groups and configs",
+    ]);
+    expect(inSidebar.at(-1)).toBe("Generated from the schemas");
     const groups = page.locator(".col-content .tsd-member-group");
     expect(await groups.locator("h2").allTextContents()).toEqual(inSidebar);
-    expect(await groups.locator("dt a").first().textContent()).toBe("connectProducer");
+  });
+
+  it("starts the main entry with the five messages and their encoders and decoders", async () => {
+    await open("modules/kafka-wire.html");
+    const group = page.locator(".col-content .tsd-member-group").first();
+    const names = await group.locator("dt").allTextContents();
+    const functions = Object.keys(library).filter((name) => /^(en|de)code(?!.*Frame$)/.test(name));
+    const expected = [...MESSAGES, ...functions];
+    expect(names.slice(0, expected.length).sort()).toEqual(expected.sort());
+  });
+
+  it("links to both state machines from the introduction of the main entry", async () => {
+    for (const name of ["Connection", "Cluster"]) {
+      await open("modules/kafka-wire.html");
+      await page.locator("section.tsd-comment").getByRole("link", { name, exact: true }).click();
+      await page.waitForURL(`**/classes/*.${name}.html`);
+    }
   });
 
   it("works under a path, and loads nothing from elsewhere", async () => {

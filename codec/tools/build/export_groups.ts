@@ -1,7 +1,11 @@
 // Reads the groups of an entry point's exports, such as "Produce records". They arrange both the list
 // of public names and the site's API reference.
 
+import { basename } from "node:path";
 import ts from "typescript";
+
+/** The title of the last group, for the many generated names that would bury the others. */
+export const GENERATED = "Generated from the schemas";
 
 /** A name that an entry point exports. */
 export interface Export {
@@ -15,11 +19,15 @@ export interface Export {
  * Returns the exports by the title of their group, which starts at a `//` comment and ends at an
  * empty line. Each group has its values first and then its types, both in the order of the file.
  * Exports outside any group have the title `""`.
+ *
+ * If a group exports messages, it starts with them, each followed by its decoders and encoders. All
+ * other generated names are in the group {@linkcode GENERATED}.
  */
 export function readExportGroups(program: ts.Program, file: string): Map<string, Export[]> {
   const checker = program.getTypeChecker();
   const source = program.getSourceFile(file)!;
   const groups = new Map<string, Export[]>();
+  const generated: Export[] = [];
   let title = "";
   for (const statement of source.statements.filter(ts.isExportDeclaration)) {
     const before = source.text.slice(statement.pos, statement.getStart(source));
@@ -34,13 +42,31 @@ export function readExportGroups(program: ts.Program, file: string): Map<string,
         symbol,
         isValue: !!(symbol.flags & ts.SymbolFlags.Value) && !isTypeOnly,
       }));
-    groups.set(title, [...groups.get(title) ?? [], ...exports]);
+    let members = exports;
+    if (exports.every(isGenerated)) {
+      members = title ? [...exports.filter(isMessage), ...exports.filter(isFunction)] : [];
+      generated.push(...exports.filter((it) => !members.includes(it)));
+    }
+    groups.set(title, [...groups.get(title) ?? [], ...members]);
   }
-  for (const group of groups.values()) group.sort((a, b) => Number(b.isValue) - Number(a.isValue));
-  return groups;
+  const rank = (it: Export) => it.isValue || isGenerated(it) ? 0 : 1;
+  for (const group of groups.values()) group.sort((a, b) => rank(a) - rank(b));
+  return groups.set(GENERATED, generated);
 }
 
-/** Returns whether a symbol is generated from the schema of a message. */
-export function isGenerated({ declarations }: ts.Symbol): boolean {
-  return declarations![0]!.getSourceFile().fileName.includes("protocol/messages/");
+function isGenerated({ symbol }: Export): boolean {
+  return findFile(symbol).includes("protocol/messages/");
+}
+
+/** A message has the name of its file, as `DescribeCluster` in describe-cluster.ts does. */
+function isMessage({ symbol }: Export): boolean {
+  return basename(findFile(symbol), ".ts").replaceAll("-", "") === symbol.name.toLowerCase();
+}
+
+function isFunction({ symbol }: Export): boolean {
+  return !!(symbol.flags & ts.SymbolFlags.Function);
+}
+
+function findFile({ declarations }: ts.Symbol): string {
+  return declarations![0]!.getSourceFile().fileName;
 }

@@ -26,24 +26,35 @@ const OTHER_PROPERTIES = new Map([
 ]);
 /** Names such as `linger.ms`, `QUEUE_FULL`, `KIP-848` and `from-beginning`. */
 const KAFKA_NAME = /(?<=`)(?:[a-z]+(?:\.[a-z]+)+|[A-Z][A-Z\d_]+)(?=[`=])|\w+(?:-\w+)+/g;
+/**
+ * The index divides by a field's length relative to its average, which is nearly 0 for these.
+ *
+ * A query also matches parts of words. With a much higher weight for `property`, options such as
+ * `connections.max.idle.ms` would push `Connection` out of the ten results, despite the
+ * `searchGroupBoosts` in docs/typedoc.json.
+ */
+const WEIGHTS = { keywords: 1_000_000, constants: 3_000, property: 300, mentions: 0.05 };
 
 /**
- * Adds three fields to the index, which rank in this order:
+ * Adds four fields to the index, which rank in this order:
  *
  * - `keywords` has the words of a guide in docs/keywords.json. Without them, the many symbols with
  *   "commit" or "timeout" in their names would come first.
- * - `defines` has the Kafka names that a symbol stands for.
- * - `mentions` has those in a docstring or a page.
+ * - `constants` has the strings of a type such as `FailureReason`.
+ * - `property` has the Kafka property of an option.
+ * - `mentions` has the Kafka names in a docstring or a page.
  */
 export function indexVocabulary(event: IndexEvent): void {
   const keywords = JSON.parse(readFileSync("docs/keywords.json", "utf8"));
-  // The index divides by a field's length relative to its average, which is nearly 0 for these.
-  Object.assign(event.searchFieldWeights, { keywords: 1_000_000, defines: 20_000, mentions: 5 });
+  Object.assign(event.searchFieldWeights, WEIGHTS);
   event.searchResults.forEach((result, index) => {
     const fields = result.isDocument()
       ? { keywords: keywords[findGuideName(result)], mentions: findKafkaNames(result.content) }
       : {
-        defines: listDefinedNames(result).join(" "),
+        constants: result.kindOf(ReflectionKind.TypeAlias)
+          ? listLiterals(result.type).join(" ")
+          : "",
+        property: findProperty(result),
         mentions: findKafkaNames(readDocstring(result)),
       };
     for (const [field, text = ""] of Object.entries(fields)) {
@@ -58,15 +69,11 @@ function findGuideName(page: DocumentReflection): string {
   return path?.match(/\/docs\/guide\/(.+)\.md$/)?.[1] ?? "";
 }
 
-/** Returns the Kafka property of an option, or the constants of a type such as `FailureReason`. */
-function listDefinedNames(symbol: DeclarationReflection): string[] {
-  const property = OTHER_PROPERTIES.get(symbol.name);
-  if (property) return [property];
-  if (CLIENT_OPTIONS.has(symbol.parent!.name)) {
-    return [symbol.name.replace(/[A-Z]/g, (letter) => `.${letter.toLowerCase()}`)];
-  }
-  if (!symbol.kindOf(ReflectionKind.TypeAlias)) return [];
-  return listLiterals(symbol.type);
+function findProperty({ name, parent }: DeclarationReflection): string {
+  const property = OTHER_PROPERTIES.get(name);
+  if (property) return property;
+  if (!CLIENT_OPTIONS.has(parent!.name)) return "";
+  return name.replace(/[A-Z]/g, (letter) => `.${letter.toLowerCase()}`);
 }
 
 function listLiterals(type: SomeType | undefined): string[] {
