@@ -167,11 +167,9 @@ export class FakeBroker {
     this.#transactionVersion = options.transactionVersion;
     this.cluster = options.cluster ?? new ClusterState(options);
     const store = this.cluster.configs;
-    if (!options.cluster) {
-      store.load("", options.defaultConfigs);
-      populateCluster(this.cluster, options);
-    }
+    if (!options.cluster) store.load("", options.defaultConfigs);
     store.load(`${nodeId}`, configs);
+    if (!options.cluster) populateCluster(this.cluster, options);
     const { pod = configs[BROKER_POD]?.trim() ?? store.broker().getString(BROKER_POD) } = options;
     store.setStatic(`${nodeId}`, BROKER_POD, pod);
     this.node = this.cluster.addNode({ nodeId, host, port, ...options.advertised, rack, pod });

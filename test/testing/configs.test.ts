@@ -3,6 +3,7 @@ import {
   AlterConfigs,
   ConfigOperation,
   ConfigResourceType,
+  CreatePartitions,
   CreateTopics,
   DescribeConfigs,
   ErrorCode,
@@ -166,6 +167,33 @@ describe("The pod configs of a fake cluster", () => {
     const cluster = new FakeCluster({ brokers, canaryInterval: 2 });
     cluster.configs.set(BROKER, "", canaries);
     expect(placeTopic(cluster)).toEqual([1, 1, 2, 1, 1, 2]);
+  });
+  it("do not affect a topic that was created before they were set", () => {
+    const cluster = new FakeCluster({ brokers, controllers: 0 });
+    const topic = cluster.createTopic({ name: "t", partitions: 4 });
+    cluster.configs.set(BROKER, "", canaries);
+    expect(topic.partitions.flatMap((it) => it.replicas)).toEqual([1, 2, 1, 2]);
+  });
+  it("apply to the initial topics of a single broker", () => {
+    const { cluster } = new FakeBroker({
+      pod: "blue",
+      configs: canaries,
+      nodes: [{ nodeId: 2, pod: "green" }],
+      topics: [{ name: "t", partitions: 3 }],
+    });
+    expect(cluster.topic("t")!.partitions.flatMap((it) => it.replicas)).toEqual([1, 1, 2]);
+  });
+  it("use every broker of a pod in turn, also for added partitions, without a controller", () => {
+    const cluster = new FakeCluster({
+      brokers: [...brokers, ...brokers],
+      controllers: 0,
+      canaryInterval: 2,
+      canaryPod: "green",
+    });
+    const topic = cluster.createTopic({ name: "t", partitions: 3 });
+    const topics = [{ name: "t", count: 6, assignments: null }];
+    call(cluster.broker(1), CreatePartitions, { topics, timeoutMs: 0, validateOnly: false });
+    expect(topic.partitions.flatMap((it) => it.replicas)).toEqual([1, 2, 3, 4, 1, 2]);
   });
   it("cannot contradict an option or another node", () => {
     for (

@@ -1,4 +1,4 @@
-import { Isolation } from "../../proposals/pods/isolation.ts";
+import { Isolation, type PlacementRules } from "../../proposals/pods/isolation.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ConfigResourceType, ConfigSource, CoordinatorType } from "../../protocol/enums.ts";
 import type { DeleteAclsResponseMatchingAcl } from "../../protocol/messages/delete-acls.ts";
@@ -268,7 +268,8 @@ export class ClusterState {
     const error = this.validatePlacement(init);
     if (error || validateOnly) return error;
     const topic = this.topic(init.name)!;
-    for (const replicas of this.#assignReplicas(init, topic.partitions.length)) {
+    const rules = this.configs.getPlacementRules();
+    for (const replicas of this.#assignReplicas(init, rules, topic.partitions.length)) {
       this.insertPartition(topic, replicas);
     }
     this.changes.notify();
@@ -361,9 +362,12 @@ export class ClusterState {
     this.#checkTopicIsNew(name);
     this.configs.set(ConfigResourceType.TOPIC, name, configs);
     this.#partitionCount += countPartitions(init);
+    // Replicas are assigned on first use, but a later change of the configs must not affect them.
+    const rules = this.configs.getPlacementRules();
     let partitions: FakePartition[] | undefined;
     const getPartitions = () =>
-      partitions ??= this.#assignReplicas(init).map((ids, i) => this.#createPartition(ids, i));
+      partitions ??= this.#assignReplicas(init, rules)
+        .map((ids, i) => this.#createPartition(ids, i));
     const topic: FakeTopic = {
       name,
       topicId,
@@ -427,8 +431,9 @@ export class ClusterState {
 
   #validatePodSizes(init: FakeTopicInit): PlacementFailure | undefined {
     const { name, assignments, replicationFactor = 1 } = init;
-    if (assignments) return undefined;
-    const placed = this.#assignReplicas(init, this.topic(name)?.partitions.length);
+    const rules = this.configs.getPlacementRules();
+    if (assignments || rules.size === 0) return undefined;
+    const placed = this.#assignReplicas(init, rules, this.topic(name)?.partitions.length);
     if (placed.every(({ length }) => length === replicationFactor)) return undefined;
     const reason = "Too few brokers are inside or outside the canary pod.";
     return createReplicationError(replicationFactor, reason);
@@ -442,16 +447,28 @@ export class ClusterState {
   }
 
   /** Assigns replicas round-robin within their pods, unless the topic has manual assignments. */
-  #assignReplicas(init: FakeTopicInit, start = 0): readonly (readonly number[])[] {
+  #assignReplicas(
+    init: FakeTopicInit,
+    rules: PlacementRules,
+    start = 0,
+  ): readonly (readonly number[])[] {
     const { assignments, partitions = 1, replicationFactor = 1 } = init;
     if (assignments) return assignments;
     const brokers = this.liveNodes.map(({ nodeId: id, pod }) => ({ id, pod }));
-    const isolation = new Isolation(brokers, this.configs.getPlacementRules());
-    return Array.from({ length: partitions }, (_, index) => {
-      const hosts = isolation.listHosts(isolation.findHome(start + index).home);
+    const isolation = new Isolation(brokers, rules);
+    // Each pod counts its own turns. Going by the partition index would skip some of its brokers.
+    const turns = new Map<string | null, number>();
+    const placed: number[][] = [];
+    for (let index = 0; index < start + partitions; index++) {
+      const { home } = isolation.findHome(index);
+      const turn = turns.get(home) ?? 0;
+      turns.set(home, turn + 1);
+      if (index < start) continue;
+      const hosts = isolation.listHosts(home);
       const length = Math.min(replicationFactor, hosts.length);
-      return Array.from({ length }, (_, i) => hosts[(start + index + i) % hosts.length]!.id);
-    });
+      placed.push(Array.from({ length }, (_, i) => hosts[(turn + i) % hosts.length]!.id));
+    }
+    return placed;
   }
 }
 
