@@ -61,6 +61,21 @@ describe("kafka-wire pods with a live cluster", () => {
     expect([status, out]).toEqual([1, ""]);
     expect(err).toMatch(/Cannot read the pods: .*orders/);
   });
+  it("fails rather than leave out the fenced brokers", async () => {
+    const { cluster, run } = setUp();
+    const errorCode = ErrorCode.UNKNOWN_SERVER_ERROR;
+    cluster.injectFault({ kind: "error", api: "DescribeCluster", errorCode, times: Infinity });
+    const { status, out, err } = await run(PLAN);
+    expect([status, out]).toEqual([1, ""]);
+    expect(err).toContain("UNKNOWN_SERVER_ERROR");
+  });
+  it("prints the same plan in whichever order the topics are listed", async () => {
+    const plan = (...names: string[]) =>
+      setUp({ topics: names.map((name) => ({ name, assignments: [[3]] })) }).run(PLAN);
+    const { out } = await plan("a", "b");
+    expect(JSON.parse(out).partitions).toHaveLength(2);
+    expect((await plan("b", "a")).out).toBe(out);
+  });
   it("uses the brokers from the environment only if there is no file", async () => {
     const { run } = setUp();
     const variables = { KAFKA_BOOTSTRAP_SERVERS: "broker-1" };
