@@ -27,7 +27,8 @@ const OWN_CONFIG = {
 /** Returns a project next to a clone that has no `node_modules`. Its `main.ts` needs its import map. */
 function createProject({ isBuilt }: { isBuilt: boolean }): Project {
   const parent = mkdtempSync(join(tmpdir(), "folder-"));
-  for (const path of ["deno.json", "package.json", "mod.ts", "codec", ...isBuilt ? ["dist"] : []]) {
+  const paths = ["deno.json", "package.json", "tsconfig.json", "mod.ts", "codec", "test/support"];
+  for (const path of isBuilt ? [...paths, "dist"] : paths) {
     cpSync(path, join(parent, "kafka-wire", path), { recursive: true });
   }
   const project = new Project(parent);
@@ -53,6 +54,13 @@ describe("a Deno project with a link to an unbuilt clone", () => {
     const project = createProject({ isBuilt: false });
     const config = { ...LINK_CONFIG, imports, nodeModulesDir: "auto" };
     expect(await checkAndRun(project, OLDEST.denoWithTls, config)).toBe("done\n");
+  });
+
+  // Deno also installs the `imports` of a linked package. So ours maps "vitest" under `scopes`.
+  it("can still run deno install", async () => {
+    const project = createProject({ isBuilt: false });
+    project.write("deno.json", JSON.stringify({ ...LINK_CONFIG, imports }));
+    expect(await project.run("deno", "install", "--quiet")).toBe("");
   });
 
   it("runs the clone's CLI", async () => {
