@@ -89,7 +89,12 @@ export type ClusterInput<Req = unknown> =
    */
   | { readonly type: "abortCall"; readonly id: number | readonly number[] }
   /** Sets the topics to fetch metadata for, in addition to those in routes. `null` means all. */
-  | { readonly type: "useTopics"; readonly topics: readonly string[] | null }
+  | {
+    readonly type: "useTopics";
+    readonly topics: readonly string[] | null;
+    /** @internal With `null`, which of all topics a consumer needs. */
+    readonly isSubscribed?: ((topic: string) => boolean) | undefined;
+  }
   /** Adds to the topics of `useTopics`, and refreshes the metadata of only these topics. */
   | { readonly type: "addTopics"; readonly topics: readonly string[] }
   /**

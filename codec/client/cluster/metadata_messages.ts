@@ -35,8 +35,8 @@ export interface MetadataUpdate {
   readonly topics: readonly TopicMetadata[];
   /** The error code of each topic that has an error, by name. These topics are not in `topics`. */
   readonly failedTopics: ReadonlyMap<string, number>;
-  /** Whether a topic or partition has an error that a later refresh may resolve. */
-  readonly isIncomplete: boolean;
+  /** The topics that have an error, or a partition with one, that a later refresh may resolve. */
+  readonly incompleteTopics: readonly string[];
 }
 
 export interface MetadataQuery {
@@ -61,8 +61,12 @@ export const BROKER_METADATA: MetadataApi = /* @__PURE__ */ (() => ({
     const hasEpochs = version >= FIRST_VERSION_WITH_RELIABLE_EPOCHS;
     const topics: TopicMetadata[] = [];
     const failedTopics = new Map<string, number>();
+    const incompleteTopics: string[] = [];
     for (const { errorCode, name, topicId, partitions } of response.topics) {
       if (name === null) continue;
+      const isIncomplete = isStaleMetadataError(errorCode) ||
+        partitions.some(({ errorCode }) => isStaleMetadataError(errorCode));
+      if (isIncomplete) incompleteTopics.push(name);
       if (errorCode !== ErrorCode.NONE) failedTopics.set(name, errorCode);
       else {
         const failed = partitions.filter(({ errorCode }) => errorCode !== ErrorCode.NONE);
@@ -70,16 +74,12 @@ export const BROKER_METADATA: MetadataApi = /* @__PURE__ */ (() => ({
         topics.push({ name, topicId, partitions: toPartitions(partitions, hasEpochs), errorCodes });
       }
     }
-    const isIncomplete = response.topics.some(({ errorCode, partitions }) =>
-      isStaleMetadataError(errorCode) ||
-      partitions.some(({ errorCode }) => isStaleMetadataError(errorCode))
-    );
     return {
       ...response,
       nodes: filterUsable(response.brokers),
       topics,
       failedTopics,
-      isIncomplete,
+      incompleteTopics,
     };
   },
 }))();
@@ -102,7 +102,7 @@ export const CONTROLLER_METADATA: MetadataApi = /* @__PURE__ */ (() => ({
       nodes: filterUsable(nodes),
       topics: [],
       failedTopics: new Map(),
-      isIncomplete: false,
+      incompleteTopics: [],
     };
   },
 }))();

@@ -35,6 +35,8 @@ export class RefreshSchedule {
 
   /** The topics of `useTopics` and `addTopics`, or `null` for all topics. */
   #explicitTopics: Set<string> | null = new Set();
+  /** Which topics the client is interested in while `#explicitTopics` is `null`. */
+  #isSubscribed: ((topic: string) => boolean) | undefined;
   /** The topics that calls have named in a `{ leader }` route, and when each was last used. */
   readonly #routedTopics = new Map<string, number>();
   /** The topics for the next partial refresh. */
@@ -160,7 +162,8 @@ export class RefreshSchedule {
   }
 
   /** Applies a `useTopics` command. */
-  useTopics(topics: readonly string[] | null): void {
+  useTopics(topics: readonly string[] | null, isSubscribed?: (topic: string) => boolean): void {
+    this.#isSubscribed = isSubscribed;
     if (topics !== null) {
       for (const topic of topics) this.#requestIfNew(topic);
     } else if (this.#explicitTopics !== null) {
@@ -191,6 +194,15 @@ export class RefreshSchedule {
 
   isInUse(topic: string): boolean {
     return (this.#explicitTopics?.has(topic) ?? true) || this.#routedTopics.has(topic);
+  }
+
+  /**
+   * Returns whether an error of this topic is a reason to refresh again. A response for all topics
+   * also has those of other applications, whose partitions can be offline for days.
+   */
+  isNeeded(topic: string): boolean {
+    if (this.#explicitTopics) return this.isInUse(topic);
+    return this.#routedTopics.has(topic) || (this.#isSubscribed?.(topic) ?? false);
   }
 
   #requestIfNew(topic: string): void {

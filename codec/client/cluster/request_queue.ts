@@ -121,6 +121,11 @@ export class RequestQueue {
     return false;
   }
 
+  /** Whether any pending call is not in flight. */
+  get hasWaitingCalls(): boolean {
+    return [...this.all()].some((call) => !this.isInFlight(call));
+  }
+
   /** Returns whether an ordered call (see `add`) to this node has yet to be sent. */
   hasUnsentCalls(nodeId: number): boolean {
     for (const call of this.#ordered.get(nodeId) ?? []) if (!this.isInFlight(call)) return true;

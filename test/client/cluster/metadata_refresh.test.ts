@@ -99,6 +99,24 @@ describe("Cluster refreshes its metadata", () => {
     expect([h.view.topics, h.run(5_000).refreshes.length]).toEqual([["t"], count]);
   });
 
+  it("for an error in a list of all topics only if a call has used that topic", () => {
+    const h = connectToOne().patchMetadata(({ topics }) => ({
+      topics: topics.map((it) => it.name === "t" ? { ...it, errorCode: 5 } : it),
+    }));
+    expect(listTopics(h.useTopics(null).run(5_000))).toEqual([null]);
+    h.call(LEADER, { timeoutMs: 10 });
+    const count = h.run(1_000).refreshes.length;
+    expect(h.run(2_000).refreshes.length).toBeGreaterThan(count);
+  });
+
+  it("no more once it is idle, although the other brokers are listed and down", () => {
+    const h = startCluster({}, [1, 2, 3]).connect(1).setMode("down", 2, 3);
+    h.call({ node: 3 }, { timeoutMs: 8_000 });
+    const count = h.run(10_000).refreshes.length;
+    expect(count).toBeGreaterThan(5);
+    expect(h.run(60_000).refreshes).toHaveLength(count);
+  });
+
   it("from another node if the connection fails or the request times out", () => {
     const start = () =>
       startCluster({ requestTimeoutMs: 2_000 }).connect(1).hold("Metadata", 1).requestRefresh();

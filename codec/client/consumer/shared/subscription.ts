@@ -234,7 +234,11 @@ export class Subscription {
     const wanted = candidates === undefined
       ? hasPatterns ? null : names
       : candidates && [...this.#topics, ...candidates];
-    this.#context.client.useTopics(wanted && [...wanted, ...group, ...assignment]);
+    const { client } = this.#context;
+    if (wanted) return client.useTopics([...wanted, ...group, ...assignment]);
+    // While `replace` is running, any topic may be about to join the subscription.
+    const watched = new Set([...group, ...assignment]);
+    client.useAllTopics((it) => candidates === null || watched.has(it) || this.includes(it));
   }
 
   /** Waits for the metadata of topics, and throws if one is missing or denied. */
