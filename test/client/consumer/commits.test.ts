@@ -1,5 +1,6 @@
 import { describe, expect } from "vitest";
 import { type ConsumerOptions, ErrorCode } from "kafka-wire";
+import { MetadataServer } from "kafka-wire/messages/metadata";
 import { OffsetCommitServer } from "kafka-wire/messages/offset-commit";
 import { type Deployment, P0, P1, type Reader, scenario, TWO_TOPICS } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
@@ -272,10 +273,10 @@ describe("the commit of a record", () => {
     const reader = await readTen(t);
     const commit = (i: number) => t.measure(reader.consumer.commit(reader.records[i]));
     await t.sleep(3_000);
-    t.fail("Metadata", ErrorCode.LEADER_NOT_AVAILABLE, { times: Infinity });
-    reader.network.held.add("Metadata");
+    t.edit(MetadataServer, { brokers: [], topics: [] });
     expect(await commit(1)).toBeLessThan(2_000);
-    expect(t.committed()).toBe(2);
+    expect(await commit(2)).toBeLessThan(20);
+    expect(t.committed()).toBe(3);
   });
 });
 

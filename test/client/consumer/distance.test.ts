@@ -247,7 +247,7 @@ describe("a consumer on a narrow link", () => {
     t.link = FAR;
     const narrow = ({ network }: Reader) => network.kbps = NARROW.kbps;
     const reader = await readBacklog(t, appendBacklog(t, [500], 10_000), {}, narrow);
-    expect(reader.events("disconnected")).toHaveLength(1);
+    expect(reader.events("disconnected").filter(({ level }) => level !== "debug")).toHaveLength(1);
     const transferMs = 5_000_000 * 8 / NARROW.kbps;
     expect(t.clock.nowMs()).toBeLessThan(30_000 + 1.2 * transferMs);
   }, ONE_BROKER);

@@ -42,8 +42,7 @@ describe("a member with a long poll, in a slow cooperative rebalance,", () => {
 
   scenario("commits promptly", async (t) => {
     const reader = await startRebalance(t);
-    // A commit waits up to a second for the metadata to confirm that the topic is still the same.
-    expect(await t.measure(reader.consumer.commit())).toBeLessThan(1_100);
+    expect(await t.measure(reader.consumer.commit())).toBeLessThan(100);
     expect(t.committed(reader.owned[0])).toBe(1);
   }, ONE_BROKER);
 

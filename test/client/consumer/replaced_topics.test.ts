@@ -88,6 +88,20 @@ describe("a topic that is deleted and created again", () => {
     expect(t.committed()).toBeUndefined();
   }, ONE_PARTITION);
 
+  scenario("does not get the offset of a paused partition that has no coordinator", async (t) => {
+    t.append(5);
+    const reader = await t.start(MANUAL);
+    await t.untilEqual(() => reader.records.length, 5);
+    reader.consumer.pause();
+    const repair = t.fail("FindCoordinator", "COORDINATOR_NOT_AVAILABLE", { times: Infinity });
+    t.moveCoordinator();
+    await t.sleep(5_000);
+    replaceTopic(t, 8);
+    t.sleep(2_000).then(repair);
+    await expect(reader.consumer.commit(reader.records[4]!)).rejects.toThrow(/no longer owns/);
+    expect(t.committed()).toBeUndefined();
+  }, { ...ONE_PARTITION, versions: { OffsetCommit: { min: 0, max: 9 } } });
+
   scenario("does not get the offset of a record in progress, without topic IDs", async (t) => {
     t.append(5);
     const reader = await t.connect({ ...EAGER, enableAutoCommit: false });
