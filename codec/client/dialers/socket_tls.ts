@@ -15,6 +15,7 @@ import { ClientError } from "../errors/client_error.ts";
 import { settingError } from "../machine/options.ts";
 import { checkChain, checkHost, hideUnreadableChain, isSignedBy } from "./deno_certificates.ts";
 import type { Dialer } from "./dialer.ts";
+import { release } from "./release.ts";
 import { findSocket, linkBackpressure, toSocket, waitUntilOpen } from "./socket_streams.ts";
 import { TLS_CHECKS, type TlsOptions, toText, untrustedCertificate } from "./tls.ts";
 
@@ -69,8 +70,10 @@ export function createTlsStarter(tls: TlsOptions): Required<Dialer>["secure"] {
     const secured = await waitUntilOpen(socket, "secureConnect", signal).catch((error) => {
       throw isCertificateError(error?.code) ? untrustedCertificate(error.code, error) : error;
     });
-    if (!findSocket(duplex)) linkBackpressure(socket, tcpSocket);
-    return secured;
+    if (findSocket(duplex)) return secured;
+    linkBackpressure(socket, tcpSocket);
+    // The streams below TLS can be those of a WebSocket, whose `close` must be waited for.
+    return { ...secured, close: () => Promise.all([secured.close!(), release(duplex)]) };
   };
 }
 

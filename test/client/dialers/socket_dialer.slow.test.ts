@@ -124,6 +124,21 @@ describe("socketDialer", () => {
     expect(await getFailure(securing)).toEqual(failed("ECONNRESET"));
   });
 
+  it("waits in close() for another dialer's streams below TLS", async () => {
+    const dialer = socketDialer({ ca: readPem("ca") });
+    const plain = await dialer.open({ host: "127.0.0.1", address: null, port: ports.tls }, signal);
+    let isClosed = false;
+    const close = async () => {
+      plain.close!();
+      await new Promise((resolve) => setTimeout(resolve, 20));
+      isClosed = true;
+    };
+    const readable = plain.readable.pipeThrough(new TransformStream());
+    const secured = await dialer.secure!({ ...plain, readable, close }, LOCALHOST, signal);
+    await secured.close!();
+    expect(isClosed).toBe(true);
+  });
+
   it("closes the socket if the signal aborts before it is open, but not afterwards", async () => {
     expect(await probe.abortOpen()).toEqual(["before", "while opening", "still open"]);
     expect(await probe.abortHandshake()).toBe("during the handshake");

@@ -221,8 +221,22 @@ describe("webSocketDialer shutdown", () => {
 
   it("closes the socket immediately on close()", async () => {
     const { socket, duplex } = await opened();
-    duplex.close?.();
+    await duplex.close?.();
     expect(socket.closes).toBe(1);
+  });
+
+  it("waits in close() for the bytes that were unsent when the socket began to close", async () => {
+    const { socket, duplex } = await opened();
+    const writer = duplex.writable.getWriter();
+    await writer.write(new Uint8Array(1));
+    await writer.abort();
+    socket.bufferedAmount = 0; // As on Deno.
+    let isClosed = false;
+    const closing = Promise.resolve(duplex.close?.()).then(() => isClosed = true);
+    await nextTurn();
+    expect(isClosed).toBe(false);
+    socket.end(1005);
+    await closing;
   });
 });
 
