@@ -27,7 +27,7 @@ import type { Endpoint } from "../redirect/decision.ts";
  * | `FRAME_TOO_LARGE` | The request, or a consumer's response, is larger than `receiveMaxFrameBytes`. |
  * | `ERROR_RESPONSE` | The lookup of a topic or coordinator was rejected, or `throwOnError` found an error code. |
  * | `OTHER_REQUEST` | In a Cloudflare Worker, the client belongs to another request. |
- * | `ABORTED` | The signal was aborted. The error's `cause` is the signal's reason. A record of `sendAll` also gets this reason if it was not sent because an earlier record has failed. |
+ * | `ABORTED` | The signal was aborted. The error's `cause` is the signal's reason, and `lastFailure` or `errorCode` says what had held up a call. A record of `sendAll` also gets this reason if it was not sent because an earlier record has failed. |
  * | `CLOSED` | The client is closed. |
  * | `STALLED` | Work has made no progress for ten seconds. It is reported by `status()` and `onEvent`, and never thrown. |
  * | `THROTTLED` | A quota has made a broker empty its response to a consumer. It is the `cause` of a stall, and never thrown. |
