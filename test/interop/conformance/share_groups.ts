@@ -292,6 +292,24 @@ export const shareGroupScenarios: Scenarios = {
     await side.fails("UNKNOWN_SERVER_ERROR", b.fetch({ shareSessionEpoch: b.epoch + 1 }));
   },
 
+  async "rotates the partitions of a share session by its epoch"(side) {
+    const topic = await Topic.create(side, 3);
+    const group = await ShareGroup.create(side, topic);
+    const member = await group.connect(side, "a");
+    // Kafka loads a partition in the background, and skips it until then.
+    for (const index of [0, 1, 2]) {
+      await topic.produce(createBatch(), { index });
+      await member.fetch({ topics: listPartitions(topic, index) });
+    }
+    for (const index of [0, 1, 2]) await topic.produce(createBatch(20), { index });
+    // From epoch 13 on, two partitions alternate and the third starves. No fetch starts at the last
+    // index, because Kafka then passes over the partition that it has just served.
+    for (const epoch of [3, 4, 6, 9, 12, 13, 16, 19, 22, 24]) {
+      while (member.epoch < epoch) await member.send({ topics: [] });
+      await member.fetch({ topics: [], maxRecords: 1, shareAcquireMode: 1 });
+    }
+  },
+
   async "releases records when a share session or its connection closes"(side) {
     const { group, a, b } = await setUp(side, [4], { "share.delivery.count.limit": "10" });
     // Kafka releases in the background, and a waiting fetch may notice only at its deadline.
