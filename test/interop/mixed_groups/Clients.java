@@ -14,10 +14,12 @@ import org.apache.kafka.common.serialization.*;
  * a command that runs in its own thread:
  *
  * <pre>
- * ID join TOPIC NAME=VALUE...  consumes in the group named TOPIC
- * ID leave TOPIC               closes that consumer
- * ID read TOPIC NAME=VALUE...  prints the records of partition 0
- * ID send TOPIC KEY...         prints the partition of each key
+ * ID join TOPIC NAME=VALUE...    consumes in the group named TOPIC
+ * ID leave TOPIC                 closes that consumer
+ * ID work TOPIC GROUP NAME MS N  consumes in GROUP, and sleeps MS after every Nth offset
+ * ID leave NAME                  closes that consumer, which prints how many bytes it has received
+ * ID read TOPIC NAME=VALUE...    prints the records of partition 0
+ * ID send TOPIC KEY...           prints the partition of each key
  * </pre>
  *
  * A line of output starts with its command's ID. The last is "ID done" or "ID failed EXCEPTION".
@@ -40,6 +42,7 @@ public class Clients {
     try {
       switch (words.get(1)) {
         case "join" -> join(id, topic, args);
+        case "work" -> work(id, topic, args);
         case "leave" -> leaving.add(topic);
         case "read" -> read(id, topic, args);
         case "send" -> send(id, topic, args);
@@ -69,6 +72,25 @@ public class Clients {
       while (!leaving.remove(topic)) {
         for (var it : consumer.poll(POLL_TIMEOUT)) print(id, "record " + it.partition() + " " + it.offset());
       }
+    }
+  }
+
+  static void work(String id, String topic, List<String> args) throws InterruptedException {
+    int sleepMs = Integer.parseInt(args.get(2)), interval = Integer.parseInt(args.get(3));
+    try (var consumer = createConsumer(List.of("group.id=" + args.get(0)))) {
+      consumer.subscribe(List.of(topic));
+      while (!leaving.remove(args.get(1))) {
+        for (var it : consumer.poll(POLL_TIMEOUT)) {
+          print(id, "record " + it.partition() + " " + it.offset());
+          if (it.offset() % interval == 0) Thread.sleep(sleepMs);
+        }
+      }
+      // bytes-consumed-total would leave out the records that were fetched and then discarded.
+      consumer.metrics().forEach((name, metric) -> {
+        if (name.group().equals("consumer-metrics") && name.name().equals("incoming-byte-total")) {
+          print(id, "received " + metric.metricValue());
+        }
+      });
     }
   }
 
