@@ -522,6 +522,13 @@ describe("records without a key", () => {
       expect(new Set(await findPartitions(t, range(200).map(() => ({})))).size).toBe(20);
     }));
 
+  it("count their headers towards the bytes after which they move on", () =>
+    withProducer({ cluster: placeOn(...range(12).map(() => 1)) }, async (t) => {
+      const record = { topic: "orders", value: "v", headers: { trace: "x".repeat(4_000) } };
+      const sent = await Promise.all(range(100).map(() => t.producer.send(record)));
+      expect(new Set(sent.map(({ partition }) => partition)).size).toBeGreaterThanOrEqual(8);
+    }));
+
   it("move on from a partition even if they have no value", () =>
     withProducer({ cluster, batchSize: 20 }, async (t) => {
       const sends = range(60).map(() => t.producer.send({ topic: "orders", value: null }));
