@@ -15,10 +15,11 @@ import { findUnsupportedValue, suggestAlternative } from "./old_brokers.ts";
 import { moveTopicNames, selectVersion } from "./topic_ids.ts";
 
 type Range = VersionTable[number];
+type VersionedApi = Omit<Api<never, unknown>, "encodeRequest" | "decodeResponse">;
 
 /**
- * Encodes a request as a `send` command, at the highest version that both the client and the broker
- * support. It chooses a lower version in two cases:
+ * Encodes a request as a `send` command, at the highest stable version that both the client and the
+ * broker support. It chooses a lower version in two cases:
  *
  * - The request sets a field that later versions have replaced, such as the `groupId` of
  *   OffsetFetch.
@@ -102,6 +103,9 @@ function encodeRequest<Req>(
   const apiVersion = selectVersion(api, message, lowest, highest);
   const explainVersion = (path: Path, minVersion: number) => {
     const { min, max, uncappedMax = max } = range;
+    if (max >= minVersion && minVersion >= (api.unstableFrom ?? Infinity)) {
+      return "Kafka marks that version as unstable, so the call has to ask for it";
+    }
     if (max >= minVersion) return `the request uses version ${apiVersion}`;
     if (uncappedMax >= minVersion) return `the client caps ${api.name} at ${max}`;
     return `the broker is too old and supports only versions ${min} to ${uncappedMax}.` +
@@ -122,7 +126,9 @@ function encodeRequest<Req>(
   } catch (error) {
     if (!(error instanceof EncodeError) || error.fieldVersions === undefined) throw error;
     const field = parseVersions(error.fieldVersions);
-    if (field.min > range.max) throw needsVersion(error.path, field.min);
+    if (field.min > Math.min(range.max, getMaxVersion(api))) {
+      throw needsVersion(error.path, field.min);
+    }
     if (field.max >= apiVersion || field.max < lowest) throw error;
     // The message sets a field that only earlier versions have, so use the last of those versions.
     return encodeRequest(api, message, range, field.max);
@@ -139,10 +145,9 @@ function parseVersions(versions: string): { min: number; max: number } {
  * Explains why the client and the broker have no version of an API in common. The text continues a
  * sentence that starts with the broker's name, as in "does not support Fetch".
  */
-export function describeUnsupportedApi(
-  { name, minVersion, maxVersion }: Pick<Api<never, unknown>, "name" | "minVersion" | "maxVersion">,
-  range: Range | undefined,
-): string {
+export function describeUnsupportedApi(api: VersionedApi, range: Range | undefined): string {
+  const { name, minVersion } = api;
+  const maxVersion = getMaxVersion(api);
   if (!range) {
     return `does not support ${name}. It is too old, or does not offer this API on this listener.` +
       suggestAlternative(name);
@@ -174,14 +179,16 @@ export function hasResponse(api: { readonly key: number }, message: unknown): bo
   return api.key !== ApiKey.Produce || Object(message).acks !== 0;
 }
 
+/** Returns the highest version that the client chooses by itself, which is stable if possible. */
+function getMaxVersion({ minVersion, maxVersion, unstableFrom = Infinity }: VersionedApi): number {
+  return Math.min(maxVersion, Math.max(unstableFrom - 1, minVersion));
+}
+
 /** Returns the highest version of `api` that the broker also supports, if there is one. */
-export function findCommonVersion(
-  api: Pick<Api<never, unknown>, "key" | "minVersion" | "maxVersion">,
-  versions: VersionTable,
-): number | undefined {
+export function findCommonVersion(api: VersionedApi, versions: VersionTable): number | undefined {
   const range = versions[api.key];
   if (!range) return undefined;
-  const version = Math.min(api.maxVersion, range.max);
+  const version = Math.min(getMaxVersion(api), range.max);
   return version >= Math.max(api.minVersion, range.min) ? version : undefined;
 }
 

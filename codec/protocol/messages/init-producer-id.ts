@@ -520,6 +520,7 @@ export const InitProducerId: Api<InitProducerIdRequestInit, InitProducerIdRespon
   minVersion: 0,
   maxVersion: 6,
   flexibleFrom: 2,
+  unstableFrom: 6,
   throttlesFrom: 1,
   requestFields: {
     transactionalId: true,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { type ConsumerOptions, EncodeError, OptionsError } from "kafka-wire";
-import { ApiKey, ListOffsets, Metadata, OffsetSpec } from "kafka-wire/messages";
+import { ApiKey, InitProducerId, ListOffsets, Metadata, OffsetSpec } from "kafka-wire/messages";
 import type { Deployment } from "../../support/kit.ts";
 import { catchClientError } from "../../support/promises.ts";
 import { BOTH_CLIENTS, createSite } from "./fixtures.ts";
@@ -152,4 +152,38 @@ describe("a cap that would remove a guarantee", () => {
         .toEqual([[11], [4], [4]]);
     });
   }
+});
+
+describe("a version that Kafka marks as unstable", () => {
+  const OFFERED = { versions: { InitProducerId: { min: 0, max: 6 } } };
+  const REQUEST = { transactionalId: null, transactionTimeoutMs: 1_000 };
+
+  it("is not used by a producer, although the broker offers it", async () => {
+    const site = createSite(OFFERED);
+    const producer = await site.connectProducer();
+    await site.clock.run(producer.send({ topic: "orders", value: "v" }));
+    await site.clock.run(producer.close());
+    expect(listVersions(site, "InitProducerId")).toEqual([5]);
+  });
+
+  for (const connect of BOTH_CLIENTS) {
+    it(`is used by ${connect} only for a call that asks for it`, async () => {
+      const site = createSite(OFFERED);
+      const client = await site[connect]();
+      await site.clock.run(client.call(InitProducerId, REQUEST));
+      await expect(site.clock.run(client.call(InitProducerId, { ...REQUEST, enable2Pc: true })))
+        .rejects.toThrow(/needs version 6 or later, but Kafka marks that version as unstable/);
+      await site.clock.run(client.call(InitProducerId, REQUEST, { version: 6 }));
+      await site.clock.run(client.close());
+      expect(listVersions(site, "InitProducerId")).toEqual([5, 6]);
+    });
+  }
+
+  it("is used if the API has no other", async () => {
+    const site = createSite(OFFERED);
+    const client = await site.connectBroker();
+    await site.clock.run(client.call({ ...InitProducerId, minVersion: 6 }, REQUEST));
+    await site.clock.run(client.close());
+    expect(listVersions(site, "InitProducerId")).toEqual([6]);
+  });
 });

@@ -28,7 +28,8 @@ Examples:
     {
       name: "api-version",
       value: "N",
-      description: "Use this version. Default: the highest that suits the broker and the request.",
+      description:
+        "Use this version. Default: the highest stable one that suits the broker and request.",
     },
     {
       name: "timeout",
