@@ -12,9 +12,13 @@
 // - Every attempt to connect to the broker has succeeded meanwhile, so it is not just restarting.
 // - Another API works between the drops. This rules out a gateway without brokers, and a listener
 //   that requires SASL, both of which respond to ApiVersions and drop everything else.
+//
+// A broker or a proxy also closes the connection at a request that exceeds its size limit, without
+// an error code. So if a node keeps doing that only at large requests, their errors name the size.
 
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import type { RequestFailureReason } from "../connection/effects.ts";
+import type { Cause } from "./effects.ts";
 import type { ClusterEngine } from "./engine.ts";
 import type { NodeConnection } from "./node_connection.ts";
 
@@ -26,9 +30,13 @@ import type { NodeConnection } from "./node_connection.ts";
  */
 const MAX_SILENCE_MS = 1_000;
 /**
- * A closed connection is not blamed on the API version of a request that is larger than this,
- * because a broker also closes the connection when a request exceeds its size limit. The value is
- * half of the limit that some hosted services have.
+ * A request up to this size is never suspected of exceeding a size limit. It has room for a batch
+ * of the usual 16 KiB, which any limit has to allow.
+ */
+const MAX_SMALL_REQUEST_BYTES = 32 << 10;
+/**
+ * A closed connection is not blamed on the API version of a request that is larger than this, even
+ * if that API has never worked. The value is half of the limit that some hosted services have.
  */
 const MAX_REQUEST_BYTES = 512 << 10;
 /**
@@ -42,6 +50,9 @@ const MIN_DROPS = 3;
  */
 const MIN_DURATION_MS = 10_000;
 const REMINDER_MS = 60_000;
+
+export const CHECK_REQUEST_SIZE =
+  "The broker (socket.request.max.bytes) or a proxy may limit the size of requests. Raise that limit, or send less at a time. For a producer, lower maxRequestSize.";
 
 /** A request that was written to a connection. */
 export interface SentRequest {
@@ -70,6 +81,10 @@ export class DropMonitor {
   readonly #series = new Map<number, Series>();
   /** When each connection became ready or last received a response. */
   readonly #workedMs = new WeakMap<NodeConnection, number>();
+  /** The keys of the APIs that have had a response, so that their version is not in doubt. */
+  readonly #workingApis = new Set<number>();
+  /** By node ID, how many large requests in a row it has dropped, and the smallest of them. */
+  readonly #largeDrops = new Map<number, { readonly count: number; readonly size: number }>();
 
   constructor(engine: ClusterEngine) {
     this.#engine = engine;
@@ -84,13 +99,19 @@ export class DropMonitor {
    * restarting, which also closes connections.
    */
   recordFailedAttempt({ nodeId }: NodeConnection): void {
+    this.#largeDrops.delete(nodeId);
     for (const [apiKey, series] of this.#series) {
       if (series.nodeId === nodeId) this.#series.delete(apiKey);
     }
   }
 
-  recordResponse(connection: NodeConnection, apiKey: number): void {
+  recordResponse(connection: NodeConnection, apiKey: number, requestSize: number = 0): void {
+    const { nodeId } = connection;
     this.#workedMs.set(connection, this.#engine.nowMs);
+    this.#workingApis.add(apiKey);
+    if (requestSize >= (this.#largeDrops.get(nodeId)?.size ?? Infinity)) {
+      this.#largeDrops.delete(nodeId);
+    }
     if (this.#series.size === 0) return;
     this.#series.delete(apiKey);
     if (apiKey === ApiKey.ApiVersions) return;
@@ -115,8 +136,9 @@ export class DropMonitor {
     // requests, and they are not counted.
     this.#workedMs.delete(connection);
     const isUndecodable = reason === "DECODE";
-    const isDropped = (reason === "PEER_CLOSED" || reason === "PEER_RESET") &&
-      silenceMs <= MAX_SILENCE_MS && size <= MAX_REQUEST_BYTES;
+    if (isClosedByPeer(reason) && silenceMs < Infinity) this.#recordDroppedSize(nodeId, size);
+    const maxSize = this.#workingApis.has(api.key) ? MAX_SMALL_REQUEST_BYTES : MAX_REQUEST_BYTES;
+    const isDropped = isClosedByPeer(reason) && silenceMs <= MAX_SILENCE_MS && size <= maxSize;
     if (!isUndecodable && !isDropped) return;
 
     const series = this.#series.get(api.key) ??
@@ -137,4 +159,22 @@ export class DropMonitor {
       isUndecodable,
     });
   }
+
+  #recordDroppedSize(nodeId: number, size: number): void {
+    const last = this.#largeDrops.get(nodeId) ?? { count: 0, size };
+    if (size <= MAX_SMALL_REQUEST_BYTES) this.#largeDrops.delete(nodeId);
+    else this.#largeDrops.set(nodeId, { count: last.count + 1, size: Math.min(last.size, size) });
+  }
+
+  /** Adds the size to the cause of a closed connection, if the node drops only large requests. */
+  explainSize({ nodeId }: NodeConnection, cause: Cause): Cause {
+    const { count = 0, size } = this.#largeDrops.get(nodeId) ?? {};
+    if (count < 2 || !isClosedByPeer(cause.lastFailure)) return cause;
+    const detail = `${cause.detail}, as it keeps doing at requests of ${size} bytes or more`;
+    return { ...cause, detail, advice: CHECK_REQUEST_SIZE };
+  }
+}
+
+function isClosedByPeer(reason: RequestFailureReason | undefined): boolean {
+  return reason === "PEER_CLOSED" || reason === "PEER_RESET";
 }

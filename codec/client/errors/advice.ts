@@ -6,6 +6,7 @@
 // own wording for each entry, in tools/cli/client/errors.ts.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { CHECK_REQUEST_SIZE } from "../cluster/drop_monitor.ts";
 import { CHECK_ADVERTISED } from "../cluster/wait_causes.ts";
 import type { ClientErrorReason, ErrorDetails } from "./client_error.ts";
 
@@ -15,6 +16,7 @@ export const ADVICE = {
   checkHost: "Check the host name, or add a redirect rule.",
   checkAddress: "Check the address and the network, or add a redirect rule.",
   checkAdvertised: CHECK_ADVERTISED as typeof CHECK_ADVERTISED,
+  checkRequestSize: CHECK_REQUEST_SIZE as typeof CHECK_REQUEST_SIZE,
   checkListener: "Check that the port is a Kafka listener that matches the tls and sasl options.",
   checkAuthorities:
     "The trust store (tls.ca) needs the root authority of the broker's certificate, and any intermediate authority that the broker does not send. Also check that no certificate has expired.",

@@ -1,12 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { type ClientEvent, type ConsumerOptions, ErrorCode } from "kafka-wire";
-import { ApiKey, ListGroups, Metadata, Produce } from "kafka-wire/messages";
+import { ApiKey, DescribeGroups, ListGroups, Metadata, Produce } from "kafka-wire/messages";
 import { FetchServer } from "kafka-wire/messages/fetch";
 import { FindCoordinatorServer } from "kafka-wire/messages/find-coordinator";
 import { JoinGroupServer } from "kafka-wire/messages/join-group";
 import { MetadataServer } from "kafka-wire/messages/metadata";
 import type { FakeClusterOptions } from "kafka-wire/testing";
 import { createSite } from "./fixtures.ts";
+import { range } from "../../support/lists.ts";
 import { slowUnless } from "../../support/slow.ts";
 
 const { NOT_COORDINATOR } = ErrorCode;
@@ -192,4 +193,76 @@ describe("no cap is advised", () => {
     expect(warnings).toEqual([]);
     await site.clock.run(client.close());
   });
+});
+
+describe("a broker that closes the connection at large requests", () => {
+  const LIMITED = { brokers: [{ socketRequestMaxBytes: 100_000 }], topics: [{ name: "orders" }] };
+  const SIZE = /requests of \d{6} bytes or more.*lower maxRequestSize/;
+  const RECORD = { topic: "orders", value: "x".repeat(10_000) };
+
+  /** Sends a backlog over a distant link, and returns the messages of its errors and warnings. */
+  async function sendBacklog(maxRequestSize?: number) {
+    const { site } = setUp(LIMITED);
+    site.link = { latencyMs: 50 };
+    const warnings: string[] = [];
+    const producer = await site.connectProducer({
+      deliveryTimeoutMs: 15_000,
+      requestTimeoutMs: 10_000,
+      maxRequestSize,
+      onEvent: ({ level, message }) => level === "warn" && warnings.push(message),
+    });
+    await site.clock.run(producer.send(RECORD));
+    const results = await site.clock.run(
+      Promise.allSettled(range(40).map(() => producer.send(RECORD))),
+    );
+    await site.clock.run(producer.close());
+    const errors = results.flatMap((it) => it.status === "rejected" ? it.reason.message : []);
+    return { errors, warnings };
+  }
+
+  it("makes a producer name the size and the option, and not the version", async () => {
+    const { errors, warnings } = await sendBacklog();
+    expect(warnings).toEqual([expect.stringMatching(SIZE)]);
+    expect(errors.length).toBeGreaterThan(0);
+    expect(errors.filter((message) => !SIZE.test(message))).toEqual([]);
+  });
+
+  it("accepts the records of a producer that follows that advice", async () => {
+    expect(await sendBacklog(90_000)).toEqual({ errors: [], warnings: [] });
+  });
+
+  /** Connects a client, and returns a function that sends about this many kB and gets an error. */
+  async function connectCaller(site: ReturnType<typeof createSite>) {
+    const client = await site.connectBroker();
+    return (kb: number) =>
+      site.clock.run(
+        client.call(DescribeGroups, { groups: range(kb).map(() => "g".repeat(1_000)) }),
+      )
+        .then(() => "", (error) => error.message);
+  }
+
+  it("is named by any call, once it has happened again", async () => {
+    const call = await connectCaller(setUp(LIMITED).site);
+    expect(await call(150)).toMatch(/closed the connection\./);
+    expect(await call(1)).toBe("");
+    expect(await call(120)).toMatch(/requests of 120\d{3} bytes or more/);
+  });
+
+  for (
+    const [between, kb, times] of [["a small one fails", 1, 3], [
+      "a large one works",
+      60,
+      1,
+    ]] as const
+  ) {
+    it(`is not suspected if ${between} in between`, async () => {
+      const { site } = setUp(LIMITED);
+      const call = await connectCaller(site);
+      site.cluster.injectFault({ kind: "close", api: "DescribeGroups", times });
+      await call(50);
+      await call(kb);
+      site.cluster.injectFault({ kind: "close", api: "DescribeGroups" });
+      expect(await call(50)).toMatch(/closed the connection\./);
+    });
+  }
 });

@@ -17,6 +17,8 @@ const SHELL_ADVICE: Record<typeof ADVICE[keyof typeof ADVICE], string> = {
   [ADVICE.checkAddress]: "Check the address and the network, or add a --redirect rule.",
   [ADVICE.checkAdvertised]:
     'If the address is wrong for this network, correct advertised.listeners on the broker, or add --redirect "ADVERTISED_HOST:PORT => REACHABLE_HOST:PORT". Otherwise check that broker and the network.',
+  [ADVICE.checkRequestSize]:
+    "The broker (socket.request.max.bytes) or a proxy may limit the size of requests. Raise that limit, or send less at a time. For a producer, lower max.request.size.",
   [ADVICE.checkListener]:
     "Check that the port is a Kafka listener that matches security.protocol in --command-config.",
   [ADVICE.checkAuthorities]:
