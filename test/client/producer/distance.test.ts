@@ -104,6 +104,29 @@ describe("a producer's burst", () => {
       expect(await measureLargestKb(t)).toBe(16);
     }));
 
+  it("stays in small batches for ten seconds after a throttle", () =>
+    withProducer({}, async (t) => {
+      t.network.setLink({ latencyMs: 22 });
+      t.cluster.injectFault({ kind: "throttle", api: "Produce", throttleTimeMs: 100 });
+      await t.send("a");
+      expect(await measureLargestKb(t)).toBe(16);
+      await t.sleep(10_000);
+      expect(await measureLargestKb(t)).toBeGreaterThan(50);
+    }));
+
+  it("grows despite throttles that limit the requests and not their bytes [slow]", () =>
+    withProducer({}, async (t) => {
+      t.network.setLink({ latencyMs: 2 });
+      t.cluster.injectFault({
+        kind: "throttle",
+        api: "Produce",
+        throttleTimeMs: 1,
+        times: Infinity,
+      });
+      await t.send(createValues(25));
+      expect(Math.max(...listSizesInKb(t).slice(100))).toBeGreaterThan(25);
+    }));
+
   it("is written in small batches after a long backlog has needed large ones", () =>
     withProducer({ acks: 1 }, async (t) => {
       await t.send("a");
@@ -572,5 +595,66 @@ describe("a caller that awaits ready", () => {
         await t.sleep(150);
       }
       expect(waitedMs).toBe(0);
+    }));
+});
+
+describe("a producer's bulk load under a quota", () => {
+  const KEPT = { "retention.bytes": "1000000" };
+  const cluster = { brokers: 1, topics: [{ name: "orders", configs: KEPT }, { name: "quiet" }] };
+
+  /** Returns the load's rate, and another topic's median latency in the second half of the run. */
+  async function measureLoad(t: ProducerDeployment, durationMs: number) {
+    const endMs = t.clock.nowMs() + durationMs;
+    const value = new Uint8Array(8_000);
+    const loading = t.producer.sendAll(function* () {
+      while (t.clock.nowMs() < endMs) yield { topic: "orders", value };
+    }());
+    await t.sleep(durationMs / 2);
+    const latencies = [];
+    while (t.clock.nowMs() < endMs) {
+      latencies.push(t.measure(t.send("a", { topic: "quiet" })));
+      await t.sleep(500);
+    }
+    const bytesPerMs = t.producer.metrics().bytesSent / durationMs;
+    await loading;
+    const sorted = (await Promise.all(latencies)).sort((a, b) => a - b);
+    return { bytesPerMs, latencyMs: sorted[sorted.length >> 1]! };
+  }
+
+  // Small batches could use less than half of this quota.
+  const cases: [name: string, latencyMs: number, delayMs: number, Options][] = [
+    ["distant", 400, 0, {}],
+    ["distant, with one batch in flight", 150, 0, { acks: 1 }],
+    ["slow to replicate", 2, 100, {}],
+  ];
+  for (const [name, latencyMs, delayMs, options] of cases) {
+    it(`uses it without holding up other topics if the broker is ${name} [slow]`, () =>
+      withProducer({ cluster, clientId: "shop", ...options }, async (t) => {
+        t.network.setLink({ latencyMs });
+        t.cluster.injectFault({ kind: "slow", api: "Produce", delayMs, times: Infinity });
+        t.cluster.setQuota("shop", { producerByteRate: 500_000 });
+        const result = await measureLoad(t, 44_000);
+        expect(result.bytesPerMs).toBeGreaterThan(475);
+        expect(result.latencyMs).toBeLessThan(1_500);
+      }));
+  }
+
+  it("returns to batches of 16 KiB if the broker is nearby [slow]", () =>
+    withProducer({ cluster, clientId: "shop" }, async (t) => {
+      t.network.setLink({ latencyMs: 10 });
+      t.cluster.setQuota("shop", { producerByteRate: 500_000 });
+      await measureLoad(t, 30_000);
+      expect(Math.max(...listSizesInKb(t).slice(-200))).toBe(16);
+    }));
+
+  it("gets large batches again after the quota has been removed [slow]", () =>
+    withProducer({ cluster, clientId: "shop" }, async (t) => {
+      t.network.setLink({ latencyMs: 400 });
+      t.cluster.setQuota("shop", { producerByteRate: 50_000 });
+      await measureLoad(t, 20_000);
+      t.cluster.setQuota("shop", {});
+      const count = t.listBatches().length;
+      await t.send(createValues(10));
+      expect(Math.max(...listSizesInKb(t).slice(count))).toBeGreaterThan(900);
     }));
 });
