@@ -16,8 +16,8 @@ pages cannot use it, but any program that can reach its port can forge an origin
       name: "allow-origin",
       value: "URL",
       isRepeatable: true,
-      description: 'Accept pages from this origin, such as "http://localhost:5173". The value ' +
-        '"none" accepts programs that send no Origin header.',
+      description: 'Accept pages from this origin, such as "http://localhost:5173" or ' +
+        '"tauri://localhost". The value "none" accepts programs that send no Origin header.',
     },
     {
       name: "allow-broker",

@@ -43,10 +43,14 @@ export async function runTunnel(args: Arguments, output: Output): Promise<number
 /** Returns an origin as browsers write it (RFC 6454), or `undefined` for "none". */
 function parseOrigin(args: Arguments, text: string): string | undefined {
   if (text === "none") return undefined;
-  // This also rejects "null" and file: URLs. Any site can produce that origin with a sandboxed frame.
-  const url = /^https?:\/\/[^*]+$/i.test(text) && URL.canParse(text) ? new URL(text) : undefined;
-  if (url && url.href === `${url.origin}/`) return url.origin;
-  const expected = 'an http or https origin without a path or wildcard, or "none"';
+  const url = /^[^:]+:\/\/[^*]+$/.test(text) && URL.canParse(text) ? new URL(text) : undefined;
+  // A file has the origin "null", which any site can produce with a sandboxed frame.
+  if (url?.host && url.protocol !== "file:") {
+    // `url.origin` is "null" too for the scheme of an extension or an app, such as tauri:.
+    const origin = `${url.protocol}//${url.host}`;
+    if (url.href === origin || url.href === `${origin}/`) return origin;
+  }
+  const expected = 'SCHEME://HOST[:PORT] with any scheme but file and no wildcard, or "none"';
   throw args.invalidValue("allow-origin", text, expected);
 }
 
