@@ -1,4 +1,5 @@
 import { describe, expect } from "vitest";
+import { DescribeGroupsServer } from "kafka-wire/messages/describe-groups";
 import { ShareGroupDescribeServer } from "kafka-wire/messages/share-group-describe";
 import { allowOnly, OPEN_BY_DEFAULT } from "../client/admin/grants.ts";
 import { describeGroups, EAGER } from "../client/consumer/fixtures.ts";
@@ -216,6 +217,17 @@ describe("checkCluster's group steps", () => {
       'warning Group "g" has no members, and a lag of 7',
     );
   }, TWO_TOPICS);
+
+  scenario("do not believe permissions that a broker has left at 0", async (site) => {
+    site.on(DescribeGroupsServer, (request, next) => {
+      const response = next(request)!;
+      const groups = response.groups.map((group) => ({ ...group, authorizedOperations: 0 }));
+      return { ...response, groups };
+    });
+    const { text } = await check(site, GROUP);
+    expect(text).toContain('not checked The permission to join group "g"');
+    expect(text).not.toContain("may not join");
+  });
 
   scenario("need no Read permission on a topic that the members only write", async (site) => {
     allowOnly(site.cluster, "TOPIC", "refunds", "WRITE");

@@ -1,5 +1,6 @@
 import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
+import { MetadataServer } from "kafka-wire/messages/metadata";
 import { allowOnly, OPEN_BY_DEFAULT } from "../client/admin/grants.ts";
 import { runRelease } from "../client/producer/fixtures.ts";
 import { scenario } from "../support/kit.ts";
@@ -111,6 +112,17 @@ describe("checkCluster's topic steps", () => {
     const { text, kinds } = await check(site, ORDERS);
     expect([kinds, /not checked The permissions on topic "orders"/.test(text)]).toEqual([[], true]);
   }, runRelease("2.1.1"));
+
+  scenario("do not believe permissions that a broker has left at 0", async (site) => {
+    site.on(MetadataServer, (request, next) => {
+      const response = next(request)!;
+      const topics = response.topics.map((topic) => ({ ...topic, topicAuthorizedOperations: 0 }));
+      return request.includeTopicAuthorizedOperations ? { ...response, topics } : response;
+    });
+    const { text, kinds } = await check(site, ORDERS);
+    expect(kinds).toEqual([]);
+    expect(text).toContain('not checked The permissions on topic "orders"');
+  });
 
   scenario("name the producer of a transaction that stays open", async (site) => {
     const producer = await site.connectProducer({ transactionalId: "payments-1" });
