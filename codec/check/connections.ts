@@ -229,7 +229,7 @@ async function findMismatch(
     state: "does not respond like a Kafka broker",
     advice: "The port may be that of ZooKeeper (2181) or of an HTTP service. A proxy or a " +
       "published port without a broker behind it also closes connections, and so does a broker " +
-      "that has reached max.connections or max.connections.per.ip.",
+      "that has reached max.connections or max.connections.per.ip, or is older than Kafka 0.10.",
   };
 }
 

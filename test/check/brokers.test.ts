@@ -37,7 +37,10 @@ describe("checkCluster's bootstrap steps", () => {
       ["down", /DNS entry\nerror broker-1:9092 refuses connections/],
       ["blackHole", /DNS entry\nerror broker-1:9092 cannot be reached/],
       ["silent", /accepts connections\nerror .* but does not respond/],
-      ["hangUp", /accepts connections\nerror .* does not respond like a Kafka broker/],
+      [
+        "hangUp",
+        /accepts connections\nerror .* does not respond like a Kafka broker.*older than Kafka 0.10/,
+      ],
     ] as const
   ) {
     scenario(`stop at a server that is ${mode}`, async (site) => {

@@ -193,7 +193,7 @@ describeCases("dropped-connections", {
     for (const time of [1, 2, 3]) {
       s.connect(time, BROKER, { handshake: false }).close(time, "server");
     }
-  }, `error ${DROPPED} are closed at once`],
+  }, `error ${DROPPED} are closed at once |…older than Kafka 0.10`],
   "reports closes after a login": [(s) => {
     for (const time of [1, 2, 3]) {
       lose("server", 0.5, 0.1)(
