@@ -1,6 +1,6 @@
 import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
-import { ONE_PARTITION, P0, type Reader, scenario } from "../../support/kit.ts";
+import { ONE_BROKER, ONE_PARTITION, P0, type Reader, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { EAGER, MANUAL, replaceTopic } from "./fixtures.ts";
 
@@ -101,6 +101,28 @@ describe("a topic that is deleted and created again", () => {
     await expect(reader.consumer.commit(reader.records[4]!)).rejects.toThrow(/no longer owns/);
     expect(t.committed()).toBeUndefined();
   }, { ...ONE_PARTITION, versions: { OffsetCommit: { min: 0, max: 9 } } });
+
+  const delays = {
+    "the brokers are distant": { latencyMs: 300, fetchMaxWaitMs: 500 },
+    "a refresh waits behind a long poll": { latencyMs: 1, fetchMaxWaitMs: 5_000 },
+  };
+  for (const [name, { latencyMs, fetchMaxWaitMs }] of Object.entries(delays)) {
+    scenario(`does not get the offset of a paused partition while ${name}`, async (t) => {
+      t.link = { latencyMs };
+      t.append(5);
+      const reader = await t.start({ ...MANUAL, topics: ["orders", "quiet"], fetchMaxWaitMs });
+      await t.untilEqual(() => reader.records.length, 5);
+      reader.consumer.pause([P0]);
+      await t.sleep(12_000);
+      replaceTopic(t, 8);
+      await expect(reader.consumer.commit(reader.records[4]!)).rejects.toThrow(/no longer owns/);
+      expect(t.committed()).toBeUndefined();
+    }, {
+      ...ONE_BROKER,
+      topics: [{ name: "orders" }, { name: "quiet" }],
+      versions: { OffsetCommit: { min: 0, max: 9 } },
+    });
+  }
 
   scenario("does not get the offset of a record in progress, without topic IDs", async (t) => {
     t.append(5);
