@@ -603,9 +603,9 @@ describe("a producer's bulk load under a quota", () => {
   const cluster = { brokers: 1, topics: [{ name: "orders", configs: KEPT }, { name: "quiet" }] };
 
   /** Returns the load's rate, and another topic's median latency in the second half of the run. */
-  async function measureLoad(t: ProducerDeployment, durationMs: number) {
+  async function measureLoad(t: ProducerDeployment, durationMs: number, valueSize = 8_000) {
     const endMs = t.clock.nowMs() + durationMs;
-    const value = new Uint8Array(8_000);
+    const value = new Uint8Array(valueSize);
     const loading = t.producer.sendAll(function* () {
       while (t.clock.nowMs() < endMs) yield { topic: "orders", value };
     }());
@@ -645,6 +645,20 @@ describe("a producer's bulk load under a quota", () => {
       t.cluster.setQuota("shop", { producerByteRate: 500_000 });
       await measureLoad(t, 30_000);
       expect(Math.max(...listSizesInKb(t).slice(-200))).toBe(16);
+    }));
+
+  it("speeds up from small batches while others cause brief throttles [slow]", () =>
+    withProducer({ cluster }, async (t) => {
+      t.network.setLink({ latencyMs: 400 });
+      t.cluster.injectFault({
+        kind: "throttle",
+        api: "Produce",
+        throttleTimeMs: 1,
+        times: Infinity,
+      });
+      await t.send("a");
+      await measureLoad(t, 30_000, 1_000);
+      expect(Math.max(...listSizesInKb(t))).toBeGreaterThan(40);
     }));
 
   it("gets large batches again after the quota has been removed [slow]", () =>
