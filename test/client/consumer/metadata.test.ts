@@ -57,6 +57,16 @@ describe("a consumer with a pattern", () => {
     await t.untilEqual(() => reader.records.length, 1, 1_500);
   }, TOPIC_PER_BROKER);
 
+  scenario("does so too if the topic already had its error at subscribe()", async (t) => {
+    t.append(1);
+    const repair = failTopic(t, "orders");
+    const reader = await t.start({ topics: [/^theirs$/] });
+    await reader.consumer.subscribe(PATTERN.topics);
+    await t.sleep(5_000);
+    repair();
+    await t.untilEqual(() => reader.records.length, 1, 1_500);
+  }, TOPIC_PER_BROKER);
+
   scenario("reads its own offline partition soon after it is back", async (t) => {
     t.append(1);
     t.cluster.stop(1);

@@ -1,5 +1,6 @@
 import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
+import { MetadataServer } from "kafka-wire/messages/metadata";
 import { ONE_BROKER, ONE_PARTITION, P0, type Reader, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { EAGER, MANUAL, replaceTopic } from "./fixtures.ts";
@@ -98,6 +99,23 @@ describe("a topic that is deleted and created again", () => {
     await t.sleep(5_000);
     replaceTopic(t, 8);
     t.sleep(2_000).then(repair);
+    await expect(reader.consumer.commit(reader.records[4]!)).rejects.toThrow(/no longer owns/);
+    expect(t.committed()).toBeUndefined();
+  }, { ...ONE_PARTITION, versions: { OffsetCommit: { min: 0, max: 9 } } });
+
+  scenario("does not get an offset if the coordinator reports no topic ID", async (t) => {
+    t.append(5);
+    const reader = await t.start(MANUAL);
+    await t.untilEqual(() => reader.records.length, 5);
+    reader.consumer.pause();
+    await t.sleep(2_000);
+    replaceTopic(t, 8);
+    let count = 0;
+    t.on(MetadataServer, (request, next) => {
+      const response = next(request)!;
+      const topics = response.topics!.map(({ topicId: _, ...topic }) => topic);
+      return count++ === 0 ? { ...response, topics } : response;
+    });
     await expect(reader.consumer.commit(reader.records[4]!)).rejects.toThrow(/no longer owns/);
     expect(t.committed()).toBeUndefined();
   }, { ...ONE_PARTITION, versions: { OffsetCommit: { min: 0, max: 9 } } });
