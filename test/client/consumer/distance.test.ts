@@ -2,6 +2,7 @@ import { describe, expect } from "vitest";
 import type { ConsumerOptions } from "kafka-wire";
 import { type Deployment, ONE_BROKER, P0, P1, type Reader, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
+import { hang } from "../../support/promises.ts";
 import { slowUnless } from "../../support/slow.ts";
 
 const FAR = { latencyMs: 400, kbps: 50_000 };
@@ -52,8 +53,9 @@ describe("a consumer that is far from its broker", () => {
       async (t) => {
         t.link = FAR;
         const reader = await readBacklog(t, appendBacklog(t, counts));
-        // The last Fetch was sent after the last response.
-        expect(reader.requests("Fetch").length).toBeLessThanOrEqual(4);
+        // The last Fetch was sent after the last response. Six partitions need one more, because
+        // the first response of each has only 1 MiB.
+        expect(reader.requests("Fetch").length).toBeLessThanOrEqual(counts.length === 6 ? 5 : 4);
       },
       { ...ONE_BROKER, ...withPartitions(counts.length) },
     );
@@ -68,14 +70,13 @@ describe("a consumer that is far from its broker", () => {
     expect(reader.requests("Fetch").length).toBeLessThanOrEqual(60 / 5 + 2);
   }, { ...ONE_BROKER, ...withPartitions(6) });
 
-  scenario("buffers no more than fetchMaxBytes for a handler that is slow", async (t) => {
+  scenario("buffers no more than fetchMaxBytes for a handler that stops", async (t) => {
+    t.link = FAR;
     appendBacklog(t, [400]);
-    const reader = await t.start({ fetchMaxBytes: 8 * MIB }, () => t.sleep(1_000));
+    const reader = await t.start({ fetchMaxBytes: 8 * MIB }, (it) => it.offset === 100n && hang());
     await t.sleep(20_000);
-    const bufferedBytes = reader.consumer.metrics().bytesReceived -
-      reader.records.length * RECORD_BYTES;
-    expect(bufferedBytes).toBeGreaterThan(3 * MIB);
-    expect(bufferedBytes).toBeLessThan(8 * MIB);
+    expect(reader.consumer.metrics().bufferedBytes).toBeGreaterThan(3 * MIB);
+    expect(reader.consumer.metrics().bufferedBytes).toBeLessThan(8 * MIB);
   }, ONE_BROKER);
 
   scenario("keeps a Fetch short if the broker is near, so that a seek is quick", async (t) => {
@@ -129,9 +130,10 @@ describe("a consumer that is far from its broker", () => {
       await cause(t, reader);
       await t.sleep(20_000);
       const count = reader.requests("Fetch").length;
-      appendBacklog(t, [40]);
-      await t.untilEqual(() => reader.records.length, 80, 5_000);
-      expect(reader.requests("Fetch").length - count).toBeLessThanOrEqual(1);
+      appendBacklog(t, [100]);
+      await t.untilEqual(() => reader.records.length, 140, 5_000);
+      // The long poll returns the first MiB, and the next Fetch all the rest.
+      expect(reader.requests("Fetch").length - count).toBeLessThanOrEqual(2);
     }, { topics: [{ name: "orders", assignments: [[1, 2]] }] });
   }
 
@@ -139,8 +141,8 @@ describe("a consumer that is far from its broker", () => {
     t.link = FAR;
     appendBacklog(t, [300, 300, 300, 300]);
     const reader = await t.start({ fetchMaxBytes: 16 * MIB });
-    await t.until(() => reader.records.length > 0);
-    expect(new Set(listPartitionBytes(reader))).toEqual(new Set([2 * MIB]));
+    await t.until(() => reader.records.length > 200);
+    expect(Math.max(...listPartitionBytes(reader))).toBe(2 * MIB);
     reader.consumer.pause([P0, P1]);
     await t.until(() => listPartitionBytes(reader).includes(4 * MIB));
   }, { ...ONE_BROKER, ...withPartitions(4) });
@@ -195,12 +197,13 @@ describe("a consumer with a backlog in six partitions", () => {
       async (t) => {
         t.link = { latencyMs };
         appendBacklog(t, range(0, 6).map(() => 40));
-        const reader = await t.connect({ groupId: "g" });
-        for await (const _ of reader.consumer) {
-          if (reader.requests("Fetch").length >= 3) break;
-          await t.sleep(10);
-        }
-        expect(reader.requests("Fetch")[2].maxBytes / MIB).toBeCloseTo(mebibytes, 1);
+        const reader = await t.start({ groupId: "g" }, () => t.sleep(1_000));
+        await t.sleep(500);
+        // This makes all six partitions need records at once.
+        for (const it of reader.consumer.assignment()) reader.consumer.seek(it, 1n);
+        const count = reader.requests("Fetch").length;
+        await t.until(() => reader.requests("Fetch").length > count);
+        expect(reader.requests("Fetch")[count].maxBytes / MIB).toBeCloseTo(mebibytes, 1);
       },
       cluster,
     );

@@ -190,8 +190,8 @@ describe("the buffer of a partition", () => {
   scenario("that is full is refilled without waiting for the poll of an idle one", async (t) => {
     t.append(10, 0, { bytes: 1_000 });
     const options = { maxPartitionFetchBytes: 2_000, fetchMaxWaitMs: 1_000 };
-    const reader = await t.start(options, ({ offset }) => offset === 0n && t.sleep(1_200));
-    await t.untilEqual(() => reader.records.length, 10, 1_500);
+    const reader = await t.start(options, ({ offset }) => offset === 0n && t.sleep(700));
+    await t.untilEqual(() => reader.records.length, 10, 900);
   }, ONE_BROKER);
 
   scenario("that is paused is kept while there is room", async (t) => {

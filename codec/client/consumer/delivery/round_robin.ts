@@ -41,9 +41,10 @@ export class RoundRobin<Partition extends object> {
     }
   }
 
-  /** Returns a sequence number, which is lowest for the partition that was served longest ago. */
-  getLastServed(partition: Partition): number {
-    return this.#lastServed.get(partition) ?? 0;
+  /** Sorts partitions in place, so that the one that was served longest ago comes first. */
+  sortByWait<Item extends Partition>(partitions: Item[]): Item[] {
+    const getRank = (partition: Item) => this.#lastServed.get(partition) ?? 0;
+    return partitions.sort((a, b) => getRank(a) - getRank(b));
   }
 
   /** Moves the partitions that have just been served to the end. A batch can have several. */

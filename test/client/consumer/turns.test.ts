@@ -1,0 +1,150 @@
+// How backlogs take turns when `fetchMaxBytes` is too small for all of them.
+
+import { describe, expect, it } from "vitest";
+import type { ConsumerOptions } from "kafka-wire";
+import { Turns } from "../../../codec/client/consumer/fetching/turns.ts";
+import { type Deployment, type Reader, scenario } from "../../support/kit.ts";
+import { range } from "../../support/lists.ts";
+
+const RECORD_BYTES = 5_000;
+const TURN_BYTES = 50_000;
+/** Half of this is shared, which is enough for five turns. */
+const FETCH_MAX_BYTES = 500_000;
+const OPTIONS = { fetchMaxBytes: FETCH_MAX_BYTES, maxPartitionFetchBytes: TURN_BYTES };
+const PARTITIONS = 12;
+/** A partition's reserve holds a small batch. An oversized batch is larger than a turn. */
+const BATCH_SIZES = { small: 1, large: 9, oversized: 12 };
+
+const onBrokers = (getNodeId: (partition: number) => number) => ({
+  topics: [{ name: "orders", assignments: range(0, PARTITIONS).map((it) => [getNodeId(it)]) }],
+});
+
+function fill(t: Deployment, partition: number, batchSize: number, count = 108): void {
+  const records = Array(batchSize).fill({ partition, value: new Uint8Array(RECORD_BYTES) });
+  for (const _ of range(0, count / batchSize)) t.cluster.appendRecords("orders", records);
+}
+
+async function read(t: Deployment, count: number, options: Partial<ConsumerOptions> = {}) {
+  const reader = await t.start({ ...OPTIONS, ...options }, () => t.sleep(10));
+  await t.until(() => reader.records.length >= count, count * 11 + 500);
+  return reader;
+}
+
+/** Checks that no partition has waited for more than `fetchMaxBytes` and two turns of each. */
+function expectTurns({ records, consumer }: Reader): void {
+  for (const partition of range(0, PARTITIONS)) {
+    const indexes = records.flatMap((it, i) => it.partition === partition ? [i] : []);
+    const gaps = [...indexes, records.length].map((it, i) => it - (indexes[i - 1] ?? 0));
+    expect(Math.max(...gaps) * RECORD_BYTES, `the wait of partition ${partition}`)
+      .toBeLessThan(FETCH_MAX_BYTES + 2 * PARTITIONS * TURN_BYTES);
+  }
+  const { bytesReceived } = consumer.metrics();
+  expect(bytesReceived - records.length * RECORD_BYTES).toBeLessThan(FETCH_MAX_BYTES);
+}
+
+describe("Partitions with a backlog", () => {
+  for (const [size, batchSize] of Object.entries(BATCH_SIZES)) {
+    for (const until of [undefined, "end"] as const) {
+      const name = `take turns if every third has ${size} batches (until: ${until})`;
+      scenario(name, async (t) => {
+        for (const it of range(0, PARTITIONS)) fill(t, it, it % 3 === 2 ? batchSize : 1);
+        expectTurns(await read(t, 600, { until }));
+      }, onBrokers(() => 1));
+    }
+  }
+
+  scenario(
+    "take turns although their broker is slower than the others, and always busy",
+    async (t) => {
+      for (const it of range(0, 10)) fill(t, it, BATCH_SIZES.large);
+      fill(t, 10, BATCH_SIZES.large, 45);
+      t.cluster.broker(2).injectFault({
+        kind: "slow",
+        api: "Fetch",
+        delayMs: 300,
+        times: Infinity,
+      });
+      // The idle partition 11 then always has a poll in flight.
+      const reader = await t.start({ ...OPTIONS, fetchMaxWaitMs: 1 }, () => t.sleep(10));
+      await t.until(() => reader.records.length >= 900, 11_000);
+      expect(reader.offsets(10)).toHaveLength(45);
+    },
+    onBrokers((it) => it < 10 ? 1 : 2),
+  );
+
+  scenario("have one turn from their reserves while others wait for memory", async (t) => {
+    for (const it of range(0, 4)) fill(t, it, BATCH_SIZES.small);
+    for (const it of range(4, PARTITIONS)) fill(t, it, BATCH_SIZES.large, 36);
+    const reader = await t.start(OPTIONS, (it) => t.sleep(it.partition < 4 ? 1 : 50), 5);
+    await t.until(() => range(4, PARTITIONS).every((it) => reader.offsets(it).length > 9), 5_000);
+    for (const it of range(0, 4)) expect(reader.offsets(it).length).toBeLessThan(4 * 10);
+  }, onBrokers(() => 1));
+
+  scenario("return to the fetch session in the order of their last delivery", async (t) => {
+    // The memory holds one batch, and the partition that comes first gets it.
+    for (const it of range(0, PARTITIONS)) fill(t, it, BATCH_SIZES.large, 45);
+    const reader = await t.start({ ...OPTIONS, fetchMaxBytes: 60_000 }, () => t.sleep(10));
+    const count = 3 * PARTITIONS * BATCH_SIZES.large;
+    await t.until(() => reader.records.length >= count, count * 10 + 500);
+    const order = reader.records.slice(0, count).filter(({ offset }) => offset % 9n === 0n)
+      .map(({ partition }) => partition);
+    expect(order.slice(2 * PARTITIONS)).toEqual(order.slice(PARTITIONS, 2 * PARTITIONS));
+  }, onBrokers(() => 1));
+
+  for (const isStuck of [false, true]) {
+    const name = `are not held back by a broker that stops responding (with retries: ${isStuck})`;
+    scenario(name, async (t) => {
+      for (const it of range(0, PARTITIONS)) fill(t, it, BATCH_SIZES.large);
+      const reader: Reader = await t.start(OPTIONS, (record) => {
+        if (isStuck && record.partition < 4) reader.consumer.retry(record, { delayMs: 60_000 });
+        return t.sleep(10);
+      });
+      await t.sleep(500);
+      t.cluster.broker(2).injectFault({ kind: "silence", api: "Fetch", times: Infinity });
+      const count = isStuck ? 2 * 108 : 6 * 108;
+      const isHealthy = ({ partition }: { partition: number }) =>
+        partition < 6 && (!isStuck || partition >= 4);
+      await t.untilEqual(() => reader.records.filter(isHealthy).length, count, count * 11 + 1_500);
+    }, onBrokers((it) => it < 6 ? 1 : 2));
+  }
+
+  scenario("share a response although their batches exceed maxPartitionFetchBytes", async (t) => {
+    for (const it of range(0, PARTITIONS)) fill(t, it, BATCH_SIZES.oversized, 24);
+    const reader = await t.start({ maxPartitionFetchBytes: TURN_BYTES });
+    await t.untilEqual(() => reader.records.length, 24 * PARTITIONS);
+    expect(reader.requests("Fetch").length).toBeLessThan(PARTITIONS);
+  }, onBrokers(() => 1));
+
+  scenario("refill their reserves together while the handler is busy", async (t) => {
+    for (const it of range(0, PARTITIONS)) fill(t, it, BATCH_SIZES.small, 60);
+    const reader = await t.connect(OPTIONS);
+    await t.sleep(1_000);
+    // These keep most of the shared memory, because the others do not need it.
+    reader.consumer.pause(range(0, 6).map((partition) => ({ topic: "orders", partition })));
+    reader.read(() => t.sleep(10));
+    await t.until(() => reader.records.length >= 300, 5_000);
+    expect(reader.requests("Fetch").length).toBeLessThan(300 / 4);
+  }, onBrokers(() => 1));
+
+  scenario("need no free memory for their first small batches", async (t) => {
+    for (const it of range(0, PARTITIONS)) fill(t, it, BATCH_SIZES.small, 20);
+    const reader = await t.start(OPTIONS, () => t.sleep(1_000));
+    await t.until(() => reader.records.length >= 2 * PARTITIONS, 30_000);
+    expect(new Set(reader.records.map((it) => it.partition)).size).toBe(PARTITIONS);
+  }, onBrokers(() => 1));
+});
+
+describe("Turns", () => {
+  it("keeps a call until the partition has been requested, even if the room is gone", () => {
+    const turns = new Turns<string>(100);
+    turns.handleRefusal("a");
+    turns.advance(false, false);
+    expect(turns.isCalled("a")).toBe(false);
+    turns.advance(true, false);
+    turns.advance(false, false);
+    expect(turns.isCalled("a")).toBe(true);
+    turns.handleRequest("a");
+    turns.advance(true, false);
+    expect(turns.isCalled("a")).toBe(false);
+  });
+});
