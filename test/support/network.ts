@@ -298,6 +298,10 @@ export class Socket {
   isActive = true;
   /** How often the client has called `end`. */
   ends = 0;
+  /** How many bytes have reached the client. */
+  receivedBytes = 0;
+  /** Whether the client has written anything since it last received something. */
+  isAwaitingResponse = false;
   readonly #network: Network;
   readonly #events: SocketEvents;
   readonly #toBroker: DeliveryQueue;
@@ -343,6 +347,7 @@ export class Socket {
   write(bytes: Uint8Array, flushed: () => void): void {
     const network = this.#network;
     this.#recordTraffic();
+    this.isAwaitingResponse = true;
     if (network.occurs("drop")) this.drop();
     if (network.occurs("delay")) this.delay(network.random.one([50, 500, 5_000, 120_000]));
     if (this.#blockedWrites) this.#blockedWrites.push(flushed);
@@ -428,7 +433,9 @@ export class Socket {
           0,
           network.occurs("joinChunks") ? Infinity : 1,
         );
+        this.receivedBytes += chunk.length;
         if (!first) return;
+        this.isAwaitingResponse = false;
         this.#events.received(
           others.reduce((all, next) => Uint8Array.from([...all, ...next]), first),
         );

@@ -6,7 +6,13 @@ import { SESSION_ERRORS } from "./fetch_incidents.ts";
 import { RETRIABLE_CODES } from "./incidents.ts";
 import { LARGE_WRITES } from "./large_writes.ts";
 import { plantBugs } from "./planted_bugs.ts";
-import { ALL_INCIDENTS, LAST_CI_SEED, simulate, simulateSeeds } from "./simulation.ts";
+import {
+  ALL_INCIDENTS,
+  LAST_CI_SEED,
+  LAST_SERVICE_SEEDS,
+  simulate,
+  simulateSeeds,
+} from "./simulation.ts";
 import { SUBSCRIPTION_NAMES } from "./subscriber.ts";
 import { MODES, PROTOCOLS } from "./workloads.ts";
 
@@ -104,6 +110,41 @@ describe(`A service in ${COMBINATIONS.length} simulated deployments`, () => {
     `.trim().split(/\s+/);
     expect(expected.filter((name) => !seen.has(name))).toEqual([]);
   });
+});
+
+const SERVICE_RULES = [
+  {
+    series: "turns",
+    name: "the partitions of a consumer take turns, and a slow broker holds back no other",
+    expected: `
+      batches:small batches:mixed codec:lz4 broker:slow group:none group:consumer
+      loop:records loop:forEach loop:forEachBatch ordering:unordered concurrency:100
+      action:pause action:seek action:rebalance
+    `,
+  },
+  {
+    series: "downloads",
+    name: "a slow consumer downloads little more than it handles",
+    expected: "codec:lz4 action:pause action:seek action:rebalance",
+  },
+  {
+    series: "idle",
+    name: "an idle client sends only its long polls, heartbeats, commits and periodic refreshes",
+    expected: `
+      idleClient:producer idleClient:admin idleClient:consumer idleClient:shareConsumer
+      topics:pattern theirBrokers:stopped theirBrokers:down theirBrokers:blackHole
+    `,
+  },
+] as const;
+
+describe("In simulated runs without faults", () => {
+  for (const { series, name, expected } of SERVICE_RULES) {
+    it(name, async () => {
+      const { failures, seen } = await simulateSeeds(1, LAST_SERVICE_SEEDS[series], series);
+      expect(failures).toEqual([]);
+      expect(expected.trim().split(/\s+/).filter((it) => !seen.has(it))).toEqual([]);
+    });
+  }
 });
 
 describe("The bugs that planted_bugs.deep.ts plants", () => {

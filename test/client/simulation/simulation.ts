@@ -12,8 +12,10 @@ import { CHANGES } from "./changes.ts";
 import { copy } from "./copier.ts";
 import { Deployment, type Service, SERVICES } from "./deployments.ts";
 import { LINK_INCIDENTS, NARROW_KBPS, sendBacklog } from "./distance.ts";
+import { runDownloads } from "./downloads.ts";
 import { FETCH_INCIDENTS } from "./fetch_incidents.ts";
 import { consume } from "./group_member.ts";
+import { runIdleClient } from "./idle_clients.ts";
 import { INCIDENTS, SHARE_INCIDENTS } from "./incidents.ts";
 import { readLargeBatches } from "./large_reads.ts";
 import { DEFAULT_MAX_MESSAGE_BYTES, LARGE_WRITES } from "./large_writes.ts";
@@ -22,6 +24,7 @@ import { QUOTA_INCIDENTS } from "./quotas.ts";
 import { WorkQueue } from "./share_worker.ts";
 import { appendToInputs, chooseOwnTopics } from "./subscriber.ts";
 import { Tail } from "./tail.ts";
+import { runTurns } from "./turns.ts";
 import { UNEVEN_INCIDENTS } from "./uneven_work.ts";
 import { chooseMember, MODES, produce, PROTOCOLS } from "./workloads.ts";
 import { GROUP, OUTPUT, World } from "./world.ts";
@@ -36,6 +39,8 @@ export interface Run {
 
 /** The slow suite runs the seeds up to this one, and the deep suite those after it. */
 export const LAST_CI_SEED = 360;
+/** The same for the series that judge service. */
+export const LAST_SERVICE_SEEDS = { turns: 15, downloads: 5, idle: 30 };
 
 /** Every seed that is a multiple of this one has a group with uneven work. */
 const UNEVEN_PERIOD = 6;
@@ -89,7 +94,9 @@ export async function simulate(
   process.on("unhandledRejection", reportProblem);
   const groups: Group[] = [];
   const queue = plan.reader === "share" ? new WorkQueue(world, plan) : undefined;
-  const running = plan.service
+  const running = plan.run
+    ? plan.run(world)
+    : plan.service
     ? new Deployment(world, plan.service).run()
     : plan.hasLargeBatches
     ? runLargeBatches(world)
@@ -132,19 +139,26 @@ function createPlan(seed: number) {
   return { ...plan, subscription: chooseSubscription(seed, plan) };
 }
 
-function createDeploymentPlan(seed: number): Plan {
-  const service = SERVICES[(seed - 1) % SERVICES.length];
+/** Returns the plan of a run without faults, which starts its own clients. */
+function createCalmPlan(seed: number, workload: Pick<Partial<Plan>, "service" | "run">): Plan {
   const plain = {
     reader: "none",
     subscription: "fixed",
     isUneven: false,
     link: undefined,
   } as const;
-  return { ...createPlan(seed), ...UNDISTURBED, ...plain, service };
+  return { ...createPlan(seed), ...UNDISTURBED, ...plain, ...workload };
 }
 
-/** The two series of runs. Each has its own seeds, which start at 1. */
-export const PLANS = { faults: createPlan, deployments: createDeploymentPlan };
+/** The series of runs. Each has its own seeds, which start at 1. */
+export const PLANS = {
+  faults: createPlan,
+  deployments: (seed: number) =>
+    createCalmPlan(seed, { service: SERVICES[(seed - 1) % SERVICES.length] }),
+  turns: (seed: number) => createCalmPlan(seed, { run: runTurns }),
+  downloads: (seed: number) => createCalmPlan(seed, { run: runDownloads }),
+  idle: (seed: number) => createCalmPlan(seed, { run: runIdleClient }),
+};
 
 export type Series = keyof typeof PLANS;
 
@@ -180,6 +194,7 @@ function chooseWorkload(seed: number) {
     isUneven: false,
     hasLargeBatches: false,
     service: undefined as Service | undefined,
+    run: undefined as ((world: World) => Promise<void>) | undefined,
     link: undefined as { latencyMs: number; kbps: number } | undefined,
     // Only with a `link`.
     isHealthy: false,

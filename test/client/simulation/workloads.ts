@@ -444,6 +444,13 @@ export function chooseMember(
   };
 }
 
+/** Returns the options of a dynamic member that has the default timeouts. */
+export function toGroupOptions(protocol: typeof PROTOCOLS[number]): Partial<ConsumerOptions> {
+  return protocol === "consumer"
+    ? { groupId: GROUP, groupProtocol: protocol }
+    : { groupId: GROUP, partitionAssignmentStrategy: [protocol] };
+}
+
 export function describeRecord({ name }: Process, record: ConsumerRecord) {
   const { topic, partition, offset, value } = record;
   const { id } = parseValue(value);

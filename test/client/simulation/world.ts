@@ -485,7 +485,7 @@ export class World {
 
 interface Client {
   close(options?: { timeoutMs?: number }): Promise<void>;
-  status(): ClientStatus;
+  status?(): ClientStatus;
 }
 
 /** One life of an application, with its own network and clock. */
@@ -537,7 +537,7 @@ export class Process {
 
   /** Why its clients are stalled. */
   listStalls(): ClientError[] {
-    return this.#clients.map((client) => client.status())
+    return this.#clients.flatMap((client) => client.status?.() ?? [])
       .flatMap(({ state, error }) => state === "stalled" ? error! : []);
   }
 

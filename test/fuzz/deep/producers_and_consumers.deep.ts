@@ -1,18 +1,25 @@
 import { describe, expect, it } from "vitest";
 import { COMBINATIONS } from "../../client/simulation/deployments.ts";
-import { LAST_CI_SEED, simulateSeeds } from "../../client/simulation/simulation.ts";
+import {
+  LAST_CI_SEED,
+  LAST_SERVICE_SEEDS,
+  simulateSeeds,
+} from "../../client/simulation/simulation.ts";
 
 const SERIES = [
   { series: "faults", lastCiSeed: LAST_CI_SEED, count: 20_000 },
   { series: "deployments", lastCiSeed: COMBINATIONS.length, count: 5_000 },
+  { series: "turns", lastCiSeed: LAST_SERVICE_SEEDS.turns, count: 1_000 },
+  { series: "downloads", lastCiSeed: LAST_SERVICE_SEEDS.downloads, count: 200 },
+  { series: "idle", lastCiSeed: LAST_SERVICE_SEEDS.idle, count: 1_000 },
 ] as const;
 const SEEDS_PER_TEST = 1_000;
 
 describe("Simulated producers and consumers", () => {
   for (const { series, lastCiSeed, count } of SERIES) {
     for (let first = lastCiSeed + 1; first <= lastCiSeed + count; first += SEEDS_PER_TEST) {
-      const last = first + SEEDS_PER_TEST - 1;
-      it(`keep their guarantees through ${series}, for seeds ${first} to ${last}`, async () => {
+      const last = Math.min(first + SEEDS_PER_TEST - 1, lastCiSeed + count);
+      it(`keep their guarantees in the series ${series}, for seeds ${first} to ${last}`, async () => {
         expect((await simulateSeeds(first, last, series)).failures).toEqual([]);
       });
     }
