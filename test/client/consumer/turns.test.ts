@@ -135,16 +135,16 @@ describe("Partitions with a backlog", () => {
 });
 
 describe("Turns", () => {
-  it("keeps a call until the partition has been requested, even if the room is gone", () => {
+  it("keeps a grant until the partition has been requested, even if the memory is gone", () => {
     const turns = new Turns<string>(100);
-    turns.handleRefusal("a");
+    turns.handleShortage("a");
     turns.advance(false, false);
-    expect(turns.isCalled("a")).toBe(false);
+    expect(turns.isGranted("a")).toBe(false);
     turns.advance(true, false);
     turns.advance(false, false);
-    expect(turns.isCalled("a")).toBe(true);
+    expect(turns.isGranted("a")).toBe(true);
     turns.handleRequest("a");
     turns.advance(true, false);
-    expect(turns.isCalled("a")).toBe(false);
+    expect(turns.isGranted("a")).toBe(false);
   });
 });

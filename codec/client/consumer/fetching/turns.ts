@@ -11,11 +11,11 @@
 // for their broker. That way, a broker that is slow or down holds back no other.
 
 /**
- * A waiting partition is `refused` until the shared space has had room, then `called` until its
- * broker's next Fetch, and then `requested`. It keeps the call even if the room is gone by the time
- * of that Fetch. Otherwise a quick broker could always take the room before a slow one sees it.
+ * A waiting partition is `blocked` until some shared memory is free, then `granted` until its
+ * broker's next Fetch, and then `requested`. The grant holds even if others have taken that memory
+ * by the time of the Fetch. Otherwise a quick broker could always take it before a slow one.
  */
-type WaitState = "refused" | "called" | "requested";
+type WaitState = "blocked" | "granted" | "requested";
 
 /** Remembers which partitions are waiting for memory, and which have had their turn. */
 export class Turns<Partition> {
@@ -34,13 +34,13 @@ export class Turns<Partition> {
     return (this.#received.get(partition) ?? 0) >= this.#turnBytes / 2;
   }
 
-  isCalled(partition: Partition): boolean {
-    return this.#waiting.get(partition) === "called";
+  isGranted(partition: Partition): boolean {
+    return this.#waiting.get(partition) === "granted";
   }
 
   /** Notes that a partition could deliver, but has neither records nor the memory to fetch them. */
-  handleRefusal(partition: Partition): void {
-    if (!this.hasHadTurn(partition)) this.#waiting.set(partition, "refused");
+  handleShortage(partition: Partition): void {
+    if (!this.hasHadTurn(partition)) this.#waiting.set(partition, "blocked");
   }
 
   handleRequest(partition: Partition): void {
@@ -57,10 +57,10 @@ export class Turns<Partition> {
     this.#waiting.delete(partition);
   }
 
-  /** Calls the waiting partitions if the shared space has room, and starts a round if one is due. */
+  /** Grants any free shared memory to the waiting partitions, and starts a round if one is due. */
   advance(hasRoom: boolean, isUnused: boolean): void {
     for (const [partition, state] of hasRoom ? this.#waiting : []) {
-      if (state === "refused") this.#waiting.set(partition, "called");
+      if (state === "blocked") this.#waiting.set(partition, "granted");
     }
     if (this.#waiting.size === 0 || isUnused) this.#received.clear();
   }
