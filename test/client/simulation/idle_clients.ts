@@ -27,7 +27,7 @@ interface Settings {
 }
 
 interface IdleClient {
-  /** The requests that it may repeat, and the interval of each. */
+  /** The requests that it may repeat besides its refreshes, and the interval of each. */
   readonly intervalsMs: Readonly<Record<string, number>>;
   /** Needs the brokers of `THEIRS` for a while, and then gives up. */
   tryTheirs(): Promise<unknown>;
@@ -90,6 +90,9 @@ const IDLE_CLIENTS: Readonly<Record<string, Start>> = {
         Fetch: settings.fetchMaxWaitMs,
         ...protocol !== "none" &&
           { [heartbeat]: HEARTBEAT_INTERVAL_MS, OffsetCommit: COMMIT_INTERVAL_MS },
+        // A commit asks for the IDs of its topics if no Fetch has confirmed them in the last second.
+        ...protocol !== "none" && settings.fetchMaxWaitMs > 1_000 &&
+          { Metadata: COMMIT_INTERVAL_MS },
       },
       async tryTheirs() {
         await consumer.subscribe([...topics, THEIRS]);
@@ -158,10 +161,13 @@ export async function runIdleClient(world: World): Promise<void> {
   // A refresh may try a broker that is down first, and probes a connection that has been idle.
   const limits: Record<string, number> = {
     Metadata: refreshCount,
+    listings: refreshCount,
     dials: 2 * refreshCount,
     ApiVersions: 2 * refreshCount,
   };
-  for (const [api, ms] of Object.entries(client.intervalsMs)) limits[api] = idleMs / ms + 1;
+  for (const [api, ms] of Object.entries(client.intervalsMs)) {
+    limits[api] = (limits[api] ?? 0) + idleMs / ms + 1;
+  }
   for (const [what, count] of counts) {
     const limit = limits[what.split(" ")[0]!] ?? 0;
     if (count <= limit) continue;
@@ -175,18 +181,28 @@ export async function runIdleClient(world: World): Promise<void> {
   cluster.deleteTopic(THEIRS);
 }
 
-/** Waits, and returns the numbers of dials and of each API's requests in that time. */
+/**
+ * Waits, and returns the numbers of dials and of each API's requests in that time. It reads the
+ * brokers' logs, because the network does not report a request that has waited behind a long poll.
+ */
 async function countTraffic(world: World, { network }: Process, ms: number) {
+  const { brokers } = world.cluster;
   const counts = new Map<string, number>();
+  const count = (what: string) => counts.set(what, (counts.get(what) ?? 0) + 1);
   const earlierDialCount = network.dials.length;
-  network.onRequest = ({ apiName, socket: { listener: { address } } }) => {
-    world.trace(() => `The idle client sends ${apiName} to ${address}`);
-    // Each broker has its own long poll.
-    const what = `${apiName} requests${apiName.endsWith("Fetch") ? ` to ${address}` : ""}`;
-    counts.set(what, (counts.get(what) ?? 0) + 1);
-  };
+  const earlier = new Set(brokers.flatMap((it) => it.requests));
   await world.sleep(ms);
-  network.onRequest = undefined;
+  for (const { node: { nodeId }, requests } of brokers) {
+    for (const request of requests.filter((it) => !earlier.has(it))) {
+      const { apiName } = request;
+      world.trace(() => `The idle client has sent ${apiName} to broker ${nodeId}`);
+      // Each broker has its own long poll.
+      count(`${apiName} requests${apiName.endsWith("Fetch") ? ` to broker ${nodeId}` : ""}`);
+      if (request.apiName === "Metadata" && request.body.topics === null) {
+        count("listings of all topics");
+      }
+    }
+  }
   for (const { host } of network.dials.slice(earlierDialCount)) {
     world.trace(() => `The idle client has dialled ${host}`);
   }
