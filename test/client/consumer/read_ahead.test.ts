@@ -56,6 +56,15 @@ describe("A consumer with a slow handler", () => {
     expect(getLargestRequest(reader, 0)).toBe(MIB);
   }, ONE_BROKER);
 
+  scenario("does not take a poll of 20 s for the distance of its broker", async (t) => {
+    t.link = FAR;
+    const reader = await t.start({ fetchMaxWaitMs: 20_000 }, () => t.sleep(100));
+    await t.sleep(15_000);
+    fill(t, 0, 300);
+    await t.until(() => reader.records.length >= 100, 30_000);
+    expect(getLargestRequest(reader, 0)).toBeLessThan(2 * MIB);
+  }, ONE_BROKER);
+
   scenario("fetches in time for a batch to be full", async (t) => {
     t.append(300, 0, { bytes: 10_000 });
     const { consumer, records } = await t.connect({ maxPollRecords: 20 });

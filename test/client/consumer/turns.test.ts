@@ -108,6 +108,17 @@ describe("Partitions with a backlog", () => {
     }, onBrokers((it) => it < 6 ? 1 : 2));
   }
 
+  scenario("get a new round if retries hold most memory and a broker is silent", async (t) => {
+    for (const it of range(0, PARTITIONS)) fill(t, it, BATCH_SIZES.large);
+    const reader: Reader = await t.start(OPTIONS, (record) => {
+      if (record.partition < 5) reader.consumer.retry(record, { delayMs: 60_000 });
+      return t.sleep(10);
+    });
+    await t.sleep(200);
+    t.cluster.broker(2).injectFault({ kind: "silence", api: "Fetch", times: Infinity });
+    await t.untilEqual(() => reader.offsets(5).length, 108, 9_000);
+  }, onBrokers((it) => it < 6 ? 1 : 2));
+
   scenario("share a response although their batches exceed maxPartitionFetchBytes", async (t) => {
     for (const it of range(0, PARTITIONS)) fill(t, it, BATCH_SIZES.oversized, 24);
     const reader = await t.start({ maxPartitionFetchBytes: TURN_BYTES });
@@ -124,6 +135,16 @@ describe("Partitions with a backlog", () => {
     reader.read(() => t.sleep(10));
     await t.until(() => reader.records.length >= 300, 5_000);
     expect(reader.requests("Fetch").length).toBeLessThan(300 / 4);
+  }, onBrokers(() => 1));
+
+  scenario("refill a reserve at once if the handler is idle", async (t) => {
+    for (const it of range(0, 6)) fill(t, it, BATCH_SIZES.small, 60);
+    const reader = await t.connect(OPTIONS);
+    await t.sleep(1_000);
+    reader.consumer.pause(range(0, 6).map((partition) => ({ topic: "orders", partition })));
+    fill(t, 6, BATCH_SIZES.small, 300);
+    reader.read(() => t.sleep(1));
+    await t.untilEqual(() => reader.records.length, 300, 1_500);
   }, onBrokers(() => 1));
 
   scenario("need no free memory for their first small batches", async (t) => {
