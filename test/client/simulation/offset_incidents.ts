@@ -138,7 +138,7 @@ export const OFFSET_INCIDENTS: Readonly<Record<string, (world: World) => unknown
   forgedLists: (world) =>
     whileStopped(world, () => {
       const { cluster, random } = world;
-      for (const { partition, offset, end } of listProgress(world)) {
+      for (const { partition, offset, end, committed: previous } of listProgress(world)) {
         const { topicId, partitions } = cluster.topic(INPUT)!;
         const first = BigInt(offset + random.below(end - offset + 1));
         const { log, leaderEpoch: currentEpoch } = partitions[partition]!;
@@ -148,7 +148,13 @@ export const OFFSET_INCIDENTS: Readonly<Record<string, (world: World) => unknown
         const place = { topic: INPUT, partition, offset: BigInt(offset) };
         const subject = { ...place, groupId: GROUP, topicId };
         const metadata = encodeFinishedOffsets(subject, [range], MAX_METADATA_LENGTH);
-        const committed = { ...place, leaderEpoch: -1, metadata };
+        // Without the commit's own epoch, no client could notice a truncation before its offset.
+        const isExpired = !previous || previous.offset < offset;
+        const committed = {
+          ...place,
+          leaderEpoch: isExpired ? -1 : previous.leaderEpoch,
+          metadata,
+        };
         writtenByTool.add(committed);
         world.forgedCommits.add(committed);
         world.note("list:forged");
