@@ -57,9 +57,13 @@ export class Turns<Partition> {
     this.#waiting.delete(partition);
   }
 
-  /** Grants any free shared memory to the waiting partitions, and starts a round if one is due. */
-  advance(hasRoom: boolean, isUnused: boolean): void {
-    for (const [partition, state] of hasRoom ? this.#waiting : []) {
+  /**
+   * Grants any free shared memory to the waiting partitions, and starts a round if one is due.
+   *
+   * @param isUnused Whether so much memory is free that they can only be waiting for their brokers.
+   */
+  advance(hasFreeMemory: boolean, isUnused: boolean): void {
+    for (const [partition, state] of hasFreeMemory ? this.#waiting : []) {
       if (state === "blocked") this.#waiting.set(partition, "granted");
     }
     if (this.#waiting.size === 0 || isUnused) this.#received.clear();
