@@ -15,6 +15,7 @@ import { GROUP, Process, type World } from "./world.ts";
 const OWN = "own";
 /** Somebody else's topic, which has two brokers to itself. */
 const THEIRS = "theirs";
+const COORDINATOR_ID = 1;
 /** By then, a client has noticed what has happened, and its last calls have failed. */
 const SETTLING_MS = 60_000;
 const HEARTBEAT_INTERVAL_MS = 3_000;
@@ -132,7 +133,7 @@ const IDLE_CLIENTS: Readonly<Record<string, Start>> = {
 export async function runIdleClient(world: World): Promise<void> {
   const { random, cluster } = world;
   cluster.createTopic({ name: OWN, partitions: random.one([1, 3]) });
-  cluster.setCoordinator(GROUP, 1);
+  cluster.setCoordinator(GROUP, COORDINATOR_ID);
   const theirBrokers = [cluster.addBroker(), cluster.addBroker()];
   cluster.createTopic({ name: THEIRS, assignments: theirBrokers.map(({ node }) => [node.nodeId]) });
   // Only the long runs reach `connectionsMaxIdleMs`. Most runs have few long polls, to be cheap.
@@ -161,7 +162,7 @@ export async function runIdleClient(world: World): Promise<void> {
   // A refresh may try a broker that is down first, and probes a connection that has been idle.
   const limits: Record<string, number> = {
     Metadata: refreshCount,
-    listings: refreshCount,
+    refreshes: refreshCount,
     dials: 2 * refreshCount,
     ApiVersions: 2 * refreshCount,
   };
@@ -198,9 +199,10 @@ async function countTraffic(world: World, { network }: Process, ms: number) {
       world.trace(() => `The idle client has sent ${apiName} to broker ${nodeId}`);
       // Each broker has its own long poll.
       count(`${apiName} requests${apiName.endsWith("Fetch") ? ` to broker ${nodeId}` : ""}`);
-      if (request.apiName === "Metadata" && request.body.topics === null) {
-        count("listings of all topics");
-      }
+      if (request.apiName !== "Metadata") continue;
+      // Only a request to the coordinator for the client's own topic can belong to a commit.
+      const names = request.body.topics?.map(({ name }) => name).join();
+      if (nodeId !== COORDINATOR_ID || names !== OWN) count("refreshes of the metadata");
     }
   }
   for (const { host } of network.dials.slice(earlierDialCount)) {

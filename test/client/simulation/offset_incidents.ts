@@ -149,10 +149,10 @@ export const OFFSET_INCIDENTS: Readonly<Record<string, (world: World) => unknown
         const subject = { ...place, groupId: GROUP, topicId };
         const metadata = encodeFinishedOffsets(subject, [range], MAX_METADATA_LENGTH);
         // Without the commit's own epoch, no client could notice a truncation before its offset.
-        const isExpired = !previous || previous.offset < offset;
+        const isNewOffset = !previous || previous.offset < offset;
         const committed = {
           ...place,
-          leaderEpoch: isExpired ? -1 : previous.leaderEpoch,
+          leaderEpoch: isNewOffset ? -1 : previous.leaderEpoch,
           metadata,
         };
         writtenByTool.add(committed);
