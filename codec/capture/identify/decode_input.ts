@@ -38,6 +38,11 @@ const MAX_BYTES_OF_FRAMES = 262_144;
 /** The code of the warnings that introduce readings. */
 const READINGS = "readings";
 
+interface InputOptions extends CaptureOptions, IdentifyOptions {
+  /** What notes and errors call the control that sets `as`. The default is the CLI's `--as`. */
+  readonly asLabel?: string;
+}
+
 /** Returns whether an event shows that the input was identified instead of being read as a stream. */
 export function isIdentified(event: CaptureEvent): boolean {
   return "reading" in event || event.kind === "warning" && event.code === READINGS;
@@ -53,7 +58,7 @@ export function isIdentified(event: CaptureEvent): boolean {
 export function decodeInput(
   source: ByteSource | string,
   registry: Registry,
-  { as, ...options }: CaptureOptions & IdentifyOptions,
+  { as, asLabel = "--as", ...options }: InputOptions,
 ): CaptureReading {
   const decoder = new SourceDecoder(registry, options);
   const { redact, showRecords, decompressors, limits } = options;
@@ -97,7 +102,9 @@ export function decodeInput(
   ): EventBatches {
     if (!bytes || isTooLong(bytes)) {
       if (as === undefined) return yield* decodeStream();
-      throw createError("--as names a single message, but this is a capture or a long stream");
+      throw createError(
+        `${asLabel} names a single message, but this is a capture or a long stream`,
+      );
     }
     const frames = splitFrames(bytes);
     const isWhole = frames.reduce((sum, { length }) => sum + length, 0) === bytes.length;
@@ -127,11 +134,11 @@ export function decodeInput(
     }
     if (isUnknown) {
       if (!note) detectSourceKind(bytes, registry); // It names the formats that a file can have.
-      throw createError([note, describeUnknown(bytes)].filter(Boolean).join(". "));
+      throw createError([note, describeUnknown(bytes, asLabel)].filter(Boolean).join(". "));
     }
     yield numberEvents([
       ...notes,
-      ...readings.flatMap((found, i) => listEvents(found, pieces[i]!)),
+      ...readings.flatMap((found, i) => listEvents(found, pieces[i]!, asLabel)),
     ]);
   }
 
@@ -169,16 +176,20 @@ function isOtherProtocol(event: CaptureEvent): boolean {
 }
 
 /** Returns the events of one frame's readings, with a note wherever there is a choice. */
-function listEvents(readings: readonly Reading[], bytes: Uint8Array): CaptureEvent[] {
+function listEvents(
+  readings: readonly Reading[],
+  bytes: Uint8Array,
+  asLabel: string,
+): CaptureEvent[] {
   const [first, ...others] = readings;
-  if (!first?.event) return [createNote("unidentified", describeUnknown(bytes))];
+  if (!first?.event) return [createNote("unidentified", describeUnknown(bytes, asLabel))];
   const events = others.map(({ event }) => event!);
   if (!first.isGuess) {
     const text = `The same bytes fit ${formatCount(events.length, "other reading")}`;
     return events.length > 0 ? [first.event, createNote(READINGS, text), ...events] : [first.event];
   }
   const fits = first.event.kind === "message" && !first.event.trailingBytes;
-  const option = `decode --as ${first.name}:${first.versions.at(-1)}`;
+  const option = `${asLabel} ${first.name}:${first.versions.at(-1)}`;
   let text = `One message fits, but it is a guess. Confirm or correct it, as in ${option}`;
   if (!fits) text = `No message fits, and the closest may be wrong. Name yours, as in ${option}`;
   else if (events.length > 0) {
@@ -187,7 +198,7 @@ function listEvents(readings: readonly Reading[], bytes: Uint8Array): CaptureEve
   return [createNote(READINGS, text), first.event, ...events];
 }
 
-function describeUnknown(bytes: Uint8Array): string {
+function describeUnknown(bytes: Uint8Array, asLabel: string): string {
   const length = readFrameLength(bytes);
   const isCut = length > bytes.length && length <= MAX_BYTES;
   const cut = isCut
@@ -195,7 +206,7 @@ function describeUnknown(bytes: Uint8Array): string {
     : "";
   const size = formatCount(bytes.length, "byte");
   return `No Kafka message fits these ${size}${cut}. To see where they are wrong, name the ` +
-    "message, as in decode --as MetadataResponse:12";
+    `message, as in ${asLabel} MetadataResponse:12`;
 }
 
 function createNote(code: string, text: string): CaptureEvent {
