@@ -13,7 +13,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["", "kafka-wire", 20],
   ["decodeMetadataResponse", "kafka-wire", 4_000],
   ["encodeMetadataRequest", "kafka-wire/messages", 3_500],
-  ["readBatches, readRecords", "kafka-wire/records", 8_100],
+  ["readBatches, readRecords", "kafka-wire/records", 8_200],
   ["parseRedirector", "kafka-wire", 8_500],
   ["Connection", "kafka-wire", 35_000],
   ["Cluster", "kafka-wire/client-parts", 63_000],

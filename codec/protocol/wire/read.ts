@@ -11,7 +11,7 @@ import {
 } from "./constants.ts";
 import type { Key } from "./cursor.ts";
 import type { DecodeError } from "./errors.ts";
-import type { Reader } from "./reader.ts";
+import { formatByteCount, type Reader } from "./reader.ts";
 import { createUtf8Decoder, type DecodeText, decodeText } from "./text.ts";
 import { formatUuid } from "./uuid.ts";
 
@@ -191,14 +191,14 @@ export function createLengthError(
   n: number,
   kind: string,
   min = 1,
-  max = 2_147_483_647,
+  max: number = Infinity,
 ): DecodeError {
   if (n === -1) return r.error("null-not-allowed", offset, kind, "null");
-  const limit = Math.min(max, (r.end - r.position) / min) | 0;
-  return r.error(
-    "length-out-of-range",
-    offset,
-    n < 0 ? "at least -1" : `at most ${limit} ${kind === "array" ? "elements" : "bytes"}`,
-    `${n}`,
-  );
+  const remaining = r.end - r.position;
+  let limit = remaining > max ? `${max} bytes` : `the remaining ${formatByteCount(remaining)}`;
+  if (kind === "array") {
+    const count = Math.floor(remaining / min);
+    limit = `${count} element${count === 1 ? "" : "s"} in ${limit}`;
+  }
+  return r.error("length-out-of-range", offset, n < 0 ? "at least -1" : `at most ${limit}`, `${n}`);
 }

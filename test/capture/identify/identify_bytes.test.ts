@@ -76,11 +76,11 @@ describe("identifyBytes with a request", () => {
     ],
     "a compact client ID": [
       resize(splice(metadataRequest, 12, 2, 5)),
-      "MetadataRequest 12; the header's clientId at offset 12: expected at most 32 bytes, found 1396",
+      "MetadataRequest 12; the header's clientId at offset 12: expected at most the remaining 32 bytes, found 1396",
     ],
     "the wrong version": [
       splice(metadataRequest, 7, 1, 8),
-      "MetadataRequest 8; topics: expected at most 12 elements, found 131072",
+      "MetadataRequest 8; topics: expected at most 12 elements in the remaining 25 bytes, found 131072",
       "?MetadataRequest 11,12,13; the header's API version is 8",
     ],
     "an unknown version": [

@@ -238,7 +238,7 @@ describe("frame decode errors", () => {
   it("report the path and offset of an invalid header field", () => {
     const frame = fromHex("0000000b 003c0001 00000007 0005 63");
     expect(catchDecodeError(() => splitRequestFrame(frame)).message).toMatch(
-      /^Cannot decode RequestHeader\.clientId at byte 12: expected at most 1 byte/,
+      /^Cannot decode RequestHeader\.clientId at byte 12: expected at most the remaining 1 byte/,
     );
     const tag = fromHex("00000007 00000007 010509");
     const error = catchDecodeError(() => decodeResponseFrame(DescribeCluster, tag, 1));

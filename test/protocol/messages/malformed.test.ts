@@ -121,13 +121,13 @@ const INVALID: readonly InvalidCase[] = [
     what: "a string beyond the end",
     version: 0,
     hex: "01 0005 6162",
-    error: length("s", 1, "at most 2 bytes", 5),
+    error: length("s", 1, "at most the remaining 2 bytes", 5),
   },
   {
     what: "a bytes length of 2 GiB",
     version: 0,
     hex: "01 0000 ffff 7fffffff ffffffff ff",
-    error: length("b", 5, "at most 5 bytes", 2147483647),
+    error: length("b", 5, "at most the remaining 5 bytes", 2147483647),
   },
   {
     what: "more elements than bytes left",
@@ -177,7 +177,7 @@ const INVALID: readonly InvalidCase[] = [
     hex: "01 01 8280808008 01 00 ff 00",
     error: {
       ...length("n", 2, "", 2147483649),
-      expected: expect.stringMatching(/^at most \d+ bytes$/),
+      expected: expect.stringMatching(/^at most the remaining \d+ bytes$/),
     },
   },
   {

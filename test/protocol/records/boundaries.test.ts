@@ -37,7 +37,7 @@ describe("the error for a batch that is one byte short", () => {
 
   it("names the count of the headers", () => {
     expect(errorMessage(() => readRecords(toBatch("0e0000000101" + "02" + "00"))))
-      .toContain("expected at most 0 elements, found 1");
+      .toContain("expected at most 0 elements in the remaining 1 byte, found 1");
   });
   it("names a header's value if its key is complete", () => {
     expect(errorMessage(() => readRecords(toBatch("100000000101" + "02" + "0261"))))

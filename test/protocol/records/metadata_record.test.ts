@@ -47,7 +47,10 @@ describe("decodeMetadataRecord() and encodeMetadataRecord()", () => {
       ],
       ["01140300", "NoOpRecord at byte 3: expected version 0 to 0, found version 3"],
       ["0114000000", "NoOpRecord at byte 4: expected end of message, found 1 byte"],
-      ["010c0005", "FeatureLevelRecord.name at byte 3: expected at most 0 bytes, found 4"],
+      [
+        "010c0005",
+        "FeatureLevelRecord.name at byte 3: expected at most the remaining 0 bytes, found 4",
+      ],
     ] as const
   ) {
     it(`reject ${hex || "an empty value"}`, () => {
@@ -141,7 +144,11 @@ describe("decodeCoordinatorRecord()", () => {
       [null, null, "CoordinatorRecord.key at byte 0: expected int16 (2 bytes), found null"],
       ["00", null, "CoordinatorRecord.key at byte 0: expected int16 (2 bytes), found 1 byte"],
       ["7fff", null, "CoordinatorRecord.key at byte 0: expected a known type, found type 32767"],
-      ["0002000561", null, "GroupMetadataKey.group at byte 2: expected at most 1 bytes, found 5"],
+      [
+        "0002000561",
+        null,
+        "GroupMetadataKey.group at byte 2: expected at most the remaining 1 byte, found 5",
+      ],
       [
         "0002000161",
         "",

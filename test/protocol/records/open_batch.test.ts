@@ -96,7 +96,7 @@ describe("openBatch()", () => {
       await toText(compressed("gzip", withBlock(twoRecords, 2, "0c000000010100" + "0c0000020301"))),
     )
       .toBe(
-        "corrupt: Cannot decode Batch.records at byte 0: expected at most 1 elements, found 2 " +
+        "corrupt: Cannot decode Batch.records at byte 0: expected at most 1 element in the remaining 13 bytes, found 2 " +
           "(batch at byte 0, offsets 1 to 2)",
       );
     expect(

@@ -103,7 +103,7 @@ describe("readRecords() rejects as corrupt", () => {
         "a count that is too high",
         2,
         "0c000000010100" + "0c00000201",
-        "Batch.records at byte 61: expected at most 1 elements, found 2",
+        "Batch.records at byte 61: expected at most 1 element in the remaining 12 bytes, found 2",
       ],
       [
         "a count that includes a missing record",
@@ -133,13 +133,13 @@ describe("readRecords() rejects as corrupt", () => {
         "a length beyond the end",
         1,
         "0e000000010100",
-        "Batch.records[0] at byte 61: expected at most 6 bytes, found 7",
+        "Batch.records[0] at byte 61: expected at most the remaining 6 bytes, found 7",
       ],
       [
         "a length of 2³¹ − 1",
         1,
         "feffffff0f00000001",
-        "Batch.records[0] at byte 61: expected at most 4 bytes, found 2147483647",
+        "Batch.records[0] at byte 61: expected at most the remaining 4 bytes, found 2147483647",
       ],
       [
         "a length of more than 32 bits",
@@ -187,7 +187,7 @@ describe("readRecords() rejects as corrupt", () => {
         "a key beyond the end",
         1,
         "0c000000060100",
-        "Batch.records[0].key at byte 65: expected at most 2 bytes, found 3",
+        "Batch.records[0].key at byte 65: expected at most the remaining 2 bytes, found 3",
       ],
       [
         "a key that leaves no bytes for the value",
@@ -205,7 +205,7 @@ describe("readRecords() rejects as corrupt", () => {
         "a value beyond the end",
         1,
         "0c000000010400",
-        "Batch.records[0].value at byte 66: expected at most 1 bytes, found 2",
+        "Batch.records[0].value at byte 66: expected at most the remaining 1 byte, found 2",
       ],
       [
         "a negative number of headers",
@@ -223,13 +223,13 @@ describe("readRecords() rejects as corrupt", () => {
         "more headers than bytes",
         1,
         "100000000101040001",
-        "Batch.records[0].headers at byte 67: expected at most 1 elements, found 2",
+        "Batch.records[0].headers at byte 67: expected at most 1 element in the remaining 2 bytes, found 2",
       ],
       [
         "2³¹ − 1 headers",
         1,
         "140000000101feffffff0f",
-        "Batch.records[0].headers at byte 67: expected at most 0 elements, found 2147483647",
+        "Batch.records[0].headers at byte 67: expected at most 0 elements in the remaining 0 bytes, found 2147483647",
       ],
       [
         "a header whose key is null",
@@ -241,13 +241,13 @@ describe("readRecords() rejects as corrupt", () => {
         "a header key beyond the end",
         1,
         "100000000101020401",
-        "Batch.records[0].headers[0].key at byte 68: expected at most 1 bytes, found 2",
+        "Batch.records[0].headers[0].key at byte 68: expected at most the remaining 1 byte, found 2",
       ],
       [
         "a header value beyond the end",
         1,
         "100000000101020004",
-        "Batch.records[0].headers[0].value at byte 69: expected at most 0 bytes, found 2",
+        "Batch.records[0].headers[0].value at byte 69: expected at most the remaining 0 bytes, found 2",
       ],
     ] as const
   ) {
@@ -257,14 +257,18 @@ describe("readRecords() rejects as corrupt", () => {
   }
   it("a count of 2^31 - 1 records", () => {
     expect(toText(2_147_483_647, "0c000000010100")).toBe(
-      `corrupt: Cannot decode Batch.records at byte 61: expected at most 1 elements, found 2147483647 ${where}`,
+      `corrupt: Cannot decode Batch.records at byte 61: expected at most 1 element in the remaining 7 bytes, found 2147483647 ${where}`,
     );
   });
   it("a count that cannot fit at 7 bytes per record", () => {
     const block = "0c000000010100".repeat(8);
     expect(recordsIn(8, block).length).toBe(8);
-    expect(toText(9, block)).toContain("records at byte 61: expected at most 8 elements, found 9");
-    expect(toText(9, `${block}000000000000`)).toContain("expected at most 8 elements, found 9");
+    expect(toText(9, block)).toContain(
+      "records at byte 61: expected at most 8 elements in the remaining 56 bytes, found 9",
+    );
+    expect(toText(9, `${block}000000000000`)).toContain(
+      "expected at most 8 elements in the remaining 62 bytes, found 9",
+    );
     expect(toText(9, `${block}00000000000000`)).toContain(
       "records[8] at byte 117: expected 0 bytes",
     );

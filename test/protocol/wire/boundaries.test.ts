@@ -73,12 +73,13 @@ describe("a length is rejected at its own offset if the input is one byte short"
   };
   for (const [name, read] of Object.entries(fields)) {
     it(name, () => {
-      expect(errorMessage(() => decode("03 61", read))).toContain("byte 0: expected at most 1 ");
+      expect(errorMessage(() => decode("03 61", read)))
+        .toMatch(/byte 0: expected at most (1 element in )?the remaining 1 byte, found 2/);
     });
   }
   it("[]int32", () => {
     expect(errorMessage(() => decode("02 000000", (r) => wire.readInt32s(r, "x", wire.COMPACT))))
-      .toContain("byte 0: expected at most 0 elements");
+      .toContain("byte 0: expected at most 0 elements in the remaining 3 bytes, found 1");
   });
 });
 

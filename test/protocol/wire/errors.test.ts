@@ -58,14 +58,14 @@ const INVALID: readonly InvalidCase[] = [
     path: ["topics"],
     run: metadata("00000000 7fffffff 0000000000000000", 0),
     expectedMessage: "Cannot decode MetadataResponse.topics at byte 4: " +
-      "expected at most 1 elements, found 2147483647",
+      "expected at most 1 element in the remaining 8 bytes, found 2147483647",
   },
   {
     reason: "length-out-of-range",
     path: ["brokers", 0, "host"],
     run: metadata("00000001 00000001 7fff 616263 00000000", 0),
     expectedMessage: "Cannot decode MetadataResponse.brokers[0].host at byte 8: " +
-      "expected at most 7 bytes, found 32767",
+      "expected at most the remaining 7 bytes, found 32767",
   },
   {
     reason: "length-out-of-range",

@@ -64,11 +64,17 @@ describe("decoding unknownTaggedFields", () => {
 const READ_ERRORS: readonly [section: string, expected: string][] = [
   ["", ".taggedFields at byte 10: expected uvarint (1 byte), found 0 bytes"],
   ["80", ".taggedFields at byte 10: expected uvarint (2 bytes), found 1 byte"],
-  ["01", ".taggedFields at byte 10: expected at most 0 elements, found 1"],
-  ["02 05 00 05", ".taggedFields at byte 10: expected at most 1 elements, found 2"],
+  ["01", ".taggedFields at byte 10: expected at most 0 elements in the remaining 0 bytes, found 1"],
+  [
+    "02 05 00 05",
+    ".taggedFields at byte 10: expected at most 1 element in the remaining 3 bytes, found 2",
+  ],
   ["01 05 80", ".taggedFields at byte 12: expected uvarint (2 bytes), found 1 byte"],
-  ["01 05 02 00", ".taggedFields at byte 12: expected at most 1 bytes, found 2"],
-  ["01 05 8080808008 00", ".taggedFields at byte 12: expected at most 1 bytes, found 2147483648"],
+  ["01 05 02 00", ".taggedFields at byte 12: expected at most the remaining 1 byte, found 2"],
+  [
+    "01 05 8080808008 00",
+    ".taggedFields at byte 12: expected at most the remaining 1 byte, found 2147483648",
+  ],
   ["01 808080808000 00", ".taggedFields at byte 11: the varint has more than 31 bits"],
   ["ffffffff1f", ".taggedFields at byte 10: the varint has more than 31 bits"],
   ["00 00", " at byte 11: expected end of message, found 1 byte"],
