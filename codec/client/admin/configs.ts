@@ -1,15 +1,12 @@
 // Reads and changes the configs of a topic, a broker, a group or a client.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { CLIENT_RESOURCE_TYPE } from "../../protocol/client_resource_type.ts";
 import { ConfigOperation, ConfigResourceType, ConfigSource } from "../../protocol/enums.ts";
 import { DescribeConfigs } from "../../protocol/messages/describe-configs.ts";
 import { IncrementalAlterConfigs } from "../../protocol/messages/incremental-alter-configs.ts";
 import type { Route } from "../cluster/inputs.ts";
-import {
-  CLIENT_RESOURCE_TYPE,
-  SOURCE_CLIENT,
-  SOURCE_CLIENT_DEFAULT,
-} from "../dynamic_config/keys.ts";
+import { SOURCE_CLIENT, SOURCE_CLIENT_DEFAULT } from "../dynamic_config/keys.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { createResponseError } from "../errors/response_errors.ts";
 import { awaitBrokers, requireEntry } from "./metadata.ts";

@@ -6,9 +6,6 @@ export const HEARTBEAT_INTERVAL = "heartbeat.interval.ms";
 export type ConfigKey = "acks" | typeof SESSION_TIMEOUT | typeof HEARTBEAT_INTERVAL;
 export const CONFIG_KEYS: readonly ConfigKey[] = ["acks", SESSION_TIMEOUT, HEARTBEAT_INTERVAL];
 
-/** The config resource type of clients in the first revision of KIP-649. */
-export const CLIENT_RESOURCE_TYPE = 9;
-
 /** The `ConfigSource` in a DescribeConfigs response for a value set for one client ID. */
 export const SOURCE_CLIENT = 7;
 /** The `ConfigSource` for the default that applies to all clients. */

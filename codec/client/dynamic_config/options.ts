@@ -1,3 +1,4 @@
+import { CLIENT_RESOURCE_TYPE } from "../../protocol/client_resource_type.ts";
 import { ConfigResourceType } from "../../protocol/enums.ts";
 import {
   aBoolean,
@@ -19,7 +20,6 @@ import {
   type Resolved,
   withDefault,
 } from "../machine/options.ts";
-import { CLIENT_RESOURCE_TYPE } from "./keys.ts";
 
 /**
  * The options of {@linkcode followConfig}. Times are in milliseconds.

@@ -1,5 +1,5 @@
-import { CLIENT_RESOURCE_TYPE } from "../../client/dynamic_config/keys.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { CLIENT_RESOURCE_TYPE } from "../../protocol/client_resource_type.ts";
 import { AclOperation } from "../../protocol/enums.ts";
 import { DescribeConfigsServer } from "../../protocol/messages/describe-configs.ts";
 import { IncrementalAlterConfigsServer } from "../../protocol/messages/incremental-alter-configs.ts";

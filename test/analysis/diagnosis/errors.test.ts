@@ -64,6 +64,16 @@ function miss(times: number[], until: number) {
     );
 }
 
+function rejectConfigs(
+  api: "DescribeConfigs" | "IncrementalAlterConfigs",
+  resourceType: number,
+  errorMessage: string,
+): Stage {
+  const resources = [{ resourceType, resourceName: "app", configs: [], configurationKeys: null }];
+  const results = [{ ...resources[0]!, errorCode: ErrorCode.INVALID_REQUEST, errorMessage }];
+  return (s) => s.bootstrap().call(1, api, 1, { resources }, { results, responses: results });
+}
+
 /** A client creates or deletes a topic half a second into the capture. */
 function change(
   api: "CreateTopics" | "DeleteTopics",
@@ -214,6 +224,22 @@ describeCases("a fatal error code", {
     };
     s.bootstrap().call(1, "ListConfigResources", 1, { resourceTypes: [9] }, response);
   }],
+  "says that the broker lacks KIP-649 if it cannot describe a client's configs": [
+    rejectConfigs("DescribeConfigs", 9, "This most likely occurs because of a request being"),
+    `${ERROR}…The broker lacks KIP-649`,
+  ],
+  "says that the broker lacks KIP-649 if it cannot change a client's configs": [
+    rejectConfigs("IncrementalAlterConfigs", 9, "Unknown resource type 9"),
+    `${ERROR}…The broker lacks KIP-649`,
+  ],
+  "blames the request if a broker with KIP-649 rejects a value": [
+    rejectConfigs("IncrementalAlterConfigs", 9, "Invalid value for acks"),
+    `${ERROR}…Correct the request`,
+  ],
+  "blames the request for any other unknown type of resource": [
+    rejectConfigs("DescribeConfigs", 3, "Unknown resource type 3"),
+    `${ERROR}…Correct the request`,
+  ],
   "is an error if a consumer's offset stays out of range": [
     (s) => new Consumer(s).fetch(1, 9, 9, { errorCode: ErrorCode.OFFSET_OUT_OF_RANGE }),
     ERROR,

@@ -7,6 +7,7 @@
 import { formatCount, formatNumber } from "../../../capture/format.ts";
 import { limitName } from "../../../capture/kafka/resources.ts";
 import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { CLIENT_RESOURCE_TYPE } from "../../../protocol/client_resource_type.ts";
 import { ConfigResourceType } from "../../../protocol/enums.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import type { ResponseError } from "../../../protocol/response/find_errors.ts";
@@ -68,6 +69,11 @@ const REPLICA_ERRORS = [ErrorCode.NOT_ENOUGH_REPLICAS, ErrorCode.LEADER_NOT_AVAI
   getErrorFamily,
 );
 const MOVING_ERRORS = [LEADER_ERRORS, MEMBER_ERRORS, getErrorFamily(ErrorCode.NOT_COORDINATOR)];
+const NO_CLIENT_CONFIGS: ErrorFamily = {
+  impact: "fatal",
+  advice: "The broker lacks KIP-649, so it has no configs for clients, and they keep their own. " +
+    "Remove enable.dynamic.config=true where it is set, or use a broker that implements KIP-649.",
+};
 
 /** The responses in which one client got one error code for one resource. Names are escaped. */
 interface Streak extends Pick<ResponseError, "code" | "name"> {
@@ -306,7 +312,7 @@ function addError(
   const { code, name, partition } = error;
   const [topic, group, resource] = [error.topic, error.group, error.resource]
     .map((text) => text === undefined ? undefined : quoteName(text));
-  const family = getErrorFamily(code);
+  const family = lacksClientConfigs(response, error) ? NO_CLIENT_CONFIGS : getErrorFamily(code);
   const streak: Streak = streaks.getOrAdd(`${code} ${topic} ${group} ${resource}`, () => {
     const message = findMessage(response, error);
     return {
@@ -346,15 +352,27 @@ function addError(
   streak.isResolved = false;
 }
 
+/** Returns the struct that has the error code. */
+function getResult({ body }: Response, { path }: ResponseError): Struct {
+  return path.slice(0, -1).reduce((value, key) => value[key] as Struct, body!);
+}
+
+/** A broker with KIP-649 uses the same code for an invalid change, so there its message decides. */
+function lacksClientConfigs(response: Response, error: ResponseError): boolean {
+  return error.code === ErrorCode.INVALID_REQUEST &&
+    getResult(response, error)["resourceType"] === CLIENT_RESOURCE_TYPE &&
+    (response.event.apiKey === ApiKey.DescribeConfigs || /resource type/.test(`${error.message}`));
+}
+
 /** Returns the broker's message, or why it rejected one record of a batch (KIP-467). */
-function findMessage({ body, event }: Response, { path, message }: ResponseError): string | null {
-  const result = path.slice(0, -1).reduce((value, key) => value[key] as Struct, body!);
+function findMessage(response: Response, error: ResponseError): string | null {
+  const result = getResult(response, error);
   // Omit the message for configs other than a topic's. It may repeat the rejected value, which can
   // be a password.
-  const isSetting = /AlterConfigs$/.test(event.apiName ?? "");
+  const isSetting = /AlterConfigs$/.test(response.event.apiName ?? "");
   if (isSetting && result["resourceType"] !== ConfigResourceType.TOPIC) return null;
   const [first] = (result["recordErrors"] ?? []) as { batchIndexErrorMessage: string | null }[];
-  return first?.batchIndexErrorMessage ?? message;
+  return first?.batchIndexErrorMessage ?? error.message;
 }
 
 /** Returns whether a response covers the resource of a streak, and has no error for it. */
