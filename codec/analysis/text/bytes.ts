@@ -1,6 +1,7 @@
 // Formats bytes as hex, ASCII and hex dumps.
 
 import { formatNumber } from "../../capture/format.ts";
+import { isMasked } from "../../capture/kafka/redaction.ts";
 import { recognizePayload } from "../payload.ts";
 import { escapeControls, formatString } from "./strings.ts";
 
@@ -20,6 +21,11 @@ export function toHexPairs(bytes: Uint8Array): string[] {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0"));
 }
 
+/** Like {@linkcode toHexPairs}, but with `**` for a masked byte, which would look like data. */
+export function formatHexPairs(bytes: Uint8Array): string[] {
+  return toHexPairs(bytes).map((pair, i) => isMasked(bytes, i) ? "**" : pair);
+}
+
 /** Returns the bytes as ASCII, with a dot for each unprintable byte. */
 export function toAscii(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => byte < 32 || byte > 126 ? "." : String.fromCharCode(byte))
@@ -34,7 +40,7 @@ export function formatBytes(bytes: Uint8Array): string {
   const isMostlyAscii = ascii.replaceAll(".", "").length * 2 > shown.length;
   const text = isMostlyAscii ? ` ${JSON.stringify(ascii)}` : "";
   const total = bytes.length > shown.length ? `… (${formatNumber(bytes.length)} bytes)` : "";
-  return toHexPairs(shown).join("") + text + total;
+  return formatHexPairs(shown).join("") + text + total;
 }
 
 /** Formats the start of a record key, value or header value. A string is a redaction placeholder. */
@@ -94,7 +100,7 @@ export function dumpAroundOffset(bytes: Uint8Array, offset: number): string[] {
 function formatRow(bytes: Uint8Array, row: number, offsetDigits: number): string {
   const start = row * ROW_BYTES;
   const rowBytes = bytes.subarray(start, start + ROW_BYTES);
-  const pairs = toHexPairs(rowBytes);
+  const pairs = formatHexPairs(rowBytes);
   const hex = `${pairs.slice(0, 8).join(" ")}  ${pairs.slice(8).join(" ")}`;
   const offset = start.toString(16).padStart(offsetDigits, "0");
   return `${offset}  ${hex.padEnd(HEX_COLUMNS)}  ${toAscii(rowBytes)}`.trimEnd();

@@ -95,6 +95,23 @@ const UTF8 = /* @__PURE__ */ new TextEncoder();
 /** Maps each masked `rawBytes` to the original frame. */
 const unmaskedFrames = /* @__PURE__ */ new WeakMap<Uint8Array, Uint8Array>();
 
+/**
+ * Has a 1 for each byte of a masked array that is shown, because data can contain `*` too. The key
+ * is the buffer, so that a view of the array finds it as well.
+ */
+const shownBytes = /* @__PURE__ */ new WeakMap<ArrayBufferLike, Uint8Array>();
+
+function createMaskedBytes(length: number): Uint8Array {
+  const bytes = new Uint8Array(length).fill(ASTERISK);
+  shownBytes.set(bytes.buffer, new Uint8Array(length));
+  return bytes;
+}
+
+/** Returns whether a byte of an event, such as one of its `rawBytes`, stands for a masked one. */
+export function isMasked(bytes: Uint8Array, index: number): boolean {
+  return shownBytes.get(bytes.buffer)?.[bytes.byteOffset + index] === 0;
+}
+
 function mask(secret: string | Uint8Array): string {
   return formatMask((typeof secret === "string" ? UTF8.encode(secret) : secret).length);
 }
@@ -365,8 +382,14 @@ function redactFrame(
   limits: DecodeLimits | undefined,
 ): Uint8Array {
   const { bodyStart, version } = event;
-  const copy = new Uint8Array(frame.length).fill(ASTERISK);
-  const show = (start: number, end: number) => copy.set(frame.subarray(start, end), start);
+  const copy = createMaskedBytes(frame.length);
+  const shown = shownBytes.get(copy.buffer)!;
+  const shownBefore = shownBytes.get(frame.buffer)?.subarray(frame.byteOffset);
+  const show = (start: number, end: number) => {
+    copy.set(frame.subarray(start, end), start);
+    if (shownBefore) shown.set(shownBefore.subarray(start, end), start);
+    else shown.fill(1, start, end);
+  };
   const headerEnd = Math.min(findHeaderEnd(frame, event), bodyStart);
   show(0, headerEnd);
   // The header's tagged fields stay masked, because a corrupt count makes them cover the body.
@@ -460,5 +483,5 @@ function redactRecordContent(
     const data = redactFields(registry.record(metadata.type)!, metadata.data);
     return { metadata: { ...metadata, data } as MetadataRecord };
   }
-  return { metadata: { ...metadata, body: new Uint8Array(metadata.body.length).fill(ASTERISK) } };
+  return { metadata: { ...metadata, body: createMaskedBytes(metadata.body.length) } };
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { ApiKey } from "kafka-wire/messages";
+import { encodePlainBatch } from "kafka-wire/records";
 import {
   createBatch,
   framed,
@@ -7,7 +8,7 @@ import {
   produceRecordsRequest,
 } from "../../capture/support/frames.ts";
 import { concat, utf8 } from "../../support/bytes.ts";
-import { toHex } from "../../support/hex.ts";
+import { fromHex, toHex } from "../../support/hex.ts";
 import { range } from "../../support/lists.ts";
 import { readRepoFile } from "../../support/read_file.ts";
 import { request, response } from "./frames.ts";
@@ -93,6 +94,22 @@ describe("decode with pasted bytes", () => {
     const { out } = await paste(metadataRequest.subarray(4), "--filter", "malformed", "--ndjson");
     expect(splitLines(out).map((line) => JSON.parse(line).reading.mistakes))
       .toEqual([["the size prefix is missing"]]);
+  });
+
+  it("dumps a masked byte as **, and a real asterisk as 2a", async () => {
+    // The correlation ID is 42, the topic is "a*", and the last field is missing.
+    const { out } = await paste(fromHex("0003 0004 0000002a 0001 61 00000001 0002 612a"));
+    expect(out).toContain("0000  00 03 00 04 00 00 00 2a  ** ** ** 00 00 00 01 00");
+    expect(out).toContain("0010  02 ** ** ");
+  });
+
+  it("prints the masked body of an unknown metadata record as **", async () => {
+    const batch = encodePlainBatch({
+      records: [{ timestamp: 0n, value: fromHex("01 7f 00 6162") }],
+    });
+    expect((await decode(batch, "--topic", "__cluster_metadata")).out).toContain(
+      "type 127 v0  ****",
+    );
   });
 
   it("fails if nothing fits, and offers --as", async () => {

@@ -2,7 +2,7 @@
 
 import { getErrorFamily } from "../../../analysis/error_impact.ts";
 import { findErrors, type FrameEvent, isErrorCodeField } from "../../../analysis/event_fields.ts";
-import { toAscii, toHexPairs } from "../../../analysis/text/bytes.ts";
+import { formatHexPairs, toAscii } from "../../../analysis/text/bytes.ts";
 import { escapeControls } from "../../../analysis/text/strings.ts";
 import type { LogRecordEvent } from "../../../capture/event.ts";
 import { formatCount } from "../../../capture/format.ts";
@@ -50,7 +50,7 @@ export function formatScalar(fieldName: string, value: unknown): string {
 export function previewBytes(bytes: Uint8Array): string {
   if (bytes.length === 0) return "0 bytes";
   const shown = bytes.subarray(0, PREVIEW_BYTES);
-  const hex = toHexPairs(shown).join(" ") + (bytes.length > shown.length ? " …" : "");
+  const hex = formatHexPairs(shown).join(" ") + (bytes.length > shown.length ? " …" : "");
   const isPrintable = shown.every((byte) => byte >= 32 && byte < 127);
   const text = isPrintable ? ` ${JSON.stringify(toAscii(shown))}` : "";
   return `${formatCount(bytes.length, "byte")}: ${hex}${text}`;

@@ -3,7 +3,7 @@
 import { isErrorCodeField } from "../../../analysis/event_fields.ts";
 import type { RecordSet } from "../../../capture/event.ts";
 import { formatCount, formatMask } from "../../../capture/format.ts";
-import { ASTERISK } from "../../../capture/kafka/redaction.ts";
+import { ASTERISK, isMasked } from "../../../capture/kafka/redaction.ts";
 import { recordFields } from "../../../protocol/catalog/field_locations.ts";
 import { secrets } from "../../../protocol/catalog/secrets.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
@@ -115,9 +115,8 @@ export class SpanTree implements ByteAnnotations {
   }
 
   #isRedacted(offset: number, span: Span | undefined): boolean {
-    if (span && this.#redactedSpans.has(span)) return true;
-    const { event: { masked, bodyStart }, bytes } = this.#frame;
-    return Boolean(masked) && offset >= bodyStart && bytes[offset] === ASTERISK;
+    return isMasked(this.#frame.bytes, offset) ||
+      span !== undefined && this.#redactedSpans.has(span);
   }
 
   #listChildren(parent: number): readonly number[] {
