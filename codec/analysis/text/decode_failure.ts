@@ -2,7 +2,7 @@ import { describeFailure } from "../../capture/defects.ts";
 import type { DecodeFailure, UndecodableEvent } from "../../capture/event.ts";
 import { formatCount, formatEndpoint, formatNumber } from "../../capture/format.ts";
 import type { KnownConnection } from "../connection_table.ts";
-import { isStruct, type Struct } from "../event_fields.ts";
+import { type FrameEvent, isStruct, type Struct } from "../event_fields.ts";
 import { dumpAroundOffset } from "./bytes.ts";
 import { buildFieldTree } from "./field_tree.ts";
 import { DETAIL_INDENT, fitOnLine, layOutFields } from "./layout.ts";
@@ -20,20 +20,29 @@ export function formatDecodeFailure(
   connection: KnownConnection,
   width: number,
 ): string[] {
-  const { partial, bodyStart, rawBytes, range, direction } = event;
-  const frameOffset = bodyStart + failure.offset;
+  return [
+    ...formatPathToFailure(toStruct(event.partial), failure, width),
+    ...formatPosition(event, failure.offset, connection),
+  ];
+}
+
+/** Returns the lines that locate an offset of the body, with a hex dump unless it is all masked. */
+export function formatPosition(
+  event: FrameEvent,
+  offset: number,
+  connection: KnownConnection,
+): string[] {
+  const { bodyStart, rawBytes, range, direction } = event;
+  const frameOffset = bodyStart + offset;
   const role = direction === "request" ? "client" : "server";
   const endpoint = connection[role];
   const location = [
-    `at body offset ${formatNumber(failure.offset)} (frame offset ${formatNumber(frameOffset)})`,
+    `at body offset ${formatNumber(offset)} (frame offset ${formatNumber(frameOffset)})`,
     range.missing > 0 && `${formatCount(range.missing, "byte")} not captured`,
     !event.reading && `sent by the ${role}${endpoint ? ` ${formatEndpoint(endpoint)}` : ""}`,
   ].filter(Boolean).join(", ");
   const dump = rawBytes && event.masked !== "body" ? dumpAroundOffset(rawBytes, frameOffset) : [];
-  return [
-    ...formatPathToFailure(toStruct(partial), failure, width),
-    ...[location, ...dump].map((line) => DETAIL_INDENT + line),
-  ];
+  return [location, ...dump].map((line) => DETAIL_INDENT + line);
 }
 
 /** Descends along the path of the failed field, printing what was decoded at each level. */

@@ -9,7 +9,7 @@ import { formatPath } from "../../protocol/wire/mod.ts";
 import type { KnownConnection } from "../connection_table.ts";
 import type { FrameEvent } from "../event_fields.ts";
 import { dumpBytes, ROW_BYTES } from "./bytes.ts";
-import { formatDecodeFailure } from "./decode_failure.ts";
+import { formatDecodeFailure, formatPosition } from "./decode_failure.ts";
 import { buildFieldTree } from "./field_tree.ts";
 import { DETAIL_INDENT, layOutFields, type TextSettings } from "./layout.ts";
 import { describeContents, describeProblems, prepareMessage } from "./message_text.ts";
@@ -76,6 +76,14 @@ function formatDetails(
   }
 
   const issues = formatIssues(event.issues, DETAIL_INDENT);
+  // Trailing bytes are common in captures, and are a mistake only in a reading.
+  if (event.reading && event.trailingBytes) {
+    const end = event.range.length - event.trailingBytes - event.bodyStart;
+    issues.push(
+      `${DETAIL_INDENT}✗ expected the end of the message`,
+      ...formatPosition(event, end, connection),
+    );
+  }
   if (details !== "all") return issues;
   const { message, context } = prepareMessage(event, findShape);
   const { records = [] } = event;

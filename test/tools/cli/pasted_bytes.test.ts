@@ -112,6 +112,28 @@ describe("decode with pasted bytes", () => {
     );
   });
 
+  it("shows where a message ends, and masks the bytes that follow", async () => {
+    // A flexible version with the array and the string of a classic one.
+    const frame = framed(fromHex("0003 000c 00000007 0001 61 00 00000000 0006 736563726574"));
+    const { out } = await paste(frame);
+    expect(splitLines(out).slice(1, 7).map((line) => line.trim())).toEqual([
+      expect.stringContaining("✗ 8 bytes after the last field"),
+      "✗ expected the end of the message",
+      "at body offset 4 (frame offset 20)",
+      "0000  00 00 00 18 00 03 00 0c  00 00 00 07 00 01 61 00  ..............a.",
+      "0010  00 00 00 00 ** ** ** **  ** ** ** **              ....********",
+      "^^                                        ^",
+    ]);
+    expect((await paste(frame, "--no-redact")).out).toContain("00 06 73 65  63 72 65 74");
+  });
+
+  it("dumps nothing of a login that ends too early", async () => {
+    const login = concat(fromHex("0024 0001 00000007 0001 61 00000000"), utf8("\0alice\0hunter"));
+    const { out } = await paste(framed(login));
+    expect(out).toContain("at body offset 4 (frame offset 19)");
+    expect(out).not.toMatch(/hunter|68 75|0000 {2}/);
+  });
+
   it("fails if nothing fits, and offers --as", async () => {
     const { status, err } = await paste(Uint8Array.of(0, 0, 0, 90, ...range(20).map(() => 200)));
     expect(status).toBe(1);

@@ -291,3 +291,15 @@ browserTest("Pasted bytes are listed by their readings, and a click shows one", 
   expect(await inspector.getText("#notices")).toContain("the header's API version is 4");
   expect(await inspector.getText("#tree")).toContain('name="ok"');
 });
+
+browserTest("The hex view tells a masked byte from a real asterisk", async () => {
+  const inspector = await openInspector();
+  // The strings are masked because of the last byte, and the first partition is 42.
+  await inspector.paste(
+    "0009 0001 00000007 0001 61 0001 67 00000001 0001 61 00000002 0000002a 00000001 ff",
+  );
+  await inspector.waitForText("#details-title", "OffsetFetch v1 request");
+  await inspector.waitForText("#hex", "**");
+  expect(await inspector.getText("#hex")).toContain("0001**000000020000002a");
+  expect(await inspector.getText("#notices")).toContain("the end of the message at byte 33");
+});

@@ -84,6 +84,13 @@ function describeFrame(
   const { spanTree, notices } = buildSpanTree(frame, index.topics);
   if (event.kind === "undecodable") {
     notices.push(describeFailure(event) ?? { severity: "error", text: notes });
+  } else if (event.reading && event.trailingBytes) {
+    const offset = bytes.length - event.trailingBytes;
+    notices.push({
+      severity: "error",
+      text: `Expected the end of the message at byte ${offset}.`,
+      offset,
+    });
   }
   const failure = createFailureNode(notices, bytes.length);
   const tree = new LazyTree([...spanTree.getRoots(), ...failure ? [failure] : []]);
