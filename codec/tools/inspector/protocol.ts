@@ -16,6 +16,8 @@ export interface ReadOptions {
   /** The topic of log segments. By default, it is detected. */
   readonly topic?: string;
   readonly limits?: CaptureLimits;
+  /** The message that the bytes are, such as `MetadataResponse:12`. Each source has its own. */
+  readonly as?: string | undefined;
 }
 
 /** A part of a capture, in seconds from the first packet. */
@@ -58,6 +60,8 @@ export type Tab = (typeof TABS)[number];
 export interface SessionApi {
   /** Stops reading or filtering. The events found so far stay available. */
   cancel(): void;
+  /** Throws if a text is not a valid value for the option `as`. */
+  checkMessageName(text: string): void;
   /** Starts filtering the event list. Throws if the filter is invalid. */
   setQuery(query: Query): void;
   getRows(position: number, count: number): readonly EventRow[];
@@ -117,6 +121,8 @@ export interface Progress {
   readonly timing?: Timing | undefined;
   /** The tabs that have something to show. */
   readonly tabs: readonly Tab[];
+  /** Whether the source may be a single message, which the user can then name. */
+  readonly canBeNamed?: boolean;
   /** The length of the event list, after filtering. */
   readonly rowCount: number;
   /** The event to select at first, if it is not the first row: the best reading of pasted bytes. */

@@ -88,6 +88,12 @@ const STATES:
       await inspector.drop({ name: "errors.pcap", bytes: createErrorCapture() });
       await inspector.selectRow("TOPIC_AUTHORIZATION_FAILED");
     }],
+    ["unknown message name", async (inspector) => {
+      await inspector.page.click("#toggle-start");
+      await inspector.paste("0000000a 00000007 00000000 001b");
+      await inspector.submit("#read-as", "Heartbeat");
+      await inspector.waitForText("#read-as-error", /./);
+    }],
     ["log", async (inspector) => {
       await inspector.open(SNAPSHOT);
       await inspector.page.locator("#tree [role=treeitem]").first().waitFor();

@@ -17,6 +17,13 @@ browserTest("Each option is on the same line as its label", async () => {
   expect(separated).toEqual([]);
 });
 
+browserTest("A narrow window has no empty timeline above pasted bytes", async () => {
+  const inspector = await openInspector({ viewport: { width: 380, height: 700 } });
+  await inspector.paste("0000000a 00000007 00000000 001b");
+  await inspector.waitForText("#events", "Heartbeat");
+  expect(await inspector.page.isVisible("#timeline")).toBe(false);
+});
+
 browserTest("A pod is shown without expanding the tagged fields", async () => {
   const inspector = await openInspector(LAPTOP);
   await inspector.open(REGISTRATION_CAPTURE);

@@ -105,22 +105,21 @@ export class Actions {
 
   /** Reads all sources again with new options, and clears their queries. */
   reloadSources(options: ReadOptions): void {
-    const sources = this.state.sources.map((source) => ({
-      ...source,
-      query: ALL_EVENTS,
-      progress: { ...source.progress, phase: "reading" as const },
-    }));
-    this.store.update({
-      ...NO_SELECTION,
-      options,
-      sources,
-      isStartScreenVisible: sources.length === 0,
-      filterError: "",
-      error: "",
-    });
-    for (const { id, data } of sources) {
-      void this.#worker.call(id, "open", data, options, this.state.keyLogs);
-    }
+    const { sources } = this.state;
+    this.store.update({ options, isStartScreenVisible: sources.length === 0 });
+    this.#reload(sources);
+  }
+
+  /**
+   * Reads the source being shown as the named message, or identifies it again if `name` is empty.
+   * Rejects, and changes nothing, if there is no such message.
+   */
+  async readAs(name: string): Promise<void> {
+    const { sourceId } = this.state;
+    if (name !== "") await this.call("checkMessageName", name);
+    if (sourceId !== this.state.sourceId) return;
+    this.#updateSource(sourceId, { readAs: name });
+    this.#reload([getCurrentSource(this.state)!]);
   }
 
   /** Whether the event list is filtered or sorted, or is about to be. */
@@ -295,6 +294,15 @@ export class Actions {
     return id;
   }
 
+  #reload(sources: readonly OpenSource[]): void {
+    this.store.update({ ...NO_SELECTION, filterError: "", error: "" });
+    for (const { id, data, progress, readAs } of sources) {
+      this.#updateSource(id, { query: ALL_EVENTS, progress: { ...progress, phase: "reading" } });
+      const options = { ...this.state.options, as: readAs || undefined };
+      void this.#worker.call(id, "open", data, options, this.state.keyLogs);
+    }
+  }
+
   #updateSource(sourceId: number, changes: Partial<OpenSource>): void {
     const sources = this.state.sources
       .map((source) => source.id === sourceId ? { ...source, ...changes } : source);
@@ -308,9 +316,11 @@ export class Actions {
   #handleProgress(sourceId: number, progress: Progress): void {
     const source = this.state.sources.find(({ id }) => id === sourceId);
     if (!source) return;
-    this.#updateSource(sourceId, { progress });
+    const readAs = source.readAs ?? (progress.canBeNamed ? "" : undefined);
+    this.#updateSource(sourceId, { progress, readAs });
     const error = progress.error && `${source.name}: ${progress.error}`;
-    if (progress.phase === "failed" && progress.eventCount === 0) {
+    // Bytes that fit no message stay open, so that the user can say what they should be.
+    if (progress.phase === "failed" && progress.eventCount === 0 && readAs === undefined) {
       this.closeSource(sourceId);
       return this.store.update({ error: error ?? "" });
     }

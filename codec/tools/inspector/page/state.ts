@@ -20,6 +20,8 @@ export interface OpenSource {
   readonly data: Blob | string;
   readonly progress: Progress;
   readonly query: Query;
+  /** The value of "Read as", which is empty to identify the bytes. Absent if it does not apply. */
+  readonly readAs?: string | undefined;
 }
 
 /** The state of the field tree. All numbers are node IDs. */

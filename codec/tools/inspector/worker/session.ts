@@ -15,8 +15,10 @@ import { Summary } from "../../../analysis/summary/summary.ts";
 import { Traffic } from "../../../analysis/traffic/traffic.ts";
 import { formatCount } from "../../../capture/format.ts";
 import { isIdentified } from "../../../capture/identify/decode_input.ts";
+import { parseMessageName } from "../../../capture/identify/identify_bytes.ts";
 import { KeyLog } from "../../../capture/tls/key_log.ts";
 import { elapsedMs } from "../../../capture/time.ts";
+import { registry } from "../../../protocol/catalog/registry.ts";
 import { MIN_PERIOD_SECONDS, TABS } from "../protocol.ts";
 import type {
   AnnotatedByte,
@@ -52,8 +54,10 @@ import { formatClusters, hasPod, readClusters } from "./pods.ts";
 import { describeRecord } from "./records.ts";
 import { formatRow } from "./rows.ts";
 import {
+  AS_LABEL,
   decodeSource,
   getSourceSize,
+  isPastedBytes,
   loadSource,
   readChunks,
   type ReadListener,
@@ -98,6 +102,7 @@ export class Session implements SessionApi {
   #summary: Summary | undefined;
   #hasSkippedBodies = false;
   #isIdentified = false;
+  #isPastedBytes = false;
   #hasPods = false;
   #podsReport: Promise<string[]> | undefined;
   /** Empty until the source has been read. */
@@ -132,6 +137,7 @@ export class Session implements SessionApi {
       this.#totalBytes = getSourceSize(data);
       if (this.#totalBytes === 0) throw new Error("The file is empty.");
       this.#source = await loadSource(data, this.#onRead, (problem) => this.#error = problem);
+      this.#isPastedBytes = isPastedBytes(this.#source);
       for (const keyLog of keyLogs) await this.#addKeyLog(keyLog);
       if (this.#state === "reading") await this.#buildIndex(fileName);
       if (this.#state === "reading" && this.#hasLateKeys()) {
@@ -174,6 +180,10 @@ export class Session implements SessionApi {
     if (this.#state === "reading") this.#state = "stopping";
     this.#cancelFilter();
     this.#report();
+  }
+
+  checkMessageName(text: string): void {
+    parseMessageName(text, registry, AS_LABEL);
   }
 
   setQuery(query: Query): void {
@@ -306,6 +316,11 @@ export class Session implements SessionApi {
     const summary = !this.#isIdentified;
     const isShown = { diagnosis, events: true, summary, pods: this.#hasPods };
     return TABS.filter((tab) => isShown[tab]);
+  }
+
+  /** A binary file is known to be a message only once it is identified, or an error suggests it. */
+  get #canBeNamed(): boolean {
+    return this.#isPastedBytes || this.#isIdentified || Boolean(this.#error?.includes(AS_LABEL));
   }
 
   get #phase(): Progress["phase"] {
@@ -458,6 +473,7 @@ export class Session implements SessionApi {
       eventCount: this.#index.length,
       timing: this.#timing,
       tabs: this.#tabs,
+      canBeNamed: this.#canBeNamed,
       rowCount: this.#list.length,
       initialEvent: this.#index.readings.values().next().value?.id,
       generation: this.#list.generation,

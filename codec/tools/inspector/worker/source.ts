@@ -4,10 +4,17 @@ import { Decompress } from "fzstd";
 import { DAMAGED } from "../../../analysis/summary/skipped.ts";
 import type { CaptureReading } from "../../../capture/decode_capture.ts";
 import { decodeInput } from "../../../capture/identify/decode_input.ts";
+import { tryDecode } from "../../../capture/kafka/header.ts";
 import type { CaptureOptions } from "../../../capture/options.ts";
-import { decodeTextFile, looksLikeText } from "../../../capture/text/read_text.ts";
+import {
+  decodeTextFile,
+  isOneDirection,
+  looksLikeText,
+  readText,
+} from "../../../capture/text/read_text.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
 import { createZstdDecompressor } from "../../../protocol/records/compression/zstd.ts";
+import type { ReadOptions } from "../protocol.ts";
 import { BlobBuilder } from "./blob_builder.ts";
 import { nobleCrypto } from "./tls.ts";
 
@@ -20,15 +27,26 @@ export type ReadListener = (bytesRead: number) => boolean;
 /** The inspector bundles zstd, the one compression codec that the library does not include. */
 export const decompressors = { zstd: createZstdDecompressor((ondata) => new Decompress(ondata)) };
 
+/** What notes and errors call the field in which the user names a message. */
+export const AS_LABEL = '"Read as"';
+
 /** Small, so that the first rows appear quickly. */
 const FIRST_CHUNK_BYTES = 64 * 1024;
 /** About 20 ms of decoding. The worker handles the page's calls between chunks. */
 const CHUNK_BYTES = 512 * 1024;
 const TEXT_PROBE_BYTES = 4_096;
+/** A longer text is probably a stream, and is not worth parsing twice to find out. */
+const MAX_SHORT_TEXT_LENGTH = 1_000_000;
 
 /** Returns the size of a file in bytes, or of a text in characters. */
 export function getSourceSize(source: Source): number {
   return typeof source === "string" ? source.length : source.size;
+}
+
+/** Returns whether a source is a short text with the bytes of one sender, valid or not. */
+export function isPastedBytes(source: Source): boolean {
+  if (typeof source !== "string" || source.length > MAX_SHORT_TEXT_LENGTH) return false;
+  return tryDecode(() => isOneDirection(readText(source))) === true;
 }
 
 /**
@@ -51,13 +69,14 @@ export async function loadSource(
 /** Decodes a source from its beginning. Record batches are listed but not decompressed. */
 export function decodeSource(
   source: Source,
-  options: CaptureOptions,
+  options: CaptureOptions & Pick<ReadOptions, "as">,
   onRead: ReadListener,
 ): CaptureReading {
   const input = typeof source === "string" ? source : readChunks(source, onRead);
   return decodeInput(input, registry, {
     records: "batches",
     ...options,
+    asLabel: AS_LABEL,
     decompressors,
     tlsCrypto: nobleCrypto,
   });

@@ -1,0 +1,72 @@
+/// <reference lib="dom" />
+
+import { expect } from "vitest";
+import { fromHex } from "../../support/hex.ts";
+import { browserTest, openInspector, REGISTRATION_CAPTURE } from "./inspector_page.ts";
+
+/** It fits Heartbeat and several other responses. */
+const SHORT_RESPONSE = "0000000a 00000007 00000000 001b";
+const NO_MESSAGE = `0000005a ${"c8".repeat(20)}`;
+
+browserTest('"Read as" chooses a reading, and clearing it brings the guesses back', async () => {
+  const inspector = await openInspector();
+  await inspector.paste(SHORT_RESPONSE);
+  await inspector.waitForText("#events", '"Read as"');
+  const guesses = await inspector.getRows();
+  expect(guesses.join()).not.toContain("--as");
+  expect(await inspector.getText("#read-as-form")).toContain("may reveal a secret");
+
+  await inspector.submit("#read-as", " HeartbeatResponse:3 ");
+  await inspector.waitForText("#details-title", "Heartbeat v3 response");
+  expect(await inspector.getRows()).toHaveLength(2);
+  expect(await inspector.field("errorCode").innerText()).toContain("REBALANCE_IN_PROGRESS");
+  await inspector.applyFilter("message.errorCode==27");
+  expect(await inspector.getRows()).toEqual([expect.stringContaining("Heartbeat v3")]);
+
+  await inspector.submit("#read-as", "");
+  await inspector.waitForText("#events", '"Read as"');
+  expect(await inspector.getRows()).toEqual(guesses);
+});
+
+browserTest('"Read as" reports an unknown name or version, and keeps the readings', async () => {
+  const inspector = await openInspector();
+  await inspector.paste(SHORT_RESPONSE);
+  const guesses = await inspector.getRows();
+  await inspector.submit("#read-as", "HeartbeatRespones");
+  await inspector.waitForText("#read-as-error", /Invalid "Read as".*such as HeartbeatResponse/);
+  await inspector.submit("#read-as", "HeartbeatResponse:99");
+  await inspector.waitForText("#read-as-error", "with a version from 0 to");
+  expect(await inspector.getRows()).toEqual(guesses);
+
+  await inspector.submit("#read-as", "HeartbeatResponse");
+  await inspector.page.locator("#read-as-error").waitFor({ state: "hidden" });
+});
+
+browserTest("Bytes that fit no message stay open, so that they can be named", async () => {
+  const inspector = await openInspector();
+  await inspector.paste(NO_MESSAGE);
+  await inspector.waitForText("#alert", /No Kafka message fits.*"Read as"/);
+  await inspector.page.keyboard.type("MetadataResponse:1\n");
+  await inspector.waitForText("#details-title", "Metadata v1 response");
+  expect(await inspector.getText("#notices")).toContain("Cannot decode brokers");
+  expect(await inspector.getText("#alert")).toBe("");
+});
+
+browserTest("Each source has its own name, and a capture has none", async () => {
+  const inspector = await openInspector();
+  const { page } = inspector;
+  await inspector.drop({ name: "response.bin", bytes: fromHex(SHORT_RESPONSE) });
+  await inspector.submit("#read-as", "HeartbeatResponse:3");
+  await inspector.waitForText("#details-title", "Heartbeat v3 response");
+  await inspector.open(REGISTRATION_CAPTURE);
+  expect(await page.isVisible("#read-as")).toBe(false);
+
+  await page.click("#toggle-start");
+  await page.click("#reload");
+  await inspector.waitUntilRead();
+  expect(await inspector.getText("#alert")).toBe("");
+  await page.selectOption("#source", { label: "response.bin" });
+  await inspector.waitForText("#events", "Heartbeat v3");
+  expect(await inspector.getRows()).toHaveLength(1);
+  expect(await page.inputValue("#read-as")).toBe("HeartbeatResponse:3");
+});
