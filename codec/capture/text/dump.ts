@@ -1,7 +1,7 @@
 // Parses hex dumps with offsets, as written by xxd, hexdump, od, Wireshark, debuggers and loggers.
 
 import type { Side } from "../packet.ts";
-import { type DumpLine, OFFSET_PREFIX, readDumpLine } from "./dump_line.ts";
+import { ASCII_DIFFERS, type DumpLine, OFFSET_PREFIX, readDumpLine, toAscii } from "./dump_line.ts";
 import {
   blank,
   ByteList,
@@ -15,38 +15,47 @@ import {
   WORD,
 } from "./parser.ts";
 
-/** Netty draws a table around its dump. */
-const NETTY_BORDER = /^\s*(?:\+-{8}[-+]*|\| {2}0 {2}1 {2}2 [ \da-f]*\|)\s*$/;
-const NETTY_ROW = /^(\s*)\|([\da-f]{8})\|(.{48}) \|/;
+/** A horizontal line of a table. */
+const BORDER = /^[\s|]*[-+=]{8}[-+=|\s]*$/;
+/** The numbers of the columns, and the start of a row, which tells them from bytes that count up. */
+const RULER = /\b(?<!\s[\da-f]{2} )0?0(?:[\s|+]+0?[1-6]){6}[\s|+]+0?7\b/i;
+const UNDER_RULER = /^[\s|]*(?:[\da-fx]{4}|0\w\w|0+(?::| {2}))/i;
 /** The `x` command of gdb and lldb prints an address, perhaps a symbol, and values. */
 const DEBUGGER_ROW = /^0x0*([\da-f]{4,12})(?: <.*>)?:(?=\t| +0x)(.*)/;
-/** A logger's prefix, which ends before an offset and four bytes. */
-const LOG_PREFIX = /^.*?\s(?=0000[\da-f]{4}[: ] (?:[\da-f]{2} ){4})/i;
-const FIRST_ROW = /^\s*0{4,12}:?\s/;
+/** A logger's prefix, which is more than digits, and ends before an offset and a byte. */
+const LOG_PREFIX =
+  /^(?![\da-f\s]*$).*?\s(?=(?:0000[\da-f]{4}:?|0[\da-f]{3,7} \|) +[\da-f]{2}(?!\S))/i;
+const FIRST_ROW = /^[\s|]*0{4,20}[\s:|]/;
 /** Limits the expansion of `*` lines, the only way that a short text can describe many bytes. */
 const MAX_REPEATED_BYTES = 16_777_216;
 
 /** Parses a text that consists of one or more dumps. Each becomes a chunk. */
 export function readDump(lines: readonly Line[]): ParsedText {
-  // An offset has at least four digits. Without one, there is no need to examine every line.
-  if (!lines.some(({ text }) => /[\da-f]{4}/i.test(text))) {
+  // Without an offset of four digits or a ruler, there is no need to examine every line.
+  if (!lines.some(({ text }) => /[\da-f]{4}/i.test(text) || RULER.test(text))) {
     throw new FormatMismatch("expected a hex dump", 1);
   }
   const notes = new Notes();
   const body: Line[] = [];
   const headings: string[] = [];
-  for (const line of lines) {
-    if (skipCommentLine(line, notes) || NETTY_BORDER.test(line.text)) continue;
-    const text = removeDecoration(line, notes);
+  let hasRuler = false;
+  const content = lines.filter((line) => !BORDER.test(line.text) && !skipCommentLine(line, notes))
+    .map((line) => ({ number: line.number, text: removeDecoration(line, notes) }));
+  for (const [i, { text, number }] of content.entries()) {
+    const next = content[i + 1]?.text ?? "";
+    if (RULER.test(text) && !OFFSET_PREFIX.test(text) && UNDER_RULER.test(next)) {
+      notes.add("skipped the numbers of the columns", number);
+      hasRuler = true;
+      continue;
+    }
     // Words are skipped only before the offset 0, where they cannot be a damaged row of this dump.
     while (FIRST_ROW.test(text) && isHeading(body.at(-1))) headings.push(body.pop()!.text);
-    body.push({ number: line.number, text });
+    body.push({ number, text });
   }
-  const { rows, chunks } = readDumpLines(body, false, notes);
-  const isNetty = lines.some(({ text }) => NETTY_ROW.test(text));
+  const chunks = readDumpLines(body, { hasRuler }, notes);
   const length = chunks.at(-1)!.bytes.length;
   return {
-    format: isNetty ? "Netty's hex dump" : identifyTool(rows),
+    format: "a hex dump",
     chunks,
     notes: [...notes.toArray(), ...checkDeclaredLength(headings.join("\n"), length)],
   };
@@ -70,30 +79,22 @@ function removeDecoration({ text, number }: Line, notes: Notes): string {
   }
   if (OFFSET_PREFIX.test(text)) return text;
   if (LOG_PREFIX.test(text)) notes.add("skipped the text before the offset", number);
-  return text.replace(LOG_PREFIX, blank).replace(NETTY_ROW, "$1 $2 $3  |");
-}
-
-function identifyTool(rows: readonly DumpLine[]): string {
-  if (rows.some(({ offsetStyle }) => offsetStyle === "0x:")) return "a dump of memory";
-  if (rows.some(({ offsetStyle }) => offsetStyle !== "")) return "xxd output";
-  if (rows.some(({ delimiter }) => delimiter === "|")) return "hexdump -C output";
-  const isOd = rows.some(({ delimiter, offset: { length } }) =>
-    delimiter === ">" || length === 6 || length === 7
-  );
-  return isOd ? "od output" : "a Wireshark hex dump";
+  return text.replace(LOG_PREFIX, blank);
 }
 
 /**
  * Parses lines that all belong to a dump, and checks that their offsets are consecutive.
  *
- * @param hasSides Whether indented lines are the other direction, with offsets of their own.
+ * @param layout `hasSides` if indented lines are the other direction, with offsets of their own, and
+ * `hasRuler` if the columns were numbered, which only a dump does.
  * @throws {FormatMismatch} The mismatch is definite if the lines before it can only be a dump.
  */
 export function readDumpLines(
   lines: readonly Line[],
-  hasSides: boolean,
+  { hasSides = false, hasRuler = false }: { hasSides?: boolean; hasRuler?: boolean },
   notes: Notes,
-): { readonly rows: readonly DumpLine[]; readonly chunks: readonly TextChunk[] } {
+): TextChunk[] {
+  const isDump = (rows: readonly DumpLine[]) => hasRuler || isClearlyDump(rows, hasSides);
   const list = new ByteList();
   const rows: DumpLine[] = [];
   try {
@@ -101,12 +102,12 @@ export function readDumpLines(
     for (const line of lines) {
       const isStar = line.text.trim() === "*";
       if (isStar) notes.add('expanded "*" to copies of the previous line', line.number);
-      else rows.push(readDumpLine(line, followsStar, list));
+      else rows.push(readDumpLine(line, { previous: rows.at(-1), followsStar }, list, notes));
       followsStar = isStar;
     }
     if (followsStar) throw new FormatMismatch('expected a line after "*"', lines.at(-1)!.number);
   } catch (error) {
-    if (error instanceof FormatMismatch) error.isDefinite = isClearlyDump(rows, hasSides);
+    if (error instanceof FormatMismatch) error.isDefinite ||= isDump(rows);
     throw error;
   }
   checkAsciiColumn(rows, list.bytes, notes);
@@ -114,11 +115,11 @@ export function readDumpLines(
   const [steps, alternative] = followOffsets(rows, hasSides);
   const unexpected = rows[steps.length];
   if (unexpected) {
-    const isDefinite = isUniformTable(rows) || isClearlyDump(rows.slice(0, steps.length), hasSides);
+    const isDefinite = isUniformTable(rows) || isDump(rows.slice(0, steps.length));
     const problem = "the offset does not continue from the previous line of the hex dump";
     throw new FormatMismatch(problem, unexpected.number, 1, isDefinite);
   }
-  if (list.length === 0 || !isClearlyDump(rows, hasSides)) {
+  if (list.length === 0 || !isDump(rows)) {
     throw new FormatMismatch("expected a hex dump", rows[0]?.number ?? 1);
   }
   const unclear = steps.findIndex(({ repeated }, i) => repeated !== alternative?.[i]?.repeated);
@@ -126,7 +127,7 @@ export function readDumpLines(
     const note = 'if the offsets are decimal, "*" was expanded to a wrong length. Dump without "*"';
     notes.add(note, rows[unclear]!.number);
   }
-  return { rows, chunks: assembleChunks(rows, steps, list.bytes) };
+  return assembleChunks(rows, steps, list.bytes);
 }
 
 /** How a line relates to the previous line of the same side. */
@@ -145,7 +146,7 @@ interface Step {
 function followOffsets(rows: readonly DumpLine[], hasSides: boolean): [Step[], ...Step[][]] {
   // od writes seven octal or decimal digits, and xxd -d writes decimal. Other bases are not tried,
   // because they could hide a missing line: octal 20 is 16.
-  let prefixes = rows[0]?.offsetStyle === ":" ? ["0x", ""] : ["0x"];
+  let prefixes = rows[0]?.hasColon ? ["0x", ""] : ["0x"];
   if (rows[0]?.offset.length === 7) prefixes = ["0o", ""];
 
   const readings = prefixes.map((prefix) => {
@@ -177,10 +178,7 @@ function followOffsets(rows: readonly DumpLine[], hasSides: boolean): [Step[], .
 function isClearlyDump(rows: readonly DumpLine[], hasSides: boolean): boolean {
   const [steps] = followOffsets(rows, hasSides);
   if (steps.length < rows.length) return false;
-  return steps.some(({ isStart }) => !isStart) ||
-    rows.some(({ count, offsetStyle, delimiter, spacing, offset }) =>
-      count > 0 && (offsetStyle || delimiter || spacing > 1 && /^0+$/.test(offset))
-    );
+  return steps.some(({ isStart }) => !isStart) || rows.some((row) => row.isUnmistakable);
 }
 
 /** Returns whether there are several lines of single bytes, with equally long offsets from 0. */
@@ -195,27 +193,22 @@ function checkAsciiColumn(rows: readonly DumpLine[], all: Uint8Array, notes: Not
   const reject = (found: string) =>
     new FormatMismatch(`expected hexadecimal bytes, found ${found}`, rows[0]!.number, 1, true);
   let firstDifference: number | undefined;
-  for (const { start, count, groupSize, ascii, number } of rows) {
-    if (ascii === undefined) continue;
-    const bytes = all.subarray(start, start + count);
-    if (count > 0 && ascii.length === count / 4 && bytes.every((pair) => (pair & 0xee) === 0)) {
-      throw reject("binary digits. Run xxd without -b");
-    }
-    if (ascii.length !== count || matchesAscii(bytes, ascii)) continue;
+  for (const [i, { start, count, groupSize, ascii, matchesAscii, number }] of rows.entries()) {
+    if (matchesAscii || count === 0 || !ascii && !rows[i - 1]?.ascii) continue;
     firstDifference ??= number;
     if (groupSize < 2 || count % groupSize !== 0) continue;
+    const bytes = all.subarray(start, start + count);
+    if (ascii.length === count / 4 && bytes.every((pair) => (pair & 0xee) === 0)) {
+      throw reject("binary digits. Run xxd without -b");
+    }
     const swapped = bytes.map((_, i) => bytes[i + groupSize - 1 - 2 * (i % groupSize)]!);
-    if (matchesAscii(swapped, ascii)) throw reject("little-endian words. Run xxd without -e");
+    if (Array.from(swapped, (byte) => toAscii(byte)).join("") === ascii) {
+      throw reject("little-endian words. Run xxd without -e");
+    }
   }
-  if (firstDifference) notes.add("the ASCII column does not match the bytes", firstDifference);
-}
-
-/** A dot, a space or a character outside ASCII can stand for any byte. */
-function matchesAscii(bytes: Uint8Array, ascii: string): boolean {
-  return bytes.every((byte, i) => {
-    const code = ascii.charCodeAt(i);
-    return code === byte || code <= 32 || code >= 127 || ascii[i] === ".";
-  });
+  if (firstDifference) notes.add(ASCII_DIFFERS, firstDifference);
+  // A column of dots fits either byte order, and xxd -e writes groups of four.
+  if (rows[0]?.groupSize === 4) notes.add("read each group as big-endian", rows[0].number);
 }
 
 /** Expands the `*` lines, and starts a new chunk at each new dump and each change of side. */

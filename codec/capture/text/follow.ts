@@ -50,7 +50,9 @@ export function readFollowedStream(lines: readonly Line[]): ParsedText {
     const problem = "the followed stream is empty. Check that the capture has that stream number";
     throw new FormatMismatch(problem, 1, 1, true);
   }
-  const chunks = mode === "hex" ? readDumpLines(body, true, notes).chunks : readRaw(body, true);
+  const chunks = mode === "hex"
+    ? readDumpLines(body, { hasSides: true }, notes)
+    : readRaw(body, true);
   return { format: `a followed stream (${mode})`, chunks, notes: notes.toArray() };
 }
 
@@ -63,7 +65,7 @@ function readWithoutHeader(lines: readonly Line[], notes: Notes): ParsedText {
     return first !== undefined && /^\s*0+\s/.test(first.text);
   };
   if (hasDumpFromZero(false) && hasDumpFromZero(true)) {
-    const { chunks } = readDumpLines(lines, true, notes);
+    const chunks = readDumpLines(lines, { hasSides: true }, notes);
     return { format: "a followed stream (hex)", chunks, notes: notes.toArray() };
   }
   if (lines.every(isIndented) || !lines.some(({ text }) => text.startsWith("\t"))) {

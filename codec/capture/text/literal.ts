@@ -10,6 +10,7 @@ import {
   blank,
   ByteList,
   checkDeclaredLength,
+  EXPECTED_ALL_BYTES,
   JoinedLines,
   type Line,
   Notes,
@@ -38,11 +39,7 @@ export function readLiteral(lines: readonly Line[]): ParsedText {
   const byteStrings = findByteStrings(text, strings);
   // In a string of bytes, dots and brackets are data.
   const outside = blankSpans(text, byteStrings);
-  if (ELISION.test(outside)) {
-    const problem = "the program left out some bytes here. Print all of them, " +
-      "for example in hexadecimal";
-    throw source.mismatch(problem, outside.search(ELISION));
-  }
+  if (ELISION.test(outside)) throw source.mismatch(EXPECTED_ALL_BYTES, outside.search(ELISION));
   const literals = byteStrings.concat(findList(source, outside) ?? [])
     .sort((a, b) => a.start - b.start);
 

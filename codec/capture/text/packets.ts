@@ -18,7 +18,7 @@ const TCPDUMP_LINE = /^[ \t]*0x[0-9a-f]{4,8}:/i;
 export function readTcpdump(lines: readonly Line[]): ParsedText {
   const notes = new Notes();
   const body = lines.filter(({ text }) => TCPDUMP_LINE.test(text));
-  const { chunks } = readDumpLines(body, false, notes);
+  const chunks = readDumpLines(body, {}, notes);
   const packets = selectPackets(
     { format: "tcpdump output", chunks, notes: notes.toArray() },
     false,

@@ -54,6 +54,8 @@ export class FormatMismatch extends Error {
 }
 
 export const EXPECTED_HEX_PAIRS = "expected two hexadecimal digits per byte";
+export const EXPECTED_ALL_BYTES =
+  "the program left out some bytes here. Print all of them, for example in hexadecimal";
 
 /** A word of two or more letters that is not a hexadecimal number. */
 export const WORD: RegExp = /(?<![\da-z])(?:[a-z]*[g-z][a-z]|[a-f]+[g-z])/i;

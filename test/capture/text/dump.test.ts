@@ -111,27 +111,27 @@ describe("readText with a hex dump", () => {
     }
   });
   it("reads xxd with any group size and line width, and with decimal offsets", () => {
-    expect(describeText(XXD)).toEqual(["xxd output", "0: request"]);
-    expect(describeText(XXD_D)).toEqual(["xxd output", "0: request"]);
-    expect(describeText(XXD_C8)).toEqual(["xxd output", "0: response"]);
+    expect(describeText(XXD)).toEqual(["a hex dump", "0: request"]);
+    expect(describeText(XXD_D)).toEqual(["a hex dump", "0: request"]);
+    expect(describeText(XXD_C8)).toEqual(["a hex dump", "0: response"]);
     expect(describeText("00000000: 0000000a0000000d002300000000      .........#...."))
-      .toEqual(["xxd output", "0: response"]);
+      .toEqual(["a hex dump", "0: response"]);
     expect(
       describeText("00000000: 00 00 00 0a 00 00 00 0d 00 23 00 00 00 00        .........#...."),
     )
-      .toEqual(["xxd output", "0: response"]);
+      .toEqual(["a hex dump", "0: response"]);
   });
   it("reads hexdump -C and expands its * lines", () => {
-    expect(describeText(HEXDUMP_C)).toEqual(["hexdump -C output", "0: request"]);
+    expect(describeText(HEXDUMP_C)).toEqual(["a hex dump", "0: request"]);
     expect(describeText(HEXDUMP_WITH_STAR))
-      .toEqual(["hexdump -C output", `0: ${ZEROS}${toHex(RESPONSE)}`]);
+      .toEqual(["a hex dump", `0: ${ZEROS}${toHex(RESPONSE)}`]);
     expect(readText(HEXDUMP_WITH_STAR).notes)
       .toEqual(['Line 2: expanded "*" to copies of the previous line']);
   });
   it("reads od -t x1 with hexadecimal, octal and decimal offsets", () => {
-    expect(describeText(OD_Z)).toEqual(["od output", "0: request"]);
-    expect(describeText(OD_OCTAL)).toEqual(["od output", `0: ${ZEROS}${toHex(RESPONSE)}`]);
-    expect(describeText(OD_DECIMAL)).toEqual(["od output", "0: request"]);
+    expect(describeText(OD_Z)).toEqual(["a hex dump", "0: request"]);
+    expect(describeText(OD_OCTAL)).toEqual(["a hex dump", `0: ${ZEROS}${toHex(RESPONSE)}`]);
+    expect(describeText(OD_DECIMAL)).toEqual(["a hex dump", "0: request"]);
   });
   it("warns if the length of a * depends on a base that the offsets do not reveal", () => {
     const text = `0000000${" 00".repeat(16)}\n*\n0000160`;
@@ -140,11 +140,11 @@ describe("readText with a hex dump", () => {
   });
   it("reads a hex dump copied from Wireshark", () => {
     const text = `0000   00 00 00 0a 00 00 00 0d 00 23 00 00 00 00         .........#....`;
-    expect(describeText(text)).toEqual(["a Wireshark hex dump", "0: response"]);
+    expect(describeText(text)).toEqual(["a hex dump", "0: response"]);
   });
   it("recognises the output of tshark -x as packets", () => {
     const { format, linkType, chunks, notes } = readText(TSHARK_X);
-    expect([format, linkType]).toEqual(["a Wireshark hex dump", LINK.ethernet]);
+    expect([format, linkType]).toEqual(["a hex dump", LINK.ethernet]);
     expect(chunks.map(({ bytes }) => toHex(bytes.subarray(54))))
       .toEqual([toHex(REQUEST), toHex(RESPONSE)]);
     expect(notes).toEqual(["Skipped 1 non-IP packet"]);
@@ -159,25 +159,25 @@ describe("readText with a hex dump", () => {
   });
   it("reads consecutive dumps as separate chunks", () => {
     expect(describeText(`${HEXDUMP_C}\n${OD_Z.replace(/^000/gm, "00000")}`))
-      .toEqual(["hexdump -C output", "0: request", "0: request"]);
+      .toEqual(["a hex dump", "0: request", "0: request"]);
   });
   it("accepts a missing ASCII column or last line, non-breaking spaces and CRLF", () => {
     const bare = HEXDUMP_C.replace(/ +\|.*/g, "").replace(/\n0000002e$/, "");
-    expect(describeText(bare)).toEqual(["a Wireshark hex dump", "0: request"]);
+    expect(describeText(bare)).toEqual(["a hex dump", "0: request"]);
     const pasted = `\ufeff${HEXDUMP_C.replaceAll(" ", "\u00a0").replaceAll("\n", "\r\n")}\r\n`;
-    expect(describeText(pasted)).toEqual(["hexdump -C output", "0: request"]);
+    expect(describeText(pasted)).toEqual(["a hex dump", "0: request"]);
   });
   it("skips shell commands and comments, and adds a note", () => {
     const text = `$ xxd request.bin\n${XXD}\n# the end\nroot@host:/# `;
-    expect(describeText(text)).toEqual(["xxd output", "0: request"]);
+    expect(describeText(text)).toEqual(["a hex dump", "0: request"]);
     expect(readText(text).notes)
       .toEqual(["Lines 1 to 6: skipped a comment or shell command (3 times)"]);
   });
   it("does not read an ASCII column that looks like hexadecimal as bytes", () => {
     const text = "00000000: 6162 2063 6420 6566                      ab cd ef";
-    expect(describeText(text)).toEqual(["xxd output", "0: 6162206364206566"]);
+    expect(describeText(text)).toEqual(["a hex dump", "0: 6162206364206566"]);
     const half = "00000000  61 62 20 63 64 20 65 66                           |ab cd ef|";
-    expect(describeText(half)).toEqual(["hexdump -C output", "0: 6162206364206566"]);
+    expect(describeText(half)).toEqual(["a hex dump", "0: 6162206364206566"]);
   });
   it("does not read the ASCII column of a full line as more bytes", () => {
     const text = "61 62 20 63 64 20 65 66  20 61 62 20 63 64 20 65  ab cd ef  ab cd e";
@@ -195,9 +195,107 @@ describe("readText with a hex dump", () => {
   });
   it("adds a note if the ASCII column does not match the bytes", () => {
     const text = XXD.replace(".apache", ".apacha");
-    expect(describeText(text)).toEqual(["xxd output", "0: request"]);
+    expect(describeText(text)).toEqual(["a hex dump", "0: request"]);
     expect(readText(text).notes)
       .toEqual(["Line 2: the ASCII column does not match the bytes"]);
+  });
+});
+
+describe("readText finds the columns of a hex dump", () => {
+  const ROW = "00 00 00 0e 00 12 00 00 00 00 00 0a 00 04 73 68";
+  const ASCII = "..............sh";
+  const RULER = "00 01 02 03 04 05 06 07 08 09 0A 0B 0C 0D 0E 0F";
+  const collapse = (text: string) => text.replace(/ +/g, " ");
+  const read = (text: string) => [describeText(text).slice(1).join(), ...readText(text).notes];
+  const toChunk = (pairs: string) => `0: ${pairs.replaceAll(" ", "")}`;
+
+  it("whatever separates them", () => {
+    const texts = [
+      `0000 | ${ROW} | ${ASCII}\n0010 | ${"6f 70".padEnd(47)} | op`,
+      `+------+--------+\n| 0000 | ${ROW} | ${ASCII} |\n| 0010 | 6f 70 | op |\n+------+--------+`,
+      `0000 - ${
+        ROW.replace("00 00 00 0a", "-$&").replace(" -", "-")
+      }   ${ASCII}\n0010 - 6f 70   op`,
+      `0000:\t${ROW.replace(/.{12}/g, "$& ")}\n0010:\t6f 70`,
+    ];
+    for (const text of texts) expect(read(text)).toEqual([toChunk(`${ROW} 6f 70`)]);
+  });
+  it("after the prefix of a log", () => {
+    const lines = [
+      "Idx  | Hex | ASCII",
+      "-----+-----+-----",
+      `0000 | ${ROW} | ${ASCII}`,
+      "0010 | 6f | o",
+    ];
+    expect(read(lines.map((line) => `[tester] ${line}`).join("\n"))[0]).toBe(toChunk(`${ROW} 6f`));
+  });
+  it("if a web page has collapsed the spaces", () => {
+    for (const text of [XXD, HEXDUMP_C, OD_Z]) expect(read(collapse(text))).toEqual(["0: request"]);
+    expect(readText(collapse(TSHARK_X))).toEqual(readText(TSHARK_X));
+  });
+  it("if the ASCII column of a short line looks like hexadecimal", () => {
+    for (const ascii of ["cafe", "12 34", "12", "|", "| 12", "ab -", " 20", "..."]) {
+      const pairs = toHex(new TextEncoder().encode(ascii)).replace(/..\B/g, "$& ");
+      for (
+        const [colon, open, close] of [[":", "", ""], ["", "", ""], ["", "|", "|"], [
+          " |",
+          "| ",
+          "",
+        ]]
+      ) {
+        const text = `0000${colon} ${ROW} ${open}${ASCII}${close}\n` +
+          `0010${colon} ${pairs} ${open}${ascii}${close}`;
+        expect([text, ...read(text)]).toEqual([text, toChunk(ROW + pairs)]);
+      }
+    }
+  });
+  it("and adds a note if a line could end with either ASCII or bytes", () => {
+    const note = expect.stringContaining("may be either ASCII or more bytes");
+    expect(read("0000: 31 32 12")).toEqual(["0: 3132", note]);
+    expect(read("0000: 00 00 00 ...")).toEqual(["0: 000000", note]);
+    expect(read(`0000 ${ROW}\n0010 31 32 12`)).toEqual([toChunk(`${ROW} 31 32 12`), note]);
+  });
+  it("and adds a note if they could hide other bytes", () => {
+    expect(read(`0000 | ${ROW} | …sh`)[1]).toContain("the ASCII column does not match");
+    expect(read(`0000 ${ROW} ${ASCII}\n0010 31 33 12`)[1]).toContain("does not match");
+    expect(read("00000000: 0e000000 00001200 ........")[1]).toContain("big-endian");
+  });
+  it("but does not take a length before a string for an offset", () => {
+    expect(read("0003 61 62 63 # abc")[0]).toBe("0: 0003616263");
+    for (const text of ["0003 61 62 63 abc", "0000 | 00 12 | 00 03"]) {
+      expect(getProblem(text)).toContain("expected two hexadecimal digits");
+    }
+  });
+  it("and reports an ellipsis, but not the dots of a damaged ASCII column", () => {
+    const abbreviated = [
+      `0000 | ${ROW} | ${ASCII}\n...`,
+      `0000 | ${ROW} | ${ASCII}\n0010 | 6f 70 …`,
+      `0000  ${ROW}\n0010  00 00 00 ...`,
+      "0012 00 03 ... ff ff",
+      `0000: ${ROW}  ... 12 more bytes`,
+    ];
+    for (const text of abbreviated) expect(getProblem(text)).toContain("left out some bytes");
+    expect(getProblem(`0000 ${ROW} ....sh`)).toContain(
+      "column 54: the ASCII column does not match",
+    );
+  });
+  it("under a ruler, which is not data", () => {
+    const texts = [
+      `          ${RULER}\n00000000  ${ROW}`,
+      `Offset(h) ${RULER}\n\n00000020 ${ROW}`,
+      `${RULER}\n${"0".repeat(20)}   ${ROW}  ${ASCII}`,
+    ];
+    for (const text of texts) {
+      expect(read(text)).toEqual([toChunk(ROW), "Line 1: skipped the numbers of the columns"]);
+    }
+    expect(getProblem(`${RULER}\n00: ${ROW}`)).toContain("line 2, column 1: expected an offset");
+    expect(getProblem(`${RULER}\n0000 0000 000e`)).toContain("line 2, column 6");
+  });
+  it("and does not take bytes that count up for a ruler", () => {
+    const expected = [toChunk(`${RULER.toLowerCase()} 10`)];
+    for (const text of [`0000  ${RULER}\n0010  10`, `${RULER}\n10`]) {
+      expect(read(text)).toEqual(expected);
+    }
   });
 });
 

@@ -132,7 +132,7 @@ describe("readText with tcpdump output", () => {
   });
   it("falls back to a plain dump if the bytes are not packets", () => {
     expect(readText("0x0000: 00 00 00 0a")).toMatchObject({
-      format: "a dump of memory",
+      format: "a hex dump",
       chunks: [{ side: 0 }],
     });
   });

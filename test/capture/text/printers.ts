@@ -26,6 +26,11 @@ export const dumpFormats: Readonly<Record<string, Printer>> = {
       `${hex(16 * i, 4)}   ${pairs(row).padEnd(47)}   ${ascii(row)}\n`
     )
       .join(""),
+  "bars": (bytes) =>
+    rows(bytes, 16).map((row, i) =>
+      `${hex(16 * i, 4)} | ${pairs(row).padEnd(47)} | ${ascii(row)}\n`
+    )
+      .join(""),
 };
 
 /** The formats without offsets. */

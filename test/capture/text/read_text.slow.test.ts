@@ -35,6 +35,16 @@ describe("readText recovers random bytes", () => {
       );
     });
   }
+  for (const [name, print] of Object.entries(dumpFormats)) {
+    it(`from the format "${name}" with collapsed spaces`, () => {
+      fc.assert(
+        fc.property(messages, (bytes) => {
+          expect(readSides(print(bytes).replace(/ +/g, " "))[0]).toBe(toHex(bytes));
+        }),
+        RUNS,
+      );
+    });
+  }
   for (const [name, print] of Object.entries(followFormats)) {
     it(`from both sides of a stream followed as ${name}`, () => {
       const segments = fc.array(fc.record({ side: fc.constantFrom(0, 1), bytes: messages }), {
