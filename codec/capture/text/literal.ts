@@ -24,7 +24,7 @@ import { scanSyntax } from "./syntax.ts";
 
 /** The contents of a list, or of one or more strings that are concatenated. */
 interface Literal extends Span {
-  readonly kind: "list" | "hex" | "escapes";
+  readonly kind: "list" | "binary" | "hex" | "escapes";
   readonly parts: readonly Span[];
 }
 
@@ -94,9 +94,11 @@ const VALUE = `(?:-?(?:0x)?[\\da-f]+|${CHARACTER.source})`;
 // fourth value, or else be the last thing in the text.
 const LONG_LIST = `(?:${VALUE}[\\s,]+){3}[\\w'-]`;
 const SHORT_LIST = `(?:${VALUE}[\\s,]+){1,2}${VALUE}[\\s,]*[\\]})>][\\])>;\\s]*$`;
-/** Node prints hexadecimal after `<Buffer` or `<`. Erlang's decimal after `<<` is not supported. */
+/** A binary of Erlang or Elixir counts even if it is short, or has segments that are not bytes. */
+const BINARY_START = /(?<!\w)<<(?=\d+(?:>>|:)|\s*[\w#:"/-]+,\s*\d)/.source;
+/** Node prints hexadecimal after `<Buffer` or `<`. */
 const LIST_START = new RegExp(
-  `(?:[[{(]|(?<!<)<(?:Buffer)?)(?=\\s*(?:${LONG_LIST}|${SHORT_LIST}))`,
+  `${BINARY_START}|(?:[[{(]|(?<!<)<(?:Buffer)?)(?=\\s*(?:${LONG_LIST}|${SHORT_LIST}))`,
   "gi",
 );
 /** A closing bracket. Characters are matched too, so that `']'` does not end a list. */
@@ -113,6 +115,7 @@ function findList(source: JoinedLines, text: string): Literal | undefined {
   for (const { index, groups } of text.slice(start).matchAll(LIST_END)) {
     if (!groups!["bracket"]) continue;
     const contents = { start, end: start + index };
+    if (first[0] === "<<") return { ...contents, kind: "binary", parts: [contents] };
     return { ...contents, kind: first[0].startsWith("<") ? "hex" : "list", parts: [contents] };
   }
   throw source.mismatch("the list does not end", first.index);
@@ -127,6 +130,8 @@ const SIGNS_OF_MORE_BYTES: readonly (readonly [sign: RegExp, problem: string])[]
   ],
   // Bytes that are all printable, so they have no escapes: `b"shop"`, or a buffer in strace.
   [/(?:\bb|iov_base=|\(\d+, )["'][^\s"']/, EXPECTED_ONE_LITERAL],
+  // The same next to a binary, as in Erlang's `[<<0,4>>,<<"shop">>]`.
+  [/>>[\s,[\]]+(?:<<)?"\w|\w"(?:>>)?[\s,[\]]+<<\s/, EXPECTED_ONE_LITERAL],
   // Hexadecimal that is no ID: eight pairs, a size prefix with more digits, or more than a UUID.
   [/(?:\b[\da-f]{2}[ :]){8}|\b0000[\da-f]{12}|[\da-f]{33}/i, EXPECTED_ONE_LITERAL],
 ];

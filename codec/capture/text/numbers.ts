@@ -18,20 +18,20 @@ const SIGN_EXTENDED = /^f{6}[89a-f][\da-f]$/i;
  * format.
  *
  * @param kind What surrounds the numbers: the brackets of a `"list"`, whose numbers are usually
- * decimal, quotes or brackets that imply `"hex"`, or nothing.
+ * decimal, those of Erlang's `"binary"`, quotes or brackets that imply `"hex"`, or nothing.
  */
 export function pushNumbers(
   list: ByteList,
   source: JoinedLines,
-  { text, start, kind }: { text: string; start: number; kind?: "list" | "hex" },
+  { text, start, kind }: { text: string; start: number; kind?: "list" | "binary" | "hex" },
 ): string {
-  const spaced = kind === "list" ? text : text.replace(BYTE_SEPARATOR, " ");
+  const spaced = kind === "list" || kind === "binary" ? text : text.replace(BYTE_SEPARATOR, " ");
   const numbers = spaced.replace(CHARACTERS, " ");
   const hasCommas = numbers.includes(",");
-  const isArray = kind === "list" && hasCommas;
-  const base = kind === "hex" || spaced !== text
-    ? "padded hex"
-    : chooseBase(numbers, kind === "list" || hasCommas);
+  const isArray = kind === "list" && hasCommas || kind === "binary";
+  let base = chooseBase(numbers, kind === "list" || hasCommas);
+  if (kind === "hex" || spaced !== text) base = "padded hex";
+  if (kind === "binary") base = "decimal";
   // Without brackets or quotes, the text may be in another format.
   const mismatch = (problem: string, index: number) =>
     source.mismatch(problem, start + index, kind !== undefined);
@@ -63,7 +63,8 @@ export function pushNumbers(
     } else {
       const value = DECIMAL.test(item) ? Number(item) : NaN;
       if (!(value >= -128 && value <= 255)) {
-        throw mismatch("expected a byte from -128 to 255", index);
+        const hint = kind === "binary" ? ". Print the binary, so that each segment is a byte" : "";
+        throw mismatch(`expected a byte from -128 to 255${hint}`, index);
       }
       list.push(value);
       hasDecimal = true;

@@ -3,8 +3,9 @@
 import { blank, type JoinedLines, type Span } from "./parser.ts";
 import { BYTE_ESCAPE, CHARACTER } from "./strings.ts";
 
-/** After nothing but numbers, any of `#`, `;`, `//` and `--` starts a comment. */
-const ANNOTATED_LINE = /(?<![^\n])[\da-fA-FxX \t,:-]*?(?<annotation>(?:[#;]|[ \t,](?:\/\/|--)).*)/;
+/** After nothing but numbers, `#`, `;`, `//` and `--` start a comment. Erlang's `16#0e` has none. */
+const ANNOTATED_LINE =
+  /(?<![^\n])[\da-fA-FxX \t,:-]*?(?<annotation>(?:(?!(?<=\b16)#\w)[#;]|[ \t,](?:\/\/|--)).*)/;
 
 /** Elsewhere, a comment must not be confused with a URL, `Sender#send` or `request #12`. */
 const COMMENT = /\/\*[^]*?(?:\*\/|$)|(?<![:\w])\/\/.*|(?<!\S)#(?!\d).*/;

@@ -146,9 +146,37 @@ describe("readText with a literal", () => {
       ["0012 0003 client id: 73686f70", "expected two hexadecimal digits"],
     ]);
   });
-  it("rejects the lists of Erlang, Kotlin and PHP", () => {
+  it("reads the binaries of Erlang and Elixir", () => {
+    expectBytes([
+      ["<<0,0,0,14>>", "0000000e"],
+      ["<<10, 12>>", "0a0c"],
+      ["<<0x00, 0x0E>>", "000e"],
+      ["<0.465.0> {function_clause,[{kpro,parse,[3,<<0,5,\n    116,255>>,[]]}]}", "000574ff"],
+      ["** (MatchError) no match of right hand side value: <<0, 14>>\n  lib/a.ex:60", "000e"],
+      ["received << data=[0, 0, 0, 14]", "0000000e"],
+    ]);
+  });
+  it("rejects a binary that is not all plain bytes", () => {
+    const segments = [
+      "14:32, 0",
+      "0, 14::16",
+      '0, 4, "shop"',
+      "Size:32, 0",
+      "0, 0, a",
+      "0,\n16#0e\n",
+    ];
+    expectProblems(segments.map((text) => [`<<${text}>>`, "so that each segment is a byte"]));
+    expectProblems([
+      ["<<0,0,0,14,...>>", "left out some bytes"],
+      ["<<0,0,0,1\n4>>", "expected a comma"],
+      ["<<0,0,0,14", "the list does not end"],
+      ["[<<0,0,0,14>>,<<18>>]", "more than one sequence"],
+      ['[<<0,4>>,<<"shop">>]', "more than one sequence"],
+      ["<<0, 4>> <> topic", "some bytes are computed"],
+    ]);
+  });
+  it("rejects the lists of Kotlin and PHP", () => {
     const texts = [
-      "<<0,0,0,14>>",
       "byteArrayOf(0, 0, 0, 0xff.toByte())",
       "(\n[1] => 0\n[2] => 14\n)",
     ];
