@@ -73,6 +73,10 @@ export function pushNumbers(
   const doubt = describeWideGroups(hexGroups, /0x/i.test(numbers));
   if (doubt) source.note(doubt, start);
   if (!hasDecimal) return "hexadecimal";
+  // Rust's `{:x?}` prints hexadecimal with neither a prefix nor leading zeros.
+  if (kind === "list" && hasCommas && /\d\d/.test(text) && !/\d{3}|[^\d\s,]/.test(text)) {
+    source.note("the numbers may also be hexadecimal, because none has three digits", start);
+  }
   return hexGroups.length > 0 ? "decimal and hexadecimal numbers" : "decimal numbers";
 }
 
@@ -96,6 +100,11 @@ function describeWideGroups(groups: readonly string[], hasPrefix: boolean): stri
   if (wide.length === 0) return undefined;
   if (wide.every((group) => SIGN_EXTENDED.test(group))) {
     return "read each group such as ffffff80 as four bytes, but it may be one negative byte";
+  }
+  const [first = "", second = first] = groups;
+  const isRound = /^0+$/.test(first) || first.endsWith("0") && wide.length === 1;
+  if (isRound && first.length > second.length) {
+    return "read the first group of digits as bytes, but it may be the offset of a hex dump";
   }
   // Nothing in the text would show that these are the words of a little-endian machine.
   const areWords = [4, 8, 16].some((width) => groups.every(({ length }) => length === width));

@@ -49,6 +49,8 @@ export function pushString(list: ByteList, source: JoinedLines, start: number, e
   // Rust has no octal escapes, so its "\01" is two bytes. It also writes a lone "\0", and no "\1".
   const mayBeRust = hasPrefix && !/(?<!\\)\\[1-7]/.test(body);
   const isRust = mayBeRust && /\\0(?![0-7])/.test(body);
+  // Lua's escapes are decimal, so they end at 255.
+  const mayBeLua = !hasPrefix && !/(?<!\\)\\(?:2[6-7]\d|3\d\d|x)/.test(body);
   const notes = new Set<string>();
   if (body.includes("...")) notes.add('read "..." as three dots, but it may stand for more bytes');
   const pushText = (text: string, index: number) => {
@@ -75,6 +77,9 @@ export function pushString(list: ByteList, source: JoinedLines, start: number, e
     } else if (octal) {
       if (mayBeRust && octal !== "0") {
         notes.add(`read the digits after \\0 as ${isRust ? "text, as Rust does" : "octal"}`);
+      }
+      if (mayBeLua && parseInt(body.slice(index + 1, index + 4)) > 7) {
+        notes.add("read the escapes as octal, but Lua's would be decimal");
       }
       if (isRust) pushText(`\0${octal.slice(1)}`, at);
       else list.push(parseInt(octal, 8));

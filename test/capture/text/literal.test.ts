@@ -108,12 +108,28 @@ describe("readText with a literal", () => {
       [raw`$1 = "\000\016"`, "000e", "gdb omits"],
       ['write(3, "\\0", 1)\nwrite(3, "\\1", 1)', "0001", "joined several strings"],
       ["00 0e ffffff80", "000effffff80", "may be one negative byte"],
+      ["0000 00 00 00 0e", "00000000000e", "may be the offset of a hex dump"],
+      ["00000010 6f 70", "000000106f70", "may be the offset of a hex dump"],
+      [raw`"\0\14"`, "000c", "Lua's would be decimal"],
+      [raw`"\0\18"`, "000138", "Lua's would be decimal"],
+      ["[0, 0, 0, 12]", "0000000c", "may also be hexadecimal"],
       ["0000 2c00", "00002c00", "big-endian"],
       ["Uint8Array(5) [ 0, 0, 0, 14 ]", "0000000e", "has 4 bytes, but states another length"],
       ["x hexdump (5 bytes):\n00000000: 00 0e  ..", "000e", "states another length"],
     ] as const;
     expectBytes(cases.map(([text, hex]) => [text, hex]));
     for (const [text, , note] of cases) expect(readText(text).notes.join()).toContain(note);
+  });
+  it("adds no note if the text can mean only one thing", () => {
+    const texts = [
+      "0000002a 00 12",
+      raw`"\0\7"`,
+      raw`"\14\377"`,
+      "[0, 0, 9]",
+      "[0, 12, 115]",
+      "<<0, 12>>",
+    ];
+    expect(texts.flatMap((text) => readText(text).notes)).toEqual([]);
   });
   it("rejects what it could misread, with the line and the column", () => {
     expectProblems([
