@@ -49,10 +49,16 @@ export function formatFrame(
   const lines = [heading, ...formatDetails(event, connection, settings)];
   // An orphan response or an unknown API shows its bytes, and this note, only with `details:
   // "all"`.
-  if (event.masked && (details === "all" || event.kind === "message" || event.failedAt)) {
+  const isShown = details === "all" || event.kind === "message" || event.failedAt;
+  // The note above a list of guesses advises `--as`, which masks more than `--no-redact`.
+  if (event.masked && isShown && !isGuess(event)) {
     lines.push(`${DETAIL_INDENT}${describeMasking(event.masked)} Use --no-redact to show it.`);
   }
   return lines;
+}
+
+function isGuess({ reading, flags }: FrameEvent): boolean {
+  return reading !== undefined && flags.includes("inferred");
 }
 
 /** Returns a sentence that states what is masked, and why. */
@@ -163,6 +169,7 @@ export function describeFrame(
     } else if (issues.length > 0) notes += `! ${formatCount(issues.length, "issue")}  `;
   }
   for (const problem of describeProblems(event)) notes += `${problem}  `;
+  if (event.masked === "body" && isGuess(event)) notes += "«masked»  ";
   if (event.kind === "undecodable") return notes.trimEnd();
   return (notes + describeContents(event, findShape, width - notes.length)).trimEnd();
 }

@@ -180,6 +180,11 @@ export function hasHeader({ type }: MessageCodec): boolean {
   return type === "request" || type === "response";
 }
 
+/** Returns whether a candidate is a body alone, without a size prefix or a header. */
+export function isBody({ headerVersion }: Candidate): boolean {
+  return headerVersion === NO_HEADER;
+}
+
 /** Returns whether a candidate has the header and the tags that its message needs. */
 export function hasOnlySizeMistake({ mistakes, framing }: Candidate): boolean {
   return mistakes.every((mistake) => mistake === framing.mistake);

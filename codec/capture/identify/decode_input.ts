@@ -184,18 +184,18 @@ function listEvents(
   const [first, ...others] = readings;
   if (!first?.event) return [createNote("unidentified", describeUnknown(bytes, asLabel))];
   const events = others.map(({ event }) => event!);
+  const isMasked = readings.some(({ isGuess, event }) => isGuess && event!.masked);
+  const warning = isMasked ? `. With ${asLabel}, a masked guess may print a secret` : "";
   if (!first.isGuess) {
-    const text = `The same bytes fit ${formatCount(events.length, "other reading")}`;
+    const text = `The same bytes fit ${formatCount(events.length, "other reading")}${warning}`;
     return events.length > 0 ? [first.event, createNote(READINGS, text), ...events] : [first.event];
   }
   const fits = first.event.kind === "message" && !first.event.trailingBytes;
+  let text = "One message fits, but it is a guess. Confirm or correct it";
+  if (!fits) text = "No message fits, and the closest may be wrong. Name yours";
+  else if (events.length > 0) text = `${readings.length} readings fit. Choose one`;
   const option = `${asLabel} ${first.name}:${first.versions.at(-1)}`;
-  let text = `One message fits, but it is a guess. Confirm or correct it, as in ${option}`;
-  if (!fits) text = `No message fits, and the closest may be wrong. Name yours, as in ${option}`;
-  else if (events.length > 0) {
-    text = `${readings.length} readings fit. Choose one, as in ${option}`;
-  }
-  return [createNote(READINGS, text), first.event, ...events];
+  return [createNote(READINGS, `${text}, as in ${option}${warning}`), first.event, ...events];
 }
 
 function describeUnknown(bytes: Uint8Array, asLabel: string): string {

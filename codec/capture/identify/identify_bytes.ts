@@ -25,12 +25,12 @@ import {
 } from "../kafka/header.ts";
 import { findKnownApi } from "../kafka/known_apis.ts";
 import { openBatches } from "../kafka/record_sets.ts";
-import { ASTERISK, findSecrets, redactEvent } from "../kafka/redaction.ts";
+import { ASTERISK, redactEvent } from "../kafka/redaction.ts";
 import { type CaptureLimits, captureLimits, type CaptureOptions } from "../options.ts";
 import type { Mutable } from "../packet.ts";
 import { isLogFile } from "../source.ts";
 import { hasHeader, listVersions, MAX_HEADER_BYTES } from "./candidate.ts";
-import { type Caution, chooseCaution } from "./masking.ts";
+import { type Caution, chooseCaution, isClientIdSuspect } from "./masking.ts";
 import type { Probe } from "./probe.ts";
 import { type Match, type NamedMessage, Search } from "./search.ts";
 
@@ -43,8 +43,8 @@ export interface IdentifyOptions
   extends Pick<CaptureOptions, "redact" | "showRecords" | "decompressors" | "limits"> {
   /**
    * What the bytes are: the name of a message and optionally its version, as in
-   * `"MetadataResponse:12"`, or `"RecordBatch"`. They may then also be a body alone, whose only
-   * problem is the missing size prefix and header.
+   * `"MetadataResponse:12"`, or `"RecordBatch"`. The reading shows the fields that a guess
+   * would mask, so a wrong name can reveal a secret.
    */
   readonly as?: string | undefined;
 }
@@ -76,12 +76,13 @@ export const RECORD_BATCH = "RecordBatch";
 
 /**
  * Returns what some bytes could be, and what is wrong with them. They may be one request, response
- * or record batch, with a size prefix that is right, wrong or missing.
+ * or record batch, with a size prefix that is right, wrong or missing, or a body without a header.
  *
  * If the option `as` or the header of a request says what they are, that reading is first, valid or
  * not. Unless its body is valid, it is followed by the guesses: the messages, versions and headers
  * that fit exactly with the fewest mistakes, or else the responses that come closest. The result is
- * empty if there are none. A guess is masked wherever it could show the secret of another message.
+ * empty if there are none. Only a guess that is a valid frame shows its fields. The secrets of a
+ * whole or cut message stay masked, but altered bytes can be a valid message of another API.
  *
  * @example
  * ```ts
@@ -209,9 +210,7 @@ function decodeMatch(
 ): FrameDraft {
   const { framing: { frame, added }, codec, version, headerVersion, bodyStart } = probe;
   const header: Mutable<ApiHeader> = readHeader(probe);
-  // If the body fails, the length of the client ID may be that of a secret or of a response's string.
-  const isSuspect = probe.framing.mistake !== undefined || codec && findSecrets(codec);
-  if (caution && !probe.fits && isSuspect) delete header.clientId;
+  if (caution && isClientIdSuspect(probe)) delete header.clientId;
   const range = { stream: 0, length: frame.length - added, missing: 0, file: [] };
   const origin = { connection: 0, t: undefined, range, packets: [], retransmitted: false };
   const event: Mutable<FrameDraft> = new FrameDecoder(registry, { ...options, keepRaw: "always" })

@@ -31,15 +31,19 @@ interface Observations {
   progress: number;
   /** The length of the strings in those bytes. Unlike numbers, strings rarely decode by chance. */
   textBytes: number;
-  /** The length of the longest of those strings. */
-  longestText: number;
+  /**
+   * Whether it starts as most responses do: it is not throttled, and its first text is a name in a
+   * list. `undefined` if it is not throttled and has no text.
+   */
+  hasUsualStart: boolean | undefined;
   /** Whether the bytes end in the middle of a value. */
   isCut: boolean;
+  /** Whether a limit has kept it from reading a message that has secrets. */
+  isLimited: boolean;
   hasUnknownTags: boolean;
-  hasUuid: boolean;
   /** Whether it has a bytes field that is neither empty nor a secret. */
   hasOpaqueBytes: boolean;
-  /** Whether its numbers look like text or a key, because they lack the usual bytes 00 and ff. */
+  /** Whether its numbers look like text or a key, because they lack the bytes 00, 01 and ff. */
   hasDenseNumbers: boolean;
   /** The bytes that this message would mask, even if it then fails. */
   readonly secrets: Range[];
@@ -63,7 +67,7 @@ const MAX_MISSING_BYTES = 65_535;
  */
 const MIN_STEPS = 500_000;
 
-/** Of the numbers in a message, hardly any but a timestamp has this many significant bytes. */
+/** Hardly any number in a message has this many. A timestamp has five, after 00 00 01. */
 const MIN_DENSE_BYTES = 6;
 
 /** The secrets that one probe lists separately. A hostile message can have millions. */
@@ -100,10 +104,10 @@ export class Prober {
       isPlausible: true,
       progress: 0,
       textBytes: 0,
+      hasUsualStart: undefined,
       isCut: false,
-      longestText: 0,
+      isLimited: false,
       hasUnknownTags: false,
-      hasUuid: false,
       hasOpaqueBytes: false,
       hasDenseNumbers: false,
       secrets: [],
@@ -148,7 +152,7 @@ class ProbingReader extends Reader {
   readonly #offset: number;
   readonly #seen: Observations;
   readonly #work: Work;
-  /** The number of bytes other than 00 and ff at the end of the numbers that were just read. */
+  /** The number of bytes other than 00, 01 and ff at the end of the numbers that were just read. */
   #denseBytes = 0;
 
   /** @param offset The position of the body in the bytes that are being identified. */
@@ -172,7 +176,9 @@ class ProbingReader extends Reader {
 
   override next(key: Key, n: number, kind: string): number {
     const at = super.next(key, n, kind);
-    this.#seen.isPlausible &&= this.#isPlausible(key, kind, at);
+    const throttleMs = kind === "int32" && key === "throttleTimeMs" ? this.view.getUint32(at) : 0;
+    if (throttleMs > 0) this.#seen.hasUsualStart ??= false;
+    this.#seen.isPlausible &&= throttleMs <= MAX_THROTTLE_MS && this.#isPlausible(key, kind, at);
     return at;
   }
 
@@ -183,7 +189,10 @@ class ProbingReader extends Reader {
     this.#work.stepsLeft -= kind === "bytes" || kind === "records" ? 1 : 1 + (end - start) / 32;
     if (this.#work.stepsLeft < 0) throw MISMATCH;
     if (kind === "unknown") seen.hasUnknownTags = true;
-    if (kind === "uuid") seen.hasUuid = true;
+    if (kind === "string" && seen.hasUsualStart === undefined) {
+      const isListed = this.path.some(Number.isInteger);
+      if (isListed || n > 0) seen.hasUsualStart = isListed && n > 0;
+    }
     const isData = kind === "string" || kind === "bytes" || kind === "records";
     if (isData && end > start && this.#isAtSecret()) {
       // To bound the memory, the last range grows to cover any further secrets.
@@ -194,7 +203,6 @@ class ProbingReader extends Reader {
     } else if (kind === "string" && end > start && seen.isPlausible) {
       seen.isPlausible = !isBinaryUtf8(this, start, end);
       if (seen.isPlausible) seen.textBytes += end - start;
-      seen.longestText = Math.max(seen.longestText, end - start);
     } else if (kind === "bytes" && end > start) seen.hasOpaqueBytes = true;
     if (isData || kind === "uuid" || kind === "unknown") this.#denseBytes = 0;
     else this.#countDenseBytes(start, end);
@@ -207,7 +215,7 @@ class ProbingReader extends Reader {
   override error(reason: DecodeReason): never {
     if (reason.startsWith("limit") && this.#secretPaths.length > 0) {
       // What a limit has kept the probe from reading may have a secret anywhere.
-      this.#seen.isCut = true;
+      this.#seen.isLimited = true;
       this.#seen.secrets.push([this.#offset + this.position, Infinity]);
     }
     throw MISMATCH;
@@ -215,7 +223,7 @@ class ProbingReader extends Reader {
 
   #countDenseBytes(start: number, end: number): void {
     for (let at = start; at < end; at++) {
-      this.#denseBytes = this.bytes[at]! % 0xff !== 0 ? this.#denseBytes + 1 : 0;
+      this.#denseBytes = this.bytes[at]! % 0xff > 1 ? this.#denseBytes + 1 : 0;
       if (this.#denseBytes === MIN_DENSE_BYTES) this.#seen.hasDenseNumbers = true;
     }
   }
@@ -226,9 +234,6 @@ class ProbingReader extends Reader {
 
   #isPlausible(key: Key, kind: string, at: number): boolean {
     if (kind === "bool") return this.bytes[at]! <= 1;
-    if (kind === "int32" && key === "throttleTimeMs") {
-      return this.view.getUint32(at) <= MAX_THROTTLE_MS;
-    }
     if (kind !== "int16" || !/errorCode$/i.test(`${key}`)) return true;
     const code = this.view.getInt16(at);
     return code >= -1 && code <= MAX_ERROR_CODE;

@@ -1,8 +1,12 @@
-// Removes credentials and application data from events. All redaction happens in this file.
+// Removes credentials and application data from events.
 //
 // Masking a secret by its field name works only if the frame is the message that it is presumed to
 // be, and if every field was read from the right offset. Where that is in doubt, any byte could be
 // part of a secret, so the rule is reversed: everything is masked except what is known to be safe.
+//
+// This file knows one frame at a time. frame_decoder.ts and secret_responses.ts decide whether a
+// response may belong to another request, identify/masking.ts what a reading of pasted bytes may
+// show, and record_sets.ts masks the batches. conversation.ts leaves out raw SASL tokens.
 
 import { recordFields } from "../../protocol/catalog/field_locations.ts";
 import { type SecretField, secrets as kafkaSecrets } from "../../protocol/catalog/secrets.ts";

@@ -228,18 +228,43 @@ describe("identifyBytes with a response", () => {
   it("shows no fields if it has a mistake, an unknown tag or numbers that look like a key", async () => {
     const unknownTaggedFields = [{ tag: 9, data: utf8("a") }];
     const frames = [
-      metadataResponse.subarray(4),
+      resize(splice(metadataResponse, 8, 1)),
+      splice(metadataResponse, 3, 1, metadataResponse.length),
       response(ApiKey.Metadata, 12, 7, { ...CLUSTER, unknownTaggedFields }),
       response(ApiKey.InitProducerId, 1, 7, { producerId: 0x64ece1238b389f80n, producerEpoch: 1 }),
     ];
     for (const frame of frames) expect((await identify(frame))[0]!.event!.masked).toBe("body");
   });
 
-  it("masks the text of a guess that has only one string", async () => {
-    const responses = [{ name: "orders", partitionResponses: [{ baseOffset: 40n }] }];
-    expect(await identify(response(ApiKey.Produce, 7, 7, { responses }))).toMatchObject([{
-      event: { masked: "text", message: { responses: [{ name: "«6 bytes»" }] } },
-    }]);
+  it("shows the fields of a valid frame, with or without its size prefix", async () => {
+    const partitions = [{ timestamp: 1_700_000_123_456n, offset: 40n }];
+    const topics = [{ name: "orders", partitions }];
+    const frame = response(ApiKey.ListOffsets, 5, 7, { topics });
+    for (const bytes of [frame, frame.subarray(4)]) {
+      expect((await identify(bytes))[0]!.event).toMatchObject({ message: { topics } });
+    }
+  });
+
+  it("shows an empty list, although it passes for a token of one byte", async () => {
+    const readings = await identify(response(ApiKey.ListGroups, 5, 7, {}));
+    expect(readings.find(({ name }) => name === "ListGroupsResponse")!.event)
+      .toMatchObject({ message: { groups: [] } });
+  });
+
+  it("masks text outside a list only if there is no size prefix", async () => {
+    const frame = response(ApiKey.FindCoordinator, 3, 7, { nodeId: 1, host: "kafka-1", port: 1 });
+    expect((await identify(frame))[0]!.event).toMatchObject({ message: { host: "kafka-1" } });
+    expect((await identify(frame.subarray(4)))[0]!.event)
+      .toMatchObject({ masked: "text", message: { nodeId: 1, host: "«7 bytes»" } });
+  });
+
+  it("masks the text of a guess that has opaque bytes", async () => {
+    const frame = response(ApiKey.SyncGroup, 3, 7, {
+      throttleTimeMs: 9,
+      assignment: utf8("token"),
+    });
+    expect((await identify(frame)).find(({ name }) => name === "SyncGroupResponse")!.event)
+      .toMatchObject({ masked: "text", message: { assignment: "«5 bytes»" } });
   });
 
   it("shows no fields if another API that fits would mask them, unless asked to", async () => {
@@ -273,6 +298,44 @@ describe("identifyBytes with a response", () => {
   });
 });
 
+describe("identifyBytes with a body alone", () => {
+  const MISSING = "the size prefix and the header are missing";
+  const body = response(ApiKey.Metadata, 1, 7, CLUSTER).subarray(8);
+
+  it("names it, and shows no fields", async () => {
+    expect(await identify(body)).toMatchObject([
+      { name: "MetadataResponse", isGuess: true, problems: [MISSING], event: { masked: "body" } },
+    ]);
+    expect(await describeAll(encodeMetadataRequest(TOPICS, 4)))
+      .toContain(`?MetadataRequest 4,5,6,7; ${MISSING}`);
+  });
+
+  it("lists it after the frames that lack only a size prefix", async () => {
+    const readings = await describeAll(heartbeatResponse.subarray(8));
+    expect(readings[0]).toBe("?HeartbeatResponse 0; the size prefix is missing");
+    expect(readings).toContain(`?HeartbeatResponse 1,2,3; ${MISSING}`);
+  });
+
+  it("lists it before the frames whose size prefix would be wrong", async () => {
+    const apiKeys = [{ apiKey: 0, minVersion: 5, maxVersion: 8 }];
+    const readings = await describeAll(response(ApiKey.ApiVersions, 3, 7, { apiKeys }).subarray(8));
+    const firstWrongSize = readings.findIndex((line) => /the size prefix is \d/.test(line));
+    expect(readings.slice(0, firstWrongSize)).toContain(`?ApiVersionsResponse 3,4,5; ${MISSING}`);
+    expect(firstWrongSize).toBeGreaterThan(0);
+  });
+
+  it("makes no such guess about bytes that have a client ID", async () => {
+    const cut = request(ApiKey.Heartbeat, 0, 7, {}).subarray(4, PLAIN_HEADER_BYTES);
+    expect((await describeAll(cut)).join()).not.toContain(MISSING);
+  });
+
+  it("keeps its secret if it is given a wrong name", async () => {
+    const login = response(ApiKey.SaslAuthenticate, 0, 7, { authBytes: utf8("token") }).subarray(8);
+    expect((await identify(login, { as: "HeartbeatRequest:2" }))[0])
+      .toMatchObject({ problems: [MISSING], event: { masked: "body" } });
+  });
+});
+
 describe("identifyBytes with the option as", () => {
   it("reads a response as that message", async () => {
     expect(await describeAll(heartbeatResponse, "HeartbeatResponse:3"))
@@ -286,6 +349,28 @@ describe("identifyBytes with the option as", () => {
       "MetadataResponse 13; errorCode: expected int16 (2 bytes), found 1 byte",
       "?MetadataResponse 11,12",
     ]);
+  });
+
+  it("lists a mistake in the named message before other APIs that have none", async () => {
+    const frame = response(ApiKey.ApiVersions, 3, 7, { apiKeys: [{ apiKey: 18, maxVersion: 3 }] });
+    const readings = await describeAll(resize(splice(frame, 8, 0, 0)), "ApiVersionsResponse:3");
+    expect(readings[1]).toMatch(/^\?ApiVersionsResponse 3.*the header must not have tagged fields/);
+    expect(readings).toContain("?InitProducerIdResponse 0,1");
+  });
+
+  it("does not show what another message takes for a secret", async () => {
+    const frame = response(ApiKey.SaslAuthenticate, 0, 7, {
+      errorMessage: "",
+      authBytes: utf8("v=token\0"),
+    });
+    expect((await identify(frame, { as: "SyncGroupResponse" }))[0])
+      .toMatchObject({ problems: [], event: { masked: "body" } });
+  });
+
+  it("shows a named message that has secrets without its size prefix", async () => {
+    const frame = response(ApiKey.SaslAuthenticate, 1, 7, { errorCode: 58, errorMessage: "No" });
+    expect((await identify(frame.subarray(4), { as: "SaslAuthenticateResponse:1" }))[0]!.event)
+      .toMatchObject({ message: { errorCode: 58, errorMessage: "No" } });
   });
 
   it("takes a number that is nearly the size for a size prefix", async () => {

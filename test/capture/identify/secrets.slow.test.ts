@@ -48,11 +48,6 @@ const MISLEADING: readonly (readonly [damage: string, name: string, hex: string]
     "0000001e 0000002c 01 0000 0000 00000011 …",
   ],
   [
-    "an altered length, which fits SaslHandshake",
-    "SaslAuthenticateResponse:0",
-    "0000001d 0000012c 0000 0000 00010011 …",
-  ],
-  [
     "no size prefix, so that the secret is the client ID of Produce",
     "RenewDelegationTokenRequest:1",
     "0027 0001 00000002 0000 00000011 … 0000000000000001",
@@ -103,11 +98,39 @@ const MISLEADING: readonly (readonly [damage: string, name: string, hex: string]
     "0000 00000001 0000 0011 … 00000000 00",
   ],
   [
-    "an altered byte, so that the secret is in a UUID of DeleteTopics",
-    "CreateTopicsResponse:7",
-    `00000035 00010004 00 00000000 03 01 ${
-      "00".repeat(18)
-    } 01 000000000000 02 01 09 ${SHORT} 000001000000`,
+    "no start, so that the secret is the host of FindCoordinator",
+    "CreateTopicsRequest:0",
+    "0005 00000001 0002 6162 0011 … 00000005",
+  ],
+  [
+    "no start, so that the secret is the error message of DescribeAcls",
+    "CreateDelegationTokenResponse:1",
+    "00000005 0002 6162 00000011 … 00000000",
+  ],
+  [
+    "no start, so that the secret is a string before the members of JoinGroup",
+    "DescribeDelegationTokenResponse:1",
+    "00000000 00050000 0000 00000000 0000 00000011 … 00000001 0004 55736572 0001 61 00000000",
+  ],
+  [
+    "no start, so that the secret is a member of a throttled LeaveGroup",
+    "AlterConfigsRequest:2",
+    "00000000 00 00000204 0231 02 0261 12 … 0000 00 00",
+  ],
+  [
+    "no start, so that the secret follows an empty topic name of CreateTopics",
+    "CreateTopicsRequest:0",
+    "00000001 00000002 00000001 0005 616c696365 0011 … 00000000",
+  ],
+  [
+    "no start, so that the secret is the client ID of ListOffsets",
+    "SaslAuthenticateResponse:1",
+    "0002 0000 0000 00000011 … 0000000000000000",
+  ],
+  [
+    "no size prefix and a cut, so that the secret is a producer ID",
+    "SaslAuthenticateResponse:1",
+    `00000002 0000 0000 00000020 ${SHORT}`,
   ],
   [
     "extra bytes, so that the secret is a timestamp of ExpireDelegationToken",

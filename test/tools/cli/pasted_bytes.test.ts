@@ -52,6 +52,14 @@ describe("decode with pasted bytes", () => {
     });
   }
 
+  it("warns that --as may print a secret only if a guess is masked", async () => {
+    const WARNING = "With --as, a masked guess may print a secret";
+    const untagged = framed(metadataResponse.subarray(4, 8), metadataResponse.subarray(9));
+    expect((await paste(untagged)).out).toMatch(RegExp(`${WARNING}\n.*«masked»\n$`));
+    expect((await paste(untagged, "--as", "MetadataResponse:12")).out).toContain(WARNING);
+    expect((await paste(metadataResponse)).out).not.toContain(WARNING);
+  });
+
   it("identifies each of a few frames", async () => {
     expect((await paste(concat(metadataRequest, metadataResponse, framed(utf8("some text"))))).out)
       .toMatch(/→ Metadata v12 [^]*← Metadata v11-12 [^]*No Kafka message fits these 13 bytes/);
@@ -160,7 +168,7 @@ describe("decode with pasted bytes", () => {
 
 describe("The examples of pasted bytes in the documentation", () => {
   const EXAMPLE = /```sh\necho '(.*?)' \|\s+npx kafka-wire (.*?)\n```\s+```text\n([^]*?)```/g;
-  for (const [file, count] of [["README.md", 1], ["docs/guide/bytes.md", 4]] as const) {
+  for (const [file, count] of [["README.md", 1], ["docs/guide/bytes.md", 5]] as const) {
     it(`show the real output in ${file}`, async () => {
       const examples = [...new TextDecoder().decode(await readRepoFile(file)).matchAll(EXAMPLE)];
       expect(examples).toHaveLength(count);

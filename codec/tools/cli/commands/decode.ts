@@ -62,7 +62,7 @@ Examples:
       name: "as",
       value: "NAME[:VERSION]",
       description: "Read the bytes as this message, such as MetadataResponse:12, or as a " +
-        "RecordBatch. They may then also be a body without a header.",
+        "RecordBatch. They may be a body without a header. A wrong name can print a secret.",
     },
     {
       name: "summary",
