@@ -57,7 +57,8 @@ export function formatFrame(
   return lines;
 }
 
-function isGuess({ reading, flags }: FrameEvent): boolean {
+/** Returns whether an event is a guess about pasted bytes. */
+export function isGuess({ reading, flags }: FrameEvent): boolean {
   return reading !== undefined && flags.includes("inferred");
 }
 

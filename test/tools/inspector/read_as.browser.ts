@@ -42,6 +42,13 @@ browserTest('"Read as" reports an unknown name or version, and keeps the reading
   await inspector.page.locator("#read-as-error").waitFor({ state: "hidden" });
 });
 
+browserTest("A body alone has no header, and its guess says how to see the fields", async () => {
+  const inspector = await openInspector();
+  await inspector.paste("00000001 00000001 0007 6b61666b612d31 00002384 ffff 00000001 00000000");
+  await inspector.waitForText("#notices", 'type MetadataResponse:1 into "Read as"');
+  expect(await inspector.getText("#details")).not.toMatch(/correlation ID|v-1|Show everything/);
+});
+
 browserTest("Bytes that fit no message stay open, so that they can be named", async () => {
   const inspector = await openInspector();
   await inspector.paste(NO_MESSAGE);

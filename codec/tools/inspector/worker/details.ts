@@ -2,10 +2,11 @@
 
 import type { Finding } from "../../../analysis/diagnosis/types.ts";
 import type { FrameEvent } from "../../../analysis/event_fields.ts";
-import { describeMasking } from "../../../analysis/text/frames.ts";
+import { describeMasking, isGuess } from "../../../analysis/text/frames.ts";
 import { formatWallClock } from "../../../analysis/text/time.ts";
 import type { FrameFlag, UndecodableEvent } from "../../../capture/event.ts";
 import { formatCount } from "../../../capture/format.ts";
+import { NO_HEADER } from "../../../capture/kafka/header.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { findApi } from "../../../protocol/frame/headers.ts";
 import { formatPath } from "../../../protocol/wire/errors.ts";
@@ -79,7 +80,7 @@ function describeFrame(
 ): DecodedEvent {
   const { event, bytes } = frame;
   const { columns } = index;
-  const { correlationId, clientId } = event.header;
+  const { correlationId, clientId, headerVersion } = event.header;
   const { id, title, size, notes } = formatRow(index, row);
   const { spanTree, notices } = buildSpanTree(frame, index.topics);
   if (event.kind === "undecodable") {
@@ -105,7 +106,7 @@ function describeFrame(
     title: `${title} ${event.direction}`,
     properties: {
       ...describeOrigin(index, row),
-      "correlation ID": `${correlationId ?? "?"}`,
+      "correlation ID": headerVersion === NO_HEADER ? "" : `${correlationId ?? "?"}`,
       "client ID": clientId === undefined ? "" : `${clientId}`,
       "size": `${size} bytes`,
       "latency": formatLatency(index, row),
@@ -195,7 +196,7 @@ function createReference(index: EventIndex, row: number, label: string) {
 
 /** Returns the header version and the rule that determines it. */
 function describeHeaderVersion({ header, direction, apiKey }: FrameEvent): string {
-  if (header.headerVersion === undefined) return "";
+  if (header.headerVersion === undefined || header.headerVersion === NO_HEADER) return "";
   const version = `v${header.headerVersion}`;
   if (header.guessed) return `${version} (guessed, because the API version is unknown)`;
   const api = apiKey === undefined ? undefined : findApi(apiKey);
@@ -221,10 +222,11 @@ function listFrameNotices(index: EventIndex, row: number, event: FrameEvent): No
   const missing = index.columns.missingBytes.get(row);
   if (missing > 0) warnings.push(`The capture is missing ${formatCount(missing, "byte")} of it.`);
   if (event.masked) {
-    warnings.push(
-      `${describeMasking(event.masked)} To see it, click Open…, select "Show everything, ` +
-        'including secrets" and apply the options.',
-    );
+    const advice = isGuess(event)
+      ? `If you know that the guess is right, type ${event.reading!.name}:${event.version} ` +
+        'into "Read as".'
+      : 'To see it, click Open…, select "Show everything, including secrets" and apply the options.';
+    warnings.push(`${describeMasking(event.masked)} ${advice}`);
   }
   const notices = [
     ...(event.reading?.mistakes ?? []).map((mistake): Notice => (
