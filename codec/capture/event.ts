@@ -57,7 +57,35 @@ export interface ConnectionEventBase {
   readonly connection: number;
   /** The time of the packet that completed the event. Absent if the source has no timestamps. */
   readonly time?: CaptureTime;
+  /**
+   * For a response or the end of a connection, the periods since the previous response in which TCP
+   * made no progress, if any. Of more than eight, only the longest are listed.
+   */
+  readonly stalls?: readonly {
+    /** What was held up. */
+    readonly direction: Direction;
+    /**
+     * What the packets show. The acknowledgments and windows may be those of a proxy.
+     *
+     * - `unacknowledged`: the sender retransmitted, and nothing more was acknowledged.
+     * - `missing`: later packets arrived, but the receiver still lacked earlier bytes.
+     * - `window-closed`: the receiver had no room for more, because it was not reading.
+     * - `unsent`: in the middle of a frame, all was acknowledged and nothing followed for a second.
+     */
+    readonly cause: "unacknowledged" | "missing" | "window-closed" | "unsent";
+    /** When it began. */
+    readonly time: CaptureTime;
+    /** How long it lasted. */
+    readonly durationMs: number;
+    /** For `unsent`, the number of bytes of the frame before it. */
+    readonly bytes?: number;
+    /** Set if it was not over when the connection or the capture ended. */
+    readonly isOngoing?: true;
+  }[];
 }
+
+/** A period in which one direction of a connection made no progress. */
+export type Stall = NonNullable<ConnectionEventBase["stalls"]>[number];
 
 /** The fields of every request and response, whether or not it could be decoded. */
 export interface FrameEventBase extends ConnectionEventBase {
@@ -85,6 +113,8 @@ export interface FrameEventBase extends ConnectionEventBase {
   readonly enclosedBy?: number;
   /** For a response, the milliseconds from the end of the request to the end of the response. */
   readonly latencyMs?: number;
+  /** For a response, the milliseconds from its first byte to its last, if that is at least one. */
+  readonly transferMs?: number;
   /**
    * For a response, what its request was about, if the request names a topic, group or transaction.
    * Many responses, such as Heartbeat, do not repeat it. The decoder keeps about 16 MiB of subjects

@@ -1,5 +1,7 @@
 // The plain data that the file, link and TCP layers pass to each other.
 
+import type { Stall } from "./event.ts";
+
 export type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /** A packet timestamp. It has two parts because a number cannot hold nanoseconds since 1970. */
@@ -74,6 +76,8 @@ export interface Segment {
   readonly ack: number;
   /** The header's flag bits: FIN 1, SYN 2, RST 4, PSH 8 and ACK 16. */
   readonly flags: number;
+  /** The receive window, without its scale factor. */
+  readonly window: number;
   /** A view of the captured payload. */
   readonly payload: Uint8Array;
   /** The number of bytes after `payload` that were not captured because of the snapshot length. */
@@ -142,6 +146,13 @@ export type TcpChunk =
     readonly t?: CaptureTime | undefined;
     readonly bytes: number;
     readonly cause: "lost-segment" | "snaplen";
+  }
+  /** A period without progress in what `side` sends. It comes before the bytes that end it. */
+  | {
+    readonly kind: "stall";
+    readonly connection: TcpConnection;
+    readonly side: Side;
+    readonly stall: Omit<Stall, "direction">;
   }
   /** The first packet of a connection. */
   | { readonly kind: "open"; readonly connection: TcpConnection; readonly t?: CaptureTime }

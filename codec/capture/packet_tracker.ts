@@ -42,6 +42,8 @@ export class PacketTracker {
   /** Ends the capture, and yields the remaining events as each connection is closed. */
   *end(): Generator<CaptureEvent> {
     for (const problem of this.#segments.end()) yield* this.#dispatch(problem);
+    // The last packets may not be TCP, and still show for how long the connections have waited.
+    yield* this.#kafka.advance(this.#statistics.end);
     for (const chunk of this.#tcp.end(this.#statistics.end)) yield* this.#kafka.pushTcp(chunk);
     yield* this.#kafka.end();
   }

@@ -461,6 +461,7 @@ export const FLAG = { fin: 1, syn: 2, rst: 4, psh: 8, ack: 16 } as const;
 
 /** The fields of a TCP header. */
 export interface TcpOptions {
+  readonly window?: number;
   readonly seq?: number;
   readonly ack?: number;
   readonly flags?: number;
@@ -473,7 +474,8 @@ export interface TcpOptions {
 export function tcp(
   sport: number,
   dport: number,
-  { seq = 0, ack = 0, flags = FLAG.ack, payload = concat(), options = concat() }: TcpOptions = {},
+  { seq = 0, ack = 0, flags = FLAG.ack, window = 65_535, payload = concat(), options = concat() }:
+    TcpOptions = {},
 ): Uint8Array<ArrayBuffer> {
   return pack([
     [2, sport],
@@ -482,7 +484,7 @@ export function tcp(
     [4, ack],
     [1, (20 + options.length) << 2],
     [1, flags],
-    [2, 65_535],
+    [2, window],
     [4, 0],
     options,
     payload,

@@ -16,6 +16,7 @@ export interface SegmentInit {
   flags?: string;
   data?: string | Uint8Array;
   hole?: number;
+  window?: number;
   /** The capture time in milliseconds, or `null` for none. Defaults to 100 µs after the last. */
   ms?: number | null;
   fileOffset?: number;
@@ -43,6 +44,7 @@ export class Segments {
       seq: seq >>> 0,
       ack: (ack ?? 0) >>> 0,
       flags: parseFlags(flags) | (ack === undefined ? 0 : FLAGS["A"]!),
+      window: init.window ?? 65_535,
       payload: typeof data === "string" ? toBytes(data) : data,
       hole,
       packet,
@@ -116,6 +118,8 @@ function formatChunk(chunk: TcpChunk): string {
       return `${name} open`;
     case "close":
       return `${name} close ${chunk.how}${chunk.by === undefined ? "" : ` by ${chunk.by}`}`;
+    case "stall":
+      return `${name}.${chunk.side} ${chunk.stall.cause} ${Math.round(chunk.stall.durationMs)} ms`;
     case "problem":
       return `${name} ${chunk.code}`;
   }

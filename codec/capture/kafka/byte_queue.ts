@@ -18,7 +18,8 @@ export interface StreamSlice {
   readonly missing: number;
   /** The cause of the first hole. */
   readonly holeCause?: Chunk["cause"];
-  /** The time of the last chunk. */
+  /** The times of the first chunk and of the last. */
+  readonly startedAt?: CaptureTime | undefined;
   readonly t?: CaptureTime | undefined;
   readonly packets: readonly number[];
   readonly file: ByteRange["file"];
@@ -128,6 +129,7 @@ class SliceBuilder {
   readonly #file: [offset: number, length: number][] = [];
   #missing = 0;
   #holeCause: Chunk["cause"];
+  #startedAt: CaptureTime | undefined;
   #t: CaptureTime | undefined;
   #retransmitted = false;
 
@@ -136,6 +138,7 @@ class SliceBuilder {
     const { bytes, t, packet, fileOffset, retransmitted } = chunk;
     const part = bytes && count < bytes.length ? bytes.subarray(0, count) : bytes;
     if (part && this.#missing === 0) this.#parts.push(part);
+    this.#startedAt ??= t;
     if (t) this.#t = t;
     if (bytes === undefined) {
       this.#missing += count;
@@ -162,6 +165,7 @@ class SliceBuilder {
       bytes: concatBytes(this.#parts),
       missing: this.#missing,
       holeCause: this.#holeCause,
+      startedAt: this.#startedAt,
       t: this.#t,
       // Most frames have one packet, and calling sort() is slow even then.
       packets: this.#packets.length > 1 ? this.#packets.sort((a, b) => a - b) : this.#packets,

@@ -3,9 +3,9 @@
 
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { readInt32 } from "../bytes.ts";
-import type { ByteRange, Direction } from "../event.ts";
+import type { ByteRange, Direction, Stall } from "../event.ts";
 import { formatEndpoint, formatMask } from "../format.ts";
-import type { CaptureTime, TcpEndpoint } from "../packet.ts";
+import type { CaptureTime, Mutable, TcpEndpoint } from "../packet.ts";
 import { elapsedMsIfKnown, formatSeconds } from "../time.ts";
 import type { Chunk } from "./chunk.ts";
 import type { CaptureContext } from "./context.ts";
@@ -36,6 +36,8 @@ interface ConversationStart {
   readonly midstream: boolean;
   /** The length of the preamble that precedes the first frame of each direction, or 0. */
   readonly startOffsets: Readonly<Record<Direction, number>>;
+  /** Returns the stalls that no event has reported yet. */
+  readonly takeStalls: () => readonly Stall[] | undefined;
 }
 
 /** A response that was captured before its request, or without it. */
@@ -56,6 +58,7 @@ export class Conversation {
   readonly #context: CaptureContext;
   readonly #connection: number;
   readonly #splitters: Readonly<Record<Direction, FrameSplitter>>;
+  readonly #takeStalls: ConversationStart["takeStalls"];
   readonly #throttle: ErrorThrottle;
   readonly #listener: ListenerCheck;
   readonly #inFlight = new PendingRequests();
@@ -84,6 +87,7 @@ export class Conversation {
     this.endpoints = start.endpoints;
     this.#context = context;
     this.#connection = connection;
+    this.#takeStalls = start.takeStalls;
     this.#throttle = new ErrorThrottle(limits.eventsPerError);
     this.#listener = new ListenerCheck(start.midstream);
     const createSplitter = (direction: Direction, match: FrameMatcher["match"]) =>
@@ -108,6 +112,10 @@ export class Conversation {
   get requestLead(): number {
     const { length } = this.#earlyResponses;
     return length > 0 ? -length : this.#requestCount - this.#lastCompleted;
+  }
+
+  getUnfinishedBytes(direction: Direction): number {
+    return this.#splitters[direction].unfinishedBytes;
   }
 
   push(direction: Direction, chunk: Chunk, seq: number): void {
@@ -228,7 +236,7 @@ export class Conversation {
     const frame: Frame = { bytes, connection, t, range, packets, retransmitted, holeCause };
     this.#frameCount++;
     if (direction === "request") this.#handleRequest(frame, seq);
-    else this.#handleResponse(frame, seq);
+    else this.#handleResponse(frame, seq, elapsedMsIfKnown(part.slice.startedAt, t));
     while ((this.#earlyResponses[0]?.expiresAtFrame ?? Infinity) <= this.#frameCount) {
       this.expireOldestResponse();
     }
@@ -264,14 +272,14 @@ export class Conversation {
     if (dropped && isAwaited(dropped)) this.#countMissingResponse(dropped);
   }
 
-  #handleResponse(frame: Frame, seq: number): void {
+  #handleResponse(frame: Frame, seq: number, transferMs: number | undefined): void {
     this.#listener.addFrame();
     const hasHeader = frame.bytes.length >= RESPONSE_HEADER_END;
     const request = hasHeader
       ? this.#inFlight.take(readResponseCorrelationId(frame.bytes))
       : undefined;
     // A matching correlation ID takes precedence: if a SASL token was due, it has been lost.
-    if (request) return this.#completeRequest(request, frame, seq);
+    if (request) return this.#completeRequest(request, frame, seq, transferMs);
     if (this.#sasl.isServerTokenDue(this.#responseCount)) {
       return this.#emitToken("response", frame, seq, this.#sasl.addServerToken());
     }
@@ -297,7 +305,12 @@ export class Conversation {
    *
    * @param position The current sequence number, or the slot of a response that arrived early.
    */
-  #completeRequest(request: InFlightRequest, frame: Frame, position: number | Slot): void {
+  #completeRequest(
+    request: InFlightRequest,
+    frame: Frame,
+    position: number | Slot,
+    transferMs = 0,
+  ): void {
     const { decoder, events } = this.#context;
     const isEarly = typeof position !== "number";
     const elapsedMs = elapsedMsIfKnown(request.t, frame.t);
@@ -309,6 +322,10 @@ export class Conversation {
       request.ordinal > this.#lastBeforeLoss && !request.hasRival;
     const pairing = isEarly ? "late-pair" : isCertain ? "certain" : "uncertain";
     const { event, body } = decoder.decodeResponse(frame, request.header, latencyMs, pairing);
+    const timing: Mutable<Pick<FrameDraft, "stalls" | "transferMs">> = event;
+    const stalls = this.#takeStalls();
+    if (stalls) timing.stalls = stalls;
+    if (transferMs >= 1) timing.transferMs = transferMs;
     const slot = isEarly
       ? this.#fillSlot(position, event)
       : this.#emitFrame(position, event, request.slot);

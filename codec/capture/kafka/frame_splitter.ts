@@ -7,7 +7,7 @@ import type { BufferBudget, Buffering } from "./buffer_budget.ts";
 import { ByteQueue, type StreamSlice } from "./byte_queue.ts";
 import { type Chunk, skipBytes } from "./chunk.ts";
 import { SIZE_BYTES } from "./header.ts";
-import { type FrameMatcher, FrameScanner } from "./resync.ts";
+import { type FrameMatcher, FrameScanner, LOOKAHEAD_BYTES } from "./resync.ts";
 
 /** Bytes that belong to no frame. */
 interface Gap extends Pick<GapEvent, "cause" | "resyncedAfter"> {
@@ -55,6 +55,13 @@ export class FrameSplitter implements Buffering {
   /** The captured bytes of those frames that arrived afterwards. */
   get discardedBytes(): number {
     return this.#discardedBytes;
+  }
+
+  /** The bytes so far of an incomplete frame, or 0. After a gap, only its header shows a real one. */
+  get unfinishedBytes(): number {
+    const isFrame = !this.#search &&
+      this.#options.matcher.match(this.#queue.peek(LOOKAHEAD_BYTES)) === "certain";
+    return isFrame ? this.#queue.length : 0;
   }
 
   /** Adds the next chunk, and emits the frames and gaps that it completes. */

@@ -198,6 +198,10 @@ export class KafkaTracker {
   pushTcp(input: TcpChunk): readonly CaptureEvent[] {
     const { number, ends, opener } = input.connection;
     if (input.kind === "problem") return this.warn({ code: input.code, text: input.text }, number);
+    if (input.kind === "stall") {
+      this.#connections.get(number)?.addStall(input.side, input.stall);
+      return [];
+    }
     const { t } = input;
     if (input.kind === "open") {
       this.#addUndetected(number, ends, opener, t);

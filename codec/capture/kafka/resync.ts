@@ -28,7 +28,7 @@ export interface FrameMatcher {
 const MAX_CANDIDATES = 64;
 const MIN_FRAME_SIZE = 4;
 /** Enough for a request header with a client ID of 255 bytes. */
-const LOOKAHEAD_BYTES = 270;
+export const LOOKAHEAD_BYTES = 270;
 /** The approximate memory of a number in a `Set`. */
 const SET_ENTRY_BYTES = 32;
 

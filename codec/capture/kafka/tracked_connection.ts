@@ -3,7 +3,7 @@
 // Bytes go to a detector until the protocol is known, and are then replayed. If the protocol is TLS,
 // a session is inserted, and a second detector decides about its plaintext.
 
-import type { Direction, TcpConnectionEvent } from "../event.ts";
+import type { Direction, Stall, TcpConnectionEvent } from "../event.ts";
 import type {
   CaptureTime,
   CloseCause,
@@ -26,6 +26,8 @@ import {
   type TlsDetection,
 } from "./detector.ts";
 import type { Barrier, Draft } from "./event_queue.ts";
+
+const MAX_STALLS = 8;
 
 /** Indexed by side. */
 export type Endpoints = readonly [TcpEndpoint | undefined, TcpEndpoint | undefined];
@@ -60,6 +62,8 @@ export class TrackedConnection {
   #opener: Side | undefined;
   #clientSide: Side = 0;
   #lastActivity: CaptureTime | undefined;
+  /** The stalls that no event has reported yet. It may still be unknown which side is the client. */
+  readonly #stalls: [Side, Omit<Stall, "direction">][] = [];
 
   constructor(context: CaptureContext, number: number, start: ConnectionStart) {
     this.#context = context;
@@ -93,6 +97,21 @@ export class TrackedConnection {
     else this.#pushPlaintext(toSide(direction), chunk, seq);
   }
 
+  /** Keeps a stall for the next response, or for the end of the connection. */
+  addStall(side: Side, stall: Omit<Stall, "direction">): void {
+    const [receiver, stalls] = [this.#receiver, this.#stalls];
+    if (stall.cause !== "unsent") stalls.push([side, stall]);
+    else if (receiver instanceof Conversation) {
+      const bytes = receiver.getUnfinishedBytes(this.#getDirection(side));
+      if (bytes > 0) stalls.push([side, { ...stall, bytes }]);
+    }
+    if (stalls.length <= MAX_STALLS) return;
+    const lengths = stalls.map(([, { isOngoing, durationMs }]) =>
+      isOngoing ? Infinity : durationMs
+    );
+    stalls.splice(lengths.indexOf(Math.min(...lengths)), 1);
+  }
+
   /** @param lastPacket The time of the first FIN or RST, or else of the last packet, if known. */
   close(
     how: CloseCause,
@@ -122,12 +141,15 @@ export class TrackedConnection {
     const event = this.#createEvent(how === "reset" ? "reset" : "closed", t);
     if (closedBy) event.closedBy = closedBy;
     if (retransmissions) event.retransmissions = retransmissions;
+    const stalls = this.#takeStalls();
+    if (stalls) event.stalls = stalls;
     if (tls && tls.encryptedBytes > 0) event.encryptedBytes = tls.encryptedBytes;
     event.detail = isEmpty ? `${detail}, no data` : detail;
     if (isKafka) receiver.close(t, seq, reason, how === "evicted");
     if (!isEmpty) events.add({ seq, event });
-    else if (!event.server || this.#start.midstream && !closedBy) skipped.idleConnections++;
-    else this.#context.brokers.report([this.#createOpenEvent(this.#start.t), event]);
+    else if (!event.server || this.#start.midstream && !closedBy && !stalls) {
+      skipped.idleConnections++;
+    } else this.#context.brokers.report([this.#createOpenEvent(this.#start.t), event]);
   }
 
   /** Ends a connection that was never established. */
@@ -151,7 +173,7 @@ export class TrackedConnection {
       receiver = this.#startConversation({ kind: "kafka", client: 0 }, seq, chunk.t);
     }
     if (receiver instanceof Conversation) {
-      return receiver.push(side === this.#clientSide ? "request" : "response", chunk, seq);
+      return receiver.push(this.#getDirection(side), chunk, seq);
     }
     const { events, budget } = this.#context;
     if (!this.#barrier) {
@@ -260,13 +282,23 @@ export class TrackedConnection {
       this.#context.events.add({ seq, event });
     }
     const midstream = this.#start.midstream && !this.#tls;
-    const start = { endpoints, midstream, startOffsets };
+    const start = { endpoints, midstream, startOffsets, takeStalls: () => this.#takeStalls() };
     this.#receiver = new Conversation(this.#context, this.#number, start);
     return this.#receiver;
   }
 
   #createDetector(): ProtocolDetector {
     return new ProtocolDetector(this.#context.registry, this.#context.limits);
+  }
+
+  #takeStalls(): Stall[] | undefined {
+    if (this.#stalls.length === 0) return undefined;
+    return this.#stalls.splice(0)
+      .map(([side, stall]) => ({ direction: this.#getDirection(side), ...stall }));
+  }
+
+  #getDirection(side: Side): Direction {
+    return side === this.#clientSide ? "request" : "response";
   }
 
   #getRole(direction: Direction | Side): "client" | "server" {

@@ -107,11 +107,13 @@ export class SegmentReader {
     const seq = readUint32(data, at + 4);
     const flags = data[at + 13]!;
     const ack = (flags & ACK) > 0 ? readUint32(data, at + 8) : 0;
+    const window = data[at + 14]! << 8 | data[at + 15]!;
     const payload = captured > start ? data.subarray(start, captured) : NO_BYTES;
     const hole = end - start - payload.length;
     const { t, number } = packet;
     const fileOffset = packet.fileOffset + start;
-    return { kind: "segment", flow, seq, ack, flags, payload, hole, t, packet: number, fileOffset };
+    const kind = "segment";
+    return { kind, flow, seq, ack, flags, window, payload, hole, t, packet: number, fileOffset };
   }
 
   #reject(fault: Fault, { linkType, number, fileOffset }: Packet): CaptureProblem | undefined {

@@ -15,6 +15,7 @@ import { elapsedMs } from "../time.ts";
 import { Attempt } from "./attempt.ts";
 import type { LruNode } from "./lru_list.ts";
 import { ACK, FIN, RST, SYN } from "./sequence.ts";
+import { StallTimer } from "./stall_timer.ts";
 import {
   getFirstDataSeq,
   isJustAfter,
@@ -42,6 +43,8 @@ export class TcpConnectionState implements LruNode<TcpConnectionState>, StreamOw
   attempt: Attempt | undefined;
   readonly #context: ReassemblyContext;
   readonly #onClose: (connection: TcpConnectionState) => void;
+  /** Indexed by side. */
+  readonly #timers: readonly StallTimer[];
   /** The first FIN or RST. */
   #firstClose: { how: "fin" | "reset"; by: Side; t: CaptureTime | undefined } | undefined;
   #hasReportedDrop = false;
@@ -58,6 +61,7 @@ export class TcpConnectionState implements LruNode<TcpConnectionState>, StreamOw
     this.info = { number, ends: [source, destination] };
     const reverse = key.split(" > ").reverse().join(" > ");
     this.streams = [new TcpStream(context, this, 0, key), new TcpStream(context, this, 1, reverse)];
+    this.#timers = this.streams.map((stream) => new StallTimer(context, stream));
   }
 
   /** Returns whether the last packet was more than `ms` milliseconds ago. */
@@ -88,6 +92,7 @@ export class TcpConnectionState implements LruNode<TcpConnectionState>, StreamOw
 
   /** Flushes the buffered data, with holes for any gaps, and emits the `close` chunk. */
   close(cause: CloseCause, rejection?: FailedAttempt): void {
+    for (const timer of this.#timers) timer.end(this.#firstClose?.t ?? this.#context.now);
     for (const stream of this.streams) stream.skipAllGaps();
     if (this.isClosed) return; // Flushing may have reached both FINs.
     for (const stream of this.streams) stream.skipAcknowledgedTail();
@@ -169,7 +174,12 @@ export class TcpConnectionState implements LruNode<TcpConnectionState>, StreamOw
     const stream = this.streams[side];
     const other = this.#opposite(side);
     if ((flags & SYN) !== 0) this.#takeSyn(segment, side);
-    if ((flags & ACK) !== 0) other.acknowledge(ack);
+    const reverse = this.#timers[other.side]!;
+    if ((flags & ACK) !== 0) {
+      other.acknowledge(ack);
+      reverse.acknowledge(segment);
+    }
+    this.#timers[side]!.send(segment, reverse);
     other.skipAcknowledgedGaps();
     stream.take(segment);
     // Later data can show that a FIN belonged to an earlier connection.

@@ -20,7 +20,7 @@ import {
 /** A larger jump in sequence numbers indicates a new connection rather than a gap. */
 const MAX_JUMP = 2 ** 30;
 /** The maximum distance of a plausible retransmission or reset. */
-const MAX_WINDOW = 2 ** 24;
+export const MAX_WINDOW: number = 2 ** 24;
 /** The data that can be in flight when a reset arrives: one unscaled window. */
 const MAX_IN_FLIGHT = 2 ** 16;
 
@@ -74,6 +74,11 @@ export class TcpStream<Owner extends StreamOwner = StreamOwner> {
   /** Whether data is buffered after a gap. */
   get isWaiting(): boolean {
     return this.#pending !== undefined;
+  }
+
+  /** Whether the receiver has acknowledged data that has not been emitted, not even as a hole. */
+  get isBehind(): boolean {
+    return seqDistance(this.#acknowledged ?? this.#next, this.#next) > 0;
   }
 
   /** Whether a FIN or RST has fixed the end of the stream. */

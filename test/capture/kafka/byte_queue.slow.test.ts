@@ -19,13 +19,14 @@ function expectedSlice(start: number, all: readonly ModelByte[]): StreamSlice {
   const hole = all.findIndex(({ value }) => value === undefined);
   const captured = all.filter(({ value }) => value !== undefined);
   const packets = captured.flatMap(({ chunk: { packet } }) => packet === undefined ? [] : [packet]);
+  const startedAt = all.find(({ chunk }) => chunk.t)?.chunk.t;
   const t = all.findLast(({ chunk }) => chunk.t)?.chunk.t;
   return {
     start,
     length: all.length,
     bytes: Uint8Array.from(all.slice(0, hole < 0 ? all.length : hole), ({ value }) => value!),
     missing: all.length - captured.length,
-    ...(t && { t }),
+    ...(t && { startedAt, t }),
     packets: [...new Set(packets)].sort((a, b) => a - b),
     file: mergeFileRanges(captured),
     retransmitted: captured.some(({ chunk }) => chunk.retransmitted),

@@ -92,6 +92,7 @@ describe("SegmentReader with link layers", () => {
         seq: 2 ** 32 - 1,
         ack: 2 ** 32 - 2,
         flags: 24,
+        window: 65_535,
         payload: counting(3),
         hole: 0,
         t,

@@ -89,7 +89,9 @@ export const MIXED_TRAFFIC: ConversationOptions = {
 export function stripOrigin(events: readonly CaptureEvent[]): unknown[] {
   return events.map((event) => {
     const rest: Record<string, unknown> = { ...event };
-    for (const key of ["time", "latencyMs", "packets", "client", "server"]) delete rest[key];
+    for (const key of ["time", "latencyMs", "transferMs", "packets", "client", "server"]) {
+      delete rest[key];
+    }
     if (event.kind === "connection" && event.state === "closed") {
       delete rest["detail"], delete rest["closedBy"], delete rest["id"];
     }

@@ -302,6 +302,8 @@ class ChunkChecker {
         return this.#open.has(number) && chunk.bytes.length > 0;
       case "hole":
         return this.#open.has(number) && chunk.bytes > 0;
+      case "stall":
+        return this.#open.has(number) && chunk.stall.durationMs >= 0;
     }
   }
 }
