@@ -34,6 +34,7 @@ import { ProducerLag } from "./rules/producer_lag.ts";
 import { ProtocolMismatch } from "./rules/protocol_mismatch.ts";
 import { RebalanceStorm } from "./rules/rebalance_storm.ts";
 import { ShareDeliveries } from "./rules/share_deliveries.ts";
+import { StalledTransfers } from "./rules/stalled_transfers.ts";
 import { Throttled } from "./rules/throttled.ts";
 import { TimestampsInSeconds } from "./rules/timestamps_in_seconds.ts";
 import { Transactions } from "./rules/transactions.ts";
@@ -54,6 +55,7 @@ const RULES = [
   UnderReplicated,
   Throttled,
   HighLatency,
+  StalledTransfers,
   DroppedConnections,
   PacketLoss,
   Transactions,

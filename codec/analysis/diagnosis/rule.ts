@@ -5,6 +5,9 @@ import type { Finding } from "./types.ts";
 /** The shortest observation that can rule out a trend. It covers three automatic commits. */
 export const MIN_TREND_SECONDS = 15;
 
+/** The shortest stall that is reported. Shorter ones are common on a loaded machine. */
+export const MIN_STALL_SECONDS = 3;
+
 /** The usual obstacle in a capture that starts after the clients have connected. */
 export const NOT_SHOWN = "the capture lacks the messages that would show a problem";
 
@@ -50,7 +53,7 @@ export type Link =
   | `server ${string}` // This broker is slow.
   | `expiry ${string}` // This broker ends SASL sessions.
   | `silence ${string}` // This broker seems to be silent.
-  | `path ${string}` // Large requests do not reach this broker.
+  | `path ${string}` // Bytes to or from this broker are not delivered.
   | `topic ${string}` // This topic's partitions are unavailable.
   | `log ${string}` // This topic's offsets have jumped.
   | `retention ${string}` // This topic's records are deleted too soon.

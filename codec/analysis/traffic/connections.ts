@@ -48,8 +48,6 @@ const MAX_PENDING_PER_CONNECTION = 256;
 const MAX_PENDING = 200_000;
 /** An entry in a request about a group or its offsets takes about this many bytes. */
 const ENTRY_BYTES = 12;
-/** A response in more packets than this may have been slow to transfer rather than late. */
-const MAX_RESPONSE_PACKETS = 50;
 
 /** The APIs with which a connection starts. A SASL listener allows no others before the login. */
 export const HANDSHAKE_APIS: ReadonlySet<number | undefined> = new Set([
@@ -97,6 +95,9 @@ export interface Response extends Required<Moment> {
   readonly request: Request | undefined;
   /** When the broker could start on the request: after the previous response and its throttling. */
   readonly readyAt: number;
+  readonly isReadyAtKnown: boolean;
+  /** The time of its first byte. */
+  readonly startedAt: number;
 }
 
 /** A connection whose end was not captured counts as lost if a response was overdue for this long. */
@@ -200,6 +201,7 @@ export class Connections {
 
   addClosure(closure: Closure): void {
     const { server: { silence }, responses, pending: [request] } = closure.connection;
+    closure.connection.closedBy = closure.closedBy;
     if (closure.closedBy !== "server" || responses === 0) return;
     (silence.closures ??= new Evidence()).add(closure);
     const allowance = request && isLongPoll(request) ? request.timeout! : 0;
@@ -217,6 +219,12 @@ export class Connections {
   remove(connection: Connection): void {
     this.dropPending(connection);
     this.#connections.delete(connection.id);
+  }
+
+  /** Notes that responses are missing. They may have answered any request, and begun a throttling. */
+  addResponseGap(connection: Connection): void {
+    this.dropPending(connection);
+    connection.isReadyAtKnown = false;
   }
 
   /** Stops waiting for the oldest `count` requests of a connection. */
@@ -298,17 +306,23 @@ export class Connections {
     // The broker starts the session shortly before it responds.
     if (lifetimeMs > 0) connection.sessionExpiresAt = (last ?? { time }).time + lifetimeMs / 1_000;
     const request = last?.id === pairedWith ? last : undefined;
-    const { readyAt } = connection;
+    const { readyAt, isReadyAtKnown = false } = connection;
+    connection.isReadyAtKnown = body !== undefined;
     connection.readyAt = time + getThrottleTimeMs(event) / 1_000;
-    return { id, time, connection, event, body, errors, request, readyAt };
+    const startedAt = time - (event.transferMs ?? 0) / 1_000;
+    return {
+      id,
+      time,
+      connection,
+      event,
+      body,
+      errors,
+      request,
+      readyAt,
+      isReadyAtKnown,
+      startedAt,
+    };
   }
-}
-
-/** Returns whether the time of a response shows when the broker sent it. */
-export function hasReliableTime({ event }: Response): boolean {
-  // A frame that lost a segment gets the time at which the capture resumed.
-  const isInterrupted = event.kind === "undecodable" && event.reason === "lost-segment";
-  return !isInterrupted && event.packets.length <= MAX_RESPONSE_PACKETS;
 }
 
 /** Returns the silences of a server that overlap a period, including one that has not ended. */

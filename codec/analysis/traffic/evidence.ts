@@ -84,10 +84,14 @@ export interface Connection {
   unacknowledged?: Moment;
   /** When the broker could start on its next request, as far as responses and quotas show. */
   readyAt: number;
+  /** Whether its latest response could be read, and so has shown any throttling. */
+  isReadyAtKnown?: boolean;
   /** Whether it is a broker's connection for replication. */
   isFollower?: boolean;
   /** The timeouts with which its client joined a group. */
   timeouts?: Readonly<Record<"sessionTimeoutMs" | "rebalanceTimeoutMs", number | undefined>>;
+  /** The side that has closed it. */
+  closedBy?: "client" | "server" | undefined;
   /** The time of the latest request or response. */
   lastActive: number;
   requests: number;

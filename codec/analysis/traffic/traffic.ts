@@ -1,5 +1,5 @@
 import type { CaptureReading } from "../../capture/decode_capture.ts";
-import type { CaptureEvent, CaptureStatistics } from "../../capture/event.ts";
+import type { CaptureEvent, CaptureStatistics, Stall } from "../../capture/event.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
 import { elapsedMs } from "../../capture/time.ts";
 import { isFinalState } from "../connection_table.ts";
@@ -11,6 +11,7 @@ import { MemoryBudget } from "../summary/counting.ts";
 import { ObservedCluster } from "./cluster.ts";
 import { type Closure, Connections, type Response } from "./connections.ts";
 import type { Connection, Moment, Request } from "./evidence.ts";
+import { type Exchange, findHoldups, type Holdup, toOpenExchange } from "./holdups.ts";
 import { Members } from "./members.ts";
 import { TopicIds } from "./topic_ids.ts";
 
@@ -26,6 +27,8 @@ export interface TrafficObserver {
    */
   onRequest?(connection: Connection, request: Request, event: FrameEvent): void;
   onResponse?(connection: Connection, response: Response): void;
+  /** Receives what has held up a connection, before the response or the end that reports it. */
+  onHoldup?(holdup: Holdup): void;
   /** Receives what a request or response shows about a partition's offsets. */
   onOffsets?(change: OffsetChange, moment: Required<Moment>): void;
   /**
@@ -112,7 +115,7 @@ export class Traffic {
       if (event.enclosedBy === undefined) this.#addFrame(connection, event, time);
     } else if (event.kind === "gap") {
       this.offsets.interrupt(connection);
-      if (event.direction === "response") this.connections.dropPending(connection);
+      if (event.direction === "response") this.connections.addResponseGap(connection);
     } else if (event.kind === "connection" && event.state === "tls" && event.tls) {
       this.connections.addTls(connection, event.tls, { id: event.id, time });
     } else if (event.kind === "connection" && isFinalState(event.state)) {
@@ -120,10 +123,21 @@ export class Traffic {
       const closure = { id, time, connection, closedBy, retransmissions };
       if (state === "closed" || state === "reset") {
         this.connections.addClosure(closure);
+        this.#addExchange(toOpenExchange(connection, closure), event.stalls);
         for (const observer of this.#observers) observer.onClose?.(connection, closure);
       }
       if (closedBy) this.members.removeConnection(connection);
       this.connections.remove(connection);
+    }
+  }
+
+  #addExchange(exchange: Exchange, stalls: readonly Stall[] = []): void {
+    const periods = stalls.map((stall) => {
+      const start = this.toSeconds(stall.time);
+      return { ...stall, start, end: start + stall.durationMs / 1_000 };
+    });
+    for (const holdup of findHoldups(exchange, periods)) {
+      for (const observer of this.#observers) observer.onHoldup?.(holdup);
     }
   }
 
@@ -141,6 +155,7 @@ export class Traffic {
       this.members.addResponse(response);
       const deletedTopics = this.cluster.addResponse(response);
       changes = this.offsets.addResponse(response, deletedTopics);
+      this.#addExchange(response, event.stalls);
       for (const observer of this.#observers) observer.onResponse?.(connection, response);
     }
     const moment = { id: event.id, time, connection };

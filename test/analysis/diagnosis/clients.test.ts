@@ -407,7 +407,12 @@ describeCases("a listener that closes connections", {
     ENCRYPTED,
   ],
   "is not blamed for retransmissions without a readable request": [
-    (s) => every(0.3, 10, 1).reduce((link, time) => link.retransmit(time), useTls(s)),
+    (s) => every(0.2, 10, 1).reduce((link, time) => link.retransmit(time), useTls(s)),
+    ENCRYPTED,
+  ],
+  "is told apart from a path that drops encrypted requests": [
+    (s) => [0.7, 1.1, 1.9, 3.5, 6.7].reduce((link, time) => link.retransmit(time), useTls(s)),
+    "warning packet-loss…were not acknowledged for 6.2 s",
     ENCRYPTED,
   ],
 });

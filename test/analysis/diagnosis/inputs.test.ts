@@ -125,10 +125,10 @@ describe("a frame that cannot be read completely", () => {
       .toMatchObject([{ detail: expect.stringContaining("packets were not captured") }]);
   });
 
-  it("shows a late response, unless it lost a segment", () => {
+  it("shows a late response, unless only its end is late", () => {
     const late = { ...at(5), pairedWith: PING.id };
     expect(listKinds(connectionEvent(), PING, undecodable(late))).toContain("unresponsive-broker");
-    expect(listKinds(connectionEvent(), PING, undecodable({ ...late, reason: "lost-segment" })))
+    expect(listKinds(connectionEvent(), PING, undecodable({ ...late, transferMs: 4_990 })))
       .toEqual(["incomplete-capture"]);
   });
 });

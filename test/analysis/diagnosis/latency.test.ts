@@ -119,7 +119,7 @@ describeCases("throttled", {
   "does not infer a quota from a long poll": [
     (s) => s.bootstrap().produce(1, { acks: 0 }).fetch(2, 5_000),
   ],
-  "does not infer a quota from a response that is slow to transfer": [
+  "does not infer a quota from a late response of many packets": [
     (s) => download(s.bootstrap().produce(1, { acks: 0 }), 2, 4, 51),
   ],
   "ignores a response that cannot be trusted": [
@@ -197,12 +197,9 @@ describeCases("unresponsive-broker", {
     (s) => s.bootstrap().ping(1, 5, 5_000),
     "warning throttled",
   ],
-  "counts a response of 50 packets": [
-    (s) => download(s.bootstrap(), 1, 4, 50),
-    `warning ${SILENT}`,
-  ],
-  "accepts a larger one, which may have been slow to transfer": [
+  "counts a late response of many packets": [
     (s) => download(s.bootstrap(), 1, 4, 51),
+    `warning ${SILENT}`,
   ],
   "does not count time in which the request was queued": [
     (s) => s.bootstrap().fetch(1, 4_000).ping(1.1, 3.95),

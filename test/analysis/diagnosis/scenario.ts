@@ -12,7 +12,16 @@ import { ethernet, FLAG, ip, pack, pcapFile, tcp, timeAt } from "../../support/c
 type Side = "client" | "server";
 type ApiName = keyof typeof ApiKey;
 
-interface Segment {
+/** How a segment differs from one that follows all earlier ones, and acknowledges them. */
+interface Deviation {
+  /** The number of bytes by which it starts before the sender's next byte. */
+  readonly back?: number;
+  /** The number of bytes from the other side that it does not acknowledge. */
+  readonly lacks?: number;
+  readonly window?: number;
+}
+
+interface Segment extends Deviation {
   readonly time: number;
   readonly link: Link;
   readonly from: Side;
@@ -55,6 +64,8 @@ export class Scenario {
   readonly #segments: Segment[] = [];
   /** The end offset of each partition of `orders`. */
   readonly logEnds: number[] = [];
+  /** The sequence number of each client's SYN. */
+  firstSequence = 1_000;
   #nextPort = 40_000;
 
   /** Opens a connection, and exchanges ApiVersions unless `handshake` is false. */
@@ -120,12 +131,14 @@ export class Scenario {
     const packets = [...this.#segments].sort((a, b) => a.time - b.time).flatMap((segment) => {
       const { time, link, from, flags, payload } = segment;
       const to = from === "client" ? "server" : "client";
-      const positions = next.get(link) ?? { client: 1_000, server: 5_000 };
+      const positions = next.get(link) ?? { client: this.firstSequence, server: 5_000 };
       next.set(link, positions);
-      if (flags === FLAG.syn) positions.client = 1_000;
+      if (flags === FLAG.syn) positions.client = this.firstSequence;
       if (segment.isRepeated) positions[from] -= payload.length;
-      const header = { seq: positions[from], ack: flags & FLAG.ack ? positions[to] : 0, flags };
-      positions[from] += payload.length + (flags & (FLAG.syn | FLAG.fin) ? 1 : 0);
+      const { back = 0, lacks = 0, window = 65_535 } = segment;
+      const ack = flags & FLAG.ack ? (positions[to] - lacks) >>> 0 : 0;
+      const header = { seq: (positions[from] - back) >>> 0, ack, flags, window };
+      if (back === 0) positions[from] += payload.length + (flags & (FLAG.syn | FLAG.fin) ? 1 : 0);
       const [source, target] = [link.ends[from], link.ends[to]];
       const bytes = tcp(source.port, target.port, { ...header, payload });
       const data = ethernet(ip(source.address, target.address, bytes));
@@ -211,6 +224,17 @@ export class Link {
 
   write(time: number, from: Side, payload: Uint8Array): this {
     return this.addSegment(time, from, FLAG.ack | FLAG.psh, payload);
+  }
+
+  /** Adds a segment with a chosen sequence number, acknowledgment or window. */
+  send(time: number, from: Side, deviation: Deviation = {}, payload: Uint8Array = NO_BYTES): this {
+    this.#segments.push({ time, link: this, from, flags: FLAG.ack, payload, ...deviation });
+    return this;
+  }
+
+  /** Removes the latest segment, and returns its payload. */
+  takeBack(): Uint8Array {
+    return this.#segments.pop()!.payload;
   }
 
   /** Sends the client's latest segment again. */

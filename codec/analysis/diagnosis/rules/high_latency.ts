@@ -2,13 +2,15 @@
 // explains it.
 //
 // Produce requests with `acks=all` and commits wait for the followers, and are measured apart from
-// the rest. Long polls, throttling and the requests that are queued behind them do not count.
+// the rest. A response is timed by its first byte. Long polls, throttling, slow transfers and the
+// requests that are queued behind them do not count.
 
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { getThrottleTimeMs } from "../../event_fields.ts";
-import { hasReliableTime, IMMEDIATE_APIS } from "../../traffic/connections.ts";
+import { IMMEDIATE_APIS } from "../../traffic/connections.ts";
 import type { Response } from "../../traffic/connections.ts";
 import { type Connection, Evidence, findMedian } from "../../traffic/evidence.ts";
+import type { Holdup } from "../../traffic/holdups.ts";
 import { conclude, findBrevity, MIN_TREND_SECONDS, type Result, Rule } from "../rule.ts";
 import { formatDuration, joinSentences } from "../wording.ts";
 
@@ -76,21 +78,27 @@ export class HighLatency extends Rule {
   /** When each connection last got the response to a write, which delays the requests after it. */
   readonly #writtenAt = new WeakMap<Connection, number>();
 
+  onHoldup({ by, connection, end }: Holdup): void {
+    if (by !== "broker") this.#holdUntil(connection, end);
+  }
+
   onResponse(connection: Connection, response: Response): void {
-    const { request, time, event, errors } = response;
+    const { request, time, startedAt, event, errors } = response;
     const isReplicated = request?.acks === -1 || event.apiKey === ApiKey.OffsetCommit;
-    const isMeasured = request && getThrottleTimeMs(event) === 0 && hasReliableTime(response) &&
+    const isMeasured = request && getThrottleTimeMs(event) === 0 &&
       (isReplicated || event.apiKey === ApiKey.Produce || IMMEDIATE_APIS.has(event.apiKey));
-    if (!isMeasured) {
-      this.#readyAt.set(connection, connection.readyAt);
-      return;
-    }
+    if (!isMeasured) return this.#holdUntil(connection, connection.readyAt);
     const writtenAt = isReplicated ? 0 : this.#writtenAt.get(connection) ?? 0;
     if (isReplicated) this.#writtenAt.set(connection, time);
     const isQueued = request.time < Math.max(this.#readyAt.get(connection) ?? 0, writtenAt);
-    if (isQueued || time <= request.time || errors.length > 0) return;
+    if (startedAt < time) this.#holdUntil(connection, time);
+    if (isQueued || startedAt <= request.time || errors.length > 0) return;
     this.#latencies.getOrAdd(`${connection.server.name} ${isReplicated}`, () => new Latency())
-      .add(response, time - request.time);
+      .add(response, startedAt - request.time);
+  }
+
+  #holdUntil(connection: Connection, time: number): void {
+    this.#readyAt.set(connection, Math.max(this.#readyAt.get(connection) ?? 0, time));
   }
 
   read(): Result[] {

@@ -8,8 +8,9 @@ import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { increment } from "../../summary/counting.ts";
 import type { Closure } from "../../traffic/connections.ts";
 import { type Connection, Evidence } from "../../traffic/evidence.ts";
+import type { Holdup } from "../../traffic/holdups.ts";
 import { formatCommand } from "../advice.ts";
-import { type Result, Rule } from "../rule.ts";
+import { MIN_STALL_SECONDS, type Result, Rule } from "../rule.ts";
 import { joinSentences } from "../wording.ts";
 
 /** A connection with fewer frames may just have been cut off by the start or end of the capture. */
@@ -58,6 +59,8 @@ export class IncompleteCapture extends Rule {
   readonly #evidence = new Evidence();
   readonly #counts = new Map<Flaw, number>();
   readonly #losses = new Evidence();
+  /** The connections whose latest hole is counted as `lost-segment`. */
+  readonly #holes = new WeakSet<Connection>();
   #tlsAdvice: string | undefined;
 
   onEvent(event: CaptureEvent, time: number, connection: Connection | undefined): void {
@@ -70,7 +73,15 @@ export class IncompleteCapture extends Rule {
     if (flaw === undefined) return;
     increment(this.#counts, flaw);
     this.#evidence.add({ id: event.id, time });
-    if (flaw === "lost-segment" && connection) this.#losses.add({ id: event.id, time, connection });
+    if (flaw !== "lost-segment" || !connection) return;
+    this.#losses.add({ id: event.id, time, connection });
+    this.#holes.add(connection);
+  }
+
+  /** Bytes that their receiver lacks too are no flaw of the capture. */
+  onHoldup({ cause, connection, start, end, isOngoing }: Holdup): void {
+    const isReported = cause === "missing" && (isOngoing || end - start >= MIN_STALL_SECONDS);
+    if (isReported && this.#holes.delete(connection)) increment(this.#counts, "lost-segment", -1);
   }
 
   onClose(connection: Connection, { closedBy }: Closure): void {

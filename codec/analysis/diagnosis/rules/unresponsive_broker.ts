@@ -1,38 +1,43 @@
-// A broker is unresponsive if it sends nothing on any connection while a response is due.
+// A broker is unresponsive if it sends nothing on any connection while it holds up an exchange.
 //
-// A broker handles one request per connection at a time, so only the oldest pending request can be
-// overdue, and only after its own timeout, such as the `maxWaitMs` of a Fetch. A wait is recorded
-// when the response arrives or the connection ends. By then the decoder has reported any lost
-// packets, and a wait that they could explain is discarded.
+// A wait is recorded when the response arrives or the connection ends. By then the decoder has
+// reported any lost packets and stalls, and a wait that they could explain is discarded.
 
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
-import { getThrottleTimeMs, isLongPoll } from "../../event_fields.ts";
-import { findSilences, hasReliableTime, IMMEDIATE_APIS } from "../../traffic/connections.ts";
-import type { Closure, Response } from "../../traffic/connections.ts";
+import { isLongPoll } from "../../event_fields.ts";
+import { findSilences, IMMEDIATE_APIS } from "../../traffic/connections.ts";
 import {
-  type Connection,
   Evidence,
   mergeEvidence,
   type Moment,
   Names,
-  type Request,
   type Server,
 } from "../../traffic/evidence.ts";
-import { conclude, concludeOrDoubt, findBrevity, type Report, type Result, Rule } from "../rule.ts";
+import {
+  findHoldups,
+  type Holdup,
+  MIN_SEGMENT_BYTES,
+  MIN_WAIT_SECONDS,
+  toOpenExchange,
+} from "../../traffic/holdups.ts";
+import {
+  conclude,
+  concludeOrDoubt,
+  findBrevity,
+  MIN_STALL_SECONDS,
+  type Report,
+  type Result,
+  Rule,
+} from "../rule.ts";
 import { formatDuration, joinSentences } from "../wording.ts";
 
-/** The shortest silence that is reported. Shorter ones are common on a loaded machine. */
-const MIN_SILENT_SECONDS = 3;
-/** Shorter waits do not count, for example those of a client that is shutting down. */
-const MIN_WAIT_SECONDS = 0.9;
-/** The default of `offsets.commit.timeout.ms`, for which a coordinator waits for its replicas. */
-const COORDINATOR_WRITE_SECONDS = 5;
 const MAX_WAITS = 10_000;
+const LARGE_RESPONSES = ["Fetch", "ShareFetch", "Metadata"];
 
-/** The time for which a request was overdue during one silence of its server. */
+/** The time for which a broker held up an exchange during one of its silences. */
 interface Wait {
-  readonly request: Request;
+  readonly holdup: Holdup;
   /** The response before the silence. */
   readonly after: Moment | undefined;
   readonly evidence: Evidence;
@@ -42,51 +47,61 @@ export class UnresponsiveBroker extends Rule {
   readonly check = "responsiveness";
   /** The waits that have ended. */
   readonly #waits: Wait[] = [];
+  /** The servers that have stopped in the middle of a message, even if on only one connection. */
+  readonly #interrupted = new WeakSet<Server>();
 
-  onResponse(_connection: Connection, response: Response): void {
-    const { request, event, readyAt } = response;
-    // Skip throttled responses, because before KIP-219 a broker delayed the response itself.
-    if (!request || getThrottleTimeMs(event) > 0 || !hasReliableTime(response)) return;
-    this.#keep(listWaits(request, readyAt, response));
-  }
-
-  onClose(connection: Connection, closure: Closure): void {
-    this.#keep(listPendingWaits(connection, closure));
+  onHoldup(holdup: Holdup): void {
+    const { by, cause, start, end, connection } = holdup;
+    const isLong = by === "broker" && end - start >= MIN_STALL_SECONDS;
+    if (isLong && cause !== "unanswered") this.#interrupted.add(connection.server);
+    if (this.#waits.length < MAX_WAITS) this.#waits.push(...listWaits(holdup));
+    else this.traffic.budget.noteOmission();
   }
 
   read(now: number): Result[] {
     const { connections, cluster } = this.traffic;
     const open = connections.listOpen().flatMap((one) =>
-      listPendingWaits(one, { id: 0, time: now })
-    );
-    const waits = groupBy([...this.#waits, ...open], ({ request }) => request.connection.server);
+      findHoldups(toOpenExchange(one, { id: 0, time: now }), [])
+    ).flatMap(listWaits);
+    const waits = groupBy([...this.#waits, ...open], ({ holdup }) => holdup.connection.server);
     return connections.listBrokers().map((server) => {
       const own = server.isOneWay ? [] : waits.get(server) ?? [];
       const [longest] = [...groupBy(own, ({ after }) => after).values()]
         .sort((a, b) => mergeEvidence(b).duration - mergeEvidence(a).duration);
-      if (longest && mergeEvidence(longest).duration >= MIN_SILENT_SECONDS) {
+      if (longest && mergeEvidence(longest).duration >= MIN_STALL_SECONDS) {
         return this.#describe(server, longest);
       }
       const isOverdue = own.some(({ after }) => after === server.lastResponse);
-      if (isOverdue) {
-        return concludeOrDoubt(cluster.name(server), "a response was overdue at the end");
-      }
+      const obstacle = isOverdue && "a response was overdue at the end" ||
+        this.#interrupted.has(server) &&
+          "a message stopped halfway, while other connections worked";
+      if (obstacle) return concludeOrDoubt(cluster.name(server), obstacle);
       const doubt = server.failures.refused > 0 && "it refused connections";
       return conclude(cluster.name(server), doubt, findBrevity(server.respondedFor));
     });
   }
 
-  #keep(waits: readonly Wait[]): void {
-    if (this.#waits.length < MAX_WAITS) this.#waits.push(...waits);
-    else this.traffic.budget.noteOmission();
-  }
-
   #describe(server: Server, waits: readonly Wait[]): Report {
     const evidence = mergeEvidence(waits);
-    const apis = new Names(waits.map(({ request }) => request.apiName));
+    const holdups = waits.map(({ holdup }) => holdup);
+    const apis = new Names(
+      holdups.map(({ cause, request }) =>
+        cause === "unanswered"
+          ? request!.apiName
+          : cause === "unsent"
+          ? "the rest of a response"
+          : "it to read a request"
+      ),
+    );
     // These requests depend on this broker alone. Others may have waited for replicas elsewhere.
-    const isLocal = waits.some(({ request }) =>
-      IMMEDIATE_APIS.has(request.apiKey) || isLongPoll(request) || request.acks === 1
+    const isLocal = holdups.some(({ cause, request }) =>
+      cause !== "unanswered" || IMMEDIATE_APIS.has(request!.apiKey) || isLongPoll(request!) ||
+      request!.acks === 1
+    );
+    // Only the sender's end of a path sees the packets that it drops.
+    const mayBePath = holdups.every(({ cause, request, bytes }) =>
+      cause !== "window-closed" &&
+      (bytes ? bytes >= MIN_SEGMENT_BYTES : LARGE_RESPONSES.includes(request!.apiName))
     );
     const problem = isLocal ? "did not respond" : "delayed writes";
     const broker = this.traffic.cluster.describe(server);
@@ -101,48 +116,42 @@ export class UnresponsiveBroker extends Rule {
         !isLocal && "It may have been waiting for replicas on other brokers.",
         waits.length === 1 && "Only one request shows this.",
         waits[0]!.after === server.lastResponse && "It had not responded when the capture ended.",
+        mayBePath && "From the client's host, a path that drops large packets looks the same.",
       ),
-      advice: `Look on the broker${isLocal ? "" : " and its followers"} for a long garbage ` +
-        "collection, a stalled disk, or a paused process or virtual machine. If there was none, " +
-        "check the network path for dropped packets.",
+      advice: joinSentences(
+        mayBePath &&
+          "If this capture is not from the broker's host, capture there to rule that out.",
+        `Look on the broker${isLocal ? "" : " and its followers"} for a long garbage ` +
+          "collection, a stalled disk, or a paused process or virtual machine. If there was none, " +
+          "check the network path for dropped packets, also behind any proxy.",
+      ),
       evidence,
       contradicts: { latency: subjects, availability: isLocal ? subjects : [] },
       explains: isLocal ? ["brokers"] : [],
       symptomOf: [
         `silence ${server.name}`,
-        ...isLocal ? [] : ["brokers", "replication", `path ${server.name}`] as const,
+        ...isLocal ? [] : ["brokers", "replication"] as const,
+        ...mayBePath ? [`path ${server.name}` as const] : [],
       ],
     };
   }
 }
 
-function listPendingWaits(connection: Connection, end: Moment & Partial<Closure>): Wait[] {
-  const { pending: [oldest], responses, requests, isMidstream, server, readyAt } = connection;
+function listWaits(holdup: Holdup): Wait[] {
+  const { by, id, start, end, request, connection, isOngoing } = holdup;
+  const { responses, requests, isMidstream, server, closedBy } = connection;
   // Without any response, only an opening ApiVersions request counts. Several unanswered requests
   // suggest that the capture has only one direction.
-  const isOpening = !isMidstream && requests === 1 && oldest?.apiKey === ApiKey.ApiVersions;
-  const waits = oldest && (responses > 0 || isOpening) ? listWaits(oldest, readyAt, end) : [];
-  // If neither side was seen to close the connection, the capture may lack its last packets. Only
-  // the time since the server's last response on any connection counts then.
-  return waits.filter(({ after }) => end.closedBy || after === server.lastResponse);
-}
-
-function listWaits(request: Request, readyAt: number, end: Moment): Wait[] {
-  const { server, unacknowledged } = request.connection;
-  const due = Math.max(request.time, readyAt) + getAllowance(request);
-  // With acks=0, the broker may throttle the connection without any response that shows it.
-  if (unacknowledged || !(end.time - due >= MIN_WAIT_SECONDS)) return [];
-  return findSilences(server, due, end.time).map(({ after, until }) => {
-    const from = { ...request, time: Math.max(due, after?.time ?? 0) };
-    const to = { id: end.id || request.id, time: Math.min(end.time, until?.time ?? Infinity) };
-    return { request, after, evidence: new Evidence([from, to]) };
-  }).filter(({ evidence }) => evidence.duration >= MIN_WAIT_SECONDS);
-}
-
-/** Returns the seconds for which a healthy broker may hold a request. */
-function getAllowance(request: Request): number {
-  const { apiKey, timeout } = request;
-  if (apiKey === ApiKey.Produce || IMMEDIATE_APIS.has(apiKey)) return 0;
-  if (isLongPoll(request)) return timeout ?? Infinity;
-  return Math.max(timeout ?? 0, COORDINATOR_WRITE_SECONDS);
+  const isOpening = !isMidstream && requests === 1 && request?.apiKey === ApiKey.ApiVersions;
+  if (by !== "broker" || responses === 0 && !isOpening) return [];
+  return findSilences(server, start, end).map(({ after, until }) => {
+    const from = { id: request?.id ?? id, connection, time: Math.max(start, after?.time ?? 0) };
+    const to = { id: id || from.id, time: Math.min(end, until?.time ?? Infinity) };
+    return { holdup, after, evidence: new Evidence([from, to]) };
+  }).filter(({ after, evidence }) =>
+    // If neither side was seen to close the connection, the capture may lack its last packets. Only
+    // the time since the server's last response on any connection counts then.
+    evidence.duration >= MIN_WAIT_SECONDS &&
+    (!isOngoing || closedBy || after === server.lastResponse)
+  );
 }
