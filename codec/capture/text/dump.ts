@@ -19,7 +19,7 @@ import {
 const BORDER = /^[\s|]*[-+=]{8}[-+=|\s]*$/;
 /** The numbers of the columns, and the start of a row, which tells them from bytes that count up. */
 const RULER = /\b(?<!\s[\da-f]{2} )0?0(?:[\s|+]+0?[1-6]){6}[\s|+]+0?7\b/i;
-const UNDER_RULER = /^[\s|]*(?:[\da-fx]{4}|0\w\w|0+(?::| {2}))/i;
+const UNDER_RULER = /^[\s|]*(?:[\da-fx]{4}|0+(?::| {2}))/i;
 /** The `x` command of gdb and lldb prints an address, perhaps a symbol, and values. */
 const DEBUGGER_ROW = /^0x0*([\da-f]{4,12})(?: <.*>)?:(?=\t| +0x)(.*)/;
 /** A logger's prefix, which is more than digits, and ends before an offset and a byte. */

@@ -43,8 +43,6 @@ const GROUP = /(^|\b[\s|-]+)([\da-f]+)(?![^\s|-])/giy;
 /** The end of the line, a wide gap, or a bar that is not followed by more bytes. */
 const END_OF_BYTES = /^(?:$|\s\s|\s?\|(?! ?[\da-f]{2}(?![^\s|])))/i;
 const ELLIPSIS = /^\s*[\da-f]*(?:\.{3}|…)(?:\s*$| [\da-f([])/i;
-/** The ASCII column of `hexdump -C` or `od -t x1z`. */
-const DELIMITED = /^(?:\|.*\||>.*<)$/;
 export const ASCII_DIFFERS = "the ASCII column does not match the bytes";
 
 /**
@@ -89,10 +87,9 @@ export function readDumpLine(
   const digits = body.slice(0, end).replace(/\W/g, "");
   list.pushHex(digits, 0, digits.length);
   const ascii = rest.replace(/\s/g, "");
-  const isDelimited = DELIMITED.test(ascii);
-  const isSetOff = /^0+$/.test(offset) && (separator !== "" || spaces.length > 1 || isDelimited);
+  const isSetOff = /^0+$/.test(offset) && (separator !== "" || spaces.length > 1);
   // A string after its length is no dump: "0003 61 62 63 abc".
-  const isRepeated = matchesAscii && ascii !== "" && (offset.endsWith("0") || isDelimited);
+  const isRepeated = matchesAscii && ascii !== "" && offset.endsWith("0");
   return {
     number,
     isIndented: indent !== "",
@@ -118,7 +115,7 @@ function findEndOfBytes(body: string, hasColon: boolean): [number | undefined, n
   for (const { 0: all, 1: gap = "", 2: digits = "", index } of body.matchAll(GROUP)) {
     // Without a colon, wider groups are the words of hexdump or od.
     if (hasColon ? digits.length % 2 !== 0 : digits.length !== 2) break;
-    const isBetweenBlocks = gap === "  " && digits.length === 2 && withDots.length % 4 === 0;
+    const isBetweenBlocks = /^ {2,3}$/.test(gap) && digits.length === 2;
     if (byGap === index && (/^[\s-]?$/.test(gap) || isBetweenBlocks)) byGap += all.length;
     rest = rest.slice(all.replace(/\s/g, "").length);
     for (let i = 0; i < digits.length; i += 2) {

@@ -30,6 +30,10 @@ interface Literal extends Span {
 
 /** How programs abbreviate their output. "sending..." is prose, and `[...]byte` is a type of Go. */
 const ELISION = /(?<![g-z.])(?:\.{3}(?!\]\w)|…)|<repeats /i;
+/** Hexadecimal, and then a word with more dots than an ellipsis has. */
+const ASCII_COLUMN = /\b[\da-f]{2,4}[ \t]+(?:[|;] )?\S*\.{4}/i;
+const UNKNOWN_DUMP = "the dots look like the ASCII column of a hex dump, whose rows must start " +
+  "with an offset of four or more digits. Paste only such rows, or only the hexadecimal";
 
 /** Parses a list of numbers, a string with escapes, or plain numbers, with other text around them. */
 export function readLiteral(lines: readonly Line[]): ParsedText {
@@ -39,7 +43,10 @@ export function readLiteral(lines: readonly Line[]): ParsedText {
   const byteStrings = findByteStrings(text, strings);
   // In a string of bytes, dots and brackets are data.
   const outside = blankSpans(text, byteStrings);
-  if (ELISION.test(outside)) throw source.mismatch(EXPECTED_ALL_BYTES, outside.search(ELISION));
+  if (ELISION.test(outside)) {
+    const problem = ASCII_COLUMN.test(outside) ? UNKNOWN_DUMP : EXPECTED_ALL_BYTES;
+    throw source.mismatch(problem, outside.search(ELISION));
+  }
   const literals = byteStrings.concat(findList(source, outside) ?? [])
     .sort((a, b) => a.start - b.start);
 

@@ -279,6 +279,24 @@ describe("readText finds the columns of a hex dump", () => {
       "column 54: the ASCII column does not match",
     );
   });
+  it("and does not call the ASCII column of an unknown form an ellipsis", () => {
+    const texts = [`${ROW} | ${ASCII}`, `00: ${ROW}  ${ASCII}`, `Sent\n> 0000  ${ROW}  ${ASCII}`];
+    for (const text of texts) expect(getProblem(text)).toContain("look like the ASCII column");
+    expect(getProblem("00 00 00 0e ... 73 68")).toContain("left out some bytes");
+  });
+  it("if three spaces divide a row, and its column has a dot for a printable byte", () => {
+    const text = "  0000: 00 00 00 0E 00 12 00 00   00 00 00 7B 00 04 73 68  ..............sh";
+    expect(read(text)[0]).toBe(toChunk(ROW.replace("0a", "7b")));
+  });
+  it("if two spaces follow any byte, or the column has other dots", () => {
+    expect(read("0000  00 23  00  0e")).toEqual(["0: 0023000e"]);
+    expect(read("0000 00 61 00 ·a·")).toEqual(["0: 006100"]);
+  });
+  it("but does not take plain hexadecimal for a prefix or a ruler", () => {
+    for (const text of ["00 12 00000000  00 04", "ff ff 00 01 02 03 04 05 06 07\n0000 00 01"]) {
+      expect(read(text)).toEqual([toChunk(text.replace("\n", ""))]);
+    }
+  });
   it("under a ruler, which is not data", () => {
     const texts = [
       `          ${RULER}\n00000000  ${ROW}`,

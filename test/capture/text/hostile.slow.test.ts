@@ -14,6 +14,7 @@ const HOSTILE_INPUTS: Readonly<Record<string, readonly [prefix: string, unit: st
   "two sides": ["====================\nFollow: tcp,hex\n", "    0000  00\n0000  00\n"],
   "a long row": ["0000: ", "33 20 "],
   "a row of spaces": ["0000 | ", "20 "],
+  "an ellipsis before bytes": ["... ", "00 |"],
   "binaries": ["", "<<a"],
   "comments": ["", "// \n"],
   "prompts": ["", "x@x@"],
