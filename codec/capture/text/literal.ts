@@ -102,14 +102,17 @@ const VALUE = `(?:-?(?:0x)?[\\da-f]+|${CHARACTER.source})`;
 const LONG_LIST = `(?:${VALUE}[\\s,]+){3}[\\w'-]`;
 const SHORT_LIST = `(?:${VALUE}[\\s,]+){1,2}${VALUE}[\\s,]*[\\]})>][\\])>;\\s]*$`;
 /** A binary of Erlang or Elixir counts even if it is short, or has segments that are not bytes. */
-const BINARY_START = /(?<!\w)<<(?=\d+(?:>>|:)|\s*[\w#:"/-]+,\s*\d)/.source;
+const BINARY_START = /(?<!\w)<<(?=\d+(?:>>|:)| ?\w+ ::|\s*[\w#:"/-]+,\s*\d)/.source;
 /** Node prints hexadecimal after `<Buffer` or `<`. */
 const LIST_START = new RegExp(
   `${BINARY_START}|(?:[[{(]|(?<!<)<(?:Buffer)?)(?=\\s*(?:${LONG_LIST}|${SHORT_LIST}))`,
   "gi",
 );
-/** A closing bracket. Characters are matched too, so that `']'` does not end a list. */
-const LIST_END = new RegExp(`${CHARACTER.source}|(?<bracket>[\\]})>])`, "g");
+/**
+ * A closing bracket, but not the `>` that quotes a line. Characters are matched too, so that `']'`
+ * does not end a list.
+ */
+const LIST_END = new RegExp(`${CHARACTER.source}|(?<bracket>(?!(?<=\\n)> )[\\]})>])`, "g");
 
 const EXPECTED_ONE_LITERAL = "there is more than one sequence of bytes. Decode one at a time";
 

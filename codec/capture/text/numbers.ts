@@ -35,6 +35,7 @@ export function pushNumbers(
   // Without brackets or quotes, the text may be in another format.
   const mismatch = (problem: string, index: number) =>
     source.mismatch(problem, start + index, kind !== undefined);
+  const hint = kind === "binary" ? ". Print the binary, so that each segment is a byte" : "";
 
   const hexGroups: string[] = [];
   let hasDecimal = false;
@@ -42,7 +43,7 @@ export function pushNumbers(
   for (const { 0: item, 1: character, index } of spaced.matchAll(ITEM)) {
     // A terminal may have wrapped the line in the middle of a number.
     if (isArray && end > 0 && !spaced.slice(end, index).includes(",")) {
-      throw mismatch("expected a comma", index);
+      throw mismatch(`expected a comma${hint}`, index);
     }
     end = index + item.length;
     const digits = item.replace(/^0x/i, "");
@@ -63,7 +64,6 @@ export function pushNumbers(
     } else {
       const value = DECIMAL.test(item) ? Number(item) : NaN;
       if (!(value >= -128 && value <= 255)) {
-        const hint = kind === "binary" ? ". Print the binary, so that each segment is a byte" : "";
         throw mismatch(`expected a byte from -128 to 255${hint}`, index);
       }
       list.push(value);

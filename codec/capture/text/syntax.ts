@@ -7,8 +7,8 @@ import { BYTE_ESCAPE, CHARACTER } from "./strings.ts";
 const ANNOTATED_LINE =
   /(?<![^\n])[\da-fA-FxX \t,:-]*?(?<annotation>(?:(?!(?<=\b16)#\w)[#;]|[ \t,](?:\/\/|--)).*)/;
 
-/** Elsewhere, a comment must not be confused with a URL, `Sender#send` or `request #12`. */
-const COMMENT = /\/\*[^]*?(?:\*\/|$)|(?<![:\w])\/\/.*|(?<!\S)#(?!\d).*/;
+/** Elsewhere, a comment must not be confused with a URL, `Sender#send`, `#12` or `#PID<0.4.0>`. */
+const COMMENT = /\/\*[^]*?(?:\*\/|$)|(?<![:\w])\/\/.*|(?<!\S)#(?!\d|\w+<\d).*/;
 
 /** What source code and printers put next to a number, without changing its value. */
 const DECORATIONS: readonly RegExp[] = [

@@ -123,6 +123,8 @@ describe("readText with a literal", () => {
   it("adds no note if the text can mean only one thing", () => {
     const texts = [
       "0000002a 00 12",
+      "00000010 0012 00 07",
+      raw`b"\0\14"`,
       raw`"\0\7"`,
       raw`"\14\377"`,
       "[0, 0, 9]",
@@ -169,6 +171,8 @@ describe("readText with a literal", () => {
       ["<<0x00, 0x0E>>", "000e"],
       ["<0.465.0> {function_clause,[{kpro,parse,[3,<<0,5,\n    116,255>>,[]]}]}", "000574ff"],
       ["** (MatchError) no match of right hand side value: <<0, 14>>\n  lib/a.ex:60", "000e"],
+      ["{:tcp, #Port<0.12>, <<0, 14>>} # from #PID<0.4.0>", "000e"],
+      ["flags=1<<2, 3 data=[0, 0, 0, 14]", "0000000e"],
       ["received << data=[0, 0, 0, 14]", "0000000e"],
     ]);
   });
@@ -176,6 +180,7 @@ describe("readText with a literal", () => {
     const segments = [
       "14:32, 0",
       "0, 14::16",
+      " 14 :: 32, 0 :: 16 ",
       '0, 4, "shop"',
       "Size:32, 0",
       "0, 0, a",
@@ -185,9 +190,11 @@ describe("readText with a literal", () => {
     expectProblems([
       ["<<0,0,0,14,...>>", "left out some bytes"],
       ["<<0,0,0,1\n4>>", "expected a comma"],
+      ["> <<0,0,0,14,\n> 0,18>>", "line 2, column 1: expected a byte"],
       ["<<0,0,0,14", "the list does not end"],
       ["[<<0,0,0,14>>,<<18>>]", "more than one sequence"],
       ['[<<0,4>>,<<"shop">>]', "more than one sequence"],
+      ['["shop", <<0,4>>]', "more than one sequence"],
       ["<<0, 4>> <> topic", "some bytes are computed"],
     ]);
   });
