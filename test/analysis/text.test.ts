@@ -151,6 +151,10 @@ describe("EventFormatter", () => {
     ]);
   });
 
+  it("does not call the trailing bytes of a captured message a mistake", () => {
+    expect(formatEvents([response({}, { trailingBytes: 4 })]).join()).not.toContain("✗");
+  });
+
   it("lists the first six issues of a decoded message", () => {
     const manyIssues = Array.from({ length: 8 }, () => issue);
     expect(formatEvents([response({}, { issues: [issue] as never })])[1]).toBe(

@@ -36,6 +36,10 @@ async function describeAll(bytes: Uint8Array, as?: string): Promise<string[]> {
   );
 }
 
+async function findFirstMask(bytes: Uint8Array, as?: string): Promise<string | undefined> {
+  return (await identify(bytes, { as }))[0]!.event!.masked;
+}
+
 /** Returns a copy in which `count` bytes at `at` are replaced. */
 function splice(bytes: Uint8Array, at: number, count: number, ...added: number[]): Uint8Array {
   return concat(bytes.subarray(0, at), added, bytes.subarray(at + count));
@@ -132,6 +136,32 @@ describe("identifyBytes with a request", () => {
     expect(await findMask(addOffsets(5n))).toBeUndefined();
     expect(await findMask(addOffsets(0x64ece1238b389f80n))).toBe("body");
     expect(await findMask(produceRecordsRequest(7, 9, createBatch("a")))).toBe("body");
+  });
+
+  it("masks numbers that look like a key only if it is malformed and was not named", async () => {
+    const fields = { transactionalId: "payments", producerId: 0x64ece1238b389f80n, groupId: "g" };
+    const cut = request(ApiKey.AddOffsetsToTxn, 1, 7, fields).subarray(0, -1);
+    expect([
+      await findFirstMask(request(ApiKey.AddOffsetsToTxn, 3, 7, fields, null)),
+      await findFirstMask(cut),
+      await findFirstMask(cut, "AddOffsetsToTxnRequest:1"),
+    ]).toEqual([undefined, "body", "text"]);
+  });
+
+  it("shows no fields if its correlation ID starts a request that has secrets", async () => {
+    const correlationId = ApiKey.AlterConfigs << 16;
+    const frame = request(ApiKey.Metadata, 4, correlationId, TOPICS);
+    expect(await findFirstMask(frame.subarray(4))).toBe("body");
+  });
+
+  it("shows no fields if it has secrets, no size prefix and an implausible client ID", async () => {
+    const frame = request(ApiKey.CreateTopics, 3, 7, TOPICS, "\x0eade");
+    expect(await findFirstMask(frame.subarray(4))).toBe("body");
+  });
+
+  it("shows its client ID after the correlation ID 0, without a size prefix", async () => {
+    const [first] = await identify(request(ApiKey.Metadata, 4, 0, TOPICS).subarray(4));
+    expect(first!.event!.header.clientId).toBe("test");
   });
 
   it("shows no fields if it fails, and would be a login with another API key", async () => {
@@ -245,6 +275,34 @@ describe("identifyBytes with a response", () => {
     }
   });
 
+  it("shows fields that only an unlikely reading takes for a secret", async () => {
+    const apiKeys = range(4).map((apiKey) => ({ apiKey, maxVersion: 2 }));
+    // Without a size prefix, this correlation ID passes for that of a frame that is cut off.
+    const frames = [
+      response(ApiKey.ApiVersions, 0, 300, { apiKeys }).subarray(4),
+      response(ApiKey.CreateTopics, 0, 300, { topics: [{ name: "audit", errorCode: 36 }] })
+        .subarray(4),
+      response(ApiKey.DeleteGroups, 1, 7, { results: [{ groupId: "etl" }] }),
+    ];
+    for (const frame of frames) expect(await findFirstMask(frame)).toBeUndefined();
+  });
+
+  it("shows the names in a list after an empty error message, without a size prefix", async () => {
+    const resources = [{ resourceName: "orders" }];
+    const frame = response(ApiKey.DescribeAcls, 1, 7, { errorMessage: "", resources });
+    expect((await identify(frame.subarray(4)))[0]!.event).toMatchObject({ message: { resources } });
+  });
+
+  it("does not mark numbers as masked without a size prefix", async () => {
+    expect(await findFirstMask(heartbeatResponse.subarray(4))).toBeUndefined();
+  });
+
+  it("shows no fields if they would show a secret of three bytes", async () => {
+    const fields = { errorMessage: "", authBytes: utf8("ab\0") };
+    const readings = await identify(response(ApiKey.SaslAuthenticate, 0, 7, fields));
+    expect(readings[0]).toMatchObject({ name: "AddRaftVoterResponse", event: { masked: "body" } });
+  });
+
   it("shows an empty list, although it passes for a token of one byte", async () => {
     const readings = await identify(response(ApiKey.ListGroups, 5, 7, {}));
     expect(readings.find(({ name }) => name === "ListGroupsResponse")!.event)
@@ -310,6 +368,13 @@ describe("identifyBytes with a body alone", () => {
       .toContain(`?MetadataRequest 4,5,6,7; ${MISSING}`);
   });
 
+  it("names one that starts with a negative error code", async () => {
+    const frame = response(ApiKey.SaslHandshake, 1, 7, { errorCode: -1, mechanisms: ["PLAIN"] });
+    expect(await describeAll(frame.subarray(8))).toContain(
+      `?SaslHandshakeResponse 0,1; ${MISSING}`,
+    );
+  });
+
   it("lists it after the frames that lack only a size prefix", async () => {
     const readings = await describeAll(heartbeatResponse.subarray(8));
     expect(readings[0]).toBe("?HeartbeatResponse 0; the size prefix is missing");
@@ -371,6 +436,17 @@ describe("identifyBytes with the option as", () => {
     const frame = response(ApiKey.SaslAuthenticate, 1, 7, { errorCode: 58, errorMessage: "No" });
     expect((await identify(frame.subarray(4), { as: "SaslAuthenticateResponse:1" }))[0]!.event)
       .toMatchObject({ message: { errorCode: 58, errorMessage: "No" } });
+  });
+
+  it("shows a named message that has secrets if its header is certain or absent", async () => {
+    const login = response(ApiKey.SaslAuthenticate, 1, 7, { errorCode: 58, errorMessage: "No" });
+    const fetch = response(ApiKey.Fetch, 4, 7, { responses: [{ topic: "a", partitions: [{}] }] });
+    const produce = produceRecordsRequest(7, 3, createBatch("a"));
+    expect([
+      await findFirstMask(login.subarray(8), "SaslAuthenticateResponse:1"),
+      await findFirstMask(fetch, "FetchResponse:5"),
+      await findFirstMask(splice(produce, 3, 1, produce.length), "ProduceRequest:3"),
+    ]).toEqual([undefined, "text", undefined]);
   });
 
   it("takes a number that is nearly the size for a size prefix", async () => {
@@ -518,7 +594,9 @@ describe("identifyBytes with other bytes", () => {
 
   it("finds nothing in text, in another format, or in too few bytes", async () => {
     const elf = fromHex("7f454c46 02010000 00000909 00000000 0909");
-    for (const bytes of [utf8("GET / HTTP/1.1\r\n\r\n"), elf, fromHex("0000"), new Uint8Array(0)]) {
+    for (
+      const bytes of [utf8("GET / HTTP/1.1\r\n\r\n"), elf, fromHex("000000"), new Uint8Array(0)]
+    ) {
       expect(await identify(bytes)).toEqual([]);
     }
   });
