@@ -30,7 +30,7 @@ import { type CaptureLimits, captureLimits, type CaptureOptions } from "../optio
 import type { Mutable } from "../packet.ts";
 import { isLogFile } from "../source.ts";
 import { hasHeader, listVersions, MAX_HEADER_BYTES } from "./candidate.ts";
-import { type Caution, chooseCaution, isClientIdSuspect } from "./masking.ts";
+import { type Caution, chooseCaution, isClientIdSuspect, maskLargeNumbers } from "./masking.ts";
 import type { Probe } from "./probe.ts";
 import { type Match, type NamedMessage, Search } from "./search.ts";
 
@@ -81,8 +81,8 @@ export const RECORD_BATCH = "RecordBatch";
  * If the option `as` or the header of a request says what they are, that reading is first, valid or
  * not. Unless its body is valid, it is followed by the guesses: the messages, versions and headers
  * that fit exactly with the fewest mistakes, or else the responses that come closest. The result is
- * empty if there are none. Only a guess that is a valid frame shows its fields. The secrets of a
- * whole or cut message stay masked, but altered bytes can be a valid message of another API.
+ * empty if there are none. Only a guess that is a valid frame shows its fields. That protects the
+ * secrets of a whole or cut message, but altered bytes can be a valid message of another API.
  *
  * @example
  * ```ts
@@ -245,6 +245,7 @@ function decodeMatch(
     headerStart: headerVersion === NO_HEADER ? event.bodyStart : SIZE_BYTES - added,
     mistakes: bodyStart === undefined ? [...probe.mistakes, explainHeader(probe)] : probe.mistakes,
   };
+  if (source === "guess" && event.masked === "body") maskLargeNumbers(event);
   return event;
 }
 

@@ -32,10 +32,10 @@ interface Observations {
   /** The length of the strings in those bytes. Unlike numbers, strings rarely decode by chance. */
   textBytes: number;
   /**
-   * Whether it starts as most responses do: it is not throttled, and its first text is a name in a
-   * list. `undefined` if it is not throttled and has no text.
+   * Whether it is unlike most responses, which are not throttled, have a name in a list as their
+   * first text, and end with a number. `undefined` while nothing has decided that.
    */
-  hasUsualStart: boolean | undefined;
+  mayBeFragment: boolean | undefined;
   /** Whether the bytes end in the middle of a value. */
   isCut: boolean;
   /** Whether a limit has kept it from reading a message that has secrets. */
@@ -104,7 +104,7 @@ export class Prober {
       isPlausible: true,
       progress: 0,
       textBytes: 0,
-      hasUsualStart: undefined,
+      mayBeFragment: undefined,
       isCut: false,
       isLimited: false,
       hasUnknownTags: false,
@@ -177,7 +177,7 @@ class ProbingReader extends Reader {
   override next(key: Key, n: number, kind: string): number {
     const at = super.next(key, n, kind);
     const throttleMs = kind === "int32" && key === "throttleTimeMs" ? this.view.getUint32(at) : 0;
-    if (throttleMs > 0) this.#seen.hasUsualStart ??= false;
+    if (throttleMs > 0) this.#seen.mayBeFragment ??= true;
     this.#seen.isPlausible &&= throttleMs <= MAX_THROTTLE_MS && this.#isPlausible(key, kind, at);
     return at;
   }
@@ -189,10 +189,7 @@ class ProbingReader extends Reader {
     this.#work.stepsLeft -= kind === "bytes" || kind === "records" ? 1 : 1 + (end - start) / 32;
     if (this.#work.stepsLeft < 0) throw MISMATCH;
     if (kind === "unknown") seen.hasUnknownTags = true;
-    if (kind === "string" && seen.hasUsualStart === undefined) {
-      const isListed = this.path.some(Number.isInteger);
-      if (isListed || n > 0) seen.hasUsualStart = isListed && n > 0;
-    }
+    if (kind === "string") this.#judgeString(n, end);
     const isData = kind === "string" || kind === "bytes" || kind === "records";
     if (isData && end > start && this.#isAtSecret()) {
       // To bound the memory, the last range grows to cover any further secrets.
@@ -219,6 +216,14 @@ class ProbingReader extends Reader {
       this.#seen.secrets.push([this.#offset + this.position, Infinity]);
     }
     throw MISMATCH;
+  }
+
+  #judgeString(length: number, end: number): void {
+    const seen = this.#seen;
+    if (length > 0 && end === this.bytes.length) seen.mayBeFragment = true;
+    if (seen.mayBeFragment !== undefined) return;
+    const isListed = this.path.some(Number.isInteger);
+    if (isListed || length > 0) seen.mayBeFragment = !isListed || length === 0;
   }
 
   #countDenseBytes(start: number, end: number): void {

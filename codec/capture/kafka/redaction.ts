@@ -105,7 +105,8 @@ const unmaskedFrames = /* @__PURE__ */ new WeakMap<Uint8Array, Uint8Array>();
  */
 const shownBytes = /* @__PURE__ */ new WeakMap<ArrayBufferLike, Uint8Array>();
 
-function createMaskedBytes(length: number): Uint8Array {
+/** Returns bytes that are all masked. */
+export function createMaskedBytes(length: number): Uint8Array {
   const bytes = new Uint8Array(length).fill(ASTERISK);
   shownBytes.set(bytes.buffer, new Uint8Array(length));
   return bytes;

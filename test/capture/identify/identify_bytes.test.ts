@@ -242,6 +242,20 @@ describe("identifyBytes with a response", () => {
       .toMatchObject([{ name: "MetadataResponse", event: { masked: "body" } }]);
   });
 
+  it("quotes no large number of a guess without fields, which may be part of a secret", async () => {
+    const [closest] = await identify(
+      fromHex("00126a38 47526959 796e38247b576601ad2c492334302185ef"),
+    );
+    expect(closest!.problems[0]).toBe("the size prefix is «4 bytes», not 21");
+    expect(closest!.event!.header.correlationId).toBeUndefined();
+    expect(new Set(closest!.event!.rawBytes)).toEqual(new Set(utf8("*")));
+    const topics = [{ name: "orders", partitions: [{ replicaNodes: [1] }] }];
+    const frame = response(ApiKey.Metadata, 1, 7, { ...CLUSTER, topics });
+    const [cut] = await identify(resize(concat(frame.subarray(0, -4), fromHex("7a8b9cad"))));
+    expect(cut!.problems).toEqual([expect.stringMatching(/found «4 bytes»$/)]);
+    expect(cut!.event!.header.correlationId).toBe(7);
+  });
+
   it("shows no fields if a value is implausible", async () => {
     for (
       const fields of [{ errorCode: 5_000 }, { throttleTimeMs: 2e9 }, {
@@ -382,11 +396,12 @@ describe("identifyBytes with a body alone", () => {
   });
 
   it("lists it before the frames whose size prefix would be wrong", async () => {
-    const apiKeys = [{ apiKey: 0, minVersion: 5, maxVersion: 8 }];
-    const readings = await describeAll(response(ApiKey.ApiVersions, 3, 7, { apiKeys }).subarray(8));
+    const readings = await describeAll(fromHex("00000000 00000000 0000"));
     const firstWrongSize = readings.findIndex((line) => /the size prefix is \d/.test(line));
-    expect(readings.slice(0, firstWrongSize)).toContain(`?ApiVersionsResponse 3,4,5; ${MISSING}`);
-    expect(firstWrongSize).toBeGreaterThan(0);
+    expect(firstWrongSize).toBeGreaterThan(
+      readings.findLastIndex((line) => line.includes(MISSING)),
+    );
+    expect(readings.join()).toContain(MISSING);
   });
 
   it("makes no such guess about bytes that have a client ID", async () => {

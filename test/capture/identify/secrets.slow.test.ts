@@ -123,6 +123,23 @@ const MISLEADING: readonly (readonly [damage: string, name: string, hex: string]
     "00000001 00000002 00000001 0005 616c696365 0011 … 00000000",
   ],
   [
+    "no start and no end, so that the secret is a mechanism of SaslHandshake",
+    "CreateTopicsRequest:3",
+    "00000004 0000 00000002 0008 70617373776f7264 0011 …",
+  ],
+  [
+    "no size prefix after another request, so that it is an unknown tag of that",
+    "SaslAuthenticateRequest:2",
+    "001b 0002 00000006 0001 61 00 02 00000000000007d2 0003 01 02 0270 02 00000001 00 00000000" +
+    " 02 00 00 0024 0002 00000002 0009 72646b61666b613132 00 12 … 00",
+  ],
+  [
+    "a token after a request without a size prefix, so that it is a string of another version",
+    "OffsetCommitRequest:5",
+    "0008 0005 00000006 0001 61 0001 67 00000001 0001 6d 00000001 0001 74 00000001 00000000" +
+    " 0000000000000003 ffff 00000011 …",
+  ],
+  [
     "no start, so that the secret is the client ID of ListOffsets",
     "SaslAuthenticateResponse:1",
     "0002 0000 0000 00000011 … 0000000000000000",

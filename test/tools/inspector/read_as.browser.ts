@@ -49,6 +49,13 @@ browserTest("A body alone has no header, and its guess says how to see the field
   expect(await inspector.getText("#details")).not.toMatch(/correlation ID|v-1|Show everything/);
 });
 
+browserTest("A masked size prefix is not shown as a number", async () => {
+  const inspector = await openInspector();
+  await inspector.paste("0000000b 00000007 00000000 001b");
+  await inspector.waitForText("#notices", "the size prefix is 11, not 10");
+  expect(await inspector.field("length").innerText()).toContain("redacted");
+});
+
 browserTest("Bytes that fit no message stay open, so that they can be named", async () => {
   const inspector = await openInspector();
   await inspector.paste(NO_MESSAGE);

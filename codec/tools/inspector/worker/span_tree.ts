@@ -82,7 +82,8 @@ export class SpanTree implements ByteAnnotations {
     const prefix = spans.find(({ part, role }) => part === "frame" && role === "length");
     if (!prefix) return parts;
     const range = { start: prefix.start, end: prefix.end };
-    return [{ label: "length", type: "int32", value: `${prefix.value}`, range }, ...parts];
+    const value = this.#isRedacted(prefix.start, prefix) ? "redacted" : `${prefix.value}`;
+    return [{ label: "length", type: "int32", value, range }, ...parts];
   }
 
   /** Returns the offset of a field of the body, unless the trace omits it. */
