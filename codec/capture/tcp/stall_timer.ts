@@ -1,7 +1,8 @@
 // Times the periods in which one direction of a connection makes no progress.
 //
-// A direction is always in the state of one `Stall["cause"]`. A state becomes a stall only if a
-// packet confirms it, because a capture can lack packets, or a whole direction:
+// What has been sent and acknowledged puts a direction into the state of one `Stall["cause"]`. A
+// period lasts until that state changes, or more is acknowledged. It is a stall only if a packet
+// confirms it, because a capture can lack packets, or a whole direction:
 //
 // - `unacknowledged`: the sender repeats the first byte that the receiver has not acknowledged.
 // - `missing`: the receiver's acknowledgment stays at a hole. If it passes a hole that was never
@@ -9,6 +10,8 @@
 // - `window-closed`: the window has been seen open, or the sender probes it.
 // - `unsent`: the receiver has acknowledged everything. That is normal between two frames, which
 //   only the Kafka layer can tell.
+//
+// A FIN or a probe moves a sequence number by one, so only a larger step counts as data.
 
 import type { Stall } from "../event.ts";
 import type { CaptureTime, Segment } from "../packet.ts";
@@ -25,17 +28,23 @@ const MAX_REPLY_MS = 1_000;
 export class StallTimer {
   readonly #context: ReassemblyContext;
   readonly #stream: TcpStream;
-  #cause: Stall["cause"] = "unsent";
-  #since: CaptureTime | undefined;
-  #confirmedAt: CaptureTime | undefined;
-  #acknowledgedAt: CaptureTime | undefined;
+
   // Sequence numbers: after the last byte sent, after the last acknowledged, and of the first hole.
   #sent: number | undefined;
   #acknowledged: number | undefined;
-  #hole = 0;
+  #hole: number | undefined;
+  #acknowledgedAt: CaptureTime | undefined;
+  #isWindowClosed = false;
+
+  // What the capture has shown so far.
   #hasSender = false;
   #hasWindowOpened = false;
   #hasUncapturedData = false;
+
+  // The current period.
+  #cause: Stall["cause"] = "unacknowledged";
+  #since: CaptureTime | undefined;
+  #confirmedAt: CaptureTime | undefined;
 
   constructor(context: ReassemblyContext, stream: TcpStream) {
     this.#context = context;
@@ -44,92 +53,123 @@ export class StallTimer {
 
   /** Processes a segment of the sender. `reverse` is the timer of the other direction. */
   send(segment: Segment, reverse: StallTimer): void {
-    const { now } = this.#context;
     const seq = getFirstDataSeq(segment);
     const length = segment.payload.length + segment.hole;
-    const ahead = seqDistance(seq, this.#sent ??= seq);
-    const cause = this.#cause;
+    const sent = this.#sent ?? seq;
+    const ahead = seqDistance(seq, sent);
+    const hasNewData = length > 0 && ahead + length > 0;
+
     this.#hasSender = true;
-    // A FIN or a probe moves the sequence number by one.
-    if (ahead > 1 && ahead <= MAX_WINDOW && cause !== "missing") {
-      // An empty segment gets no acknowledgment, so it counts if it is the reply to a recent one.
-      const isConfirmed = length === 0 && this.#acknowledged === this.#sent &&
-        elapsedMsIfKnown(this.#acknowledgedAt, now)! < MAX_REPLY_MS && !this.#hasUncapturedData &&
-        !reverse.#hasUncapturedData;
-      if (!isConfirmed && cause !== "unacknowledged") this.#confirmedAt = undefined;
-      this.#enter("missing", isConfirmed);
-      this.#hole = this.#sent;
-    } else if (cause === "missing") {
-      if (contains(seq, length, this.#hole)) this.#enter("unacknowledged", false);
-    } else if (cause === "unacknowledged") {
-      const isRepeated = ahead < 0 && this.#acknowledged !== undefined &&
-        contains(seq, length, this.#acknowledged);
-      if (isRepeated && this.#getAgeMs(now) >= MIN_RETRANSMISSION_MS) this.#confirmedAt = now;
-    } else if (length > 1 || length === 1 && ahead >= 0 && cause === "unsent") {
-      this.#enter("unacknowledged", false);
-    } else if (cause === "window-closed" && (ahead < 0 || length > 0)) this.#confirmedAt = now;
-    if (length > 0 && ahead + length > 0) this.#sent = (seq + length) >>> 0;
+    this.#sent = hasNewData ? (seq + length) >>> 0 : sent;
+    if (hasNewData && length > 1) this.#isWindowClosed = false;
+    if (contains(seq, length, this.#hole)) this.#hole = undefined;
+    if (this.#hole === undefined && ahead > 1 && ahead <= MAX_WINDOW) {
+      // An empty segment gets no acknowledgment, so the one to which it replies has to do.
+      const isConfirmed = length === 0 && this.#isReplyDue() && !reverse.#hasUncapturedData;
+      return this.#addHole(sent, isConfirmed);
+    }
+    this.#updatePeriod(false);
+
+    const { now } = this.#context;
+    const isProbe = this.#cause === "window-closed" && (ahead < 0 || length > 0);
+    const isRetransmission = this.#cause === "unacknowledged" && ahead < 0 &&
+      contains(seq, length, this.#acknowledged) &&
+      getElapsedMs(this.#since, now) >= MIN_RETRANSMISSION_MS;
+    if (isProbe || isRetransmission) this.#confirmedAt = now;
   }
 
   /** Processes a segment of the receiver that has the ACK flag. */
   acknowledge({ ack, window }: Segment): void {
-    const progress = this.#acknowledged === undefined ? 1 : seqDistance(ack, this.#acknowledged);
+    const { now } = this.#context;
+    const progress = this.#acknowledged === undefined
+      ? Infinity
+      : seqDistance(ack, this.#acknowledged);
     if (progress < 0) return;
-    const ahead = seqDistance(ack, this.#sent ??= ack);
-    const pastHole = this.#cause === "missing" ? seqDistance(ack, this.#hole) : undefined;
+    const ahead = seqDistance(ack, this.#sent ?? ack);
+    const passesHole = this.#hole !== undefined && seqDistance(ack, this.#hole) > 0;
+
     this.#acknowledged = ack;
-    this.#acknowledgedAt = this.#context.now;
-    if (ahead > 0) this.#sent = ack;
-    if (ahead > 1 || pastHole! > 0) {
+    this.#acknowledgedAt = now;
+    if (ahead >= 0) this.#sent = ack;
+    this.#isWindowClosed = window === 0;
+    this.#hasWindowOpened ||= window > 0;
+    if (ahead > 1 || passesHole) {
       this.#hasUncapturedData = true;
+      this.#hole = undefined;
       this.#confirmedAt = undefined;
     }
-    this.#hasWindowOpened ||= window > 0;
-    const isClosed = this.#cause === "window-closed";
-    if (window === 0) {
-      if (!isClosed || progress > 1) this.#enter("window-closed", this.#hasWindowOpened);
-    } else if (pastHole! <= 0) {
-      if (pastHole === 0 && !this.#hasUncapturedData) this.#confirmedAt = this.#context.now;
-    } else if (ahead >= 0) {
-      if (progress > 0 || this.#cause !== "unsent") this.#enter("unsent", true);
-    } else if (progress > 0 || isClosed) this.#enter("unacknowledged", false);
+    this.#updatePeriod(progress > 1);
+
+    const isConfirmed = this.#cause === "unsent" ||
+      this.#cause === "missing" && !this.#hasUncapturedData ||
+      this.#cause === "window-closed" && this.#hasWindowOpened;
+    if (isConfirmed) this.#confirmedAt = now;
   }
 
-  /** Reports the stall in which the connection ends, however short it is. */
+  /** Reports the stall in which the connection ends. */
   end(t: CaptureTime | undefined): void {
-    this.#report(t, true);
-    this.#confirmedAt = undefined;
+    this.#endPeriod(t, true);
   }
 
-  #enter(cause: Stall["cause"], isConfirmed: boolean): void {
+  /** Returns whether the receiver has just acknowledged everything, and the capture has all that. */
+  #isReplyDue(): boolean {
+    return this.#cause === "unsent" && !this.#hasUncapturedData &&
+      getElapsedMs(this.#acknowledgedAt, this.#context.now) < MAX_REPLY_MS;
+  }
+
+  #addHole(seq: number, isConfirmed: boolean): void {
+    this.#hole = seq;
+    // If only the capture lacks these bytes, the sender was not idle or blocked after all.
+    if (!isConfirmed && this.#cause !== "unacknowledged") this.#confirmedAt = undefined;
+    this.#updatePeriod(false);
+    if (isConfirmed) this.#confirmedAt = this.#context.now;
+  }
+
+  #findCause(): Stall["cause"] {
+    if (this.#isWindowClosed) return "window-closed";
+    if (this.#acknowledged === undefined) return "unacknowledged";
+    if (this.#acknowledged === this.#hole) return "missing";
+    return this.#acknowledged === this.#sent ? "unsent" : "unacknowledged";
+  }
+
+  #updatePeriod(hasProgress: boolean): void {
+    const cause = this.#findCause();
+    if (cause === this.#cause && !hasProgress) return;
     const { now } = this.#context;
-    this.#report(now, false);
+    this.#endPeriod(now, false);
     this.#cause = cause;
     this.#since = now;
-    this.#confirmedAt = isConfirmed ? now : undefined;
   }
 
-  #report(end: CaptureTime | undefined, isOngoing: boolean): void {
-    if (!this.#confirmedAt || !this.#since || !this.#hasSender) return;
+  /** Reports the current period if it was a stall. */
+  #endPeriod(end: CaptureTime | undefined, isOngoing: boolean): void {
     const cause = this.#cause;
-    const [ageMs, confirmedMs] = [this.#getAgeMs(end), this.#getAgeMs(this.#confirmedAt)];
-    // The timeout doubles each time. If the next retransmission is overdue, the sender has given up
-    // or has received an ACK that was not captured.
-    const isOverdue = cause === "unacknowledged" && ageMs > 3 * confirmedMs;
-    const durationMs = Math.max(0, isOverdue ? confirmedMs : ageMs);
-    const minMs = cause === "unsent" ? MIN_UNSENT_MS : isOngoing ? 0 : MIN_RETRANSMISSION_MS;
-    // Until the Kafka layer has all the bytes, it cannot tell whether a frame was unfinished.
-    if (durationMs < minMs || cause === "unsent" && this.#stream.isBehind) return;
-    const stall = { cause, time: this.#since, durationMs, ...(isOngoing && { isOngoing }) };
+    const time = this.#since;
+    const confirmedAt = this.#confirmedAt;
+    this.#confirmedAt = undefined;
+    if (!confirmedAt || !time || !this.#hasSender) return;
+
+    let durationMs = getElapsedMs(time, end);
+    if (cause === "unsent") {
+      // Until the Kafka layer has all the bytes, it cannot tell whether a frame was unfinished.
+      if (durationMs < MIN_UNSENT_MS || this.#stream.isBehind) return;
+    } else if (cause === "unacknowledged") {
+      // The timeout doubles each time. If the next retransmission is overdue, the sender has given
+      // up or has received an ACK that was not captured.
+      const confirmedMs = getElapsedMs(time, confirmedAt);
+      if (durationMs > 3 * confirmedMs) durationMs = confirmedMs;
+    }
+    if (durationMs < MIN_RETRANSMISSION_MS && !isOngoing) return;
+    const stall = { cause, time, durationMs, ...(isOngoing && { isOngoing }) };
     const { owner: { info: connection }, side } = this.#stream;
     this.#context.chunks.push({ kind: "stall", connection, side, stall });
   }
-
-  #getAgeMs(t: CaptureTime | undefined): number {
-    return elapsedMsIfKnown(this.#since, t) ?? 0;
-  }
 }
 
-function contains(seq: number, length: number, byte: number): boolean {
-  return seqDistance(byte, seq) >= 0 && seqDistance(byte, seq) < length;
+function contains(seq: number, length: number, byte: number | undefined): boolean {
+  return byte !== undefined && seqDistance(byte, seq) >= 0 && seqDistance(byte, seq) < length;
+}
+
+function getElapsedMs(from: CaptureTime | undefined, to: CaptureTime | undefined): number {
+  return Math.max(0, elapsedMsIfKnown(from, to) ?? 0);
 }
