@@ -5,8 +5,8 @@
 // - The broker holds up a request from when the response is due until its first byte. It handles
 //   one request per connection at a time, and does not read meanwhile or while it throttles. So its
 //   closed window counts only after that, and before the next request is complete.
-// - A sender holds up a frame that it leaves unfinished, unless it is the first full-size packet
-//   that fails to appear. That suggests the path.
+// - A sender holds up a frame that it leaves unfinished. But if the first full-size packet never
+//   appears, that suggests the path.
 //
 // The last two count only where the first two do not apply. All of them may be a proxy's doing.
 
@@ -65,40 +65,62 @@ export function toOpenExchange(connection: Connection, { id, time }: Moment): Ex
 
 /** Returns what has held up an exchange, given the stalls that its last event reports. */
 export function findHoldups(exchange: Exchange, stalls: readonly Period[]): Holdup[] {
-  const { id, connection, request, readyAt, isReadyAtKnown, startedAt, event } = exchange;
-  const due = request ? Math.max(request.time, readyAt) + getAllowance(request) : Infinity;
-  if (stalls.length === 0 && !(startedAt - due >= MIN_WAIT_SECONDS)) return [];
-  // With acks=0, the broker may throttle the connection without any response that shows it.
-  const { unacknowledged } = connection;
+  const { id, connection, request } = exchange;
+  const wait = findWait(exchange);
+  if (!wait && stalls.length === 0) return [];
   const certain: Holdup[] = [];
   const possible: Holdup[] = [];
-  const add = (list: Holdup[], by: Holdup["by"], period: Period) =>
-    list.push({ ...period, by, connection, request, id });
+  const blame = (by: Holdup["by"], period: Period) => ({ ...period, by, connection, request, id });
 
-  // Before KIP-219, a broker throttled a client by delaying the response itself.
-  if (!unacknowledged && due < startedAt && !(event && getThrottleTimeMs(event) > 0)) {
-    const wait = { start: due, end: startedAt, bytes: event?.range.length, isOngoing: !event };
-    add(possible, "broker", { cause: "unanswered", direction: "response", ...wait });
-  }
+  if (wait) possible.push(blame("broker", wait));
   for (const stall of stalls) {
-    const { cause, direction, start, end, bytes } = stall;
-    if (cause === "unsent") {
-      const sender = direction === "request" ? "client" : "broker";
-      add(possible, bytes! < MIN_SEGMENT_BYTES ? "path" : sender, stall);
-    } else if (cause === "missing" && direction === "response") {
-      // A hole may show long after its bytes were sent. One that is filled at once explains no wait.
-      const isLasting = stall.isOngoing || end - start >= MIN_WAIT_SECONDS;
-      const starts = isLasting ? possible.map((wait) => wait.start) : [];
-      add(certain, "path", { ...stall, start: Math.min(start, ...starts) });
-    } else if (cause !== "window-closed") add(certain, "path", stall);
-    else if (direction === "response") add(certain, "client", stall);
-    else if (isReadyAtKnown && !unacknowledged) {
-      const period = { start: Math.max(start, readyAt), end: Math.min(end, request?.time ?? end) };
-      add(possible, "broker", { ...stall, ...period });
+    const { cause, direction, start, end, bytes = 0, isOngoing } = stall;
+    const isResponse = direction === "response";
+    switch (cause) {
+      case "unacknowledged":
+        certain.push(blame("path", stall));
+        break;
+      case "missing": {
+        // A hole may show long after its bytes were sent, and then explains the wait before it too.
+        const isLasting = isOngoing || end - start >= MIN_WAIT_SECONDS;
+        const starts = isResponse && isLasting ? possible.map((holdup) => holdup.start) : [];
+        certain.push(blame("path", { ...stall, start: Math.min(start, ...starts) }));
+        break;
+      }
+      case "window-closed":
+        if (isResponse) certain.push(blame("client", stall));
+        else if (exchange.isReadyAtKnown && !mayHideThrottling(connection)) {
+          const from = Math.max(start, exchange.readyAt);
+          const until = Math.min(end, request?.time ?? end);
+          possible.push(blame("broker", { ...stall, start: from, end: until }));
+        }
+        break;
+      case "unsent": {
+        // A broker also stops after the start of a Fetch response, to read the records from disk.
+        // A path that drops large packets does not recover as a slow disk does.
+        const isDropped = isOngoing && bytes < MIN_SEGMENT_BYTES;
+        possible.push(blame(isDropped ? "path" : isResponse ? "broker" : "client", stall));
+      }
     }
   }
   const remaining = possible.map((holdup) => certain.reduce(subtract, holdup));
   return [...certain, ...remaining.filter(({ start, end }) => end - start >= MIN_WAIT_SECONDS)];
+}
+
+/** Returns the time from when a response was due until it began, if that is long enough to count. */
+function findWait(exchange: Exchange): Period | undefined {
+  const { connection, request, readyAt, startedAt: end, event } = exchange;
+  if (!request || mayHideThrottling(connection)) return undefined;
+  const start = Math.max(request.time, readyAt) + getAllowance(request);
+  // Before KIP-219, a broker throttled a client by delaying the response itself.
+  if (end - start < MIN_WAIT_SECONDS || event && getThrottleTimeMs(event) > 0) return undefined;
+  const bytes = event?.range.length;
+  return { cause: "unanswered", direction: "response", start, end, bytes, isOngoing: !event };
+}
+
+/** With acks=0, the broker may throttle a connection without any response that shows it. */
+function mayHideThrottling(connection: Connection): boolean {
+  return connection.unacknowledged !== undefined;
 }
 
 /** Returns the longer of the parts of a holdup before and after another one. */

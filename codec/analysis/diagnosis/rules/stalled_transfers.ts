@@ -1,15 +1,31 @@
 // The path or a client holds up a connection for seconds. `UnresponsiveBroker` has the third case.
 
+import { isLongPoll } from "../../event_fields.ts";
 import { findSilences } from "../../traffic/connections.ts";
 import { Evidence } from "../../traffic/evidence.ts";
 import type { Holdup } from "../../traffic/holdups.ts";
-import { concludeOrDoubt, listClients, MIN_STALL_SECONDS, type Result, Rule } from "../rule.ts";
+import {
+  concludeOrDoubt,
+  listClients,
+  MIN_STALL_SECONDS,
+  type Report,
+  type Result,
+  Rule,
+} from "../rule.ts";
 import { formatDuration, joinSentences } from "../wording.ts";
 
-/** A healthy consumer may leave a response unread for a while, as it handles earlier records. */
-const MIN_UNREAD_SECONDS = 10;
+/** A client that holds up a connection for less than this gets only an `info`. */
+const MIN_CLIENT_WARNING_SECONDS = 10;
 
-const OBSERVATIONS: { readonly [cause in Holdup["cause"]]?: string } = {
+type TextsByCause = { readonly [cause in Holdup["cause"]]?: string };
+
+const PATH_PROBLEMS: TextsByCause = {
+  unacknowledged: "were not acknowledged",
+  missing: "did not arrive",
+  unsent: "stopped in the middle of a message",
+};
+
+const OBSERVATIONS: TextsByCause = {
   "unacknowledged": "TCP sent the same bytes again and again, and got no acknowledgement.",
   "missing": "Later packets arrived, but the bytes before them did not.",
   "window-closed": "Its TCP window was closed, so the broker could send nothing more.",
@@ -26,6 +42,7 @@ export class StalledTransfers extends Rule {
     // A file ends with its last packet, which may be the one that shows a hole.
     const isCutOff = cause === "missing" && isOngoing && !connection.closedBy;
     if (by === "broker" || end - start < MIN_STALL_SECONDS && !isCutOff) return;
+    if (!this.traffic.connections.mayBeBroker(connection.server)) return;
     const key = by === "path" ? connection.host : connection.clientKey;
     const stalls = this.#stalls.getOrAdd(
       key,
@@ -36,59 +53,69 @@ export class StalledTransfers extends Rule {
   }
 
   read(): Result[] {
-    return [...this.#stalls.values()]
-      .filter(({ longest }) => this.traffic.connections.mayBeBroker(longest.connection.server))
-      .map(({ evidence, longest }) => this.#describe(evidence, longest));
+    return [...this.#stalls.values()].map(({ evidence, longest }) => {
+      const { by, start, end, connection: { host } } = longest;
+      if (end - start < MIN_STALL_SECONDS) {
+        return concludeOrDoubt(`host ${host}`, "the capture ends before a lost packet has arrived");
+      }
+      return by === "client"
+        ? this.#describeClient(evidence, longest)
+        : this.#describePath(evidence, longest);
+    });
   }
 
-  #describe(evidence: Evidence, holdup: Holdup): Result {
-    const { by, cause, direction, start, end, isOngoing, connection } = holdup;
-    const { server, host, client } = connection;
-    if (end - start < MIN_STALL_SECONDS) {
-      return concludeOrDoubt(`host ${host}`, "the capture ends before a lost packet has arrived");
-    }
+  #describeClient(evidence: Evidence, holdup: Holdup): Report {
+    const { cause, start, end, isOngoing, request, connection } = holdup;
+    // Some consumers read only when they are polled, and leave the next response in the socket until
+    // they have handled the previous one. Without readable responses, any client may be one.
+    const mayBeBusy = cause === "window-closed" &&
+      (request ? isLongPoll(request) : connection.responses === 0);
+    const isHarmless = end - start < MIN_CLIENT_WARNING_SECONDS || mayBeBusy && !isOngoing;
+    const problem = cause === "unsent" ? "finish a request to" : "read the responses of";
+    const broker = this.traffic.cluster.describe(connection.server);
+    const duration = formatDuration(end - start);
+    return {
+      kind: "inefficient-client",
+      severity: isHarmless ? "info" : "warning",
+      title: `Client ${connection.client} did not ${problem} ${broker} for ${duration}`,
+      detail: describeStalls(evidence, holdup),
+      advice: joinSentences(
+        mayBeBusy && "This is normal for a consumer that takes so long to handle its records.",
+        `${mayBeBusy ? "Otherwise, look" : "Look"} on the client for a handler that blocks, a ` +
+          "long garbage collection or a paused process. If it connects through a proxy, check " +
+          "that too.",
+      ),
+      evidence,
+      contradicts: { efficiency: listClients(evidence), progress: listClients(evidence) },
+      explains: isHarmless ? [] : ["connections"],
+    };
+  }
+
+  #describePath(evidence: Evidence, holdup: Holdup): Report {
+    const { cause, direction, start, end, connection: { server, host } } = holdup;
     const { cluster } = this.traffic;
-    const [broker, duration] = [cluster.describe(server), formatDuration(end - start)];
-    const { size } = evidence.connections;
-    const detail = joinSentences(
-      OBSERVATIONS[cause],
-      isOngoing && "The connection was not seen to recover.",
-      size > 1 && `Several connections to ${evidence.servers.after("broker")} stalled.`,
-    );
-    if (by === "client") {
-      const isBrief = end - start < MIN_UNREAD_SECONDS;
-      const problem = cause === "unsent" ? "finish a request to" : "read the responses of";
-      return {
-        kind: "inefficient-client",
-        severity: isBrief ? "info" : "warning",
-        title: `Client ${client} did not ${problem} ${broker} for ${duration}`,
-        detail,
-        advice: "Look on the client for a handler that blocks, a long garbage collection or a " +
-          "paused process. If it connects through a proxy, check that too.",
-        evidence,
-        contradicts: { efficiency: listClients(evidence), progress: listClients(evidence) },
-        explains: isBrief ? [] : ["connections"],
-      };
-    }
     const isRequest = direction === "request";
+    const broker = cluster.describe(server);
     const [from, to] = isRequest ? [host, broker] : [broker, host];
-    const problem = cause === "unacknowledged"
-      ? "were not acknowledged"
-      : cause === "missing"
-      ? "did not arrive"
-      : "stopped in the middle of a message";
     // If nothing else came from the broker either, its host may be down for everyone.
     const mayBeDown = cause === "unacknowledged" && isRequest &&
       findSilences(server, start + 1, end - 1).length === 1;
     const brokers = mayBeDown ? [cluster.name(server)] : [];
     return {
       kind: "packet-loss",
-      severity: mayBeDown && size > 1 ? "error" : "warning",
-      title: `Packets from ${from} to ${to} ${problem} for ${duration}`,
-      detail: `This held up the ${direction}s of ${evidence.clients.after("client")}. ${detail}`,
-      advice: "Check the network path, and that both hosts were running. If small packets get " +
-        "through, suspect a tunnel or VPN that drops full-size packets, and lower the MTU or " +
-        "clamp the MSS.",
+      severity: mayBeDown && evidence.connections.size > 1 ? "error" : "warning",
+      title: `Packets from ${from} to ${to} ${PATH_PROBLEMS[cause]} for ` +
+        formatDuration(end - start),
+      detail: `This held up the ${direction}s of ${evidence.clients.after("client")}. ` +
+        describeStalls(evidence, holdup),
+      advice: joinSentences(
+        "Check the network path, and that both hosts were running. If small packets get " +
+          "through, suspect a tunnel or VPN that drops full-size packets, and lower the MTU or " +
+          "clamp the MSS.",
+        cause === "unsent" &&
+          "If this capture is from the sender's host, look there instead for a stalled disk or a " +
+            "paused process.",
+      ),
       evidence,
       contradicts: {
         "packet loss": [`host ${host}`],
@@ -99,4 +126,12 @@ export class StalledTransfers extends Rule {
       symptomOf: ["brokers", `host ${host}`],
     };
   }
+}
+
+function describeStalls({ connections, servers }: Evidence, longest: Holdup): string {
+  return joinSentences(
+    OBSERVATIONS[longest.cause],
+    longest.isOngoing && "The connection was not seen to recover.",
+    connections.size > 1 && `Several connections to ${servers.after("broker")} stalled.`,
+  );
 }

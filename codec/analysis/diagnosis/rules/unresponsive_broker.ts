@@ -33,7 +33,11 @@ import {
 import { formatDuration, joinSentences } from "../wording.ts";
 
 const MAX_WAITS = 10_000;
-const LARGE_RESPONSES = ["Fetch", "ShareFetch", "Metadata"];
+const LARGE_RESPONSES: ReadonlySet<number | undefined> = new Set([
+  ApiKey.Fetch,
+  ApiKey.ShareFetch,
+  ApiKey.Metadata,
+]);
 
 /** The time for which a broker held up an exchange during one of its silences. */
 interface Wait {
@@ -84,25 +88,9 @@ export class UnresponsiveBroker extends Rule {
   #describe(server: Server, waits: readonly Wait[]): Report {
     const evidence = mergeEvidence(waits);
     const holdups = waits.map(({ holdup }) => holdup);
-    const apis = new Names(
-      holdups.map(({ cause, request }) =>
-        cause === "unanswered"
-          ? request!.apiName
-          : cause === "unsent"
-          ? "the rest of a response"
-          : "it to read a request"
-      ),
-    );
-    // These requests depend on this broker alone. Others may have waited for replicas elsewhere.
-    const isLocal = holdups.some(({ cause, request }) =>
-      cause !== "unanswered" || IMMEDIATE_APIS.has(request!.apiKey) || isLongPoll(request!) ||
-      request!.acks === 1
-    );
-    // Only the sender's end of a path sees the packets that it drops.
-    const mayBePath = holdups.every(({ cause, request, bytes }) =>
-      cause !== "window-closed" &&
-      (bytes ? bytes >= MIN_SEGMENT_BYTES : LARGE_RESPONSES.includes(request!.apiName))
-    );
+    const apis = new Names(holdups.map(nameAwaited));
+    const isLocal = holdups.some(dependsOnBrokerAlone);
+    const mayBePath = holdups.every(mayBeDroppedResponse);
     const problem = isLocal ? "did not respond" : "delayed writes";
     const broker = this.traffic.cluster.describe(server);
     const subjects = [this.traffic.cluster.name(server)];
@@ -154,4 +142,23 @@ function listWaits(holdup: Holdup): Wait[] {
     evidence.duration >= MIN_WAIT_SECONDS &&
     (!isOngoing || closedBy || after === server.lastResponse)
   );
+}
+
+function nameAwaited({ cause, request }: Holdup): string {
+  if (cause === "unanswered" && request) return request.apiName;
+  return cause === "unsent" ? "the rest of a response" : "it to read a request";
+}
+
+/** Returns false for a request that may have waited for replicas on other brokers. */
+function dependsOnBrokerAlone({ cause, request }: Holdup): boolean {
+  if (cause !== "unanswered" || !request) return true;
+  return IMMEDIATE_APIS.has(request.apiKey) || isLongPoll(request) || request.acks === 1;
+}
+
+/** Returns whether a response's first full-size packet was due. Only its sender sees it dropped. */
+function mayBeDroppedResponse({ cause, request, bytes }: Holdup): boolean {
+  if (bytes === undefined) {
+    return cause === "unanswered" && LARGE_RESPONSES.has(request?.apiKey);
+  }
+  return cause === "unsent" ? bytes < MIN_SEGMENT_BYTES : bytes >= MIN_SEGMENT_BYTES;
 }
