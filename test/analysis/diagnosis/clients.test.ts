@@ -5,6 +5,7 @@ import { ascii, pack } from "../../support/capture_writer.ts";
 import { all, describeCases, type Stage } from "./cases.ts";
 import {
   BROKER,
+  CLIENT_HELLO,
   diagnose,
   every,
   type Link,
@@ -14,12 +15,6 @@ import {
   TWO,
 } from "./scenario.ts";
 
-/** A TLS 1.2 ClientHello with one cipher suite and no extensions. */
-const CLIENT_HELLO = pack([
-  Uint8Array.of(22, 3, 1, 0, 45, 1, 0, 0, 41, 3, 3),
-  new Uint8Array(32),
-  Uint8Array.of(0, 0, 2, 0xc0, 0x2f, 1, 0),
-]);
 const SERVER_HELLO = pack([
   Uint8Array.of(22, 3, 3, 0, 42, 2, 0, 0, 38, 3, 3),
   new Uint8Array(32),

@@ -41,6 +41,13 @@ export const SECOND_BROKER = "10.0.0.2:9092";
 export const ONE: ClusterState = { brokers: { 1: BROKER } };
 export const TWO: ClusterState = { brokers: { 1: BROKER, 2: SECOND_BROKER } };
 
+/** A TLS 1.2 ClientHello with one cipher suite and no extensions. */
+export const CLIENT_HELLO = pack([
+  Uint8Array.of(22, 3, 1, 0, 45, 1, 0, 0, 41, 3, 3),
+  new Uint8Array(32),
+  Uint8Array.of(0, 0, 2, 0xc0, 0x2f, 1, 0),
+]);
+
 /** Returns the diagnosis of a capture file. */
 export async function diagnose(file: Uint8Array, options?: CaptureOptions): Promise<Diagnosis> {
   const events = decodeCapture(file, registry, { records: "batches", ...options });

@@ -3,7 +3,7 @@ import { decodeCapture } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
 import { FLAG } from "../../support/capture_writer.ts";
 import { describeCases, type Stage } from "./cases.ts";
-import { BROKER, diagnose, every, type Link, Scenario } from "./scenario.ts";
+import { BROKER, CLIENT_HELLO, diagnose, every, type Link, Scenario } from "./scenario.ts";
 
 const SEGMENT = 1_448;
 /** When TCP tries again, counted from its first attempt. */
@@ -56,6 +56,16 @@ function stopReading(seconds: number): (s: Scenario) => Link {
     const response = ask(link, 0.99, 9_000);
     return link.write(1, "server", response.subarray(0, 5_000)).send(1, "client", { window: 0 })
       .send(1 + seconds, "client").write(1 + seconds, "server", response.subarray(5_000));
+  };
+}
+
+/** A consumer takes the start of a Fetch response at 1 s, and the rest at `until` if ever. */
+function pauseConsumer(until?: number): (s: Scenario) => void {
+  return (s) => {
+    const link = s.lastUntil(30).bootstrap();
+    const response = link.fetch(0.9, 500, 0.1).takeBack();
+    link.write(1, "server", response.subarray(0, 10)).send(1, "client", { window: 0 });
+    if (until) link.send(until, "client").write(until, "server", response.subarray(10));
   };
 }
 
@@ -126,10 +136,55 @@ describeCases("a path that drops packets", {
     link.send(1, "server").addSegment(9, "client", FLAG.fin | FLAG.ack)
       .write(9, "server", response).lose(1).send(9, "server");
   }, `warning ${TO_CLIENT} did not arrive for 8.0 s`],
+  "explains a response that had stopped before such a hole showed": [(s) => {
+    const link = s.bootstrap();
+    const response = ask(link, 0.99, 9_000);
+    link.write(1, "server", response.subarray(0, 5_000)).send(1, "client")
+      .addSegment(9, "client", FLAG.fin | FLAG.ack)
+      .write(9, "server", response.subarray(5_000)).lose(1).send(9, "server");
+  }, `warning ${TO_CLIENT} did not arrive for 8.0 s`],
+  "is found although the capture lacks one of the packets": [
+    (s) => {
+      const link = s.lastUntil(10).bootstrap();
+      const request = createRequest(link, 9_000);
+      link.write(1, "client", request.subarray(0, 2_000))
+        .write(1, "client", request.subarray(2_000, 4_000)).lose(1)
+        .write(1, "client", request.subarray(4_000));
+      for (const wait of BACKOFF) {
+        link.send(1 + wait, "client", { back: request.length }, request.subarray(0, SEGMENT));
+      }
+    },
+    `warning ${TO_BROKER} were not acknowledged for 9.0 s`,
+    "info incomplete-capture",
+  ],
+  "is not hidden by a longer stall of the host's other traffic": [(s) => {
+    dropRequest(5_000)(s);
+    s.connect(0, "10.9.9.9:443", { handshake: false }).write(0, "client", CLIENT_HELLO).retransmit(
+      5,
+    );
+  }, `warning ${TO_BROKER} were not acknowledged for 9.0 s`],
   "is suspected if a response stops before its first full-size packet": [
     beginResponse(75),
-    `warning ${TO_CLIENT} stopped in the middle of a message for 9.0 s…dropped or never sent`,
+    `warning ${TO_CLIENT} stopped in the middle of a message for 9.0 s…never sent…stalled disk`,
   ],
+  "is not ruled out by a pause in the retransmissions": [(s) => {
+    const link = s.lastUntil(10).bootstrap();
+    ask(link, 1, 10);
+    repeat(link, "client", link.takeBack(), 2);
+  }],
+  "does not excuse a late response by a hole that is filled at once": [(s) => {
+    const link = s.bootstrap();
+    const response = ask(link, 1, 3_000);
+    const start = response.subarray(0, SEGMENT);
+    link.send(1, "server").write(9, "server", start).lose(1)
+      .write(9, "server", response.subarray(SEGMENT)).send(9, "client", { lacks: response.length })
+      .send(9.3, "server", { back: response.length }, start);
+  }, `${SILENT} for 8.0 s`],
+  "is reported by its longest stall, and as a warning if the broker serves others": [(s) => {
+    dropRequest(5_000)(s).addSegment(5, "client", FLAG.rst);
+    dropRequest(5_000)(s);
+    every(0.5, 18, 1).reduce((link, time) => link.ping(time), s.bootstrap());
+  }, `warning ${TO_BROKER} were not acknowledged for 9.0 s…Several connections`],
   "explains the timeouts of clients": [(s) => {
     for (const time of [5, 6, 7]) {
       const link = s.bootstrap();
@@ -148,6 +203,14 @@ describeCases("a path that drops packets", {
 describeCases("a client that stops reading", {
   "is a warning after 10 s": [stopReading(10), `warning ${UNREAD}…for 10.0 s`],
   "may be normal before that": [stopReading(9), `info ${UNREAD}`],
+  "may be a consumer that handles records, if it goes on": [
+    pauseConsumer(29),
+    `info ${UNREAD}…for 28.0 s…normal for a consumer`,
+  ],
+  "is a warning if a consumer does not go on": [
+    pauseConsumer(),
+    `warning ${UNREAD}…for 29.0 s…not seen to recover`,
+  ],
   "is ignored for less than 3 s": [stopReading(2.9)],
   "holds up the requests behind the response": [
     (s) => {
@@ -163,6 +226,16 @@ describeCases("a client that stops reading", {
       link.send(time, "server", { back: 1 }).send(time, "client", { window: 0 });
     }
   }, "warning inefficient-client: Client 10.0.0.99 did not read the responses"],
+  "may be a consumer if no response can be read": [
+    (s) =>
+      s.resume().send(0, "server").send(0, "client").send(1, "client", { window: 0 })
+        .send(20, "client"),
+    "info inefficient-client: Client 10.0.0.99 did not read the responses…for 19.0 s",
+  ],
+  "may also stop in the middle of a request": [(s) => {
+    const link = s.lastUntil(20).bootstrap();
+    link.write(1, "client", createRequest(link, 9_000).subarray(0, 5_000)).send(1, "server");
+  }, 'warning inefficient-client: Client "app" did not finish a request to broker 1…for 19.0 s'],
   "is not reported for a server that is no broker": [(s) => {
     s.bootstrap();
     s.connect(0, "10.9.9.9:443", { handshake: false }).send(1, "client", { window: 0 })
@@ -170,10 +243,11 @@ describeCases("a client that stops reading", {
   }],
   "does not make a broker slow by reading slowly": [(s) => {
     const link = s.bootstrap();
-    for (const time of every(1, 20, 1)) {
+    for (const time of every(2, 10, 1)) {
       const response = ask(link, time, 3_000);
       link.write(time + 0.002, "server", response.subarray(0, SEGMENT))
-        .write(time + 0.8, "server", response.subarray(SEGMENT));
+        .write(time + 1.8, "server", response.subarray(SEGMENT));
+      for (let i = 0; i < 5; i++) link.ping(time + 0.001, 1.81);
     }
   }],
 });
@@ -185,8 +259,18 @@ describeCases("a paused broker", {
   ],
   "stops in the middle of a large response": [
     beginResponse(5_000),
-    `${SILENT} for 9.0 s…waited for the rest of a response`,
+    `${SILENT} for 9.0 s…waited for the rest of a response…capture ended. | Look on the broker`,
   ],
+  "is not taken for a path if the late response is small": [
+    (s) => s.bootstrap().fetch(1, 500, 9),
+    `${SILENT} for 8.5 s…Only one request shows this. | Look on the broker`,
+  ],
+  "sends the start of a response, and the rest when its disk has delivered": [(s) => {
+    const link = s.bootstrap();
+    const response = ask(link, 0.99, 9_000);
+    link.write(1, "server", response.subarray(0, 75)).send(1, "client")
+      .write(7, "server", response.subarray(75));
+  }, `${SILENT} for 6.0 s…the rest of a response…looks the same…stalled disk`],
   "may be a path if nothing arrives of a response that may be large": [
     (s) => s.lastUntil(10).bootstrap().fetch(1, 500, Infinity).send(1, "server"),
     `${SILENT} for 8.5 s…a path that drops large packets looks the same`,
@@ -220,6 +304,83 @@ describeCases("a paused broker", {
   "is not suspected while it holds a long poll": [
     (s) => fillWindow(s.lastUntil(10).bootstrap().fetch(0.5, 30_000, Infinity)),
   ],
+});
+
+describe("the stalls that events report", () => {
+  const data = new Uint8Array(1_000);
+  /** An empty segment whose sequence number shows that earlier bytes were sent. */
+  const AHEAD = { back: -1_000 };
+  /** The capture misses bytes from the client, which the broker acknowledges. */
+  const missBytes = (link: Link) => link.write(0.5, "client", data).lose(1).send(0.5, "server");
+  /** The broker acknowledges up to a hole at 1 s. */
+  const leaveHole = (link: Link) =>
+    link.write(1, "client", data).lose(1).write(1, "client", data)
+      .send(1, "server", { lacks: 2_000 });
+
+  const CASES: Record<string, [(link: Link, s: Scenario) => unknown, ...string[]]> = {
+    "end a closed window at new data, even without the packet that opened it": [
+      (link) => link.send(1, "server", { window: 0 }).write(2, "client", data),
+      "window-closed 1000",
+    ],
+    "do not end a closed window at a probe of one byte": [
+      (link) =>
+        link.send(1, "server", { window: 0 }).write(3, "client", data.subarray(0, 1))
+          .send(3, "server", { window: 0, lacks: 1 }).send(6, "server"),
+      "window-closed 5000",
+    ],
+    "omit a window that was never open or probed": [
+      (_, s) => s.resume().send(1, "client").send(1, "server", { window: 0 }),
+    ],
+    "omit the window of a direction that was not captured": [
+      (_, s) => s.resume().send(1, "client").send(2, "client", { window: 0 }),
+    ],
+    "omit the window in an acknowledgment that was overtaken": [
+      (link) =>
+        link.write(1, "client", data).send(1, "server")
+          .send(1, "server", { window: 0, lacks: 1_000 }),
+    ],
+    "time unacknowledged bytes from the latest progress": [
+      (link) =>
+        link.write(1, "client", data).send(3, "server", { lacks: 500 })
+          .send(3.3, "client", { back: 500 }, data.subarray(500)).send(3.4, "server"),
+      "unacknowledged 400",
+    ],
+    "omit a packet that was captured twice": [
+      (link) => link.write(1, "client", data).retransmit(1.001),
+    ],
+    "omit a retransmission which shows that earlier bytes were acknowledged": [
+      (link) => link.write(1, "client", data).write(1, "client", data).retransmit(5),
+    ],
+    "end a hole when it is filled": [
+      (link) => leaveHole(link).send(5, "client", { back: 2_000 }, data).send(5, "server"),
+      "missing 4000",
+    ],
+    "omit a hole once the capture has missed other bytes": [(link) => leaveHole(missBytes(link))],
+    "include a hole that an empty reply shows": [
+      (link) => link.send(1, "server").send(1, "client", AHEAD),
+      "missing 9000",
+    ],
+    "omit such a hole once the capture has missed bytes in either direction": [
+      (link) => missBytes(link).send(1, "server").send(1, "client", AHEAD).send(1, "server", AHEAD),
+    ],
+    "omit a hole that only a keep-alive shows, and the pause before it": [(link) => {
+      link.write(1, "client", createRequest(link, 9_000).subarray(0, 5_000)).send(1, "server")
+        .send(5, "client", AHEAD);
+    }],
+    "omit a hole that no window could hold": [
+      (link) => link.send(1, "server").send(1, "client", { back: -(2 ** 25) }),
+    ],
+  };
+  for (const [name, [add, ...expected]] of Object.entries(CASES)) {
+    it(name, async () => {
+      const file = stage((s) => add(s.lastUntil(10).bootstrap(), s)).toFile();
+      const stalls = [];
+      for await (const event of decodeCapture(file, registry)) {
+        if ("stalls" in event) stalls.push(...event.stalls ?? []);
+      }
+      expect(stalls.map(({ cause, durationMs }) => `${cause} ${durationMs}`)).toEqual(expected);
+    });
+  }
 });
 
 describe("a stall", () => {
