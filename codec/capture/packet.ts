@@ -1,7 +1,5 @@
 // The plain data that the file, link and TCP layers pass to each other.
 
-import type { Stall } from "./event.ts";
-
 export type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /** A packet timestamp. It has two parts because a number cannot hold nanoseconds since 1970. */
@@ -124,6 +122,14 @@ export interface TcpConnection {
   readonly opener?: Side;
 }
 
+/** A period without progress, before it is known which side is the client. See `Stall`. */
+export interface TcpStall {
+  readonly cause: "unacknowledged" | "missing" | "window-closed" | "unsent";
+  readonly time: CaptureTime;
+  readonly durationMs: number;
+  readonly isOngoing?: true;
+}
+
 /** The output of TCP reassembly. The chunks of each side are in stream order. */
 export type TcpChunk =
   /** The next bytes of a stream, without duplicates. */
@@ -152,7 +158,7 @@ export type TcpChunk =
     readonly kind: "stall";
     readonly connection: TcpConnection;
     readonly side: Side;
-    readonly stall: Omit<Stall, "direction">;
+    readonly stall: TcpStall;
   }
   /** The first packet of a connection. */
   | { readonly kind: "open"; readonly connection: TcpConnection; readonly t?: CaptureTime }

@@ -1,6 +1,6 @@
 // Times the periods in which one direction of a connection makes no progress.
 //
-// What has been sent and acknowledged puts a direction into the state of one `Stall["cause"]`. A
+// What has been sent and acknowledged puts a direction into the state of one cause of a stall. A
 // period lasts until that state changes, or more is acknowledged. It is a stall only if a packet
 // confirms it, because a capture can lack packets, or a whole direction:
 //
@@ -13,8 +13,7 @@
 //
 // A FIN or a probe moves a sequence number by one, so only a larger step counts as data.
 
-import type { Stall } from "../event.ts";
-import type { CaptureTime, Segment } from "../packet.ts";
+import type { CaptureTime, Segment, TcpStall } from "../packet.ts";
 import { elapsedMsIfKnown } from "../time.ts";
 import { MIN_RETRANSMISSION_MS } from "./attempt.ts";
 import { seqDistance } from "./sequence.ts";
@@ -42,7 +41,7 @@ export class StallTimer {
   #hasUncapturedData = false;
 
   // The current period.
-  #cause: Stall["cause"] = "unacknowledged";
+  #cause: TcpStall["cause"] = "unacknowledged";
   #since: CaptureTime | undefined;
   #confirmedAt: CaptureTime | undefined;
 
@@ -125,7 +124,7 @@ export class StallTimer {
     if (isConfirmed) this.#confirmedAt = this.#context.now;
   }
 
-  #findCause(): Stall["cause"] {
+  #findCause(): TcpStall["cause"] {
     if (this.#isWindowClosed) return "window-closed";
     if (this.#acknowledged === undefined) return "unacknowledged";
     if (this.#acknowledged === this.#hole) return "missing";

@@ -51,8 +51,10 @@ browserTest("A body alone has no header, and its guess says how to see the field
 
 browserTest("A masked size prefix is not shown as a number", async () => {
   const inspector = await openInspector();
-  await inspector.paste("0000000b 00000007 00000000 001b");
-  await inspector.waitForText("#notices", "the size prefix is 11, not 10");
+  await inspector.paste(
+    "00000027 00000007 00000001 00000001 0007 6b61666b612d31 00002384 ffff 00000001 00000000",
+  );
+  await inspector.waitForText("#notices", "the size prefix is 39, not 35");
   expect(await inspector.field("length").innerText()).toContain("redacted");
 });
 
