@@ -65,7 +65,7 @@ export interface ConnectionEventBase {
     /** What was held up. */
     readonly direction: Direction;
     /**
-     * What the packets show. The acknowledgments and windows may be those of a proxy.
+     * What the packets show. The acknowledgements and windows may be those of a proxy.
      *
      * - `unacknowledged`: the sender retransmitted, and nothing more was acknowledged.
      * - `missing`: later packets arrived, but the receiver still lacked earlier bytes.

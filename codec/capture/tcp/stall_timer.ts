@@ -5,7 +5,7 @@
 // confirms it, because a capture can lack packets, or a whole direction:
 //
 // - `unacknowledged`: the sender repeats the first byte that the receiver has not acknowledged.
-// - `missing`: the receiver's acknowledgment stays at a hole. If it passes a hole that was never
+// - `missing`: the receiver's acknowledgement stays at a hole. If it passes a hole that was never
 //   filled, then only the capture has missed those bytes, and later holes are not trusted.
 // - `window-closed`: the window has been seen open, or the sender probes it.
 // - `unsent`: the receiver has acknowledged everything. That is normal between two frames, which
@@ -63,7 +63,7 @@ export class StallTimer {
     if (hasNewData && length > 1) this.#isWindowClosed = false;
     if (contains(seq, length, this.#hole)) this.#hole = undefined;
     if (this.#hole === undefined && ahead > 1 && ahead <= MAX_WINDOW) {
-      // An empty segment gets no acknowledgment, so the one to which it replies has to do.
+      // An empty segment gets no acknowledgement, so the one to which it replies has to do.
       const isConfirmed = length === 0 && this.#isReplyDue() && !reverse.#hasUncapturedData;
       return this.#addHole(sent, isConfirmed);
     }

@@ -256,6 +256,12 @@ describe("identifyBytes with a response", () => {
     expect(cut!.event!.header.correlationId).toBe(7);
   });
 
+  it("does not take the last bytes of a secret for a correlation ID", async () => {
+    const readings = await identify(fromHex("066818cc 0000"));
+    expect(readings[0]!.name).toBe("HeartbeatResponse");
+    expect(readings.filter(({ event }) => event!.header.correlationId! > 0)).toEqual([]);
+  });
+
   it("shows no fields if a value is implausible", async () => {
     for (
       const fields of [{ errorCode: 5_000 }, { throttleTimeMs: 2e9 }, {
