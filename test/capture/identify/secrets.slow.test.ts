@@ -140,6 +140,11 @@ const MISLEADING: readonly (readonly [damage: string, name: string, hex: string]
     " 0000000000000003 ffff 00000011 …",
   ],
   [
+    "a cut request before it, so that it is a string of that request",
+    "ConfigRecord:0",
+    "0012 0003 00000289 0003 617070 00 06 6170 02 0231 13 12 … 00",
+  ],
+  [
     "no start, so that the secret is the client ID of ListOffsets",
     "SaslAuthenticateResponse:1",
     "0002 0000 0000 00000011 … 0000000000000000",
