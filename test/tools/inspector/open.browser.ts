@@ -289,7 +289,9 @@ browserTest("Pasted bytes are listed by their readings, and a click shows one", 
     .toMatch(/allowAutoTopicCreation at byte 19.*the size prefix is missing/s);
   await inspector.selectRow("Metadata v0-3");
   expect(await inspector.getText("#notices")).toContain("the header's API version is 4");
-  expect(await inspector.getText("#tree")).toContain('name="ok"');
+  expect(await inspector.getText("#details-title")).toContain("Metadata v0-3 request");
+  // Without a size prefix, the text of another version is masked.
+  expect(await inspector.getText("#tree")).toContain("name=«2 bytes»");
 });
 
 browserTest("The hex view tells a masked byte from a real asterisk", async () => {
