@@ -9,7 +9,7 @@ import { type CaptureReading, SourceDecoder } from "../decode_capture.ts";
 import type { CaptureEvent } from "../event.ts";
 import type { EventBatches } from "../event_iterator.ts";
 import { formatCount } from "../format.ts";
-import { readFrameLength, RESPONSE_HEADER_END, tryDecode } from "../kafka/header.ts";
+import { readFrameLength, RESPONSE_HEADER_END, SIZE_BYTES, tryDecode } from "../kafka/header.ts";
 import { KafkaTracker } from "../kafka/kafka_tracker.ts";
 import type { CaptureOptions } from "../options.ts";
 import {
@@ -127,9 +127,11 @@ export function decodeInput(
       const tracker = new KafkaTracker(registry, { limits });
       const stream = [...tracker.pushWholeInput(0, bytes), ...tracker.end()];
       const has = (kind: CaptureEvent["kind"]) => stream.some((event) => event.kind === kind);
+      // A stream prints correlation IDs, and a huge one is more likely to be part of a secret.
+      const areFrames = frames.length > 1 && frames.every((frame) => frame[SIZE_BYTES] === 0);
       const isStream = has("sasl") ||
         (isWhole ? readings.every(isValidRequest) : has("message")) ||
-        isUnknown && (frames.length > 1 || stream.some(isOtherProtocol));
+        isUnknown && (areFrames || stream.some(isOtherProtocol));
       if (isStream) return yield* decodeStream();
     }
     if (isUnknown) {

@@ -33,9 +33,10 @@ interface Observations {
   textBytes: number;
   /**
    * Whether it is unlike most responses, which are not throttled, have a name in a list as their
-   * first text, and end with a number. `undefined` while nothing has decided that.
+   * first text, and list no empty strings. `undefined` while nothing has decided that.
    */
   mayBeFragment: boolean | undefined;
+  endsWithText: boolean;
   /** Whether the bytes end in the middle of a value. */
   isCut: boolean;
   /** Whether a limit has kept it from reading a message that has secrets. */
@@ -105,6 +106,7 @@ export class Prober {
       progress: 0,
       textBytes: 0,
       mayBeFragment: undefined,
+      endsWithText: false,
       isCut: false,
       isLimited: false,
       hasUnknownTags: false,
@@ -220,7 +222,8 @@ class ProbingReader extends Reader {
 
   #judgeString(length: number, end: number): void {
     const seen = this.#seen;
-    if (length > 0 && end === this.bytes.length) seen.mayBeFragment = true;
+    seen.endsWithText = length > 0 && end === this.bytes.length;
+    if (length === 0 && Number.isInteger(this.path.at(-1))) seen.mayBeFragment = true;
     if (seen.mayBeFragment !== undefined) return;
     const isListed = this.path.some(Number.isInteger);
     if (isListed || length > 0) seen.mayBeFragment = !isListed || length === 0;

@@ -145,6 +145,16 @@ const MISLEADING: readonly (readonly [damage: string, name: string, hex: string]
     "0012 0003 00000289 0003 617070 00 06 6170 02 0231 13 12 … 00",
   ],
   [
+    "no start and no end, and a correlation ID that passes for the size prefix of ListGroups",
+    "AlterConfigsRequest:0",
+    "0000002b 00000000 0001 00000001 000c 7373 6c2e 7061 7373 776f 7264 0011 …",
+  ],
+  [
+    "no start, so that the secret is among the empty mechanisms of SaslHandshake",
+    "CreateDelegationTokenResponse:1",
+    "00000000 0000 00000005 0002 6964 00000011 … 00000000",
+  ],
+  [
     "no start, so that the secret is the client ID of ListOffsets",
     "SaslAuthenticateResponse:1",
     "0002 0000 0000 00000011 … 0000000000000000",
