@@ -191,7 +191,7 @@ class ProbingReader extends Reader {
     this.#work.stepsLeft -= kind === "bytes" || kind === "records" ? 1 : 1 + (end - start) / 32;
     if (this.#work.stepsLeft < 0) throw MISMATCH;
     if (kind === "unknown") seen.hasUnknownTags = true;
-    if (kind === "string") this.#judgeString(n, end);
+    if (kind === "string") this.#observeString(n, end);
     const isData = kind === "string" || kind === "bytes" || kind === "records";
     if (isData && end > start && this.#isAtSecret()) {
       // To bound the memory, the last range grows to cover any further secrets.
@@ -220,7 +220,7 @@ class ProbingReader extends Reader {
     throw MISMATCH;
   }
 
-  #judgeString(length: number, end: number): void {
+  #observeString(length: number, end: number): void {
     const seen = this.#seen;
     seen.endsWithText = length > 0 && end === this.bytes.length;
     if (length === 0 && Number.isInteger(this.path.at(-1))) seen.mayBeFragment = true;

@@ -256,6 +256,14 @@ describe("identifyBytes with a response", () => {
     expect(cut!.event!.header.correlationId).toBe(7);
   });
 
+  it("still states the length of large bytes if their guess has no fields", async () => {
+    const topics = range(4).map(() => ({ name: "a".repeat(30_000) }));
+    const frame = response(ApiKey.Metadata, 12, 7, { ...CLUSTER, topics });
+    const [guess] = await identify(splice(frame, 0, 4, 0, 0, 0, 9));
+    expect(guess!.event!.masked).toBe("body");
+    expect(guess!.problems).toEqual([`the size prefix is 9, not ${frame.length - 4}`]);
+  });
+
   it("does not take the last bytes of a secret for a correlation ID", async () => {
     const readings = await identify(fromHex("066818cc 0000"));
     expect(readings[0]!.name).toBe("HeartbeatResponse");

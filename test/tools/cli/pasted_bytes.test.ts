@@ -151,7 +151,11 @@ describe("decode with pasted bytes", () => {
   it("does not print the start of a token after a frame as a correlation ID", async () => {
     const token = Uint8Array.of(0x6b, 0x99, 0xfe, 0xda, ...range(20).map(() => 200));
     const { out, err } = await paste(
-      concat(framed(Uint8Array.of(0, 0, 0, 3), token.subarray(4)), framed(token), [0, 0, 0, 0]),
+      concat(
+        ...[3, 4].map((id) => framed(Uint8Array.of(0, 0, 0, id), token.subarray(4))),
+        framed(token),
+        [0, 0, 0, 0],
+      ),
     );
     expect(out + err).not.toContain(`${0x6b99feda}`);
     expect(err).toContain("No Kafka message fits");
