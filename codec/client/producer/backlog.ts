@@ -237,7 +237,7 @@ export class Backlog {
     }
     // Records that wait for metadata count too. Otherwise the records for a new topic would fill
     // the buffer before its metadata arrives.
-    for (const { lookupMs, waiting } of this.#accumulator.lookups) {
+    for (const { lookupMs, waiting } of this.#accumulator.topics.lookups) {
       if (lookupMs >= stuckSinceMs) excess += sumMemory(waiting);
     }
     return excess >= this.#maxExcess;

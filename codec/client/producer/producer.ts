@@ -5,6 +5,7 @@
 //   Backlog              decides how much of the buffer can be delivered before it expires
 //   Accumulator          takes a record from `send` to a batch of its partition
 //   TopicPartitioner     chooses that partition
+//   TopicLookup          holds records until their topic's metadata arrives, and forgets old topics
 //   PartitionQueue       orders a partition's batches, and decides what happens after a failure
 //   BatchSizeLimit       decides how large a partition's batches get
 //   Sender               builds the requests for each broker, and enforces the delivery timeout
@@ -169,7 +170,10 @@ class ProducerImpl {
     const backlog = new Backlog(this.#accumulator);
     this.#backpressure = new Backpressure(this.#accumulator, backlog);
     this.#sender = new Sender(this.#accumulator, backlog, compression, () => config.values.acks);
-    context.cluster.observe((topics) => this.#accumulator.updateTopics(topics));
+    context.cluster.observe((topics) => {
+      this.#accumulator.topics.update(topics);
+      this.#sender.wake();
+    });
     context.tasks.observeFailures((error) => this.#fail(error));
   }
 
@@ -362,8 +366,8 @@ class ProducerImpl {
   async #releaseUnusedTopics(): Promise<never> {
     for (;;) {
       await this.#context.tasks.sleep(TOPIC_CHECK_INTERVAL_MS);
-      this.#accumulator.releaseUnusedTopics();
-      this.#accumulator.forgetUnusedTopics();
+      this.#accumulator.topics.releaseUnused();
+      this.#accumulator.topics.forgetUnused();
     }
   }
 }
