@@ -20,7 +20,7 @@ import type { BrokerClientOptions } from "../client/cluster_client/broker_client
 import { createClientClock } from "../client/driver/clock.ts";
 import { Driver } from "../client/driver/driver.ts";
 import { shareToken } from "../client/driver/token_cache.ts";
-import { createFailureError, type Failure } from "../client/errors/causes.ts";
+import { createFailureError, type ErrorFields } from "../client/errors/causes.ts";
 import {
   CLIENT_OPTIONS,
   type ClientSettings,
@@ -72,7 +72,7 @@ export class BrokerLink {
   readonly #usesTlsUpgrade: boolean;
   /** The hosts that did not resolve and the addresses that were dialled, to try each only once. */
   readonly #tried = new Set<string>();
-  #lastFailure: Failure | undefined;
+  #lastFailure: ErrorFields | undefined;
   /** Present while the link is being opened or its login is being renewed. */
   #setup: { readonly action: string; resolve(): void; reject(error: unknown): void } | undefined;
   #reader!: ReadableStreamDefaultReader<Uint8Array>;
@@ -177,7 +177,7 @@ export class BrokerLink {
     });
   }
 
-  #endSetup(failure?: Failure): void {
+  #endSetup(failure?: ErrorFields): void {
     if (failure) this.#setup?.reject(createFailureError(this.#setup.action, failure));
     else this.#setup?.resolve();
     this.#setup = undefined;

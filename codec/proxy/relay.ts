@@ -226,8 +226,8 @@ export class Relay {
       // In TLS 1.3, a broker rejects a client's certificate only after the handshake.
       const rejection = tlsAlertFailure(Object(error).code);
       if (!rejection) return;
-      const { message, reason } = rejection;
-      throw this.#createError(message, { reason, advice: ADVICE.checkCertificate });
+      const { problem, reason } = rejection;
+      throw this.#createError(problem, { reason, advice: ADVICE.checkCertificate });
     };
     for (let next; (next = await side.read().catch(onError)) && !next.done;) {
       frames.push(next.value);

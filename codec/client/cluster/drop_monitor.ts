@@ -170,8 +170,8 @@ export class DropMonitor {
   explainSize({ nodeId }: NodeConnection, cause: Cause): Cause {
     const { count = 0, size } = this.#largeDrops.get(nodeId) ?? {};
     if (count < 2 || !isClosedByPeer(cause.lastFailure)) return cause;
-    const detail = `${cause.detail}, as it keeps doing at requests of ${size} bytes or more`;
-    return { ...cause, detail, advice: CHECK_REQUEST_SIZE };
+    const problem = `${cause.problem}, as it keeps doing at requests of ${size} bytes or more`;
+    return { ...cause, problem, advice: CHECK_REQUEST_SIZE };
   }
 }
 

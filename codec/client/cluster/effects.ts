@@ -120,9 +120,9 @@ export interface CallFailedEvent {
   readonly error?: unknown;
 }
 
-/** The fields of a `CallFailedEvent` that say why the call has failed. */
+/** Why a call has failed or is still waiting. A `CallFailedEvent` has `problem` as its `detail`. */
 export interface Cause {
-  readonly detail: string;
+  readonly problem: string;
   readonly advice?: string | undefined;
   readonly nodeId?: number | undefined;
   readonly errorCode?: number | undefined;

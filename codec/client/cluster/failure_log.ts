@@ -1,10 +1,12 @@
+import type { FailureDetail } from "../connection/effects.ts";
 import type { Disconnected } from "../connection/rejected_logins.ts";
 import type { Cause } from "./effects.ts";
 import type { Node } from "./node.ts";
 import type { NodeConnection } from "./node_connection.ts";
 
 /** The latest connection failure of a node or a bootstrap server. */
-export interface LoggedFailure extends Pick<Disconnected, "reason" | "phase" | "detail"> {
+export interface LoggedFailure extends Pick<Disconnected, "reason" | "phase"> {
+  readonly connectionFailure: FailureDetail;
   readonly nodeId: number;
   /** The address that has failed as `host:port`, after redirection and before DNS. */
   readonly target: string;
@@ -49,29 +51,27 @@ export class FailureLog {
   }
 
   recordFailure({ nodeId, target }: NodeConnection, event: Disconnected, atMs: number): void {
+    const { reason, phase, detail: connectionFailure } = event;
     // Many names have an IPv6 address to which this host has no route. That must not hide what has
     // happened at the name's other address.
     const earlier = this.#failures.get(nodeId);
-    const isOtherAddress = earlier?.target === target && earlier.detail.dialled &&
-      earlier.detail.dialled.host !== event.detail.dialled?.host;
-    const { reason, phase, detail } = event.reason === "UNREACHABLE" && isOtherAddress
-      ? earlier
-      : event;
+    const dialled = earlier?.target === target && earlier.connectionFailure.dialled;
+    const isOtherAddress = dialled && dialled.host !== connectionFailure.dialled?.host;
+    const isHiding = reason === "UNREACHABLE" && isOtherAddress;
+    const failure = isHiding ? earlier : { reason, phase, connectionFailure, nodeId, target };
     this.#failures.delete(nodeId);
-    this.#failures.set(nodeId, { reason, phase, detail, nodeId, target, atMs });
+    this.#failures.set(nodeId, { ...failure, atMs });
   }
 
   recordRefreshFailure(cause: Cause): void {
-    this.#refreshFailure = {
-      ...cause,
-      detail: `the last attempt to fetch metadata ${cause.detail}`,
-    };
+    const problem = `the last attempt to fetch metadata ${cause.problem}`;
+    this.#refreshFailure = { ...cause, problem };
   }
 
   /** Forgets the failures of the nodes that new metadata does not list at the same address. */
   recordRefresh(findNode: (id: number) => Node | undefined): void {
     this.#refreshFailure = undefined;
-    for (const [id, { detail: { advertised } }] of this.#failures) {
+    for (const [id, { connectionFailure: { advertised } }] of this.#failures) {
       const node = findNode(id);
       if (node?.host !== advertised.host || node.port !== advertised.port) {
         this.#failures.delete(id);

@@ -241,8 +241,8 @@ export class NodeConnection {
     const next = this.#machine.peekEffects().find(({ type }) => type !== "requestFailed");
     const connectionFailure = next?.type === "disconnected" ? next.detail : undefined;
     const name = this.nodeId < 0 ? this.target : `node ${this.nodeId}`;
-    const detail = connectionFailure?.message ??
+    const problem = connectionFailure?.message ??
       `the request to ${name} failed with ${lastFailure}`;
-    return { detail, lastFailure, connectionFailure };
+    return { problem, lastFailure, connectionFailure };
   }
 }

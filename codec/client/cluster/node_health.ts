@@ -10,13 +10,6 @@ const NOT_REACHED: readonly FailureReason[] = [
   "CONNECT_TIMEOUT",
 ];
 
-/** Why a connection to a node failed. */
-export interface NodeFailure {
-  readonly reason: FailureReason;
-  /** Whether another attempt is unlikely to help. */
-  readonly isFinal: boolean;
-}
-
 /**
  * Remembers how each node has behaved recently. `NodeSelector` and `MetadataUpdater` use this to
  * avoid bad nodes. Errors take their causes from `FailureLog` instead.
@@ -25,9 +18,9 @@ export interface NodeFailure {
  */
 export class NodeHealth {
   readonly #lastAttemptsMs = new Map<number, number>();
-  readonly #failures = new Map<number, NodeFailure>();
+  readonly #failures = new Map<number, { reason: FailureReason; isFinal: boolean }>();
   readonly #down = new Set<number>();
-  readonly #failedFinally = new Set<number>();
+  readonly #rejecting = new Set<number>();
   readonly #withBadMetadata = new Set<number>();
   readonly #unresponsive = new Set<number>();
   readonly #foreignSinceMs = new Map<number, number>();
@@ -60,9 +53,14 @@ export class NodeHealth {
     return nowMs < this.#rejectedLogins.getRetryAtMs(nodeId);
   }
 
-  /** Returns the most recent connection failure, unless a connection has become ready since. */
-  findFailure(nodeId: number): NodeFailure | undefined {
-    return this.#failures.get(nodeId);
+  /** Returns why the last connection has failed, unless a connection has become ready since. */
+  findFailure(nodeId: number): FailureReason | undefined {
+    return this.#failures.get(nodeId)?.reason;
+  }
+
+  /** Returns whether another attempt is unlikely to cure the node's last failure. */
+  hasFailedFinally(nodeId: number): boolean {
+    return this.#failures.get(nodeId)?.isFinal === true;
   }
 
   /**
@@ -80,8 +78,7 @@ export class NodeHealth {
    * repeated failed logins could lock the account.
    */
   hasRejectedClient(nodeId: number): boolean {
-    const reason = this.#failedFinally.has(nodeId) && this.findFailure(nodeId)?.reason;
-    return reason === "AUTH_FAILED" || reason === "SASL_UNSUPPORTED";
+    return this.#rejecting.has(nodeId);
   }
 
   /**
@@ -137,13 +134,13 @@ export class NodeHealth {
     this.#unresponsive.delete(nodeId);
     this.#rejectedLogins.recordReady(nodeId);
     this.#failures.delete(nodeId);
-    this.#failedFinally.delete(nodeId);
+    this.#rejecting.delete(nodeId);
     for (const id of this.#down) {
       // A ready connection ends an outage, so no node counts as down any more. The exception is a
       // bootstrap address of the wrong kind, such as a controller in `bootstrap.servers`, whose
       // connection becomes ready and then fails. With two such addresses, connecting to one would
       // remove the other from `#down`, so `allNodesDown` would never be emitted.
-      if (id >= 0 || this.findFailure(id)?.reason !== "CLUSTER_MISMATCH") this.#down.delete(id);
+      if (id >= 0 || this.findFailure(id) !== "CLUSTER_MISMATCH") this.#down.delete(id);
     }
   }
 
@@ -157,8 +154,9 @@ export class NodeHealth {
     if (!hasAnotherAddress || !NOT_REACHED.includes(reason)) this.#down.add(nodeId);
     this.recordAttempt(nodeId, nowMs);
     if (reason !== "CLUSTER_MISMATCH") this.#foreignSinceMs.delete(nodeId);
-    if (isFinal) this.#failedFinally.add(nodeId);
-    else this.#failedFinally.delete(nodeId);
+    const isRejection = reason === "AUTH_FAILED" || reason === "SASL_UNSUPPORTED";
+    if (isFinal && isRejection) this.#rejecting.add(nodeId);
+    else this.#rejecting.delete(nodeId);
   }
 
   /**
@@ -166,7 +164,7 @@ export class NodeHealth {
    * application makes a call or asks for metadata. See `hasRejectedClient`.
    */
   forgetRejections(): void {
-    if (this.#failedFinally.size > 0) this.#failedFinally.clear();
+    if (this.#rejecting.size > 0) this.#rejecting.clear();
   }
 
   /**
@@ -181,7 +179,7 @@ export class NodeHealth {
       this.#lastAttemptsMs,
       this.#failures,
       this.#down,
-      this.#failedFinally,
+      this.#rejecting,
       this.#withBadMetadata,
       this.#unresponsive,
     ];

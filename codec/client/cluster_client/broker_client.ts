@@ -3,7 +3,7 @@ import { Cluster } from "../cluster/cluster.ts";
 import { CLUSTER_OPTIONS } from "../cluster/options.ts";
 import type { VersionTable } from "../connection/effects.ts";
 import { type ConnectionOptions, NODE_OPTIONS, type NodeOptions } from "../connection/options.ts";
-import type { Failure } from "../errors/causes.ts";
+import type { ErrorFields } from "../errors/causes.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import { type OptionTable, pickOptions } from "../machine/options.ts";
 import { BaseClient, type Client } from "./client.ts";
@@ -95,7 +95,7 @@ class BrokerClientImpl extends BaseClient {
    * as `PEER_CLOSED`, instead of a general reason such as `OUTCOME_UNKNOWN`. That is more useful
    * for a client that has only one connection.
    */
-  protected override describe(failure: Failure): Failure {
+  protected override describe(failure: ErrorFields): ErrorFields {
     const { lastFailure, ...rest } = failure;
     const isLost = failure.reason === "OUTCOME_UNKNOWN" || lastFailure === "LOCAL_CLOSE";
     return isLost && lastFailure ? { ...rest, reason: lastFailure } : failure;

@@ -52,7 +52,7 @@ export function createLimitedEmitter(settings: ClientSettings, machine: Cluster)
     ({ event }, repeats) => report(event, repeats),
   );
   const isFailing = ({ host, port }: Endpoint) =>
-    machine.listFailures().some(({ detail: { advertised } }) =>
+    machine.listFailures().some(({ connectionFailure: { advertised } }) =>
       advertised.host === host && advertised.port === port
     );
   return {

@@ -231,11 +231,11 @@ export class AddressSelector {
     const usable = resolved.filter((ip) => family === "any" || ip.includes(":") === wantsIpv6);
     this.excludedCount = resolved.length - usable.length;
     if (usable.length === 0) {
-      return { reason: "DNS_FAILED", message: `no address for ${this.target.host}` };
+      return { reason: "DNS_FAILED", problem: `no address for ${this.target.host}` };
     }
     if (this.useAddresses(usable)) return undefined;
-    const message = `rejected by the redirector: ${ALL_ADDRESSES_REJECTED}`;
-    return { reason: "REDIRECT_REJECTED", message };
+    const problem = `rejected by the redirector: ${ALL_ADDRESSES_REJECTED}`;
+    return { reason: "REDIRECT_REJECTED", problem };
   }
 
   /** Applies the redirect rules for IP addresses. Returns whether any address is left. */
@@ -298,7 +298,7 @@ export class AddressSelector {
   }
 
   /** Adds the advertised and the dialled address to a failure. */
-  describe({ message, code, errorCode, tlsProblem }: Failure): FailureDetail {
+  describe({ problem, code, errorCode, tlsProblem }: Failure): FailureDetail {
     const { advertised, dialled, excludedCount } = this;
     const { nodeId, purpose } = this.identity;
     const { addressFamily } = this.options;
@@ -311,9 +311,9 @@ export class AddressSelector {
     const excluded = excludedCount > 0
       ? ` (address.family=${addressFamily} excluded ${excludedCount} of the addresses)`
       : "";
-    // The message is embedded in a longer sentence, so drop the full stop that a broker, a dialer
+    // The problem is embedded in a longer sentence, so drop the full stop that a broker, a dialer
     // or a SASL mechanism may have put at its end.
-    const clause = message.endsWith(".") ? message.slice(0, -1) : message;
+    const clause = problem.endsWith(".") ? problem.slice(0, -1) : problem;
     const connectionProblem = escapeControls(clause + excluded);
     return {
       ...(code !== undefined && { code: escapeControls(code) }),

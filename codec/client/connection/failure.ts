@@ -5,10 +5,10 @@ import type { FailureReason, FatalReason } from "../machine/failure.ts";
 import type { FailureDetail } from "./effects.ts";
 import type { InputOf } from "./inputs.ts";
 
-/** The reason for ending an attempt or an established connection. */
+/** Why a connection must end. `AddressSelector.describe` makes a `FailureDetail` from it. */
 export interface Failure {
   readonly reason: FailureReason;
-  readonly message: string;
+  readonly problem: string;
   readonly code?: string | undefined;
   readonly errorCode?: number;
   readonly tlsProblem?: FailureDetail["tlsProblem"];
@@ -100,20 +100,20 @@ export function dnsFailure(code: string, host: string): Failure {
   return {
     reason: "DNS_FAILED",
     code: code || undefined,
-    message: `cannot resolve ${host}: ${code}`,
+    problem: `cannot resolve ${host}: ${code}`,
   };
 }
 
 export function openFailure(code: string, host: string): Failure {
   if (DNS_CODES.includes(code)) return { ...dnsFailure(code, host), action: "none" };
   if (code === TUNNEL_TIMEOUT_CODE) {
-    const message = "the tunnel's connect timeout expired";
-    return { reason: "CONNECT_TIMEOUT", code, message, action: "none" };
+    const problem = "the tunnel's connect timeout expired";
+    return { reason: "CONNECT_TIMEOUT", code, problem, action: "none" };
   }
   let reason: FailureReason = "UNREACHABLE";
   if (REFUSED_CODES.includes(code)) reason = "CONNECT_REFUSED";
   else if (RESET_CODES.includes(code)) reason = "PEER_RESET";
-  return { reason, code, message: `cannot connect: ${code}`, action: "none" };
+  return { reason, code, problem: `cannot connect: ${code}`, action: "none" };
 }
 
 export function tlsFailure(
@@ -122,18 +122,18 @@ export function tlsFailure(
 ): Failure {
   if (authentication) {
     const tlsProblem = classifyCertificateError(code);
-    const message = tlsProblem === "wrongHost"
+    const problem = tlsProblem === "wrongHost"
       ? `the certificate is not valid for ${verifyName}: ${code}`
       : `the certificate of ${verifyName} is not trusted: ${code}`;
-    return { reason: "TLS_IDENTITY", code, message, tlsProblem };
+    return { reason: "TLS_IDENTITY", code, problem, tlsProblem };
   }
   const rejection = tlsAlertFailure(code);
   if (rejection) return rejection;
   if (NOT_TLS_CODES.includes(code)) {
-    const message = "the listener does not use TLS";
-    return { reason: "TLS_HANDSHAKE", code: "PEER_NOT_TLS", message };
+    const problem = "the listener does not use TLS";
+    return { reason: "TLS_HANDSHAKE", code: "PEER_NOT_TLS", problem };
   }
-  return { reason: "TLS_HANDSHAKE", code, message: `the TLS handshake failed: ${code}` };
+  return { reason: "TLS_HANDSHAKE", code, problem: `the TLS handshake failed: ${code}` };
 }
 
 /**
@@ -161,28 +161,28 @@ export function tlsAlertFailure(code: string | undefined): Failure | undefined {
   let hint = "it may require a client certificate that it trusts";
   if (alert === "protocol_version") hint = "it supports none of the client's TLS versions";
   if (alert === "unrecognized_name") hint = "it does not know the TLS server name";
-  const message = `the broker rejected the connection with the TLS alert ${alert}; ${hint}`;
-  return { reason: "AUTH_FAILED", code, message, tlsProblem: "rejected" };
+  const problem = `the broker rejected the connection with the TLS alert ${alert}; ${hint}`;
+  return { reason: "AUTH_FAILED", code, problem, tlsProblem: "rejected" };
 }
 
 /** The broker closed or reset the socket. */
 export function closeFailure(code: string | undefined, isTlsHandshake: boolean): Failure {
   const isReset = code !== undefined && (RESET_CODES.includes(code) || code === "EPIPE");
   const reason = isReset ? "PEER_RESET" : "PEER_CLOSED";
-  const message = `the broker ${isReset ? "reset" : "closed"} the connection`;
-  if (!isTlsHandshake) return { reason, code, message };
+  const problem = `the broker ${isReset ? "reset" : "closed"} the connection`;
+  if (!isTlsHandshake) return { reason, code, problem };
   const hint = "during the TLS handshake; check that the listener uses TLS";
-  return { reason, code: "PEER_NOT_TLS", message: `${message} ${hint}` };
+  return { reason, code: "PEER_NOT_TLS", problem: `${problem} ${hint}` };
 }
 
-export function protocolFailure(code: string, message: string): Failure {
-  return { reason: "PROTOCOL_ERROR", code, message };
+export function protocolFailure(code: string, problem: string): Failure {
+  return { reason: "PROTOCOL_ERROR", code, problem };
 }
 
 /** Returns the failure for a `fail` command, with which the application reports a bad response. */
 export function responseFailure({ id, detail, mismatch, errorCode }: InputOf<"fail">): Failure {
-  if (mismatch) return { reason: "CLUSTER_MISMATCH", message: detail };
-  if (errorCode !== undefined) return { reason: "AUTH_FAILED", errorCode, message: detail };
+  if (mismatch) return { reason: "CLUSTER_MISMATCH", problem: detail };
+  if (errorCode !== undefined) return { reason: "AUTH_FAILED", errorCode, problem: detail };
   return protocolFailure("DECODE", `invalid response to request ${id}: ${detail}`);
 }
 

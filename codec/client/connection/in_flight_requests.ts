@@ -286,9 +286,9 @@ export class InFlightRequests {
       return protocolFailure("UNSOLICITED", "received a response with no request in flight");
     }
     if (request.correlationId !== correlationId) {
-      const message =
+      const problem =
         `expected a response with correlation ID ${request.correlationId}, found ${correlationId}`;
-      return protocolFailure("CORRELATION_MISMATCH", message);
+      return protocolFailure("CORRELATION_MISMATCH", problem);
     }
     const { id, apiKey, apiVersion } = request;
     let headerLength = CORRELATION_ID_BYTES;
@@ -345,7 +345,7 @@ export class InFlightRequests {
   /** Describes the oldest request that has timed out. */
   timeoutFailure(): Failure {
     const { timeoutMs } = this.queue.find(({ deadlineMs }) => deadlineMs <= this.engine.nowMs)!;
-    return { reason: "REQUEST_TIMEOUT", message: `request timed out after ${timeoutMs} ms` };
+    return { reason: "REQUEST_TIMEOUT", problem: `request timed out after ${timeoutMs} ms` };
   }
 
   /**

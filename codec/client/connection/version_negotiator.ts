@@ -107,12 +107,12 @@ export class VersionNegotiator {
     // broker has already delayed the response (KIP-219).
     if (version >= 2) this.requests.throttle(throttleTimeMs);
     if (errorCode === ErrorCode.REBOOTSTRAP_REQUIRED) {
-      const message = "the address belongs to a different cluster or node than expected";
-      return { reason: "CLUSTER_MISMATCH", errorCode, message };
+      const problem = "the address belongs to a different cluster or node than expected";
+      return { reason: "CLUSTER_MISMATCH", errorCode, problem };
     }
     if (errorCode !== ErrorCode.NONE) {
-      const message = `ApiVersions failed with error code ${errorCode}`;
-      return { reason: "NEGOTIATION_FAILED", errorCode, message };
+      const problem = `ApiVersions failed with error code ${errorCode}`;
+      return { reason: "NEGOTIATION_FAILED", errorCode, problem };
     }
     this.versions = createVersionTable(apiKeys, this.options.maxApiVersions);
     return "done";

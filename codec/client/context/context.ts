@@ -12,7 +12,7 @@ import type { Clock } from "../driver/clock.ts";
 import { findAdvice } from "../errors/advice.ts";
 import {
   createFailureError,
-  type Failure,
+  type ErrorFields,
   toCause,
   toClientError,
   toErrorFields,
@@ -168,7 +168,7 @@ export class Context<Settings extends ContextSettings> {
    * Returns the error for work that has waited too long for a broker. `failure` says what has not
    * happened, and this adds why. Its `advice` is used only if no cause is known.
    */
-  explain(failure: Failure, wait: Pick<BrokerTask, "route"> & Wait): ClientError {
+  explain(failure: ErrorFields, wait: Pick<BrokerTask, "route"> & Wait): ClientError {
     const { route, sinceMs } = wait;
     // Work can wait for a request that another task is retrying, such as the end of a transaction.
     const error = wait.error ??

@@ -7,15 +7,12 @@ import { findAdvice, findErrorAdvice } from "./advice.ts";
 import { ClientError, type ErrorDetails } from "./client_error.ts";
 
 /** The fields of a `ClientError`, before it is known which action has failed. */
-export type Failure = ErrorDetails & Pick<ClientError, "problem">;
+export type ErrorFields = ErrorDetails & Pick<ClientError, "problem">;
 
 /** Returns the error for an action, such as `call Metadata`, with the advice for its failure. */
-export function createFailureError(action: string, failure: Failure): ClientError {
-  const details = { ...failure, action };
-  return new ClientError(failure.problem, {
-    ...details,
-    advice: failure.advice ?? findAdvice(details),
-  });
+export function createFailureError(action: string, fields: ErrorFields): ClientError {
+  const advice = fields.advice ?? findAdvice({ ...fields, action });
+  return new ClientError(fields.problem, { ...fields, action, advice });
 }
 
 /**
@@ -57,8 +54,8 @@ export function describeCause({ action, problem }: ClientError): string {
 }
 
 /** Converts a cause that the `Cluster` machine has found to the fields of an error. */
-export function toErrorFields(cause: Cause): Omit<Failure, "reason"> {
-  const { detail: problem, lastFailure, errorCode, advice, connectionFailure } = cause;
+export function toErrorFields(cause: Cause): Omit<ErrorFields, "reason"> {
+  const { problem, lastFailure, errorCode, advice, connectionFailure } = cause;
   const nodeId = cause.nodeId! >= 0 ? cause.nodeId : undefined;
   const { code = cause.code, tlsProblem, advertised, dialled } = connectionFailure ?? {};
   return { problem, lastFailure, errorCode, nodeId, advice, code, tlsProblem, advertised, dialled };
@@ -69,8 +66,8 @@ export function toErrorFields(cause: Cause): Omit<Failure, "reason"> {
  * unless it has an error code: it has only described the connections as they were at that time.
  */
 export function toCause(error: ClientError): Cause | undefined {
-  const { reason, route, problem: detail, lastFailure, errorCode, advice } = error;
+  const { reason, route, problem, lastFailure, errorCode, advice } = error;
   if (reason === "CALL_TIMEOUT" && route && errorCode === undefined) return undefined;
   const code = reason === "THROTTLED" ? reason : undefined;
-  return { detail, lastFailure, errorCode, advice, code, connectionFailure: lastFailure && error };
+  return { problem, lastFailure, errorCode, advice, code, connectionFailure: lastFailure && error };
 }

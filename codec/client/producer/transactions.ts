@@ -3,7 +3,7 @@ import { groupBy } from "../../protocol/group_by.ts";
 import type { Route } from "../cluster/inputs.ts";
 import { describePartition, formatPartition } from "../cluster/partitions.ts";
 import { ClientError, type ClientErrorReason, hasErrorCode } from "../errors/client_error.ts";
-import { addContext, describeCause, type Failure, toClientError } from "../errors/causes.ts";
+import { addContext, describeCause, type ErrorFields, toClientError } from "../errors/causes.ts";
 import type { TransactionInput, TransactionOutcome } from "../context/transaction_input.ts";
 import type { Accumulator } from "./accumulator.ts";
 import type { Backpressure } from "./backpressure.ts";
@@ -280,7 +280,7 @@ export class TransactionManager {
   }
 
   /** Returns the error for a `#waitFor` that has timed out. */
-  #explainTimeout(failure: Failure): ClientError {
+  #explainTimeout(failure: ErrorFields): ClientError {
     const { context, coordinator } = this.#components;
     const sinceMs = context.clock.nowMs() - context.settings.maxBlockMs;
     return context.explain(failure, { route: coordinator.work.route, sinceMs });

@@ -26,14 +26,14 @@ const CERTIFICATE_ALERT = /certificate|^(?:unknown_ca|handshake_failure|access_d
 const CREDENTIALS_ADVICE = "Check the client's user name and password or token, and that the " +
   "user has credentials for this mechanism. The broker's log has the details.";
 
-interface Failure {
+interface FailedLogin {
   readonly mechanism: string;
   readonly explanation: string;
   readonly advice: string;
   readonly isIndirect?: boolean;
 }
 
-interface Failures extends Failure {
+interface FailedLogins extends FailedLogin {
   readonly client: string;
   readonly server: Server;
   readonly evidence: Evidence;
@@ -41,7 +41,7 @@ interface Failures extends Failure {
 
 export class AuthenticationFailure extends Rule {
   readonly check = "logins";
-  readonly #failures = this.createTable<string, Failures>();
+  readonly #failures = this.createTable<string, FailedLogins>();
   /** The raw tokens, as sent after SaslHandshake v0, to which the broker has not responded. */
   readonly #tokens = new WeakMap<Connection, Moment>();
   /**
@@ -106,7 +106,8 @@ export class AuthenticationFailure extends Rule {
     // Similar failures from the same hosts are one finding, because the clients of an application
     // share its credentials. A capture that starts during a login lacks the SASL mechanism, so such
     // a failure joins one that is otherwise the same.
-    const getOrigin = ({ evidence, explanation }: Failures) => `${evidence.hosts} ${explanation}`;
+    const getOrigin = ({ evidence, explanation }: FailedLogins) =>
+      `${evidence.hosts} ${explanation}`;
     const named = groupBy(failures.filter(({ mechanism }) => mechanism !== ANY_SASL), getOrigin);
     const similar = groupBy(failures, (one) => {
       const [model = one] = one.mechanism === ANY_SASL && named.get(getOrigin(one)) || [];
@@ -116,7 +117,7 @@ export class AuthenticationFailure extends Rule {
     return [...reports, ...verdicts];
   }
 
-  #add(connection: Connection, { id, time }: Moment, failure: Failure): void {
+  #add(connection: Connection, { id, time }: Moment, failure: FailedLogin): void {
     const { client, server } = connection;
     const failures = this.#failures.getOrAdd(
       `${client} ${failure.mechanism}`,
@@ -126,7 +127,7 @@ export class AuthenticationFailure extends Rule {
   }
 }
 
-function describe(failures: readonly Failures[]): Report {
+function describe(failures: readonly FailedLogins[]): Report {
   const named = failures.filter(({ mechanism }) => mechanism !== ANY_SASL);
   const known = named.length > 0 ? named : failures;
   const { mechanism, explanation, advice, isIndirect } = known[0]!;
@@ -158,7 +159,7 @@ function advise({ mechanism, software }: Connection): string {
     `librdkafka before 2.6.1, even with the right password. If it still fails, check the password.`;
 }
 
-function describeAlert({ sender, name }: TlsAlert, { tls }: Connection): Failure {
+function describeAlert({ sender, name }: TlsAlert, { tls }: Connection): FailedLogin {
   const serverName = tls?.serverName ? formatName(tls.serverName) : "the host that it connects to";
   const isIndirect = name === "encrypted";
   return {
