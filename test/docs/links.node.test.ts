@@ -51,9 +51,9 @@ describe("the Markdown pages", () => {
     expect(names.filter((name) => !words.has(name))).toEqual([]);
   });
 
-  it("include an index that lists every guide, example, reference page and design page", () => {
+  it("include an index that lists every page and example", () => {
     const index = readFileSync("docs/README.md", "utf8");
-    const files = ["guide", "examples", "reference", "design"].flatMap((folder) =>
+    const files = ["guide", "examples", "reference", "design", "contributing"].flatMap((folder) =>
       readdirSync(`docs/${folder}`, { recursive: true, encoding: "utf8" })
         .filter((name) => /\.(md|ts)$/.test(name)).map((name) => `${folder}/${name}`)
     );

@@ -29,16 +29,20 @@ function describeVersions(manifests: readonly Manifest[]): string {
   return `${starts.join(", ")} or later`;
 }
 
-for (const file of ["README.md", "docs/contributing.md"]) {
-  describe(file, () => {
-    const text = readFileSync(file, "utf8").replaceAll("\n", " ");
-
-    it("names the versions of Node that the package needs", () => {
-      expect(/package needs Node (.+? or later)/.exec(text)?.[1]).toBe(describeVersions([own]));
-    });
-
-    it("names the versions of Node that the tools in the lockfile need", () => {
-      expect(/clone need Node (.+? or later)/.exec(text)?.[1]).toBe(describeVersions(tools));
-    });
-  });
+function readText(file: string): string {
+  return readFileSync(file, "utf8").replace(/\s+/g, " ");
 }
+
+describe("the versions of Node", () => {
+  it("that the package needs are in the README", () => {
+    expect(/package needs Node (.+? or later)/.exec(readText("README.md"))?.[1])
+      .toBe(describeVersions([own]));
+  });
+
+  for (const file of ["README.md", "docs/contributing.md"]) {
+    it(`that the tools in the lockfile need are in ${file}`, () => {
+      expect(/clone need Node (.+? or later)/.exec(readText(file))?.[1])
+        .toBe(describeVersions(tools));
+    });
+  }
+});

@@ -1,5 +1,5 @@
 // The kit for tests of the clients: a fake cluster and its clients, in virtual time.
-// "Test suites" in docs/contributing.md has an example.
+// "Your first fix" in docs/contributing.md has an example.
 
 import { expect, it } from "vitest";
 import {
