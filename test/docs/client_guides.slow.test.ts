@@ -659,7 +659,7 @@ describeGuide("docs/guide/client.md", {
   },
 });
 
-describeGuide("docs/reference/client.md", {
+describeGuide("docs/reference/producer_consumer.md", {
   async "Skip a corrupt batch"(section) {
     const { kafka } = section;
     for (const values of [["1"], ["2", "3"], ["4"]]) kafka.appendRecords("orders", values);

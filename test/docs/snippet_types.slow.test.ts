@@ -10,7 +10,7 @@ const PAGES = [
   "README.md",
   ...["producing", "consuming", "transactions", "from-kafkajs", "client", "testing", "admin"]
     .map((name) => `docs/guide/${name}.md`),
-  "docs/reference/client.md",
+  "docs/reference/producer_consumer.md",
 ];
 
 /** What the examples use without declaring it. The application's own functions take anything. */
