@@ -241,21 +241,6 @@ describeGuide("docs/guide/consuming.md", {
     expect([section.lines, section.getCommitted()]).toEqual([["Error: Try later"], 4n]);
   },
 
-  async "Seek to another offset"(section) {
-    const values = Array.from({ length: 44 }, (_, i) => i);
-    section.kafka.appendRecords("orders", values.map((i) => ({ partition: 0, value: `${i}` })));
-    const consumer = await section.connectConsumer();
-    await eventually(() => expect(consumer.assignment()).toHaveLength(2));
-    await section.run({ consumer });
-    const bill = createSpy();
-    const running = section.run({ consumer, bill });
-    await eventually(() => expect(bill.calls).toEqual([42, 43]));
-    section.process.emit("SIGUSR2");
-    await eventually(() => expect(bill.calls).toEqual([42, 43, ...values]));
-    await Promise.all([consumer.close(), running]);
-    expect(section.getCommitted()).toBe(44n);
-  },
-
   async "Handle rebalances"(section) {
     section.kafka.appendRecords("orders", ["paid"]);
     // The first request gets no response, so the consumer exceeds maxPollIntervalMs.
@@ -288,30 +273,6 @@ describeGuide("docs/guide/consuming.md", {
     );
     await section.consumers.at(-1)!.close();
     expect(section.getCommitted(1)).toBe(1n);
-  },
-
-  async "Change the topics"(section) {
-    const consumer = await section.connectConsumer({ groupId: "billing", topics: ["orders-dead"] });
-    await section.run({ consumer });
-    const listTopics = () => [...new Set(consumer.assignment().map(({ topic }) => topic))];
-    await eventually(() => expect(listTopics()).toEqual(["invoices", "orders"]));
-  },
-
-  async "Choose the partitions, and keep the offsets in Kafka"(section) {
-    const records = [0, 1].map((partition) => ({ partition, value: `in ${partition}` }));
-    section.kafka.appendRecords("orders", records);
-    const running = section.run();
-    await eventually(() => expect(section.lines).toEqual(["in 1"]));
-    section.process.emit("SIGTERM");
-    await running;
-    expect([section.getCommitted(0), section.getCommitted(1)]).toEqual([undefined, 1n]);
-  },
-
-  async "Read without a group"(section) {
-    section.kafka.appendRecords("orders", [{ value: "old", timestamp: Date.now() - 7_200_000 }]);
-    section.kafka.appendRecords("orders", [{ value: "new", timestamp: Date.now() }]);
-    await section.run();
-    expect(section.lines).toEqual(["new"]);
   },
 
   async "Read from a replica in your zone"(section) {
@@ -347,6 +308,47 @@ describeGuide("docs/guide/consuming.md", {
   },
 
   "Test a consumer": runAlone,
+});
+
+describeGuide("docs/guide/what-to-consume.md", {
+  async "Read without a group"(section) {
+    section.kafka.appendRecords("orders", [{ value: "old", timestamp: Date.now() - 7_200_000 }]);
+    section.kafka.appendRecords("orders", [{ value: "new", timestamp: Date.now() }]);
+    await section.run();
+    expect(section.lines).toEqual(["new"]);
+  },
+
+  async "Choose the partitions, and keep the offsets in Kafka"(section) {
+    const records = [0, 1].map((partition) => ({ partition, value: `in ${partition}` }));
+    section.kafka.appendRecords("orders", records);
+    const running = section.run();
+    await eventually(() => expect(section.lines).toEqual(["in 1"]));
+    section.process.emit("SIGTERM");
+    await running;
+    expect([section.getCommitted(0), section.getCommitted(1)]).toEqual([undefined, 1n]);
+  },
+
+  async "Seek to another offset"(section) {
+    const values = Array.from({ length: 44 }, (_, i) => i);
+    section.kafka.appendRecords("orders", values.map((i) => ({ partition: 0, value: `${i}` })));
+    const consumer = await section.connectConsumer();
+    await eventually(() => expect(consumer.assignment()).toHaveLength(2));
+    await section.run({ consumer });
+    const bill = createSpy();
+    const running = section.run({ consumer, bill });
+    await eventually(() => expect(bill.calls).toEqual([42, 43]));
+    section.process.emit("SIGUSR2");
+    await eventually(() => expect(bill.calls).toEqual([42, 43, ...values]));
+    await Promise.all([consumer.close(), running]);
+    expect(section.getCommitted()).toBe(44n);
+  },
+
+  async "Change the topics"(section) {
+    const consumer = await section.connectConsumer({ groupId: "billing", topics: ["orders-dead"] });
+    await section.run({ consumer });
+    const listTopics = () => [...new Set(consumer.assignment().map(({ topic }) => topic))];
+    await eventually(() => expect(listTopics()).toEqual(["invoices", "orders"]));
+  },
 });
 
 describeGuide("docs/guide/transactions.md", {

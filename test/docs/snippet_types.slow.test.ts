@@ -10,6 +10,7 @@ const PAGES = [
   "README.md",
   ...["producing", "consuming", "transactions", "from-kafkajs", "client", "testing", "admin"]
     .map((name) => `docs/guide/${name}.md`),
+  "docs/guide/what-to-consume.md",
   "docs/reference/producer_consumer.md",
 ];
 
