@@ -20,9 +20,12 @@ function findInvalid(pattern: RegExp, isValid: (text: string, page: string) => b
   );
 }
 
+function toAnchor(heading: string): string {
+  return heading.toLowerCase().replace(/[^\w -]/g, "").replaceAll(" ", "-");
+}
+
 function listAnchors(page: string): string[] {
-  return [...readFileSync(page, "utf8").matchAll(/^#+ (.*)$/gm)]
-    .map(([, heading]) => heading!.toLowerCase().replace(/[^\w -]/g, "").replaceAll(" ", "-"));
+  return readFileSync(page, "utf8").match(/(?<=^#+ ).*/gm)?.map(toAnchor) ?? [];
 }
 
 describe("the Markdown pages", () => {
@@ -58,6 +61,21 @@ describe("the Markdown pages", () => {
         .filter((name) => /\.(md|ts)$/.test(name)).map((name) => `${folder}/${name}`)
     );
     expect(files.filter((file) => !index.includes(`(${file})`))).toEqual([]);
+  });
+
+  it("start with their contents if they are long guides", () => {
+    for (const page of pages.filter((page) => /^docs.(guide|contributing)\b/.test(page))) {
+      const text = readFileSync(page, "utf8");
+      const headings = text.match(/(?<=^## ).*/gm) ?? [];
+      const isLong = text.length > 10_000 && headings.length > 2;
+      if (!isLong && !text.includes("**Contents:**")) continue;
+      const links = headings.map((heading) => `[${heading}](#${toAnchor(heading)})`);
+      expect(
+        text.split("\n\n")[1]!.replaceAll("\n", " "),
+        `the paragraph after the title of ${page}`,
+      )
+        .toBe(`**Contents:** ${links.join(" · ")}`);
+    }
   });
 
   it("name only npm scripts that exist", () => {
