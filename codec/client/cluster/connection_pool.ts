@@ -6,7 +6,7 @@ import { encodeSendCommand } from "../connection/calls.ts";
 import { Connection } from "../connection/connection.ts";
 import type { SendCommand } from "../connection/inputs.ts";
 import { FIRST_VERSION_WITH_IDS, SOFTWARE } from "../connection/version_negotiator.ts";
-import type { RedirectInput, Redirector } from "../redirect/decision.ts";
+import type { AnyRedirector, RedirectInput } from "../redirect/decision.ts";
 import type { ClusterEngine } from "./engine.ts";
 import type { MetadataCache, NodeChanges } from "./metadata_cache.ts";
 import type { Node } from "./node.ts";
@@ -55,7 +55,7 @@ export class ConnectionPool {
    */
   readonly #unread: NodeConnection[] = [];
   #deadlineMs = Infinity;
-  #redirector: Redirector | null;
+  #redirector: AnyRedirector | null;
   /**
    * Whether any node has reported a version of ApiVersions that checks the cluster ID and node ID
    * (KIP-1242). Until then, the IDs are not sent, because trying that version would cost an older
@@ -72,7 +72,7 @@ export class ConnectionPool {
     this.#redirector = engine.settings.redirector;
   }
 
-  get redirector(): Redirector | null {
+  get redirector(): AnyRedirector | null {
     return this.#redirector;
   }
 
@@ -265,7 +265,7 @@ export class ConnectionPool {
    * Sets the redirector. Retires and returns the connections that are no longer connected to the
    * address that it would choose.
    */
-  applyRedirector(redirector: Redirector | null): NodeConnection[] {
+  applyRedirector(redirector: AnyRedirector | null): NodeConnection[] {
     this.#redirector = redirector;
     const obsolete: NodeConnection[] = [];
     for (const connection of this.#connections.values()) {

@@ -1,6 +1,6 @@
 import type { Api } from "../../protocol/wire/mod.ts";
 import type { ConnectionReport } from "../connection/inputs.ts";
-import type { Redirector } from "../redirect/mod.ts";
+import type { AnyRedirector } from "../redirect/mod.ts";
 
 /** Selects the node that receives a call. */
 export type Route =
@@ -109,7 +109,7 @@ export type ClusterInput<Req = unknown> =
     readonly scope?: RefreshScope | undefined;
   }
   /** Changes the redirector, and replaces the connections for which it chooses another address. */
-  | { readonly type: "setRedirector"; readonly redirector: Redirector | null }
+  | { readonly type: "setRedirector"; readonly redirector: AnyRedirector | null }
   /**
    * Keeps timeouts from firing for `delayMs`, so that I/O can catch up after the process was
    * paused.

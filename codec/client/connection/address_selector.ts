@@ -3,11 +3,11 @@ import { formatAddress } from "../machine/address.ts";
 import { getMessage } from "../machine/failure.ts";
 import { type Candidate, type ResolvedDecision, resolveDecision } from "../redirect/candidates.ts";
 import {
+  type AnyRedirector,
   type Endpoint,
   isRedirectRules,
   type RedirectDecision,
   type RedirectInput,
-  type Redirector,
 } from "../redirect/decision.ts";
 import { describeHost } from "../redirect/host.ts";
 import type { AttemptHistory } from "./attempt_history.ts";
@@ -127,7 +127,7 @@ export class AddressSelector {
       this.history.failedAttempts < MAX_ADDRESSES;
   }
 
-  private get redirector(): Redirector | null {
+  private get redirector(): AnyRedirector | null {
     return (this.cluster?.read() ?? this.options).redirector;
   }
 

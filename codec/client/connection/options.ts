@@ -25,10 +25,10 @@ import {
 } from "../machine/options.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import {
+  type AnyRedirector,
   isRedirectRules,
   PURPOSES,
   type RedirectInput,
-  type Redirector,
 } from "../redirect/decision.ts";
 import { isRuleMap, parseRedirector } from "../redirect/parse.ts";
 import type { AddressFamily } from "./effects.ts";
@@ -69,10 +69,10 @@ export interface ConnectionOptions {
    *
    * - redirect rules, such as `"*.internal => localhost"` or `{ "b1:9092": "localhost" }`
    * - rules that `parseRedirector` has already parsed
-   * - a function or an object with a `redirect` method, which may be asynchronous
+   * - a `Redirector`, or a function like its `redirect` method, which may be asynchronous
    */
   readonly redirector?:
-    | Redirector
+    | AnyRedirector
     | string
     | { readonly [from: string]: string }
     | null
@@ -157,7 +157,7 @@ export type NodeOptions = Pick<
 >;
 
 export interface ConnectionSettings extends Resolved<ConnectionOptions, "sasl" | "transport"> {
-  readonly redirector: Redirector | null;
+  readonly redirector: AnyRedirector | null;
 }
 
 export type SharedSettings = Omit<ConnectionSettings, keyof NodeOptions>;
@@ -292,6 +292,11 @@ export function findConnectionConflicts(
   }
   if (isRedirectRules(redirector)) {
     issues.push(...redirector.checkTransport({ tls, tlsNames: transport?.tlsNames ?? true }));
+  } else if (typeof Object(redirector).configure === "function") {
+    // A class from Java gets its settings there, and without them would silently redirect nothing.
+    const message = "its configure() method would never be called, unlike in Java. Pass the " +
+      "settings to the constructor instead, and remove or rename that method";
+    issues.push(settingError("UNSUPPORTED", "redirector", message));
   }
   return issues;
 }

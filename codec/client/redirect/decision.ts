@@ -15,23 +15,25 @@ export interface Endpoint {
 }
 
 /**
- * Chooses the address for each connection attempt: the rules that `parseRedirector` returns, a
- * function, or an object with a `redirect` method. The function or method may be asynchronous. A
- * result of `null` or `undefined` keeps the advertised address.
+ * Chooses the address for each connection attempt, like the interface of that name in the proposal
+ * for `broker.redirector`. It has no `configure` method, so give a class its settings in its
+ * constructor.
  */
-export type Redirector =
-  | RedirectRules
-  | ((input: RedirectInput) =>
-    | RedirectDecision
-    | null
-    | undefined
-    | PromiseLike<RedirectDecision | null | undefined>)
-  | {
-    /** Decides on one connection attempt. */
-    redirect(
-      input: RedirectInput,
-    ): RedirectDecision | null | undefined | PromiseLike<RedirectDecision | null | undefined>;
-  };
+export interface Redirector {
+  /** Decides on one connection attempt. `null` or `undefined` keeps the advertised address. */
+  redirect(
+    input: RedirectInput,
+  ): RedirectDecision | null | undefined | PromiseLike<RedirectDecision | null | undefined>;
+}
+
+/**
+ * A redirector in any form: a `Redirector`, a function like its `redirect` method, or the rules
+ * that `parseRedirector` returns.
+ */
+export type AnyRedirector =
+  | Redirector
+  | ((input: RedirectInput) => ReturnType<Redirector["redirect"]>)
+  | RedirectRules;
 
 /** Returns whether a value is the result of `parseRedirector`. */
 export function isRedirectRules(value: unknown): value is RedirectRules {

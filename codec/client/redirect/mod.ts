@@ -5,6 +5,7 @@
  * @module
  */
 export type {
+  AnyRedirector,
   Endpoint,
   RedirectDecision,
   RedirectInput,

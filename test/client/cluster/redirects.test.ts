@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { parseRedirector, type RedirectInput, type Redirector } from "kafka-wire";
+import { type AnyRedirector, parseRedirector, type RedirectInput } from "kafka-wire";
 import type { ClusterOptions } from "kafka-wire/client-parts";
 import {
   BOOTSTRAP,
@@ -10,12 +10,12 @@ import {
 } from "../../support/cluster_harness.ts";
 import { range } from "../../support/lists.ts";
 
-const toRedirector = (rules: string | Redirector | null) =>
+const toRedirector = (rules: string | AnyRedirector | null) =>
   typeof rules === "string" ? parseRedirector(rules) : rules;
 
 /** Node n is also reachable at gw<n>.test:9092 and tunnel.test:900<n>. tunnel.test:9092 is node 1. */
 function start(
-  rules: string | Redirector | null,
+  rules: string | AnyRedirector | null,
   options: Partial<ClusterOptions> = {},
 ): ClusterHarness {
   const h = new ClusterHarness(
@@ -142,7 +142,7 @@ describe("Changing the redirector of a cluster", () => {
 
   it("applies a function's new decision only when it is set again", () => {
     let host = "gw1.test";
-    const redirector: Redirector = ({ nodeId }) => nodeId === 1 ? { type: "to", host } : null;
+    const redirector: AnyRedirector = ({ nodeId }) => nodeId === 1 ? { type: "to", host } : null;
     const h = start(redirector).connect(1, 2);
     host = "tunnel.test";
     expect(h.connect(1).dials).toHaveLength(2);
@@ -163,7 +163,7 @@ describe("The redirectCollapse event", () => {
 
   it("is emitted for an object that setRedirector has set, without further calls of it", () => {
     const nodeIds: unknown[] = [];
-    const redirector: Redirector = {
+    const redirector: AnyRedirector = {
       redirect({ nodeId }) {
         nodeIds.push(nodeId);
         return target;

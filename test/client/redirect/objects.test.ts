@@ -1,11 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { OptionsError, parseRedirector, type RedirectInput } from "kafka-wire";
+import { OptionsError, parseRedirector, type RedirectInput, type Redirector } from "kafka-wire";
 import { Metadata } from "kafka-wire/messages/metadata";
 import { ConnectionHarness, dial } from "../../support/connection_harness.ts";
 import { scenario } from "../../support/kit.ts";
 import { catchClientError } from "../../support/promises.ts";
 
-class Gateway {
+const CLIENTS = ["Broker", "Cluster", "Admin", "Producer", "Consumer", "ShareConsumer"] as const;
+
+class Gateway implements Redirector {
   readonly #host = "gateway";
 
   redirect({ port }: RedirectInput) {
@@ -54,9 +56,7 @@ describe("An object with an asynchronous redirect method", () => {
   const redirector = {
     redirect: () => Promise.resolve({ type: "reject", message: "no tunnel" } as const),
   };
-  for (
-    const client of ["Broker", "Cluster", "Admin", "Producer", "Consumer", "ShareConsumer"] as const
-  ) {
+  for (const client of CLIENTS) {
     scenario(`is applied by connect${client}`, async (t) => {
       const error = await catchClientError(t[`connect${client}`]({ redirector }));
       expect(error.message).toContain("no tunnel");
@@ -68,5 +68,24 @@ describe("An object with an asynchronous redirect method", () => {
     client.setRedirector(redirector);
     const call = client.call(Metadata, { topics: [] }, { route: { node: 1 }, timeoutMs: 500 });
     expect((await catchClientError(call)).message).toContain("no tunnel");
+  });
+});
+
+describe("A redirector with the configure method of Java's interface", () => {
+  const redirector = new class extends Gateway {
+    configure() {}
+  }();
+  const advice = /configure\(\) method would never be called.*constructor/;
+
+  it("is rejected by Connection", () => {
+    expect(() => new ConnectionHarness({ redirector })).toThrow(advice);
+  });
+
+  scenario("is rejected by every client, and by setRedirector", async (t) => {
+    for (const client of CLIENTS) {
+      await expect(t[`connect${client}`]({ redirector })).rejects.toThrow(advice);
+    }
+    const client = await t.connectCluster();
+    expect(() => client.setRedirector(redirector)).toThrow(advice);
   });
 });

@@ -1,6 +1,6 @@
 // Derives the brokers, client options and fault rates of a simulation run from its seed.
 
-import { parseRedirector, type Redirector } from "kafka-wire";
+import { type AnyRedirector, parseRedirector } from "kafka-wire";
 import type { AnyClusterOptions } from "../../../../codec/client/cluster/options.ts";
 import type { FakeNodeOptions } from "../../../../codec/testing/node_options.ts";
 import { RANDOM_FAULTS, type RandomFaults } from "../../../support/network.ts";
@@ -67,7 +67,7 @@ export const PODS = [null, "main", "main", "canary"];
 export const CREDENTIALS = { username: "ada", password: "lovelace" };
 
 /** Redirectors that lead to the right brokers. */
-const CORRECT_REDIRECTORS: readonly (Redirector | null)[] = [
+const CORRECT_REDIRECTORS: readonly (AnyRedirector | null)[] = [
   null,
   null,
   parseRedirector("broker-1 => tunnel-1; broker-2 => tunnel-2; purpose:bootstrap => keep"),
@@ -78,7 +78,7 @@ const CORRECT_REDIRECTORS: readonly (Redirector | null)[] = [
   }),
 ];
 
-export const REDIRECTORS: readonly (Redirector | null)[] = [
+export const REDIRECTORS: readonly (AnyRedirector | null)[] = [
   ...CORRECT_REDIRECTORS,
   parseRedirector("purpose:broker => broker-1:9092"),
   ({ attempt }) =>
