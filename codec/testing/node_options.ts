@@ -106,8 +106,8 @@ export const NODE_CHECKS: Checks<FakeNodeOptions> = {
   host: aString,
   port: aPort,
   advertised: anObject({ host: required(aString), port: required(aPort) }),
-  rack: nullable(aString),
-  pod: nullable(aString),
+  rack: { ...nullable(aString), property: "broker.rack" },
+  pod: { ...nullable(aString), property: "broker.pod" },
   configs: aConfigRecord,
   sasl: {
     ...anObject({

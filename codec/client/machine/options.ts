@@ -17,7 +17,6 @@ import { isWellFormed } from "../../protocol/wire/writer.ts";
 
 /** A row of a table of options. */
 export interface Option extends Check {
-  readonly property?: string;
   /**
    * The default, or a function that computes it. The function receives the settings of the earlier
    * rows of the table, and the options as the user passed them.

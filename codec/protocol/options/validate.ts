@@ -21,6 +21,8 @@ export interface Check {
   readonly values?: Check;
   /** For an option that is an array, the check of each element. */
   readonly element?: Check;
+  /** Kafka's name for the option, such as `linger.ms`. */
+  readonly property?: string;
 }
 
 /** A check for every property of `Options`. The compiler reports a missing one. */
@@ -31,8 +33,11 @@ export type Defined<Options> = { [Name in keyof Options]-?: Exclude<Options[Name
 
 export const MAX_INT32 = 2_147_483_647;
 
-/** The equivalents of those kafkajs options for which spelling suggests nothing, or the wrong one. */
-const KAFKAJS_OPTIONS: { readonly [name: string]: string } = {
+/**
+ * Our options for those names of kafkajs for which spelling suggests nothing, or the wrong one. A
+ * name that ends with a dot stands for all of Java's properties that start with it.
+ */
+const EQUIVALENTS: { readonly [name: string]: string } = {
   allowAutoTopicCreation: "allowAutoCreateTopics",
   autoCommit: "enableAutoCommit",
   brokers: "bootstrapServers",
@@ -48,7 +53,10 @@ const KAFKAJS_OPTIONS: { readonly [name: string]: string } = {
   readUncommitted: "isolationLevel",
   rebalanceTimeout: "maxPollIntervalMs",
   retry: "deliveryTimeoutMs",
+  "sasl.": "sasl",
+  "security.": "tls",
   ssl: "tls",
+  "ssl.": "tls",
 };
 
 /**
@@ -77,7 +85,7 @@ export function findOptionIssues(
   const prefix = path === undefined ? "" : `${path}.`;
   const issues: OptionIssue[] = [];
   for (const name of Object.keys(options)) {
-    if (!Object.hasOwn(checks, name)) issues.push(unknownOption(name, Object.keys(checks), prefix));
+    if (!Object.hasOwn(checks, name)) issues.push(unknownOption(name, checks, prefix));
   }
   for (const name in checks) {
     const value = options[name];
@@ -124,8 +132,10 @@ export function invalidOption(
   return { level: "error", code: "RANGE", setting, message };
 }
 
-function unknownOption(name: string, known: readonly string[], prefix: string): OptionIssue {
-  const nearest = known.find((option) => option === KAFKAJS_OPTIONS[name]) ??
+function unknownOption(name: string, checks: Record<string, Check>, prefix: string): OptionIssue {
+  const known = Object.keys(checks);
+  const equivalent = EQUIVALENTS[name.replace(/\..*/, ".")];
+  const nearest = known.find((it) => checks[it]!.property === name || it === equivalent) ??
     suggestNames(name, known)[0];
   const hint = nearest === undefined ? "" : ` Did you mean "${prefix}${nearest}"?`;
   const message = `Unknown option ${describeValue(prefix + name)}.${hint}`;
