@@ -1,2 +1,6 @@
-/** The config resource type of clients in the first revision of KIP-649. Kafka does not have it. */
+/**
+ * The config resource type of clients in the first revision of KIP-649. Kafka does not have it.
+ *
+ * @experimental
+ */
 export const CLIENT_RESOURCE_TYPE = 9;

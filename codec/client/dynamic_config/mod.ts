@@ -13,3 +13,4 @@
 export { type ConfigFollower, followConfig } from "./follow_config.ts";
 export type { FollowConfigOptions, StaticConfig } from "./options.ts";
 export type { DynamicConfigEvent } from "../cluster_client/config_event.ts";
+export { CLIENT_RESOURCE_TYPE } from "../../protocol/client_resource_type.ts";
