@@ -21,6 +21,7 @@ import { BrokerSession, type FakeSession, type SessionHost } from "./session/fak
 import { FetchSessionCache } from "./session/fetch_session_cache.ts";
 import { type Fault, FaultQueue } from "./faults/faults.ts";
 import { FEATURES } from "./metadata/features.ts";
+import { CLIENT_CONFIG_HANDLERS } from "./handlers/client_configs.ts";
 import type { ApiHandler, RequestContext } from "./handlers/handler.ts";
 import { BROKER_HANDLERS } from "./handlers/mod.ts";
 import type { FakeTopicInit } from "./metadata/topic.ts";
@@ -174,6 +175,7 @@ export class FakeBroker {
     store.setStatic(`${nodeId}`, BROKER_POD, pod);
     this.node = this.cluster.addNode({ nodeId, host, port, ...options.advertised, rack, pod });
     for (const { api, handle } of BROKER_HANDLERS) this.on(api, handle);
+    for (const { api, handle } of CLIENT_CONFIG_HANDLERS) this.on(api, handle);
     this.#host = {
       broker: this,
       faults: new FaultQueue(this.cluster.faults),

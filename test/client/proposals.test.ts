@@ -132,7 +132,7 @@ describe("dynamic configuration", () => {
     const deployment = new Deployment({ ...ONE_PARTITION, ...options });
     // The store accepts a session timeout that the group coordinator rejects.
     const store = new ClientConfigStore({ minSessionTimeoutMs: 1 });
-    for (const broker of deployment.cluster.brokers) enableClientConfigs(broker, { store });
+    enableClientConfigs(deployment.cluster, { store });
     return deployment.run(() => scenario(deployment, store));
   }
 

@@ -13,7 +13,8 @@ import {
   IncrementalAlterConfigs,
   ListConfigResources,
 } from "kafka-wire/messages";
-import { enableClientConfigs, FakeBroker } from "kafka-wire/testing";
+import { CLIENT_RESOURCE_TYPE } from "kafka-wire/dynamic-config";
+import { enableClientConfigs, FakeBroker, FakeCluster } from "kafka-wire/testing";
 import { call } from "./requests.ts";
 
 const { NONE, CLUSTER_AUTHORIZATION_FAILED: DENIED } = ErrorCode;
@@ -38,6 +39,41 @@ function createBroker(operation: number): FakeBroker {
   call(broker, CreateAcls, { creations: [acl] });
   return broker;
 }
+
+describe("enableClientConfigs", () => {
+  const resources = [{
+    resourceType: CLIENT_RESOURCE_TYPE,
+    resourceName: "shop",
+    configurationKeys: null,
+  }];
+  const readAcks = (broker: FakeBroker) =>
+    call(broker, DescribeConfigs, { resources }).results[0]!.configs[0]?.value;
+  const targets = {
+    "the cluster": (cluster: FakeCluster) => cluster,
+    "one broker": (cluster: FakeCluster) => cluster.broker(2),
+  };
+  for (const [name, getTarget] of Object.entries(targets)) {
+    it(`enables all brokers, and later ones, if it is given ${name}`, () => {
+      const cluster = new FakeCluster({ brokers: 3 });
+      enableClientConfigs(getTarget(cluster)).put("shop", "acks", "0");
+      cluster.addBroker();
+      expect(cluster.brokers.map(readAcks)).toEqual(["0", "0", "0", "0"]);
+    });
+  }
+
+  it("keeps the configs if it is called again", () => {
+    const cluster = new FakeCluster({ brokers: 2 });
+    enableClientConfigs(cluster.broker(1)).put("shop", "acks", "0");
+    enableClientConfigs(cluster.broker(2));
+    expect(cluster.brokers.map(readAcks)).toEqual(["0", "0"]);
+  });
+
+  it("says what it needs if it is given something else", () => {
+    for (const target of [undefined, {}, new FakeCluster().brokers]) {
+      expect(() => enableClientConfigs(target as never)).toThrow("a FakeCluster or a FakeBroker");
+    }
+  });
+});
 
 describe("enableClientConfigs with an authorizer", () => {
   const CASES = [

@@ -26,7 +26,7 @@ const ACKS_VALUES = ["all", "-1", "0", "1"];
 /**
  * The broker side of KIP-649. It stores configs by client ID, with
  * the default for all clients under the empty name. {@linkcode enableClientConfigs}
- * attaches one to a fake broker.
+ * attaches one to a fake cluster.
  *
  * @example
  * ```ts

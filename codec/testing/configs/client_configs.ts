@@ -1,80 +1,49 @@
-import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { CLIENT_RESOURCE_TYPE } from "../../protocol/client_resource_type.ts";
-import { AclOperation } from "../../protocol/enums.ts";
-import { DescribeConfigsServer } from "../../protocol/messages/describe-configs.ts";
-import { IncrementalAlterConfigsServer } from "../../protocol/messages/incremental-alter-configs.ts";
-import { ListConfigResourcesServer } from "../../protocol/messages/list-config-resources.ts";
-import { anInteger, anObject, validateOptions } from "../../protocol/options/validate.ts";
+import { OptionsError } from "../../protocol/options/options_error.ts";
+import {
+  anInteger,
+  anObject,
+  invalidOption,
+  validateOptions,
+} from "../../protocol/options/validate.ts";
 import type { FakeBroker } from "../fake_broker.ts";
-import { toAccessError } from "../security/access.ts";
+import type { FakeCluster } from "../fake_cluster.ts";
+import { ClusterState } from "../metadata/cluster_state.ts";
 import { ClientConfigStore } from "./client_config_store.ts";
 
 /**
- * Adds dynamic client configuration (KIP-649) to a fake broker's ListConfigResources,
- * DescribeConfigs and IncrementalAlterConfigs. No released broker supports this proposal.
+ * Adds dynamic client configuration (KIP-649) to the ListConfigResources, DescribeConfigs and
+ * IncrementalAlterConfigs of a fake cluster. No released broker supports this proposal.
  *
- * @param options `store` holds the configs; pass the same one to several brokers to share them.
- * `resourceType` is the resource type of client configs (default 9).
+ * @param target The cluster, or any of its brokers. Either way, all brokers share the configs,
+ * including brokers that are added later.
+ * @param options `store` holds the configs, and defaults to the cluster's current store or a new
+ * one. `resourceType` is the resource type of client configs (default 9).
  * @returns The store, in which the test can set configs.
- * @throws {OptionsError} If an option is unknown or invalid.
+ * @throws {OptionsError} If `target` is not a fake, or an option is unknown or invalid.
  * @example
  * ```ts
- * import { enableClientConfigs, FakeBroker } from "kafka-wire/testing";
+ * import { enableClientConfigs, FakeCluster } from "kafka-wire/testing";
  *
- * const store = enableClientConfigs(new FakeBroker());
+ * const store = enableClientConfigs(new FakeCluster({ brokers: 3 }));
  * store.put("checkout", "acks", "all"); // Applies to the client ID "checkout".
  * ```
  *
  * @experimental
  */
 export function enableClientConfigs(
-  broker: FakeBroker,
+  target: FakeCluster | FakeBroker,
   options: {
     readonly store?: ClientConfigStore | undefined;
     readonly resourceType?: number | undefined;
   } = {},
 ): ClientConfigStore {
+  const cluster = Object(target).cluster ?? target;
+  if (!(cluster instanceof ClusterState)) {
+    throw new OptionsError([invalidOption("target", "a FakeCluster or a FakeBroker", target)]);
+  }
   validateOptions(options, { store: anObject(), resourceType: anInteger(-128, 127) });
-  const { store = new ClientConfigStore(), resourceType = CLIENT_RESOURCE_TYPE } = options;
-  const isClient = (resource: { resourceType: number }) => resource.resourceType === resourceType;
-
-  broker.on(ListConfigResourcesServer, (request, context) => {
-    const { resourceTypes } = request;
-    const listsAll = resourceTypes.length === 0 && context.apiVersion > 0;
-    if (!listsAll && !resourceTypes.includes(resourceType)) return context.next(request);
-    const otherTypes = resourceTypes.filter((type) => type !== resourceType);
-    const errorCode = context.access.checkCluster(AclOperation.DESCRIBE_CONFIGS);
-    const others = listsAll || otherTypes.length > 0
-      ? context.next({ ...request, resourceTypes: otherTypes })!
-      : { throttleTimeMs: 0, errorCode, configResources: [] };
-    if (others.errorCode !== ErrorCode.NONE) return others;
-    const clients = store.listClientIds().map((resourceName) => ({ resourceType, resourceName }));
-    return { ...others, configResources: [...others.configResources, ...clients] };
-  });
-  // These handlers pass other resources to the previous handler and keep the results in order.
-  broker.on(DescribeConfigsServer, (request, context) => {
-    const resources = request.resources.filter((it) => !isClient(it));
-    const response = context.next({ ...request, resources })!;
-    const others = response.results.values();
-    const denial = toAccessError(context.access.checkCluster(AclOperation.DESCRIBE_CONFIGS));
-    const results = request.resources.map((it) => {
-      if (!isClient(it)) return others.next().value!;
-      if (denial) return { ...denial, resourceType, resourceName: it.resourceName, configs: [] };
-      return store.describe(it, request);
-    });
-    return { ...response, results };
-  });
-  broker.on(IncrementalAlterConfigsServer, (request, context) => {
-    const resources = request.resources.filter((it) => !isClient(it));
-    const response = context.next({ ...request, resources })!;
-    const others = response.responses.values();
-    const denial = toAccessError(context.access.checkCluster(AclOperation.ALTER_CONFIGS));
-    const responses = request.resources.map((it) => {
-      if (!isClient(it)) return others.next().value!;
-      if (denial) return { ...denial, resourceType, resourceName: it.resourceName };
-      return store.alter(it, request);
-    });
-    return { ...response, responses };
-  });
+  const store = options.store ?? cluster.clientConfigs?.store ?? new ClientConfigStore();
+  cluster.clientConfigs = { store, resourceType: options.resourceType ?? CLIENT_RESOURCE_TYPE };
   return store;
 }

@@ -7,6 +7,7 @@ import { formatUuid } from "../../protocol/wire/uuid.ts";
 import { ChangeNotifier } from "../session/change_notifier.ts";
 import { Quotas } from "../session/quotas.ts";
 import { ShareSessions } from "../session/share_sessions.ts";
+import type { ClientConfigStore } from "../configs/client_config_store.ts";
 import { ConfigStore } from "../configs/config_store.ts";
 import { FaultQueue } from "../faults/faults.ts";
 import { GroupCoordinator } from "../groups/group_coordinator.ts";
@@ -138,6 +139,12 @@ export class ClusterState {
    * @internal
    */
   readonly acls: Map<string, Acl> = new Map();
+  /**
+   * Set by `enableClientConfigs()`.
+   *
+   * @internal
+   */
+  clientConfigs: { readonly store: ClientConfigStore; readonly resourceType: number } | undefined;
   /**
    * Set by the first controller.
    *

@@ -23,7 +23,7 @@ export function memoryDial(
   const candidates = (Array.isArray(brokers) ? brokers : [brokers]) as readonly FakeBroker[];
   validateOptions({ brokers: candidates }, {
     brokers: anArrayOf({
-      expected: "a FakeBroker",
+      expected: "a FakeBroker (for a FakeCluster, pass its `brokers`)",
       test: (value) => typeof Object(value).accept === "function",
     }),
   });

@@ -7,7 +7,7 @@ import {
   DescribeConfigsServer,
   MetadataServer,
 } from "kafka-wire/messages";
-import { ClientConfigStore, enableClientConfigs } from "kafka-wire/testing";
+import { enableClientConfigs } from "kafka-wire/testing";
 import { scenario } from "../../support/kit.ts";
 import { catchClientError } from "../../support/promises.ts";
 import { runRelease } from "../producer/fixtures.ts";
@@ -248,7 +248,7 @@ describe("the admin client's configs", () => {
   });
 
   scenario("of a client that are invalid are named, without advice about KIP-649", async (site) => {
-    for (const broker of site.cluster.brokers) enableClientConfigs(broker);
+    enableClientConfigs(site.cluster);
     const admin = await site.connectAdmin();
     const cases = [
       [{ "session.timeout.ms": "9000", "acks": "2" }, /acks must be .+, but is '2'/],
@@ -267,8 +267,7 @@ describe("the admin client's configs", () => {
     const admin = await site.connectAdmin();
     const error = await catchClientError(admin.alterConfigs({ client: "shop" }, { acks: "1" }));
     expect(error.advice).toContain("KIP-649");
-    const store = new ClientConfigStore();
-    for (const broker of site.cluster.brokers) enableClientConfigs(broker, { store });
+    enableClientConfigs(site.cluster);
     await admin.alterConfigs({ client: "" }, { "session.timeout.ms": "9000" });
     await admin.alterConfigs({ client: "shop" }, { acks: "1" });
     expect(await admin.describeConfigs({ client: "shop" })).toMatchObject({

@@ -1,7 +1,7 @@
 import { formatCount } from "../../../capture/format.ts";
 import type { AcceptedSocket } from "../../../platform/tcp_server.ts";
 import { ListenError } from "../../../platform/tcp_listeners.ts";
-import { ClientConfigStore, enableClientConfigs, FakeBrokerError } from "../../../testing/mod.ts";
+import { enableClientConfigs, FakeBrokerError } from "../../../testing/mod.ts";
 import type { TrafficObserver } from "../../../testing/network/serve_socket.ts";
 import { startObservedCluster } from "../../../testing/network/start_cluster.ts";
 import type { Arguments } from "../arguments.ts";
@@ -45,10 +45,7 @@ export async function runServe(args: Arguments, io: CliIo, output: Output): Prom
     const advice = " Each broker needs one port, starting at --port. Use --port 0 for free ports.";
     throw new CliError(error.message + (isBusy ? advice : ""));
   });
-  if (args.has("client-configs")) {
-    const store = new ClientConfigStore();
-    for (const broker of cluster.brokers) enableClientConfigs(broker, { store });
-  }
+  if (args.has("client-configs")) enableClientConfigs(cluster);
 
   await runInterruptibly(async ({ signal }) => {
     if (!isLoopback(options.host) && !options.sasl) {
