@@ -156,6 +156,7 @@ export class FakeBroker {
    * Creates a broker and adds it to its cluster.
    *
    * @throws {OptionsError} If an option is unknown or invalid.
+   * @throws {RangeError} If a topic cannot be created.
    */
   constructor(options: FakeBrokerOptions = {}) {
     validateOptions(options, BROKER_CHECKS);
@@ -170,10 +171,12 @@ export class FakeBroker {
     const store = this.cluster.configs;
     if (!options.cluster) store.load("", options.defaultConfigs);
     store.load(`${nodeId}`, configs);
-    if (!options.cluster) populateCluster(this.cluster, options);
+    if (!options.cluster) populateCluster(this.cluster, { ...options, topics: [] });
     const { pod = configs[BROKER_POD]?.trim() ?? store.broker().getString(BROKER_POD) } = options;
     store.setStatic(`${nodeId}`, BROKER_POD, pod);
     this.node = this.cluster.addNode({ nodeId, host, port, ...options.advertised, rack, pod });
+    // Topics come last, because this broker can host their replicas.
+    if (!options.cluster) options.topics?.forEach((topic) => this.cluster.createTopic(topic));
     for (const { api, handle } of BROKER_HANDLERS) this.on(api, handle);
     for (const { api, handle } of CLIENT_CONFIG_HANDLERS) this.on(api, handle);
     this.#host = {

@@ -24,6 +24,22 @@ describe("Brokers in a cluster without a controller", () => {
     expect(topics[0]!.partitions.map(({ leaderId }) => leaderId)).toEqual([1, 2, 3, 1]);
     expect(cluster.topic("orders")?.partitions.map(({ isr }) => isr)).toEqual(expected);
   });
+  it("reject a topic with more replicas than a pod has brokers, as a controller does", () => {
+    const brokers = [{ pod: "main" }, { pod: "main" }, { pod: "canary-broker" }];
+    for (const controllers of [0, 1]) {
+      const cluster = new FakeCluster({ brokers, controllers, canaryInterval: 3 });
+      expect(() => cluster.createTopic({ name: "orders", partitions: 3, replicationFactor: 2 }))
+        .toThrow(/^Cannot create topic "orders": Unable to replicate .+ 2 time.+ partition 2/);
+      expect(cluster.topics).toEqual([]);
+    }
+  });
+  it("reject a topic with more replicas than there are brokers", () => {
+    const topics = [{ name: "orders", replicationFactor: 4 }];
+    expect(() => new FakeBroker({ topics })).toThrow("Only 1 broker(s) can host partition 0.");
+    // This cluster gets its brokers after its topics.
+    const [cluster] = createThreeBrokers(topics);
+    expect(() => cluster.findLeader("orders", 0)).toThrow("Only 3 broker(s) can host partition 0.");
+  });
   it("keep existing leaders when a broker is added", () => {
     const [cluster] = createThreeBrokers([{ name: "orders", partitions: 4 }]);
     const leaders = () => cluster.topic("orders")!.partitions.map(({ leaderId }) => leaderId);

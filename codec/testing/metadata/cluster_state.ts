@@ -252,15 +252,18 @@ export class ClusterState {
   /**
    * Creates a topic.
    *
-   * @throws {RangeError} If the topic exists, or the controller cannot place its replicas.
+   * @throws {RangeError} If the topic exists, or its replicas cannot be placed.
    * @throws {OptionsError} If a config is unknown or invalid.
    */
   createTopic(init: FakeTopicInit): FakeTopic {
     this.#checkTopicIsNew(init.name);
-    if (!this.writer) return this.insertTopic(init);
-    const error = this.#validateCapacity(init);
-    if (error) throw new RangeError(`Cannot create topic "${init.name}": ${error.errorMessage}`);
-    return this.writer.createTopic(init);
+    if (this.writer) {
+      rejectTopic(init, this.#validateCapacity(init));
+      return this.writer.createTopic(init);
+    }
+    // A cluster without brokers is still being set up, so its topics are checked on first use.
+    if (this.nodes.size > 0) rejectTopic(init, this.#validateHosts(init));
+    return this.insertTopic(init);
   }
 
   /**
@@ -329,7 +332,7 @@ export class ClusterState {
       (this.writer
         ? this.writer.validatePlacement(init)
         : validateReplicationFactor(replicaCount, this.liveNodes.length) ??
-          this.#validatePodSizes(init));
+          this.#validateHosts(init, this.topic(init.name)?.partitions.length));
   }
 
   /**
@@ -372,15 +375,16 @@ export class ClusterState {
     // Replicas are assigned on first use, but a later change of the configs must not affect them.
     const rules = this.configs.getPlacementRules();
     let partitions: FakePartition[] | undefined;
-    const getPartitions = () =>
-      partitions ??= this.#assignReplicas(init, rules)
-        .map((ids, i) => this.#createPartition(ids, i));
+    const createPartitions = () => {
+      rejectTopic(init, this.#validateHosts(init, 0, rules));
+      return this.#assignReplicas(init, rules).map((ids, i) => this.#createPartition(ids, i));
+    };
     const topic: FakeTopic = {
       name,
       topicId,
       isInternal,
       get partitions() {
-        return getPartitions();
+        return partitions ??= createPartitions();
       },
     };
     this.#topics.set(normalizeTopicName(name), topic);
@@ -436,13 +440,18 @@ export class ClusterState {
     return { errorCode: ErrorCode.POLICY_VIOLATION, errorMessage };
   }
 
-  #validatePodSizes(init: FakeTopicInit): PlacementFailure | undefined {
-    const { name, assignments, replicationFactor = 1 } = init;
-    const rules = this.configs.getPlacementRules();
-    if (assignments || rules.size === 0) return undefined;
-    const placed = this.#assignReplicas(init, rules, this.topic(name)?.partitions.length);
-    if (placed.every(({ length }) => length === replicationFactor)) return undefined;
-    const reason = "Too few brokers are inside or outside the canary pod.";
+  /** Fails if a partition has fewer brokers to choose from than replicas, as in a small pod. */
+  #validateHosts(
+    init: FakeTopicInit,
+    start = 0,
+    rules = this.configs.getPlacementRules(),
+  ): PlacementFailure | undefined {
+    const { assignments, replicationFactor = 1 } = init;
+    if (assignments) return undefined;
+    const placed = this.#assignReplicas(init, rules, start);
+    const i = placed.findIndex(({ length }) => length < replicationFactor);
+    if (i < 0) return undefined;
+    const reason = `Only ${placed[i]!.length} broker(s) can host partition ${start + i}.`;
     return createReplicationError(replicationFactor, reason);
   }
 
@@ -477,6 +486,10 @@ export class ClusterState {
     }
     return placed;
   }
+}
+
+function rejectTopic({ name }: FakeTopicInit, error: PlacementFailure | undefined): void {
+  if (error) throw new RangeError(`Cannot create topic "${name}": ${error.errorMessage}`);
 }
 
 function countPartitions({ assignments, partitions = 1 }: FakeTopicInit): number {
