@@ -139,6 +139,11 @@ describe("the site's search", () => {
     expect(names.filter((_, index) => !titles[index])).toEqual([]);
   });
 
+  it("finds the table of names for a class of a proposal", async () => {
+    const names = ["PodReplicaPlacer", "DynamicProducerConfig", "CanarySpec"];
+    expect(await search(names)).toEqual(names.map(() => readTitle("docs/reference/proposals.md")));
+  });
+
   it("finds the type that explains an error's reason", async () => {
     const types = {
       QUEUE_FULL: "ClientErrorReason",
