@@ -9,9 +9,9 @@ const CHECKSUM_START = 17;
 const ATTRIBUTES_LOW_BYTE = 22;
 const Codec = { gzip: 1, zstd: 4 } as const;
 
-/** Returns a valid batch with one record. */
-export function createBatch(offset = 0): Uint8Array {
-  const records = [{ timestamp: 0n, value: utf8("amount=110") }];
+/** Returns a valid batch with `count` records. */
+export function createBatch(offset = 0, count = 1): Uint8Array {
+  const records = Array(count).fill({ timestamp: 0n, value: utf8("amount=110") });
   return encodePlainBatch({ baseOffset: BigInt(offset), records });
 }
 

@@ -41,6 +41,14 @@ describe("a corrupt batch", () => {
       fetch(FIRST, concat(FIRST, withWrongMagic(SECOND))),
       "orders-1 at offset 6: magic: expected 0 to 2, found 9",
     ],
+    "a wrong checksum beside an intact partition": [
+      fetch(FIRST, CORRUPT),
+      "orders-1 at offset 6: wrong checksum",
+    ],
+    "an invalid header after several batches": [
+      fetch(concat(FIRST, createBatch(6, 3), withWrongMagic(createBatch(9)))),
+      "orders-0 at offset 9: magic",
+    ],
     "an invalid header at the start": [fetch(withWrongMagic(FIRST)), "orders-0: magic"],
     "a wrong checksum in a request": [produce(CORRUPT), "orders-0: wrong checksum"],
     "too few bytes in a request": [produce(FIRST.subarray(0, -5)), "orders-0: the batch ends"],

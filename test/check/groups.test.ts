@@ -252,6 +252,16 @@ describe("checkCluster's group steps", () => {
     }, options);
   }
 
+  scenario(
+    "do not take a group for new if only one of its partitions has no offset",
+    async (site) => {
+      for (const partition of [0, 1]) site.append(9, partition);
+      await commit(site, 2n);
+      expect((await check(site, { ...GROUP, topics: ["orders"] })).text)
+        .toMatch(/has no members, .* \| No consumer is running/);
+    },
+  );
+
   scenario("suggest a close name for a group that does not exist", async (site) => {
     await commit(site, 0n, "billing");
     expect((await check(site, { groupId: "biling" })).text)

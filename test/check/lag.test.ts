@@ -117,6 +117,17 @@ describe("checkCluster with a consumer that is not healthy", () => {
     expect(text).toContain("there for 66 s");
   }, ONE_BROKER);
 
+  scenario("stops waiting as soon as one of two partitions is overdue [slow]", async (site) => {
+    for (const partition of [0, 1]) site.append(9, partition);
+    const { consumer } = await site.start({ ...CALM, ...MANUAL }, hang);
+    await site.sleep(5_000);
+    const offsets = [{ topic: "orders", partition: 1, offset: 2n }];
+    void site.sleep(30_000).then(() => consumer.commitOffsets(offsets));
+    const { kinds, elapsedMs } = await check(site, GROUP);
+    expect(kinds).toEqual(STUCK);
+    expect(elapsedMs).toBeLessThan(70_000);
+  }, ONE_BROKER);
+
   scenario("does not pass a new hang while records arrive [slow]", async (site) => {
     await site.start(CALM, hang);
     void produce(site, 1_000, LONG);

@@ -84,6 +84,14 @@ describe("checkCluster's quota step", () => {
     expect(text).not.toContain("No quota");
   });
 
+  scenario("does not pass if a user's quota may apply to one of two members", async (site) => {
+    setQuotas(site, [[{ user: "CN=shop", "client-id": "billing" }, 1]]);
+    for (const clientId of ["audit", "billing"]) await site.start({ ...EAGER, clientId });
+    await site.sleep(5_000);
+    expect((await check(site, { ...EAGER, tls: true })).text)
+      .toContain('not checked The quotas of user "CN=shop"');
+  });
+
   scenario("names a missing permission", async (site) => {
     const errorCode = ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
     const response = { throttleTimeMs: 0, errorCode, errorMessage: null, entries: null };

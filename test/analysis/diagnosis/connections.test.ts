@@ -117,6 +117,21 @@ describeCases("dropped-connections", {
     all(drop(3, loseWrite("client", { sequence: 0 })), (s) => s.bootstrap().produce(15)),
     "warning dropped-connections: Connections to broker 1 at 10.0.0.1:9092 are given up by",
   ],
+  "is an error if only one of the producers is not idempotent": [
+    all(
+      drop(3, (link, time) => loseWrite("client", time === 4 ? {} : { sequence: 0 })(link, time)),
+      (s) => s.bootstrap().produce(15),
+    ),
+    `error ${DROPPED} are given up by…Enable idempotence`,
+  ],
+  "does not use the names of Java's settings if one of the clients is another library": [
+    all(drop(0, () => {}), (s) => {
+      for (const [i, software] of ["apache-kafka-java", "sarama", "apache-kafka-java"].entries()) {
+        lose("client", 0.1, 0.25)(s.connect(i + 1, BROKER, { software }), i + 1);
+      }
+    }),
+    `warning ${DROPPED} are given up by…the request timeout`,
+  ],
   "suspects the MTU if only large requests get no response": [
     all(drop(3, loseWrite("client", { recordBytes: 1_200 })), (s) => s.bootstrap().produce(15)),
     "error dropped-connections: Connections to broker 1 at 10.0.0.1:9092 are lost at large",

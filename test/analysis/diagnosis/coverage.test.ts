@@ -4,15 +4,26 @@ import { Diagnosis, formatDiagnosis } from "kafka-wire/analysis";
 import { decodeCapture } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
 import { readItems, selectPackets } from "../../capture/files/read_items.ts";
+import { concat } from "../../support/bytes.ts";
 import {
   enhancedPacket,
   interfaceBlock,
   pcapFile,
   pcapngFile,
 } from "../../support/capture_writer.ts";
+import { createBatch, toProduced } from "../batches.ts";
 import { all, describeCases, type Stage } from "./cases.ts";
 import { Consumer } from "./consumer.ts";
-import { BROKER, diagnose, every, ONE, Scenario, SECOND_BROKER, TWO } from "./scenario.ts";
+import {
+  BROKER,
+  diagnose,
+  every,
+  type Link,
+  ONE,
+  Scenario,
+  SECOND_BROKER,
+  TWO,
+} from "./scenario.ts";
 
 const { REBALANCE_IN_PROGRESS } = ErrorCode;
 
@@ -121,6 +132,15 @@ describe("Diagnosis.examined", () => {
       ),
       'group "g": nothing shows what member "hung" should be fetching',
     ],
+    "shares its group with a member that has lost its partition in a rebalance": [
+      all(
+        keepUp(20, { members: { app: [0], spare: [] } }),
+        (s) =>
+          new Consumer(s, { client: "spare" }).join(0.2, 0)
+            .join(1, 1, { members: { app: [0], spare: [] } }).stay(2, 23),
+      ),
+      'group "g": passed',
+    ],
     "commits once a minute": [
       (s) =>
         new Consumer(s.bootstrap()).fetchOffset(1, 0).fetch(2, 0, 5).commit(62, 5).fetch(63, 5, 5),
@@ -205,6 +225,32 @@ describe("Diagnosis.examined", () => {
       expect(await check(stage, name)).toEqual([result]);
     });
   }
+
+  it("passes a client if only one of its connections has had no response", async () => {
+    const stage: Stage = (s) => [s.bootstrap().ping(20), s.resume().ping(20, Infinity)];
+    expect(await check(stage, "quotas")).toEqual(['client "app": passed']);
+  });
+
+  it("names a topic by a produced batch that is fetched after older ones", async () => {
+    const topicId = "AAECAwQFBgcICQoLDA0ODw";
+    const fetch = (link: Link, time: number, records: Uint8Array) => {
+      const partition = { partition: 0, fetchOffset: 0n, partitionMaxBytes: 1_000 };
+      const request = {
+        maxWaitMs: 500,
+        minBytes: 1,
+        topics: [{ topicId, partitions: [partition] }],
+      };
+      const partitions = [{ partitionIndex: 0, highWatermark: 3n, lastStableOffset: 3n, records }];
+      link.call(time, "Fetch", 13, request, { responses: [{ topicId, partitions }] });
+    };
+    const stage: Stage = (s) => {
+      const link = s.resume();
+      fetch(link, 1, concat());
+      s.resume().call(2, "Produce", 7, toProduced(createBatch(0, 2), 0));
+      fetch(link, 20, concat(createBatch(0), createBatch(1, 2)));
+    };
+    expect(await check(stage, "transactions")).toEqual(['topic "orders": passed']);
+  });
 
   it("does not pass a group for the fetches of another one with the same client ID", async () => {
     const stage = all(keepUp(20), (s) => new Consumer(s, { group: "h" }).commit(4, 1_050));

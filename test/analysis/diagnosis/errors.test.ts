@@ -283,6 +283,11 @@ describeCases("a retriable error code", {
     fail(NOT_LEADER, [1, 5, 11.1], [12]),
     `${WARNING}…Later requests succeeded.`,
   ],
+  "has not ended while it lasts for one of two clients": [(s) => {
+    fail(NOT_LEADER, [1, 5, 11.1], [12])(s);
+    const link = s.bootstrap(ONE, "other");
+    for (const time of [2, 6, 13]) link.produce(time, { errorCode: NOT_LEADER });
+  }, `${ERROR}…No later request succeeded.`],
   "is accepted if it ends sooner": [fail(NOT_LEADER, [1, 5, 10.9], [12])],
   "is accepted if it ends after two responses": [fail(NOT_LEADER, [1, 12], [13])],
   "counts as one occurrence if it returns sooner": [flap(5, 1.9)],

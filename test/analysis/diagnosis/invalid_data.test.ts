@@ -13,9 +13,8 @@ const FETCHED = "error corrupt-batch: Broker 1 at 10.0.0.1:9092 sent a corrupt b
 const PRODUCED = 'error corrupt-batch: Client "app" sent a corrupt batch in orders-0 | ';
 const INCOMPLETE = "info incomplete-capture";
 
-/** Fetches from offset 100. */
-function fetch(link: Link, time: number, records: Uint8Array): Link {
-  const partitions = [{ partition: 0, fetchOffset: 100n, partitionMaxBytes: 1_000 }];
+function fetch(link: Link, time: number, records: Uint8Array, fetchOffset = 100n): Link {
+  const partitions = [{ partition: 0, fetchOffset, partitionMaxBytes: 1_000 }];
   const request = { maxWaitMs: 500, minBytes: 1, topics: [{ topic: "orders", partitions }] };
   return link.call(time, "Fetch", 11, request, toFetched(records));
 }
@@ -46,6 +45,14 @@ describeCases("a corrupt batch in a Fetch response", {
   "explains a consumer that is stuck at it": [
     all(bootstrap, loop(CORRUPT)),
     `${FETCHED}…10 times. Related: Group "g" is stuck at offset 100 of orders-0. | Verify`,
+  ],
+  "explains a consumer that is stuck at its last record": [
+    (s) => {
+      const { link } = new Consumer(s.bootstrap()).fetchOffset(1, 102);
+      const batch = withWrongChecksum(createBatch(100, 3));
+      for (const time of every(3, 10, 2)) fetch(link, time, batch, 102n);
+    },
+    `${FETCHED}…Related: Group "g" is stuck at offset 102`,
   ],
   "does not explain a group that has received a valid copy": [
     all(bootstrap, loop(CORRUPT), loop(VALID, "h")),

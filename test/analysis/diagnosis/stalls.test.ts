@@ -275,6 +275,10 @@ describeCases("a paused broker", {
     (s) => s.lastUntil(10).bootstrap().fetch(1, 500, Infinity).send(1, "server"),
     `${SILENT} for 8.5 s…a path that drops large packets looks the same`,
   ],
+  "is not taken for a path if a small response is missing too": [(s) => {
+    s.lastUntil(10).bootstrap().fetch(1, 500, Infinity).send(1, "server");
+    s.bootstrap().call(1, "ApiVersions", 0, {}).send(1, "server");
+  }, "error unresponsive-broker…capture ended. | Look on the broker"],
   "is not suspected of a closed window while it throttles": [
     (s) => fillWindow(s.lastUntil(10).bootstrap().ping(0.5, 0.002, 9_000)),
     "warning throttled",

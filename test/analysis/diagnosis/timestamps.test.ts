@@ -31,6 +31,10 @@ describeCases("timestamps-in-seconds", {
   ],
   "reports seconds from some months ago": [send(NOW - 300 * DAY), `warning ${FOUND}`],
   "only notes them with acks=0": [send(NOW, { acks: 0 }), `info ${FOUND}…With acks=0`],
+  "warns if only some of them are sent with acks=0": [
+    all(send(NOW, { acks: 0 }), send(NOW)),
+    `warning ${FOUND}`,
+  ],
   "accepts the current time in milliseconds": [send(NOW * 1_000)],
   "accepts old records that are mirrored": [send((NOW - 5_000 * DAY) * 1_000)],
   "accepts records without a timestamp": [send(-1)],

@@ -110,6 +110,16 @@ describe("The verdict on a consumer", () => {
       work({ commit: (time, end) => time % 5 === 0 && end - 900 + 10 * time }),
       'No problems seen. Group "g" is catching up on the one partition in the capture, with 300 offsets',
     ],
+    "makes up for a backlog, but has not fetched one of its partitions lately": [
+      all(...[60, 53].map((fetchesUntil, partition) =>
+        work({
+          partitions: [partition],
+          fetchesUntil,
+          commit: (time, end) => time % 5 === 0 && end - 900 + 10 * time,
+        })
+      )),
+      OPEN,
+    ],
     "makes up for too little of a backlog": [
       work({ commit: (time, end) => time % 5 === 0 && end - 900 + 3 * time }),
       `${OPEN} records are waiting`,

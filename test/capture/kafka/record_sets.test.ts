@@ -1,9 +1,17 @@
 import { encodeRequestFrame } from "kafka-wire";
-import { KafkaTracker, type MessageEvent, openBatches } from "kafka-wire/capture";
-import { Produce, registry } from "kafka-wire/messages";
-import { encodePlainBatch } from "kafka-wire/records";
+import {
+  type CaptureOptions,
+  KafkaTracker,
+  type MessageEvent,
+  openBatches,
+} from "kafka-wire/capture";
+import { ApiKey, ConfigRecordCodec, Produce, registry } from "kafka-wire/messages";
+import { encodeMetadataRecord, encodePlainBatch } from "kafka-wire/records";
 import { describe, expect, it } from "vitest";
+import { redactCredentials } from "../../../codec/capture/kafka/redaction.ts";
 import { concat } from "../../support/bytes.ts";
+import { conversation, pcapFile } from "../../support/capture_writer.ts";
+import { request, response } from "../../tools/cli/frames.ts";
 import { decodeAll, selectMessages } from "../support/events.ts";
 import {
   createBatch,
@@ -63,6 +71,35 @@ describe("a record set", () => {
   it('of an ordinary topic does not keep its bytes with records: "internal"', async () => {
     const [event] = selectMessages(await decodeAll(frame, { records: "internal" }));
     expect(await open(event!)).toBeUndefined();
+  });
+});
+
+describe("a Fetch response with the metadata log beside an ordinary topic", () => {
+  const config = { resourceType: 4, resourceName: "1", name: "ssl.key.password", value: "hunter2" };
+  const value = encodeMetadataRecord(ConfigRecordCodec, config, 0);
+  const records = encodePlainBatch({ records: [{ timestamp: 1n, value }] });
+  const responses = [
+    { topic: "orders", partitions: [{ partitionIndex: 0, records: createBatch("a") }] },
+    { topic: "__cluster_metadata", partitions: [{ partitionIndex: 0, records }] },
+  ];
+  const file = pcapFile(conversation({
+    requests: [request(ApiKey.Fetch, 12, 1, {})],
+    responses: [response(ApiKey.Fetch, 12, 1, { responses })],
+  }));
+  const decode = async (options: CaptureOptions) =>
+    selectMessages(await decodeAll(file, options)).at(-1)!;
+
+  it('has only the metadata opened with records: "internal"', async () => {
+    const event = await decode({ records: "internal" });
+    expect(event.records!.map(({ batches }) => batches[0]!.records?.length)).toEqual([
+      undefined,
+      1,
+    ]);
+  });
+
+  it("stays masked in a recording that keeps records", async () => {
+    const frame = redactCredentials(await decode({ keepRaw: "always" }), registry);
+    expect(new TextDecoder().decode(frame)).not.toContain(config.value);
   });
 });
 

@@ -123,6 +123,14 @@ describe("The cause of a cluster call's timeout", () => {
       .toMatchObject({ code: "THROTTLED", advice: expect.stringContaining("quota") });
   });
 
+  it("is not a quota if only one of the nodes that could respond throttles the client", () => {
+    const h = startCluster({}, [1, 2]);
+    h.broker(1).injectFault({ kind: "throttle", api: "ListGroups", throttleTimeMs: 9_000 });
+    h.broker(2).injectFault({ kind: "silence", api: "FindCoordinator" });
+    const { detail, code } = timeOut(h.connect(1, 2), COORDINATOR);
+    expect([detail, code]).toEqual([expect.stringMatching(/node 2 .* not responded/), undefined]);
+  });
+
   it("names the setting that can keep a transaction from having a coordinator", () => {
     const errorCode = ErrorCode.COORDINATOR_NOT_AVAILABLE;
     const h = startCluster().patchCoordinator(() => ({ errorCode }));

@@ -2,6 +2,7 @@ import { readFile } from "node:fs/promises";
 import { describe, expect, it } from "vitest";
 import { encodePlainBatch } from "kafka-wire/records";
 import { COMMANDS } from "../../../codec/tools/cli/command_list.ts";
+import { BROKER, CLIENT_HELLO, Scenario } from "../../analysis/diagnosis/scenario.ts";
 import { concat, utf8 } from "../../support/bytes.ts";
 import { fromHex } from "../../support/hex.ts";
 import { type Files, readExample, runCli, splitLines, systemError } from "./run_cli.ts";
@@ -145,6 +146,19 @@ describe("CLI with a damaged file", () => {
   it("succeeds for a truncated capture that shows only encrypted traffic", async () => {
     const a = (await readFile(`${RECORDINGS}/tls.pcap`)).subarray(0, -1);
     expect(await runCli(["diagnose", "a"], { a })).toMatchObject({ status: 0 });
+  });
+
+  it("succeeds for a corrupt capture in which one of two connections shows TLS", async () => {
+    const scenario = new Scenario();
+    for (const bytes of [CLIENT_HELLO, new Uint8Array(99).fill(0xee)]) {
+      scenario.connect(0, BROKER, { handshake: false }).write(1, "client", bytes).close(
+        2,
+        "client",
+      );
+    }
+    const a = concat(scenario.toFile(), new Uint8Array(99).fill(0xff));
+    const { status, err } = await runCli(["diagnose", "a"], { a });
+    expect([status, err]).toEqual([0, expect.stringContaining("undecrypted TLS")]);
   });
 
   it("does not call a capture without packets damaged", async () => {
