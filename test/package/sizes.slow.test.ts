@@ -11,9 +11,9 @@ import { ENTRY_POINTS } from "../support/alias.ts";
 /** The imported names, their entry point, and the limit in bytes after minifying and gzip. */
 const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["", "kafka-wire", 20],
-  ["decodeMetadataResponse", "kafka-wire", 4_000],
-  ["encodeMetadataRequest", "kafka-wire/messages", 3_500],
-  ["readBatches, readRecords", "kafka-wire/records", 8_200],
+  ["decodeMetadataResponse", "kafka-wire", 4_400],
+  ["encodeMetadataRequest", "kafka-wire/messages", 3_800],
+  ["readBatches, readRecords", "kafka-wire/records", 9_000],
   ["parseRedirector", "kafka-wire", 8_500],
   ["Connection", "kafka-wire", 35_000],
   ["Cluster", "kafka-wire/client-parts", 63_000],
@@ -28,11 +28,11 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["IsolationLevel", "kafka-wire/messages", 120],
   ["toKafkaUuid", "kafka-wire/messages", 950],
   ["partitionForKey, groupByLeader", "kafka-wire/client-parts", 1_300],
-  ["throwOnError", "kafka-wire", 4_400],
+  ["throwOnError", "kafka-wire", 5_000],
   ["webSocketDialer, workersDialer", "kafka-wire/client-parts", 2_500],
   ["followConfig", "kafka-wire/dynamic-config", 14_500],
-  ["canaryPartitioner", "kafka-wire/pods", 2_450],
-  ["enableTracing, registerMetrics", "kafka-wire/telemetry", 5_400],
+  ["canaryPartitioner", "kafka-wire/pods", 2_600],
+  ["enableTracing, registerMetrics", "kafka-wire/telemetry", 5_700],
 ];
 
 /** Returns the code of a bundle, and the source files that contribute to it. */

@@ -1,4 +1,4 @@
-import { checkInput, tryDecode } from "../../protocol/inspect/tracer.ts";
+import { tryDecode } from "../../protocol/inspect/tracer.ts";
 import { decodeRequestHeader } from "../../protocol/messages/request-header.ts";
 import { decodeResponseHeader } from "../../protocol/messages/response-header.ts";
 import { suggestNames } from "../../protocol/options/suggest.ts";
@@ -7,6 +7,7 @@ import { isPlausibleV2 } from "../../protocol/records/batch_finder.ts";
 import { LOG_OVERHEAD, MAGIC_OFFSET, V2_HEADER_SIZE } from "../../protocol/records/layout.ts";
 import { toDataView } from "../../protocol/wire/bytes.ts";
 import { DecodeError, defaultBudget, formatPath, type Registry } from "../../protocol/wire/mod.ts";
+import { checkBytes } from "../../protocol/wire/writer.ts";
 import { SourceDecoder } from "../decode_capture.ts";
 import { describeFailure, findDefects } from "../defects.ts";
 import type { MessageEvent, UndecodableEvent } from "../event.ts";
@@ -109,7 +110,7 @@ export async function identifyBytes(
   { as, ...options }: IdentifyOptions = {},
 ): Promise<readonly Reading[]> {
   const logDecoder = new SourceDecoder(registry, options); // It also validates the arguments.
-  checkInput("bytes", bytes);
+  checkBytes("trace bytes", bytes);
   const named = as === undefined ? undefined : parseMessageName(as, registry);
   if (named === RECORD_BATCH) return [await readAsBatch(bytes, logDecoder, false)];
 

@@ -1,4 +1,5 @@
 import { formatList } from "../../protocol/format_list.ts";
+import { checkUsage } from "../../protocol/wire/errors.ts";
 import { quote } from "../../protocol/wire/escape.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { ClientError } from "../errors/client_error.ts";
@@ -47,6 +48,8 @@ export class PartialGroupError extends ClientError {
    * Creates the error from the partial description, and the partitions that are missing from it.
    */
   constructor(partial: GroupDescription, unavailable: PartialGroupError["unavailable"]) {
+    const isValid = partial?.groupId !== undefined && unavailable?.[0]?.error !== undefined;
+    checkUsage(isValid, "new PartialGroupError(description, [{ topic, partition, error }])");
     const { topic, partition, error } = unavailable[0]!;
     const names = unavailable.map(formatPartition);
     super(`${names[0]} is unavailable: ${error.problem}`, {

@@ -152,7 +152,8 @@ const INPUT_FIELDS: ReadonlyMap<string, FieldChecks> = /* @__PURE__ */ (() => {
   const number = required(optionalNumber);
   const integer = required({ expected: "an integer", test: Number.isInteger });
   const string = required(aString);
-  const bytes = required({ expected: "a Uint8Array", test: isBytes });
+  // Bytes of the wrong type, such as a SASL token as a string, must not be quoted in an error.
+  const bytes = required({ expected: "a Uint8Array", test: isBytes, secret: true });
   const attempt = number;
   const fields: Record<ConnectionInput["type"], FieldChecks> = {
     connect: { asap: aBoolean },
@@ -211,8 +212,7 @@ export function checkInput(input: ConnectionInput): void {
     const check = fields[name]!;
     const value = (input as unknown as Record<string, unknown>)[name];
     if (value === undefined ? !check.required : check.test(value)) continue;
-    // A SASL token of the wrong type is still a secret, so the message must not quote it.
-    const { message } = invalidOption(name, check.expected, value, name === "token");
+    const { message } = invalidOption(name, check.expected, value, check.secret);
     throw new TypeError(`Invalid ${name} in the "${input.type}" input: ${message}`);
   }
 }

@@ -1,6 +1,7 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { findErrorCode } from "../../protocol/catalog/error_codes.ts";
 import type { ResponseError } from "../../protocol/response/find_errors.ts";
+import { checkUsage } from "../../protocol/wire/errors.ts";
 import { escapeControls } from "../../protocol/wire/escape.ts";
 import type { Route } from "../cluster/inputs.ts";
 import type {
@@ -187,6 +188,8 @@ export class ClientError extends Error {
       & Pick<ClientError, "reason">
       & Partial<Omit<ClientError, "name" | "message" | "stack" | "problem">>,
   ) {
+    const isValid = typeof problem === "string" && details?.reason !== undefined;
+    checkUsage(isValid, "new ClientError(problem, { reason })");
     const { cause, action, ...others } = details;
     // Only `action` and `problem` can contain text from a broker or from the application, so only
     // they need their control characters escaped.

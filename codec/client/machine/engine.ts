@@ -1,3 +1,4 @@
+import { describeNumber } from "../../protocol/wire/errors.ts";
 import type { CommandResult } from "./machine.ts";
 import { Random } from "./random.ts";
 import { Timers } from "./timers.ts";
@@ -44,7 +45,8 @@ export class Engine<Effect extends { readonly seq: number }, Timer extends strin
    */
   advance(nowMs: number, inputType: string): void {
     if (typeof nowMs !== "number" || !(Math.abs(nowMs) <= Number.MAX_SAFE_INTEGER)) {
-      throw new RangeError(`Cannot handle ${inputType}: expected a finite time, found ${nowMs}`);
+      const found = describeNumber(nowMs);
+      throw new RangeError(`Cannot handle ${inputType}: expected a finite time, found ${found}`);
     }
     this.nowMs = Math.max(this.nowMs, nowMs);
   }

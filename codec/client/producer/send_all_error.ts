@@ -1,3 +1,4 @@
+import { checkUsage } from "../../protocol/wire/errors.ts";
 import { describeCause } from "../errors/causes.ts";
 import { ClientError } from "../errors/client_error.ts";
 import type { ProducerRecord } from "./types.ts";
@@ -57,6 +58,8 @@ export class SendAllError extends ClientError {
     failure: ClientError,
     progress: Pick<SendAllError, "takenCount" | "failures" | "nextRecord">,
   ) {
+    const isValid = failure?.reason !== undefined && Array.isArray(progress?.failures);
+    checkUsage(isValid, "new SendAllError(clientError, { takenCount, failures })");
     const { takenCount, failures, nextRecord } = progress;
     const writtenCount = takenCount - failures.length;
     const unknownCount = failures.filter(({ error }) => error.sent === "maybe").length;

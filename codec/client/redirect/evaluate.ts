@@ -56,6 +56,7 @@ export function explainRedirect(
     rules: required({
       expected: "the result of parseRedirector()",
       test: (value) => typeof Object(value).evaluate === "function",
+      secret: true,
     }),
     host: required(aString),
     port: required(anInteger(0)),

@@ -3,7 +3,7 @@ import { anInteger, invalidOption, validateOptions } from "../options/validate.t
 import { toPlainBytes } from "../wire/bytes.ts";
 import type { DecodeError } from "../wire/errors.ts";
 import { formatByteCount } from "../wire/reader.ts";
-import { describeKind, isBytes } from "../wire/writer.ts";
+import { checkBytes } from "../wire/writer.ts";
 import {
   createFrameError,
   createNegativeSizeError,
@@ -124,9 +124,7 @@ export class FrameReader {
    * @throws {TypeError} If `chunk` is not a `Uint8Array` or is detached, or after `end`.
    */
   push(chunk: Uint8Array): void {
-    if (!isBytes(chunk)) {
-      throw new TypeError(`Cannot read frames: expected Uint8Array, found ${describeKind(chunk)}`);
-    }
+    checkBytes("read frames", chunk);
     if (this.ended) throw new TypeError("Cannot push a chunk after end()");
     if (this.error || chunk.length === 0) return;
     this.pushed += chunk.length;

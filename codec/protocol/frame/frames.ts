@@ -14,9 +14,9 @@ import {
 import type { Api, BodyWriter, ServerApi } from "../wire/api.ts";
 import { toDataView } from "../wire/bytes.ts";
 import { type Bytes, runEncode } from "../wire/entry.ts";
-import { DecodeError, EncodeError } from "../wire/errors.ts";
+import { checkUsage, DecodeError, EncodeError } from "../wire/errors.ts";
 import { type DecodeOptions, formatByteCount, Reader, type TaggedField } from "../wire/reader.ts";
-import { describeKind, isBytes, type Writer } from "../wire/writer.ts";
+import { checkBytes, describeKind, type Writer } from "../wire/writer.ts";
 import {
   createFrameError,
   createNegativeSizeError,
@@ -76,6 +76,8 @@ export function encodeRequestFrame<Req>(
   message: NoInfer<Req>,
   version: number,
 ): Bytes {
+  if (typeof api?.encodeRequest !== "function") throw createApiError("encode a request", api, "");
+  checkUsage(header?.correlationId !== undefined, "(api, { correlationId }, message, version)");
   const { correlationId, clientId = null, unknownTaggedFields } = header;
   const fields = {
     requestApiKey: api.key,
@@ -116,6 +118,9 @@ export function decodeRequestFrame<Req>(
   frame: Uint8Array,
   options: DecodeOptions = {},
 ): RequestFrame<Req> {
+  if (typeof api?.decodeRequest !== "function") {
+    throw createApiError("decode a request", api, "Server");
+  }
   const { apiKey, apiVersion } = peekRequestFrame(frame);
   const { name, key, minVersion, maxVersion } = api;
   if (apiKey !== key) throw createApiKeyError(`API key ${key} (${name})`, apiKey);
@@ -160,6 +165,10 @@ export function encodeResponseFrame<Res>(
   message: NoInfer<Res>,
   version: number,
 ): Bytes {
+  if (typeof api?.encodeResponse !== "function") {
+    throw createApiError("encode a response", api, "Server");
+  }
+  checkUsage(header?.correlationId !== undefined, "(api, { correlationId }, message, version)");
   const { correlationId, unknownTaggedFields } = header;
   const fields = { correlationId, unknownTaggedFields };
   const headerVersion = chooseResponseHeader(api, version);
@@ -201,6 +210,8 @@ export function decodeResponseFrame<Res>(
   version: number,
   options: DecodeOptions = {},
 ): ResponseFrame<Res> & { version: number } {
+  if (typeof api?.decodeResponse !== "function") throw createApiError("decode a response", api, "");
+  checkFrame(frame);
   const headerVersion = chooseResponseHeader(api, version);
   const { header, body } = split(frame, "Response", decodeResponseHeader, headerVersion, options);
   const decodeAs = (version: number) => {
@@ -285,6 +296,7 @@ export function splitRequestFrame(
   return split(frame, "Request", decodeRequestHeader, headerVersion, options);
 }
 
+/** Decodes the header of a frame that has passed `checkFrame`. */
 function split<Header extends object>(
   frame: Uint8Array,
   direction: "Request" | "Response",
@@ -292,7 +304,7 @@ function split<Header extends object>(
   headerVersion: number,
   options: DecodeOptions,
 ): { header: Header; body: Uint8Array } {
-  checkFrame(frame);
+  options ??= {};
   const name = `${direction}Header`;
   const payload = frame.subarray(PREFIX);
   // Pass in a reader, because its final position is the start of the body. With
@@ -319,21 +331,23 @@ function decodePart<T>(frame: Uint8Array, part: Uint8Array, subject: string, dec
 
 /** Checks that the size prefix matches the frame's length, and returns a view of the frame. */
 function checkFrame(frame: Uint8Array): DataView {
-  if (!isBytes(frame)) {
-    throw new TypeError(`Cannot decode frame: expected Uint8Array, found ${describeKind(frame)}`);
-  }
+  checkBytes("decode frame", frame);
   if (frame.length < PREFIX) throw createTruncatedFrameError(0, undefined, frame.length);
   const view = toDataView(frame);
   const size = view.getInt32(0);
   const received = frame.length - PREFIX;
   if (size === received) return view;
 
-  const otherProtocol = detectOtherProtocol(0, size);
-  if (otherProtocol) throw otherProtocol;
-  if (size < 0) throw createNegativeSizeError(0, size);
-  if (size > received) throw createTruncatedFrameError(0, size, received);
+  const advice = "Pass one whole frame with its size prefix and header, as FrameReader returns it.";
+  throw detectOtherProtocol(0, size) ??
+    new DecodeError({ ...createSizeError(size, received), subject: "frame", advice });
+}
+
+function createSizeError(size: number, received: number): DecodeError {
+  if (size < 0) return createNegativeSizeError(0, size);
+  if (size > received) return createTruncatedFrameError(0, size, received);
   const extra = formatByteCount(received - size);
-  throw createFrameError("trailing-bytes", PREFIX + size, "end of frame", extra);
+  return createFrameError("trailing-bytes", PREFIX + size, "end of frame", extra);
 }
 
 function peekField(
@@ -348,6 +362,16 @@ function peekField(
   const expected = `int${8 * size} (${size} bytes)`;
   const found = formatByteCount(available);
   throw new DecodeError({ reason: "truncated", subject, path: [field], offset, expected, found });
+}
+
+/** Creates the error for a value that is not the side of an API whose name ends in `suffix`. */
+function createApiError(action: string, api: unknown, suffix: "" | "Server"): TypeError {
+  const { name, encodeRequest, decodeRequest } = Object(api);
+  const otherSide = suffix ? encodeRequest && name : decodeRequest && `${name}Server`;
+  const problem = otherSide
+    ? `expected ${name}${suffix}, found ${otherSide}, which is the other side of the API`
+    : `expected an API such as Metadata${suffix}, found ${describeKind(api)}`;
+  return new TypeError(`Cannot ${action}: ${problem}`);
 }
 
 function createApiKeyError(expected: string, apiKey: number): DecodeError {

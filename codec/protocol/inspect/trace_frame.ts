@@ -6,9 +6,10 @@ import type { Api, ServerApi } from "../wire/api.ts";
 import type { DecodeError } from "../wire/errors.ts";
 import { readInt16, readInt32 } from "../wire/read.ts";
 import type { DecodeOptions } from "../wire/reader.ts";
+import { checkBytes } from "../wire/writer.ts";
 import type { Span } from "./span.ts";
 import type { DraftSpan } from "./span_list.ts";
-import { checkInput, type Trace, type TraceOptions, Tracer, tryDecode } from "./tracer.ts";
+import { type Trace, type TraceOptions, Tracer, tryDecode } from "./tracer.ts";
 
 /** The decoders for one direction of an API. */
 interface FrameDecoder<Body, Header> {
@@ -108,7 +109,7 @@ function traceFrame<Body, Header>(
   options: TraceOptions,
   decoder: FrameDecoder<Body, Header>,
 ): Trace<Body, Header> {
-  checkInput("frame", frame);
+  checkBytes("trace frame", frame);
   const { buffer, byteOffset, length } = frame;
   const size = length < PREFIX ? undefined : new DataView(buffer, byteOffset).getInt32(0);
   const missing = (size ?? NaN) - (length - PREFIX); // Negative if there are trailing bytes.

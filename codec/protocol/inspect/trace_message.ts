@@ -1,5 +1,6 @@
 import type { MessageCodec } from "../wire/api.ts";
-import { checkInput, type Trace, type TraceOptions, Tracer, tryDecode } from "./tracer.ts";
+import { checkBytes } from "../wire/writer.ts";
+import { type Trace, type TraceOptions, Tracer, tryDecode } from "./tracer.ts";
 
 /**
  * Decodes a message and records which bytes became which field.
@@ -30,7 +31,7 @@ export function traceMessage<T extends object>(
   version: number,
   options: TraceOptions = {},
 ): Trace<T> & { readonly version: number } {
-  checkInput("message", body);
+  checkBytes("trace message", body);
   const tracer = new Tracer("body", codec.name, body, options);
   const result = tryDecode(() => codec.decode(body, version, tracer.decodeOptions));
   return { version, ...tracer.finish(result) };

@@ -1,6 +1,5 @@
 import { DecodeError } from "../wire/errors.ts";
 import type { DecodeOptions } from "../wire/reader.ts";
-import { describeKind, isBytes } from "../wire/writer.ts";
 import { PartialMessage } from "./partial.ts";
 import type { Span } from "./span.ts";
 import { SpanList } from "./span_list.ts";
@@ -133,10 +132,4 @@ export function tryDecode<T>(decode: () => T): DecodeResult<T> {
     if (!(error instanceof DecodeError)) throw error;
     return { error };
   }
-}
-
-/** Throws a `TypeError` unless `input` is a readable `Uint8Array`. */
-export function checkInput(subject: string, input: Uint8Array): void {
-  if (isBytes(input)) return;
-  throw new TypeError(`Cannot trace ${subject}: expected Uint8Array, found ${describeKind(input)}`);
 }

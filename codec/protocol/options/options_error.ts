@@ -1,3 +1,5 @@
+import { checkUsage } from "../wire/errors.ts";
+
 /** One problem with an option, a Kafka property or a redirect rule. */
 export interface OptionIssue {
   /** An error rejects the options. A warning marks something valid that is probably a mistake. */
@@ -35,6 +37,7 @@ export class OptionsError extends RangeError {
 
   /** Creates the error. `issues` must contain at least one issue of level `error`. */
   constructor(issues: readonly OptionIssue[]) {
+    checkUsage(Array.isArray(issues), "new OptionsError(issues)");
     const sentences = issues.filter(({ level }) => level === "error").map(formatIssue);
     super(sentences.join("\n"));
     this.name = "OptionsError";

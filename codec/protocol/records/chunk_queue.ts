@@ -1,7 +1,7 @@
 // Presents a sequence of chunks as one stream of bytes.
 
 import { toDataView, toPlainBytes } from "../wire/bytes.ts";
-import { describeKind, isBytes } from "../wire/mod.ts";
+import { checkBytes } from "../wire/writer.ts";
 
 /** A chunk that comes after the current one. */
 interface QueuedChunk {
@@ -49,11 +49,7 @@ export class ChunkQueue {
    * @throws {TypeError} If it is not a `Uint8Array`.
    */
   push(chunk: Uint8Array): void {
-    if (!isBytes(chunk)) {
-      throw new TypeError(
-        `Cannot read a chunk: expected Uint8Array, found ${describeKind(chunk)}`,
-      );
-    }
+    checkBytes("read a chunk", chunk);
     if (chunk.length === 0) return;
     this.#queuedBytes += chunk.length;
     if (chunk.length < SMALL_CHUNK_SIZE && this.#first) this.#coalesce(chunk);

@@ -5,6 +5,7 @@ import { ErrorCode } from "../catalog/constants.ts";
 import { findErrorCode } from "../catalog/error_codes.ts";
 import type { Path } from "../wire/errors.ts";
 import { ZERO_UUID } from "../wire/uuid.ts";
+import { describeKind } from "../wire/writer.ts";
 
 /** A non-zero error code in a response, and what it applies to. */
 export interface ResponseError {
@@ -60,6 +61,7 @@ const SUBJECT_FIELDS: Record<keyof Subject, readonly string[]> = {
  * Returns every non-zero error code in a decoded response of any API. An error of the whole
  * response or of a topic comes before those of its parts.
  *
+ * @throws {TypeError} If `response` is not a decoded message, but for example a promise or bytes.
  * @example
  * ```ts
  * import assert from "node:assert/strict";
@@ -72,6 +74,12 @@ const SUBJECT_FIELDS: Record<keyof Subject, readonly string[]> = {
  * ```
  */
 export function findErrors(response: object): ResponseError[] {
+  // Promises, buffers and collections have this tag. They would pass for a response without errors.
+  if (typeof response !== "object" || response === null || Symbol.toStringTag in response) {
+    const found = describeKind(response);
+    const advice = found === "Promise" ? ". Await it first." : "";
+    throw new TypeError(`Cannot find errors: expected a decoded response, found ${found}${advice}`);
+  }
   const errors: ResponseError[] = [];
   const path: (string | number)[] = [];
   const enclosing: Struct[] = [];

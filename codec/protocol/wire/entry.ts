@@ -2,6 +2,7 @@
 // buffer, and repeating a failed pass to find the path of the error.
 
 import { DecodeError, describeNumber, EncodeError } from "./errors.ts";
+import { FIXED_LIMITS } from "./limits.ts";
 import { type DecodeOptions, formatByteCount, type InvalidText, Reader } from "./reader.ts";
 import { BufferFull, describeKind, isStruct, Writer } from "./writer.ts";
 
@@ -38,8 +39,9 @@ export function runDecode<T extends object>(
   read: Read<T>,
   body: Uint8Array,
   version: number,
-  options: DecodeOptions = {},
+  options?: DecodeOptions,
 ): T {
+  options ??= {};
   if (!isIntegerInRange(version, min, max)) {
     throw new DecodeError({
       reason: "unsupported-version",
@@ -64,11 +66,21 @@ export function runDecode<T extends object>(
     return decode(options.reader?.(body, options) ?? new Reader(body, options));
   } catch (error) {
     if (!(error instanceof DecodeError || error instanceof RangeError)) throw error;
-    const message = decode(new Reader(body, options, name));
+    const r = new Reader(body, options, name);
+    // Clients and captures know where a body starts, and their users do not call the decoder.
+    const isInternal = options.reader || options.limits === FIXED_LIMITS;
+    const kind = !isInternal && hasSizePrefix(r) && /Request$|Response$/.exec(name)?.[0];
+    if (kind) r.advice = `The input looks like a whole frame. Use decode${kind}Frame() for that.`;
+    const message = decode(r);
     // The input is valid, so the error came from the custom reader in `options.reader`.
     if (!message.invalidText) throw error;
     return message;
   }
+}
+
+/** A valid body can start with its own size too, so this is no reason to reject an input. */
+function hasSizePrefix({ view, end }: Reader): boolean {
+  return end >= 8 && view.getInt32(0) === end - 4; // The shortest header has four bytes.
 }
 
 /** Encodes a message that has versions `min` to `max` into a new array. */

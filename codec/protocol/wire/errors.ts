@@ -72,7 +72,7 @@ export class DecodeError extends Error {
   declare readonly expected: string;
   /** What the decoder found, or `""` if there is nothing to compare. */
   declare readonly found: string;
-  /** The description of the failure: the part of `message` that follows the location. */
+  /** The description of the failure: `message` without the location and any advice. */
   declare readonly problem: string;
 
   /** Creates an error. Pass `expected` and `found`, or `problem`, or all three. */
@@ -88,10 +88,19 @@ export class DecodeError extends Error {
     readonly found?: string | undefined;
     /** Defaults to "expected …, found …". */
     readonly problem?: string | undefined;
+    /**
+     * A sentence for whoever has called the decoder. It is only in `message`, so that it is dropped
+     * when a caller in the library reports the error as its own.
+     *
+     * @internal
+     */
+    readonly advice?: string | undefined;
   }) {
+    checkUsage(Array.isArray(details?.path), "new DecodeError({ reason, subject, path, offset })");
     const { reason, subject, path, offset, unit = "byte", expected = "", found = "" } = details;
     const { problem = `expected ${expected}, found ${found}` } = details;
-    super(`Cannot decode ${formatPath([subject, ...path])} at ${unit} ${offset}: ${problem}`);
+    const text = details.advice ? `${problem}. ${details.advice}` : problem;
+    super(`Cannot decode ${formatPath([subject, ...path])} at ${unit} ${offset}: ${text}`);
     Object.assign(this, { name: "DecodeError", reason, path, offset, expected, found, problem });
   }
 }
@@ -128,6 +137,7 @@ export class EncodeError extends Error {
   /** Creates an error whose problem is "expected …, found …". */
   constructor(subject: string, path: Path, expected: string, found: string);
   constructor(subject: string, path: Path, text: string, found?: string) {
+    checkUsage(Array.isArray(path), "new EncodeError(subject, path, problem)");
     const expected = found === undefined ? "" : text;
     const problem = found === undefined ? text : `expected ${expected}, found ${found}`;
     super(`Cannot encode ${formatPath([subject, ...path])}: ${problem}`);
@@ -150,6 +160,11 @@ export class EncodeError extends Error {
  */
 export function formatPath(path: Path): string {
   return path.map((key, i) => typeof key === "number" ? `[${key}]` : i ? `.${key}` : key).join("");
+}
+
+/** Throws a `TypeError` that shows the right call, for arguments that only JavaScript allows. */
+export function checkUsage(isValid: boolean, usage: string): void {
+  if (!isValid) throw new TypeError(`Invalid arguments: expected ${usage}`);
 }
 
 /** Returns a number as text, and only the type of any other value, which might be a secret. */

@@ -7,6 +7,7 @@ import {
   getMaxElements,
   MAX_LIMITS,
 } from "./limits.ts";
+import { checkBytes } from "./writer.ts";
 
 /** A tagged field (KIP-482) that the schema does not define in this version. */
 export interface TaggedField {
@@ -76,26 +77,23 @@ export class Reader extends Cursor {
   declare readonly invalid: InvalidText[] | undefined;
   /** The array shared by all empty bytes fields of this message, created on first use. */
   declare empty: Uint8Array | undefined;
+  /** A sentence to add to the message of any error. */
+  declare advice?: string;
 
   /**
    * Creates a reader at the start of `bytes`. With a name in `what`, errors include a path.
    *
-   * @throws {TypeError} If `bytes` is not a typed array, or its buffer is detached.
+   * @throws {TypeError} If `bytes` is not a `Uint8Array`, or its buffer is detached.
    */
   constructor(bytes: Uint8Array, options: DecodeOptions = {}, what?: string) {
     super(what);
-    try {
-      this.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-    } catch {
-      throw new TypeError(
-        `Cannot decode message: expected readable Uint8Array, found ${typeof bytes}`,
-      );
-    }
+    const isPlain = bytes?.constructor === Uint8Array;
+    // A plain array can only be wrong by being detached, and then it appears empty.
+    if (!isPlain || bytes[0] === undefined) checkBytes("decode message", bytes);
+    this.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     // Use a plain Uint8Array, because `slice` on a Node Buffer does not copy. Do not create
     // another view of an array that is plain already, which costs a small message 6 to 18 %.
-    this.bytes = bytes.constructor === Uint8Array
-      ? bytes
-      : new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+    this.bytes = isPlain ? bytes : new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     this.end = bytes.byteLength;
     this.limits = options.limits ?? {};
     const { budget = defaultBudget(this.end) } = this.limits;
@@ -136,9 +134,9 @@ export class Reader extends Cursor {
     found: string,
     problem?: string,
   ): DecodeError {
-    const subject = this.what ?? "message";
+    const { what: subject = "message", advice } = this;
     const path = [...this.path];
-    return new DecodeError({ reason, subject, path, offset, expected, found, problem });
+    return new DecodeError({ reason, subject, path, offset, expected, found, problem, advice });
   }
 }
 

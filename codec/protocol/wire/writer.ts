@@ -174,6 +174,14 @@ export function isBytes(x: unknown): x is Uint8Array {
   return isUint8Array(x) && (x[0] !== undefined || !isDetached(x));
 }
 
+/** Throws a `TypeError` that starts with "Cannot `action`" unless `x` is a readable `Uint8Array`. */
+export function checkBytes(action: string, x: unknown): void {
+  if (isBytes(x)) return;
+  const found = describeKind(x);
+  const advice = found === "ArrayBuffer" ? ". Pass new Uint8Array(buffer)." : "";
+  throw new TypeError(`Cannot ${action}: expected Uint8Array, found ${found}${advice}`);
+}
+
 function isUint8Array(x: unknown): x is Uint8Array {
   return ArrayBuffer.isView(x) && (x as Uint8Array)[Symbol.toStringTag] === "Uint8Array";
 }

@@ -119,7 +119,7 @@ describe("FrameReader", () => {
       ["00000000", "string"],
       [undefined, "undefined"],
       [[0, 0, 0, 0], "array"],
-      [new ArrayBuffer(4), "ArrayBuffer"],
+      [new ArrayBuffer(4), "ArrayBuffer. Pass new Uint8Array(buffer)."],
       [new Uint8ClampedArray(4), "Uint8ClampedArray"],
       [new DataView(new ArrayBuffer(4)), "DataView"],
     ];

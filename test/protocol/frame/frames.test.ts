@@ -139,6 +139,8 @@ describe("frame codecs", () => {
 });
 
 describe("frame validation", () => {
+  const advice =
+    ". Pass one whole frame with its size prefix and header, as FrameReader returns it.";
   const decoders: [string, (frame: Uint8Array) => unknown, Uint8Array][] = [
     ["decodeRequestFrame()", (f) => decodeRequestFrame(DescribeClusterServer, f), REQUEST],
     ["decodeResponseFrame()", (f) => decodeResponseFrame(DescribeCluster, f, 1), RESPONSE],
@@ -155,7 +157,7 @@ describe("frame validation", () => {
         const details = n < 4
           ? `frame size (4 bytes), found ${n} byte${n === 1 ? "" : "s"}`
           : `${size} bytes after the frame size, found ${n - 4} byte${n === 5 ? "" : "s"}`;
-        const message = `Cannot decode frame at byte 0: expected ${details}`;
+        const message = `Cannot decode frame at byte 0: expected ${details}${n < 4 ? "" : advice}`;
         expect(describeError(() => decode(good.subarray(0, n)))).toEqual(["truncated", 0, message]);
       }
     });
@@ -163,7 +165,8 @@ describe("frame validation", () => {
     it(`${name} rejects bytes after the frame`, () => {
       const at = good.length;
       for (const [more, found] of [[1, "1 byte"], [2, "2 bytes"]] as const) {
-        const message = `Cannot decode frame at byte ${at}: expected end of frame, found ${found}`;
+        const message =
+          `Cannot decode frame at byte ${at}: expected end of frame, found ${found}${advice}`;
         const long = concat(good, new Uint8Array(more));
         expect(describeError(() => decode(long))).toEqual(["trailing-bytes", at, message]);
       }

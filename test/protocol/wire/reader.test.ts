@@ -79,7 +79,7 @@ describe("decoding unusual buffers", () => {
   const body = encodeKitchen({ ...MINIMAL, s: "kafka é", b: Uint8Array.of(1, 2), aI: [1, 2] }, 1);
   const expected = decodeKitchen(body, 1);
   const noBytes = (found: string) =>
-    new TypeError(`Cannot decode message: expected readable Uint8Array, found ${found}`);
+    new TypeError(`Cannot decode message: expected Uint8Array, found ${found}`);
 
   it("reads from shared memory", () => {
     // Browsers expose SharedArrayBuffer only to isolated pages, but WebAssembly memory works
@@ -100,14 +100,25 @@ describe("decoding unusual buffers", () => {
     );
     const fixed = new Uint8Array(buffer, 0, 10);
     buffer.resize(5);
-    expect(errorReason(() => decodeKitchen(fixed, 1))).toBe("truncated at 0");
+    expect(() => decodeKitchen(fixed, 1)).toThrow(noBytes("detached Uint8Array"));
   });
   it("throws a TypeError for a detached buffer", () => {
-    expect(() => decodeKitchen(detached(body.slice()), 1)).toThrow(noBytes("object"));
+    expect(() => decodeKitchen(detached(body.slice()), 1)).toThrow(noBytes("detached Uint8Array"));
   });
-  it("throws a TypeError for input that is not a typed array", () => {
-    for (const input of [undefined, null, "", 7, [], {}, [0, 0], new ArrayBuffer(4)]) {
-      expect(() => decodeMetadataResponse(input as never, 0)).toThrow(noBytes(typeof input));
+  it("throws a TypeError for input that is not a Uint8Array", () => {
+    const inputs = {
+      undefined,
+      null: null,
+      string: "",
+      number: 7,
+      array: [0, 0],
+      object: { buffer: new ArrayBuffer(8) },
+      DataView: new DataView(new ArrayBuffer(8)),
+      Uint16Array: new Uint16Array(4),
+      "ArrayBuffer. Pass new Uint8Array(buffer).": new ArrayBuffer(8),
+    };
+    for (const [found, input] of Object.entries(inputs)) {
+      expect(() => decodeMetadataResponse(input as never, 0)).toThrow(noBytes(found));
     }
   });
 });
