@@ -2,13 +2,13 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { ENTRY_POINTS } from "../support/alias.ts";
+import { listFiles } from "../support/quick_files.ts";
 
 const { scripts } = JSON.parse(readFileSync("package.json", "utf8"));
 const pages = [
   "README.md",
-  ...["docs", "codec", "schemas", "test"].flatMap((folder) =>
-    readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => join(folder, name))
-  ).filter((file) => file.endsWith(".md") && !/node_modules|^docs.api/.test(file)),
+  ...["docs", "codec", "schemas", "test"].flatMap(listFiles)
+    .filter((file) => file.endsWith(".md") && !/^docs.api/.test(file)),
 ];
 
 /** Returns `page: match` for each match of `pattern` whose first group is not valid. */
