@@ -79,9 +79,11 @@ describe("Summary by broker and client", () => {
 
 describe("Summary with a filter", () => {
   const storm = "incidents/rebalance-storm.pcap.gz";
+  let unfiltered: ReturnType<typeof summarizeFixture> | undefined;
+  const summarizeAll = () => unfiltered ??= summarizeFixture(storm);
 
   it("counts only the frames that match, and still describes the whole capture", async () => {
-    const all = await summarizeFixture(storm);
+    const all = await summarizeAll();
     const filtered = await summarizeFixture(storm, "client==checkout");
     expect(filtered.clients).toEqual(all.clients.filter(({ clientId }) => clientId === "checkout"));
     expect(filtered.topics).toMatchObject([{ produced: { records: 78 }, fetched: { records: 0 } }]);
@@ -92,11 +94,11 @@ describe("Summary with a filter", () => {
   it("does not call a request unanswered because its response does not match", async () => {
     const { apis, unanswered } = await summarizeFixture(storm, "request");
     expect(apis.every(({ responses }) => responses === 0)).toBe(true);
-    expect(unanswered).toEqual((await summarizeFixture(storm)).unanswered);
+    expect(unanswered).toEqual((await summarizeAll()).unanswered);
   });
   it("lists the whole history of a group that has a matching frame", async () => {
     const { groups } = await summarizeFixture(storm, "client==billing-3");
-    expect(groups).toEqual((await summarizeFixture(storm)).groups);
+    expect(groups).toEqual((await summarizeAll()).groups);
   });
   it("reports that nothing matches", async () => {
     const lines = formatSummary(await summarizeFixture(storm, "client==nobody"));

@@ -1,9 +1,16 @@
 // Vitest's runner, with the reports of failure_report.ts and the marks of slow.ts.
 
 import { readFileSync } from "node:fs";
-import { TestRunner } from "vitest";
+import { isDeepStrictEqual } from "node:util";
+import { expect, TestRunner } from "vitest";
 import { runWithReport } from "./failure_report.ts";
 import { hasSlowMarks, isMarkedSlow } from "./slow.ts";
+
+// Vitest needs several microseconds for each byte that it compares. This only recognizes equal
+// bytes, so Vitest still decides and reports every other case.
+expect.addEqualityTesters([
+  (a, b) => a instanceof Uint8Array && isDeepStrictEqual(a, b) ? true : undefined,
+]);
 
 export default class ReportingRunner extends TestRunner {
   // Vitest's own filters would report the other suite's tests as skipped. It also counts the tests
