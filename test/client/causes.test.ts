@@ -16,7 +16,7 @@ import type { Dialer } from "../../codec/client/dialers/dialer.ts";
 import { Deployment, ONE_BROKER, P0, scenario, TWO_TOPICS } from "../support/kit.ts";
 import { createSocketError, Network } from "../support/network.ts";
 import { catchClientError } from "../support/promises.ts";
-import { slowUnless } from "../support/slow.ts";
+import { isMarkedSlow, slowUnless, splitSweep } from "../support/slow.ts";
 
 const ORDER = { ...P0, value: "a" };
 /** Long enough for a stall, and shorter than the retries of a login that used to work. */
@@ -305,9 +305,12 @@ async function repeat(act: () => Promise<unknown>): Promise<void> {
 
 /** The seed decides which connection fails last, on which the error must not depend. */
 function testWithSeeds(name: string, body: (t: SecureDeployment) => Promise<void>): void {
-  it(name, async () => {
-    for (const seed of [1, 2, 3]) await new SecureDeployment(seed).run(body);
-  });
+  const all = [1, 2, 3];
+  for (const [mark, seeds] of isMarkedSlow(name) ? [["", all] as const] : splitSweep(all, 3)) {
+    it(name + mark, async () => {
+      for (const seed of seeds) await new SecureDeployment(seed).run(body);
+    });
+  }
 }
 
 for (const [row, [outageName, outage]] of Object.entries(OUTAGES).entries()) {

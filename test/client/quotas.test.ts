@@ -5,6 +5,7 @@ import type { ClientError, ClientStatus } from "kafka-wire";
 import { FetchServer } from "kafka-wire/messages/fetch";
 import { ListGroups } from "kafka-wire/messages/list-groups";
 import { type Deployment, ONE_BROKER, P0, scenario } from "../support/kit.ts";
+import { slowUnless } from "../support/slow.ts";
 
 const ORDER = { topic: "orders", partition: 0, value: "a" };
 
@@ -28,7 +29,9 @@ function expectOtherStall({ state, error }: ClientStatus, text: string): void {
 describe("a consumer with a quota", () => {
   for (const throttleTimeMs of [200, 4_000, 45_000]) {
     scenario(
-      `is stalled while it gets only empty responses, ${throttleTimeMs} ms apart`,
+      `is stalled while it gets only empty responses, ${throttleTimeMs} ms apart${
+        slowUnless(throttleTimeMs > 200)
+      }`,
       async (t) => {
         const reader = await t.start();
         await t.sleep(2_000);

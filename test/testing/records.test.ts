@@ -8,7 +8,9 @@ import { PartitionLog } from "../../codec/testing/log/partition_log.ts";
 import { utf8 } from "../support/bytes.ts";
 import { toHex } from "../support/hex.ts";
 import { encodeLegacyMessage } from "../support/legacy_message.ts";
+import { range } from "../support/lists.ts";
 import { Random } from "../support/random.ts";
+import { splitSweep } from "../support/slow.ts";
 import { call, send } from "./requests.ts";
 
 function createBatch(values: readonly string[], overrides: Partial<BatchInit> = {}): Uint8Array {
@@ -346,32 +348,36 @@ describe("FakeBroker ListOffsets", () => {
 });
 
 describe("PartitionLog", () => {
-  it("reads the right bytes after random appends and deletions", () => {
-    for (let seed = 0; seed < 30; seed++) {
-      const random = new Random(seed);
-      const log = new PartitionLog();
-      const appended: { last: bigint; hex: string }[] = [];
-      for (let i = 0; i < 40; i++) {
-        const count = 1 + random.below(5);
-        const first = log.append(
-          createBatch(Array.from({ length: count }, () => "x".repeat(random.below(9)))),
-        );
-        appended.push({ last: first + BigInt(count - 1), hex: toHex(log.read(first)) });
-        if (random.chance(10)) log.deleteBefore(BigInt(random.below(Number(log.endOffset) + 2)));
+  for (const [mark, seeds] of splitSweep(range(30), 5)) {
+    it(`reads the right bytes after random appends and deletions${mark}`, () => {
+      for (const seed of seeds) {
+        const random = new Random(seed);
+        const log = new PartitionLog();
+        const appended: { last: bigint; hex: string }[] = [];
+        for (let i = 0; i < 40; i++) {
+          const count = 1 + random.below(5);
+          const first = log.append(
+            createBatch(Array.from({ length: count }, () => "x".repeat(random.below(9)))),
+          );
+          appended.push({ last: first + BigInt(count - 1), hex: toHex(log.read(first)) });
+          if (random.chance(10)) log.deleteBefore(BigInt(random.below(Number(log.endOffset) + 2)));
+        }
+        expect(log.endOffset).toBe(appended.at(-1)!.last + 1n);
+        for (let offset = log.startOffset; offset <= log.endOffset; offset++) {
+          const expected = appended.filter(({ last }) => last >= offset).map(({ hex }) => hex).join(
+            "",
+          );
+          const maxBytes = random.below(200);
+          expect(toHex(log.read(offset))).toBe(expected);
+          const fits = (appended.find(({ last }) =>
+            last >= offset
+          )?.hex.length ?? 0) <= 2 * maxBytes;
+          expect(toHex(log.read(offset, { maxBytes })))
+            .toBe(fits ? expected.slice(0, 2 * maxBytes) : "");
+        }
       }
-      expect(log.endOffset).toBe(appended.at(-1)!.last + 1n);
-      for (let offset = log.startOffset; offset <= log.endOffset; offset++) {
-        const expected = appended.filter(({ last }) => last >= offset).map(({ hex }) => hex).join(
-          "",
-        );
-        const maxBytes = random.below(200);
-        expect(toHex(log.read(offset))).toBe(expected);
-        const fits = (appended.find(({ last }) => last >= offset)?.hex.length ?? 0) <= 2 * maxBytes;
-        expect(toHex(log.read(offset, { maxBytes })))
-          .toBe(fits ? expected.slice(0, 2 * maxBytes) : "");
-      }
-    }
-  });
+    });
+  }
   it("throws from append() for an invalid batch", () => {
     expect(() => new PartitionLog().append(null)).toThrow(
       "Cannot append to the partition log: error code 87.",

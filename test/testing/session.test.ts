@@ -67,22 +67,24 @@ describe("FakeSession.receive()", () => {
     for (const fault of faults) {
       const bytes = conversation(handshake);
       const whole = feed([bytes], fault);
-      it(`is independent of chunk boundaries (SaslHandshake v${handshake}, fault ${fault?.kind ?? "none"})${slowUnless(handshake === 1 && !fault)}`, () => {
-        expect(whole.length).toBeGreaterThan(2);
-        expect(feed(Array.from(bytes, (byte) => Uint8Array.of(byte)), fault)).toEqual(whole);
-        for (let at = 0; at <= bytes.length; at += at < 400 ? 1 : 13) {
-          expect(feed([bytes.subarray(0, at), bytes.subarray(at)], fault)).toEqual(whole);
-        }
-        const random = new Random(handshake);
-        for (let run = 0; run < 30; run++) {
-          const chunks: Uint8Array[] = [];
-          for (let at = 0; at < bytes.length;) {
-            const length = 1 + random.below(random.chance(50) ? 20 : 400);
-            chunks.push(bytes.subarray(at, at += length));
+      for (const isSample of handshake === 1 && !fault ? [true, false] : [false]) {
+        it(`is independent of chunk boundaries (SaslHandshake v${handshake}, fault ${fault?.kind ?? "none"})${slowUnless(isSample)}`, () => {
+          expect(whole.length).toBeGreaterThan(2);
+          expect(feed(Array.from(bytes, (byte) => Uint8Array.of(byte)), fault)).toEqual(whole);
+          for (let at = 0; at <= bytes.length; at += isSample ? 97 : at < 400 ? 1 : 13) {
+            expect(feed([bytes.subarray(0, at), bytes.subarray(at)], fault)).toEqual(whole);
           }
-          expect(feed(chunks, fault)).toEqual(whole);
-        }
-      });
+          const random = new Random(handshake);
+          for (let run = 0; run < (isSample ? 3 : 30); run++) {
+            const chunks: Uint8Array[] = [];
+            for (let at = 0; at < bytes.length;) {
+              const length = 1 + random.below(random.chance(50) ? 20 : 400);
+              chunks.push(bytes.subarray(at, at += length));
+            }
+            expect(feed(chunks, fault)).toEqual(whole);
+          }
+        });
+      }
     }
   }
   it("responds to each valid request and closes at the first invalid one", () => {

@@ -25,6 +25,7 @@ import {
   udp,
 } from "../../support/capture_writer.ts";
 import { Random } from "../../support/random.ts";
+import { splitSweep } from "../../support/slow.ts";
 import { enumerateSplits, readItems, readSegmentItems, toJsonLines } from "./read_items.ts";
 
 const data = counting(5);
@@ -46,16 +47,18 @@ describe("PacketReader returns the same items", () => {
     ["pcapng", smallPcapng, 3],
   ];
   for (const [name, file, step] of files) {
-    it(`however a ${name} file is split into chunks`, () => {
-      const expected = toJsonLines(readItems(file));
-      const all = [...enumerateSplits(file.length, step)];
-      const others = all.filter((cuts) =>
-        toJsonLines(readItems(file, { cuts })).join() !== expected.join()
-      );
-      expect(others).toEqual([]);
-      expect(all.length).toBeGreaterThan(2_000);
-      expect(expected.length).toBe(3);
-    });
+    const all = [...enumerateSplits(file.length, step)];
+    for (const [mark, splits] of splitSweep(all, 11)) {
+      it(`however a ${name} file is split into chunks${mark}`, () => {
+        const expected = toJsonLines(readItems(file));
+        const others = splits.filter((cuts) =>
+          toJsonLines(readItems(file, { cuts })).join() !== expected.join()
+        );
+        expect(others).toEqual([]);
+        expect(all.length).toBeGreaterThan(2_000);
+        expect(expected.length).toBe(3);
+      });
+    }
   }
 });
 

@@ -10,6 +10,7 @@ import { crc32c } from "../../../codec/protocol/records/crc32.ts";
 import { concat, utf8 } from "../../support/bytes.ts";
 import { fromHex } from "../../support/hex.ts";
 import { range } from "../../support/lists.ts";
+import { splitSweep } from "../../support/slow.ts";
 import { request, response } from "../../tools/cli/frames.ts";
 import { createBatch, framed, produceRecordsRequest } from "../support/frames.ts";
 
@@ -555,14 +556,16 @@ describe("identifyBytes with the option as", () => {
     }
   });
 
-  it("reports a problem for every prefix of a frame", async () => {
-    for (const length of range(metadataRequest.length)) {
-      const [first] = await identify(metadataRequest.subarray(0, length), {
-        as: "MetadataRequest:12",
-      });
-      expect(first!.problems).not.toEqual([]);
-    }
-  });
+  for (const [mark, lengths] of splitSweep(range(metadataRequest.length), 7)) {
+    it(`reports a problem for every prefix of a frame${mark}`, async () => {
+      for (const length of lengths) {
+        const [first] = await identify(metadataRequest.subarray(0, length), {
+          as: "MetadataRequest:12",
+        });
+        expect(first!.problems).not.toEqual([]);
+      }
+    });
+  }
 
   it("rejects an unknown name or version", async () => {
     await expect(identify(metadataRequest, { as: "Metadata" })).rejects

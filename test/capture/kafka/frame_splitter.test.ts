@@ -4,6 +4,7 @@ import { registry } from "kafka-wire/messages";
 import { concat } from "../../support/bytes.ts";
 import { ascii, conversation, pack, pcapFile, timeAt } from "../../support/capture_writer.ts";
 import { Random } from "../../support/random.ts";
+import { slowUnless } from "../../support/slow.ts";
 import {
   createCapture,
   decodeAll,
@@ -63,21 +64,24 @@ describe("Frame splitting", () => {
     }
   });
 
-  it("reports one gap for a long failed search that includes holes", () => {
-    const tracker = new KafkaTracker(registry);
-    const random = new Random(11);
-    const events: CaptureEvent[] = [];
-    let captured = 0;
-    for (let i = 0; i < 60; i++) {
-      const bytes = random.bytes(random.below(400_000));
-      captured += bytes.length;
-      events.push(...tracker.push(0, "request", undefined, bytes));
-      if (i % 3 === 0) events.push(...tracker.hole(0, "request", undefined, 10, "lost-segment"));
-    }
-    const [gap, ...others] = [...events, ...tracker.end()].filter(({ kind }) => kind === "gap");
-    expect(others).toEqual([]);
-    expect(gap).toMatchObject({ bytes: captured + 200, range: { stream: 0, missing: 200 } });
-  });
+  for (const count of [6, 60]) {
+    it(`reports one gap for a long failed search that includes holes${slowUnless(count === 6)}`, () => {
+      const tracker = new KafkaTracker(registry);
+      const random = new Random(11);
+      const events: CaptureEvent[] = [];
+      let captured = 0;
+      for (let i = 0; i < count; i++) {
+        const bytes = random.bytes(random.below(400_000));
+        captured += bytes.length;
+        events.push(...tracker.push(0, "request", undefined, bytes));
+        if (i % 3 === 0) events.push(...tracker.hole(0, "request", undefined, 10, "lost-segment"));
+      }
+      const missing = 10 * count / 3;
+      const [gap, ...others] = [...events, ...tracker.end()].filter(({ kind }) => kind === "gap");
+      expect(others).toEqual([]);
+      expect(gap).toMatchObject({ bytes: captured + missing, range: { stream: 0, missing } });
+    });
+  }
 
   it("reports discarded bytes as a gap at the end of the stream", () => {
     const tracker = new KafkaTracker(registry);

@@ -18,6 +18,7 @@ import {
   type Sample,
   selectNewestVersions,
 } from "../support/secret_samples.ts";
+import { splitSweep } from "../../support/slow.ts";
 
 const samples = await createSecretSamples();
 
@@ -43,16 +44,18 @@ describe("Redaction", () => {
     });
   }
 
-  it("hides secrets in frames that the capture truncated", async () => {
-    for (const part of [0.2, 0.4, 0.6, 0.8, 0.95]) {
-      const read = ({ frames }: Sample) =>
-        decodeSample(frames, {
-          ...KEEP_RAW,
-          captured: Math.floor(part * frames.at(-1)![1].length),
-        });
-      expect(await findLeaks(newest, read, renderMainOutputs), `${part}`).toEqual([]);
-    }
-  });
+  for (const [mark, parts] of splitSweep([0.95, 0.8, 0.6, 0.4, 0.2], 5)) {
+    it(`hides secrets in frames that the capture truncated${mark}`, async () => {
+      for (const part of parts) {
+        const read = ({ frames }: Sample) =>
+          decodeSample(frames, {
+            ...KEEP_RAW,
+            captured: Math.floor(part * frames.at(-1)![1].length),
+          });
+        expect(await findLeaks(newest, read, renderMainOutputs), `${part}`).toEqual([]);
+      }
+    });
+  }
 
   it("hides secrets in frames whose body ends early [slow]", async () => {
     for (const part of [0.3, 0.5, 0.7, 0.9]) {

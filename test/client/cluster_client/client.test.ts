@@ -17,6 +17,7 @@ import { Metadata } from "kafka-wire/messages/metadata";
 import { Produce } from "kafka-wire/messages/produce";
 import { DecodeError, EncodeError } from "kafka-wire/runtime";
 import { catchRejection, hang, track } from "../../support/promises.ts";
+import { slowUnless } from "../../support/slow.ts";
 import { ClusterWorld, expectNothingLeft, getFailure, TrackedAbortController } from "./worlds.ts";
 
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
@@ -324,13 +325,13 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
       ...DESCRIBE_CLUSTER,
     };
     for (
-      const [limit, message, count] of [["10000 calls", DESCRIBE_CLUSTER, 10_000], [
-        "64 MiB",
-        large,
-        2,
-      ]] as const
+      const [limit, message, count, awaitsAll] of [
+        ["10000 calls", DESCRIBE_CLUSTER, 10_000, false],
+        ["10000 calls", DESCRIBE_CLUSTER, 10_000, true],
+        ["64 MiB", large, 2, true],
+      ] as const
     ) {
-      it(`are limited to ${limit}, not counting those that have ended`, async () => {
+      it(`are limited to ${limit}, not counting those that have ended${slowUnless(count === 2 || !awaitsAll)}`, async () => {
         const { clock, client, call, close } = await setUp({ maxInFlightRequestsPerConnection: 1 });
         const start = () =>
           client.call({ ...DescribeCluster, encodeRequest: () => Uint8Array.of(0, 0) }, message, {
@@ -346,8 +347,12 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
           sent: "no",
           message: expect.stringContaining(limit),
         });
-        await clock.run(Promise.all([...calls, start()]));
+        const last = start();
+        const outcomes = Promise.allSettled([...calls, last]);
+        if (awaitsAll) await clock.run(Promise.all([...calls, last]));
         await close();
+        if (!awaitsAll) expect(await catchRejection(last)).toMatchObject({ reason: "CLOSED" });
+        await outcomes;
       });
     }
   });

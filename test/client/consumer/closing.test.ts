@@ -5,6 +5,7 @@ import { ErrorCode } from "kafka-wire";
 import { P0, P1, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { hang } from "../../support/promises.ts";
+import { slowUnless } from "../../support/slow.ts";
 import { describeGroups, EAGER, KIP_848, LOADING } from "./fixtures.ts";
 
 const RARE_COMMITS = { ...EAGER, autoCommitIntervalMs: 100_000 };
@@ -213,13 +214,18 @@ describe("a consumer's methods", () => {
 
 describe("a request that ends its connection", () => {
   for (const kind of ["close", "reset", "wrongCorrelationId"] as const) {
-    scenario(`by ${kind} every time fails after defaultApiTimeoutMs, and no sooner`, async (t) => {
-      t.cluster.injectFault({ kind, api: "Fetch", times: Infinity });
-      const reader = await t.connect({ partitions: [P0], defaultApiTimeoutMs: 30_000 });
-      const failing = reader.read().catch((error) => error);
-      expect(Math.floor(await t.measure(failing) / 10_000)).toBe(3);
-      expect(await failing).toMatchObject({ reason: "CONNECTION_LOST" });
-    });
+    scenario(
+      `by ${kind} every time fails after defaultApiTimeoutMs, and no sooner${
+        slowUnless(kind !== "reset")
+      }`,
+      async (t) => {
+        t.cluster.injectFault({ kind, api: "Fetch", times: Infinity });
+        const reader = await t.connect({ partitions: [P0], defaultApiTimeoutMs: 30_000 });
+        const failing = reader.read().catch((error) => error);
+        expect(Math.floor(await t.measure(failing) / 10_000)).toBe(3);
+        expect(await failing).toMatchObject({ reason: "CONNECTION_LOST" });
+      },
+    );
   }
 
   scenario("now and then is repeated without a limit", async (t) => {

@@ -12,7 +12,7 @@ import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
 import { type Deployment, ONE_BROKER, ONE_PARTITION, P0, P1, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { hang } from "../../support/promises.ts";
-import { slowUnless } from "../../support/slow.ts";
+import { slowUnless, splitSweep } from "../../support/slow.ts";
 import { EAGER, encodeOffsets, encodeRecords, replaceTopic } from "./fixtures.ts";
 
 const ONE_BATCH_PER_FETCH = { maxPartitionFetchBytes: 1 };
@@ -128,16 +128,18 @@ describe("gaps in a log", () => {
   });
 
   // https://github.com/confluentinc/librdkafka/pull/3369
-  scenario("hide exactly the aborted records, from every offset", async (t) => {
-    appendTransactions(t, "ArrCrrArCrA");
-    for (const from of range(0, 11)) {
-      const options = { partitions: [P0], from: BigInt(from) };
-      const expected = [1, 2, 7].filter((offset) => offset >= from);
-      expect(await t.readAll(options)).toEqual(expected);
-      expect(await t.readAll({ ...options, ...ONE_BATCH_PER_FETCH })).toEqual(expected);
-    }
-    expect(await t.readAll({ isolationLevel: "read_uncommitted" })).toEqual([1, 2, 4, 5, 7, 9]);
-  });
+  for (const [mark, starts] of splitSweep(range(0, 11), 4)) {
+    scenario(`hide exactly the aborted records, from every offset${mark}`, async (t) => {
+      appendTransactions(t, "ArrCrrArCrA");
+      for (const from of starts) {
+        const options = { partitions: [P0], from: BigInt(from) };
+        const expected = [1, 2, 7].filter((offset) => offset >= from);
+        expect(await t.readAll(options)).toEqual(expected);
+        expect(await t.readAll({ ...options, ...ONE_BATCH_PER_FETCH })).toEqual(expected);
+      }
+      expect(await t.readAll({ isolationLevel: "read_uncommitted" })).toEqual([1, 2, 4, 5, 7, 9]);
+    });
+  }
 
   scenario("hide the aborted records of every response that a slow reader buffers", async (t) => {
     const reader = await t.start(

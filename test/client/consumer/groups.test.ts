@@ -16,6 +16,7 @@ import {
 } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { hang } from "../../support/promises.ts";
+import { slowUnless } from "../../support/slow.ts";
 import { COOPERATIVE, describeGroups, EAGER, KIP_848, LOADING, replaceTopic } from "./fixtures.ts";
 
 /** Waits until each of two members has one of the two partitions. */
@@ -29,23 +30,28 @@ function appendToBoth(t: Deployment, count: number): void {
 }
 
 describeGroups("a rebalance", (group) => {
-  scenario("waits for the record in hand, so that each is processed once", async (t) => {
-    appendToBoth(t, 6);
-    const log: string[][] = [[], []];
-    const handle = async ({ partition, offset }: { partition: number; offset: bigint }) => {
-      log[partition]!.push(`start ${offset}`);
-      await t.sleep(7_000);
-      log[partition]!.push(`end ${offset}`);
-    };
-    const a = await t.start(group, handle, 2);
-    await t.sleep(1_000);
-    const b = await t.start(group, handle, 2);
-    await untilShared(t, a, b);
-    await a.consumer.close({ timeoutMs: 20_000 });
-    await t.until(() => t.committed(0) === 6 && t.committed(1) === 6, 60_000);
-    const expected = range(0, 6).flatMap((i) => [`start ${i}`, `end ${i}`]);
-    expect(log).toEqual([expected, expected]);
-  });
+  scenario(
+    `waits for the record in hand, so that each is processed once${
+      slowUnless(group !== COOPERATIVE)
+    }`,
+    async (t) => {
+      appendToBoth(t, 6);
+      const log: string[][] = [[], []];
+      const handle = async ({ partition, offset }: { partition: number; offset: bigint }) => {
+        log[partition]!.push(`start ${offset}`);
+        await t.sleep(7_000);
+        log[partition]!.push(`end ${offset}`);
+      };
+      const a = await t.start(group, handle, 2);
+      await t.sleep(1_000);
+      const b = await t.start(group, handle, 2);
+      await untilShared(t, a, b);
+      await a.consumer.close({ timeoutMs: 20_000 });
+      await t.until(() => t.committed(0) === 6 && t.committed(1) === 6, 60_000);
+      const expected = range(0, 6).flatMap((i) => [`start ${i}`, `end ${i}`]);
+      expect(log).toEqual([expected, expected]);
+    },
+  );
 
   scenario("calls the listeners in order, and commits after onPartitionsRevoked", async (t) => {
     appendToBoth(t, 5);
@@ -132,40 +138,50 @@ describeGroups("a rebalance", (group) => {
 });
 
 describeGroups("a member", (group) => {
-  scenario("that is cut off loses its partitions, and returns to the new offsets", async (t) => {
-    t.append(100);
-    const lost: unknown[] = [];
-    const options = { ...group, onPartitionsLost: (list: unknown) => lost.push(list) };
-    const a = await t.start(options, ({ offset }) => offset === 10n && t.sleep(70_000));
-    await t.untilEqual(() => t.committed(), 10);
-    a.isolate();
-    const b = await t.start(group);
-    await t.untilEqual(() => t.committed(), 100, 60_000);
-    const inHand = a.records.at(-1)!;
-    expect([lost, a.owned, inHand.signal.aborted]).toEqual([[[P0, P1]], [], true]);
-    expect(a.events("lost")).toMatchObject([{ error: { reason: "MEMBERSHIP_LOST" } }]);
-    await b.consumer.close();
-    a.network.heal();
-    await t.untilEqual(() => a.owned.length, 2, 60_000);
-    await expect(a.consumer.commit(inHand)).rejects.toThrow(/no longer owns the partition/);
-    await expect(a.consumer.commit(inHand)).rejects
-      .toMatchObject({ reason: "NOT_ASSIGNED", cause: { reason: "MEMBERSHIP_LOST" } });
-    expect(t.committed()).toBe(100);
-    t.append(1);
-    await t.untilEqual(() => t.committed(), 101, 60_000);
-    expect(a.offsets()).toEqual([...range(0, 11), 100]);
-  });
+  scenario(
+    `that is cut off loses its partitions, and returns to the new offsets${
+      slowUnless(group !== COOPERATIVE)
+    }`,
+    async (t) => {
+      t.append(100);
+      const lost: unknown[] = [];
+      const options = { ...group, onPartitionsLost: (list: unknown) => lost.push(list) };
+      const a = await t.start(options, ({ offset }) => offset === 10n && t.sleep(70_000));
+      await t.untilEqual(() => t.committed(), 10);
+      a.isolate();
+      const b = await t.start(group);
+      await t.untilEqual(() => t.committed(), 100, 60_000);
+      const inHand = a.records.at(-1)!;
+      expect([lost, a.owned, inHand.signal.aborted]).toEqual([[[P0, P1]], [], true]);
+      expect(a.events("lost")).toMatchObject([{ error: { reason: "MEMBERSHIP_LOST" } }]);
+      await b.consumer.close();
+      a.network.heal();
+      await t.untilEqual(() => a.owned.length, 2, 60_000);
+      await expect(a.consumer.commit(inHand)).rejects.toThrow(/no longer owns the partition/);
+      await expect(a.consumer.commit(inHand)).rejects
+        .toMatchObject({ reason: "NOT_ASSIGNED", cause: { reason: "MEMBERSHIP_LOST" } });
+      expect(t.committed()).toBe(100);
+      t.append(1);
+      await t.untilEqual(() => t.committed(), 101, 60_000);
+      expect(a.offsets()).toEqual([...range(0, 11), 100]);
+    },
+  );
 
-  scenario("whose process was suspended delivers nothing more from its buffer", async (t) => {
-    t.append(100);
-    const a = await t.start(group, ({ offset }) => offset === 10n && t.sleep(61_000));
-    await t.sleep(1_000);
-    a.network.pause(70_000);
-    const b = await t.start(group);
-    await t.sleep(70_000);
-    await untilShared(t, a, b);
-    expect([a.offsets(), b.offsets()]).toEqual([range(0, 11), range(0, 100)]);
-  });
+  scenario(
+    `whose process was suspended delivers nothing more from its buffer${
+      slowUnless(group !== COOPERATIVE)
+    }`,
+    async (t) => {
+      t.append(100);
+      const a = await t.start(group, ({ offset }) => offset === 10n && t.sleep(61_000));
+      await t.sleep(1_000);
+      a.network.pause(70_000);
+      const b = await t.start(group);
+      await t.sleep(70_000);
+      await untilShared(t, a, b);
+      expect([a.offsets(), b.offsets()]).toEqual([range(0, 11), range(0, 100)]);
+    },
+  );
 
   scenario("stops amid buffered records when its session may have expired", async (t) => {
     t.cluster.appendRecords("orders", range(0, 500).map(() => ({ partition: 0 })));
@@ -229,22 +245,25 @@ describeGroups("a member", (group) => {
   });
 
   // https://github.com/confluentinc/confluent-kafka-javascript/issues/150
-  scenario("stays while it waits for records, with few requests", async (t) => {
-    const readers = [];
-    for (const _ of range(0, 3)) {
-      readers.push(await t.start({ ...group, maxPollIntervalMs: 10_000 }, undefined, 8));
-    }
-    await t.sleep(10_000);
-    const owner = readers.find(({ owned }) => owned.includes(0))!;
-    readers.find(({ owned }) => owned.includes(1))!.consumer.pause();
-    const count = () => owner.requests().length - owner.requests("ConsumerGroupHeartbeat").length;
-    const before = count();
-    await t.sleep(30_000);
-    expect(count() - before).toBeLessThan(3 * 30);
-    t.append(1);
-    await t.untilEqual(() => owner.records.length, 1, 1_000);
-    expect(readers.flatMap((it) => it.events("lost"))).toEqual([]);
-  });
+  scenario(
+    `stays while it waits for records, with few requests${slowUnless(group !== COOPERATIVE)}`,
+    async (t) => {
+      const readers = [];
+      for (const _ of range(0, 3)) {
+        readers.push(await t.start({ ...group, maxPollIntervalMs: 10_000 }, undefined, 8));
+      }
+      await t.sleep(10_000);
+      const owner = readers.find(({ owned }) => owned.includes(0))!;
+      readers.find(({ owned }) => owned.includes(1))!.consumer.pause();
+      const count = () => owner.requests().length - owner.requests("ConsumerGroupHeartbeat").length;
+      const before = count();
+      await t.sleep(30_000);
+      expect(count() - before).toBeLessThan(3 * 30);
+      t.append(1);
+      await t.untilEqual(() => owner.records.length, 1, 1_000);
+      expect(readers.flatMap((it) => it.events("lost"))).toEqual([]);
+    },
+  );
 
   // https://github.com/platformatic/kafka/issues/267
   scenario("does not take a failed OffsetFetch for a missing offset", async (t) => {

@@ -6,6 +6,7 @@ import { encodeBatch } from "kafka-wire/records";
 import { type Deployment, ONE_PARTITION, P0, type Reader, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { hang } from "../../support/promises.ts";
+import { slowUnless } from "../../support/slow.ts";
 import { describeGroups, EAGER, MANUAL, RARE_COMMITS } from "./fixtures.ts";
 
 function test(name: string, body: (t: Deployment) => Promise<void>): void {
@@ -79,8 +80,13 @@ describeGroups("close with a stuck handler", (group) => {
   for (const mode of ["implicit", "explicit"] as const) {
     for (const order of ["rebalance first", "close first"]) {
       for (const second of [undefined, 1_000]) {
+        // Half of the cases have every pair of values.
+        const isQuick = [mode === "implicit", order === "close first", second === undefined]
+              .filter(Boolean).length % 2 === 1;
         scenario(
-          `commits and leaves in time (${mode}, ${order}, second limit ${second})`,
+          `commits and leaves in time (${mode}, ${order}, second limit ${second})${
+            slowUnless(isQuick)
+          }`,
           async (t) => {
             for (const partition of [0, 1]) t.append(4, partition);
             const options = { ...group, ...RARE_COMMITS, acknowledgementMode: mode };

@@ -2,7 +2,9 @@ import { describe, expect, it } from "vitest";
 import type { GroupMember, MemberAssignment } from "kafka-wire/client-parts";
 import { assignSticky } from "../../../codec/client/consumer/group/sticky_assignor.ts";
 import { fromHex } from "../../support/hex.ts";
+import { range } from "../../support/lists.ts";
 import { Random } from "../../support/random.ts";
+import { splitSweep } from "../../support/slow.ts";
 
 type Partitions = MemberAssignment["assignedPartitions"];
 
@@ -129,16 +131,18 @@ describe("assignSticky", () => {
     expect(assign([], 3)).toEqual([]);
     expect(() => assign([member("a", [])], -1)).toThrow(RangeError);
   });
-  it("is as balanced and as sticky as the best of all possible assignments", () => {
-    for (let seed = 0; seed < 150; seed++) {
-      const random = new Random(seed);
-      const topics = createTopics(random, 4, 2);
-      const members = createGroup(random, 2 + random.below(3), topics);
-      const assigned = checkBalance(members, topics, `seed ${seed}`)
-        .map(({ assignedPartitions }) => toNames(assignedPartitions));
-      expect(score(members, assigned), `seed ${seed}`).toBe(findBestScore(members, topics));
-    }
-  });
+  for (const [mark, seeds] of splitSweep(range(150), 10)) {
+    it(`is as balanced and as sticky as the best of all possible assignments${mark}`, () => {
+      for (const seed of seeds) {
+        const random = new Random(seed);
+        const topics = createTopics(random, 4, 2);
+        const members = createGroup(random, 2 + random.below(3), topics);
+        const assigned = checkBalance(members, topics, `seed ${seed}`)
+          .map(({ assignedPartitions }) => toNames(assignedPartitions));
+        expect(score(members, assigned), `seed ${seed}`).toBe(findBestScore(members, topics));
+      }
+    });
+  }
   it("ignores the order of members, and revokes nothing after the first cooperative round [slow]", () => {
     for (let seed = 0; seed < 150; seed++) {
       const [random, label] = [new Random(seed), `seed ${seed}`];
@@ -175,10 +179,12 @@ describe("assignSticky", () => {
       }
     }
   });
-  it("balances 10,000 partitions over 500 members", () => {
-    const topics = new Map(Array.from({ length: 50 }, (_, i) => [`t${i}`, 200]));
-    for (let seed = 0; seed < 3; seed++) {
-      checkBalance(createGroup(new Random(seed), 500, topics), topics, `seed ${seed}`);
-    }
-  });
+  for (const [mark, seeds] of splitSweep(range(3), 3)) {
+    it(`balances 10,000 partitions over 500 members${mark}`, () => {
+      const topics = new Map(Array.from({ length: 50 }, (_, i) => [`t${i}`, 200]));
+      for (const seed of seeds) {
+        checkBalance(createGroup(new Random(seed), 500, topics), topics, `seed ${seed}`);
+      }
+    });
+  }
 });

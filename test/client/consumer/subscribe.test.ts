@@ -1,6 +1,7 @@
 import { describe, expect } from "vitest";
 import { type ConsumerOptions, ErrorCode, OptionsError } from "kafka-wire";
 import { type Deployment, P0, type Reader, scenario, TWO_TOPICS } from "../../support/kit.ts";
+import { slowUnless } from "../../support/slow.ts";
 import { COOPERATIVE, describeGroups, EAGER, hide, KIP_848, RARE_COMMITS } from "./fixtures.ts";
 
 const REFUNDS = { topic: "refunds" };
@@ -38,18 +39,22 @@ describeGroups("subscribe", (group) => {
     expect(reader.events("lost")).toEqual([]);
   }, TWO_TOPICS);
 
-  scenario("hands a topic to another member, which repeats nothing", async (t) => {
-    const options = { ...group, ...RARE_COMMITS, topics: ["orders", "refunds"] };
-    t.append(20, 0, REFUNDS);
-    const first = await t.start(options, () => t.sleep(1_000));
-    const second = await t.start({ ...options, topics: ["orders"] });
-    await t.sleep(8_000);
-    await Promise.all([first.consumer.subscribe(["orders"]), second.consumer.subscribe([/s$/])]);
-    const count = first.records.length;
-    await t.sleep(10_000);
-    const offsets = [first, second].flatMap((it) => it.offsets(0, "refunds"));
-    expect([first.records.length, offsets]).toEqual([count, [...Array(20).keys()]]);
-  }, TWO_TOPICS);
+  scenario(
+    `hands a topic to another member, which repeats nothing${slowUnless(group !== EAGER)}`,
+    async (t) => {
+      const options = { ...group, ...RARE_COMMITS, topics: ["orders", "refunds"] };
+      t.append(20, 0, REFUNDS);
+      const first = await t.start(options, () => t.sleep(1_000));
+      const second = await t.start({ ...options, topics: ["orders"] });
+      await t.sleep(8_000);
+      await Promise.all([first.consumer.subscribe(["orders"]), second.consumer.subscribe([/s$/])]);
+      const count = first.records.length;
+      await t.sleep(10_000);
+      const offsets = [first, second].flatMap((it) => it.offsets(0, "refunds"));
+      expect([first.records.length, offsets]).toEqual([count, [...Array(20).keys()]]);
+    },
+    TWO_TOPICS,
+  );
 
   scenario("stops a removed topic while the coordinator is unavailable", async (t) => {
     const reader = await startReading(t, { ...group, topics: ["orders", "refunds"] });

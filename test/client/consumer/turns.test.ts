@@ -5,6 +5,7 @@ import type { ConsumerOptions } from "kafka-wire";
 import { Turns } from "../../../codec/client/consumer/fetching/turns.ts";
 import { type Deployment, type Reader, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
+import { slowUnless } from "../../support/slow.ts";
 
 const RECORD_BYTES = 5_000;
 const TURN_BYTES = 50_000;
@@ -45,7 +46,9 @@ function expectTurns({ records, consumer }: Reader): void {
 describe("Partitions with a backlog", () => {
   for (const [size, batchSize] of Object.entries(BATCH_SIZES)) {
     for (const until of [undefined, "end"] as const) {
-      const name = `take turns if every third has ${size} batches (until: ${until})`;
+      const name = `take turns if every third has ${size} batches (until: ${until})${
+        slowUnless((size === "small") === (until === "end"))
+      }`;
       scenario(name, async (t) => {
         for (const it of range(0, PARTITIONS)) fill(t, it, it % 3 === 2 ? batchSize : 1);
         expectTurns(await read(t, 600, { until }));

@@ -7,6 +7,7 @@ import { SaslAuthenticateServer } from "kafka-wire/messages/sasl-authenticate";
 import { FakeCluster, type FakeClusterOptions, memoryDial } from "kafka-wire/testing";
 import type { Deployment } from "../../support/kit.ts";
 import { catchClientError } from "../../support/promises.ts";
+import { slowUnless } from "../../support/slow.ts";
 import { BOTH_CLIENTS, createSite } from "./fixtures.ts";
 
 const SASL = { sasl: { users: { app: "secret" } } };
@@ -280,7 +281,7 @@ for (const [age, options] of Object.entries(BROKER_AGES)) {
       expect(loop).toEqual({ values: ["own"] });
     });
 
-    it("ends a loop if it has one address, and the other broker never returns", async () => {
+    it(`ends a loop if it has one address, and the other broker never returns${slowUnless(age.includes("KIP-1242"))}`, async () => {
       const { site, dialer, takeOver } = createSites();
       const loop = read(await site.connectConsumer({ dialer }));
       takeOver(1);

@@ -9,6 +9,7 @@ import {
 } from "kafka-wire";
 import { FakeCluster, VirtualClock } from "kafka-wire/testing";
 import { FAILURE_MODES, Network } from "../../support/network.ts";
+import { splitSweep } from "../../support/slow.ts";
 
 const ROUND_TRIP_MS = 400;
 /** An address that leads to broker 1, and that no broker advertises. */
@@ -87,12 +88,14 @@ const CLIENTS: Record<string, [number, number, (site: Site) => Promise<number>]>
 for (const [size, brokers] of [["one broker", 1], ["three brokers", 3]] as const) {
   describe(`With ${size}, the first result`, () => {
     for (const [name, [direct, balanced, run]] of Object.entries(CLIENTS)) {
-      it(`of ${name} takes ${direct} round trips, and ${balanced} through a load balancer`, async () => {
-        for (const seed of [1, 2, 3]) {
-          expect(await run(new Site(brokers, undefined, seed))).toBeLessThanOrEqual(direct);
-          expect(await run(new Site(brokers, BALANCER, seed))).toBeLessThanOrEqual(balanced);
-        }
-      });
+      for (const [mark, seeds] of splitSweep([1, 2, 3], 3)) {
+        it(`of ${name} takes ${direct} round trips, and ${balanced} through a load balancer${mark}`, async () => {
+          for (const seed of seeds) {
+            expect(await run(new Site(brokers, undefined, seed))).toBeLessThanOrEqual(direct);
+            expect(await run(new Site(brokers, BALANCER, seed))).toBeLessThanOrEqual(balanced);
+          }
+        });
+      }
     }
   });
 }

@@ -418,7 +418,7 @@ describe("a caller that awaits ready", () => {
     }));
 
   for (const bytesPerMs of [50, 80]) {
-    it(`leaves its records time for a retry under a quota of ${bytesPerMs} kB/s`, () =>
+    it(`leaves its records time for a retry under a quota of ${bytesPerMs} kB/s${slowUnless(bytesPerMs === 50)}`, () =>
       withProducer({}, async (t) => {
         t.network.setLink({ latencyMs: 200 });
         setQuota(t, bytesPerMs);

@@ -3,6 +3,7 @@ import { type ProducerRecord, SendAllError, type Transaction } from "kafka-wire"
 import { Random } from "../../../codec/client/machine/random.ts";
 import { range } from "../../support/lists.ts";
 import { catchClientError, catchRejection } from "../../support/promises.ts";
+import { slowUnless } from "../../support/slow.ts";
 import {
   MISTAKE,
   ORDER,
@@ -67,7 +68,7 @@ function listFailures({ failures }: SendAllError): string[] {
 describe("sendAll", () => {
   for (const kind of ["sync", "async"]) {
     for (const size of [0, 800, 6_000, 9_900]) {
-      it(`writes a ${kind} source of ${size} bytes a record in order, without lingering`, () =>
+      it(`writes a ${kind} source of ${size} bytes a record in order, without lingering${slowUnless(size !== (kind === "sync" ? 6_000 : 9_900))}`, () =>
         withProducer({ ...SMALL, lingerMs: 60_000 }, async (t) => {
           const source = new Source();
           const records = source.generate(100, (index) => {
@@ -344,7 +345,7 @@ describe("a sendAll that fails", () => {
     }));
 
   for (const seed of range(12)) {
-    it(`can be resumed without a loss or an unreported duplicate, with seed ${seed}`, () => {
+    it(`can be resumed without a loss or an unreported duplicate, with seed ${seed}${slowUnless(seed < 2)}`, () => {
       const random = new Random(seed);
       const pick = <Item>(...items: Item[]) => items[Math.floor(random.draw() * items.length)]!;
       const options = { bufferMemory: pick(3_000, 20_000), batchSize: pick(0, 1_000, 16_000) };

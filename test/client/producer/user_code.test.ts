@@ -2,7 +2,9 @@
 
 import { describe, expect, it } from "vitest";
 import type { Producer } from "kafka-wire";
+import { range } from "../../support/lists.ts";
 import { catchClientError, hang } from "../../support/promises.ts";
+import { splitSweep } from "../../support/slow.ts";
 import { type Outcome, placeOn, summarize, toOutcome, withProducer } from "./fixtures.ts";
 import { storedZstd } from "../../interop/stored_zstd.ts";
 
@@ -123,20 +125,22 @@ describe("a getter of a record", () => {
 });
 
 describe("a transaction's callback", () => {
-  it("has its record rejected at whichever step of close() it sends", () =>
-    withProducer({}, async (t) => {
-      for (let steps = 0; steps < 20; steps++) {
-        const producer = await t.connectProducer({ transactionalId: "t" });
-        await producer.transaction((it) => it.send({ topic: "orders", value: "a" }));
-        let outcome: Outcome = "pending";
-        await catchClientError(producer.transaction(async (transaction) => {
-          producer.close({ timeoutMs: 0 });
-          for (let i = 0; i < steps; i++) await undefined;
-          outcome = await toOutcome(transaction.send({ topic: "orders", value: `x${steps};` }));
-        }));
-        await t.sleep(10);
-        const isWritten = (await t.readLog()).includes(`x${steps};`);
-        expect(outcome, `after ${steps} steps`).toMatch(isWritten ? / maybe$/ : / (no|maybe)$/);
-      }
-    }));
+  for (const [mark, delays] of splitSweep(range(20), 5)) {
+    it(`has its record rejected at whichever step of close() it sends${mark}`, () =>
+      withProducer({}, async (t) => {
+        for (const steps of delays) {
+          const producer = await t.connectProducer({ transactionalId: "t" });
+          await producer.transaction((it) => it.send({ topic: "orders", value: "a" }));
+          let outcome: Outcome = "pending";
+          await catchClientError(producer.transaction(async (transaction) => {
+            producer.close({ timeoutMs: 0 });
+            for (let i = 0; i < steps; i++) await undefined;
+            outcome = await toOutcome(transaction.send({ topic: "orders", value: `x${steps};` }));
+          }));
+          await t.sleep(10);
+          const isWritten = (await t.readLog()).includes(`x${steps};`);
+          expect(outcome, `after ${steps} steps`).toMatch(isWritten ? / maybe$/ : / (no|maybe)$/);
+        }
+      }));
+  }
 });

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { explainRedirect, parseRedirector } from "kafka-wire";
+import { slowUnless } from "../../support/slow.ts";
 import { words } from "./inputs.ts";
 
 const LABEL = "a".repeat(63);
@@ -153,23 +154,25 @@ describe("A redirect", () => {
     );
   });
 
-  it("accepts the same IPv6 addresses as the URL parser", () => {
-    const token = fc.constantFrom(":", "::", "0", "1", "ff", "abcde", "1.2.3.4", "1.2.3", "g", ".");
-    fc.assert(
-      fc.property(fc.array(token, { maxLength: 16 }), (tokens) => {
-        const text = `${tokens.join("")}:`.replace(/^([^:]*):$/, "$1::").replace(/:$/, "");
-        fc.pre(text.includes(":"));
-        let hostname = "";
-        try {
-          hostname = new URL(`http://[${text}]`).hostname;
-        } catch { // The URL parser rejects the address.
-        }
-        const parsed = redirectTo(text);
-        expect([text, typeof parsed === "string"]).toEqual([text, hostname === ""]);
-      }),
-      { numRuns: 3000, seed: 1 },
-    );
-  });
+  const token = fc.constantFrom(":", "::", "0", "1", "ff", "abcde", "1.2.3.4", "1.2.3", "g", ".");
+  for (const numRuns of [300, 3000]) {
+    it(`accepts the same IPv6 addresses as the URL parser${slowUnless(numRuns === 300)}`, () => {
+      fc.assert(
+        fc.property(fc.array(token, { maxLength: 16 }), (tokens) => {
+          const text = `${tokens.join("")}:`.replace(/^([^:]*):$/, "$1::").replace(/:$/, "");
+          fc.pre(text.includes(":"));
+          let hostname = "";
+          try {
+            hostname = new URL(`http://[${text}]`).hostname;
+          } catch { // The URL parser rejects the address.
+          }
+          const parsed = redirectTo(text);
+          expect([text, typeof parsed === "string"]).toEqual([text, hostname === ""]);
+        }),
+        { numRuns, seed: 1 },
+      );
+    });
+  }
 
   // With quadratic work, this test would time out.
   it("rejects a hostile host of 1 MiB", () => {

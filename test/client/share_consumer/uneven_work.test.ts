@@ -146,7 +146,9 @@ describe("a share consumer starts a redelivery that came alone", () => {
   for (const [name, options] of LAYOUTS) {
     for (const limit of [3, 5]) {
       scenario(
-        `so failing neighbours in three ${name} drop none of ${limit}${slowUnless(limit === 3)}`,
+        `so failing neighbours in three ${name} drop none of ${limit}${
+          slowUnless(limit === 3 && name === "brokers")
+        }`,
         async (site) => {
           await configure(site, { "share.delivery.count.limit": `${limit}` });
           for (const partition of [0, 1, 2]) site.append(60, partition);

@@ -3,10 +3,11 @@ import { DecodeError, FrameReader, OptionsError } from "kafka-wire";
 import { getReadBuffer } from "../../../codec/protocol/frame/read_buffer.ts";
 import { concat, utf8 } from "../../support/bytes.ts";
 import { detached } from "../../support/detached.ts";
-import { sum } from "../../support/lists.ts";
+import { range, sum } from "../../support/lists.ts";
 import { createFrame, createPrefix, METADATA, REQUEST, RESPONSE, UNSUPPORTED } from "./bytes.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
 import { catchDecodeError, catchError, errorReason } from "../../support/codec_errors.ts";
+import { splitSweep } from "../../support/slow.ts";
 import { drain } from "./drain.ts";
 
 const MIB = 1_048_576;
@@ -76,25 +77,27 @@ describe("FrameReader", () => {
     }
   });
 
-  it("reassembles a frame from chunks of random sizes", () => {
-    const frame = createFrame(400_000);
-    for (let i = 0; i < frame.length; i++) frame[i] ||= i >> 8;
-    frame.set(createPrefix(400_000));
-    for (let seed = 1; seed <= 20; seed++) {
-      const reader = new FrameReader();
-      let random = seed;
-      let got: Uint8Array | undefined;
-      for (let i = 0; i < frame.length;) {
-        random = random * 48_271 % 2_147_483_647;
-        const length = random % 2 ? random % 50 : random % 30_000;
-        const chunk = frame.slice(i, i += length);
-        reader.push(chunk);
-        got = reader.next();
+  for (const [mark, seeds] of splitSweep(range(1, 21), 10)) {
+    it(`reassembles a frame from chunks of random sizes${mark}`, () => {
+      const frame = createFrame(400_000);
+      for (let i = 0; i < frame.length; i++) frame[i] ||= i >> 8;
+      frame.set(createPrefix(400_000));
+      for (const seed of seeds) {
+        const reader = new FrameReader();
+        let random = seed;
+        let got: Uint8Array | undefined;
+        for (let i = 0; i < frame.length;) {
+          random = random * 48_271 % 2_147_483_647;
+          const length = random % 2 ? random % 50 : random % 30_000;
+          const chunk = frame.slice(i, i += length);
+          reader.push(chunk);
+          got = reader.next();
+        }
+        expect(got?.length).toBe(frame.length);
+        expect(got!.every((byte, i) => byte === frame[i])).toBe(true);
       }
-      expect(got?.length).toBe(frame.length);
-      expect(got!.every((byte, i) => byte === frame[i])).toBe(true);
-    }
-  });
+    });
+  }
 
   it("reports the number of buffered bytes", () => {
     const reader = new FrameReader();

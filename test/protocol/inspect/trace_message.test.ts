@@ -30,6 +30,7 @@ import {
 } from "../../support/plan.ts";
 import { hashSeed, Random } from "../../support/random.ts";
 import type { Message } from "../../support/same.ts";
+import { splitSweep } from "../../support/slow.ts";
 import {
   createFullMessage,
   createMinimalMessage,
@@ -61,10 +62,12 @@ function checkTraces(vectors: readonly Vector[]): string[] {
 }
 
 describe("traceMessage() covers every byte once with the right field and value", () => {
-  it("for golden bodies", () => {
-    expect(golden.length).toBeGreaterThan(3000);
-    expect(checkTraces(golden.filter((_, i) => i % 6 === 0))).toEqual([]);
-  });
+  for (const [mark, vectors] of splitSweep(golden.filter((_, i) => i % 6 === 0), 5)) {
+    it(`for golden bodies${mark}`, () => {
+      expect(golden.length).toBeGreaterThan(3000);
+      expect(checkTraces(vectors)).toEqual([]);
+    });
+  }
   it("for the full and minimal message of every version [slow]", () => {
     const places = [...allMessageVersions(), ...syntheticMessageVersions()];
     const vectors = places.flatMap((place) =>

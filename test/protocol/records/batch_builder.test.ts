@@ -8,7 +8,9 @@ import {
 } from "../../../codec/protocol/records/batch_builder.ts";
 import { BufferPool } from "../../../codec/protocol/records/buffer_pool.ts";
 import { toHex } from "../../support/hex.ts";
+import { range } from "../../support/lists.ts";
 import { Random } from "../../support/random.ts";
+import { splitSweep } from "../../support/slow.ts";
 
 /** Differences between these are on both sides of each size of a varint, with both signs. */
 const TIMESTAMPS = [-1, 0, 1, Number.MAX_SAFE_INTEGER, 1_700_000_000_000]
@@ -31,32 +33,37 @@ function createRecord(random: Random): SerializedRecord {
 describe("BatchBuilder", () => {
   const pool = new BufferPool();
 
-  it("writes the same bytes as encodeBatch, also into the buffers of earlier batches", async () => {
-    for (let seed = 0; seed < 200; seed++) {
-      const random = new Random(seed);
-      const records = Array.from({ length: random.one([1, 2, 9, 70]) }, () => createRecord(random));
-      const fields = {
-        producerId: random.one([-1n, 0n, 2n ** 63n - 1n]),
-        producerEpoch: random.one([-1, 32_767]),
-        baseSequence: random.one([-1, 0, 2 ** 31 - 1]),
-        isTransactional: random.chance(50),
-      };
-      const builder = new BatchBuilder(pool);
-      for (const record of records) builder.tryAppend(record, Infinity);
-      const built = builder.build();
-      setProducerFields(built, fields, 0);
-      const expected = await encodeBatch({
-        ...fields,
-        records: records.map((record) => ({
-          ...record,
-          timestamp: BigInt(record.timestamp),
-          headers: record.headers.map((it) => ({ ...it, key: new TextDecoder().decode(it.key) })),
-        })),
-      });
-      expect(toHex(built), `seed ${seed}`).toBe(toHex(expected));
-      builder.release();
-    }
-  });
+  for (const [mark, seeds] of splitSweep(range(200), 5)) {
+    it(`writes the same bytes as encodeBatch, also into the buffers of earlier batches${mark}`, async () => {
+      for (const seed of seeds) {
+        const random = new Random(seed);
+        const records = Array.from(
+          { length: random.one([1, 2, 9, 70]) },
+          () => createRecord(random),
+        );
+        const fields = {
+          producerId: random.one([-1n, 0n, 2n ** 63n - 1n]),
+          producerEpoch: random.one([-1, 32_767]),
+          baseSequence: random.one([-1, 0, 2 ** 31 - 1]),
+          isTransactional: random.chance(50),
+        };
+        const builder = new BatchBuilder(pool);
+        for (const record of records) builder.tryAppend(record, Infinity);
+        const built = builder.build();
+        setProducerFields(built, fields, 0);
+        const expected = await encodeBatch({
+          ...fields,
+          records: records.map((record) => ({
+            ...record,
+            timestamp: BigInt(record.timestamp),
+            headers: record.headers.map((it) => ({ ...it, key: new TextDecoder().decode(it.key) })),
+          })),
+        });
+        expect(toHex(built), `seed ${seed}`).toBe(toHex(expected));
+        builder.release();
+      }
+    });
+  }
 
   it("merges batches into the bytes that appending their records yields, within a limit", () => {
     const random = new Random(2);

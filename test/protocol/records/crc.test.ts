@@ -3,6 +3,7 @@ import { xxhash32 } from "../../../codec/protocol/records/compression/lz4.ts";
 import { crc32, crc32c, fastCrc32c } from "../../../codec/protocol/records/crc32.ts";
 import { utf8 } from "../../support/bytes.ts";
 import { Random } from "../../support/random.ts";
+import { slowUnless } from "../../support/slow.ts";
 
 const bytes = new Random(32).bytes(64);
 
@@ -22,24 +23,26 @@ const IMPLEMENTATIONS = [["portable", crc32c, 4], ["WebAssembly", fastCrc32c, 16
 
 for (const [name, checksum, wordSize] of IMPLEMENTATIONS) {
   describe(`the ${name} CRC-32C`, () => {
-    it("matches a bitwise reference at every length up to 20,000 and every alignment", () => {
-      const data = new Random(1).bytes(20_000);
-      const shifted = Array.from({ length: wordSize }, (_, alignment) => {
-        const copy = new Uint8Array(alignment + data.length).subarray(alignment);
-        copy.set(data);
-        return copy;
-      });
-      const wrong: string[] = [];
-      for (let length = 0, expected = 0; length <= data.length; length++) {
-        for (const copy of shifted) {
-          if (checksum(copy.subarray(0, length)) !== expected) {
-            wrong.push(`${length} at ${copy.byteOffset}`);
+    for (const maxLength of [2_000, 20_000]) {
+      it(`matches a bitwise reference at every length up to ${maxLength} and every alignment${slowUnless(maxLength === 2_000)}`, () => {
+        const data = new Random(1).bytes(maxLength);
+        const shifted = Array.from({ length: wordSize }, (_, alignment) => {
+          const copy = new Uint8Array(alignment + data.length).subarray(alignment);
+          copy.set(data);
+          return copy;
+        });
+        const wrong: string[] = [];
+        for (let length = 0, expected = 0; length <= data.length; length++) {
+          for (const copy of shifted) {
+            if (checksum(copy.subarray(0, length)) !== expected) {
+              wrong.push(`${length} at ${copy.byteOffset}`);
+            }
           }
+          expected = computeBitwiseCrc(data.subarray(length, length + 1), 0x82f63b78, expected);
         }
-        expected = computeBitwiseCrc(data.subarray(length, length + 1), 0x82f63b78, expected);
-      }
-      expect(wrong).toEqual([]);
-    });
+        expect(wrong).toEqual([]);
+      });
+    }
     it("matches a bitwise reference on inputs larger than the kernel's memory", () => {
       const data = new Random(2).bytes(1_000_003);
       for (const length of [65_536 + 208, 65_536 + 209, 65_536 + 210, 1_000_000]) {

@@ -11,6 +11,8 @@ import { concat } from "../../support/bytes.ts";
 import { Random } from "../../support/random.ts";
 import { withoutBuiltins } from "../../support/builtins.ts";
 import { encodeLegacyMessage } from "../../support/legacy_message.ts";
+import { range } from "../../support/lists.ts";
+import { splitSweep } from "../../support/slow.ts";
 import { logFile } from "./files.ts";
 import {
   batchAt,
@@ -233,20 +235,24 @@ describe("readSegment() still reads the intact batches of a log with", () => {
     new DataView(log.buffer).setInt32(8, log.length - 12);
     expect(await readBaseOffsets(log)).toEqual([10n, 20n]);
   });
-  it("a flipped bit in a message of magic 0 or 1", async () => {
-    for (const magic of [0, 1] as const) {
-      const value = new Uint8Array(20);
-      const sets = [0n, 1n, 2n, 3n].map((offset) => encodeLegacyMessage(magic, value, { offset }));
-      const log = concat(...sets);
-      const { length } = sets[0]!;
-      for (let bit = 64; bit < length * 8; bit++) {
-        const flipped = log.slice();
-        flipped[length + (bit >> 3)]! ^= 1 << (bit & 7);
-        const offsets = await readBaseOffsets(flipped);
-        expect(offsets, `magic ${magic}, bit ${bit}`).toEqual([0n, 2n, 3n]);
+  for (const [mark, bits] of splitSweep(range(8), 8)) {
+    it(`a flipped bit in a message of magic 0 or 1${mark}`, async () => {
+      for (const magic of [0, 1] as const) {
+        const value = new Uint8Array(20);
+        const sets = [0n, 1n, 2n, 3n].map((offset) =>
+          encodeLegacyMessage(magic, value, { offset })
+        );
+        const log = concat(...sets);
+        const { length } = sets[0]!;
+        for (const bit of range(8, length).flatMap((byte) => bits.map((it) => 8 * byte + it))) {
+          const flipped = log.slice();
+          flipped[length + (bit >> 3)]! ^= 1 << (bit & 7);
+          const offsets = await readBaseOffsets(flipped);
+          expect(offsets, `magic ${magic}, bit ${bit}`).toEqual([0n, 2n, 3n]);
+        }
       }
-    }
-  });
+    });
+  }
   it("a false header inside a value whose length exceeds the log", async () => {
     const value = new Uint8Array(100);
     const view = new DataView(value.buffer);
@@ -277,18 +283,20 @@ describe("readSegment() still reads the intact batches of a log with", () => {
     broken[9]! ^= 1;
     expect(await readBaseOffsets(concat(first, broken, far))).toEqual([0n, 1n << 33n]);
   });
-  it("a run of zeros at any chunk boundary", async () => {
-    for (const zeros of [12, 20, 30, 61, 100]) {
-      const log = concat(new Uint8Array(zeros), batchAt(0), second);
-      const whole = await summarizeLog(log);
-      expect(whole).toEqual([`corrupt 0+${zeros}`, "0", "10"]);
-      for (let size = 1; size < 140; size++) {
-        expect(await summarizeLog(chunked(log, size)), `${zeros} zeros, ${size} bytes`).toEqual(
-          whole,
-        );
+  for (const [mark, sizes] of splitSweep(range(1, 140), 7)) {
+    it(`a run of zeros at any chunk boundary${mark}`, async () => {
+      for (const zeros of [12, 20, 30, 61, 100]) {
+        const log = concat(new Uint8Array(zeros), batchAt(0), second);
+        const whole = await summarizeLog(log);
+        expect(whole).toEqual([`corrupt 0+${zeros}`, "0", "10"]);
+        for (const size of sizes) {
+          expect(await summarizeLog(chunked(log, size)), `${zeros} zeros, ${size} bytes`).toEqual(
+            whole,
+          );
+        }
       }
-    }
-  });
+    });
+  }
 });
 
 describe("readSegment() with the topic option", () => {

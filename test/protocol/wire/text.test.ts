@@ -4,6 +4,7 @@ import { fromHex } from "../../support/hex.ts";
 import { decodeKitchen, encodeKitchen } from "../../support/synthetic/kitchen.ts";
 import { MINIMAL, roundTrip } from "./kitchen.ts";
 import { errorReason } from "../../support/codec_errors.ts";
+import { slowUnless } from "../../support/slow.ts";
 
 const utf8 = new TextEncoder();
 
@@ -173,15 +174,17 @@ describe("the string cache", () => {
       for (let i = 0; i < 2; i++) expect(names([...twice, ...list])).toEqual([...twice, ...list]);
     }
   });
-  it("distinguishes a name from a longer one with the same prefix in the same slot", () => {
-    // About one pair in 4,096 shares a slot. With "é", the longer name has as many characters as
-    // the shorter one has bytes.
-    for (const end of ["abcd", "éé"]) {
-      const list = Array.from({ length: 30_000 }, (_, i) => i.toString(36).padStart(4) + end)
-        .flatMap((name) => [name + end, name + end, name]);
-      expect(names(list).filter((name, i) => name !== list[i])).toEqual([]);
-    }
-  });
+  for (const length of [10_000, 30_000]) {
+    it(`distinguishes a name from a longer one with the same prefix in the same slot${slowUnless(length === 10_000)}`, () => {
+      // About one pair in 4,096 shares a slot. With "é", the longer name has as many characters as
+      // the shorter one has bytes.
+      for (const end of ["abcd", "éé"]) {
+        const list = Array.from({ length }, (_, i) => i.toString(36).padStart(4) + end)
+          .flatMap((name) => [name + end, name + end, name]);
+        expect(names(list).filter((name, i) => name !== list[i])).toEqual([]);
+      }
+    });
+  }
   it("distinguishes ASCII names from non-ASCII names of the same length", () => {
     const list = [
       "abcdefgh",
