@@ -27,7 +27,7 @@ export interface ClusterOptions extends Omit<ConnectionOptions, keyof NodeOption
   readonly bootstrapServers: string | readonly string[];
   /** The age at which metadata is refreshed even if nothing has failed. Default 300000. */
   readonly metadataMaxAgeMs?: number | undefined;
-  /** How long a topic stays in the metadata after the last call routed to it. Default 300000. */
+  /** How long a topic stays in the metadata after its last call or record. Default 300000. */
   readonly metadataMaxIdleMs?: number | undefined;
   /** What to do when no known node is available (KIP-899). Default `"rebootstrap"`. */
   readonly metadataRecoveryStrategy?: "rebootstrap" | "none" | undefined;

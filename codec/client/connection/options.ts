@@ -294,7 +294,7 @@ export function findConnectionConflicts(
     issues.push(...redirector.checkTransport({ tls, tlsNames: transport?.tlsNames ?? true }));
   } else if (typeof Object(redirector).configure === "function") {
     // A class from Java gets its settings there, and without them would silently redirect nothing.
-    const message = "its configure() method would never be called, unlike in Java. Pass the " +
+    const message = "unlike Java's client, kafka-wire does not call configure(). Pass the " +
       "settings to the constructor instead, and remove or rename that method";
     issues.push(settingError("UNSUPPORTED", "redirector", message));
   }

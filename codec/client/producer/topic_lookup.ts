@@ -60,7 +60,7 @@ export interface Topic {
    * numbers.
    */
   readonly allQueues: PartitionQueue[];
-  /** One queue for each partition. It is empty while the producer has no metadata for the topic. */
+  /** One queue for each partition. Without current metadata it is empty, so records wait. */
   queues: readonly PartitionQueue[];
   topicId: string | undefined;
   /**

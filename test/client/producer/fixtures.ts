@@ -77,7 +77,7 @@ export class ProducerDeployment extends Deployment {
     return this.network.listRequests(api);
   }
 
-  /** Returns the batches that the brokers have received for a partition. */
+  /** Returns the batches that the brokers have received for this partition of any topic. */
   listBatches(partition = 0): Batch[] {
     return this.listRequests("Produce")
       .flatMap(({ body }) => (body as ProduceRequest).topicData)

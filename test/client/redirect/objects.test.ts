@@ -75,7 +75,7 @@ describe("A redirector with the configure method of Java's interface", () => {
   const redirector = new class extends Gateway {
     configure() {}
   }();
-  const advice = /configure\(\) method would never be called.*constructor/;
+  const advice = /does not call configure\(\).*constructor/;
 
   it("is rejected by Connection", () => {
     expect(() => new ConnectionHarness({ redirector })).toThrow(advice);
