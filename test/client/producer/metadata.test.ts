@@ -442,6 +442,22 @@ describe("a topic that is no longer used", () => {
       expect(t.listSequences()).toMatch(/ 0:1$/);
     }));
 
+  it("is looked up again for its next record, so it follows a rolling restart", () =>
+    withProducer(options, async (t) => {
+      const sendToBusyTopic = () => t.send("x", { topic: "topic-0" });
+      await t.send("a");
+      const oldLeaderId = t.cluster.findLeader("orders", 0);
+      for (const nodeId of [1, 2, 3]) {
+        for (let i = 0; i < 10; i++) await Promise.all([sendToBusyTopic(), t.sleep(2_000)]);
+        t.cluster.stop(nodeId);
+        await sendToBusyTopic();
+        t.cluster.start(nodeId);
+      }
+      t.cluster.setLeader("orders", 0, oldLeaderId % 3 + 1);
+      expect(await sendToBusyTopic()).toEqual([33]);
+      expect([await t.send("b"), await t.readLog()]).toEqual([[1], "ab"]);
+    }));
+
   it("starts in a new epoch after it was forgotten, so its record is no duplicate", () =>
     withProducer(options, async (t) => {
       await t.producer.sendAll([ORDER, ...createRecords(150)]);
