@@ -434,6 +434,33 @@ describe("a topic that is no longer used", () => {
       }));
   }
 
+  it("is looked up again for its next record, and its leader is followed", () =>
+    withProducer({ metadataMaxIdleMs: 5_000 }, async (t) => {
+      await t.send("a");
+      await t.sleep(30_000);
+      t.moveLeader();
+      expect(await t.send("b")).toEqual([1]);
+    }));
+
+  it("is looked up again even if a late response has described it meanwhile", () =>
+    withProducer({ metadataMaxIdleMs: 5_000, metadataMaxAgeMs: 1_000 }, async (t) => {
+      await t.send("a");
+      t.moveLeader();
+      t.network.held.add("Metadata");
+      await t.sleep(20_000);
+      t.network.release();
+      await t.sleep(100);
+      t.moveLeader();
+      expect(await t.send("b")).toEqual([1]);
+    }));
+
+  it("is no longer requested as soon as its records have failed because it is missing", () =>
+    withProducer({ cluster: NO_CREATION, maxBlockMs: 500, metadataMaxAgeMs: 500 }, async (t) => {
+      await t.send("a", { topic: "new" });
+      await t.sleep(2_500);
+      expect(t.listRequests("Metadata").at(-1)!.body).toMatchObject({ topics: [] });
+    }));
+
   it("keeps its sequence numbers and the producer's epoch if there are few", () =>
     withProducer(options, async (t) => {
       await t.producer.sendAll([ORDER, ...createRecords(20)]);
