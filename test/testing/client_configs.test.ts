@@ -14,7 +14,12 @@ import {
   ListConfigResources,
 } from "kafka-wire/messages";
 import { CLIENT_RESOURCE_TYPE } from "kafka-wire/dynamic-config";
-import { enableClientConfigs, FakeBroker, FakeCluster } from "kafka-wire/testing";
+import {
+  ClientConfigStore,
+  enableClientConfigs,
+  FakeBroker,
+  FakeCluster,
+} from "kafka-wire/testing";
 import { call } from "./requests.ts";
 
 const { NONE, CLUSTER_AUTHORIZATION_FAILED: DENIED } = ErrorCode;
@@ -66,6 +71,13 @@ describe("enableClientConfigs", () => {
     enableClientConfigs(cluster.broker(1)).put("shop", "acks", "0");
     enableClientConfigs(cluster.broker(2));
     expect(cluster.brokers.map(readAcks)).toEqual(["0", "0"]);
+  });
+
+  it("serves the configs of a store that it is given", () => {
+    const [broker, store] = [new FakeBroker(), new ClientConfigStore()];
+    enableClientConfigs(broker, { store });
+    store.put("shop", "acks", "0");
+    expect(readAcks(broker)).toBe("0");
   });
 
   it("says what it needs if it is given something else", () => {

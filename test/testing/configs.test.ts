@@ -171,8 +171,10 @@ describe("The pod configs of a fake cluster", () => {
   it("do not affect a topic that was created before they were set", () => {
     const cluster = new FakeCluster({ brokers, controllers: 0 });
     const topic = cluster.createTopic({ name: "t", partitions: 4 });
+    const replicated = cluster.createTopic({ name: "r", replicationFactor: 2 });
     cluster.configs.set(BROKER, "", canaries);
     expect(topic.partitions.flatMap((it) => it.replicas)).toEqual([1, 2, 1, 2]);
+    expect(replicated.partitions[0]!.replicas).toEqual([1, 2]);
   });
   it("apply to the initial topics of a single broker", () => {
     const { cluster } = new FakeBroker({
