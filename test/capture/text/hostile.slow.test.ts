@@ -1,3 +1,4 @@
+import process from "node:process";
 import { describe, expect, it } from "vitest";
 import { readText } from "../../../codec/capture/text/read_text.ts";
 
@@ -48,7 +49,7 @@ describe("readText with a million characters", () => {
   }
 });
 
-/** Returns the best of three timings in milliseconds, corrected for a busy machine. */
+/** Returns the best of three timings in milliseconds, corrected for a slow machine. */
 function measureBestOfThree(text: string): number {
   let best = Infinity;
   for (let tries = 0; tries < 3 && best >= BUDGET_MS; tries++) {
@@ -63,10 +64,15 @@ function measureSlowdown(): number {
   return Math.max(1, measure(() => "00 ".repeat(MIB / 3).match(/\d\d/g)) / 25);
 }
 
+/**
+ * Returns the time that `work` would take without other processes. Real time includes those, and CPU
+ * time includes V8's helper threads, so the smaller of the two is closer.
+ */
 function measure(work: () => unknown): number {
-  const start = performance.now();
+  const [startMs, startUsage] = [performance.now(), process.cpuUsage()];
   work();
-  return performance.now() - start;
+  const { user, system } = process.cpuUsage(startUsage);
+  return Math.min(performance.now() - startMs, (user + system) / 1_000);
 }
 
 function tryRead(text: string): string {
