@@ -19,10 +19,12 @@ const MESSAGES = [
 
 /** It exits with the process of these tests. */
 const browser = await chromium.launch({
-  executablePath: process.env["CHROMIUM"] ?? "/usr/bin/chromium",
+  executablePath: process.env["CHROMIUM"] ?? "/usr/bin/chromium-headless-shell",
 });
 const page = await browser.newPage({ offline: true });
 page.setDefaultTimeout(120_000);
+// This page never searches, and would spend seconds on the index after each navigation.
+await page.route("**/assets/search.js*", (route) => route.abort());
 
 function open(file: string): Promise<unknown> {
   return page.goto(pathToFileURL(`docs/api/${file}`).href);
