@@ -1,9 +1,10 @@
 import { execFile } from "node:child_process";
-import { cpSync, mkdtempSync, writeFileSync } from "node:fs";
+import { mkdtempSync, writeFileSync } from "node:fs";
+import { cp } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import process from "node:process";
-import { TARBALL } from "./pack.ts";
+import { TEMPLATE } from "./pack.ts";
 
 /** The packages that `npm ci --prefix test/package/toolchains` installs. */
 export const TOOLCHAINS: string = resolve("test/package/toolchains/node_modules");
@@ -31,9 +32,7 @@ export class Project {
 
   static async create(): Promise<Project> {
     const project = new Project();
-    cpSync("test/package/application", project.folder, { recursive: true });
-    project.write("package.json", '{ "private": true, "type": "module" }');
-    await project.run("npm", "install", "--ignore-scripts", "--no-audit", resolve(TARBALL));
+    await cp(join(tmpdir(), TEMPLATE), project.folder, { recursive: true, verbatimSymlinks: true });
     return project;
   }
 
