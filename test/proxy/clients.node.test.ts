@@ -1,6 +1,9 @@
 // Runs clients through the proxy, in front of a fake cluster.
 
-import { describe, expect, it } from "vitest";
+import { once } from "node:events";
+import type { AddressInfo } from "node:net";
+import { createServer } from "node:tls";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { connectBroker, connectConsumer, connectProducer } from "../../mod.ts";
 import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
 import { Metadata } from "../../codec/protocol/catalog/mod.ts";
@@ -81,4 +84,14 @@ describe("through the proxy", () => {
       expect(kafka.broker(1).requests.filter(({ clientId }) => clientId === "app")).toEqual([]);
     });
   }
+
+  it("the proxy reports a broker that rejects its certificate after the TLS handshake", async () => {
+    const server = createServer({ ...SERVER_TLS, requestCert: true, minVersion: "TLSv1.3" });
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    onTestFinished(() => void server.close());
+    const bootstrapServers = `localhost:${(server.address() as AddressInfo).port}`;
+    const { proxy, errors } = await start({}, { bootstrapServers, tls });
+    await expect(connectBroker(toEndpoint(proxy))).rejects.toThrow(/PEER_/);
+    expect(errors).toEqual([expect.stringMatching(/TLS alert certificate_required.*tls\.cert/)]);
+  });
 });
