@@ -89,8 +89,8 @@ export class DecodeError extends Error {
     /** Defaults to "expected …, found …". */
     readonly problem?: string | undefined;
     /**
-     * A sentence for whoever has called the decoder. It is only in `message`, so that it is dropped
-     * when a caller in the library reports the error as its own.
+     * Advice for the application that called the decoder. It is not part of `problem`, so library
+     * code that wraps this error leaves it out.
      *
      * @internal
      */
