@@ -493,6 +493,26 @@ describe("a topic that is no longer used", () => {
       expect(t.listSequences()).toMatch(/ 0:0 1:0$/);
     }));
 
+  // A lookup starts one microtask after `send`, and the check for unused topics can run in between.
+  // If the check dropped the topic then, the record would time out.
+  for (const microtasks of range(6)) {
+    it(`is kept if it gets a record in microtask ${microtasks} after the check's timer`, () =>
+      withProducer(options, async (t) => {
+        await t.send("a");
+        await t.sleep(11_000);
+        await t.producer.sendAll(createRecords(149));
+        await t.sleep(8_000);
+        // Unlike `sleep`, `step` runs no microtasks after a timer.
+        const untilMs = t.clock.nowMs() + 2_000;
+        while (t.clock.step(untilMs));
+        for (const _ of range(microtasks)) await undefined;
+        const sendToBoth = (value: string) =>
+          Promise.all([t.send(value), t.send(value, { topic: "topic-149" })]);
+        expect(await sendToBoth("b")).toEqual([[1], [0]]);
+        expect(await sendToBoth("c")).toEqual([[2], [1]]);
+      }));
+  }
+
   it("does not make another topic's uncertain batch a duplicate when it is forgotten", () =>
     withProducer(options, async (t) => {
       await t.producer.sendAll(createRecords(150));
