@@ -495,6 +495,8 @@ describe("a topic that is no longer used", () => {
 
   // A lookup starts one microtask after `send`, and the check for unused topics can run in between.
   // If the check dropped the topic then, the record would time out.
+  // The check runs every 10 s. The one at 20 s drops 149 topics, when `orders` is already unused
+  // and `topic-149` has never been used.
   for (const microtasks of range(6)) {
     it(`is kept if it gets a record in microtask ${microtasks} after the check's timer`, () =>
       withProducer(options, async (t) => {
