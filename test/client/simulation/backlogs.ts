@@ -1,5 +1,6 @@
 // Consumers that work through backlogs with slow handlers, while they pause, seek and rebalance.
-// Nothing fails. `turns.ts` and `downloads.ts` choose the sizes, and check what the consumers do.
+// Nothing fails. `turns.ts`, `downloads.ts` and `memory.ts` choose the sizes, and check what the
+// consumers do. Only the limit of the buffers is checked here, because it holds for all of them.
 
 import { encodeBatch } from "../../../codec/protocol/records/encode_batch.ts";
 import type { PartitionLog } from "../../../codec/testing/log/partition_log.ts";
@@ -18,9 +19,17 @@ export const MIB = 1 << 20;
 /** The longest time for which a batch waits to fill. */
 export const MAX_BATCH_WAIT_MS = 300;
 
-const STEP_MS = 100;
+export const DEFAULT_FETCH_MAX_BYTES = 50 * MIB;
+/** How often the rules are checked. */
+export const STEP_MS = 100;
 /** A compressed batch is about this many times as large when it is decoded. */
-const COMPRESSION_RATIO = 4;
+export const COMPRESSION_RATIO = 4;
+/** The memory that a decoded record takes besides its value. */
+const RECORD_OVERHEAD = 200;
+/** The loop "pausing" pauses a partition while its queue has this many records. */
+const MAX_QUEUE_LENGTH = 5;
+
+export type Loop = "records" | "forEach" | "forEachBatch" | "pausing";
 
 export interface Topic {
   readonly name: string;
@@ -30,6 +39,10 @@ export interface Topic {
   readonly batchLength: number;
   /** The backlog of each partition. A quiet topic has none, and gets a batch now and then. */
   readonly backlogBytes: number;
+  /** By default, it is random. */
+  readonly codec?: "none" | "lz4";
+  /** Whether its records take no time in a handler. */
+  readonly isInstant?: boolean;
 }
 
 export interface Workload {
@@ -43,7 +56,12 @@ export interface Workload {
   readonly intervalMs: number;
   /** The run ends at this time, or when the backlogs have been read. */
   readonly maxDurationMs: number;
-  createRule(member: Member): Rule;
+  /** The choices for each member's loop, and for its concurrency. */
+  readonly loops?: readonly Loop[];
+  readonly concurrencies?: readonly number[];
+  /** Writes to the partitions that started without a backlog. Is called ten times a second. */
+  produce?(quiet: readonly Backlog[]): void;
+  createRules(member: Member): Rule[];
 }
 
 /** Watches one member, and reports where it breaks a rule. */
@@ -51,7 +69,7 @@ export interface Rule {
   /** The partition has been assigned, or has sought. */
   handleStart?(backlog: Backlog): void;
   /** These records are about to reach a handler. */
-  handleDelivery(records: readonly Backlog[]): void;
+  handleDelivery?(records: readonly Backlog[]): void;
   /** Whether a partition can deliver may have changed. */
   handleChange?(backlog: Backlog): void;
   /** Is called ten times a second. */
@@ -62,26 +80,36 @@ export interface Rule {
 export class Backlog {
   readonly place: Partition;
   readonly leaderId: number;
+  readonly topic: Topic;
   readonly batchBytes: number;
+  readonly decodedBatchBytes: number;
   readonly recordBytes: number;
   position = 0;
-  /** How many of its records are in handlers. */
+  /** How many of its records are in handlers, or in the application's queue. */
   runningCount = 0;
   readonly #log: PartitionLog;
   readonly #batch: Uint8Array;
 
-  constructor({ cluster }: World, place: Partition, batch: Uint8Array, batchLength: number) {
-    const { log, leaderId } = cluster.topic(place.topic)!.partitions[place.partition]!;
-    this.place = place;
+  constructor({ cluster }: World, topic: Topic, partition: number, batch: Uint8Array) {
+    const { name, codec, batchLength } = topic;
+    const { log, leaderId } = cluster.topic(name)!.partitions[partition]!;
+    this.place = { topic: name, partition };
+    this.topic = topic;
     this.leaderId = leaderId;
     this.batchBytes = batch.length;
+    this.decodedBatchBytes = batch.length * (codec === "lz4" ? COMPRESSION_RATIO : 1) +
+      batchLength * RECORD_OVERHEAD;
     this.recordBytes = batch.length / batchLength;
     this.#log = log;
     this.#batch = batch;
   }
 
+  get endOffset(): number {
+    return Number(this.#log.endOffset);
+  }
+
   get hasRecords(): boolean {
-    return this.position < this.#log.endOffset;
+    return this.position < this.endOffset;
   }
 
   get logBytes(): number {
@@ -114,7 +142,7 @@ export async function readBacklogs(world: World, workload: Workload): Promise<vo
     topics: workload.topics.map(({ name }) => name),
     ...protocol !== "none" && toGroupOptions(protocol),
   };
-  const join = () => new Member(world, workload, backlogs, delayMs > 0).start(options);
+  const join = () => new Member(world, workload, backlogs, delayMs).start(options);
   const members = [await join()];
   const actions = ["pause", "seek", ...protocol === "none" ? [] : ["rebalance", "rebalance"]];
   const leaving: Promise<void>[] = [];
@@ -122,13 +150,13 @@ export async function readBacklogs(world: World, workload: Workload): Promise<vo
   const isBusy = (it: Backlog) => it.hasRecords && !quiet.includes(it);
   while (clock.nowMs() < workload.maxDurationMs && world.problems.length === 0) {
     await world.sleep(STEP_MS);
-    for (const { rule } of members) rule.check();
-    if (!backlogs.some(isBusy)) break;
-    if (quiet.length > 0 && random.chance(5)) {
-      const backlog = random.one(quiet);
-      backlog.appendBatch();
-      for (const { rule } of members) rule.handleChange?.(backlog);
+    if (workload.produce) workload.produce(quiet);
+    else if (quiet.length > 0 && random.chance(5)) random.one(quiet).appendBatch();
+    for (const member of members) {
+      for (const backlog of quiet) member.handleChange(backlog);
+      member.check();
     }
+    if (!backlogs.some(isBusy)) break;
     if (random.below(workload.intervalMs) >= STEP_MS) continue;
     const action = world.choose("action", actions);
     if (action === "pause") random.one(members).togglePause();
@@ -144,7 +172,7 @@ export async function readBacklogs(world: World, workload: Workload): Promise<vo
 async function createBacklogs(world: World, topic: Topic): Promise<Backlog[]> {
   const { random, cluster } = world;
   const { name, partitionCount, batchBytes, batchLength, backlogBytes } = topic;
-  const codec = world.choose("codec", ["none", "none", "lz4"]);
+  const codec = topic.codec ?? world.choose("codec", ["none", "none", "lz4"]);
   const records = range(batchLength).map(() => {
     const noise = random.bytes(Math.floor(batchBytes / batchLength));
     const value = new Uint8Array(noise.length * (codec === "none" ? 1 : COMPRESSION_RATIO));
@@ -155,7 +183,7 @@ async function createBacklogs(world: World, topic: Topic): Promise<Backlog[]> {
   const assignments = range(partitionCount).map((i) => [i % cluster.brokers.length + 1]);
   cluster.createTopic({ name, assignments });
   return range(partitionCount).map((partition) => {
-    const backlog = new Backlog(world, { topic: name, partition }, batch, batchLength);
+    const backlog = new Backlog(world, { ...topic, codec }, partition, batch);
     while (backlog.logBytes < backlogBytes) backlog.appendBatch();
     return backlog;
   });
@@ -164,32 +192,53 @@ async function createBacklogs(world: World, topic: Topic): Promise<Backlog[]> {
 /** One consumer, and its loop. */
 export class Member {
   readonly process: Process;
-  readonly rule: Rule;
   /** The ID of the broker that delays its responses, if there is one. */
   readonly slowBrokerId: number | undefined;
   readonly assigned: Set<Backlog> = new Set();
+  /** The longest time that a Fetch takes if its broker has records. */
+  readonly fetchMs: number;
+  /** How many handlers its loop has, how many are running, and the longest that one has taken. */
+  readonly handlers = { count: 1, runningCount: 0, longestMs: 0 };
   readonly #world: World;
-  readonly #bytesPerMs: number;
+  readonly #workload: Workload;
+  readonly #rules: readonly Rule[];
+  /** How far the buffers may exceed a limit, because each broker returns at least one batch. */
+  readonly #excessBytes: number;
   readonly #backlogs: ReadonlyMap<string, Backlog>;
-  #paused: readonly Backlog[] = [];
+  readonly #paused = new Set<Backlog>();
+  #hasPaused = false;
+  /** The work of each partition's queue. Only the loop "pausing" has queues. */
+  #queues: Map<Backlog, Promise<void>> | undefined;
   /** An unordered loop refuses seeks. */
   #maySeek = true;
   #consumer!: Consumer;
   #loop!: Promise<void>;
 
-  constructor(world: World, workload: Workload, backlogs: Backlog[], hasSlowBroker: boolean) {
+  constructor(world: World, workload: Workload, backlogs: Backlog[], brokerDelayMs: number) {
+    const latencyMs = world.random.one([1, 1, 10, 50]);
     this.#world = world;
-    this.#bytesPerMs = workload.bytesPerMs;
+    this.#workload = workload;
     this.#backlogs = new Map(backlogs.map((it) => [`${it}`, it]));
-    this.process = new Process(world, "consumer", world.random.one([1, 1, 10, 50]));
-    this.slowBrokerId = hasSlowBroker ? 1 : undefined;
-    this.rule = workload.createRule(this);
+    this.process = new Process(world, "consumer", latencyMs);
+    this.slowBrokerId = brokerDelayMs > 0 ? 1 : undefined;
+    this.fetchMs = 2 * latencyMs + brokerDelayMs;
+    this.#excessBytes = world.cluster.brokers.length *
+      Math.max(...backlogs.map(({ decodedBatchBytes }) => decodedBatchBytes));
+    this.#rules = workload.createRules(this);
+  }
+
+  get bufferedBytes(): number {
+    return this.#consumer?.metrics().bufferedBytes ?? 0;
+  }
+
+  isPaused(backlog: Backlog): boolean {
+    return this.#paused.has(backlog);
   }
 
   /** Returns whether the partition has records on the broker, and may deliver the next one. */
   mayDeliver(backlog: Backlog): boolean {
     return this.assigned.has(backlog) && backlog.hasRecords && backlog.runningCount === 0 &&
-      !this.#paused.includes(backlog) && this.process.isRunning;
+      !this.isPaused(backlog) && this.process.isRunning;
   }
 
   async start(options: Partial<ConsumerOptions>): Promise<this> {
@@ -214,18 +263,28 @@ export class Member {
   async stop(): Promise<void> {
     await this.process.exit();
     await this.#loop;
+    await Promise.all(this.#queues?.values() ?? []);
+  }
+
+  check(): void {
+    this.#checkBuffers();
+    for (const rule of this.#rules) rule.check();
+  }
+
+  handleChange(backlog: Backlog): void {
+    for (const rule of this.#rules) rule.handleChange?.(backlog);
   }
 
   /** Pauses some partitions, or resumes those that are paused. */
   togglePause(): void {
     const { random } = this.#world;
-    const resumed = this.#paused;
+    // This would undo what the queues have paused.
+    if (this.#queues) return;
+    const resumed = [...this.#paused];
     const percent = resumed.length > 0 ? 0 : random.one([10, 50]);
-    this.#paused = [...this.assigned].filter(() => random.chance(percent));
-    this.#trace(() => `resumes [${resumed}], and pauses [${this.#paused}]`);
-    this.#consumer.resume(resumed.map(({ place }) => place));
-    this.#consumer.pause(this.#paused.map(({ place }) => place));
-    for (const backlog of [...resumed, ...this.#paused]) this.rule.handleChange?.(backlog);
+    const paused = [...this.assigned].filter(() => random.chance(percent));
+    for (const backlog of resumed) this.#setPaused(backlog, false);
+    for (const backlog of paused) this.#setPaused(backlog, true);
   }
 
   seekBack(): void {
@@ -235,7 +294,33 @@ export class Member {
     backlog.position = Math.max(backlog.position - random.below(50), 0);
     this.#trace(() => `seeks to ${backlog}@${backlog.position}`);
     this.#consumer.seek(backlog.place, BigInt(backlog.position));
-    this.rule.handleStart?.(backlog);
+    for (const rule of this.#rules) rule.handleStart?.(backlog);
+  }
+
+  #setPaused(backlog: Backlog, isPaused: boolean): void {
+    this.#trace(() => `${isPaused ? "pauses" : "resumes"} ${backlog}`);
+    if (isPaused) {
+      this.#hasPaused = true;
+      this.#paused.add(backlog);
+      this.#consumer.pause(backlog.place);
+    } else {
+      this.#paused.delete(backlog);
+      this.#consumer.resume(backlog.place);
+    }
+    this.handleChange(backlog);
+  }
+
+  /** Only concurrent handlers and paused partitions need much more than `fetchMaxBytes`. */
+  #checkBuffers(): void {
+    const { fetchMaxBytes = DEFAULT_FETCH_MAX_BYTES } = this.#workload.options;
+    const isPlain = this.handlers.count === 1 && !this.#hasPaused;
+    const maxBytes = (isPlain ? 1.1 : 6) * fetchMaxBytes + this.#excessBytes;
+    const { bufferedBytes } = this;
+    if (bufferedBytes <= maxBytes) return;
+    this.#world.reportProblem(
+      `${this.process.name} buffers too much: ${formatBytes(bufferedBytes)}, and the limit ` +
+        `${isPlain ? "for a plain loop " : ""}is ${formatBytes(maxBytes)}`,
+    );
   }
 
   #assign(backlogs: readonly Backlog[]): void {
@@ -244,26 +329,31 @@ export class Member {
       const committed = this.#world.cluster.offsets.get(GROUP, topic, partition);
       backlog.position = Number(committed?.offset ?? 0n);
       this.assigned.add(backlog);
-      this.rule.handleStart?.(backlog);
+      for (const rule of this.#rules) rule.handleStart?.(backlog);
     }
   }
 
   #revoke(backlogs: readonly Backlog[]): void {
     for (const backlog of backlogs) {
       this.assigned.delete(backlog);
-      this.rule.handleChange?.(backlog);
+      this.handleChange(backlog);
     }
   }
 
   async #runLoop(): Promise<void> {
     const world = this.#world;
     const consumer = this.#consumer;
-    const loop = world.choose("loop", ["records", "forEach", "forEach", "forEachBatch"]);
+    const {
+      loops = ["records", "forEach", "forEach", "forEachBatch"],
+      concurrencies = [1, 4, 8, 100],
+    } = this.#workload;
+    const loop = world.choose("loop", loops);
+    if (loop === "pausing") return await this.#runQueues();
     if (loop === "records") {
       for await (const record of consumer) await this.#handle([record], 1);
       return;
     }
-    const concurrency = world.choose("concurrency", [1, 4, 8, 100]);
+    const concurrency = this.handlers.count = world.choose("concurrency", concurrencies);
     // A loop that keeps the order has work for only one handler in each partition.
     const orderedCount = Math.min(concurrency, this.#backlogs.size);
     if (loop === "forEach") {
@@ -278,21 +368,53 @@ export class Member {
     await consumer.forEachBatch(handle, { concurrency, maxRecords: 10, maxWaitMs });
   }
 
-  /** @param busyCount How many handlers share the member's speed. */
-  async #handle(records: readonly ConsumerRecord[], busyCount: number): Promise<void> {
+  /** Gives each partition a queue and a worker, as applications of Java's consumer do. */
+  async #runQueues(): Promise<void> {
+    const queues = this.#queues = new Map<Backlog, Promise<void>>();
+    const workerCount = this.handlers.count = this.#backlogs.size;
+    const work = async (backlog: Backlog, previous: Promise<void> | undefined) => {
+      await previous;
+      await this.#work([backlog], workerCount);
+      const mayResume = this.isPaused(backlog) && this.process.isRunning;
+      if (mayResume && backlog.runningCount <= 1) this.#setPaused(backlog, false);
+    };
+    for await (const record of this.#consumer) {
+      const backlog = this.#receive([record])[0]!;
+      queues.set(backlog, work(backlog, queues.get(backlog)));
+      const isFull = backlog.runningCount >= MAX_QUEUE_LENGTH && !backlog.topic.isInstant;
+      if (isFull) this.#setPaused(backlog, true);
+    }
+  }
+
+  #handle(records: readonly ConsumerRecord[], busyCount: number): Promise<void> {
+    return this.#work(this.#receive(records), busyCount);
+  }
+
+  /** Notes that the application has received these records, and returns the partition of each. */
+  #receive(records: readonly ConsumerRecord[]): Backlog[] {
     const backlogs = this.#find(records);
     this.#trace(() => `handles ${records.map(({ offset }, i) => `${backlogs[i]}@${offset}`)}`);
     for (const [i, backlog] of backlogs.entries()) {
       backlog.position = Number(records[i]!.offset) + 1;
       backlog.runningCount++;
-      this.rule.handleChange?.(backlog);
+      this.handleChange(backlog);
     }
-    this.rule.handleDelivery(backlogs);
-    const bytes = sum(backlogs.map(({ recordBytes }) => recordBytes));
-    await this.process.sleep(Math.round(bytes * busyCount / this.#bytesPerMs));
+    this.#checkBuffers();
+    for (const rule of this.#rules) rule.handleDelivery?.(backlogs);
+    return backlogs;
+  }
+
+  /** @param busyCount How many handlers share the member's speed. */
+  async #work(backlogs: readonly Backlog[], busyCount: number): Promise<void> {
+    const bytes = sum(backlogs.map(({ topic, recordBytes }) => topic.isInstant ? 0 : recordBytes));
+    const durationMs = Math.round(bytes * busyCount / this.#workload.bytesPerMs);
+    this.handlers.longestMs = Math.max(this.handlers.longestMs, durationMs);
+    this.handlers.runningCount++;
+    if (bytes > 0) await this.process.sleep(durationMs);
+    this.handlers.runningCount--;
     for (const backlog of backlogs) {
       backlog.runningCount--;
-      this.rule.handleChange?.(backlog);
+      this.handleChange(backlog);
     }
   }
 

@@ -34,7 +34,7 @@ export function runDownloads(world: World): Promise<void> {
     brokerDelaysMs: [0, 0, 200],
     intervalMs: 10_000,
     maxDurationMs: 90_000,
-    createRule: (member) => createRule(world, member),
+    createRules: (member) => [createRule(world, member)],
   });
 }
 

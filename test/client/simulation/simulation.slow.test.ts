@@ -128,6 +128,15 @@ const SERVICE_RULES = [
     expected: "codec:lz4 action:pause action:seek action:rebalance",
   },
   {
+    series: "memory",
+    name: "concurrent handlers download each batch once, and a live topic keeps up beside them",
+    expected: `
+      codec:none codec:lz4 liveTopic:yes liveTopic:no burstPercent:0 burstPercent:9 broker:slow
+      loop:records loop:forEach loop:forEachBatch loop:pausing concurrency:4 concurrency:60
+      action:pause action:seek action:rebalance
+    `,
+  },
+  {
     series: "idle",
     name: "an idle client sends only its long polls, heartbeats, commits and periodic refreshes",
     expected: `

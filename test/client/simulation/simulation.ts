@@ -19,6 +19,7 @@ import { runIdleClient } from "./idle_clients.ts";
 import { INCIDENTS, SHARE_INCIDENTS } from "./incidents.ts";
 import { readLargeBatches } from "./large_reads.ts";
 import { DEFAULT_MAX_MESSAGE_BYTES, LARGE_WRITES } from "./large_writes.ts";
+import { runMemory } from "./memory.ts";
 import { OFFSET_INCIDENTS } from "./offset_incidents.ts";
 import { QUOTA_INCIDENTS } from "./quotas.ts";
 import { WorkQueue } from "./share_worker.ts";
@@ -40,7 +41,7 @@ export interface Run {
 /** The slow suite runs the seeds up to this one, and the deep suite those after it. */
 export const LAST_CI_SEED = 360;
 /** The same for the series that judge service. */
-export const LAST_SERVICE_SEEDS = { turns: 15, downloads: 5, idle: 30 };
+export const LAST_SERVICE_SEEDS = { turns: 15, downloads: 5, memory: 30, idle: 30 };
 
 /** Every seed that is a multiple of this one has a group with uneven work. */
 const UNEVEN_PERIOD = 6;
@@ -157,6 +158,7 @@ export const PLANS = {
     createCalmPlan(seed, { service: SERVICES[(seed - 1) % SERVICES.length] }),
   turns: (seed: number) => createCalmPlan(seed, { run: runTurns }),
   downloads: (seed: number) => createCalmPlan(seed, { run: runDownloads }),
+  memory: (seed: number) => createCalmPlan(seed, { run: runMemory }),
   idle: (seed: number) => createCalmPlan(seed, { run: runIdleClient }),
 };
 

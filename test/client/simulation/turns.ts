@@ -72,7 +72,7 @@ export function runTurns(world: World): Promise<void> {
     brokerDelaysMs: [0, 0, 200, world.cluster.brokers.length > 1 ? SLOW_BROKER_MS : 0],
     intervalMs: random.one([busyMs / 4, busyMs, 4 * busyMs]),
     maxDurationMs: busyMs,
-    createRule: (member) => new TurnRule(world, member, options),
+    createRules: (member) => [new TurnRule(world, member, options)],
   });
 }
 

@@ -11,6 +11,7 @@ const SERIES = [
   { series: "deployments", lastCiSeed: COMBINATIONS.length, count: 5_000 },
   { series: "turns", lastCiSeed: LAST_SERVICE_SEEDS.turns, count: 1_000 },
   { series: "downloads", lastCiSeed: LAST_SERVICE_SEEDS.downloads, count: 200 },
+  { series: "memory", lastCiSeed: LAST_SERVICE_SEEDS.memory, count: 500 },
   { series: "idle", lastCiSeed: LAST_SERVICE_SEEDS.idle, count: 1_000 },
 ] as const;
 const SEEDS_PER_TEST = 1_000;
