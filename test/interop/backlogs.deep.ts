@@ -2,13 +2,16 @@
 // compares what a backlog costs. The tests compare counts, because times depend on the machine.
 
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
-import { existsSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import type { Socket } from "node:net";
+import { join as joinPath } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { connectAdmin, connectConsumer, connectProducer } from "../../mod.ts";
 import { range } from "../support/lists.ts";
 import { Program } from "../support/program.ts";
+import { createOrders } from "./backlogs/orders.ts";
+import { runJavaHandlers, runOurHandlers } from "./backlogs/programs.ts";
 import { Cluster } from "./broker.ts";
 import { eventually } from "./eventually.ts";
 import { JavaClients } from "./mixed_groups/java_clients.ts";
@@ -81,6 +84,21 @@ async function write({ topic, partitions, recordsPerPartition, recordBytes }: Ba
   await Promise.all([admin.close(), producer.close()]);
 }
 
+/** Creates a topic, and lets kcat write the same values to each partition, compressed with lz4. */
+async function writeWithKcat(topic: string, partitions: number, values: readonly string[]) {
+  const admin = await connectAdmin({ bootstrapServers });
+  await admin.createTopics([{ name: topic, partitions, replicationFactor: 1 }]);
+  await admin.close();
+  const file = joinPath(cluster.directory, `${topic}.txt`);
+  writeFileSync(file, values.join("\n"));
+  // With this linger, batches reach librdkafka's default size of 1 MB even on a busy machine.
+  const args = ["-P", "-b", bootstrapServers, "-t", topic, "-z", "lz4", "-X", "linger.ms=1000"];
+  const programs = range(partitions).map((partition) =>
+    new Program("kcat", [...args, "-p", `${partition}`, "-l", file])
+  );
+  await Promise.all(programs.map((program) => program.finish()));
+}
+
 /**
  * Lets a new group handle `count` records, and checks that it has skipped none. At even intervals,
  * `replacements` of its members are closed and replaced.
@@ -150,6 +168,31 @@ it("a slow group whose members are replaced downloads about as much as Java's", 
   };
   const java = await measure("Java", joinJava);
   expect(await measure("Ours", joinOurs)).toBeLessThanOrEqual(MAX_FACTOR * java);
+});
+
+it("60 concurrent handlers download about as much as Java's thread pool", async () => {
+  // The brokers store about 119 MB. One decompressed batch of each partition exceeds `fetchMaxBytes`.
+  const [topic, partitions, recordsPerPartition, sleepMs] = ["handlers", 60, 3_500, 5];
+  await writeWithKcat(topic, partitions, createOrders(recordsPerPartition));
+  const args = [bootstrapServers, topic, partitions, recordsPerPartition, sleepMs].map(String);
+  const measure = async (name: string, run: typeof runOurHandlers) => {
+    const { offsets, receivedBytes, cpuMs, peakResidentBytes } = await run(args);
+    console.log(
+      `${name}: ${(receivedBytes / 1e6).toFixed()} MB fetched, with ${
+        (cpuMs / 1e3).toFixed(1)
+      } s ` +
+        `of CPU time and at most ${(peakResidentBytes / 1e6).toFixed()} MB of resident memory`,
+    );
+    for (const partition of range(partitions)) {
+      expect(offsets[partition], `${name}, partition ${partition}`).toEqual(
+        range(recordsPerPartition),
+      );
+    }
+    expect(receivedBytes, `${name}, bytes fetched`).toBeGreaterThan(100e6);
+    return receivedBytes;
+  };
+  const java = await measure("Java", runJavaHandlers);
+  expect(await measure("Ours", runOurHandlers)).toBeLessThanOrEqual(1.3 * java);
 });
 
 it("the test cluster shuts down and its directory is removed", async () => {
