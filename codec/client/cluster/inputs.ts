@@ -93,7 +93,7 @@ export type ClusterInput<Req = unknown> =
     readonly type: "useTopics";
     readonly topics: readonly string[] | null;
     /** @internal With `null`, which of all topics a consumer needs. */
-    readonly isSubscribed?: ((topic: string) => boolean) | undefined;
+    readonly needed?: NeededTopics | undefined;
   }
   /** Adds to the topics of `useTopics`, and refreshes the metadata of only these topics. */
   | { readonly type: "addTopics"; readonly topics: readonly string[] }
@@ -126,3 +126,11 @@ export type ClusterInput<Req = unknown> =
   | { readonly type: "tick" }
   /** Reports what happened to a socket. `connection` is copied from the action that opened it. */
   | (ConnectionReport & { readonly connection: string });
+
+/** @internal The topics that matter to a client that fetches the metadata of all topics. */
+export interface NeededTopics {
+  /** The topics that it expects to exist. If the list of all topics lacks one, it asks by name. */
+  readonly names: ReadonlySet<string>;
+  /** Returns whether it needs another topic, provided that the topic exists. */
+  readonly matches: (topic: string) => boolean;
+}

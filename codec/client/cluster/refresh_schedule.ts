@@ -1,5 +1,5 @@
 import type { ClusterEngine } from "./engine.ts";
-import type { RefreshScope } from "./inputs.ts";
+import type { NeededTopics, RefreshScope } from "./inputs.ts";
 
 /**
  * The most topics in a request that creates topics. A broker creates all the missing topics of a
@@ -21,6 +21,8 @@ export type RefreshKind = "full" | "partial" | "create";
 export interface Refresh {
   readonly requestId: number;
   readonly kind: RefreshKind;
+  /** The topics that the response should mention. */
+  readonly expectedTopics: readonly string[];
 }
 
 /**
@@ -36,7 +38,7 @@ export class RefreshSchedule {
   /** The topics of `useTopics` and `addTopics`, or `null` for all topics. */
   #explicitTopics: Set<string> | null = new Set();
   /** Which topics the client is interested in while `#explicitTopics` is `null`. */
-  #isSubscribed: ((topic: string) => boolean) | undefined;
+  #needed: NeededTopics | undefined;
   /** The topics that calls have named in a `{ leader }` route, and when each was last used. */
   readonly #routedTopics = new Map<string, number>();
   /** The topics for the next partial refresh. */
@@ -162,8 +164,8 @@ export class RefreshSchedule {
   }
 
   /** Applies a `useTopics` command. */
-  useTopics(topics: readonly string[] | null, isSubscribed?: (topic: string) => boolean): void {
-    this.#isSubscribed = isSubscribed;
+  useTopics(topics: readonly string[] | null, needed?: NeededTopics): void {
+    this.#needed = needed;
     if (topics !== null) {
       for (const topic of topics) this.#requestIfNew(topic);
     } else if (this.#explicitTopics !== null) {
@@ -197,12 +199,16 @@ export class RefreshSchedule {
   }
 
   /**
-   * Returns whether an error of this topic is a reason to refresh again. A response for all topics
-   * also has those of other applications, whose partitions can be offline for days.
+   * Requests another refresh for a topic that a response has left out or reported an error for, if
+   * the client needs that topic. A response for all topics also has those of other applications,
+   * whose partitions can be offline for days.
    */
-  isNeeded(topic: string): boolean {
-    if (this.#explicitTopics) return this.isInUse(topic);
-    return this.#routedTopics.has(topic) || (this.#isSubscribed?.(topic) ?? false);
+  retryTopic(topic: string): void {
+    // A response for all topics silently leaves out those that are deleted or denied. Only a
+    // request by name tells them apart, and it is also much cheaper to repeat.
+    if (this.#needed?.names.has(topic)) return this.requestTopic(topic);
+    const isUsed = this.#explicitTopics?.has(topic) ?? this.#needed?.matches(topic);
+    if (isUsed || this.#routedTopics.has(topic)) this.requestRefresh();
   }
 
   #requestIfNew(topic: string): void {
@@ -240,9 +246,10 @@ export class RefreshSchedule {
   }
 
   recordSent(requestId: number, kind: RefreshKind): void {
-    this.#inFlight = { requestId, kind };
+    const expectedTopics = this.listTopics(kind) ?? [...this.#needed?.names ?? []];
+    this.#inFlight = { requestId, kind, expectedTopics };
     if (kind === "create") {
-      for (const topic of this.listTopics(kind)!) this.#topicsToCreate.delete(topic);
+      for (const topic of expectedTopics) this.#topicsToCreate.delete(topic);
       return;
     }
     if (this.#isExpired) this.#resetUnchanged();

@@ -236,9 +236,12 @@ export class Subscription {
       : candidates && [...this.#topics, ...candidates];
     const { client } = this.#context;
     if (wanted) return client.useTopics([...wanted, ...group, ...assignment]);
-    // While `replace` is running, any topic may be about to join the subscription.
-    const watched = new Set([...group, ...assignment]);
-    client.useAllTopics((it) => candidates === null || watched.has(it) || this.includes(it));
+    const assigned = new Set(assignment);
+    client.useAllTopics({
+      names: new Set([...names, ...group]),
+      // While `replace` is running, any topic may be about to join the subscription.
+      matches: (topic) => candidates === null || assigned.has(topic) || this.includes(topic),
+    });
   }
 
   /** Waits for the metadata of topics, and throws if one is missing or denied. */
