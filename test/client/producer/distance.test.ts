@@ -647,19 +647,36 @@ describe("a producer's bulk load under a quota", () => {
       expect(Math.max(...listSizesInKb(t).slice(-200))).toBe(16);
     }));
 
-  it("speeds up from small batches while others cause brief throttles [slow]", () =>
-    withProducer({ cluster }, async (t) => {
-      t.network.setLink({ latencyMs: 400 });
-      t.cluster.injectFault({
-        kind: "throttle",
-        api: "Produce",
-        throttleTimeMs: 1,
-        times: Infinity,
-      });
-      await t.send("a");
-      await measureLoad(t, 30_000, 1_000);
-      expect(Math.max(...listSizesInKb(t))).toBeGreaterThan(40);
+  it("keeps batches of 16 KiB if many partitions share the quota's rate [slow]", () =>
+    withProducer({
+      cluster: {
+        brokers: 1,
+        topics: [{ name: "orders", partitions: 12, configs: KEPT }, { name: "quiet" }],
+      },
+      clientId: "shop",
+    }, async (t) => {
+      t.network.setLink({ latencyMs: 10 });
+      t.cluster.setQuota("shop", { producerByteRate: 2_000_000 });
+      await measureLoad(t, 30_000);
+      expect(Math.max(...listSizesInKb(t).slice(-100))).toBe(16);
     }));
+
+  // A record of more than 8 KiB has a small batch to itself, and leaves much of it empty.
+  for (const valueSize of [1_000, 8_192, 9_000, 20_000, 50_000]) {
+    it(`speeds up with records of ${valueSize} bytes while brief throttles recur [slow]`, () =>
+      withProducer({ cluster }, async (t) => {
+        t.network.setLink({ latencyMs: 400 });
+        t.cluster.injectFault({
+          kind: "throttle",
+          api: "Produce",
+          throttleTimeMs: 1,
+          times: Infinity,
+        });
+        await t.send("a");
+        await measureLoad(t, 40_000, valueSize);
+        expect(Math.max(...listSizesInKb(t))).toBeGreaterThan(100);
+      }));
+  }
 
   it("gets large batches again after the quota has been removed [slow]", () =>
     withProducer({ cluster, clientId: "shop" }, async (t) => {
