@@ -142,6 +142,42 @@ describe("a topic that is deleted and created again", () => {
     });
   }
 
+  const names = ["invoices", "orders", "refunds"];
+  for (const replaced of names) {
+    scenario(`does not get its old offset in a commit of three topics: ${replaced}`, async (t) => {
+      for (const topic of names) t.append(5, 0, { topic });
+      const reader = await t.start({ ...MANUAL, topics: names });
+      await t.untilEqual(() => reader.records.length, 15);
+      reader.consumer.pause();
+      await t.sleep(5_000);
+      t.cluster.deleteTopic(replaced);
+      t.cluster.createTopic({ name: replaced });
+      t.append(8, 0, { topic: replaced });
+      await reader.consumer.commit().catch(() => {});
+      expect(names.map((topic) => t.committed(0, topic)))
+        .toEqual(names.map((topic) => topic === replaced ? undefined : 5));
+    }, {
+      topics: names.map((name) => ({ name })),
+      versions: { OffsetCommit: { min: 0, max: 9 } },
+    });
+  }
+
+  scenario("does not get its old offset just after another topic has been confirmed", async (t) => {
+    for (const topic of names) t.append(1, 0, { topic });
+    const { consumer, records } = await t.start({ ...MANUAL, topics: names });
+    await t.untilEqual(() => records.length, 3);
+    const commit = (name: string) => consumer.commit(records.find(({ topic }) => topic === name)!);
+    consumer.pause();
+    await t.sleep(5_000);
+    replaceTopic(t, 8);
+    await commit("refunds");
+    await expect(commit("orders")).rejects.toThrow(/no longer owns/);
+    expect(t.committed()).toBeUndefined();
+  }, {
+    topics: names.map((name) => ({ name })),
+    versions: { OffsetCommit: { min: 0, max: 9 } },
+  });
+
   scenario("does not get the offset of a record in progress, without topic IDs", async (t) => {
     t.append(5);
     const reader = await t.connect({ ...EAGER, enableAutoCommit: false });
