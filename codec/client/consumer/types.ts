@@ -7,7 +7,7 @@ import type { ClientStatus } from "../context/status.ts";
 
 /**
  * A consumed record. Its key, value and header values are views of a whole Fetch response, and keep
- * that response in memory. Copy them if you keep them for long.
+ * that response in memory. To keep one for long, keep a copy made with `slice()`.
  *
  * `JSON.stringify` and `console.log` show a short form for logs, from which the record cannot be
  * restored.
@@ -55,7 +55,8 @@ export interface ConsumerRecord extends TopicPartition {
   header(key: string): string | undefined;
   /**
    * Returns a record for `producer.send` that has this key, value and headers. It has no partition
-   * or timestamp, so the producer chooses new ones.
+   * or timestamp, so the producer chooses new ones. It shares this record's bytes, and so keeps the
+   * Fetch response in memory too.
    *
    * @param headers Headers to set. Each replaces the record's headers with the same key, or removes
    *   them if its value is `undefined`.
