@@ -1,9 +1,5 @@
 import { fetchMetadata, toDescription } from "../client/admin/metadata.ts";
-import {
-  findOffsetsOrErrors,
-  type LedPartition,
-  selectPartitions,
-} from "../client/admin/offsets.ts";
+import { findOffsetsOrErrors, type LedPartition } from "../client/admin/offsets.ts";
 import { formatPartition } from "../client/cluster/partitions.ts";
 import type { ClientError } from "../client/errors/client_error.ts";
 import { IsolationLevel } from "../protocol/enums.ts";
@@ -60,9 +56,11 @@ export class OffsetReader {
   async #refreshLeaders(): Promise<void> {
     const names = Array.from(this.#partitions.values(), ({ topic }) => topic);
     const { topics = [] } = await fetchMetadata(this.#session, names).catch(ignoreFailure) ?? {};
-    for (const partition of topics.flatMap((topic) => selectPartitions(toDescription(topic)))) {
-      const name = formatPartition(partition);
-      if (this.#partitions.has(name)) this.#partitions.set(name, partition);
+    for (const { name: topic, partitions } of topics.map(toDescription)) {
+      for (const partition of partitions) {
+        const name = formatPartition({ topic, ...partition });
+        if (this.#partitions.has(name)) this.#partitions.set(name, { topic, ...partition });
+      }
     }
   }
 }

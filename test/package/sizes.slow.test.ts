@@ -30,7 +30,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["partitionForKey, groupByLeader", "kafka-wire/client-parts", 1_300],
   ["throwOnError", "kafka-wire", 5_000],
   ["webSocketDialer, workersDialer", "kafka-wire/client-parts", 2_500],
-  ["followConfig", "kafka-wire/dynamic-config", 14_500],
+  ["followConfig", "kafka-wire/dynamic-config", 15_000],
   ["canaryPartitioner", "kafka-wire/pods", 2_600],
   ["enableTracing, registerMetrics", "kafka-wire/telemetry", 5_700],
 ];

@@ -10,15 +10,10 @@ import type { Context } from "../context/context.ts";
 import type { ContextSettings } from "../context/options.ts";
 import { addContext, toClientError } from "../errors/causes.ts";
 import { ClientError } from "../errors/client_error.ts";
-import { createResponseError } from "../errors/response_errors.ts";
+import { createOmissionError, createResponseError } from "../errors/response_errors.ts";
 import { formatAddress } from "../machine/address.ts";
 import { fetchMetadata, toDescription } from "./metadata.ts";
-import {
-  findOffsetsOrErrors,
-  type FoundOffsets,
-  type LedPartition,
-  selectPartitions,
-} from "./offsets.ts";
+import { findOffsetsOrErrors, type FoundOffsets, type LedPartition } from "./offsets.ts";
 import { type Caller, readFromAnyBroker, shouldRetry } from "./operation.ts";
 
 /** How long a request to a nearby cluster may take by default. */
@@ -170,17 +165,21 @@ export class BestEffortReader implements Caller {
       const pending = partitions.filter((it) => typeof found.get(formatPartition(it)) !== "bigint");
       if (pending.length === 0) return found;
       const { topics } = await fetchMetadata(this, pending.map(({ topic }) => topic));
-      const byTopic = groupBy(pending, ({ topic }) => topic);
+      const byName = new Map(topics.map((topic) => [topic.name, topic]));
       const asked: LedPartition[] = [];
-      for (const topic of topics) {
-        const existing = selectPartitions(toDescription(topic));
-        const hasFailed = topic.errorCode &&
-          topic.errorCode !== ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
-        for (const wanted of byTopic.get(topic.name!) ?? []) {
-          const [key, partition] = [formatPartition(wanted), existing[wanted.partition]];
-          if (hasFailed) found.set(key, createResponseError(topic.errorCode));
-          else if (!partition) found.delete(key);
-          else asked.push(partition);
+      for (const [name, ofTopic] of groupBy(pending, ({ topic }) => topic)) {
+        const topic = byName.get(name);
+        const existing = topic ? toDescription(topic).partitions : [];
+        const byIndex = new Map(existing.map((it) => [it.partition, it]));
+        const last = existing.at(-1)?.partition ?? -1;
+        for (const wanted of ofTopic) {
+          const [key, partition] = [formatPartition(wanted), byIndex.get(wanted.partition)];
+          if (!topic) found.set(key, createOmissionError("the topic"));
+          else if (topic.errorCode && topic.errorCode !== ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
+            found.set(key, createResponseError(topic.errorCode));
+          } else if (partition) asked.push({ ...partition, topic: name });
+          else if (wanted.partition < last) found.set(key, createOmissionError("the partition"));
+          else found.delete(key);
         }
       }
       const results = await findOffsetsOrErrors(this, asked, timestamp, isolationLevel);

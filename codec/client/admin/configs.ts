@@ -8,8 +8,8 @@ import { IncrementalAlterConfigs } from "../../protocol/messages/incremental-alt
 import type { Route } from "../cluster/inputs.ts";
 import { SOURCE_CLIENT, SOURCE_CLIENT_DEFAULT } from "../dynamic_config/keys.ts";
 import { ClientError } from "../errors/client_error.ts";
-import { createResponseError } from "../errors/response_errors.ts";
-import { awaitBrokers, requireEntry } from "./metadata.ts";
+import { createResponseError, requireEntry } from "../errors/response_errors.ts";
+import { awaitBrokers } from "./metadata.ts";
 import type { Caller, Operation } from "./operation.ts";
 import type { ConfigEntry, ConfigResource } from "./types.ts";
 

@@ -17,15 +17,20 @@ import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import type { ClusterPartition } from "../cluster/view.ts";
 import { toApplicationMetadata } from "../consumer/group/finished_offsets.ts";
 import { listAssigned } from "../consumer/group/group_leader.ts";
-import { nestByTopic, toCommitTopics } from "../context/topics.ts";
+import { nestByTopic, requirePartitions, toCommitTopics } from "../context/topics.ts";
 import { addContext, toClientError } from "../errors/causes.ts";
 import { ClientError } from "../errors/client_error.ts";
-import { createResponseError, throwOnError } from "../errors/response_errors.ts";
+import {
+  createInferredError,
+  createResponseError,
+  requireEntry,
+  throwOnError,
+} from "../errors/response_errors.ts";
 import {
   describeTopics,
   fetchMetadata,
-  requireEntry,
   requireLeader,
+  requireTopics,
   throwOnTopicError,
   toDescription,
 } from "./metadata.ts";
@@ -72,7 +77,8 @@ export async function listGroups(caller: Caller): Promise<GroupListing[]> {
   const { nodeIds, leaders } = await findLeaders();
   const lists = await Promise.all(nodeIds.map((nodeId) => listGroupsOf(caller, nodeId)));
   if ((await findLeaders()).leaders !== leaders) {
-    throw createResponseError(ErrorCode.NOT_COORDINATOR);
+    const problem = "a coordinator has moved while the groups were being listed";
+    throw createInferredError(ErrorCode.NOT_COORDINATOR, problem);
   }
   return mergeGroups(lists.flat());
 }
@@ -165,7 +171,9 @@ async function describeClassicGroup(caller: Caller, groupId: string): Promise<Gr
   const group = requireEntry(groups[0], "the group");
   if (group.errorCode) throw createResponseError(group.errorCode, group.errorMessage);
   // Before Kafka 4.0, a group that does not exist is described as dead (KIP-1043).
-  if (group.groupState === "Dead") throw createResponseError(ErrorCode.GROUP_ID_NOT_FOUND);
+  if (group.groupState === "Dead") {
+    throw createInferredError(ErrorCode.GROUP_ID_NOT_FOUND, "the group does not exist");
+  }
   // Only consumers' subscriptions and assignments can be decoded. Other users of the classic
   // protocol, such as Kafka Connect, have their own formats.
   const isConsumer = group.protocolType === "consumer";
@@ -202,7 +210,8 @@ export async function findCommitted(
   const progress = await fetchProgress(caller, group);
   for (const { error } of progress) if (error) throw error;
   const offsets = new Map(progress.map((it) => [formatPartition(it), it]));
-  const { topics } = await fetchMetadata(caller, progress.map(({ topic }) => topic));
+  const names = [...new Set(progress.map(({ topic }) => topic))];
+  const topics = requireTopics(names, (await fetchMetadata(caller, names)).topics);
   const existing = topics.filter((it) => it.errorCode !== ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
   throwOnTopicError(existing);
   return existing.flatMap((topic) => selectPartitions(toDescription(topic)))
@@ -330,7 +339,7 @@ async function commitOffsets(
       throw new ClientError("the group has members", details);
     }
   }
-  throwOnError(response);
+  requirePartitions(offsets, throwOnError(response).topics);
 }
 
 /** Sets a share group's start offsets, which take the place of committed offsets (KIP-932). */
@@ -352,7 +361,8 @@ async function alterShareOffsets(
       if (!errorCode) operation.succeeded.add(`${topicName}-${partitionIndex}`);
     }
   }
-  throwOnError(response);
+  const { responses } = throwOnError(response);
+  requirePartitions(offsets, responses.map((it) => ({ ...it, name: it.topicName })));
 }
 
 export async function deleteGroups(

@@ -9,7 +9,11 @@ import { EncodeError } from "../../protocol/wire/mod.ts";
 import { formatPartition } from "../cluster/partitions.ts";
 import { addContext, toClientError } from "../errors/causes.ts";
 import { ClientError } from "../errors/client_error.ts";
-import { createResponseError } from "../errors/response_errors.ts";
+import {
+  createInferredError,
+  createOmissionError,
+  createResponseError,
+} from "../errors/response_errors.ts";
 import {
   comparePartitions,
   describeMembers,
@@ -145,7 +149,8 @@ async function listGroupsWithOffsets(reader: BestEffortReader) {
     const { leaderId } = partitions[partition.partition] ?? partition;
     if (partition.leaderId < 0) unlisted.push({ name, error: describeOffline(partition) });
     else if (partition.leaderId !== leaderId) {
-      unlisted.push({ name, error: createResponseError(ErrorCode.NOT_COORDINATOR) });
+      const problem = "its leader has changed while the groups were being listed";
+      unlisted.push({ name, error: createInferredError(ErrorCode.NOT_COORDINATOR, problem) });
     }
   }
   return { groups: mergeGroups(lists.flat()), unlisted };
@@ -168,7 +173,7 @@ async function addOffsets(
       const results = await fetching.catch(toClientError);
       for (const groupId of some) {
         const stored = results instanceof ClientError ? results : results.get(groupId);
-        found.set(groupId, stored ?? createResponseError(ErrorCode.NOT_COORDINATOR));
+        found.set(groupId, stored ?? createOmissionError("the group"));
       }
     }
   }

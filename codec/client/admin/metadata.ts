@@ -12,7 +12,7 @@ import type { Route } from "../cluster/inputs.ts";
 import { toPartitions } from "../cluster/metadata_messages.ts";
 import type { ClusterNode, ClusterPartition } from "../cluster/view.ts";
 import { ClientError } from "../errors/client_error.ts";
-import { throwOnError } from "../errors/response_errors.ts";
+import { requireEntry, throwOnError } from "../errors/response_errors.ts";
 import { type Caller, compareText, type Operation } from "./operation.ts";
 import type { TopicDescription } from "./types.ts";
 
@@ -49,8 +49,16 @@ export async function describeTopics(
       .sort((a, b) => compareText(a.name, b.name));
   }
   throwOnTopicError(topics);
+  return requireTopics(names, topics).map(toDescription);
+}
+
+/** Returns the entries of these topics in a Metadata response, or throws if one is left out. */
+export function requireTopics(
+  names: readonly string[],
+  topics: readonly MetadataResponseTopic[],
+): MetadataResponseTopic[] {
   const byName = new Map(topics.map((topic) => [topic.name, topic]));
-  return names.map((name) => toDescription(requireEntry(byName.get(name), `topic "${name}"`)));
+  return names.map((name) => requireEntry(byName.get(name), `topic "${name}"`));
 }
 
 /**
@@ -67,13 +75,6 @@ export function toDescription(topic: MetadataResponseTopic): TopicDescription {
     topicId: topic.topicId === ZERO_UUID ? undefined : topic.topicId,
     partitions: toPartitions(topic.partitions, true),
   };
-}
-
-/** Returns an entry of a response, or throws if the broker has left it out. */
-export function requireEntry<Entry>(entry: Entry | undefined, subject: string): Entry {
-  if (entry !== undefined) return entry;
-  const problem = `the broker's response does not mention ${subject}`;
-  throw new ClientError(problem, { reason: "PROTOCOL_ERROR", sent: "maybe" });
 }
 
 /**

@@ -3,16 +3,21 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { IsolationLevel, OffsetSpec } from "../../protocol/enums.ts";
 import { groupBy } from "../../protocol/group_by.ts";
-import { ListOffsets, type ListOffsetsResponse } from "../../protocol/messages/list-offsets.ts";
+import { ListOffsets } from "../../protocol/messages/list-offsets.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import type { ClusterPartition } from "../cluster/view.ts";
-import { getResult } from "../consumer/fetching/leader_requests.ts";
+import {
+  createNoOffsetError,
+  describeReadError,
+  getResult,
+  type Results,
+} from "../consumer/fetching/leader_requests.ts";
 import type { Position } from "../consumer/types.ts";
 import { indexPartitions, nestByTopic } from "../context/topics.ts";
 import { toClientError } from "../errors/causes.ts";
 import { ClientError } from "../errors/client_error.ts";
-import { throwOnError } from "../errors/response_errors.ts";
-import { requireEntry, requireLeader } from "./metadata.ts";
+import { createInferredError, requireEntry, throwOnError } from "../errors/response_errors.ts";
+import { requireLeader } from "./metadata.ts";
 import type { Caller } from "./operation.ts";
 import type { ListedOffset, TopicDescription } from "./types.ts";
 
@@ -28,11 +33,16 @@ export type FoundOffsets = ReadonlyMap<string, bigint | ClientError>;
 /** Returns the partitions of a topic with these indexes, or all. Throws if one does not exist. */
 export function selectPartitions(
   { name: topic, partitions }: TopicDescription,
-  indexes: readonly number[] = partitions.map(({ partition }) => partition),
+  indexes: readonly number[] = partitions.map((_, index) => index),
 ): LedPartition[] {
+  const byIndex = new Map(partitions.map((it) => [it.partition, it]));
+  const last = partitions.at(-1)?.partition ?? -1;
   return indexes.map((partition) => {
-    if (partitions[partition]) return { ...partitions[partition], topic };
-    const problem = `the topic has the partitions 0 to ${partitions.length - 1}, not ${partition}`;
+    // Partitions are numbered without gaps, so the broker has left out any that is missing here.
+    if (partition >= 0 && partition <= last) {
+      return { ...requireEntry(byIndex.get(partition), `${topic}-${partition}`), topic };
+    }
+    const problem = `the topic has the partitions 0 to ${last}, not ${partition}`;
     const errorCode = ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
     throw new ClientError(problem, { reason: "ERROR_RESPONSE", errorCode, topic, partition });
   });
@@ -85,12 +95,20 @@ export async function findOffsets(
   for (const partition of partitions) requireLeader(partition.topic, partition);
   const offsets = new Map<string, bigint>();
   await Promise.all(Array.from(groupBy(partitions, (it) => it.leaderId), async ([node, led]) => {
-    const response = throwOnError(
-      await sendListOffsets(caller, node, led, timestamp, isolationLevel),
-    );
-    for (const [key, { offset }] of indexPartitions(response.topics)) offsets.set(key, offset);
+    const results = await sendListOffsets(caller, node, led, timestamp, isolationLevel);
+    const topics = nestByTopic(led, (it) => {
+      const result = results.get(formatPartition(it));
+      return result instanceof ClientError ? undefined : result;
+    }, (name, partitions) => ({ name, partitions: partitions.filter(Boolean) }));
+    // The broker's own errors come first, because they can be final.
+    throwOnError({ topics });
+    for (const partition of led) {
+      const result = getResult(results, partition);
+      if (result instanceof ClientError) throw describeReadError(partition, result);
+      offsets.set(formatPartition(partition), result.offset);
+    }
   }));
-  return partitions.map(formatPartition).map((key) => requireEntry(offsets.get(key), key));
+  return partitions.map((it) => offsets.get(formatPartition(it))!);
 }
 
 /** Like `findOffsets`, but returns an error for each partition that fails, instead of throwing. */
@@ -103,7 +121,7 @@ export async function findOffsetsOrErrors(
   const found = new Map<string, bigint | ClientError>();
   await Promise.all(Array.from(groupBy(partitions, (it) => it.leaderId), async ([node, led]) => {
     const results = node >= 0 && await sendListOffsets(caller, node, led, timestamp, isolationLevel)
-      .then(({ topics }) => indexPartitions(topics), toClientError);
+      .catch(toClientError);
     for (const partition of led) {
       const result = results ? getResult(results, partition) : describeOffline(partition);
       found.set(formatPartition(partition), result instanceof ClientError ? result : result.offset);
@@ -121,8 +139,8 @@ async function sendListOffsets(
   partitions: readonly TopicPartition[],
   timestamp: bigint,
   isolationLevel: number,
-): Promise<ListOffsetsResponse> {
-  const response = await caller.call(ListOffsets, {
+): Promise<Results<{ readonly offset: bigint }>> {
+  const { topics } = await caller.call(ListOffsets, {
     replicaId: -1,
     isolationLevel,
     timeoutMs: caller.remainingMs,
@@ -132,17 +150,19 @@ async function sendListOffsets(
       (name, partitions) => ({ name, partitions }),
     ),
   }, { node });
-  for (const result of response.topics.flatMap(({ partitions }) => partitions)) {
-    // Either of these results means that this broker has not caught up with the metadata, so
-    // replace it with an error that is retried:
-    // - The broker does not know a partition that the metadata has.
-    // - It has no offset for the start or the end of the log, although both always exist. (A
-    //   negative timestamp asks for one of those.)
-    const isBehind = result.errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION ||
-      !result.errorCode && result.offset < 0n && timestamp < 0n;
-    if (isBehind) result.errorCode = ErrorCode.NOT_LEADER_OR_FOLLOWER;
-  }
-  return response;
+  // Either of these results means that this broker has not caught up with the metadata, so
+  // replace it with an error that is retried:
+  // - The broker does not know a partition that the metadata has.
+  // - It has no offset for the start or the end of the log, although both always exist. (A
+  //   negative timestamp asks for one of those.)
+  return new Map(Array.from(indexPartitions(topics), ([key, result]) => {
+    if (result.errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
+      const problem = `node ${node} does not know the partition, although it is listed as leader`;
+      return [key, createInferredError(ErrorCode.NOT_LEADER_OR_FOLLOWER, problem)];
+    }
+    const isMissing = !result.errorCode && result.offset < 0n && timestamp < 0n;
+    return [key, isMissing ? createNoOffsetError() : result];
+  }));
 }
 
 /**

@@ -6,9 +6,9 @@ import { CreateTopics } from "../../protocol/messages/create-topics.ts";
 import { DeleteTopics } from "../../protocol/messages/delete-topics.ts";
 import type { MetadataResponseTopic } from "../../protocol/messages/metadata.ts";
 import { ClientError } from "../errors/client_error.ts";
-import { throwOnError } from "../errors/response_errors.ts";
+import { requireEntry, throwOnError } from "../errors/response_errors.ts";
 import { describeConfigs } from "./configs.ts";
-import { awaitBrokers, fetchMetadata, requireEntry } from "./metadata.ts";
+import { awaitBrokers, fetchMetadata } from "./metadata.ts";
 import type { Operation } from "./operation.ts";
 import type { NewTopic } from "./types.ts";
 
@@ -63,8 +63,8 @@ export async function createTopics(
       };
     });
   });
-  const isVisible = (topic: MetadataResponseTopic) =>
-    existing.has(topic.name) ? !topic.errorCode : hasLeaders(topic, 1);
+  const isVisible = (topic: MetadataResponseTopic | undefined) =>
+    !!topic && (existing.has(topic.name) ? !topic.errorCode : hasLeaders(topic, 1));
   const behind = await awaitTopics(operation, names, isVisible, Infinity);
   if (behind.length === 0) return;
   const problem = `node ${behind[0]} has not learned of the leaders in time`;
@@ -106,7 +106,11 @@ export async function createPartitions(
     return results;
   });
   const counts = new Map(topics.map(({ name, partitions }) => [name, partitions]));
-  await awaitTopics(operation, [...counts.keys()], (it) => hasLeaders(it, counts.get(it.name!)!));
+  await awaitTopics(
+    operation,
+    [...counts.keys()],
+    (it) => !!it && hasLeaders(it, counts.get(it.name!)!),
+  );
 }
 
 export async function deleteTopics(operation: Operation, names: readonly string[]): Promise<void> {
@@ -115,7 +119,7 @@ export async function deleteTopics(operation: Operation, names: readonly string[
     const request = { timeoutMs: operation.remainingMs, topicNames };
     return (await operation.change(DeleteTopics, request, "controller")).responses;
   });
-  await awaitTopics(operation, names, isUnknown);
+  await awaitTopics(operation, names, (topic) => !topic || isUnknown(topic));
 }
 
 /**
@@ -150,18 +154,20 @@ async function changeTopics<Topic extends { readonly name: string }>(
   throwOnError({ topics: failures });
 }
 
+/** @param isVisible Receives `undefined` for a topic that a broker's response leaves out. */
 function awaitTopics(
   operation: Operation,
   names: readonly string[],
-  isVisible: (topic: MetadataResponseTopic) => boolean,
+  isVisible: (topic: MetadataResponseTopic | undefined) => boolean,
   timeoutMs?: number,
 ): Promise<number[]> {
   return awaitBrokers(operation, async (broker) => {
     const { topics } = await fetchMetadata(broker, names);
+    const byName = new Map(topics.map((topic) => [topic.name, topic]));
     // A user may be authorised to create a topic but not to describe it. We then cannot see the
     // change, so do not wait for it.
-    return topics.every((topic) =>
-      topic.errorCode === ErrorCode.TOPIC_AUTHORIZATION_FAILED || isVisible(topic)
+    return names.map((name) => byName.get(name)).every((topic) =>
+      topic?.errorCode === ErrorCode.TOPIC_AUTHORIZATION_FAILED || isVisible(topic)
     );
   }, timeoutMs);
 }

@@ -1,5 +1,7 @@
 import { groupBy } from "../../protocol/group_by.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
+import type { ClientError } from "../errors/client_error.ts";
+import { createOmissionError } from "../errors/response_errors.ts";
 import type { PartitionOffset } from "./transaction_input.ts";
 
 /** Nests a list of partitions under their topics, as every request does. */
@@ -23,6 +25,22 @@ export function indexPartitions<Entry extends { readonly partitionIndex: number 
       partitions.map((it) => [formatPartition({ topic, partition: it.partitionIndex }), it])
     ),
   );
+}
+
+/** Returns an error for each requested partition that the `topics` of a response leave out. */
+export function listOmissions(
+  requested: readonly TopicPartition[],
+  topics: Parameters<typeof indexPartitions>[0],
+): ClientError[] {
+  const mentioned = indexPartitions(topics);
+  return requested.filter((it) => !mentioned.has(formatPartition(it)))
+    .map((it) => createOmissionError(formatPartition(it), it));
+}
+
+/** Throws if the `topics` of a response leave out a requested partition. */
+export function requirePartitions(...args: Parameters<typeof listOmissions>): void {
+  const [error] = listOmissions(...args);
+  if (error) throw error;
 }
 
 /** Returns the `topics` of an OffsetCommit or TxnOffsetCommit request. */

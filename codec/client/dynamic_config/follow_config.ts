@@ -91,7 +91,7 @@ export function followConfig(
  * - `"failed"` if the request should be tried again after the retry backoff;
  * - or the reason why polling must stop.
  */
-type Outcome = { readonly errorCode: number } | "failed" | EventOf<"disabled">["reason"];
+type Outcome = { readonly errorCode: number | null } | "failed" | EventOf<"disabled">["reason"];
 
 class Follower implements ConfigFollower {
   readonly gate: Promise<void>;
@@ -172,7 +172,7 @@ class Follower implements ConfigFollower {
     const { enabled, metadataMaxAgeMs, retryBackoffMs, retryBackoffMaxMs } = this.#options;
     let isProbing = enabled === "auto";
     let failures = 0;
-    let lastErrorCode: number | undefined;
+    let lastErrorCode: number | null | undefined;
     while (!signal.aborted) {
       const outcome = await (isProbing ? this.#probe(signal) : this.#describe(signal));
       if (signal.aborted) return;
@@ -198,7 +198,11 @@ class Follower implements ConfigFollower {
         continue;
       }
       if (!isProbing && errorCode !== ErrorCode.NONE && errorCode !== lastErrorCode) {
-        this.#warn("DESCRIBE_ERROR", `DescribeConfigs failed with error code ${errorCode}`);
+        // The code is `null` if the response has no result.
+        const problem = errorCode === null
+          ? "does not mention the client"
+          : `failed with error code ${errorCode}`;
+        this.#warn("DESCRIBE_ERROR", `DescribeConfigs ${problem}`);
       }
       if (!isProbing) lastErrorCode = errorCode;
       // Jitter keeps clients that started together from polling together.
@@ -238,9 +242,10 @@ class Follower implements ConfigFollower {
       return error instanceof EncodeError ? "unsupported" : "failed";
     }
     const result = response.results[0];
-    const errorCode = result?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR;
+    if (!result) return { errorCode: null };
+    const { errorCode } = result;
     if (isUnsupported(errorCode)) return "unsupported";
-    if (result?.errorCode === ErrorCode.NONE && !signal.aborted) {
+    if (errorCode === ErrorCode.NONE && !signal.aborted) {
       const isSame = result.resourceType === resourceType && result.resourceName === resourceName;
       if (!isSame) return "other-resource";
       this.#config.update(result.configs);

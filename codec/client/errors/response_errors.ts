@@ -1,8 +1,11 @@
 // Turns the error codes in a response into a `ClientError`.
 
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { findErrors, type ResponseError } from "../../protocol/response/find_errors.ts";
 import { quote } from "../../protocol/wire/escape.ts";
 import { formatErrorCode } from "../cluster/error_codes.ts";
+import type { TopicPartition } from "../cluster/partitions.ts";
+import type { ClusterView } from "../cluster/view.ts";
 import { findErrorAdvice } from "./advice.ts";
 import { ClientError, type ErrorDetails } from "./client_error.ts";
 
@@ -64,6 +67,44 @@ export function createResponseError(
 export function createPartitionError(error: ResponseError): ClientError {
   const { code: errorCode, topic, partition } = error;
   return createError(describeError(error), { errorCode, topic, partition });
+}
+
+/**
+ * Returns an error that the client has concluded by itself, where Kafka has a code for it. Programs
+ * can branch on the code, but the message says what was seen, because no broker has sent that code.
+ */
+export function createInferredError(errorCode: number, problem: string): ClientError {
+  const advice = findErrorAdvice(errorCode);
+  return new ClientError(problem, { reason: "ERROR_RESPONSE", sent: "maybe", errorCode, advice });
+}
+
+/** Returns why the metadata lacks a topic or one of its partitions. */
+export function createNotListedError(view: ClusterView, topic: string): ClientError {
+  const errorCode = view.errorCodeOf(topic);
+  if (errorCode !== undefined) return createResponseError(errorCode);
+  const subject = view.partitionsOf(topic).length > 0 ? "partition" : "topic";
+  const problem = `the metadata does not list the ${subject}`;
+  return createInferredError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, problem);
+}
+
+/**
+ * Returns the error for something that a request has named and its response leaves out. Some
+ * brokers do that where Kafka returns an error code, so it must never pass for a success. The error
+ * is transient.
+ */
+export function createOmissionError(subject: string, partition?: TopicPartition): ClientError {
+  return new ClientError(`the broker's response does not mention ${subject}`, {
+    reason: "PROTOCOL_ERROR",
+    sent: "maybe",
+    topic: partition?.topic,
+    partition: partition?.partition,
+  });
+}
+
+/** Returns an entry of a response, or throws if the broker has left it out. */
+export function requireEntry<Entry>(entry: Entry | undefined, subject: string): Entry {
+  if (entry === undefined) throw createOmissionError(subject);
+  return entry;
 }
 
 function createError(description: string, properties: Partial<ErrorDetails>): ClientError {

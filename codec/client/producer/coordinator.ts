@@ -24,7 +24,7 @@ import { ClientError, isTransient } from "../errors/client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
 import { checkVersionCaps } from "../cluster_client/version_caps.ts";
 import type { BrokerTask } from "../context/status.ts";
-import { nestByTopic, toCommitTopics } from "../context/topics.ts";
+import { nestByTopic, requirePartitions, toCommitTopics } from "../context/topics.ts";
 import type { MemberIdentity, PartitionOffset } from "../context/transaction_input.ts";
 import { createVersionTable, SOFTWARE } from "../connection/version_negotiator.ts";
 import type { TopicPartition } from "../cluster/partitions.ts";
@@ -151,6 +151,9 @@ export class TransactionCoordinator {
     const failures = findFailures(response);
     const cause = failures.find(({ code }) => code !== ErrorCode.OPERATION_NOT_ATTEMPTED);
     if (failures.length > 0) throw createPartitionError(cause ?? failures[0]!);
+    const topics = response.resultsByTopicV3AndBelow
+      .map(({ name, resultsByPartition }) => ({ name, partitions: resultsByPartition }));
+    requirePartitions(partitions, topics);
   }
 
   /** Adds a group's offsets to the transaction. It makes one attempt. */
@@ -174,7 +177,8 @@ export class TransactionCoordinator {
     }
     const request = { ...this.#fields, ...member, topics: toCommitTopics(offsets) };
     const route = { coordinator: "group", key: groupId } as const;
-    throwOnError(await this.#send(this.#limit(TxnOffsetCommit), request, route, timeoutMs));
+    const response = await this.#send(this.#limit(TxnOffsetCommit), request, route, timeoutMs);
+    requirePartitions(offsets, throwOnError(response).topics);
   }
 
   /**

@@ -6,7 +6,7 @@ import { coalesce } from "../context/coalesce.ts";
 import type { BrokerTask, Wait } from "../context/status.ts";
 import { addContext, toClientError } from "../errors/causes.ts";
 import { type ClientError, isTransient } from "../errors/client_error.ts";
-import { createResponseError } from "../errors/response_errors.ts";
+import { createInferredError, createResponseError } from "../errors/response_errors.ts";
 import type { ProducerContext } from "./options.ts";
 import { PartitionQueue, type QueueOwner } from "./partition_queue.ts";
 import { copyRecord, type OutgoingRecord, type Receipt } from "./record.ts";
@@ -327,7 +327,10 @@ export class TopicLookup {
     this.#updateTopic(topic);
     const { cluster: { view }, clock } = this.#context;
     if (view.partitionsOf(topic.name).length === 0) {
-      return createResponseError(view.errorCodeOf(topic.name) ?? ErrorCode.LEADER_NOT_AVAILABLE);
+      const errorCode = view.errorCodeOf(topic.name);
+      if (errorCode !== undefined) return createResponseError(errorCode);
+      const problem = "the metadata lists no partition of the topic";
+      return createInferredError(ErrorCode.LEADER_NOT_AVAILABLE, problem);
     }
     const nowMs = clock.nowMs();
     // If a custom partitioner calls `send`, that record joins the end of `waiting`, and this loop
@@ -344,7 +347,7 @@ export class TopicLookup {
     topic.waiting = [];
     if (!needsMetadata(topic)) return undefined;
     const why = "the topic has been recreated with fewer partitions";
-    return createResponseError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, why);
+    return createInferredError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, why);
   }
 
   /**

@@ -663,7 +663,7 @@ describe('a reader with until: "end"', () => {
           }
         });
         await expect(reading).rejects.toThrow(
-          /"orders", partition 0.*(UNKNOWN_TOPIC|created again)/,
+          /"orders", partition 0.*(UNKNOWN_TOPIC|not list the topic|created again)/,
         );
         expect(t.clock.nowMs()).toBeLessThan(10_000);
       });
@@ -676,7 +676,7 @@ describe("a listed partition", () => {
     const reading = (await t.connect({ partitions: [P1] })).read();
     await t.sleep(1_000);
     replaceTopic(t, 0);
-    await expect(reading).rejects.toThrow(/partition 1.*UNKNOWN_TOPIC_OR_PARTITION/);
+    await expect(reading).rejects.toThrow(/partition 1.*does not list the partition/);
   });
 });
 

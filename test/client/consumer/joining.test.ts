@@ -289,7 +289,7 @@ describe("a classic member that cannot join", () => {
       const protocols = request.protocols.map((it) => ({ ...it, name: "other" })).slice(0, 1);
       return next({ ...request, protocols });
     });
-    await expect((await t.connect(EAGER)).read()).rejects.toThrow(/INCONSISTENT_GROUP_PROTOCOL/);
+    await expect((await t.connect(EAGER)).read()).rejects.toThrow(/has not offered/);
   });
 });
 

@@ -140,7 +140,9 @@ describe("an error code of a lookup", () => {
       const call = client.call(ListOffsets, LIST_OFFSETS, { route, timeoutMs: 3_000 });
       const error = await catchClientError(site.clock.run(call));
       expect(error).toMatchObject({ reason: "CALL_TIMEOUT", errorCode: 3 });
-      expect(error.message).toMatch(/UNKNOWN_TOPIC_OR_PARTITION.*topic and the partition exist\.$/);
+      expect(error.message).toMatch(/is not in the metadata.*topic and the partition exist\.$/);
+      // A broker has returned a code only for the topic that does not exist.
+      expect(error.message.includes("UNKNOWN_TOPIC")).toBe(route.leader === "typo");
     });
   }
 

@@ -21,13 +21,20 @@ import {
 import { indexPartitions, nestByTopic } from "../../context/topics.ts";
 import { addContext, toClientError } from "../../errors/causes.ts";
 import { ClientError } from "../../errors/client_error.ts";
-import { createResponseError } from "../../errors/response_errors.ts";
+import {
+  createInferredError,
+  createOmissionError,
+  createResponseError,
+} from "../../errors/response_errors.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { FetchingPartition } from "../partition_access.ts";
 import type { EpochOffset } from "./leader_epochs.ts";
 import type { Snapshot } from "./snapshot.ts";
 
-export type Results<Result> = ReadonlyMap<string, Result & { readonly errorCode: number }>;
+export type Results<Result> = ReadonlyMap<
+  string,
+  Result & { readonly errorCode: number } | ClientError
+>;
 /**
  * A partition's result or error, with a snapshot of the partition from when the request was sent.
  * The snapshot shows whether the partition has moved since, which makes the result obsolete.
@@ -88,15 +95,18 @@ export async function listOffsets(
     ), (name, partitions) => ({ name, partitions })),
   };
   const { topics } = await context.call(ListOffsets, request, route, timeoutMs);
-  const results = indexPartitions(topics);
   // A search by timestamp can find no offset, but every log has a start and an end. So if a broker
   // returns no offset for the start or the end, treat that as a retriable error.
   const searches = new Set(queries.filter(({ timestamp }) => timestamp >= 0n).map(formatPartition));
-  for (const [key, it] of results) {
+  return new Map(Array.from(indexPartitions(topics), ([key, it]) => {
     const isMissing = it.errorCode === ErrorCode.NONE && it.offset < 0n && !searches.has(key);
-    if (isMissing) results.set(key, { ...it, errorCode: ErrorCode.OFFSET_NOT_AVAILABLE });
-  }
-  return results;
+    return [key, isMissing ? createNoOffsetError() : it];
+  }));
+}
+
+/** Returns the error for a ListOffsets result that has neither an offset nor an error code. */
+export function createNoOffsetError(): ClientError {
+  return createInferredError(ErrorCode.OFFSET_NOT_AVAILABLE, "the broker has returned no offset");
 }
 
 /** Requests the offset at which the epoch of each partition's last fetched record ends. */
@@ -172,13 +182,11 @@ export function getResult<Result>(
 }
 
 export function toResult<Result extends { readonly errorCode: number }>(
-  result: Result | undefined,
+  result: Result | ClientError | undefined,
 ): Result | ClientError {
-  if (result) {
-    return result.errorCode === ErrorCode.NONE ? result : createResponseError(result.errorCode);
-  }
-  const problem = "the broker's response does not mention the partition";
-  return new ClientError(problem, { reason: "PROTOCOL_ERROR" });
+  if (!result) return createOmissionError("the partition");
+  if (result instanceof ClientError || result.errorCode === ErrorCode.NONE) return result;
+  return createResponseError(result.errorCode);
 }
 
 /** Returns a copy of an error, with the partition and the offset that could not be read. */

@@ -1,8 +1,7 @@
-import { ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { OffsetSpec } from "../../../protocol/enums.ts";
 import { toClientError } from "../../errors/causes.ts";
 import { ClientError } from "../../errors/client_error.ts";
-import { createResponseError } from "../../errors/response_errors.ts";
+import { createNotListedError } from "../../errors/response_errors.ts";
 import type { FetchingPartition } from "../partition_access.ts";
 import type { EpochOffset } from "./leader_epochs.ts";
 import {
@@ -128,7 +127,7 @@ export class Lookups {
     const isMissing = partition.partition >= count &&
       partition.replicas.failures > MAX_MISSING_RETRIES;
     if (!isNeeded || !isMissing) return;
-    const error = createResponseError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+    const error = createNotListedError(view, partition.topic);
     partition.setError(describeReadError(partition, error, partition.position));
   }
 

@@ -13,7 +13,11 @@ import { followDynamicConfig } from "../../context/dynamic_config.ts";
 import type { ConfigFollower } from "../../dynamic_config/follow_config.ts";
 import { ADVICE } from "../../errors/advice.ts";
 import { ClientError, hasErrorCode, isTransient } from "../../errors/client_error.ts";
-import { createResponseError, throwOnError } from "../../errors/response_errors.ts";
+import {
+  createInferredError,
+  createResponseError,
+  throwOnError,
+} from "../../errors/response_errors.ts";
 import { listPartitions } from "../assignment.ts";
 import {
   assignPartitions,
@@ -444,7 +448,10 @@ export class ClassicMembership extends Membership {
     // group keeps its current assignment (KIP-814).
     if (!isLeader || joined.skipAssignment) return [];
     const protocol = this.#protocols.find(({ name }) => name === joined.protocolName);
-    if (!protocol) throw createResponseError(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
+    if (!protocol) {
+      const problem = "the coordinator has chosen an assignor that this consumer has not offered";
+      throw createInferredError(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, problem);
+    }
     return assignPartitions(protocol, members, (topic) => this.#assignedCounts.get(topic) ?? 0);
   }
 

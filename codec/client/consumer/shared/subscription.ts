@@ -1,4 +1,3 @@
-import { ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { required, validateOptions } from "../../../protocol/options/validate.ts";
 import { isFatalLookupError } from "../../cluster/error_codes.ts";
 import { describePartition, type TopicPartition } from "../../cluster/partitions.ts";
@@ -9,7 +8,7 @@ import type { BrokerTask, Wait } from "../../context/status.ts";
 import { ADVICE } from "../../errors/advice.ts";
 import { addContext, toClientError } from "../../errors/causes.ts";
 import { ClientError, type ErrorDetails } from "../../errors/client_error.ts";
-import { createResponseError } from "../../errors/response_errors.ts";
+import { createNotListedError } from "../../errors/response_errors.ts";
 import { aSubscription, type ConsumerSettings } from "../options.ts";
 
 type SubscriberSettings = Pick<ConsumerSettings, "groupId" | "topics" | "partitions" | "until">;
@@ -360,9 +359,8 @@ export class Subscription {
   }
 
   #createError(topic: string, partition?: number): ClientError {
-    const errorCode = this.#context.cluster.view.errorCodeOf(topic) ??
-      ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+    const error = createNotListedError(this.#context.cluster.view, topic);
     const action = `read ${describePartition({ topic, partition })}`;
-    return addContext(action, createResponseError(errorCode), { topic, partition, sent: "no" });
+    return addContext(action, error, { topic, partition, sent: "no" });
   }
 }
