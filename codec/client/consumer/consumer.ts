@@ -46,6 +46,7 @@ import { Delivery, type Work } from "./delivery/delivery.ts";
 import { describeLimit } from "./delivery/limits.ts";
 import { SEEK_HAZARDS } from "./delivery/seek_hazards.ts";
 import { findOpenEntry } from "./delivery/unfinished_records.ts";
+import { BufferSpace } from "./fetching/buffer_space.ts";
 import { Fetcher } from "./fetching/fetcher.ts";
 import { Positions } from "./fetching/positions.ts";
 import { ClassicMembership } from "./group/classic_membership.ts";
@@ -197,13 +198,14 @@ class ConsumerImpl {
       },
     });
     this.#assignment = assignment;
-    const delivery: Delivery = new Delivery(context, assignment, {
+    const space = new BufferSpace(context, assignment, (it) => delivery.isReady(it));
+    const delivery: Delivery = new Delivery(context, assignment, space, {
       onBufferChange: () => fetcher.handleBufferChange(),
       onIdleLoop: () => fetcher.handleIdleLoop(),
       closeIfComplete: () => until !== undefined && this.#closeIfComplete(),
     });
     this.#delivery = delivery;
-    const fetcher = new Fetcher(context, assignment, positions, delivery);
+    const fetcher = new Fetcher(context, assignment, positions, delivery, space);
     this.#fetcher = fetcher;
     const watchAssignment = () =>
       subscription.watch("assignment", [...new Set(Array.from(assignment, ({ topic }) => topic))]);

@@ -101,7 +101,10 @@ export interface ConsumerMetrics extends RequestMetrics {
   readonly recordRetries: number;
   /** The size of the fetched batches, before decompression. */
   readonly bytesReceived: number;
-  /** Roughly how many bytes of memory the fetched records take that are still to be delivered. */
+  /**
+   * Roughly how many bytes of memory the fetched records take that are still to be delivered. With
+   * concurrent handlers, pauses or retries, it can be several times `fetchMaxBytes`.
+   */
   readonly bufferedBytes: number;
   /** How often the group has given this member an assignment. */
   readonly rebalances: number;

@@ -59,7 +59,7 @@ describe("A batch that is waiting to fill", () => {
     expect(records.filter(({ partition }) => partition === 1).length).toBeGreaterThan(40);
   }, { topics: [{ name: "orders", partitions: 3 }] });
 
-  scenario("does not wait for a buffer that was trimmed, and is not fetched", async (t) => {
+  scenario("does not wait for more records of a backlog while the memory is full", async (t) => {
     const value = new Uint8Array(1_000);
     t.cluster.appendRecords("orders", range(0, 60).map(() => ({ partition: 0, value })));
     const { consumer } = await t.connect({ fetchMaxBytes: 80_000 });

@@ -51,6 +51,18 @@ describe("FetchBuffer", () => {
     expect(buffer).toMatchObject({ position: 1n, bytes: 0, error: expect.any(Object) });
   });
 
+  it("does not keep a batch alive that the broker has cut", async () => {
+    const buffer = new FetchBuffer(0n, new MemoryBudget(1).open());
+    const [whole, cut] = [1, 100_000].map((bytes, i) => {
+      const records = [{ timestamp: 0n, value: new Uint8Array(bytes) }];
+      return encodePlainBatch({ baseOffset: BigInt(i), records });
+    });
+    add(buffer, whole!, cut!.subarray(0, 90_000));
+    for (const _ of range(2)) buffer.detachOld(ownership);
+    const [record] = await drain(buffer);
+    expect(record!.value!.buffer.byteLength).toBeLessThan(1_000);
+  });
+
   it("does not keep a large response alive for each of a slow partition's records", async () => {
     const buffer = new FetchBuffer(0n, new MemoryBudget(1).open());
     const responseBytes = 100_000;
@@ -110,25 +122,11 @@ describe("The memory of a FetchBuffer", () => {
     expect(countRecords()).toBe(4);
   });
 
-  it("is estimated from the first batch, and then from the last that was decoded", async () => {
-    const { memory, decode, countRecords } = create(2, 3);
-    expect(countRecords(memory.batchBytes)).toBe(2);
-    await decode(5);
+  it("is estimated from the largest batch of the last response", () => {
+    const { buffer, memory, countRecords } = create(2, 3, 1);
     expect(countRecords(memory.batchBytes)).toBe(3);
-  });
-
-  it("is trimmed to the next records that fit, and fetched again after them", async () => {
-    const { buffer, decode, countRecords } = create(5, 3);
-    await decode(1);
-    buffer.take();
-    const trimmed = buffer.trim(2.5 * RECORD_BYTES, ownership);
-    // A response to an earlier request arrives.
-    add(buffer, encodeOffsets([8]));
-    expect(countRecords()).toBe(2);
-    expect(trimmed).toMatchObject({ position: 1n, fetchOffset: 3n, isTrimmed: true });
-    expect(trimmed.trim(Infinity, ownership).isTrimmed).toBe(true);
-    add(trimmed, encodeOffsets([3]));
-    expect(trimmed.isTrimmed).toBe(false);
+    add(buffer, encodeOffsets([6]));
+    expect(countRecords(memory.batchBytes)).toBe(0);
   });
 
   it("is free once the application has transferred it", async () => {

@@ -3,9 +3,10 @@
 import { describe } from "vitest";
 import { type ConsumerOptions, ErrorCode } from "kafka-wire";
 import { MetadataServer } from "kafka-wire/messages/metadata";
-import { type BatchInit, encodePlainBatch } from "kafka-wire/records";
+import { type BatchInit, encodeBatch, encodePlainBatch } from "kafka-wire/records";
 import { V2_HEADER_SIZE } from "../../../codec/protocol/records/layout.ts";
 import type { Deployment } from "../../support/kit.ts";
+import { range } from "../../support/lists.ts";
 
 export const EAGER = { groupId: "g" } as const;
 export const COOPERATIVE: Partial<ConsumerOptions> = {
@@ -37,6 +38,36 @@ export function encodeOffsets(offsets: number[], init?: Partial<BatchInit>): Uin
 /** Returns the records of a batch without its header, as a decompressor would. */
 export function encodeRecords(records: BatchInit["records"]): Uint8Array {
   return encodePlainBatch({ records }).subarray(V2_HEADER_SIZE);
+}
+
+/**
+ * Appends `count` batches of ten records to each partition of a topic, and returns the bytes that
+ * the brokers have stored. With lz4, that is a little more than a tenth of the records' size.
+ */
+export async function appendBatches(
+  t: Deployment,
+  count: number,
+  { topic = "orders", recordBytes = 10_000, codec = "none" as "none" | "lz4" } = {},
+): Promise<number> {
+  let seed = 1;
+  const records = range(10).map(() => {
+    const value = new Uint8Array(recordBytes);
+    for (const i of range(recordBytes / 10)) value[i] = seed = seed * 48_271 % 2_147_483_647;
+    return { timestamp: 0n, value };
+  });
+  const batch = await encodeBatch({ codec, records });
+  const { partitions } = t.cluster.topic(topic)!;
+  for (const { log } of partitions) for (const _ of range(count)) log.append(batch);
+  return partitions.length * count * batch.length;
+}
+
+/** Returns the documented bound of a consumer's buffers. */
+export function getMaxBufferedBytes(
+  fetchMaxBytes: number,
+  brokers: number,
+  batchBytes: number,
+): number {
+  return 6 * fetchMaxBytes + brokers * batchBytes;
 }
 
 /** Deletes `orders`, and creates it again with one partition of `count` records. */

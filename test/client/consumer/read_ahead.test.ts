@@ -4,6 +4,7 @@ import { describe, expect } from "vitest";
 import type { ConsumerRecord } from "kafka-wire";
 import { type Deployment, ONE_BROKER, P0, type Reader, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
+import { appendBatches } from "./fixtures.ts";
 
 const FAR = { latencyMs: 400, kbps: 100_000 };
 /** Each record is a batch of this size. */
@@ -46,6 +47,15 @@ describe("A consumer with a slow handler", () => {
       expect(getAheadBytes(reader)).toBeLessThan(2 * MIB);
     }, ONE_BROKER);
   }
+
+  scenario("counts the stored size of compressed records, and not their full size", async (t) => {
+    t.link = FAR;
+    await appendBatches(t, 40, { recordBytes: RECORD_BYTES, codec: "lz4" });
+    const reader = await t.start({}, () => t.sleep(10), 3);
+    await t.untilEqual(() => reader.records.length, 3 * 400);
+    // The handlers take 5 MB of records a second each, but only a tenth of that is downloaded.
+    for (const it of range(3)) expect(getLargestRequest(reader, it)).toBeLessThan(5 * MIB);
+  }, { ...ONE_BROKER, topics: [{ name: "orders", partitions: 3 }] });
 
   scenario("does not take one quick record of many handlers for their speed", async (t) => {
     t.link = FAR;

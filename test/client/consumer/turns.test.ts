@@ -1,19 +1,18 @@
 // How backlogs take turns when `fetchMaxBytes` is too small for all of them.
 
-import { describe, expect, it } from "vitest";
+import { describe, expect } from "vitest";
 import type { ConsumerOptions } from "kafka-wire";
-import { Turns } from "../../../codec/client/consumer/fetching/turns.ts";
 import { type Deployment, type Reader, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { slowUnless } from "../../support/slow.ts";
 
 const RECORD_BYTES = 5_000;
 const TURN_BYTES = 50_000;
-/** Half of this is shared, which is enough for five turns. */
+/** Half of this is for reading ahead, which is enough for five turns. */
 const FETCH_MAX_BYTES = 500_000;
 const OPTIONS = { fetchMaxBytes: FETCH_MAX_BYTES, maxPartitionFetchBytes: TURN_BYTES };
 const PARTITIONS = 12;
-/** A partition's reserve holds a small batch. An oversized batch is larger than a turn. */
+/** A large batch nearly fills a turn, and an oversized batch exceeds it. */
 const BATCH_SIZES = { small: 1, large: 9, oversized: 12 };
 
 const onBrokers = (getNodeId: (partition: number) => number) => ({
@@ -75,7 +74,21 @@ describe("Partitions with a backlog", () => {
     onBrokers((it) => it < 10 ? 1 : 2),
   );
 
-  scenario("have one turn from their reserves while others wait for memory", async (t) => {
+  scenario("keep their turn until a very slow broker is free to be asked", async (t) => {
+    for (const it of range(0, PARTITIONS - 1)) fill(t, it, 4, 200);
+    t.cluster.broker(2).injectFault({
+      kind: "slow",
+      api: "Fetch",
+      delayMs: 2_000,
+      times: Infinity,
+    });
+    // The quick broker uses any room long before the poll for the idle partition 11 has returned.
+    const reader = await t.start({ ...OPTIONS, fetchMaxBytes: 100_000 }, () => t.sleep(25));
+    await t.sleep(30_000);
+    expect(reader.offsets(10).length).toBeGreaterThan(reader.offsets(0).length / 4);
+  }, onBrokers((it) => it < 10 ? 1 : 2));
+
+  scenario("do not run ahead with small batches while large ones wait for memory", async (t) => {
     for (const it of range(0, 4)) fill(t, it, BATCH_SIZES.small);
     for (const it of range(4, PARTITIONS)) fill(t, it, BATCH_SIZES.large, 36);
     const reader = await t.start(OPTIONS, (it) => t.sleep(it.partition < 4 ? 1 : 50), 5);
@@ -111,7 +124,7 @@ describe("Partitions with a backlog", () => {
     }, onBrokers((it) => it < 6 ? 1 : 2));
   }
 
-  scenario("get a new round if retries hold most memory and a broker is silent", async (t) => {
+  scenario("continue while others wait for retries and a broker is silent", async (t) => {
     for (const it of range(0, PARTITIONS)) fill(t, it, BATCH_SIZES.large);
     const reader: Reader = await t.start(OPTIONS, (record) => {
       if (record.partition < 5) reader.consumer.retry(record, { delayMs: 60_000 });
@@ -129,18 +142,17 @@ describe("Partitions with a backlog", () => {
     expect(reader.requests("Fetch").length).toBeLessThan(PARTITIONS);
   }, onBrokers(() => 1));
 
-  scenario("refill their reserves together while the handler is busy", async (t) => {
+  scenario("refill their buffers together while the handler is busy", async (t) => {
     for (const it of range(0, PARTITIONS)) fill(t, it, BATCH_SIZES.small, 60);
     const reader = await t.connect(OPTIONS);
     await t.sleep(1_000);
-    // These keep most of the shared memory, because the others do not need it.
     reader.consumer.pause(range(0, 6).map((partition) => ({ topic: "orders", partition })));
     reader.read(() => t.sleep(10));
     await t.until(() => reader.records.length >= 300, 5_000);
     expect(reader.requests("Fetch").length).toBeLessThan(300 / 4);
   }, onBrokers(() => 1));
 
-  scenario("refill a reserve at once if the handler is idle", async (t) => {
+  scenario("refill a buffer at once if the handler is idle", async (t) => {
     for (const it of range(0, 6)) fill(t, it, BATCH_SIZES.small, 60);
     const reader = await t.connect(OPTIONS);
     await t.sleep(1_000);
@@ -150,25 +162,18 @@ describe("Partitions with a backlog", () => {
     await t.untilEqual(() => reader.records.length, 300, 1_500);
   }, onBrokers(() => 1));
 
-  scenario("need no free memory for their first small batches", async (t) => {
+  scenario("do not wait for a fetchMinBytes that their turns cannot reach", async (t) => {
+    for (const it of range(0, PARTITIONS)) fill(t, it, BATCH_SIZES.large, 45);
+    const reader = await t.start({ ...OPTIONS, fetchMinBytes: 400_000, fetchMaxWaitMs: 5_000 });
+    // Only the first response shows that there is a backlog.
+    await t.until(() => reader.records.length > 0, 6_000);
+    await t.untilEqual(() => reader.records.length, 45 * PARTITIONS, 1_000);
+  }, onBrokers(() => 1));
+
+  scenario("all start early, although the handler is slow", async (t) => {
     for (const it of range(0, PARTITIONS)) fill(t, it, BATCH_SIZES.small, 20);
     const reader = await t.start(OPTIONS, () => t.sleep(1_000));
     await t.until(() => reader.records.length >= 2 * PARTITIONS, 30_000);
     expect(new Set(reader.records.map((it) => it.partition)).size).toBe(PARTITIONS);
   }, onBrokers(() => 1));
-});
-
-describe("Turns", () => {
-  it("keeps a grant until the partition has been requested, even if the memory is gone", () => {
-    const turns = new Turns<string>(100);
-    turns.handleShortage("a");
-    turns.advance(false, false);
-    expect(turns.isGranted("a")).toBe(false);
-    turns.advance(true, false);
-    turns.advance(false, false);
-    expect(turns.isGranted("a")).toBe(true);
-    turns.handleRequest("a");
-    turns.advance(true, false);
-    expect(turns.isGranted("a")).toBe(false);
-  });
 });

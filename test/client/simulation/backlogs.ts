@@ -207,6 +207,7 @@ export class Member {
   readonly #backlogs: ReadonlyMap<string, Backlog>;
   readonly #paused = new Set<Backlog>();
   #hasPaused = false;
+  #hasBatchLoop = false;
   /** The work of each partition's queue. Only the loop "pausing" has queues. */
   #queues: Map<Backlog, Promise<void>> | undefined;
   /** An unordered loop refuses seeks. */
@@ -256,7 +257,10 @@ export class Member {
       })
     );
     if (!listeners) this.#assign([...this.#backlogs.values()]);
-    this.#loop = this.#runLoop().catch((error) => this.process.checkError(error));
+    this.#loop = this.#runLoop().catch((error) => {
+      // A slow handler can outlast the time for closing, and finish during the last commit.
+      if (!/before closing \(NOT_ASSIGNED/.test(error.message)) this.process.checkError(error);
+    });
     return this;
   }
 
@@ -314,7 +318,9 @@ export class Member {
   #checkBuffers(): void {
     const { fetchMaxBytes = DEFAULT_FETCH_MAX_BYTES } = this.#workload.options;
     const isPlain = this.handlers.count === 1 && !this.#hasPaused;
-    const maxBytes = (isPlain ? 1.1 : 6) * fetchMaxBytes + this.#excessBytes;
+    // A batch stays in its buffers while it is handled, and the consumer reads ahead meanwhile.
+    const plainFactor = this.#hasBatchLoop ? 1.6 : 1.1;
+    const maxBytes = (isPlain ? plainFactor : 6) * fetchMaxBytes + this.#excessBytes;
     const { bufferedBytes } = this;
     if (bufferedBytes <= maxBytes) return;
     this.#world.reportProblem(
@@ -348,6 +354,7 @@ export class Member {
       concurrencies = [1, 4, 8, 100],
     } = this.#workload;
     const loop = world.choose("loop", loops);
+    this.#hasBatchLoop = loop === "forEachBatch";
     if (loop === "pausing") return await this.#runQueues();
     if (loop === "records") {
       for await (const record of consumer) await this.#handle([record], 1);

@@ -28,7 +28,7 @@ const DURATION_MS = 60_000;
 const HANDLED_BATCHES = 2.5;
 const BATCH_LENGTH = 20;
 /** How long a partition must have had no delivery before it may lose its buffer. */
-const BLOCKED_MS = { paused: 1_000, running: 10_000 };
+const BLOCKED_MS = 5_000;
 
 export function runMemory(world: World): Promise<void> {
   const { random } = world;
@@ -130,9 +130,8 @@ function createDownloadRule(world: World, member: Member, fetchMaxBytes: number)
     check() {
       // A buffer may be dropped above 3.5 times the limit, but a check can miss that peak.
       if (member.bufferedBytes < 3 * fetchMaxBytes) return;
-      for (const [backlog, download] of downloads) {
-        const blockedMs = member.isPaused(backlog) ? BLOCKED_MS.paused : BLOCKED_MS.running;
-        const isBlocked = clock.nowMs() + STEP_MS >= download.deliveredMs + blockedMs;
+      for (const download of downloads.values()) {
+        const isBlocked = clock.nowMs() + STEP_MS >= download.deliveredMs + BLOCKED_MS;
         if (isBlocked) download.rewinds = Math.max(download.rewinds, 1);
       }
     },

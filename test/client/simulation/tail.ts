@@ -9,6 +9,8 @@ import { INPUT, parseValue, Process, toJson, type World } from "./world.ts";
 const FETCH_MAX_WAIT_MS = 400;
 /** A partition can wait for a Fetch in flight to its leader, and then for one to its follower. */
 const MAX_DELAY_MS = 2 * FETCH_MAX_WAIT_MS + 200;
+/** With this `fetchMaxBytes`, any one response exceeds the ceiling for all buffers. */
+const TINY_BYTES = 300;
 
 interface Progress {
   readonly records: { readonly id: string; readonly appendedMs: number }[];
@@ -49,7 +51,7 @@ export class Tail {
       ...chooseFetching(world),
       fetchMaxWaitMs: FETCH_MAX_WAIT_MS,
       maxPartitionFetchBytes: random.one([100, 1 << 20]),
-      fetchMaxBytes: random.one([300, 1 << 20, 1 << 20]),
+      fetchMaxBytes: random.one([TINY_BYTES, 1 << 20, 1 << 20]),
       requestTimeoutMs: 10_000,
       retryBackoffMs: 100,
     };
@@ -60,11 +62,12 @@ export class Tail {
     const consumer = await this.#process.connect((common) =>
       connectConsumer({ ...common, ...options, onPartitionsAssigned })
     );
-    await Promise.all([consumer.forEach((it) => this.#receive(it)), this.#act(consumer)]);
+    const loop = consumer.forEach((it) => this.#receive(it));
+    await Promise.all([loop, this.#act(consumer, options.fetchMaxBytes)]);
     await this.#process.exit();
   }
 
-  async #act(consumer: Consumer): Promise<void> {
+  async #act(consumer: Consumer, fetchMaxBytes: number): Promise<void> {
     const world = this.#world;
     const { random, clock } = world;
     // After a seek, it could not tell which topic an offset refers to.
@@ -86,7 +89,10 @@ export class Tail {
         world.note("tail:pause", `${partition}`);
         consumer.pause(target);
         paused.add(partition);
-        void world.sleep(random.one([1, 600, 3_000, 7_000])).then(() => resume(partition));
+        const pauseMs = random.one([1, 600, 3_000, 7_000]);
+        // At the ceiling, the others wait until this partition resumes or loses its buffer.
+        if (fetchMaxBytes === TINY_BYTES) world.allowDelay(pauseMs)();
+        void world.sleep(pauseMs).then(() => resume(partition));
       } else if (rareAction === "recreate") {
         if (random.chance(40)) this.#recreate();
       } else if (consumer.assignment().length > 0) {

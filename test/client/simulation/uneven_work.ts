@@ -11,8 +11,8 @@ const FETCH_MAX_WAIT_MS = 500;
 const SLOW_LINK_MS = 300;
 /** Covers the latency and the jitter of any other link. */
 const ROUND_TRIP_MS = 130;
-/** A partition that needs memory waits this long before the buffers of blocked ones are trimmed. */
-const TRIM_DELAY_MS = 100;
+/** At the ceiling, a buffer is dropped once five seconds of sweeps have seen it blocked. */
+const DROP_DELAY_MS = 7_000;
 const AMPLE_BYTES = 1 << 20;
 const AMPLE_RECORDS = 5_000;
 const LONGEST_HANDLER_MS = 8_000;
@@ -156,7 +156,7 @@ export class UnevenWork {
     const reservedCount = limits.maxUnfinishedBytes / 4 / partitionCount / this.#recordBytes;
     const roundTripMs = this.latencyMs ?? ROUND_TRIP_MS;
     const fetchMs = FETCH_MAX_WAIT_MS + roundTripMs;
-    const memoryMs = fetchMaxBytes < AMPLE_BYTES ? partitionCount * (TRIM_DELAY_MS + fetchMs) : 0;
+    const memoryMs = fetchMaxBytes < AMPLE_BYTES ? DROP_DELAY_MS + partitionCount * fetchMs : 0;
     // If one response fills the buffers, the next is decoded only after the first one's last record.
     const handlerMs = fetchMaxBytes < 2 * RESPONSE_OVERHEAD ? LONGEST_HANDLER_MS : 0;
     // If a batch exceeds `maxPartitionFetchBytes`, a response has no other (KIP-74), so the
@@ -173,11 +173,13 @@ export class UnevenWork {
     return { options, limits, getExpectation };
   }
 
-  /** Reports a member whose buffers exceed `fetchMaxBytes` by more than one batch. */
+  /** Reports a member whose buffers exceed the documented bound. */
   async watchMemory(process: Process, consumer: Consumer, fetchMaxBytes: number): Promise<void> {
     const appendedBytes = this.#batchLength * this.#recordBytes;
     const batchBytes = Math.max(appendedBytes, this.#hasProducers ? MAX_PRODUCED_BYTES : 0);
-    const maxBytes = fetchMaxBytes + batchBytes + RESPONSE_OVERHEAD;
+    const brokerCount = this.#world.cluster.brokers.length;
+    const maxBytes = 6 * fetchMaxBytes + brokerCount * batchBytes +
+      this.#listPartitions().length * RESPONSE_OVERHEAD;
     for (; process.isRunning; await this.#world.sleep(200)) {
       const { bufferedBytes } = consumer.metrics();
       if (bufferedBytes <= maxBytes) continue;

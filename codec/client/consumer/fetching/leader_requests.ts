@@ -53,6 +53,8 @@ export type FetchResult = Pick<
 export type SessionRequest = Required<
   Pick<FetchRequestInit, "sessionId" | "sessionEpoch" | "topics" | "forgottenTopicsData">
 >;
+/** The fields of a Fetch request that say when the broker responds, and with how much. */
+export type FetchLimits = Readonly<Record<"maxWaitMs" | "minBytes" | "maxBytes", number>>;
 
 const CONSUMER_REPLICA_ID = -1;
 
@@ -60,13 +62,13 @@ export function fetchRecords(
   context: ConsumerContext,
   route: Route,
   { sessionId, sessionEpoch, topics, forgottenTopicsData }: SessionRequest,
-  { maxWaitMs, maxBytes, rackId }: { maxWaitMs: number; maxBytes: number; rackId: string },
+  { maxWaitMs, minBytes, maxBytes, rackId }: FetchLimits & { readonly rackId: string },
   timeoutMs: number = context.settings.requestTimeoutMs,
 ): Promise<FetchResponse> {
-  const { fetchMinBytes, receiveMaxFrameBytes } = context.settings;
+  const { receiveMaxFrameBytes } = context.settings;
   const request = {
     maxWaitMs,
-    minBytes: fetchMinBytes,
+    minBytes,
     // Ask for at most half of `receiveMaxFrameBytes`. `maxBytes` counts only records, and the
     // response must fit into a frame together with its other fields.
     maxBytes: Math.min(maxBytes, receiveMaxFrameBytes >> 1),

@@ -12,7 +12,11 @@
 // limit rises only after a handler has had nothing to do. It falls with time alone, because the
 // longer a response lasts, the slower the application must be.
 
-import type { ReadonlyPartition } from "../partition_access.ts";
+import type { Delivery } from "../delivery/delivery.ts";
+import { type ConsumerContext, DEFAULT_PARTITION_BYTES } from "../options.ts";
+import type { FetchingPartition } from "../partition_access.ts";
+import type { BufferSpace } from "./buffer_space.ts";
+import type { Pace } from "./pace.ts";
 
 /**
  * For how many Fetch requests a buffer should last. A partition may have to wait for the request
@@ -28,58 +32,117 @@ const FETCHES_AHEAD = 3;
  */
 const MAX_GROWTH = 12;
 
-/** The limit of one buffer. A seek replaces the buffer, and so starts again from 0. */
+type Timing = Pick<Pace, "fetchMs" | "idleSinceMs">;
+
+/** A buffer's limit, and the state of its partition when the last response arrived. */
+interface Progress {
+  limitBytes: number;
+  readonly atMs: number;
+  readonly bytes: number;
+  readonly position: bigint;
+  readonly finishedBytes: number;
+}
+
+/** Keeps the limit of each buffer. A seek replaces the buffer, and so starts again from 0. */
 export class ReadAhead {
-  readonly #partition: ReadonlyPartition;
-  #bytes = 0;
-  /** When the last response arrived, and the state of the partition then. */
-  #last: { atMs: number; bytes: number; position: bigint; finishedBytes: number };
+  readonly #context: ConsumerContext;
+  readonly #delivery: Delivery;
+  readonly #space: BufferSpace;
+  readonly #progress = new WeakMap<object, Progress>();
 
-  constructor(partition: ReadonlyPartition, nowMs: number) {
-    this.#partition = partition;
-    this.#last = this.#measure(0, nowMs);
+  constructor(context: ConsumerContext, delivery: Delivery, space: BufferSpace) {
+    this.#context = context;
+    this.#delivery = delivery;
+    this.#space = space;
   }
 
-  /** The partition is fetched again once its batches take no more than this. */
-  get bytes(): number {
-    return this.#bytes;
+  /** Returns a partition's limit. It is fetched again once its batches take no more than that. */
+  getBytes(partition: FetchingPartition): number {
+    return Math.min(this.#getProgress(partition).limitBytes, this.#getMaxBytes(partition));
   }
 
-  /**
-   * @param fetchMs How long a Fetch to the partition's broker can take.
-   * @param idleSinceMs Since when a handler has been waiting for the partition, if one has.
-   */
-  update(fetchMs: number, nowMs: number, idleSinceMs: number | undefined): void {
-    const last = this.#last;
-    const factor = FETCHES_AHEAD * fetchMs / Math.max((idleSinceMs ?? nowMs) - last.atMs, 1);
-    const finishedBytes = this.#partition.memory.finishedBytes - last.finishedBytes;
-    const grownBytes = idleSinceMs === undefined ? 0 : finishedBytes * Math.min(factor, MAX_GROWTH);
-    // The application cannot have taken more in that time than the buffer had.
-    const keptBytes = Math.min(this.#bytes, last.bytes * factor);
-    this.#bytes = Math.floor(Math.max(grownBytes, keptBytes));
-  }
-
-  /** Notes a response with `bytes` of batches, before they are added to the buffer. */
-  handleResponse(bytes: number, nowMs: number): void {
-    this.#last = this.#measure(bytes, nowMs);
+  /** Returns whether a partition has a backlog, and could read further ahead than it does. */
+  mayGrow(partition: FetchingPartition): boolean {
+    return partition.isBehind && this.getBytes(partition) < this.#getMaxBytes(partition);
   }
 
   /**
-   * Returns whether the buffer will last well beyond `durationMs`, judging by the application's
-   * progress since the last response. Progress over a shorter time than that proves nothing.
+   * Updates the limits of the partitions that are about to be fetched from one broker.
    *
-   * @param isSuspended Whether the partition needs no records at the moment.
+   * @param fetchMs How long a Fetch to that broker can take.
    */
-  willLast(durationMs: number, nowMs: number, isSuspended: boolean): boolean {
-    const { position, fetchOffset } = this.#partition.buffer!;
-    const elapsedMs = nowMs - this.#last.atMs;
-    const msPerOffset = elapsedMs / Number(position - this.#last.position);
-    const remainingMs = Number(fetchOffset - position) * msPerOffset;
-    return elapsedMs >= durationMs && (isSuspended || remainingMs > 2 * durationMs);
+  prepareRequest(partitions: FetchingPartition[], fetchMs: number, hasIdleHandler: boolean): void {
+    const nowMs = this.#context.clock.nowMs();
+    const timing = { fetchMs, idleSinceMs: hasIdleHandler ? nowMs : undefined };
+    const late = partitions.filter((it) => this.#update(it, timing, nowMs));
+    // The first responses may have had room for only some partitions. For this request, suppose that
+    // the handlers are as fast in the others, which would otherwise need a round trip to show that.
+    const limitBytes = late.reduce((max, it) => Math.max(max, this.getBytes(it)), 0);
+    for (const partition of late) {
+      if (partition.memory.finishedBytes === 0) {
+        this.#getProgress(partition).limitBytes = limitBytes;
+      }
+    }
   }
 
-  #measure(newBytes: number, atMs: number) {
-    const { buffer, memory: { finishedBytes } } = this.#partition;
-    return { atMs, bytes: buffer!.bytes + newBytes, position: buffer!.position, finishedBytes };
+  /** Notes that a response has `bytes` for a partition, before they are added to its buffer. */
+  handleRecords(partition: FetchingPartition, bytes: number, pace: Pace): void {
+    this.#update(partition, pace, this.#context.clock.nowMs());
+    this.#measure(partition, this.#getProgress(partition).limitBytes, bytes);
+  }
+
+  /**
+   * Returns whether a partition that is left out of a Fetch has time to wait for a long poll,
+   * judging by the application's progress since the last response. Progress over a shorter time than
+   * a long poll proves nothing.
+   */
+  canWait(partition: FetchingPartition, nowMs: number): boolean {
+    const { fetchMaxWaitMs } = this.#context.settings;
+    const { position, fetchOffset, isEmpty } = partition.buffer!;
+    const last = this.#getProgress(partition);
+    const elapsedMs = nowMs - last.atMs;
+    const msPerOffset = elapsedMs / Number(position - last.position);
+    const remainingMs = isEmpty ? 0 : Number(fetchOffset - position) * msPerOffset;
+    return elapsedMs >= fetchMaxWaitMs &&
+      (this.#delivery.isSuspended(partition) || remainingMs > 2 * fetchMaxWaitMs);
+  }
+
+  /** Updates a partition's limit, and returns whether a handler has been waiting for its records. */
+  #update(partition: FetchingPartition, { fetchMs, idleSinceMs }: Timing, nowMs: number): boolean {
+    const { hasBatches, isEmpty } = partition.buffer!;
+    const last = this.#getProgress(partition);
+    // Reading further ahead helps only if the idle handler could have had more records of this
+    // partition. A batch that is filling leaves its records in the buffer, but has decoded them all.
+    const isLate = idleSinceMs !== undefined && partition.isBehind && !hasBatches &&
+      this.#delivery.isReady(partition) && (isEmpty || this.#delivery.hasIdleHandler);
+    const endMs = isLate ? idleSinceMs : nowMs;
+    const factor = FETCHES_AHEAD * fetchMs / Math.max(endMs - last.atMs, 1);
+    const finishedBytes = partition.memory.finishedBytes - last.finishedBytes;
+    const grownBytes = isLate ? finishedBytes * Math.min(factor, MAX_GROWTH) : 0;
+    // The application cannot have taken more in that time than the buffer had.
+    const keptBytes = Math.min(last.limitBytes, last.bytes * factor);
+    last.limitBytes = Math.floor(Math.max(grownBytes, keptBytes));
+    return isLate;
+  }
+
+  #getMaxBytes(partition: FetchingPartition): number {
+    return this.#context.settings.maxPartitionFetchBytes ??
+      Math.max(this.#space.getShareBytes(partition), DEFAULT_PARTITION_BYTES);
+  }
+
+  #getProgress(partition: FetchingPartition): Progress {
+    return this.#progress.get(partition.buffer!) ?? this.#measure(partition, 0, 0);
+  }
+
+  #measure({ buffer, memory }: FetchingPartition, limitBytes: number, newBytes: number): Progress {
+    const progress = {
+      limitBytes,
+      atMs: this.#context.clock.nowMs(),
+      bytes: buffer!.bytes + newBytes,
+      position: buffer!.position,
+      finishedBytes: memory.finishedBytes,
+    };
+    this.#progress.set(buffer!, progress);
+    return progress;
   }
 }
