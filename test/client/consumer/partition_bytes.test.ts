@@ -31,7 +31,7 @@ const NO_SPACE: FreeSpace = {
 const holding = (bytes: number) => ({ isEmpty: false, bufferedBytes: bytes + RESPONSE_OVERHEAD });
 
 /** Returns each kind of space that is enough for a partition, with the bytes it may fetch. */
-function listRooms(demand: Partial<Demand>, aheadBytes = 0): [string, number][] {
+function listSpaces(demand: Partial<Demand>, aheadBytes = 0): [string, number][] {
   return KINDS.flatMap((kind) => {
     const space = { ...NO_SPACE, [kind]: true };
     const bytes = getPartitionBytes({ ...EMPTY_BACKLOG, ...demand }, aheadBytes, space);
@@ -69,14 +69,14 @@ describe("getPartitionBytes", () => {
   ];
   for (const [name, demand, kind] of table) {
     it(`gives ${name} ${kind ? `a turn from FreeSpace.${kind}` : "nothing"}`, () => {
-      expect(listRooms(demand)).toEqual(kind ? [[kind, TURN_BYTES]] : []);
+      expect(listSpaces(demand)).toEqual(kind ? [[kind, TURN_BYTES]] : []);
     });
   }
 
   it("fetches earlier and more for a partition whose handler needs more than a turn", () => {
     const aheadBytes = 3 * TURN_BYTES;
-    expect(listRooms(holding(aheadBytes), aheadBytes)).toEqual([["ahead", aheadBytes]]);
-    expect(listRooms(holding(aheadBytes + 1), aheadBytes)).toEqual([]);
+    expect(listSpaces(holding(aheadBytes), aheadBytes)).toEqual([["ahead", aheadBytes]]);
+    expect(listSpaces(holding(aheadBytes + 1), aheadBytes)).toEqual([]);
   });
 });
 
