@@ -1,4 +1,5 @@
 import { readChunks } from "../protocol/records/byte_source.ts";
+import { concatBytes } from "../protocol/records/concat_bytes.ts";
 import { type ByteSource, readSegment } from "../protocol/records/mod.ts";
 import type { Registry } from "../protocol/wire/mod.ts";
 import type { CaptureEvent, CaptureStatistics } from "./event.ts";
@@ -10,9 +11,16 @@ import { findSelected, fromSegmentEvent, openBatches } from "./kafka/record_sets
 import { captureLimits, type CaptureOptions } from "./options.ts";
 import type { Mutable, Side } from "./packet.ts";
 import { PacketTracker } from "./packet_tracker.ts";
-import { detectCommonKind, isKindEvident, peekBytes, readTextFile, SNIFF_BYTES } from "./source.ts";
+import {
+  checkOneDirection,
+  detectCommonKind,
+  isKindEvident,
+  peekBytes,
+  readTextFile,
+  SNIFF_BYTES,
+} from "./source.ts";
 import { interleaveStreams } from "./stream_pair.ts";
-import { describeText, readText } from "./text/read_text.ts";
+import { describeText, isOneDirection, readText } from "./text/read_text.ts";
 
 /** The events of one source. It can be iterated once, and reads the source as it goes. */
 export interface CaptureReading extends AsyncIterable<CaptureEvent> {
@@ -55,8 +63,8 @@ export interface CaptureReading extends AsyncIterable<CaptureEvent> {
  * @param registry The codecs to use: `registry` from `kafka-wire/messages`, or a smaller one from
  * `createRegistry`. Frames of other APIs are still found and paired.
  * @throws {OptionsError} If `registry` or an option is invalid.
- * @throws {DecodeError} During iteration, if the format is not recognised or the text is malformed.
- * Errors thrown by the source are passed on unchanged.
+ * @throws {DecodeError} During iteration, if the format is not recognised, the text is malformed,
+ * or a stream has both requests and their responses. Errors thrown by the source are passed on unchanged.
  */
 export function decodeCapture(
   source: ByteSource | string | readonly ByteSource[],
@@ -192,6 +200,7 @@ export class SourceDecoder {
         case "text":
           return yield* this.decodeText(await readTextFile(chunks[0]!));
         case "stream":
+          checkOneDirection(files[0]!.first, this.#registry, this.#options.limits);
           for await (const chunk of chunks[0]!) yield* this.#pushInParts(0, chunk);
           yield this.#tracker.end();
       }
@@ -262,6 +271,10 @@ export class SourceDecoder {
     const tracker = this.#tracker;
     const parsed = readText(text);
     const { chunks, linkType } = parsed;
+    if (isOneDirection(parsed)) {
+      const bytes = concatBytes(chunks.map(({ bytes }) => bytes));
+      checkOneDirection(bytes, this.#registry, this.#options.limits);
+    }
     yield tracker.warn({ code: "text", text: describeText(parsed) });
     if (linkType === undefined) {
       for (const { side, bytes } of chunks) yield* this.#pushInParts(side, bytes);

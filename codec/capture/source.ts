@@ -9,10 +9,19 @@ import {
   V2_HEADER_SIZE,
 } from "../protocol/records/layout.ts";
 import { toDataView } from "../protocol/wire/bytes.ts";
-import type { Registry } from "../protocol/wire/mod.ts";
+import { DecodeError, type DecodeLimits, type Registry } from "../protocol/wire/mod.ts";
 import { readInt32 } from "./bytes.ts";
 import { detectCaptureFormat, unknownFormatError } from "./files/capture_format.ts";
-import { classifyRequest, RESPONSE_HEADER_END, SIZE_BYTES, tryDecode } from "./kafka/header.ts";
+import {
+  type ApiHeader,
+  classifyRequest,
+  readFrameLength,
+  readRequestHeader,
+  RESPONSE_HEADER_END,
+  SIZE_BYTES,
+  tryDecode,
+} from "./kafka/header.ts";
+import { inferResponseApi, toVersionKey } from "./kafka/inference.ts";
 import { decodeTextFile, looksLikeText } from "./text/read_text.ts";
 
 /** The number of leading bytes that {@linkcode detectSourceKind} needs. */
@@ -52,6 +61,32 @@ export function detectCommonKind(starts: readonly Uint8Array[], registry: Regist
 /** Returns whether a file that starts with these bytes is a log segment or snapshot. */
 export function isLogFile(first: Uint8Array): boolean {
   return tryDecode(() => detectSourceKind(first)) === "log";
+}
+
+/**
+ * Throws if a stream has a request and a valid response to it, as the log of a client does. With a
+ * small correlation ID, that response would be reported as a malformed Produce request.
+ */
+export function checkOneDirection(
+  bytes: Uint8Array,
+  registry: Registry,
+  limits?: DecodeLimits,
+): void {
+  const requests = new Map<number, ApiHeader>();
+  let length: number;
+  while ((length = readFrameLength(bytes)) >= RESPONSE_HEADER_END && length <= bytes.length) {
+    const frame = bytes.subarray(0, length);
+    bytes = bytes.subarray(length);
+    const request = requests.get(readInt32(frame, SIZE_BYTES));
+    const keys = request && [toVersionKey(request.apiKey, request.apiVersion)];
+    if (keys && inferResponseApi(frame, [keys], registry, limits)?.[0] === request.apiKey) {
+      const problem = "it has both requests and responses. Pass each direction as a separate file";
+      const reason = "unknown-format";
+      throw new DecodeError({ reason, subject: "input", path: [], offset: 0, problem });
+    }
+    const header = readRequestHeader(frame, registry)?.header;
+    if (header && !header.guessed) requests.set(header.correlationId, header);
+  }
 }
 
 /** Returns whether fewer than {@linkcode SNIFF_BYTES} suffice, so that a live pipe need not wait. */

@@ -72,6 +72,48 @@ describe("decode with pasted bytes", () => {
       .toMatch(/→ Metadata v12 .* 47 B[^]*gap of 20 bytes/);
   });
 
+  describe("of both directions", () => {
+    const exchanges = range(9).flatMap((id) => [
+      request(ApiKey.Heartbeat, 3, id, { groupId: "g" }),
+      response(ApiKey.Heartbeat, 3, id, {}),
+    ]);
+    const toLog = (frames: Uint8Array[]) => utf8(frames.map((it) => toHex(it)).join("\n"));
+
+    it("identifies 16 frames", async () => {
+      const { status, out } = await decode(toLog(exchanges.slice(0, 16)));
+      expect([status, out.match(/← Heartbeat/g)?.length]).toEqual([0, 8]);
+    });
+
+    it("asks to separate them wherever they would be read as a stream", async () => {
+      const few = toLog(exchanges.slice(0, 2));
+      const results = [
+        await decode(toLog(exchanges)),
+        await decode(concat(...exchanges)),
+        await decode(few, "--summary"),
+        await runCli(["diagnose", "-"], { "-": few }),
+      ];
+      for (const { out, err, status } of results) {
+        expect(err).toMatch(/both requests and responses. Pass each direction as a separate file/);
+        expect([out, status]).toEqual(["", 1]);
+      }
+    });
+
+    it("does not take responses alone for both", async () => {
+      const fields = { apiKeys: [{ apiKey: 18, maxVersion: 3 }] };
+      const responses = range(18).map((id) =>
+        id % 2
+          ? response(ApiKey.ApiVersions, 0, id, fields)
+          : response(ApiKey.Metadata, 1, id, { brokers })
+      );
+      expect((await decode(toLog(responses))).status).toBe(0);
+    });
+
+    it("does not take Produce v7 for the response to request 7", async () => {
+      const requests = range(18).map((i) => produceRecordsRequest(7 + i, 7, createBatch("a")));
+      expect((await decode(toLog(requests))).out.match(/→ Produce v7/g)).toHaveLength(18);
+    });
+  });
+
   it("leaves a few large responses to the stream", async () => {
     const topics = range(5).map(() => ({ name: "a".repeat(30_000) }));
     const large = response(ApiKey.Metadata, 12, 100, { brokers, topics });
