@@ -4,7 +4,13 @@ import { decodeResponseHeader } from "../../protocol/messages/response-header.ts
 import { suggestNames } from "../../protocol/options/suggest.ts";
 import { invalidOption, throwOnErrors } from "../../protocol/options/validate.ts";
 import { isPlausibleV2 } from "../../protocol/records/batch_finder.ts";
-import { LOG_OVERHEAD, MAGIC_OFFSET, V2_HEADER_SIZE } from "../../protocol/records/layout.ts";
+import {
+  computeChecksum,
+  LOG_OVERHEAD,
+  MAGIC_OFFSET,
+  readChecksum,
+  V2_HEADER_SIZE,
+} from "../../protocol/records/layout.ts";
 import { toDataView } from "../../protocol/wire/bytes.ts";
 import { DecodeError, defaultBudget, formatPath, type Registry } from "../../protocol/wire/mod.ts";
 import { checkBytes } from "../../protocol/wire/writer.ts";
@@ -185,8 +191,11 @@ export function parseMessageName(
  */
 function isCorruptBatch(bytes: Uint8Array, matches: readonly Match[]): boolean {
   const view = toDataView(bytes);
-  return bytes.length >= V2_HEADER_SIZE && bytes[MAGIC_OFFSET] === 2 && isPlausibleV2(view, 0) &&
-    (LOG_OVERHEAD + view.getInt32(8) === bytes.length || !matches.some(({ probe }) => probe.fits));
+  if (bytes.length < V2_HEADER_SIZE || bytes[MAGIC_OFFSET] !== 2) return false;
+  const size = LOG_OVERHEAD + view.getInt32(8);
+  return size >= V2_HEADER_SIZE &&
+      computeChecksum(bytes.subarray(0, size)) === readChecksum(view) ||
+    isPlausibleV2(view, 0) && (size === bytes.length || !matches.some(({ probe }) => probe.fits));
 }
 
 async function readAsBatch(

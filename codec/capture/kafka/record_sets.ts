@@ -4,6 +4,7 @@
 import { recordFields } from "../../protocol/catalog/field_locations.ts";
 import type { Batch, LogRecord, SegmentEvent } from "../../protocol/records/mod.ts";
 import type { FieldIssue } from "../../protocol/records/segment_event.ts";
+import { checkLastOffsetDelta } from "../../protocol/records/batch_error.ts";
 import { computeChecksum } from "../../protocol/records/layout.ts";
 import { decompressBatch } from "../../protocol/records/open_batch.ts";
 import { BatchReader, parseBatch } from "../../protocol/records/read_batches.ts";
@@ -151,7 +152,7 @@ function checkBatch(
   batch: Batch,
   isProduced: boolean,
 ): [field: string, problem: string] | undefined {
-  const { magic, crc, count, baseOffset, lastOffset } = batch;
+  const { magic, crc } = batch;
   if (!batch.crcValid) {
     const [expected, found] = [computeChecksum(batch.bytes), crc].map((n) => n.toString(16));
     return [
@@ -159,13 +160,8 @@ function checkBatch(
       `expected the ${magic === 2 ? "CRC-32C" : "CRC-32"} 0x${expected}, found 0x${found}`,
     ];
   }
-  // Only compaction leaves gaps between offsets, so a broker rejects them from a producer.
-  const delta = Number(lastOffset - baseOffset);
-  if (!isProduced || count === null || delta === count - 1) return undefined;
-  return [
-    "lastOffsetDelta",
-    `expected ${count - 1} for ${formatCount(count, "record")}, found ${delta}`,
-  ];
+  const problem = checkLastOffsetDelta(batch, isProduced);
+  return problem === undefined ? undefined : ["lastOffsetDelta", problem];
 }
 
 function describeBatch(batch: Batch, redact: boolean, isProduced: boolean): RecordBatch {

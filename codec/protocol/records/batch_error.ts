@@ -47,6 +47,18 @@ export function checksumError(batch: BatchLocation): DecodeError {
   return headerError(batch, "crc", "the checksum does not match the data");
 }
 
+/**
+ * Returns what is wrong if a batch has more records than offsets. It may have fewer, because
+ * compaction removes records, unless it comes straight from a producer.
+ */
+export function checkLastOffsetDelta(batch: Batch, isProduced = false): string | undefined {
+  const { count, baseOffset, lastOffset } = batch;
+  const delta = Number(lastOffset - baseOffset);
+  if (count === null || (isProduced ? delta === count - 1 : delta >= count - 1)) return undefined;
+  const expected = `${isProduced ? "" : "at least "}${count - 1}`;
+  return `expected ${expected} for ${count} record${count === 1 ? "" : "s"}, found ${delta}`;
+}
+
 /** Returns the error for a compressed batch that cannot be read. Its `found` is the codec. */
 export function missingDecompressorError(codec: string, advice: string): DecodeError {
   return new DecodeError({

@@ -9,7 +9,7 @@ import {
 } from "../options/validate.ts";
 import { DecodeError, type Registry } from "../wire/mod.ts";
 import type { Batch, LogRecord } from "./batch.ts";
-import { checksumError } from "./batch_error.ts";
+import { checkLastOffsetDelta, checksumError, headerError } from "./batch_error.ts";
 import { type ByteSource, ByteWindow } from "./byte_source.ts";
 import { FIRST_KRAFT_TYPE, readControlType } from "./control_record.ts";
 import { decodeCoordinatorRecord } from "./coordinator_record.ts";
@@ -142,6 +142,8 @@ class EventBuilder {
   async #readRecords(batch: Batch, issues: FieldIssue[]): Promise<readonly LogRecord[]> {
     try {
       if (!batch.crcValid) throw checksumError(batch);
+      const problem = checkLastOffsetDelta(batch);
+      if (problem) issues.push(toFieldIssue([], headerError(batch, "lastOffsetDelta", problem)));
       return this.#needsRecords ? await decompressAndRead(batch, this.#options) : [];
     } catch (error) {
       issues.push(toFieldIssue([], error));

@@ -12,7 +12,7 @@ import { fromHex } from "../../support/hex.ts";
 import { range } from "../../support/lists.ts";
 import { splitSweep } from "../../support/slow.ts";
 import { request, response } from "../../tools/cli/frames.ts";
-import { createBatch, framed, produceRecordsRequest } from "../support/frames.ts";
+import { createBatch, fetchResponse, framed, produceRecordsRequest } from "../support/frames.ts";
 
 const TOPICS = { topics: [{ name: "orders" }] };
 const CLUSTER = {
@@ -622,6 +622,23 @@ describe("identifyBytes with other bytes", () => {
       .toEqual(["?RecordBatch; wrong checksum"]);
     expect(await describeAll(splice(batch, 11, 1, batch.length)))
       .toEqual([expect.stringMatching(/^\?RecordBatch; .*batch/)]);
+  });
+
+  it("marks a batch with too few offsets wherever it is, but not a compacted one", async () => {
+    const describeWithDelta = async (delta: number) => {
+      const batch = splice(createBatch("a", "b", "c"), 26, 1, delta);
+      new DataView(batch.buffer).setUint32(17, crc32c(batch.subarray(21)));
+      const fetched = fetchResponse(7, 4, { topic: "orders" }, batch);
+      return [...await describeAll(batch), ...await describeAll(fetched, "FetchResponse:4")];
+    };
+    const problem = "lastOffsetDelta: expected at least 2 for 3 records, found 1";
+    expect(await describeWithDelta(1)).toEqual([
+      expect.stringContaining(`?RecordBatch; ${problem}`),
+      `FetchResponse 4; ${problem}`,
+    ]);
+    for (const delta of [2, 3]) {
+      expect(await describeWithDelta(delta)).toEqual(["?RecordBatch", "FetchResponse 4"]);
+    }
   });
 
   it("finds nothing in text, in another format, or in too few bytes", async () => {
