@@ -181,6 +181,12 @@ function checkMembers(session: Session, samples: readonly Sample[]): boolean {
     return false;
   }
   const { members } = samples.filter(isStable).at(-1)!;
+  const unreadable = members.filter((it) => it.isUnreadable).map(describeMember);
+  if (unreadable.length > 0) {
+    const problem = `the subscription or assignment of ${formatList(unreadable)} is unreadable`;
+    session.skip(`The progress of group ${quoteName(groupId)}`, "unknown", problem);
+    return false;
+  }
   const assigned = findAssigned(members);
   const unassigned = names.filter((name) => !assigned.has(name));
   const idle = members.filter((it) => it.partitions.length === 0);

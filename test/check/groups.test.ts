@@ -229,6 +229,23 @@ describe("checkCluster's group steps", () => {
     expect(text).not.toContain("may not join");
   });
 
+  for (const field of ["memberMetadata", "memberAssignment"]) {
+    scenario(`conclude nothing from a malformed ${field}`, async (site) => {
+      await site.start(EAGER);
+      await site.sleep(5_000);
+      site.on(DescribeGroupsServer, (request, next) => {
+        const groups = next(request)!.groups.map((group) => ({
+          ...group,
+          members: group.members!.map((member) => ({ ...member, [field]: Uint8Array.of(0, 1, 9) })),
+        }));
+        return { groups };
+      });
+      const { text, kinds } = await check(site, { ...GROUP, topics: ["orders", "refunds"] });
+      expect(text).toMatch(/not checked The progress of group "g": .* of client .* is unreadable/);
+      expect([kinds, text.includes("keep up")]).toEqual([[], false]);
+    }, TWO_TOPICS);
+  }
+
   scenario("need no Read permission on a topic that the members only write", async (site) => {
     allowOnly(site.cluster, "TOPIC", "refunds", "WRITE");
     const options = { ...GROUP, topics: ["refunds"] };

@@ -54,7 +54,7 @@ function createMemberNames({ generations }: GroupSummary): (member: MemberIdenti
 
 /** Returns text such as `orders[0-2,5], payments-1`. */
 function formatAssignment({ assignment }: GroupGeneration["members"][number]): string {
-  if (assignment === undefined) return "assignment not seen";
+  if (assignment === undefined) return "assignment not seen or unreadable";
   if (assignment.length === 0) return "no partitions";
   const topics = assignment.map(({ topic, partitions }) => formatPartitions(topic, partitions));
   return formatFirst(topics.sort(), MAX_TOPICS);

@@ -128,6 +128,7 @@ export async function describeMembers(caller: Caller, groupId: string): Promise<
     host: member.host.replace(/^\//, ""),
     topics: [...member.topics].sort(),
     partitions: [...member.partitions].sort(comparePartitions),
+    ...(member.isUnreadable && { isUnreadable: member.isUnreadable }),
   }));
   return { ...group, members: members.sort((a, b) => compareText(a.memberId, b.memberId)) };
 }
@@ -177,24 +178,29 @@ async function describeClassicGroup(caller: Caller, groupId: string): Promise<Gr
   // Only consumers' subscriptions and assignments can be decoded. Other users of the classic
   // protocol, such as Kafka Connect, have their own formats.
   const isConsumer = group.protocolType === "consumer";
-  const members = group.members.map((member) => ({
-    ...member,
-    host: member.clientHost,
-    topics: isConsumer ? listSubscribed(member.memberMetadata) : [],
-    partitions: isConsumer ? listAssigned(member.memberAssignment) ?? [] : [],
-  }));
+  const members = group.members.map((member): Member => {
+    const topics = isConsumer ? listSubscribed(member.memberMetadata) : [];
+    const partitions = isConsumer ? listAssigned(member.memberAssignment) : [];
+    const read = {
+      ...member,
+      host: member.clientHost,
+      topics: topics ?? [],
+      partitions: partitions ?? [],
+    };
+    return topics && partitions ? read : { ...read, isUnreadable: true };
+  });
   return { groupId, type: "classic", state: group.groupState, members };
 }
 
 /**
- * Returns the topics in a member's subscription. During a rebalance the coordinator leaves the
- * subscription out, and the result is empty.
+ * Returns the topics in a member's subscription, or `undefined` if it is malformed. During a
+ * rebalance the coordinator leaves the subscription out, and the result is empty.
  */
-function listSubscribed(metadata: Uint8Array): readonly string[] {
+function listSubscribed(metadata: Uint8Array): readonly string[] | undefined {
   try {
-    return decodeSubscription(metadata).topics;
+    return metadata.length === 0 ? [] : decodeSubscription(metadata).topics;
   } catch (error) {
-    if (error instanceof DecodeError) return [];
+    if (error instanceof DecodeError) return undefined;
     throw error;
   }
 }

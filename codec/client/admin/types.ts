@@ -162,6 +162,11 @@ export interface GroupDescription extends GroupListing {
      * The member's partitions. A classic group reports no topics or partitions during a rebalance.
      */
     readonly partitions: readonly TopicPartition[];
+    /**
+     * Set if the subscription or the assignment of a classic member is malformed. Its `topics` or
+     * `partitions` are then empty because they are unknown.
+     */
+    readonly isUnreadable?: true | undefined;
   }[];
   /** The partitions that have a committed offset or a member, sorted by topic and index. */
   readonly offsets: readonly (TopicPartition & {

@@ -1,5 +1,6 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { connectAdmin, connectConsumer, ErrorCode } from "kafka-wire";
+import { DescribeGroupsServer } from "kafka-wire/messages/describe-groups";
 import { startCluster } from "kafka-wire/testing";
 import { runCli, splitLines } from "./run_cli.ts";
 
@@ -151,5 +152,32 @@ describe("kafka-wire groups", () => {
     ]);
     expect(JSON.parse((await run("groups --group billing --json")).out).offsets[0])
       .toEqual({ topic: "orders", partition: 0, committed: 1, metadata: "", end: 3, lag: 2 });
+  });
+
+  it("tells an unreadable assignment from the empty one of a rebalance", async () => {
+    const { cluster, print, commit } = await setUp();
+    await commit("billing");
+    const members = Object.entries({ a: [0, 1, 9], b: [] }).map(([id, assignment]) => ({
+      memberId: id,
+      clientId: id,
+      clientHost: "/h",
+      memberMetadata: new Uint8Array(),
+      memberAssignment: Uint8Array.from(assignment),
+    }));
+    const group = {
+      groupId: "billing",
+      groupState: "Stable",
+      protocolType: "consumer",
+      protocolData: "range",
+      members,
+    };
+    for (const broker of cluster.brokers) {
+      broker.on(DescribeGroupsServer, () => ({ groups: [group] }));
+    }
+    expect((await print("groups billing")).slice(-3)).toEqual([
+      "Without partitions: b on h",
+      "",
+      "With an unreadable subscription or assignment: a on h",
+    ]);
   });
 });

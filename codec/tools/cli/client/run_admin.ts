@@ -288,7 +288,8 @@ function formatGroup(
     return [topic, partition, committed, end, lag, formatList(names ?? [])].map(String);
   });
   const headings = ["Topic", "Partition", "Committed", "End", "Lag", "Member"];
-  const idle = members.filter(({ partitions }) => partitions.length === 0);
+  const idle = members.filter((it) => it.partitions.length === 0 && !it.isUnreadable);
+  const unreadable = members.filter((it) => it.isUnreadable).map(formatMember).join(", ");
   const sum = sumLags(offsets);
   let total = sum === undefined ? "no committed offsets" : `total lag ${sum}`;
   if (unknown.length > 0) {
@@ -302,6 +303,7 @@ function formatGroup(
     }, ${total}`,
     ...rows.length > 0 ? ["", ...formatTable(rows, "lrrrrl", headings)] : [],
     ...idle.length > 0 ? ["", `Without partitions: ${idle.map(formatMember).join(", ")}`] : [],
+    ...unreadable ? ["", `With an unreadable subscription or assignment: ${unreadable}`] : [],
   ].map(escapeControls);
 }
 
