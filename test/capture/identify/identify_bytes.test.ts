@@ -245,9 +245,9 @@ describe("identifyBytes with a response", () => {
 
   it("quotes no large number of a guess without fields, which may be part of a secret", async () => {
     const [closest] = await identify(
-      fromHex("00126a38 47526959 796e38247b576601ad2c492334302185ef"),
+      concat(fromHex("00126a38 47526959"), metadataResponse.subarray(8, 50)),
     );
-    expect(closest!.problems[0]).toBe("the size prefix is «4 bytes», not 21");
+    expect(closest!.problems[0]).toBe("the size prefix is «4 bytes», not 46");
     expect(closest!.event!.header.correlationId).toBeUndefined();
     expect(new Set(closest!.event!.rawBytes)).toEqual(new Set(utf8("*")));
     const topics = [{ name: "orders", partitions: [{ replicaNodes: [1] }] }];
@@ -648,6 +648,34 @@ describe("identifyBytes with other bytes", () => {
     ) {
       expect(await identify(bytes)).toEqual([]);
     }
+  });
+
+  const fragments = {
+    "four bytes": "00280000",
+    "numbers that fit StopReplica": "ffffffffffffffff 00000000 00 00000001 00000000",
+    "numbers that fit DescribeAcls": "00 ffffffffffffffff",
+    "an assignment that starts like Fetch":
+      "0000 00000001 0007 636172742d676f 00000002 00000000 00000001 ffffffff",
+    "text under a header that would be wrong": "00000002 09 7061796d656e7473",
+  };
+  for (const [name, hex] of Object.entries(fragments)) {
+    it(`does not name ${name}`, async () => {
+      expect(await describeAll(fromHex(hex))).toEqual([]);
+    });
+  }
+
+  it("names a long body without text, and the start of a request with evidence", async () => {
+    const topics = [{ topicId: ZERO_UUID, partitions: [{ fetchOffset: 40n }] }];
+    const fetch = request(ApiKey.Fetch, 16, 7, { topics });
+    const produce = produceRecordsRequest(7, 9, createBatch("a".repeat(100_000)));
+    const heartbeat = request(ApiKey.Heartbeat, 0, 7, {}, "a-long-client-id");
+    expect((await describeAll(fetch.subarray(PLAIN_HEADER_BYTES + 1))).join()).toContain(
+      "?FetchRequest",
+    );
+    expect((await describeAll(produce.subarray(0, 200)))[0]).toContain("ProduceRequest");
+    expect((await describeAll(resize(heartbeat.subarray(0, 20)).subarray(0, -2)))[0]).toContain(
+      "HeartbeatRequest",
+    );
   });
 
   it("does not take an empty input for a valid batch", async () => {
