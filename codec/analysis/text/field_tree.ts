@@ -6,7 +6,7 @@ import { findErrorCode } from "../../protocol/catalog/error_codes.ts";
 import type { FieldShape, StructShape } from "../../protocol/json/shape.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { isErrorCodeField, isStruct, MAX_DEPTH, type Struct } from "../event_fields.ts";
-import { formatBytes } from "./bytes.ts";
+import { formatBytes, formatToken } from "./bytes.ts";
 import { formatName, formatString } from "./strings.ts";
 
 /** The fields of a struct, in schema order. */
@@ -85,6 +85,8 @@ function buildStruct(
     } else if (isStruct(value)) {
       const child = depth < MAX_DEPTH ? buildChild(value) : [];
       if (child.length > 0) tree.push({ name, items: [child] });
+    } else if (value instanceof Uint8Array && field?.type === "bytes") {
+      tree.push({ name, text: formatToken(value) });
     } else {
       tree.push({ name, text: formatPrimitive(name, value, context) });
     }

@@ -174,11 +174,13 @@ export const EVENT_OPTIONS: readonly Option[] = [
   TIME_OPTION,
   {
     name: "show-records",
-    description: "Show record keys, values and headers. Credentials stay masked.",
+    description: "Do not mask the record keys, values and headers that --details all prints. " +
+      "Credentials stay masked.",
   },
   {
     name: "no-redact",
-    description: "Show everything that is masked as «n bytes», including passwords and tokens.",
+    description: "Mask nothing as «n bytes», not even passwords and tokens. --details all prints " +
+      "the start of each.",
   },
 ];
 

@@ -135,6 +135,13 @@ describe("decode with pasted bytes", () => {
     expect(out).toContain("SASL PLAIN token 1  «9 bytes»");
   });
 
+  it("prints a token with --details all only if --no-redact is set too", async () => {
+    const login = request(ApiKey.SaslAuthenticate, 2, 7, { authBytes: utf8("\0alice\0secret") });
+    expect((await paste(login, "--details", "all")).out).not.toContain("secret");
+    expect((await paste(login, "--details", "all", "--no-redact")).out)
+      .toContain(String.raw`authBytes="\u0000alice\u0000secret"`);
+  });
+
   it("prints the records of a batch", async () => {
     const { out } = await paste(createBatch("paid"), "--show-records");
     expect(out).toMatch(/2 {2}! Read the bytes as a record batch\n +3 .*1 record.*\n +4 .*"paid"/);
