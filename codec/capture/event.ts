@@ -422,6 +422,11 @@ export interface TcpConnectionEvent extends ConnectionEventBase {
   readonly retransmissions?: number;
   /** For `unanswered`, the milliseconds of capture time for which no response was seen. */
   readonly waitedMs?: number;
+  /**
+   * For `unanswered`, the milliseconds from the first SYN to the last one, or to an ICMP error. The
+   * client waited at least that long. Absent if the capture has nothing but one SYN.
+   */
+  readonly triedMs?: number;
   /** The client's address, if it is known. */
   readonly client?: TcpEndpoint;
   /** The broker's address, if it is known. */

@@ -106,6 +106,8 @@ export interface FailedAttempt {
   readonly syns: number;
   /** The time from the first SYN until the attempt was given up. */
   readonly waitedMs: number;
+  /** As in `TcpConnectionEvent`. */
+  readonly triedMs?: number;
   /** The ICMP error that ended the attempt, if any. */
   readonly icmp?: Unreachable["cause"];
 }
@@ -120,6 +122,8 @@ export interface TcpConnection {
   readonly ends: readonly [TcpEndpoint, TcpEndpoint];
   /** The side that sent the SYN, if it was captured. */
   readonly opener?: Side;
+  /** Whether the SYN of each side has been captured so far. */
+  readonly hasSyn?: readonly boolean[];
 }
 
 /** A period without progress, before it is known which side is the client. See `Stall`. */
@@ -143,6 +147,8 @@ export type TcpChunk =
     readonly fileOffset?: number | undefined;
     /** Part of the segment had already been received. */
     readonly retransmitted?: true;
+    /** The length of the hole that follows in the same segment, because of the snap length. */
+    readonly cutBytes?: number;
   }
   /** Bytes that were not captured. */
   | {

@@ -77,9 +77,16 @@ describe("failed connection attempts", () => {
       client: CLIENT,
       server: BROKER,
       waitedMs: 20_000,
+      triedMs: 3_000,
       detail: "no response to 3 SYNs in 20.000 s",
     });
     expect(select(events, "unanswered")).toHaveLength(1);
+  });
+
+  it("does not say how long a client tried, if it sent only one SYN", async () => {
+    const { events } = await readPackets([syn(0), ...kafkaAt(20)]);
+    expect(events[0]).toMatchObject({ state: "unanswered" });
+    expect(events[0]).not.toHaveProperty("triedMs");
   });
 
   it("does not report an attempt that is accepted after retransmissions", async () => {
@@ -197,5 +204,14 @@ describe("CaptureStatistics", () => {
     const { statistics } = await readPackets([ping(1), ...kafkaAt(2), ping(9), ping(8)]);
     expect(statistics).toMatchObject({ start: timeAt(1e6), end: timeAt(9e6) });
     expect(statistics.skipped.nonTcpPackets).toBe(3);
+  });
+});
+
+describe("A connection whose first FIN was not captured", () => {
+  it("is closed by the side whose FIN the other one acknowledges", async () => {
+    const packets = kafkaAt(0).filter(({ what, from }) => what !== "fin" || from !== "client");
+    const { events } = await readPackets(packets);
+    expect(select(events, "closed").map(describeEvent))
+      .toEqual([expect.stringMatching(/closed fin by client$/)]);
   });
 });

@@ -13,6 +13,8 @@ export interface Chunk {
   readonly packets?: readonly number[];
   readonly fileOffset?: number | undefined;
   readonly retransmitted?: boolean | undefined;
+  /** The length of the hole that follows in the same segment, because of the snap length. */
+  readonly cutBytes?: number | undefined;
   /** Present only for a hole. */
   readonly cause?: HoleCause;
   /** The hole stands for TLS records, whose plaintext is shorter by an unknown amount. */

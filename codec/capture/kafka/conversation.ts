@@ -16,7 +16,9 @@ import { FrameSplitter, type StreamPart } from "./frame_splitter.ts";
 import {
   type ApiHeader,
   classifyRequest,
+  readApiKey,
   readClientId,
+  readFrameLength,
   readRequestCorrelationId,
   readResponseCorrelationId,
   RESPONSE_HEADER_END,
@@ -32,8 +34,8 @@ import { SaslTokenExchange } from "./sasl_tokens.ts";
 
 interface ConversationStart {
   readonly endpoints: Readonly<Record<"client" | "server", TcpEndpoint | undefined>>;
-  /** Whether the first captured bytes may be in the middle of a frame. */
-  readonly midstream: boolean;
+  /** Whether the first captured bytes of each direction may be in the middle of a frame. */
+  readonly midstream: Readonly<Record<Direction, boolean>>;
   /** The length of the preamble that precedes the first frame of each direction, or 0. */
   readonly startOffsets: Readonly<Record<Direction, number>>;
   /** Returns the stalls that no event has reported yet. */
@@ -50,6 +52,8 @@ interface EarlyResponse {
 
 /** The largest difference between the correlation IDs of consecutive frames that is plausible. */
 const MAX_CORRELATION_ID_STEP = 9_999;
+/** A Produce request with one record is longer than this, even in the oldest format. */
+const MIN_PRODUCE_BYTES = 60;
 /** The limit on `#missingResponses`. Kafka 4.4 has 368 combinations of API and version. */
 const MAX_MISSING_VERSIONS = 500;
 
@@ -79,6 +83,8 @@ export class Conversation {
   #requestsAtGap = 0;
   /** The requests whose responses were probably not captured, by API and version. */
   #missingResponses: Map<number, { apiKey: number; version: number; count: number }> | undefined;
+  /** The correlation ID of the latest response that had no request. */
+  #lastEarlyId = -1;
   #isEndOfCapture = false;
   #clientId: string | null | undefined;
 
@@ -89,19 +95,33 @@ export class Conversation {
     this.#connection = connection;
     this.#takeStalls = start.takeStalls;
     this.#throttle = new ErrorThrottle(limits.eventsPerError);
-    this.#listener = new ListenerCheck(start.midstream);
-    const createSplitter = (direction: Direction, match: FrameMatcher["match"]) =>
+    this.#listener = new ListenerCheck(start.midstream.request);
+    const createSplitter = (direction: Direction, matcher: Omit<FrameMatcher, "maxFrameBytes">) =>
       new FrameSplitter({
-        matcher: { maxFrameBytes: limits.frameBytes, match },
+        matcher: { maxFrameBytes: limits.frameBytes, ...matcher },
         budget,
         maxSearchBytes: limits.pendingBytes,
-        midstream: start.midstream,
+        midstream: start.midstream[direction]
+          ? start.endpoints.server ? "capture" : "stream"
+          : undefined,
         startOffset: start.startOffsets[direction],
         onPart: (part, seq) => this.#handlePart(direction, part, seq),
       });
     this.#splitters = {
-      request: createSplitter("request", this.#matchRequest.bind(this)),
-      response: createSplitter("response", this.#matchResponse.bind(this)),
+      request: createSplitter("request", {
+        match: this.#matchRequest.bind(this),
+        decodes: (frame) => context.decoder.fitsSchema(frame),
+        isAnswered: (first, last) =>
+          readRequestCorrelationId(first) <= this.#lastEarlyId &&
+          this.#lastEarlyId < readRequestCorrelationId(last),
+      }),
+      response: createSplitter("response", {
+        match: this.#matchResponse.bind(this),
+        decodes: (frame) => {
+          const request = this.#findAwaited(frame);
+          return request && context.decoder.fitsSchema(frame, request.header);
+        },
+      }),
     };
   }
 
@@ -289,6 +309,7 @@ export class Conversation {
     if (!hasHeader && frame.holeCause) this.#requestsAtGap = this.#requestsAtHole;
     if (!hasHeader) return this.#resolveOrphan(early);
     this.#earlyResponses.push(early);
+    this.#lastEarlyId = readResponseCorrelationId(frame.bytes);
     timeline.addEarlyResponse(slot, this);
   }
 
@@ -429,13 +450,20 @@ export class Conversation {
     const kind = classifyRequest(bytes, this.#context.limits.frameBytes, this.#context.registry);
     if (kind === "invalid") return "no";
     if (kind === "incomplete") return "incomplete";
-    if (kind === "plausible") return "possible";
     const clientId = readClientId(bytes);
-    if (this.#clientId !== undefined) return clientId === this.#clientId ? "certain" : "possible";
-    if (!previous) return "likely";
-    const step = readRequestCorrelationId(bytes) - readRequestCorrelationId(previous);
-    const continues = step > 0 && step <= MAX_CORRELATION_ID_STEP;
-    return continues && clientId === readClientId(previous) ? "certain" : "possible";
+    // Without a client ID, small integers pass for a header, and zeros for Produce with no topics.
+    // A stream without packets is meant to start with a frame, whatever is wrong with it.
+    const isBlank = readApiKey(bytes) === ApiKey.Produce &&
+      readFrameLength(bytes) < MIN_PRODUCE_BYTES;
+    const isWeak = !clientId && (isBlank || kind === "plausible");
+    if (isWeak) return this.endpoints.server ? "no" : "possible";
+    if (clientId && clientId === this.#clientId) return "certain";
+    if (previous) {
+      const isNext = isNextId(readRequestCorrelationId(previous), readRequestCorrelationId(bytes));
+      if (!isNext || clientId !== readClientId(previous)) return "no";
+    }
+    const isStranger = this.#clientId !== undefined && clientId !== this.#clientId;
+    return kind === "plausible" || isStranger ? "possible" : "likely";
   }
 
   #matchResponse(bytes: Uint8Array, previous?: Uint8Array): Match {
@@ -443,10 +471,23 @@ export class Conversation {
     const size = readInt32(bytes, 0);
     if (size < 4 || size > this.#context.limits.frameBytes) return "no";
     const correlationId = readResponseCorrelationId(bytes);
-    if (this.#inFlight.has(correlationId)) return "certain";
-    const step = previous ? correlationId - readResponseCorrelationId(previous) : 1;
-    return correlationId >= 0 && step > 0 && step <= MAX_CORRELATION_ID_STEP ? "possible" : "no";
+    const isNext = !previous || isNextId(readResponseCorrelationId(previous), correlationId);
+    if (correlationId < 0 || !isNext) return "no";
+    return this.#findAwaited(bytes) ? "certain" : "possible";
   }
+
+  /**
+   * Returns the request that a response can belong to. A broker responds in order, so the requests
+   * before a completed one do not count. Their small IDs would match many numbers in a record.
+   */
+  #findAwaited(response: Uint8Array): InFlightRequest | undefined {
+    const request = this.#inFlight.find(readResponseCorrelationId(response));
+    return request?.expectsResponse && request.ordinal > this.#lastCompleted ? request : undefined;
+  }
+}
+
+function isNextId(previous: number, correlationId: number): boolean {
+  return correlationId > previous && correlationId - previous <= MAX_CORRELATION_ID_STEP;
 }
 
 /** Adds a size prefix to the data of an Envelope message, so that it decodes like any other frame. */

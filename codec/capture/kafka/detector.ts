@@ -331,7 +331,11 @@ export class ProtocolDetector {
     return mustDecide ? this.#detectResponses(hints) : undefined;
   }
 
-  #scoreAsClient(client: Side, { broker }: DetectionHints, mustDecide: boolean): number {
+  #scoreAsClient(
+    client: Side,
+    { broker, isWholeInput }: DetectionHints,
+    mustDecide: boolean,
+  ): number {
     const { bytes, segmentStarts } = this.#prefixes[client];
     const start = segmentStarts.find((at) => this.#classify(bytes.subarray(at)) === "known") ??
       (mustDecide ? this.#findUnalignedRequest(bytes) : undefined);
@@ -340,6 +344,10 @@ export class ProtocolDetector {
     let score = requests.reduce((sum, frame) => sum + this.#scoreRequest(frame, hint > 0), 0);
     if (score === 0) return 0;
     if (this.#prefixes[opposite(client)].hasResponseTo(requests)) score += Score.MATCHING_RESPONSE;
+    else if (!isWholeInput && !this.#prefixes[client].hasBoundary(start!, requests)) {
+      // These may be the value of a record in a response.
+      if (!mustDecide || hint < 0) return 0;
+    }
     const weight = Math.abs(hint) === BrokerHint.KNOWN ? Score.KNOWN_BROKER : Score.COMMON_PORT;
     return score + weight * Math.sign(hint);
   }
@@ -371,9 +379,9 @@ export class ProtocolDetector {
   }
 
   #scoreRequest(frame: Uint8Array, peerLooksLikeBroker: boolean): number {
-    const isNamed = hasClientId(frame);
+    const isIdentified = hasClientId(frame);
     if (frame.length < readFrameLength(frame)) {
-      return isNamed || peerLooksLikeBroker ? Score.HEADER : 0;
+      return isIdentified || peerLooksLikeBroker ? Score.HEADER : 0;
     }
     // A response with a small correlation ID looks like a Produce request, whose API key is 0.
     const isProduce = readApiKey(frame) === ApiKey.Produce;
@@ -381,11 +389,11 @@ export class ProtocolDetector {
       case "unchecked":
         return Score.UNVERIFIED_REQUEST;
       case "exact":
-        return isNamed || !isProduce ? Score.REQUEST : Score.ANONYMOUS_PRODUCE;
+        return isIdentified || !isProduce ? Score.REQUEST : Score.ANONYMOUS_PRODUCE;
       case "trailing-bytes":
-        return isNamed && !isProduce ? Score.UNVERIFIED_REQUEST : 0;
+        return isIdentified && !isProduce ? Score.UNVERIFIED_REQUEST : 0;
       case "malformed":
-        return isNamed && !isProduce && peerLooksLikeBroker ? Score.HEADER : 0;
+        return isIdentified && !isProduce && peerLooksLikeBroker ? Score.HEADER : 0;
     }
   }
 
@@ -448,6 +456,14 @@ class StreamPrefix {
   get bytes(): Uint8Array {
     if (this.#parts.length !== 1) this.#parts = [concatBytes(this.#parts)];
     return this.#parts[0]!;
+  }
+
+  /** Returns whether a row of frames reaches the end of a segment, unlike frames within a record. */
+  hasBoundary(start: number, frames: readonly Uint8Array[]): boolean {
+    let end = start;
+    return frames.some((frame) =>
+      (end += readFrameLength(frame)) === this.#length || this.segmentStarts.includes(end)
+    );
   }
 
   /** Returns whether a segment starts with a response header for one of these requests. */

@@ -23,6 +23,7 @@ import {
   type HeaderFault,
   MAX_API_KEY,
   MAX_API_VERSION,
+  readFrameLength,
   readRequestHeader,
   readResponseCorrelationId,
   readResponseHeader,
@@ -79,6 +80,8 @@ export interface FrameInfo {
 
 /** A decoded message retains at most this many times the size of its bytes. */
 const MAX_EXPANSION = 32;
+/** Old versions of librdkafka leave a few bytes after a request. Zeros in a record leave many. */
+const MAX_TRAILING_BYTES = 8;
 
 export class FrameDecoder {
   readonly #registry: Registry;
@@ -176,6 +179,31 @@ export class FrameDecoder {
     const subject = this.#subjects.take(requestHeader);
     if (subject) (decoded.event as Mutable<FrameDraft>).request = subject;
     return decoded;
+  }
+
+  /**
+   * Returns whether a frame fits its schema as far as the bytes reach, or `undefined` if there is no
+   * schema. Without the header of a `request` that it responds to, the frame is taken for a request.
+   */
+  fitsSchema(frame: Uint8Array, request?: ApiHeader): boolean | undefined {
+    const own = request ? undefined : readRequestHeader(frame, this.#registry)!;
+    const { apiKey, apiVersion } = request ?? own!.header;
+    const codec = this.#findCodec(apiKey, request ? "response" : "request");
+    if (!codec || apiVersion < codec.minVersion || apiVersion > codec.maxVersion) return undefined;
+    const length = readFrameLength(frame);
+    const { bodyStart } = own ?? readResponseHeader(frame, apiKey, apiVersion, this.#registry);
+    const body = frame.subarray(bodyStart, length);
+    const missing = Math.max(0, length - frame.length);
+    let end = 0;
+    const { error } = traceMessage(codec, body, apiVersion, {
+      allowTrailingBytes: true,
+      missing,
+      limits: this.#limits,
+      onSpan: (span) => end = Math.max(end, span.end),
+    });
+    if (error?.reason.startsWith("limit")) return undefined;
+    if (error) return missing > 0 && error.reason === "truncated";
+    return length - bodyStart - end <= (request ? 0 : MAX_TRAILING_BYTES);
   }
 
   /** Returns the event for a response whose API is unknown. */

@@ -7,7 +7,7 @@ import type { BufferBudget, Buffering } from "./buffer_budget.ts";
 import { ByteQueue, type StreamSlice } from "./byte_queue.ts";
 import { type Chunk, skipBytes } from "./chunk.ts";
 import { SIZE_BYTES } from "./header.ts";
-import { type FrameMatcher, FrameScanner, LOOKAHEAD_BYTES } from "./resync.ts";
+import { type FrameMatcher, FrameScanner, LOOKAHEAD_BYTES, type RegionStart } from "./resync.ts";
 
 /** Bytes that belong to no frame. */
 interface Gap extends Pick<GapEvent, "cause" | "resyncedAfter"> {
@@ -23,8 +23,8 @@ interface SplitterOptions {
   readonly budget: BufferBudget;
   /** The number of bytes to buffer while searching for a frame, before discarding them. */
   readonly maxSearchBytes: number;
-  /** Whether the first byte may be in the middle of a frame. */
-  readonly midstream: boolean;
+  /** Where the input starts, if its first byte may be in the middle of a frame. */
+  readonly midstream: RegionStart | undefined;
   /** The stream offset of the first byte that will be pushed. */
   readonly startOffset: number;
   /** Receives each frame and gap, with the sequence number of the input that completed it. */
@@ -143,7 +143,13 @@ export class FrameSplitter implements Buffering {
       return this.#nextPart(atEnd);
     }
     if (size !== undefined && queue.length >= SIZE_BYTES + size) {
-      return { kind: "frame", slice: queue.take(SIZE_BYTES + size) };
+      const slice = queue.take(SIZE_BYTES + size);
+      // A capture often starts with a response to an earlier request. Only its size speaks for it,
+      // so the position of the next frame needs evidence too.
+      const isFirst = this.#options.midstream === "capture" &&
+        slice.start === this.#options.startOffset;
+      if (isFirst && matcher.match(slice.bytes) === "possible") this.#startSearch("capture-start");
+      return { kind: "frame", slice };
     }
     if (!atEnd) return undefined;
     const slice = queue.take(queue.length);
@@ -151,7 +157,9 @@ export class FrameSplitter implements Buffering {
   }
 
   #startSearch(cause: Gap["cause"]): void {
-    this.#search = new Search(this.#options.matcher, cause, this.#queue);
+    const { matcher, midstream } = this.#options;
+    const start = cause === "capture-start" ? midstream! : "gap";
+    this.#search = new Search(matcher, cause, start, this.#queue);
   }
 
   #continueSearch(search: Search, atEnd: boolean, isOverLimit: boolean): StreamPart | undefined {
@@ -186,13 +194,18 @@ class Search {
   /** The part of the gap that was discarded to save memory. */
   dropped: Pick<StreamSlice, "start" | "length" | "missing" | "t"> | undefined;
   readonly #matcher: FrameMatcher;
+  /** What precedes the next region. */
+  #start: RegionStart;
   #scanner: FrameScanner | undefined;
+  /** The stream offset of a frame that reaches into a hole. */
+  #truncated: number | undefined;
   /** The stream offset after the last chunk that was added. */
   #end: number;
 
-  constructor(matcher: FrameMatcher, cause: Gap["cause"], queue: ByteQueue) {
+  constructor(matcher: FrameMatcher, cause: Gap["cause"], start: RegionStart, queue: ByteQueue) {
     this.#matcher = matcher;
     this.cause = cause;
+    this.#start = start;
     this.#end = queue.position;
     for (const chunk of queue.chunks) this.add(chunk);
   }
@@ -202,12 +215,15 @@ class Search {
     return this.#scanner?.memory ?? 0;
   }
 
-  add({ bytes, length }: Chunk): void {
-    if (!bytes) this.#scanner = undefined;
-    else {
+  add({ bytes, length, cutBytes, isEstimate }: Chunk): void {
+    if (bytes) {
       if (!this.#scanner) this.regionStart = this.#end;
-      (this.#scanner ??= new FrameScanner(this.#matcher)).add(bytes);
+      (this.#scanner ??= new FrameScanner(this.#matcher, this.#start)).add(bytes, cutBytes);
+    } else {
+      if (!isEstimate) this.#truncated = this.findFrame(false, true);
+      this.#scanner = undefined;
     }
+    this.#start = "gap";
     this.#end += length;
   }
 
@@ -215,7 +231,7 @@ class Search {
   findFrame(atEnd: boolean, acceptIncomplete: boolean): number | undefined {
     const offset = this.#scanner?.findConfirmed(atEnd) ??
       (acceptIncomplete ? this.#scanner?.findIncomplete() : undefined);
-    return offset === undefined ? undefined : this.regionStart + offset;
+    return offset === undefined ? this.#truncated : this.regionStart + offset;
   }
 
   /** Discards the queued bytes, and remembers only their size and time. */

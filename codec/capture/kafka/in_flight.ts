@@ -41,6 +41,11 @@ export class PendingRequests {
     return this.#byCorrelationId.has(correlationId);
   }
 
+  /** Returns the latest request with this correlation ID. */
+  find(correlationId: number): InFlightRequest | undefined {
+    return this.#byCorrelationId.get(correlationId)?.at(-1);
+  }
+
   /** Adds a request. Returns the oldest one if it had to be dropped. */
   add(request: InFlightRequest): InFlightRequest | undefined {
     const { correlationId } = request.header;

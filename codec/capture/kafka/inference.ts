@@ -67,7 +67,9 @@ export function inferResponseApi(
       if (!codec || version < codec.minVersion || version > codec.maxVersion) return false;
       const body = frame.subarray(readResponseHeader(frame, apiKey, version, registry).bodyStart);
       const message = tryDecode(() => codec.decode(body, version, { limits }));
-      return message !== undefined && isPlausible(message);
+      // Zeros decode as ApiVersions, but a broker that reports no error lists its APIs.
+      const isEmpty = apiKey === ApiKey.ApiVersions && body.every((byte) => byte === 0);
+      return message !== undefined && !isEmpty && isPlausible(message);
     });
     if (matches.length > 0) return matches.length === 1 ? matches[0] : undefined;
   }

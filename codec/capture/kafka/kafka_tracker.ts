@@ -2,7 +2,7 @@ import { invalidOption, throwOnErrors } from "../../protocol/options/validate.ts
 import type { Registry } from "../../protocol/wire/mod.ts";
 import type { CaptureEvent, CaptureStatistics, Direction } from "../event.ts";
 import { captureLimits, type CaptureOptions, validateCaptureOptions } from "../options.ts";
-import type { CaptureTime, Side, TcpChunk, TcpEndpoint } from "../packet.ts";
+import type { CaptureTime, Side, TcpChunk, TcpConnection, TcpEndpoint } from "../packet.ts";
 import { createStatistics, type StatisticsCounters } from "../statistics.ts";
 import { KeyStore } from "../tls/key_store.ts";
 import { BrokerPorts } from "./broker_ports.ts";
@@ -204,7 +204,7 @@ export class KafkaTracker {
     }
     const { t } = input;
     if (input.kind === "open") {
-      this.#addUndetected(number, ends, opener, t);
+      this.#addUndetected(number, ends, input.connection, t);
       return this.#flush(t);
     }
     if (opener !== undefined) this.#connections.get(number)?.setOpener(opener);
@@ -217,8 +217,8 @@ export class KafkaTracker {
       return this.#flush(found);
     }
     if (input.kind === "hole") return this.hole(number, input.side, t, input.bytes, input.cause);
-    const { bytes, packet, fileOffset, retransmitted } = input;
-    const chunk = { bytes, length: bytes.length, t, packet, fileOffset, retransmitted };
+    const { bytes, packet, fileOffset, retransmitted, cutBytes } = input;
+    const chunk = { bytes, length: bytes.length, t, packet, fileOffset, retransmitted, cutBytes };
     return this.#pushChunk(number, input.side, chunk);
   }
 
@@ -296,11 +296,11 @@ export class KafkaTracker {
   #addUndetected(
     number: number,
     endpoints: Endpoints,
-    opener?: Side,
+    { opener, hasSyn }: Partial<TcpConnection> = {},
     t?: CaptureTime,
   ): TrackedConnection {
     const midstream = opener === undefined;
-    return this.#add(number, { endpoints, opener, midstream, isKafka: false, t });
+    return this.#add(number, { endpoints, opener, midstream, hasSyn, isKafka: false, t });
   }
 
   /**

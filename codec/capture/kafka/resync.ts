@@ -1,15 +1,20 @@
 // Finds the next frame after a hole, after an invalid size, or in a capture that starts mid-frame.
+//
+// Records are full of bytes that look like a header. Integers pass for a size and a correlation ID,
+// and so does the start of every batch. A false frame would show record data, blame its sender, and
+// swallow the real frames within its size. So a match needs a body that decodes, and an end where a
+// segment ends or another frame starts. Whatever lacks that evidence stays part of the gap.
 
 import { readInt32 } from "../bytes.ts";
 import { SIZE_BYTES } from "./header.ts";
 
-/** How well some bytes match the start of a frame. */
+/** How well some bytes match the header of a frame. */
 export type Match =
-  /** The bytes match the connection's state, such as a correlation ID that is in flight. */
+  /** They have the connection's client ID, or the correlation ID of a request that is in flight. */
   | "certain"
-  /** The bytes are a valid request header, but there is no known client ID to compare with. */
+  /** They are the header of a known request, but there is no client ID to compare with. */
   | "likely"
-  /** The bytes could be the start of a frame. */
+  /** They could be a header. */
   | "possible"
   /** More bytes are needed. */
   | "incomplete"
@@ -19,51 +24,79 @@ export type Match =
 export interface FrameMatcher {
   readonly maxFrameBytes: number;
   /**
-   * Returns how well `bytes` match the start of a frame, including its size prefix. `previous` is
-   * the frame that would precede them.
+   * Returns how well `bytes` match the start of a frame, including its size prefix. Given the
+   * `previous` frame, only a header that can follow it matches.
    */
   match(bytes: Uint8Array, previous?: Uint8Array): Match;
+  /**
+   * Returns whether a frame with a matching header decodes, as far as its bytes reach. It is
+   * `undefined` if there is no schema to try, as for a response whose request is missing.
+   */
+  decodes(frame: Uint8Array): boolean | undefined;
+  /** Returns whether the broker has just responded to one of the requests from `first` to `last`. */
+  isAnswered?(first: Uint8Array, last: Uint8Array): boolean;
+}
+
+/**
+ * What speaks for a frame at the first byte of a region. A packet capture can start anywhere, but
+ * most connections are idle between frames. A pasted stream or a file is meant to start with one.
+ */
+export type RegionStart = "gap" | "capture" | "stream";
+
+/** An offset at which a frame may start. */
+interface Candidate {
+  readonly at: number;
+  readonly isAligned: boolean;
+  /** The offset of the last frame that is known to follow it, or `at`. */
+  last: number;
 }
 
 const MAX_CANDIDATES = 64;
 const MIN_FRAME_SIZE = 4;
+/** A sender cuts a long write into segments of at least this size. */
+const MIN_FULL_SEGMENT_BYTES = 1_200;
+/** By default, no record is larger than this (`message.max.bytes`). */
+const MAX_RECORD_BYTES = 1_048_588;
 /** Enough for a request header with a client ID of 255 bytes. */
 export const LOOKAHEAD_BYTES = 270;
-/** The approximate memory of a number in a `Set`. */
-const SET_ENTRY_BYTES = 32;
+/** The approximate memory of an entry in a `Map`. */
+const MAP_ENTRY_BYTES = 32;
 
 /**
- * Scans a region without holes for its first frame, as the segments arrive. A candidate is
- * confirmed if it ends where a segment ends, or if another frame follows it. Peers usually write
+ * Scans a region without holes for its first frame, as the segments arrive. Peers usually write
  * whole frames, so candidates at the start of a segment are tried first and need less evidence.
  */
 export class FrameScanner {
   readonly #matcher: FrameMatcher;
+  readonly #start: RegionStart;
   #bytes: Uint8Array = new Uint8Array(512);
   #length = 0;
-  #scannedUpTo = 0;
-  /** The offsets of the candidates at the start of a segment. */
-  readonly #aligned: number[] = [];
-  /** The offsets of the candidates within a segment. */
-  readonly #unaligned: number[] = [];
-  readonly #segmentEnds = new Set<number>();
+  #scannedUpTo = 1;
+  /** The candidates at the start of a segment, and those within one. */
+  readonly #aligned: Candidate[] = [];
+  readonly #unaligned: Candidate[] = [];
+  /** For the end of each segment, whether the segment is short, so that it ends a write. */
+  readonly #segmentEnds = new Map<number, boolean>();
+  #lastSegmentBytes = 0;
 
-  constructor(matcher: FrameMatcher) {
+  constructor(matcher: FrameMatcher, start: RegionStart) {
     this.#matcher = matcher;
+    this.#start = start;
   }
 
   /** The approximate memory in use, in bytes. */
   get memory(): number {
-    return this.#length + SET_ENTRY_BYTES * this.#segmentEnds.size;
+    return this.#length + MAP_ENTRY_BYTES * this.#segmentEnds.size;
   }
 
-  /** Appends a segment. */
-  add(segment: Uint8Array): void {
+  /** Appends a segment, of which the snap length has cut off `cutBytes`. */
+  add(segment: Uint8Array, cutBytes = 0): void {
     if (this.#aligned.length >= MAX_CANDIDATES) {
       // Every search checks all open candidates, so drop the oldest one that is not certain.
-      this.#aligned.splice(Math.max(0, this.#aligned.findIndex((at) => !this.#isCertain(at))), 1);
+      const index = this.#aligned.findIndex(({ at }) => !this.#isCertain(at));
+      this.#aligned.splice(Math.max(0, index), 1);
     }
-    this.#aligned.push(this.#length);
+    this.#aligned.push({ at: this.#length, isAligned: true, last: this.#length });
     const length = this.#length + segment.length;
     if (length > this.#bytes.length) {
       const grown = new Uint8Array(Math.max(length, 2 * this.#bytes.length));
@@ -72,7 +105,9 @@ export class FrameScanner {
     }
     this.#bytes.set(segment, this.#length);
     this.#length = length;
-    this.#segmentEnds.add(length);
+    const fullSize = Math.max(this.#lastSegmentBytes, MIN_FULL_SEGMENT_BYTES);
+    this.#lastSegmentBytes = segment.length + cutBytes;
+    this.#segmentEnds.set(length + cutBytes, this.#lastSegmentBytes < fullSize);
   }
 
   /** Returns the offset of the first confirmed frame, if there is one yet. */
@@ -84,26 +119,26 @@ export class FrameScanner {
     }
     if (found === undefined) return undefined;
     // The match may be payload of an earlier frame that is certain but not yet complete.
-    return this.#aligned.some((at) => at < found && this.#isCertain(at)) ? undefined : found;
+    return this.#aligned.some(({ at }) => at < found && this.#isCertain(at)) ? undefined : found;
   }
 
-  /** Returns the offset of a frame whose header is certain, even though the frame is incomplete. */
+  /** Returns the offset of a frame whose start is certain, although its end has not been seen. */
   findIncomplete(): number | undefined {
-    return [...this.#aligned, ...this.#unaligned].find((at) => this.#isCertain(at));
+    return this.#aligned.find(({ at }) => this.#isCertain(at))?.at;
   }
 
   /** Returns the first confirmed candidate, and removes the rejected candidates before it. */
-  #confirm(candidates: number[], atEnd: boolean): number | undefined {
-    const isAligned = candidates === this.#aligned;
+  #confirm(candidates: Candidate[], atEnd: boolean): number | undefined {
     let kept = 0;
-    for (let i = 0; i < candidates.length; i++) {
-      const at = candidates[i]!;
-      const isFrame = this.#isFrame(at, isAligned || at === 0);
+    for (const [i, candidate] of candidates.entries()) {
+      // The frames that follow an open candidate share its fate.
+      if (kept > 0 && candidate.at <= candidates[kept - 1]!.last) continue;
+      const isFrame = this.#isFrame(candidate);
       if (isFrame) {
         candidates.splice(kept, i - kept);
-        return at;
+        return candidate.at;
       }
-      if (isFrame === undefined && !atEnd) candidates[kept++] = at;
+      if (isFrame === undefined && !atEnd) candidates[kept++] = candidate;
     }
     candidates.length = kept;
     return undefined;
@@ -116,28 +151,68 @@ export class FrameScanner {
       const size = readInt32(this.#bytes, at);
       // This cheap test rejects nearly every offset.
       if (size < MIN_FRAME_SIZE || size > this.#matcher.maxFrameBytes) continue;
+      const match = this.#matcher.match(this.#peek(at));
+      if (match !== "certain" && match !== "likely" || this.#segmentEnds.has(at)) continue;
       if (this.#unaligned.length >= MAX_CANDIDATES) this.#unaligned.shift();
-      if (this.#matcher.match(this.#peek(at)) === "no" || this.#segmentEnds.has(at)) continue;
-      this.#unaligned.push(at);
+      this.#unaligned.push({ at, isAligned: false, last: at });
     }
   }
 
-  /** Returns whether a frame starts at an offset, or `undefined` if more bytes are needed. */
-  #isFrame(at: number, isAligned: boolean): boolean | undefined {
+  /** Returns whether a candidate is a frame, or `undefined` if more bytes are needed. */
+  #isFrame(candidate: Candidate): boolean | undefined {
+    const { at, isAligned } = candidate;
     const match = this.#matcher.match(this.#peek(at));
     if (match === "incomplete") return undefined;
-    if (match === "no" || match === "possible" && !isAligned) return false;
-    const end = at + SIZE_BYTES + readInt32(this.#bytes, at);
-    if (end > this.#length) return undefined;
-    const isTrusted = isAligned || match === "certain";
-    if (isTrusted && this.#segmentEnds.has(end)) return true;
-    const next = this.#matcher.match(this.#peek(end), this.#peek(at));
-    if (next === "incomplete") return undefined;
-    return isTrusted ? next !== "no" : next === "certain";
+    if (match === "no") return false;
+    const start = at === 0 ? this.#start : "gap";
+    if (start !== "gap" && this.#isCertain(at)) return true;
+    const end = this.#findEnd(at);
+    const isCertain = match === "certain";
+    const isWhole = isAligned
+      ? this.#segmentEnds.has(end)
+      : isCertain && this.#segmentEnds.get(end);
+    if (start === "stream") {
+      const next = isWhole || this.#matcher.match(this.#peek(end));
+      return next === "incomplete" ? undefined : next !== "no";
+    }
+    const isDelimited = isWhole || this.#isFollowed(candidate, isCertain);
+    if (!isDelimited) return isDelimited;
+    // Decoding is slow, so it comes after the tests that reject nearly every candidate.
+    const decodes = this.#matcher.decodes(this.#bytes.subarray(at, Math.min(end, this.#length)));
+    if (decodes !== undefined) return decodes;
+    // Without a schema, a size that happens to reach the end of a segment is not enough.
+    return !isWhole || isCertain || start === "capture" || this.#isFollowed(candidate, false);
+  }
+
+  /**
+   * Returns whether the frames after a candidate confirm it. Two certain headers are enough. Other
+   * frames must get a response, or lead to the end of a write or beyond the size of a record, because the value of a
+   * record can itself be a row of frames.
+   */
+  #isFollowed(candidate: Candidate, isCertain: boolean): boolean | undefined {
+    while (candidate.last - candidate.at <= MAX_RECORD_BYTES) {
+      const end = this.#findEnd(candidate.last);
+      if (candidate.last > candidate.at && this.#segmentEnds.get(end)) return true;
+      const last = this.#peek(candidate.last);
+      const next = this.#matcher.match(this.#peek(end), last);
+      // A producer that fills its link never ends a write. Its requests are large.
+      const isLarge = this.#findEnd(candidate.at) - candidate.at > MIN_FULL_SEGMENT_BYTES;
+      if (isLarge && this.#matcher.isAnswered?.(this.#peek(candidate.at), last)) return true;
+      if (next === "incomplete") return undefined;
+      if (next === "no") return false;
+      if (isCertain && next === "certain") return true;
+      candidate.last = end;
+    }
+    return true;
   }
 
   #isCertain(at: number): boolean {
-    return this.#matcher.match(this.#peek(at)) === "certain";
+    const bytes = this.#peek(at);
+    return this.#matcher.match(bytes) === "certain" && this.#matcher.decodes(bytes) !== false;
+  }
+
+  #findEnd(at: number): number {
+    return at + SIZE_BYTES + readInt32(this.#bytes, at);
   }
 
   #peek(at: number): Uint8Array {

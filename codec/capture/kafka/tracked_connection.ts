@@ -10,6 +10,7 @@ import type {
   FailedAttempt,
   Mutable,
   Side,
+  TcpConnection,
   TcpEndpoint,
 } from "../packet.ts";
 import { elapsedMsIfKnown } from "../time.ts";
@@ -38,6 +39,7 @@ export interface ConnectionStart {
   /** The side that opened the connection, if known. */
   readonly opener: Side | undefined;
   readonly midstream: boolean;
+  readonly hasSyn?: TcpConnection["hasSyn"] | undefined;
   /** Whether the caller has stated that it carries Kafka, and that side 0 is the client. */
   readonly isKafka: boolean;
   readonly t: CaptureTime | undefined;
@@ -154,7 +156,7 @@ export class TrackedConnection {
 
   /** Ends a connection that was never established. */
   fail(attempt: FailedAttempt, t: CaptureTime | undefined): void {
-    const { outcome, waitedMs } = attempt;
+    const { outcome, waitedMs, triedMs } = attempt;
     if (outcome === "undecided") {
       this.#context.skipped.undecidedAttempts++;
       return;
@@ -162,6 +164,7 @@ export class TrackedConnection {
     const event = this.#createEvent(outcome, t);
     const detail = describeAttempt(attempt);
     if (outcome === "unanswered") event.waitedMs = waitedMs;
+    if (outcome === "unanswered" && triedMs !== undefined) event.triedMs = triedMs;
     if (detail) event.detail = detail;
     this.#context.brokers.report([event]);
   }
@@ -281,7 +284,10 @@ export class TrackedConnection {
       }
       this.#context.events.add({ seq, event });
     }
-    const midstream = this.#start.midstream && !this.#tls;
+    // Without its own SYN, a direction may lack its first bytes, although the other one is whole.
+    const { midstream: isLate, hasSyn } = this.#start;
+    const mayLackStart = (side: number) => !this.#tls && (isLate || hasSyn?.[side] === false);
+    const midstream = { request: mayLackStart(client), response: mayLackStart(1 - client) };
     const start = { endpoints, midstream, startOffsets, takeStalls: () => this.#takeStalls() };
     this.#receiver = new Conversation(this.#context, this.#number, start);
     return this.#receiver;

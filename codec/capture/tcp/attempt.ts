@@ -37,7 +37,8 @@ export class Attempt {
   /** Returns the result of an attempt that got an RST or an ICMP error. */
   reject(now: CaptureTime | undefined, icmp?: FailedAttempt["icmp"]): FailedAttempt {
     const outcome = icmp === "host" || icmp === "network" ? "unanswered" : "refused";
-    return { outcome, syns: this.#syns, waitedMs: this.#getAgeMs(now), ...(icmp && { icmp }) };
+    const waitedMs = this.#getAgeMs(now);
+    return { outcome, syns: this.#syns, waitedMs, ...(icmp && { icmp, triedMs: waitedMs }) };
   }
 
   /**
@@ -49,7 +50,13 @@ export class Attempt {
   abandon(now: CaptureTime | undefined, isOneWay: boolean): FailedAttempt {
     const waitedMs = this.#getAgeMs(now);
     const isEvident = waitedMs >= MIN_UNANSWERED_MS && (this.#syns > 1 || !isOneWay);
-    return { outcome: isEvident ? "unanswered" : "undecided", syns: this.#syns, waitedMs };
+    const tried = this.#syns > 1 && { triedMs: this.#lastSynMs };
+    return {
+      outcome: isEvident ? "unanswered" : "undecided",
+      syns: this.#syns,
+      waitedMs,
+      ...tried,
+    };
   }
 
   #getAgeMs(now: CaptureTime | undefined): number {

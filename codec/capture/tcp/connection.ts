@@ -47,6 +47,7 @@ export class TcpConnectionState implements LruNode<TcpConnectionState>, StreamOw
   readonly #timers: readonly StallTimer[];
   /** The first FIN or RST. */
   #firstClose: { how: "fin" | "reset"; by: Side; t: CaptureTime | undefined } | undefined;
+  readonly #hasSyn = [false, false];
   #hasReportedDrop = false;
 
   constructor(
@@ -58,7 +59,7 @@ export class TcpConnectionState implements LruNode<TcpConnectionState>, StreamOw
     this.#onClose = onClose;
     this.#context = context;
     this.last = context.now;
-    this.info = { number, ends: [source, destination] };
+    this.info = { number, ends: [source, destination], hasSyn: this.#hasSyn };
     const reverse = key.split(" > ").reverse().join(" > ");
     this.streams = [new TcpStream(context, this, 0, key), new TcpStream(context, this, 1, reverse)];
     this.#timers = this.streams.map((stream) => new StallTimer(context, stream));
@@ -183,14 +184,19 @@ export class TcpConnectionState implements LruNode<TcpConnectionState>, StreamOw
     other.skipAcknowledgedGaps();
     stream.take(segment);
     // Later data can show that a FIN belonged to an earlier connection.
-    if (this.#firstClose?.by === side && !stream.hasEnd) this.#firstClose = undefined;
-    if ((flags & FIN) !== 0 && stream.hasEnd) this.#noteClose("fin", side);
+    if (this.#firstClose?.by === side && !stream.hasEnd && !stream.lacksOnlyFin) {
+      this.#firstClose = undefined;
+    }
+    if ((flags & FIN) !== 0 && stream.hasEnd) {
+      this.#noteClose("fin", other.lacksOnlyFin ? other.side : side);
+    }
     stream.skipAcknowledgedGaps();
   }
 
   #takeSyn({ seq, flags }: Segment, side: Side): void {
     const other = side === 0 ? 1 : 0;
     this.streams[side].synSeq ??= seq;
+    this.#hasSyn[side] = true;
     this.info.opener ??= (flags & ACK) === 0 ? side : other;
   }
 

@@ -81,6 +81,13 @@ export class TcpStream<Owner extends StreamOwner = StreamOwner> {
     return seqDistance(this.#acknowledged ?? this.#next, this.#next) > 0;
   }
 
+  /** Whether the receiver has acknowledged a FIN that the capture lacks. It takes one number. */
+  get lacksOnlyFin(): boolean {
+    const end = this.#hasPosition ? this.#pending?.end ?? this.#next : this.#firstAcknowledged;
+    return this.#end === undefined && end !== undefined &&
+      seqDistance(this.#acknowledged ?? end, end) === 1;
+  }
+
   /** Whether a FIN or RST has fixed the end of the stream. */
   get hasEnd(): boolean {
     return this.#end !== undefined;
@@ -329,7 +336,8 @@ export class TcpStream<Owner extends StreamOwner = StreamOwner> {
     this.#next = getSpanEnd(span);
     if (bytes.length > 0) {
       const chunk = { kind: "bytes", connection, side, t, bytes, packet, fileOffset } as const;
-      this.#context.chunks.push(retransmitted ? { ...chunk, retransmitted } : chunk);
+      const marked = retransmitted ? { ...chunk, retransmitted } : chunk;
+      this.#context.chunks.push(hole > 0 ? { ...marked, cutBytes: hole } : marked);
     }
     if (hole > 0) this.#emitHole(hole, "snaplen", t);
     if (!span.isFin) return;

@@ -143,10 +143,21 @@ describe("Resynchronisation", () => {
     }
   }
 
-  it("finds the next request after lost packets", async () => {
-    const packets = createPackets(commonPort, false);
-    const lines = await describeCapture(pcapFile(packets.filter((_, i) => i !== 20 && i !== 21)));
-    expect(lines.filter((line) => line.includes(" > Produce 9 ")).length).toBeGreaterThan(8);
+  it("finds the next request after lost packets, if the client is known", async () => {
+    const packets = conversation({ requests: [stream] })
+      .filter(({ seq }) => seq < 3 * size || seq > 4.5 * size);
+    const found = selectFrames(await decodeAll(pcapFile(packets)));
+    expect(found.map(({ header }) => header.correlationId))
+      .toEqual([100, 101, 102, 105, 106, 107, 108, 109, 110, 111]);
+  });
+
+  it("leaves requests in the gap if they lead from a late start to a hole", async () => {
+    // No write ends with one of these frames, so they could all be the value of a record.
+    const packets = createPackets(commonPort, false).filter((_, i) => i !== 20 && i !== 21);
+    const events = await decodeAll(pcapFile(packets));
+    expect(events.filter(({ kind }) => kind === "gap")).toMatchObject([{ cause: "capture-start" }]);
+    expect(selectFrames(events).map(({ header }) => header.correlationId))
+      .toEqual([107, 108, 109, 110, 111]);
   });
 
   it("ignores frame-like payload inside a response whose request is known", () => {

@@ -156,6 +156,7 @@ describe("TcpTracker.push()", () => {
       number: 0,
       ends: [{ address: "10.0.0.1", port: 40000 }, { address: "10.0.0.2", port: 9092 }],
       opener: 1,
+      hasSyn: [true, true],
     });
   });
 });

@@ -38,7 +38,7 @@ describe("TcpTracker", () => {
       { seq: 1, flags: "S" },
       { side: 1, seq: 1, ack: 2, flags: "S" },
       { seq: 2, ack: 2, data: "a" },
-      { side: 1, seq: 3, data: "b", ack: 3, flags: "F" },
+      { side: 1, seq: 3, data: "b", ack: 2, flags: "F" },
     ];
     expect(tracked.pushOn(self, ...segments as SegmentInit[])).toEqual([
       "#0 open",
