@@ -7,7 +7,6 @@ import type { Connection, Evidence } from "../traffic/evidence.ts";
 const COMMON_SETTINGS: Readonly<Record<string, string>> = {
   "auto.offset.reset": "offset reset policy",
   "batch.size": "batch size",
-  "bootstrap.servers": "bootstrap servers",
   "connections.max.idle.ms": "idle timeout",
   "delivery.timeout.ms": "delivery timeout",
   "enable.auto.commit": "auto-commit setting",

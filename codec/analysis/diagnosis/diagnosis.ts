@@ -12,7 +12,6 @@ import {
   concludeOrDoubt,
   type Context,
   NOT_SHOWN,
-  type Report,
   type Result,
   type Rule,
   type Verdict,
@@ -72,10 +71,6 @@ const RULES = [
   IncompleteCapture,
 ];
 
-/** Data that is missing from the capture casts doubt on the reports within this many seconds. */
-const LOSS_SECONDS = 10;
-const LOSS_CAVEAT =
-  "Data is missing from the capture around that time, which may be the only cause.";
 const LOSS_REASON = "packets are missing where there may be a problem";
 
 /**
@@ -106,8 +101,6 @@ export class Diagnosis {
   readonly #rules: readonly (Rule & TrafficObserver)[];
   readonly #zone: "utc" | "local" | undefined;
   readonly #counts = { requests: 0, responses: 0, connections: 0 };
-  /** The events in which data is missing from the capture. */
-  readonly #losses = new Evidence();
   /** The clients with which brokers connect to each other. They get findings, but no verdicts. */
   readonly #brokerClients: Table<string, true>;
 
@@ -142,7 +135,7 @@ export class Diagnosis {
     this.#zone = options.time === "relative" ? undefined : options.time;
     this.#rules = RULES.map((Rule) => new Rule(traffic, context));
     traffic.observe({
-      onEvent: (event, time, connection) => this.#count(event, time, connection),
+      onEvent: (event, _time, connection) => this.#count(event, connection),
       onRequest: ({ client }, request) => {
         context.clients.getOrAdd(client, () => new Evidence()).add(request);
         if (isFromBroker(request)) this.#brokerClients.getOrAdd(`client ${client}`, () => true);
@@ -172,8 +165,7 @@ export class Diagnosis {
           ? []
           : { ...result, subject, reason: result.reason ?? reason };
       }
-      // A rule without a check has nothing to leave open.
-      return name && this.#isDoubtful(result) ? { ...concludeOrDoubt("", LOSS_REASON), name } : [];
+      return [];
     });
     const absent = new Set(
       this.#rules.flatMap(({ check }) => names.has(check!) ? [] : check ?? []),
@@ -214,18 +206,16 @@ export class Diagnosis {
   #readResults(): (Result & { name: string })[] {
     const getStart = (result: Result) => "kind" in result ? result.evidence.read().start : 0;
     return this.#rules.flatMap((rule) =>
-      rule.read(this.#traffic.now).sort((a, b) => getStart(a) - getStart(b))
+      rule.read(this.#traffic.now).map((result) => this.#withholdIfDoubtful(result)).sort((a, b) =>
+        getStart(a) - getStart(b)
+      )
         .map((result) => ({ ...result, name: rule.check! }))
     );
   }
 
   #mergeReports(results: readonly Result[]): MergedReports[] {
     const reports = results.flatMap((result) => "kind" in result ? result : [])
-      .map((report) =>
-        this.#isDoubtful(report)
-          ? { ...report, severity: "info" as const, detail: `${report.detail} ${LOSS_CAVEAT}` }
-          : report
-      ).map((report) => nameTopics(report, this.#traffic.topicIds));
+      .map((report) => nameTopics(report, this.#traffic.topicIds));
     return mergeCauses(reports);
   }
 
@@ -243,18 +233,18 @@ export class Diagnosis {
     return contradicted;
   }
 
-  #count(event: CaptureEvent, time: number, connection: Connection | undefined): void {
-    if (event.kind !== "message" && event.kind !== "undecodable" && event.kind !== "gap") return;
-    if (event.range.missing > 0) this.#losses.add({ id: event.id, time });
-    if (event.kind === "gap" || event.enclosedBy !== undefined) return;
+  #count(event: CaptureEvent, connection: Connection | undefined): void {
+    if (event.kind !== "message" && event.kind !== "undecodable") return;
+    if (event.enclosedBy !== undefined) return;
     if (connection!.requests + connection!.responses === 0) this.#counts.connections++;
     if (event.kind === "message" && event.message) this.#counts[`${event.direction}s`]++;
   }
 
-  /** Returns whether data that is missing from the capture may be the only cause of a report. */
-  #isDoubtful({ needsEveryMessage = false, evidence: { start, end } }: Report): boolean {
-    return needsEveryMessage && start <= this.#losses.end + LOSS_SECONDS &&
-      this.#losses.start <= end + LOSS_SECONDS;
+  /** Turns a report into an open check, if messages that were not captured may be its only cause. */
+  #withholdIfDoubtful(result: Result): Result {
+    const group = "kind" in result && result.needsEveryMessageOf;
+    const isDoubtful = group && this.#traffic.losses.affects(group, result.evidence);
+    return isDoubtful ? concludeOrDoubt(`group ${group}`, LOSS_REASON) : result;
   }
 
   #formatTime(seconds: number, decimals: number): string {

@@ -84,10 +84,10 @@ export function formatFinding(finding: Finding, width: number): string[] {
 /** Returns the verdict. A capture that is too short for a trend cannot show that all is well. */
 export function findVerdict(
   findings: readonly Finding[],
-  { seconds, responses, unchecked }: ExaminedTraffic,
+  { seconds, requests, responses, unchecked }: ExaminedTraffic,
 ): DiagnosisVerdict {
   if (findings.some(({ severity }) => severity !== "info")) return "problem";
-  const isTooShort = responses === 0 || seconds < MIN_TREND_SECONDS;
+  const isTooShort = requests === 0 || responses === 0 || seconds < MIN_TREND_SECONDS;
   return isTooShort || unchecked.some(({ isRequired }) => isRequired) ? "inconclusive" : "healthy";
 }
 

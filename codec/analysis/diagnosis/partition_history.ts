@@ -37,6 +37,8 @@ export interface Problem extends Pick<Report, "severity" | "detail" | "evidence"
   readonly history: PartitionHistory;
   /** The offset that the consumer has not got past. */
   readonly offset: number;
+  /** Whether one commit that is missing from the capture could give the same impression. */
+  readonly isFromAbsence?: boolean;
 }
 
 /** How a client commits, on all its partitions together. Times are in seconds. */
@@ -260,7 +262,13 @@ export class PartitionHistory {
     const remark = `It stayed there for ${formatDuration(until - since.time)}, while it kept ` +
       `${activity}.`;
     const severity = commitsRegularly && this.lag > 1 ? "error" : "warning";
-    return this.#describe("stalled", severity, remark, [since, { ...this.#latest, time: until }]);
+    const problem = this.#describe("stalled", severity, remark, [since, {
+      ...this.#latest,
+      time: until,
+    }]);
+    // A commit that is missing explains only the records that had arrived by then.
+    const keepsArriving = this.#arrivals.at(-1)!.time - since.time >= MIN_TREND_SECONDS;
+    return commitsElsewhere && keepsArriving ? { ...problem, isFromAbsence: false } : problem;
   }
 
   /**
@@ -379,6 +387,16 @@ export class PartitionHistory {
     const reach = shareSession && !log.writes ? "reaches at least" : "ends at";
     const detail = `On ${formatPartition(log)} it ${state}, and the log ${reach} ` +
       `${formatNumber(this.#end ?? offset)}. ${remark}`;
-    return { symptom, severity, detail, evidence: new Evidence(moments), offset, history: this };
+    const isFromAbsence = symptom !== "growing" && symptom !== "behind" &&
+      this.#repeatedCommits <= 1;
+    return {
+      symptom,
+      severity,
+      detail,
+      evidence: new Evidence(moments),
+      offset,
+      history: this,
+      isFromAbsence,
+    };
   }
 }

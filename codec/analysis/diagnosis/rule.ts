@@ -81,8 +81,11 @@ export interface Report extends Pick<Finding, "kind" | "severity" | "title" | "d
   readonly contradicts?: { readonly [check in Check]?: readonly string[] };
   /** Whether the problem lasts to the end of the capture, so that no harmless cause explains it. */
   readonly isOngoing?: boolean;
-  /** Whether messages that were not captured could give the same impression. */
-  readonly needsEveryMessage?: boolean;
+  /**
+   * The quoted ID of a group, if the report rests on something that the group was not seen to do,
+   * such as commit. It is withheld if the capture lacks messages of that group at the time.
+   */
+  readonly needsEveryMessageOf?: string | false;
 }
 
 /** A subject has passed a check or, if there is a `reason`, the evidence was not sufficient. */

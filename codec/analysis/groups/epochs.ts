@@ -54,6 +54,9 @@ export function trackGroupHeartbeat(
     }
     if (typeof subscription === "string") group.setSubscription(member, subscription);
 
+    // The member has its epoch from a response that is missing, which may have had an assignment.
+    if (memberEpoch > member.epoch!) delete member.assignment;
+    member.epoch = response.memberEpoch;
     const generation = group.getGeneration(response.memberEpoch, event);
     if (generation === undefined) return;
     const topics = response.assignment?.topicPartitions;

@@ -44,6 +44,8 @@ export interface Member {
   subscription?: string;
   /** The latest assignment. Heartbeat responses contain it only when it changes. */
   assignment?: Assignment;
+  /** The epoch in the latest heartbeat response that it was seen to receive. */
+  epoch?: number;
 }
 
 /** A generation or epoch while it is being collected. */

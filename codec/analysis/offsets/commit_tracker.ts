@@ -5,12 +5,13 @@
 // end, its offsets count at once, and are marked as provisional.
 
 import type { MessageEvent } from "../../capture/event.ts";
+import { limitName } from "../../capture/kafka/resources.ts";
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import type { OffsetFetchResponse } from "../../protocol/messages/offset-fetch.ts";
 import type { Struct } from "../event_fields.ts";
 import type { MemoryBudget } from "../summary/counting.ts";
 import type { Response } from "../traffic/connections.ts";
-import { type Request, Table } from "../traffic/evidence.ts";
+import { type Connection, type Request, Table } from "../traffic/evidence.ts";
 import type { ConsumerClient, Members } from "../traffic/members.ts";
 import {
   type Consumer,
@@ -39,6 +40,7 @@ export class CommitTracker {
   readonly #commits = new WeakMap<Request, PendingCommit>();
   /** Whether each EndTxn request commits its transaction. */
   readonly #endings = new WeakMap<Request, boolean>();
+  readonly #transactionalIds = new WeakMap<Connection, string>();
   /** By transactional ID, the offsets in the open transaction, once an earlier one was seen to end. */
   readonly #transactions: Table<string, Map<Consumer, number>>;
   #openOffsetCount = 0;
@@ -84,7 +86,19 @@ export class CommitTracker {
   }
 
   addEndTxnRequest(request: Request, event: MessageEvent): void {
-    this.#endings.set(request, (event.message as Struct)["committed"] === true);
+    const { committed, transactionalId } = event.message as Struct;
+    this.#endings.set(request, committed === true);
+    this.#transactionalIds.set(request.connection, limitName(transactionalId as string));
+  }
+
+  /** Notes that the end of a transaction may be missing. Its offsets then count as provisional. */
+  interrupt(connection: Connection): void {
+    const id = this.#transactionalIds.get(connection);
+    const offsets = id === undefined ? undefined : this.#transactions.get(id);
+    if (offsets === undefined) return;
+    for (const [progress, to] of offsets) this.#logs.commit(progress, to, { isProvisional: true });
+    this.#openOffsetCount -= offsets.size;
+    this.#transactions.delete(id!);
   }
 
   addEndTxnResponse({ event, request, errors }: Response): void {

@@ -56,6 +56,7 @@ export class OffsetTracker {
   readonly #commits: CommitTracker;
   readonly #shares: ShareTracker;
   readonly #streams = new WeakMap<Connection, Stream>();
+  readonly #interrupted = new WeakSet<Connection>();
   readonly #sentBatches = new WeakMap<Request, Map<Log, SentBatch>>();
   /** The partitions whose end each ListOffsets request asks for. */
   readonly #requestedEnds = new WeakMap<Request, Set<Log>>();
@@ -107,8 +108,10 @@ export class OffsetTracker {
   interrupt(connection: Connection): void {
     const stream = this.#streams.get(connection);
     if (stream) stream.isInterrupted = true;
+    this.#interrupted.add(connection);
     this.#streams.delete(connection);
     this.#shares.interrupt(connection);
+    this.#commits.interrupt(connection);
   }
 
   /** Returns the partitions that were seen, of one topic or of all that were not deleted. */
@@ -152,7 +155,12 @@ export class OffsetTracker {
     const { topics = [], isolationLevel, sessionEpoch, forgottenTopicsData } = event
       .message as FetchRequest;
     const readsCommitted = isolationLevel === IsolationLevel.READ_COMMITTED;
-    const stream = this.#streams.get(connection) ?? { readsCommitted, session: { id, time } };
+    // A consumer awaits each response before it fetches again, so the capture lacks that response.
+    if (connection.pending.some((other) => other.apiKey === ApiKey.Fetch && other.id < id)) {
+      this.interrupt(connection);
+    }
+    const stream = this.#streams.get(connection) ??
+      { readsCommitted, session: { id, time }, followsGap: this.#interrupted.has(connection) };
     this.#streams.set(connection, stream);
     if (sessionEpoch <= 0) stream.session = { id, time };
     for (const topic of forgottenTopicsData ?? []) {
@@ -246,7 +254,7 @@ export class OffsetTracker {
     const { firstOffset = to } = consumer;
     consumer.firstOffset = Math.min(firstOffset, to);
     if (from === to) return consumer;
-    const cause = findSeekCause(consumer, to, isSameStream);
+    const cause = findSeekCause(consumer, to, isSameStream, connection);
     consumer.nextCause = consumer.listed = undefined;
     const isBeforeFirst = to < firstOffset;
     this.#logs.addChange({ type: "seek", progress: consumer, from, to, cause, isBeforeFirst });
@@ -348,9 +356,20 @@ function findFetchOffset(
   return cursor && !cursor.stream.isInterrupted ? undefined : presumed;
 }
 
-function findSeekCause(consumer: Consumer, to: number, isSameStream: boolean): SeekCause {
-  const { nextCause, listed, committed } = consumer;
-  if (nextCause && nextCause !== "other") return nextCause;
+function findSeekCause(
+  consumer: Consumer,
+  to: number,
+  isSameStream: boolean,
+  { isMidstream }: Connection,
+): SeekCause {
+  const { nextCause, listed, committed, cursor } = consumer;
+  if (nextCause === "out-of-range") return nextCause;
+  // The consumer may have read up to here in responses that are missing.
+  const mayContinue = !isSameStream && cursor!.stream.followsGap;
+  if (nextCause === "no-offset") {
+    return (mayContinue || isMidstream) && to !== listed ? "other" : nextCause;
+  }
+  if (mayContinue) return "other";
   const isExplicit = to !== committed && (to === listed || (isSameStream && !nextCause));
   return isExplicit ? "explicit" : "other";
 }

@@ -38,6 +38,8 @@ export interface Consumer extends Progress {
 export interface Stream {
   readonly readsCommitted: boolean;
   session: NonNullable<PartitionLog["session"]>;
+  /** Whether the consumer may have received records just before, in a response that is missing. */
+  readonly followsGap: boolean;
   isInterrupted?: boolean;
   /** Whether any of its partitions is known to be read for a group. */
   hasGroup?: boolean;

@@ -221,9 +221,9 @@ export class Connections {
     this.#connections.delete(connection.id);
   }
 
-  /** Notes that responses are missing. They may have answered any request, and begun a throttling. */
-  addResponseGap(connection: Connection): void {
-    this.dropPending(connection);
+  /** Notes that responses are missing. They may have answered any earlier request, and begun a throttling. */
+  addResponseGap(connection: Connection, time: number): void {
+    this.dropPending(connection, connection.pending.filter((one) => one.time <= time).length);
     connection.isReadyAtKnown = false;
   }
 
@@ -348,7 +348,7 @@ function toClientKey(host: string, clientId: string): string {
 }
 
 /** Returns whether a port is typical of HTTPS or a system service, and not of Kafka. */
-function isWebPort(port: number): boolean {
+export function isWebPort(port: number): boolean {
   return port < 1_024 || port % 1_000 === 443;
 }
 

@@ -291,8 +291,14 @@ export class FailedAttempts {
   /** The addresses that the first attempts came from. */
   readonly hosts: Set<string> = new Set();
   refused = 0;
+  /** The least time for which the unanswered attempts have lasted, in all. */
+  seconds = 0;
+  /** Whether they are more than one SYN, which may be all that was captured of a good connection. */
+  isCertain = false;
 
-  add({ state, client }: TcpConnectionEvent, moment: Moment): void {
+  add({ state, client, triedMs }: TcpConnectionEvent, moment: Moment): void {
+    this.isCertain ||= state === "refused" || triedMs !== undefined || this.evidence.count > 0;
+    this.seconds += (triedMs ?? 0) / 1_000;
     this.evidence.add(moment);
     if (state === "refused") this.refused++;
     if (client && this.hosts.size < MAX_HOSTS) this.hosts.add(client.address);

@@ -12,6 +12,7 @@ import { ObservedCluster } from "./cluster.ts";
 import { type Closure, Connections, type Response } from "./connections.ts";
 import type { Connection, Moment, Request } from "./evidence.ts";
 import { type Exchange, findHoldups, type Holdup, toOpenExchange } from "./holdups.ts";
+import { Losses } from "./losses.ts";
 import { Members } from "./members.ts";
 import { TopicIds } from "./topic_ids.ts";
 
@@ -51,6 +52,7 @@ export class Traffic {
   readonly cluster: ObservedCluster = new ObservedCluster(this.budget);
   readonly topicIds: TopicIds = new TopicIds(this.budget);
   readonly groups: GroupHistory = new GroupHistory(this.topicIds);
+  readonly losses: Losses = new Losses(this.budget);
   readonly members: Members = new Members(this.budget);
   readonly offsets: OffsetTracker = new OffsetTracker(this.budget, this.members, this.topicIds);
   readonly #observers: TrafficObserver[] = [];
@@ -114,8 +116,9 @@ export class Traffic {
     if (event.kind === "message" || event.kind === "undecodable") {
       if (event.enclosedBy === undefined) this.#addFrame(connection, event, time);
     } else if (event.kind === "gap") {
+      this.losses.add(connection, event, time, this.#latest);
       this.offsets.interrupt(connection);
-      if (event.direction === "response") this.connections.addResponseGap(connection);
+      if (event.direction === "response") this.connections.addResponseGap(connection, time);
     } else if (event.kind === "connection" && event.state === "tls" && event.tls) {
       this.connections.addTls(connection, event.tls, { id: event.id, time });
     } else if (event.kind === "connection" && isFinalState(event.state)) {
@@ -142,19 +145,29 @@ export class Traffic {
   }
 
   #addFrame(connection: Connection, event: FrameEvent, time: number): void {
+    if (event.range.missing > 0) this.losses.add(connection, event, time, this.#latest);
+    // While the decoder waits for missing bytes or searches for a frame, it reports the other streams.
+    // Offsets make sense only in order, so for them a frame that was overtaken counts as missing.
+    const isLate = this.losses.hasGap(connection) && time < this.#latest ||
+      event.direction === "request" && event.pairedWith !== undefined;
+    if (isLate) this.offsets.interrupt(connection);
     let changes: readonly OffsetChange[];
     if (event.direction === "request") {
+      // Its response may have been reported long ago, as one without a request.
+      const mayBeAnswered = isLate && time < connection.lastActive;
       const request = this.connections.addRequest(connection, event, time);
+      if (mayBeAnswered) this.connections.dropPending(connection);
+      this.losses.addRequest(request);
       this.groups.add(event, request);
       this.members.addRequest(request, event);
-      changes = this.offsets.addRequest(request, event);
+      changes = isLate ? [] : this.offsets.addRequest(request, event);
       for (const observer of this.#observers) observer.onRequest?.(connection, request, event);
     } else {
       const response = this.connections.addResponse(connection, event, time);
       this.groups.add(event, response.request);
       this.members.addResponse(response);
       const deletedTopics = this.cluster.addResponse(response);
-      changes = this.offsets.addResponse(response, deletedTopics);
+      changes = isLate ? [] : this.offsets.addResponse(response, deletedTopics);
       this.#addExchange(response, event.stalls);
       for (const observer of this.#observers) observer.onResponse?.(connection, response);
     }

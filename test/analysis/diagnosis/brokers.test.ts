@@ -2,7 +2,8 @@ import { describe, expect, it } from "vitest";
 import { connectCluster, explainRedirect, Metadata, parseRedirector } from "kafka-wire";
 import type { Finding } from "kafka-wire/analysis";
 import { FakeBroker, memoryDial } from "kafka-wire/testing";
-import { diagnose, every, listProblems, ONE, Scenario } from "./scenario.ts";
+import { FLAG } from "../../support/capture_writer.ts";
+import { BROKER, diagnose, every, listProblems, ONE, Scenario } from "./scenario.ts";
 
 const NAMES = { 1: "kafka-1:9092", 2: "kafka-2:9092", 3: "kafka-3:9092" };
 
@@ -171,6 +172,18 @@ describe("broker-down", () => {
       .toEqual(["broker-down: Broker 2 at 10.0.0.2:9092 is down"]);
   });
 
+  it("does not take a lone SYN for an outage, because the rest may not have been captured", async () => {
+    const findAfter = (...attempts: [time: number, delays: number[]][]) => {
+      const scenario = new Scenario();
+      scenario.bootstrap().produce(1).close(2, "client");
+      for (const [time, delays] of attempts) scenario.addUnansweredAttempt(time, BROKER, delays);
+      return scenario.lastUntil(20).findProblems();
+    };
+    expect(await findAfter([5, []])).toEqual([]);
+    expect(await findAfter([5, [1]])).toMatchObject([{ kind: "broker-down" }]);
+    expect(await findAfter([5, []], [8, []])).toMatchObject([{ kind: "broker-down" }]);
+  });
+
   it("reports a dead bootstrap server", async () => {
     const scenario = new Scenario();
     for (const time of every(1, 3)) scenario.addRefusedAttempt(time, "10.0.0.1:9092");
@@ -184,6 +197,97 @@ describe("broker-down", () => {
     for (const time of every(1, 4)) scenario.addRefusedAttempt(time, "10.0.0.1:5432");
     scenario.connect(5, "10.0.0.1:9092").metadata(5.1, ONE).produce(6).close(300, "server");
     expect(await scenario.lastUntil(400).findProblems()).toEqual([]);
+  });
+});
+
+describe("a bootstrap server that does not answer", () => {
+  const DEAD = "10.0.0.3:9092";
+  const SYNS = [1, 3, 7];
+
+  /** At each of the times, a client tries `dead`. It connects to `broker` after `delay` seconds. */
+  function stage(
+    { dead = DEAD, broker = BROKER, times = [0], syns = SYNS, delay = 10, host = "" },
+  ) {
+    const scenario = new Scenario();
+    for (const time of times) {
+      scenario.addUnansweredAttempt(time, dead, syns);
+      scenario.connect(time + delay, broker, { host })
+        .metadata(time + delay + 0.1, { brokers: { 1: broker } }).produce(time + delay + 0.2);
+    }
+    return scenario.lastUntil(times.at(-1)! + delay + 20);
+  }
+
+  for (const [port, brokerPort] of [[9_092, 9_092], [31_234, 31_234], [9_092, 31_234]]) {
+    it(`is named after one attempt on port ${port}, if the broker has port ${brokerPort}`, async () => {
+      const scenario = stage({ dead: `10.0.0.3:${port}`, broker: `10.0.0.1:${brokerPort}` });
+      expect(await scenario.findProblems()).toMatchObject([{
+        kind: "broker-down",
+        severity: "warning",
+        title: `Bootstrap server 10.0.0.3:${port} does not answer`,
+        detail: expect.stringMatching(/^1 connection attempt .* at least 7\.0 s/),
+      }]);
+    });
+  }
+
+  it("has advice that names bootstrap.servers and the connect timeout", async () => {
+    const [finding] = await stage({}).findProblems();
+    expect(finding!.advice).toMatch(/bootstrap\.servers.*socket\.connection\.setup\.timeout/);
+  });
+
+  it("costs the sum of the times from each attempt's first SYN to its last", async () => {
+    const scenario = stage({ times: [0, 30, 60] });
+    scenario.addUnansweredAttempt(2, DEAD, [1]);
+    scenario.addUnansweredAttempt(40, DEAD, []);
+    expect(await scenario.findProblems()).toMatchObject([{
+      detail: expect.stringMatching(/^5 connection attempts .* at least 22\.0 s/),
+    }]);
+  });
+
+  const NAMED = {
+    "after one retransmission": { syns: [1] },
+    "if the client connects to another broker at once": { delay: 0.25 },
+    "if only another host reaches a broker": { host: "10.0.0.50" },
+  };
+  for (const [name, options] of Object.entries(NAMED)) {
+    it(`is named ${name}`, async () => {
+      expect(summarise(await stage(options).findProblems()))
+        .toEqual([`broker-down: Bootstrap server ${DEAD} does not answer`]);
+    });
+  }
+
+  for (const [dead, working] of [["kafka-3", "kafka-1"], ["10.0.0.3", "10.0.0.1"]]) {
+    it(`is not reported as well if the cluster advertises it as ${dead}`, async () => {
+      const scenario = stage({ times: [1] });
+      const brokers = { 1: `${working}:9092`, 3: `${dead}:9092` };
+      scenario.bootstrap({ brokers, leaders: [1, 3] }).produce(0.2).metadata(30, { brokers });
+      expect(summarise(await scenario.findProblems()).join()).not.toContain("Bootstrap server");
+    });
+  }
+
+  const HARMLESS = {
+    "another service": { dead: "10.0.0.3:5432", times: [0, 30, 60] },
+    "another service on a port near Kafka's": { dead: "10.0.0.3:9093" },
+    "HTTPS beside a broker on port 443": { dead: "10.0.0.3:443", broker: "10.0.0.1:443" },
+    "connections of which only the SYN was captured": { syns: [], times: [0, 30, 60] },
+    "a parallel attempt that is cancelled": { syns: [0.3], delay: 0.25 },
+    "Happy Eyeballs": { dead: "[fd00::1]:9092", syns: [], delay: 0.25, times: every(1, 4) },
+  };
+  for (const [name, options] of Object.entries(HARMLESS)) {
+    it(`is not inferred from ${name}`, async () => {
+      expect(await stage(options).findProblems()).toEqual([]);
+    });
+  }
+
+  it("is not inferred from a capture of one direction, or one that ends after a SYN", async () => {
+    const scenario = stage({ times: [0, 30] });
+    expect(await scenario.findProblems(({ from }) => from === "server")).toEqual([]);
+    const healthy = new Scenario();
+    healthy.bootstrap().produce(1);
+    healthy.connect(2, DEAD).ping(3);
+    healthy.connect(12, BROKER).ping(13);
+    expect(await healthy.findProblems(({ from }) => from === "client")).toEqual([]);
+    expect(await healthy.findProblems(({ time, flags }) => time < 2 || flags === FLAG.syn))
+      .toEqual([]);
   });
 });
 
@@ -221,6 +325,20 @@ describe("unresponsive-broker", () => {
       .produce(1, { throttleTimeMs: 8_000 }).produce(1.1, { latency: 8 });
     expect(summarise(await scenario.findProblems()))
       .toEqual(['throttled: Client "app" lost 8.0 s to a quota']);
+  });
+
+  it("does not wait for a lost response while the broker serves others and then idles", async () => {
+    const scenario = new Scenario();
+    scenario.bootstrap().ping(1).lose(1);
+    scenario.bootstrap().ping(1.5).ping(2.2).ping(2.9).ping(3.6);
+    expect(await scenario.lastUntil(30).findProblems()).toEqual([]);
+  });
+
+  it("does not rely on one missing response at the end, if the capture lacks packets", async () => {
+    const scenario = new Scenario();
+    scenario.lastUntil(30).bootstrap().ping(2).lose(1);
+    expect(await scenario.findProblems()).toMatchObject([{ kind: "unresponsive-broker" }]);
+    expect(await scenario.addLoss(1).findProblems()).toEqual([]);
   });
 
   it("does not mistake packets that were not captured for silence", async () => {

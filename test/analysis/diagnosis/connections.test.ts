@@ -92,9 +92,9 @@ describeCases("dropped-connections", {
     drop(103, lose("server", 0.01, 0.01), { interval: 0.1 }),
     `${CLOSED} | Client "app" lost 103 connections`,
   ],
-  "is only a note if packets were lost": [
+  "is still a warning if another connection lost packets": [
     all(drop(3, lose("server", 0.5, 0.1)), (s) => s.addLoss(2)),
-    "info dropped-connections",
+    CLOSED,
     "info incomplete-capture",
   ],
   "reports three clients that give up after 0.2 s": [

@@ -180,6 +180,19 @@ export class Consumer {
   }
 }
 
+/** Returns a stage in which a connection that has been used for a group loses packets. */
+export function loseGroupMessages(time: number, group = "g"): (scenario: Scenario) => Link {
+  return (scenario) => {
+    const link = scenario.connect(0, BROKER, { client: "tool" });
+    return requestNoOffsets(link, 0.05, group).addLoss(time);
+  };
+}
+
+/** Sends a request that names a group, and shows nothing about it. */
+export function requestNoOffsets(link: Link, time: number, groupId: string): Link {
+  return link.call(time, "OffsetFetch", 5, { groupId, topics: [] }, { topics: [] });
+}
+
 function inTopic(entry: object, topic = "orders"): object[] {
   return [{ name: topic, topic, partitions: [entry] }];
 }

@@ -3,7 +3,12 @@ import { ErrorCode } from "kafka-wire";
 import { decodeCapture } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
 import { all, describeCases, type Stage } from "./cases.ts";
-import { Consumer, type ConsumerOptions, type FetchOptions } from "./consumer.ts";
+import {
+  Consumer,
+  type ConsumerOptions,
+  type FetchOptions,
+  loseGroupMessages,
+} from "./consumer.ts";
 import { BROKER, every, ONE, Scenario, SECOND_BROKER } from "./scenario.ts";
 
 const LOSS = "info incomplete-capture";
@@ -67,9 +72,9 @@ describeCases("a consumer that returns to one offset", {
     const consumer = start(s, 90).fetch(0.5, 90, 105).commit(0.6, 100);
     for (const time of every(2, 3, 1)) consumer.fetch(time, 100, 105);
   }, "error stuck-consumer…3 times from offset 100"],
-  "is only a note if packets were lost": [
-    (s) => loop(3, 3, 100)(s.addLoss(2)),
-    "info stuck-consumer…Data is missing from the capture",
+  "is stuck even if messages of its group were lost, because its fetches show it": [
+    all(loop(3, 3, 100), loseGroupMessages(2)),
+    "error stuck-consumer",
     LOSS,
   ],
   "explains the restarts of its process": [
@@ -101,6 +106,11 @@ describeCases("a consumer that commits the same offset", {
   "is stuck after 15 s": [
     recommit([5, 17]),
     'error stuck-consumer: Group "g" is stuck on orders-0 | On orders-0 it has committed offset 100, and the log ends at 105. It stayed there for 16.0 s, while it kept committing that offset.',
+  ],
+  "is stuck even if messages of its group were lost, because its commits show it": [
+    all(recommit([5, 17]), loseGroupMessages(10)),
+    "error stuck-consumer",
+    LOSS,
   ],
   "is only noted before that": [
     recommit([5, 15]),
@@ -157,6 +167,15 @@ describeCases("a consumer that stops committing", {
     'error stuck-consumer: Group "g" is stuck on orders-0',
   ],
   "is accepted for less than 15 s": [stall(1, 14.5), UNCOMMITTED],
+  "has stalled if another client lost packets": [
+    all(stall(1, 15.5), (s) => s.addLoss(10)),
+    "error stuck-consumer",
+    LOSS,
+  ],
+  "is not reported if its commit may have been lost": [
+    all(stall(1, 15.5), loseGroupMessages(10)),
+    LOSS,
+  ],
   "is a warning after five minutes if its interval is uncertain": [
     stall(1, 301, 1),
     'warning stuck-consumer: Group "g" is stuck on orders-0',
@@ -315,6 +334,14 @@ function lag(seconds: number, lags: number[], { step = 30, commits = true } = {}
 
 const LAG = "warning consumer-lag";
 
+describeCases("a growing lag", {
+  "is reported even if messages of the group were lost": [
+    all(lag(20, [100, 200, 300], { step: 200 }), loseGroupMessages(10)),
+    LAG,
+    LOSS,
+  ],
+});
+
 /** Falls behind on partition 0, while partition 1 keeps up with `step` records each time. */
 function lagOnOne(members: Record<string, number[]>, step: number): Stage {
   return (s) => {
@@ -439,8 +466,10 @@ describeCases("a consumer whose offset jumps", {
     'error skipped-records: Group "g" skipped 790 offsets on orders-0',
   ],
   "is an error even if packets were lost, because the broker rejected the offset": [
-    (s) =>
-      read(s.addLoss(1)).fetch(3, 110, 110, OUT_OF_RANGE).fetchOffset(3.5, 110).fetch(4, 900, 900),
+    all(
+      (s) => read(s).fetch(3, 110, 110, OUT_OF_RANGE).fetchOffset(3.5, 110).fetch(4, 900, 900),
+      loseGroupMessages(1),
+    ),
     "error skipped-records…Retention",
     LOSS,
   ],
@@ -484,9 +513,13 @@ describeCases("a consumer whose offset jumps", {
     (s) => start(s).listOffset(0.5, 500).fetch(1, 500, 500),
     'warning skipped-records: Group "g" skipped 400 offsets on orders-0',
   ],
-  "is only noted if packets were lost": [
+  "is reported if another client lost packets": [
     (s) => read(s.addLoss(1)).fetch(3, 115, 120),
-    "info skipped-records",
+    "warning skipped-records",
+    LOSS,
+  ],
+  "is not reported if messages of its group were lost": [
+    all((s) => read(s).fetch(3, 115, 120), loseGroupMessages(1)),
     LOSS,
   ],
   "may fetch again what it has not committed": [
@@ -765,9 +798,9 @@ describeCases("lost-records", {
     },
     "error lost-records…Broker 2 became its leader at 1.4 s.",
   ],
-  "is only a note if packets were lost": [
+  "is still an error if another client lost packets": [
     (s) => append([100, 40])(s.addLoss(1)),
-    "info lost-records",
+    "error lost-records",
     LOSS,
   ],
   "accepts an idempotent producer's retries": [append([100, 110, 100, 110], [0, 10, 0, 10])],

@@ -378,12 +378,6 @@ describe("formatDiagnosis", () => {
   });
 });
 
-/** A consumer skips records at `time`, and packets are lost at 45 s. */
-function skipAt(time: number): Stage {
-  return (s) =>
-    new Consumer(s.addLoss(45)).fetchOffset(1, 0).fetch(time - 1, 0, 0).fetch(time, 9, 9);
-}
-
 function sendOneWay(count: number): Stage {
   return (s) => every(1, count, 1).reduce((link, time) => link.ping(time, Infinity), s.resume());
 }
@@ -395,18 +389,6 @@ describeCases("incomplete-capture", {
     (s) => s.addLoss(1).bootstrap(),
     "info incomplete-capture: Some traffic could not be examined",
   ],
-  "casts doubt on what happened up to 10 s before the loss": [
-    skipAt(36),
-    "info skipped-records",
-    INCOMPLETE,
-  ],
-  "does not on what happened earlier": [skipAt(34), "warning skipped-records", INCOMPLETE],
-  "casts doubt on what happened up to 10 s after it": [
-    skipAt(54),
-    "info skipped-records",
-    INCOMPLETE,
-  ],
-  "does not on what happened later": [skipAt(56), "warning skipped-records", INCOMPLETE],
   "reports three requests without a response": [
     all(sendOneWay(3), (s) => s.bootstrap()),
     `${INCOMPLETE} | 1 connection had messages in only one direction. |`,

@@ -1,51 +1,44 @@
-import { gunzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { readItems, selectPackets } from "../../capture/files/read_items.ts";
-import { type Captured, pcapFile } from "../../support/capture_writer.ts";
-import { HEALTHY, readCapture } from "./captures.ts";
+import { pcapFile } from "../../support/capture_writer.ts";
+import { hashSeed, Random } from "../../support/random.ts";
+import { HEALTHY, INCIDENTS } from "./captures.ts";
+import { damageRepeatedly, drop, generateTraffic, readPackets, toFile, VALUES } from "./damage.ts";
 import { diagnose, listProblems } from "./scenario.ts";
 
-/** The recordings are of IPv4 over Ethernet, where the TCP ports start at this offset. */
-const PORTS_OFFSET = 34;
 const HEADER_BYTES = 66;
 
-async function readPackets(name: string): Promise<Captured[]> {
-  const file = await readCapture(name);
-  return selectPackets(readItems(name.endsWith(".gz") ? gunzipSync(file) : file));
-}
-
-/** The brokers' ports are lower than the clients'. */
-function isFromClient({ data }: Captured): boolean {
-  return data[PORTS_OFFSET]! > data[PORTS_OFFSET + 2]!;
-}
-
-const FLAWS: Record<string, (packets: Captured[]) => Captured[]> = {
-  "only requests": (packets) => packets.filter(isFromClient),
-  "only responses": (packets) => packets.filter((packet) => !isFromClient(packet)),
-  "a late start": (packets) => packets.slice(packets.length / 3),
-  "an early end": (packets) => packets.slice(0, packets.length / 2),
-  "a missing middle": (packets) =>
-    packets.filter((_, i) => Math.abs(i / packets.length - 0.5) > 0.25),
-  "lost packets": (packets) => packets.filter((_, i) => i % 7 !== 3),
-  "a short snap length": (packets) =>
-    packets.map((packet) => ({
-      ...packet,
-      data: packet.data.subarray(0, 128),
-      origLen: packet.data.length,
-    })),
-};
-
-describe("Diagnosis of flawed captures", () => {
-  const sample = /healthy\.|franz|client-kafkajs|group-|transactions|idle\.|replication|short-jobs/;
-  for (const name of HEALTHY.filter((name) => sample.test(name))) {
-    it(`blames no client or broker for the flaws in a capture of ${name}`, async () => {
-      const packets = await readPackets(name);
-      for (const [flaw, apply] of Object.entries(FLAWS)) {
-        const problems = listProblems(await diagnose(pcapFile(apply(packets))));
-        expect(problems, flaw).toEqual([]);
-      }
+// `damage.deep.ts` checks the same with more seeds.
+describe("A damaged capture of healthy traffic", () => {
+  for (const name of HEALTHY) {
+    it(`shows nothing that did not happen in ${name}`, async () => {
+      const { inventions, framesKept } = await damageRepeatedly(name, await readPackets(name), 1);
+      expect(inventions).toEqual([]);
+      expect(framesKept).toBeGreaterThan(0.8);
     });
   }
+
+  for (const [name, createValue] of Object.entries(VALUES)) {
+    it(`shows nothing that did not happen, if the values are ${name}`, async () => {
+      const packets = generateTraffic(createValue);
+      expect((await diagnose(toFile(packets))).verdict).toBe("healthy");
+      const { inventions, framesKept } = await damageRepeatedly(name, packets, 3);
+      expect(inventions).toEqual([]);
+      expect(framesKept).toBeGreaterThan(0.9);
+    });
+  }
+});
+
+describe("Diagnosis of flawed captures", () => {
+  it("keeps the main finding of nine in ten incidents that lack 1 % of their packets", async () => {
+    const incidents = INCIDENTS.filter(([, { severity }]) => severity);
+    const missed = [];
+    for (const [name, { kind }] of incidents) {
+      const packets = drop(await readPackets(`incidents/${name}`), new Random(hashSeed(name)), 1);
+      const [first] = (await diagnose(toFile(packets))).read();
+      if (first?.kind !== kind) missed.push(name);
+    }
+    expect(missed.length, missed.join()).toBeLessThanOrEqual(incidents.length / 10);
+  });
 
   it("considers a crash if the capture starts after it and ends before the fencing", async () => {
     const packets = await readPackets("incidents/killed-with-controller.pcap.gz");

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { all, describeCases, type Stage } from "./cases.ts";
-import { Consumer, type ConsumerOptions, type JoinOptions } from "./consumer.ts";
+import { Consumer, type ConsumerOptions, type JoinOptions, loseGroupMessages } from "./consumer.ts";
 import { BROKER, every, ONE, Scenario } from "./scenario.ts";
 
 interface Stay {
@@ -235,10 +235,13 @@ describeCases("slow-rebalance", {
     request([1, 20, 40], (i) => ({ wait: [11, 13, 12][i]! })),
     'warning slow-rebalance: A rebalance of group "g" took 13.0 s',
   ],
-  "is only a note if packets were lost": [
-    all(wait(11), (s) => s.addLoss(21)),
-    "info slow-rebalance",
+  "is still a warning if messages of the group were lost": [
+    all(wait(11), loseGroupMessages(21)),
+    SLOW,
     "info incomplete-capture",
+  ],
+  "does not wait for a lost response once another member has joined": [
+    all(wait(Infinity), (s) => new Consumer(s, { client: "other" }).join(21, 2).stay(22, 35)),
   ],
   "is the broker's fault after the rebalance timeout": [
     (s) => new Consumer(s).join(1, 1, { wait: 304 }),
@@ -288,9 +291,42 @@ describeCases("uneven-assignment", {
     all(assign({ app: [0], audit: [1] }, 10.5, { audit: "logs" }), reassign),
     'error uneven-assignment: No member of group "g" consumes orders-1',
   ],
-  "is only a note if packets were lost": [
+  "is still a warning if another client lost packets": [
     all(assign({ app: [0] }), (s) => s.addLoss(5)),
-    "info uneven-assignment",
+    "warning uneven-assignment",
+    "info incomplete-capture",
+  ],
+  "is not reported if a heartbeat shows that a later assignment was lost": [
+    all(assign({ app: [0] }), (s) => {
+      const request = { groupId: "g", memberId: "app", generationId: 2 };
+      s.bootstrap().addLoss(10).call(11.2, "Heartbeat", 3, request, { errorCode: 0 });
+    }),
+    "info incomplete-capture",
+  ],
+  "has no idle member if a message of the group was lost": [
+    all(assign({ app: [0, 1], spare: [] }), loseGroupMessages(5)),
+    "info incomplete-capture",
+  ],
+  "has no idle member if the response with its new epoch was lost long before": [
+    (s) => {
+      const link = s.connect(0, BROKER);
+      const heartbeat = (time: number, from: number, to: number, topicPartitions?: object[]) =>
+        link.call(time, "ConsumerGroupHeartbeat", 1, {
+          groupId: "g",
+          memberId: "m",
+          memberEpoch: from,
+        }, {
+          throttleTimeMs: 0,
+          errorCode: 0,
+          memberEpoch: to,
+          heartbeatIntervalMs: 5_000,
+          assignment: topicPartitions ? { topicPartitions } : null,
+        });
+      heartbeat(1, 0, 1, []);
+      heartbeat(2, 1, 2).lose(1).ping(2.1).ping(2.5);
+      for (const time of every(5, 4, 10)) heartbeat(time, 2, 2);
+    },
+    "info stuck-consumer…does not fetch",
     "info incomplete-capture",
   ],
   "knows the subscriptions of static members, even if they share a client ID": [

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { ErrorCode } from "kafka-wire";
+import { response } from "../../capture/support/frames.ts";
 import { concat } from "../../support/bytes.ts";
 import { createBatch, toFetched, toProduced, withWrongChecksum } from "../batches.ts";
 import { all, describeCases, type Stage } from "./cases.ts";
@@ -53,6 +54,11 @@ describeCases("a corrupt batch in a Fetch response", {
       for (const time of every(3, 10, 2)) fetch(link, time, batch, 102n);
     },
     `${FETCHED}…Related: Group "g" is stuck at offset 102`,
+  ],
+  "is reported after a gap": [
+    (s) => fetch(s.bootstrap().addLoss(0.5), 1, CORRUPT),
+    FETCHED,
+    INCOMPLETE,
   ],
   "does not explain a group that has received a valid copy": [
     all(bootstrap, loop(CORRUPT), loop(VALID, "h")),
@@ -135,9 +141,21 @@ describeCases("a malformed message", {
     "warning malformed-message: Broker 1 at 10.0.0.1:9092 sent a malformed Metadata v1 response",
     INCOMPLETE,
   ],
-  "is only noted if it is a response and packets are missing": [
-    all(respondBadly, (s) => s.addLoss(2)),
-    "info malformed-message",
+  "is reported if another connection lost packets": [
+    all(respondBadly, (s) => s.addLoss(0.9)),
+    "warning malformed-message",
+    INCOMPLETE,
+  ],
+  "is not reported if it is a response after a gap, which may belong to another request": [
+    (s) => {
+      const link = s.bootstrap().addLoss(0.5).call(1, "Metadata", 1, { topics: [] });
+      link.write(1.1, "server", response(6, Uint8Array.of(0)));
+    },
+    INCOMPLETE,
+  ],
+  "is reported if it is a request, and a frame lies between it and the gap": [
+    (s) => s.bootstrap().addLoss(0.5).write(1, "client", SHORT_REQUEST),
+    "warning malformed-message",
     INCOMPLETE,
   ],
 });

@@ -107,9 +107,10 @@ export class Scenario {
     this.#dial(time, server, "", host).addSegment(time, "server", FLAG.rst | FLAG.ack);
   }
 
-  /** Adds a connection attempt that gets no response. */
-  addUnansweredAttempt(time: number, server: string): void {
-    this.#dial(time, server, "", "").addSegment(time + 1, "client", FLAG.syn);
+  /** Adds a connection attempt that gets no response. Its SYN is repeated after the `delays`. */
+  addUnansweredAttempt(time: number, server: string, delays: readonly number[] = [1]): void {
+    const link = this.#dial(time, server, "", "");
+    for (const delay of delays) link.addSegment(time + delay, "client", FLAG.syn);
   }
 
   /** Adds a request whose middle was not captured. */
@@ -212,6 +213,8 @@ export interface ProduceOptions {
 export class Link {
   /** The client ID of the next request. */
   clientId: string;
+  /** Longer writes are cut into segments of this size. */
+  segmentBytes = Infinity;
   readonly ends: Record<Side, { address: string; port: number }>;
   readonly #segments: Segment[];
   readonly #logEnds: number[];
@@ -230,6 +233,9 @@ export class Link {
   }
 
   write(time: number, from: Side, payload: Uint8Array): this {
+    for (; payload.length > this.segmentBytes; payload = payload.subarray(this.segmentBytes)) {
+      this.addSegment(time, from, FLAG.ack, payload.subarray(0, this.segmentBytes));
+    }
     return this.addSegment(time, from, FLAG.ack | FLAG.psh, payload);
   }
 
@@ -256,6 +262,18 @@ export class Link {
     const lost = this.#segments.splice(-count).map((segment) => ({ ...segment, isLost: true }));
     this.#segments.push(...lost);
     return this;
+  }
+
+  /** Leaves the latest segment from the client out of the capture. */
+  loseRequest(): this {
+    const index = this.#segments.map(({ from }) => from).lastIndexOf("client");
+    this.#segments[index] = { ...this.#segments[index]!, isLost: true };
+    return this;
+  }
+
+  /** Adds an exchange that was not captured, closely between two that were. */
+  addLoss(time: number): this {
+    return this.ping(time - 0.01).ping(time).lose(2).ping(time + 0.01);
   }
 
   /** Divides the latest segment into `count` packets. */

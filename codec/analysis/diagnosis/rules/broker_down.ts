@@ -5,7 +5,8 @@
 // In a controlled shutdown, a broker hands over its partitions while it still responds, and leaves
 // the metadata as it closes its connections. After a crash, both take `broker.session.timeout.ms`.
 
-import { findSilences } from "../../traffic/connections.ts";
+import { isAt } from "../../traffic/cluster.ts";
+import { findSilences, isWebPort } from "../../traffic/connections.ts";
 import {
   Evidence,
   mergeEvidence,
@@ -15,7 +16,7 @@ import {
   type Silence,
 } from "../../traffic/evidence.ts";
 import { conclude, concludeOrDoubt, NOT_SHOWN, type Report, type Result, Rule } from "../rule.ts";
-import { formatTimes, joinSentences } from "../wording.ts";
+import { formatDuration, formatTimes, joinSentences } from "../wording.ts";
 
 /** Fewer failed connection attempts than this are reported only if they fall into an outage. */
 const MIN_REPEATED_FAILURES = 3;
@@ -25,6 +26,8 @@ const MIN_UNANSWERED_SECONDS = 3;
 const SHUTDOWN_SECONDS = 10;
 /** After a controlled shutdown, the other brokers list the broker for at most this long. */
 const MAX_PROPAGATION_SECONDS = 1.5;
+/** A client waits this long before it repeats a SYN, and a parallel attempt is cancelled sooner. */
+const MIN_DELAY_SECONDS = 0.9;
 const ADVICE = "Check whether the broker's process is running, and look in its log and the " +
   "host's for a shutdown, a crash or an out-of-memory kill. If it is running, check the network " +
   "and any firewall in front of it.";
@@ -37,11 +40,11 @@ export class BrokerDown extends Rule {
     const replicas = cluster.listPartitions().flatMap(({ replicas }) => replicas);
     const nodeIds = new Set([...cluster.listOnline(), ...replicas]);
     const seen = new Set(connections.listBrokers().map((server) => cluster.findNodeId(server)));
-    const servers = [...connections.servers.values()].filter((one) => connections.mayBeBroker(one));
     return [
-      ...servers.flatMap((one) =>
-        one.lastResponse ? this.#check(one, now) : this.#checkSilent(one)
-      ),
+      ...[...connections.servers.values()].flatMap((one) => {
+        if (!connections.mayBeBroker(one)) return this.#describeDelay(one, seen) ?? [];
+        return one.lastResponse ? this.#check(one, now) : this.#checkSilent(one, seen);
+      }),
       ...[...nodeIds].filter((nodeId) => !seen.has(nodeId))
         .map((nodeId) => conclude(`broker ${nodeId}`, "no request is known to have gone there")),
       ...nodeIds.size > 0 ? [] : [conclude("other brokers", NOT_SHOWN)],
@@ -98,7 +101,7 @@ export class BrokerDown extends Rule {
     const removal = cluster.removals.find((entry) => entry.nodeId === nodeId && isInPeriod(entry));
     // Refused attempts do not count if an older connection ended the silence. A broker that
     // restarts loses its connections, so this one may just have been idle.
-    const isDown = failures &&
+    const isDown = failures?.isCertain &&
       (failures.refused > 0 && (silence.reconnectedAt ?? now) >= evidence.start ||
         end - failures.evidence.start >= MIN_UNANSWERED_SECONDS);
     if (!isDown && !removal) return undefined;
@@ -168,7 +171,7 @@ export class BrokerDown extends Rule {
   }
 
   /** Checks an address that never responded. If it is still advertised, another rule reports it. */
-  #checkSilent(server: Server): Result[] {
+  #checkSilent(server: Server, seen: ReadonlySet<number | undefined>): Result[] {
     const { connections, cluster } = this.traffic;
     const { name, endpoint, hasKafka, silence: { failures } } = server;
     if (!failures) {
@@ -184,7 +187,7 @@ export class BrokerDown extends Rule {
     );
     const isStray = failures.evidence.count < MIN_REPEATED_FAILURES && working.length > 0;
     if (!isRemoved && (isAdvertised || isServed || isStray)) {
-      return [conclude(`broker ${name}`, `${failures}`)];
+      return [this.#describeDelay(server, seen) ?? conclude(`broker ${name}`, `${failures}`)];
     }
     const problem = failures.refused > 0 ? "refuses connections" : "does not answer";
     return [{
@@ -196,5 +199,40 @@ export class BrokerDown extends Rule {
       evidence: failures.evidence,
       explains: isRemoved ? ["brokers"] : [],
     }];
+  }
+
+  /**
+   * Reports a bootstrap server that keeps clients waiting. One that refuses them costs no time.
+   *
+   * @param seen The IDs of the brokers with traffic.
+   */
+  #describeDelay(server: Server, seen: ReadonlySet<number | undefined>): Report | undefined {
+    const { name, endpoint, hosts, failures } = server;
+    if (!endpoint || hosts.size > 0 || failures.seconds < MIN_DELAY_SECONDS) return undefined;
+    const { cluster, connections } = this.traffic;
+    const { port } = endpoint;
+    // Only the port suggests that the address was meant for Kafka.
+    const isBootstrap = connections.listBrokers().some((broker) =>
+      broker.lastResponse && (port === 9_092 || port === broker.endpoint?.port && !isWebPort(port))
+    );
+    // Attempts that the metadata may have caused belong to `UnreachableAdvertisedListener`.
+    const isAdvertised = cluster.findByPort(port).some((one) =>
+      one.advertised.time <= failures.evidence.end &&
+      (one.addresses.length > 0 ? isAt(one, endpoint) : one.isNeeded && !seen.has(one.nodeId))
+    );
+    if (!isBootstrap || isAdvertised) return undefined;
+    return {
+      kind: "broker-down",
+      severity: "warning",
+      title: `Bootstrap server ${name} does not answer`,
+      detail:
+        `${failures}. A client that tries one server at a time, as Java's does, has lost at ` +
+        `least ${formatDuration(failures.seconds)} that way.`,
+      advice: "Remove the address from bootstrap.servers, or check its broker and any firewall " +
+        "in front of it. A shorter connect timeout limits the delay. It is " +
+        "socket.connection.setup.timeout.ms in Java and librdkafka, and connect.timeout.ms in " +
+        "kafka-wire.",
+      evidence: failures.evidence,
+    };
   }
 }

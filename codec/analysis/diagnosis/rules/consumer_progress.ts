@@ -210,7 +210,8 @@ export class ConsumerProgress extends Rule {
       ),
       ...shown,
       evidence: evidence.cite(shown.record?.event ?? history.latest.id),
-      needsEveryMessage: !isSlow && severity !== "info",
+      needsEveryMessageOf: problems.every(({ isFromAbsence }) => isFromAbsence) &&
+        quoteName(consumer.groupId ?? ""),
       isOngoing: true,
       explains: severity === "info" || hasRejections ? [] : effects,
       symptomOf: causes,
@@ -354,7 +355,6 @@ function describeSilences(
     ),
     advice: BLOCKED_HANDLER_ADVICE,
     evidence,
-    needsEveryMessage: isCertain,
     explains: isCertain ? [`stall ${group}`] : [],
     isOngoing: true,
     symptomOf: [`group ${group}`, `stall ${group}`, "connections", "brokers"],

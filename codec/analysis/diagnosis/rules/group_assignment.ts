@@ -31,23 +31,35 @@ export class GroupAssignment extends Rule {
   /** The longest wait to join each group, of those that have ended. */
   readonly #waits = new Map<string, Evidence>();
 
+  /** When a member last succeeded in joining each group. */
+  readonly #joinedAt = this.createTable<string, { time: number }>(MAX_GROUPS);
+
   onResponse(_connection: Connection, response: Response): void {
-    addWait(this.#waits, response.request, response);
+    const { request, event, errors, time } = response;
+    addWait(this.#waits, request, response);
+    const group = event.apiKey === ApiKey.JoinGroup && event.request?.groups[0];
+    if (!group || errors.length > 0) return;
+    this.#joinedAt.getOrAdd(quoteName(group), () => ({ time })).time = time;
   }
 
   onClose({ pending: [request] }: Connection, closure: Closure): void {
-    addWait(this.#waits, request, closure);
+    if (closure.closedBy || !this.#isOvertaken(request)) addWait(this.#waits, request, closure);
   }
 
   read(now: number): Result[] {
     const waits = new Map(this.#waits);
     for (const { pending: [request] } of this.traffic.connections.listOpen()) {
-      addWait(waits, request, { id: request?.id ?? 0, time: now });
+      if (!this.#isOvertaken(request)) addWait(waits, request, { id: request?.id ?? 0, time: now });
     }
     return [
       ...[...waits].map(([group, evidence]) => this.#describeWait(group, evidence)),
       ...this.traffic.groups.read().map((group) => this.#checkAssignment(group, now)),
     ];
+  }
+
+  /** All members join at once, so if another one has since, the capture lacks this one's response. */
+  #isOvertaken(request: Request | undefined): boolean {
+    return this.#joinedAt.get(request?.group ?? "")?.time! > request?.time!;
   }
 
   #describeWait(group: string, evidence: Evidence): Report {
@@ -70,7 +82,6 @@ export class GroupAssignment extends Rule {
         "is busy for up to max.poll.interval.ms. Close consumers on shutdown, and lower " +
         "max.poll.records. With the consumer protocol of KIP-848, the other members do not wait.",
       evidence,
-      needsEveryMessage: true,
       contradicts: { assignment: subjects, rebalances: subjects, progress: subjects },
       explains: [`stall ${group}`],
       symptomOf: ["brokers", `group ${group}`, `restarts ${group}`],
@@ -142,7 +153,8 @@ export class GroupAssignment extends Rule {
           "record. Otherwise it only stands by, until you add partitions. If there are enough in " +
           "all, replace the range assignor.",
       evidence: new Evidence(times.slice(index, index + 2).map((time) => ({ id: event, time }))),
-      needsEveryMessage: true,
+      // With KIP-848, a member's assignment is in a single response.
+      needsEveryMessageOf: unread.length === 0 && group,
       contradicts: { progress: [`group ${group}`] },
       explains: unread.length > 0 ? [`stall ${group}`] : [],
       symptomOf: unread.length > 0 ? [] : [`lag ${group}`],

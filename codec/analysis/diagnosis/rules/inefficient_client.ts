@@ -82,7 +82,8 @@ export class InefficientClient extends Rule {
     // A Fetch that allows a long wait is not the client's fault if the broker responds at once, as
     // it does below `min.insync.replicas`.
     const mayWait = apiName === "Fetch" && timeout > 1 / EXCESSES["Fetch"]![0];
-    if (event.kind === "message" && event.records?.length) usage.fetchesWithRecords++;
+    const hasRecords = event.kind === "message" ? event.records?.length : apiName === "Fetch";
+    if (hasRecords) usage.fetchesWithRecords++;
     else if (apiName in EXCESSES && !mayWait) {
       usage.requests.set(apiName, (usage.requests.get(apiName) ?? new Evidence()).add(response));
       for (const { records } of batches) usage.records += records;

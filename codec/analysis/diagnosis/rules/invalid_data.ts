@@ -54,6 +54,10 @@ export class InvalidData extends Rule {
     const { apiName, version, direction } = event;
     const { server } = moment.connection;
     for (const { problem, batch } of findDefects(event)) {
+      // After a gap, a response can be paired with the wrong request, and then fit no schema.
+      if (!batch && direction === "response" && this.traffic.losses.hasGap(moment.connection)) {
+        continue;
+      }
       const message = `${apiName} v${version} ${direction}`;
       const subject = batch ? `${quoteName(batch.topic ?? "")} ${batch.partition}` : message;
       const observation = this.#observations.getOrAdd(
@@ -87,8 +91,6 @@ export class InvalidData extends Rule {
       } This command prints the message.`,
       command: formatCommand("decode", { filter, details: "all" }, this.context.input),
       evidence,
-      // After a loss, a response can be paired with the wrong request, and then fit no schema.
-      needsEveryMessage: !batch && direction === "response",
       explains: direction === "request" ? ["rejections"] : this.#listEffects(observation),
     };
   }

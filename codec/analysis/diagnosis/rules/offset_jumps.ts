@@ -169,7 +169,6 @@ export class OffsetJumps extends Rule {
         "A replica that lacked these records became the leader, or the topic or its disk was " +
         "replaced. Use acks=all, min.insync.replicas=2 and unclean.leader.election.enable=false.",
       evidence: mergeEvidence(jumps),
-      needsEveryMessage: true,
       explains: [`log ${topic}`, `topic ${topic}`],
     };
   }
@@ -255,7 +254,8 @@ function describeJumps(jumps: readonly Jump[]): Report {
       "progress": [formatConsumer(progress!)],
       "error codes": isOutOfRange(cause) ? listClients(evidence) : [],
     },
-    needsEveryMessage: !isOutOfRange(cause) && severity !== "info",
+    // A member may have got the partition back, and have been told where another one left off.
+    needsEveryMessageOf: cause === "explicit" && quoteName(progress!.group!),
     explains: isOutOfRange(cause) ? [`log ${quoteName(log.topic)}`] : [],
     symptomOf: isDeleted
       ? jumps.map(({ log }): Link => `retention ${quoteName(log.topic)}`)

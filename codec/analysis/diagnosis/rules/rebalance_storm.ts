@@ -10,6 +10,7 @@ import type { GroupSummary, MembershipChange } from "../../groups/types.ts";
 import { formatName, quoteName } from "../../text/strings.ts";
 import type { Response } from "../../traffic/connections.ts";
 import { type Connection, Evidence, type Moment, Names } from "../../traffic/evidence.ts";
+import type { Losses } from "../../traffic/losses.ts";
 import type { Activity } from "../../traffic/members.ts";
 import { conclude, concludeOrDoubt, findBrevity, type Report, type Result, Rule } from "../rule.ts";
 import { formatDuration, formatMember, formatTimes, joinSentences } from "../wording.ts";
@@ -84,7 +85,7 @@ export class RebalanceStorm extends Rule {
     // Not every return is a rebalance: a static member can restart within its session timeout.
     const rebalances = generations.filter(({ event }) => event >= culprits[1]?.event!).length;
     if (rebalances > 1) {
-      if (!mayBeIntended(group, returners)) {
+      if (!mayBeIntended(group, returners, this.traffic.losses)) {
         return [describe(name, culprits, rebalances, "warning")];
       }
       const doubt = "nothing shows whether its members restart on purpose";
@@ -159,10 +160,19 @@ function listReturners(changes: readonly Change[], members: readonly Activity[])
  * Returns whether the restarts may be two deployments, or a job that runs repeatedly in an
  * otherwise empty group. Both look like a storm.
  */
-function mayBeIntended({ generations }: GroupSummary, returners: readonly Returner[]): boolean {
+function mayBeIntended(
+  { generations }: GroupSummary,
+  returners: readonly Returner[],
+  losses: Losses,
+): boolean {
   const changes = returners.flatMap(({ changes }) => changes);
+  // A member that is merely absent from a generation may have left, unless its connection was
+  // captured to the end.
+  const wasRemoved = ({ type, missingFromGeneration, at: { connection } }: Change) =>
+    type === "removed" &&
+    (missingFromGeneration === undefined || connection?.closedBy && !losses.hasGap(connection));
   const isVoluntary = isRestarting(changes) &&
-    !changes.some((change) => change.type === "removed" || isEviction(change));
+    !changes.some((change) => wasRemoved(change) || isEviction(change));
   const hasOthers = generations.some(({ members, leader }) =>
     members.some(({ memberId }) => memberId !== (leader ?? members[0]!.memberId))
   );
@@ -263,7 +273,6 @@ function describe(
     ),
     advice,
     evidence,
-    needsEveryMessage: hasRestarts && severity !== "info",
     contradicts: { progress: [`group ${group}`] },
     // Restarts explain a stall of the group, and evictions explain errors about lost membership.
     explains: severity === "info" ? [] : hasRestarts ? [`stall ${group}`] : [`group ${group}`],

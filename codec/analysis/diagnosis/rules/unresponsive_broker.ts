@@ -63,7 +63,7 @@ export class UnresponsiveBroker extends Rule {
   }
 
   read(now: number): Result[] {
-    const { connections, cluster } = this.traffic;
+    const { connections, cluster, losses } = this.traffic;
     const open = connections.listOpen().flatMap((one) =>
       findHoldups(toOpenExchange(one, { id: 0, time: now }), [])
     ).flatMap(listWaits);
@@ -72,7 +72,10 @@ export class UnresponsiveBroker extends Rule {
       const own = server.isOneWay ? [] : waits.get(server) ?? [];
       const [longest] = [...groupBy(own, ({ after }) => after).values()]
         .sort((a, b) => mergeEvidence(b).duration - mergeEvidence(a).duration);
-      if (longest && mergeEvidence(longest).duration >= MIN_STALL_SECONDS) {
+      // A capture that lacks packets may also lack the last ones of a connection.
+      const mayBeCutOff = losses.hasAny && longest?.length === 1 && longest[0]!.holdup.isOngoing &&
+        !longest[0]!.holdup.connection.closedBy;
+      if (longest && !mayBeCutOff && mergeEvidence(longest).duration >= MIN_STALL_SECONDS) {
         return this.#describe(server, longest);
       }
       const isOverdue = own.some(({ after }) => after === server.lastResponse);
@@ -138,9 +141,11 @@ function listWaits(holdup: Holdup): Wait[] {
     return { holdup, after, evidence: new Evidence([from, to]) };
   }).filter(({ after, evidence }) =>
     // If neither side was seen to close the connection, the capture may lack its last packets. Only
-    // the time since the server's last response on any connection counts then.
+    // the time since the server's last response on any connection counts then, and only if the wait
+    // began with it.
     evidence.duration >= MIN_WAIT_SECONDS &&
-    (!isOngoing || closedBy || after === server.lastResponse)
+    (!isOngoing || closedBy ||
+      after === server.lastResponse && start > (after?.time ?? 0) - MIN_WAIT_SECONDS)
   );
 }
 
