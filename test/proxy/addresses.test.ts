@@ -201,6 +201,24 @@ describe("removeUnknownAddresses", () => {
     expect(message.unknownTaggedFields.map(({ tag }) => tag)).toEqual([1, 3]);
   });
 
+  it("removes a field that is nothing but the shortest host", () => {
+    const brokers = ["b1", "broker-2"].map((host) => ({ host, port: 9092 }));
+    const texts = ["b", "b1", "b2"];
+    const message = { unknownTaggedFields: texts.map((text, tag) => ({ tag, data: utf8(text) })) };
+    expect(removeUnknownAddresses(findAddressFields(message), brokers)).toBe(true);
+    expect(message.unknownTaggedFields.map(({ tag }) => tag)).toEqual([0, 2]);
+  });
+
+  it("keeps a field whose search costs exactly the limit, but not one byte more", () => {
+    // Searching 99,984 bytes, plus 16 for the start, for 1,000 hosts costs 100 million.
+    const brokers = range(1_000).map((i) => ({ host: `broker-${i}`, port: 9092 }));
+    const isRemoved = (length: number) => {
+      const message = { unknownTaggedFields: [{ tag: 0, data: new Uint8Array(length) }] };
+      return removeUnknownAddresses(findAddressFields(message), brokers);
+    };
+    expect([99_984, 99_985].map(isRemoved)).toEqual([false, true]);
+  });
+
   it("keeps at most 1,000 fields of a struct", () => {
     const message = { unknownTaggedFields: range(1_001).map((tag) => ({ tag, data: utf8("") })) };
     expect(removeUnknownAddresses(findAddressFields(message), [])).toBe(true);
