@@ -53,7 +53,7 @@ export const TLS_CHECKS: Checks<TlsOptions> = /* @__PURE__ */ (() => {
   const aVersion = oneOf("TLSv1.2", "TLSv1.3");
   return {
     ca: either(aCertificate, {
-      expected: "a non-empty array of them",
+      expected: "an array of at least one of them",
       test: (value) => aList.test(value) && (value as unknown[]).length > 0,
     }),
     cert: aCertificate,

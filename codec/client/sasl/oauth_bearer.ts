@@ -1,3 +1,4 @@
+import { describeValue } from "../../protocol/options/validate.ts";
 import type { SaslExchange } from "../connection/sasl_authenticator.ts";
 import type { OAuthBearerOptions } from "../connection/sasl_options.ts";
 import { ClientError } from "../errors/client_error.ts";
@@ -43,7 +44,7 @@ export async function callTokenFunction(
   }
   if (isBearerToken(token)) return token;
   // The value may be a valid token with a line break, so it must not be shown.
-  const found = typeof token !== "string" ? `a value of type ${typeof token}` : "another string";
+  const found = token && typeof token === "string" ? "another string" : describeValue(token, true);
   throw new ClientError(
     `the function sasl.token() must return a non-empty ASCII string without spaces, line breaks ` +
       `or "Bearer", but returned ${found}`,

@@ -128,7 +128,11 @@ export function invalidOption(
   value: unknown,
   secret = false,
 ): OptionIssue {
-  const message = `expected ${expected}, found ${describeValue(value, secret)}`;
+  let found = describeValue(value, secret);
+  // "Expected a string in PEM format, found a string" would contradict itself.
+  const isSameKind = `or ${expected}`.replace("non-empty ", "").includes(`or ${found}`);
+  if (isSameKind) found = found.replace(/^an? /, "another ");
+  const message = `expected ${expected}, found ${found}`;
   return { level: "error", code: "RANGE", setting, message };
 }
 
@@ -151,6 +155,7 @@ export function describeValue(value: unknown, secret = false): string {
   if (typeof value === "object") {
     return Symbol.iterator in value ? "a Map or another collection" : "an object";
   }
+  if (secret && value === "") return "an empty string";
   if (secret || typeof value === "function") return `a ${typeof value}`;
   if (typeof value === "string") return quote(value);
   return typeof value === "bigint" ? `${value}n` : String(value);

@@ -59,9 +59,9 @@ for (const kind of ["broker", "cluster"] as const) {
 
     it("explains a provider that returns an invalid token", async () => {
       const providers: [provide: () => unknown, message: string][] = [
-        [() => undefined, "returned a value of type undefined"],
-        [() => ({ token: "secret" }), "returned a value of type object"],
-        [() => "", "must return a non-empty"],
+        [() => undefined, "returned undefined"],
+        [() => ({ token: "secret" }), "returned an object"],
+        [() => "", "returned an empty string"],
         [() => "Bearer secret", "must return a non-empty"],
         [() => "secret\x01a=b", "must return a non-empty"],
       ];

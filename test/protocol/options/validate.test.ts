@@ -1,11 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { OptionsError } from "kafka-wire";
+import { validateSasl } from "../../../codec/client/connection/sasl_options.ts";
 import {
   aBoolean,
   anArrayOf,
   anInteger,
   anObject,
   aString,
+  invalidOption,
   nullable,
   oneOf,
   required,
@@ -61,4 +63,27 @@ describe("validateOptions", () => {
     expect(getError({ host: "a", sasl: { password: 123456 } }).message)
       .toBe("Invalid sasl.password: expected a string, found a number");
   });
+});
+
+describe("an error for a value that is not shown", () => {
+  it("says whether a user name is empty, or is wrong in another way", () => {
+    const login = (username: string) => () =>
+      validateSasl({ mechanism: "PLAIN", username, password: "secret" });
+    const problem = "Invalid sasl.username: expected a non-empty string without NUL characters";
+    expect(login("")).toThrow(new RegExp(`^${problem}, found an empty string$`));
+    expect(login("alice\0")).toThrow(new RegExp(`^${problem}, found another string$`));
+  });
+
+  const cases: [expected: string, value: unknown, found: string][] = [
+    ["a string in PEM format", "secret", "another string"],
+    ["an array without duplicates", ["a", "a"], "another array"],
+    ["a function, or an object with an open() method", {}, "another object"],
+    ["an array in which each element is a string", "secret", "a string"],
+  ];
+  for (const [expected, value, found] of cases) {
+    it(`says "expected ${expected}, found ${found}"`, () => {
+      expect(invalidOption("option", expected, value, true).message)
+        .toBe(`expected ${expected}, found ${found}`);
+    });
+  }
 });
