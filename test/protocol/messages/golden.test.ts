@@ -44,7 +44,7 @@ describe("golden files", () => {
     expect(formatJson(shape, again, version)).not.toContain(odd);
   });
 
-  it("cover every message version", async () => {
+  it("cover every version of every message but SubscriptionInfoData", async () => {
     const missing = new Set((await findMissing()).map((it) => `${it.message} v${it.version}`));
     if (missing.size === 0) return;
     throw new Error(
