@@ -37,7 +37,7 @@ interface StatedRequest {
   readonly apiKey: number;
   readonly version: number;
   /** Whether it has a client ID. Without one, the first bytes of a response can look the same. */
-  readonly isNamed: boolean;
+  readonly hasClientId: boolean;
 }
 
 /** One way to read the bytes. */
@@ -103,13 +103,13 @@ function readStatedRequest(
   const kind = classifyRequest(frame, Infinity, registry);
   // An unknown API or version is believed only if nothing else is wrong.
   if (kind === "known" || kind === "plausible" && isSizeRight && hasClientId(frame)) {
-    return { apiKey, version, isNamed: hasClientId(frame) };
+    return { apiKey, version, hasClientId: hasClientId(frame) };
   }
   // The rest of the header may be what is wrong, or the version may be one too high. The key 0 is
   // too common to count by itself.
   const api = findKnownApi(apiKey, registry);
   const isKnown = api !== undefined && version >= 0 && version <= api.maxVersion + 1;
-  return isKnown && apiKey !== ApiKey.Produce ? { apiKey, version, isNamed: false } : undefined;
+  return isKnown && apiKey !== ApiKey.Produce ? { apiKey, version, hasClientId: false } : undefined;
 }
 
 /** Returns the versions of a codec in ascending order. */
@@ -196,6 +196,6 @@ export function hasOnlySizeMistake({ mistakes, framing }: Candidate): boolean {
  */
 export function isVouchedFor({ codec, framing, fits }: Candidate & { fits: boolean }): boolean {
   const { request, mistake } = framing;
-  return codec?.type === "request" && request?.apiKey === codec.apiKey && request.isNamed &&
+  return codec?.type === "request" && request?.apiKey === codec.apiKey && request.hasClientId &&
     (request.apiKey !== ApiKey.Produce || mistake === undefined || fits);
 }

@@ -155,8 +155,8 @@ export class StallTimer {
     } else if (cause === "unacknowledged") {
       // The timeout doubles each time. If the next retransmission is overdue, the sender has given
       // up or has received an ACK that was not captured.
-      const confirmedMs = getElapsedMs(time, confirmedAt);
-      if (durationMs > 3 * confirmedMs) durationMs = confirmedMs;
+      const confirmedAfterMs = getElapsedMs(time, confirmedAt);
+      if (durationMs > 3 * confirmedAfterMs) durationMs = confirmedAfterMs;
     }
     if (durationMs < MIN_RETRANSMISSION_MS && !isOngoing) return;
     const stall = { cause, time, durationMs, ...(isOngoing && { isOngoing }) };

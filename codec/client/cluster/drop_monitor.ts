@@ -80,7 +80,7 @@ export class DropMonitor {
   /** The drops of each API, by API key. */
   readonly #series = new Map<number, Series>();
   /** When each connection became ready or last received a response. */
-  readonly #workedMs = new WeakMap<NodeConnection, number>();
+  readonly #workedAtMs = new WeakMap<NodeConnection, number>();
   /** The keys of the APIs that have had a response, so that their version is not in doubt. */
   readonly #workingApis = new Set<number>();
   /** By node ID, how many large requests in a row it has dropped, and the smallest of them. */
@@ -91,7 +91,7 @@ export class DropMonitor {
   }
 
   recordReady(connection: NodeConnection): void {
-    this.#workedMs.set(connection, this.#engine.nowMs);
+    this.#workedAtMs.set(connection, this.#engine.nowMs);
   }
 
   /**
@@ -107,7 +107,7 @@ export class DropMonitor {
 
   recordResponse(connection: NodeConnection, apiKey: number, requestSize: number = 0): void {
     const { nodeId } = connection;
-    this.#workedMs.set(connection, this.#engine.nowMs);
+    this.#workedAtMs.set(connection, this.#engine.nowMs);
     this.#workingApis.add(apiKey);
     if (requestSize >= (this.#largeDrops.get(nodeId)?.size ?? Infinity)) {
       this.#largeDrops.delete(nodeId);
@@ -130,11 +130,11 @@ export class DropMonitor {
   ): void {
     const { nowMs } = this.#engine;
     const { nodeId } = connection;
-    const silenceMs = nowMs - (this.#workedMs.get(connection) ?? -Infinity);
+    const silenceMs = nowMs - (this.#workedAtMs.get(connection) ?? -Infinity);
     // When a connection closes, its requests fail oldest first, and only the oldest can be to
     // blame. So forget when the connection last worked. `silenceMs` is then infinite for the later
     // requests, and they are not counted.
-    this.#workedMs.delete(connection);
+    this.#workedAtMs.delete(connection);
     const isUndecodable = reason === "DECODE";
     if (isClosedByPeer(reason) && silenceMs < Infinity) this.#recordDroppedSize(nodeId, size);
     const maxSize = this.#workingApis.has(api.key) ? MAX_SMALL_REQUEST_BYTES : MAX_REQUEST_BYTES;

@@ -65,9 +65,9 @@ export class NodeSelector {
       const isPaused = connection?.state === "backoff" && health.isAwaitingRetry(node.id, nowMs);
       if (!connection || connection.state === "idle" || isPaused) {
         if (health.hasRejectedClient(node.id)) continue;
-        const attemptMs = health.getNextAttemptMs(node.id);
-        if (attemptMs > nowMs) nextAttemptMs = Math.min(nextAttemptMs, attemptMs);
-        else if (!idle || attemptMs < health.getNextAttemptMs(idle.id)) idle = node;
+        const attemptAtMs = health.getNextAttemptMs(node.id);
+        if (attemptAtMs > nowMs) nextAttemptMs = Math.min(nextAttemptMs, attemptAtMs);
+        else if (!idle || attemptAtMs < health.getNextAttemptMs(idle.id)) idle = node;
       } else if (connection.state !== "backoff") {
         hasBusyNode = true;
         if (hasHealthyNode && health.isUnresponsive(node.id)) continue;
@@ -79,7 +79,7 @@ export class NodeSelector {
           minInFlight = inFlight;
         } else if (state === "ready") {
           hasBusyBootstrap ||= node.id < 0 || connection.isCheckingIdentity;
-        } else if (nowMs < this.#waitLimitMs(node.id)) connecting = node.id;
+        } else if (nowMs < this.#getWaitEndMs(node.id)) connecting = node.id;
       }
     }
     if (ready) {
@@ -92,7 +92,7 @@ export class NodeSelector {
     if (hasBusyBootstrap) return "wait";
     if (unconfirmed) unconfirmed.prepareToSend();
     else if (connecting !== undefined) {
-      this.#engine.wakeBy("slowConnect", this.#waitLimitMs(connecting));
+      this.#engine.wakeBy("slowConnect", this.#getWaitEndMs(connecting));
     } else if (idle) {
       this.#offset = undefined;
       this.#pool.connect(this.#pool.findOrCreate(idle));
@@ -105,7 +105,7 @@ export class NodeSelector {
    * Returns until when `select` waits for a node that is connecting. After that time, it starts to
    * connect to another node as well.
    */
-  #waitLimitMs(nodeId: number): number {
+  #getWaitEndMs(nodeId: number): number {
     const { requestTimeoutMs } = this.#engine.settings;
     const waitMs = nodeId < 0 ? Math.min(requestTimeoutMs, BOOTSTRAP_WAIT_MS) : requestTimeoutMs;
     return this.#health.getLastAttemptMs(nodeId) + waitMs;

@@ -4,9 +4,9 @@ import { type NewEvent, REMINDER_MS } from "./events.ts";
 
 /**
  * Checks on one activity of a client, such as fetching. Returns an error that explains the wait if
- * the activity has made no progress since the time `overdueMs`, and otherwise `undefined`.
+ * the activity has made no progress since the time `cutoffAtMs`, and otherwise `undefined`.
  */
-export type StallCheck = (overdueMs: number) => ClientError | undefined;
+export type StallCheck = (cutoffAtMs: number) => ClientError | undefined;
 
 const TICK_MS = 1_000;
 const TICKS_UNTIL_STALLED = 10;
@@ -76,9 +76,9 @@ export class StallMonitor {
   #tick(): void {
     this.#cancelTimer = this.#clock.schedule(TICK_MS, () => this.#tick());
     if (this.#tickedMs.push(this.#clock.nowMs()) <= TICKS_UNTIL_STALLED) return;
-    const overdueMs = this.#tickedMs.shift()!;
+    const cutoffAtMs = this.#tickedMs.shift()!;
     let error: ClientError | undefined;
-    for (const check of this.#checks) error ??= check(overdueMs);
+    for (const check of this.#checks) error ??= check(cutoffAtMs);
     this.#update(error);
   }
 

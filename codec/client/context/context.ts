@@ -154,9 +154,9 @@ export class Context<Settings extends ContextSettings> {
    * function that removes the registration.
    */
   watch(listWaiting: () => Iterable<BrokerTask & Wait>): () => void {
-    return this.client.stalls.watch((overdueMs) => {
+    return this.client.stalls.watch((cutoffAtMs) => {
       for (const work of listWaiting()) {
-        if (work.sinceMs > overdueMs) continue;
+        if (work.sinceMs > cutoffAtMs) continue;
         const problem = describeStall(this.clock.nowMs() - work.sinceMs);
         return this.explain({ reason: "STALLED", action: work.action, problem }, work);
       }

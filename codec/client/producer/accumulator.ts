@@ -216,7 +216,7 @@ export class Accumulator implements TopicOwner {
   *listWaiting(): Iterable<BrokerTask & Wait & { topic: string; partition?: number }> {
     yield* this.topics.listWaiting();
     for (const queue of this.activeQueues) {
-      const sinceMs = queue.progressMs + (this.context.settings.lingerMs ?? 0);
+      const sinceMs = queue.progressAtMs + (this.context.settings.lingerMs ?? 0);
       const action = `send to ${describePartition(queue)}`;
       const { topic, partition, leaderId, lastError: error } = queue;
       yield { action, topic, partition, route: toPartitionRoute(queue, leaderId), sinceMs, error };

@@ -237,8 +237,8 @@ export class Backlog {
     }
     // Records that wait for metadata count too. Otherwise the records for a new topic would fill
     // the buffer before its metadata arrives.
-    for (const { lookupMs, waiting } of this.#accumulator.topics.lookups) {
-      if (lookupMs >= stuckSinceMs) excess += sumMemory(waiting);
+    for (const { sinceMs, waiting } of this.#accumulator.topics.lookups) {
+      if (sinceMs >= stuckSinceMs) excess += sumMemory(waiting);
     }
     return excess >= this.#maxExcess;
   }
@@ -257,8 +257,8 @@ export class Backlog {
     for (const { isInFlight, lastError, leaderId } of queues) {
       if (isInFlight && !lastError) busyLeaderIds.add(leaderId);
     }
-    return queues.filter(({ progressMs, lastError, leaderId }) =>
-      progressMs >= stuckSinceMs || !lastError && busyLeaderIds.has(leaderId)
+    return queues.filter(({ progressAtMs, lastError, leaderId }) =>
+      progressAtMs >= stuckSinceMs || !lastError && busyLeaderIds.has(leaderId)
     );
   }
 }

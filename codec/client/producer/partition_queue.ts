@@ -86,7 +86,7 @@ export class PartitionQueue {
   readonly #batches: ProducerBatch[] = [];
   /** The total size of `#batches`, in bytes before compression. */
   #backlogSize = 0;
-  #progressMs = 0;
+  #progressAtMs = 0;
   #leaderId = -1;
   /**
    * The producer ID and epoch that this queue uses. After the producer has moved to a new epoch,
@@ -137,8 +137,8 @@ export class PartitionQueue {
    * When the queue last made progress: a batch was acknowledged, the first record entered the empty
    * queue, or `handleLeaderProgress` counted a response. Stalls are measured from this time.
    */
-  get progressMs(): number {
-    return this.#progressMs;
+  get progressAtMs(): number {
+    return this.#progressAtMs;
   }
 
   get isInFlight(): boolean {
@@ -179,13 +179,13 @@ export class PartitionQueue {
    * The leader is working, and the queue is only waiting behind the batches of other partitions.
    */
   handleLeaderProgress(atMs: number): void {
-    if (!this.#lastError) this.#progressMs = Math.max(this.#progressMs, atMs);
+    if (!this.#lastError) this.#progressAtMs = Math.max(this.#progressAtMs, atMs);
   }
 
   /** Adds a record to the newest batch or to a new one. Returns whether it started a new one. */
   append(record: SerializedRecord, receipt: Receipt, nowMs: number): boolean {
     const last = this.#batches.at(-1);
-    if (!last && nowMs > this.#progressMs + MAX_IDLE_MS) this.#sizeLimit.handleIdle();
+    if (!last && nowMs > this.#progressAtMs + MAX_IDLE_MS) this.#sizeLimit.handleIdle();
     const { forAppending: maxSize, acceptedSize } = this.#sizeLimit;
     const sizeBefore = last?.size ?? 0;
     const mayShare = last && !this.#mayBeOversized(last) &&
@@ -194,7 +194,7 @@ export class PartitionQueue {
       this.#adjustBacklog(last.size - sizeBefore, 1);
       return false;
     }
-    if (!last) this.#progressMs = nowMs;
+    if (!last) this.#progressAtMs = nowMs;
     const batch = new ProducerBatch(nowMs, this.#owner.buffers);
     batch.tryAppend(record, receipt, maxSize);
     this.#batches.push(batch);
@@ -358,7 +358,7 @@ export class PartitionQueue {
       this.#pipelineUntilMs = nowMs + MAX_IDLE_MS;
     }
     this.#failures = 0;
-    this.#progressMs = nowMs;
+    this.#progressAtMs = nowMs;
     this.#lastError = undefined;
     this.#completeAcknowledged();
   }

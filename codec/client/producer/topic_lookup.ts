@@ -70,7 +70,7 @@ export interface Topic {
   waiting: WaitingRecord[];
   lastUsedMs: number;
   /** When the producer began its current attempt to get the topic's metadata. */
-  lookupMs: number;
+  sinceMs: number;
   /**
    * Since when the Metadata responses have reported the topic or one of its partitions as missing,
    * or `Infinity`. See `MAX_MISSING_MS`.
@@ -131,7 +131,7 @@ export class TopicLookup {
 
   *listWaiting(): Iterable<BrokerTask & Wait & { topic: string }> {
     for (const topic of [...this.#lookups].filter(needsMetadata)) {
-      const { name, lookupMs: sinceMs, lastError: error } = topic;
+      const { name, sinceMs, lastError: error } = topic;
       const action = `send to ${describePartition({ topic: name })}`;
       yield { action, topic: name, route: "any", sinceMs, error };
     }
@@ -196,7 +196,7 @@ export class TopicLookup {
       topicId: undefined,
       waiting: [],
       lastUsedMs: 0,
-      lookupMs: 0,
+      sinceMs: 0,
       missingSinceMs: Infinity,
     };
     this.#topics.set(name, topic);
@@ -251,7 +251,7 @@ export class TopicLookup {
   #startLookup(topic: Topic): void {
     if (this.#lookups.has(topic) || !needsMetadata(topic)) return;
     this.#setState(topic, topic.state === "unused" ? "new" : "lookingUp");
-    topic.lookupMs = this.#context.clock.nowMs();
+    topic.sinceMs = this.#context.clock.nowMs();
     topic.missingSinceMs = Infinity;
     this.#nextLookups.push(topic);
     this.#startNextLookups();
@@ -369,7 +369,7 @@ export class TopicLookup {
   #expireWaiting(topic: Topic, nowMs: number): void {
     const count = topic.waiting.findIndex(({ deadlineMs }) => deadlineMs > nowMs);
     if (count === 0 || topic.waiting.length === 0) return;
-    const { lastError: error, lookupMs: sinceMs } = topic;
+    const { lastError: error, sinceMs } = topic;
     const timeout = this.#context.explain(
       { reason: "CALL_TIMEOUT", problem: "its metadata has not arrived in time" },
       { route: "any", sinceMs, error },

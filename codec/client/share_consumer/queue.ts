@@ -237,12 +237,12 @@ export class Queue extends RecordSource<Work> {
    * top of this file explain the exceptions.
    */
   releaseWaiting(): void {
-    const overdueMs = this.#context.clock.nowMs() - MAX_WAIT_MS;
+    const cutoffAtMs = this.#context.clock.nowMs() - MAX_WAIT_MS;
     // Whether no loop is going to take the waiting records. If the last loop has ended but the
     // consumer is still open, keep them for `MAX_WAIT_MS`, in case another loop starts.
     const isOver = this.isStopped
       ? this.#filling.size === 0
-      : !this.hasLoop && this.lastActiveMs <= overdueMs;
+      : !this.hasLoop && this.lastActiveMs <= cutoffAtMs;
     this.#buffer.release((lock, isInLargeBatch) => {
       // Kafka drops a record that is released on its last delivery, so keep it to the very end.
       if (lock.mayBeLast) return this.#isAbandoned;
@@ -252,7 +252,7 @@ export class Queue extends RecordSource<Work> {
       // otherwise start just before the lock expires, and would then run a second time on another
       // member.
       if (isInLargeBatch) return lock.renewal === "ended";
-      return !lock.isRedelivery && lock.sinceMs + this.#maxWaitMs <= overdueMs;
+      return !lock.isRedelivery && lock.sinceMs + this.#maxWaitMs <= cutoffAtMs;
     });
   }
 

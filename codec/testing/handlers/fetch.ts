@@ -135,8 +135,8 @@ function fetch(
   const wantsMore = partitions.length > 0 && totalBytes < Math.min(request.minBytes, maxTotalBytes);
   if (wantsMore && !isUrgent && context.nowMs < deadlineMs) {
     // Also retry when a transaction times out, because its abort advances the last stable offset.
-    const retryMs = Math.min(deadlineMs, cluster.transactions.deadlineMs);
-    return context.wait(() => fetch(request, context, deadlineMs), retryMs, logs);
+    const dueMs = Math.min(deadlineMs, cluster.transactions.deadlineMs);
+    return context.wait(() => fetch(request, context, deadlineMs), dueMs, logs);
   }
   return { responses, nodeEndpoints: getLeaderEndpoints(context, partitions) };
 }

@@ -20,15 +20,15 @@ export function describeLimit(partition: ReadonlyPartition): string | undefined 
 
 /**
  * Returns a `STALLED` error if a partition has reached a limit because of a record that has been
- * failing since `overdueMs` or earlier.
+ * failing since `cutoffAtMs` or earlier.
  */
 export function findRetryStall(
   assignment: Assignment<ReadonlyPartition>,
-  overdueMs: number,
+  cutoffAtMs: number,
 ): ClientError | undefined {
   const stopped = [...assignment].filter((it) => describeStop(it) && !assignment.isPaused(it));
   for (const partition of stopped) {
-    const offset = partition.unfinished.findRetried(overdueMs);
+    const offset = partition.unfinished.findRetried(cutoffAtMs);
     const isCause = offset !== undefined && offset === partition.unfinished.oldestOffset;
     if (isCause) return createStall(partition, partition, offset);
   }
@@ -36,7 +36,7 @@ export function findRetryStall(
   // than the one that has stopped.
   const starved = stopped.find(({ unfinished }) => unfinished.limit === "bytes");
   for (const partition of starved ? assignment : []) {
-    const offset = partition.unfinished.findRetried(overdueMs);
+    const offset = partition.unfinished.findRetried(cutoffAtMs);
     if (offset !== undefined) return createStall(starved!, partition, offset);
   }
   return undefined;

@@ -20,11 +20,11 @@ const TRIAL_PART = 1 / 4;
  */
 const REFILL_INTERVAL_MS = 100;
 /**
- * The most that `fetchMs` allows for a long poll. It is the default `fetchMaxWaitMs`. After a poll
- * or an outage of minutes, the consumer would otherwise keep reading minutes ahead.
+ * The longest poll that `fetchDurationMs` allows for. It is the default `fetchMaxWaitMs`. After a
+ * poll or an outage of minutes, the consumer would otherwise keep reading minutes ahead.
  */
 const MAX_POLL_MS = 500;
-/** The part of a long poll that `fetchMs` still allows for after each further response. */
+/** The part of a long poll that `fetchDurationMs` still allows for after each further response. */
 const POLL_DECAY = 0.9;
 /**
  * Responses are small if a Fetch delays the application by less than this. With 10 ms, a consumer
@@ -45,7 +45,7 @@ export class Pace {
   readonly #maxPartitionFetchBytes: number | undefined;
   #sentMs = -Infinity;
   #idleSinceMs: number | undefined;
-  #fetchMs = 0;
+  #fetchDurationMs = 0;
   /** How much time an additional Fetch would cost the application. */
   #delayMs = Infinity;
   #trialEndMs = -Infinity;
@@ -66,8 +66,8 @@ export class Pace {
   }
 
   /** How long a partition may have to wait for records: the last Fetch, or a recent long poll. */
-  get fetchMs(): number {
-    return this.#fetchMs;
+  get fetchDurationMs(): number {
+    return this.#fetchDurationMs;
   }
 
   /**
@@ -107,8 +107,8 @@ export class Pace {
   handleResponse(nowMs: number, waitMs: number): void {
     const { roundTripMs } = this.#link;
     const durationMs = nowMs - this.#sentMs;
-    const pollMs = Math.min(Math.max(durationMs, POLL_DECAY * this.#fetchMs), MAX_POLL_MS);
-    this.#fetchMs = Math.max(durationMs - waitMs, pollMs);
+    const pollMs = Math.min(Math.max(durationMs, POLL_DECAY * this.#fetchDurationMs), MAX_POLL_MS);
+    this.#fetchDurationMs = Math.max(durationMs - waitMs, pollMs);
     // If the handlers had work for two thirds of the duration, they are the bottleneck, and the
     // duration says little about the broker: a busy thread is late to read the response.
     const idleMs = nowMs - (this.#idleSinceMs ?? nowMs);

@@ -32,7 +32,7 @@ const FETCHES_AHEAD = 3;
  */
 const MAX_GROWTH = 12;
 
-type Timing = Pick<Pace, "fetchMs" | "idleSinceMs">;
+type Timing = Pick<Pace, "fetchDurationMs" | "idleSinceMs">;
 
 /** A buffer's limit, and the state of its partition when the last response arrived. */
 interface Progress {
@@ -66,14 +66,11 @@ export class ReadAhead {
     return partition.isBehind && this.getBytes(partition) < this.#getMaxBytes(partition);
   }
 
-  /**
-   * Updates the limits of the partitions that are about to be fetched from one broker.
-   *
-   * @param fetchMs How long a Fetch to that broker can take.
-   */
-  prepareRequest(partitions: FetchingPartition[], fetchMs: number, hasIdleHandler: boolean): void {
+  /** Updates the limits of the partitions that are about to be fetched from one broker. */
+  prepareRequest(partitions: FetchingPartition[], pace: Pace, hasIdleHandler: boolean): void {
     const nowMs = this.#context.clock.nowMs();
-    const timing = { fetchMs, idleSinceMs: hasIdleHandler ? nowMs : undefined };
+    const { fetchDurationMs } = pace;
+    const timing = { fetchDurationMs, idleSinceMs: hasIdleHandler ? nowMs : undefined };
     const late = partitions.filter((it) => this.#update(it, timing, nowMs));
     // The first responses may have had room for only some partitions. For this request, suppose that
     // the handlers are as fast in the others, which would otherwise need a round trip to show that.
@@ -108,7 +105,8 @@ export class ReadAhead {
   }
 
   /** Updates a partition's limit, and returns whether a handler has been waiting for its records. */
-  #update(partition: FetchingPartition, { fetchMs, idleSinceMs }: Timing, nowMs: number): boolean {
+  #update(partition: FetchingPartition, timing: Timing, nowMs: number): boolean {
+    const { fetchDurationMs, idleSinceMs } = timing;
     const { hasBatches, isEmpty } = partition.buffer!;
     const last = this.#getProgress(partition);
     // Reading further ahead helps only if the idle handler could have had more records of this
@@ -116,7 +114,7 @@ export class ReadAhead {
     const isLate = idleSinceMs !== undefined && partition.isBehind && !hasBatches &&
       this.#delivery.isReady(partition) && (isEmpty || this.#delivery.hasIdleHandler);
     const endMs = isLate ? idleSinceMs : nowMs;
-    const factor = FETCHES_AHEAD * fetchMs / Math.max(endMs - last.atMs, 1);
+    const factor = FETCHES_AHEAD * fetchDurationMs / Math.max(endMs - last.atMs, 1);
     const finishedBytes = partition.memory.finishedBytes - last.finishedBytes;
     const grownBytes = isLate ? finishedBytes * Math.min(factor, MAX_GROWTH) : 0;
     // The application cannot have taken more in that time than the buffer had.

@@ -40,7 +40,7 @@ const MIN_HEARTBEAT_TIMEOUT_MS = 1_000;
  *
  * The lease has a second limit. In a rebalance, a member has `maxPollIntervalMs` to join again or
  * to release its partitions. After that, the coordinator removes it even if its heartbeats arrive.
- * So the lease never reaches more than `maxPollIntervalMs` beyond `#stableMs`, the last time at
+ * So the lease never reaches more than `maxPollIntervalMs` beyond `#stableAtMs`, the last time at
  * which no rebalance was waiting for this member.
  */
 export abstract class Membership implements CommitAuthority {
@@ -66,7 +66,7 @@ export abstract class Membership implements CommitAuthority {
    * time of the request whose response showed that. The coordinator's rebalance timeout cannot have
    * started before then.
    */
-  #stableMs = -Infinity;
+  #stableAtMs = -Infinity;
   #sentCount = 0;
   /** The value of `#sentCount` for the last heartbeat that the coordinator has responded to. */
   #respondedCount = 0;
@@ -203,8 +203,8 @@ export abstract class Membership implements CommitAuthority {
    */
   protected renewLease(sentMs: number, isStable: boolean): void {
     const { context, delivery } = this.components;
-    if (isStable) this.#stableMs = sentMs;
-    const rebalanceEndMs = this.#stableMs + context.settings.maxPollIntervalMs;
+    if (isStable) this.#stableAtMs = sentMs;
+    const rebalanceEndMs = this.#stableAtMs + context.settings.maxPollIntervalMs;
     delivery.renewLease(Math.min(sentMs + this.sessionTimeoutMs, rebalanceEndMs));
   }
 

@@ -21,7 +21,7 @@ const MIN_ATTEMPTS = 10;
  */
 export function limitDisconnects(context: Context<ContextSettings>): void {
   const series = new Map<string, { sinceMs: number; generation: number; count: number }>();
-  const tooLargeMs = new Map<string, number>();
+  const tooLargeAtMs = new Map<string, number>();
   context.observeResults((api, route, error) => {
     if (!error && series.size === 0) return;
     const nodeId = typeof route === "object" && "node" in route ? route.node : undefined;
@@ -32,10 +32,10 @@ export function limitDisconnects(context: Context<ContextSettings>): void {
     // fatal. It is fatal even if a request has succeeded in between, because a Fetch for other
     // partitions can succeed while one record batch is always too large.
     if (error?.code === "TOO_LARGE") {
-      if (nowMs < (tooLargeMs.get(key) ?? -Infinity) + context.settings.defaultApiTimeoutMs) {
+      if (nowMs < (tooLargeAtMs.get(key) ?? -Infinity) + context.settings.defaultApiTimeoutMs) {
         throw new ClientError(error.problem, { ...error, reason: "FRAME_TOO_LARGE" });
       }
-      tooLargeMs.set(key, nowMs);
+      tooLargeAtMs.set(key, nowMs);
     }
     if (error?.sent !== "maybe" || !CAUSES.includes(error.lastFailure ?? error.reason)) {
       series.delete(key);

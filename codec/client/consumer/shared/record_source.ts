@@ -66,7 +66,7 @@ export abstract class RecordSource<Work> {
   readonly #context: SourceContext;
   /** For how long records have been in progress since the last `yieldToEventLoop`. */
   #busyMs = 0;
-  #countedMs = 0;
+  #countedAtMs = 0;
   #handlerLoopCount = 0;
   /**
    * The current pause of `yieldToEventLoop`. All loops share one pause. If each had its own, one
@@ -85,9 +85,9 @@ export abstract class RecordSource<Work> {
     this.lastActiveMs = context.clock.nowMs();
     this.#context = context;
     this.isExplicit = context.settings.acknowledgementMode === "explicit";
-    context.client.stalls.watch((overdueMs) => {
+    context.client.stalls.watch((cutoffAtMs) => {
       const exit = this.#findExit();
-      return exit && exit.atMs <= overdueMs ? exit.error : undefined;
+      return exit && exit.atMs <= cutoffAtMs ? exit.error : undefined;
     });
   }
 
@@ -275,8 +275,8 @@ export abstract class RecordSource<Work> {
    * each change of `isIdle`, or that time is counted for the wrong state.
    */
   protected countBusyTime(nowMs: number): void {
-    if (!this.isIdle) this.#busyMs += nowMs - this.#countedMs;
-    this.#countedMs = nowMs;
+    if (!this.isIdle) this.#busyMs += nowMs - this.#countedAtMs;
+    this.#countedAtMs = nowMs;
   }
 
   protected mustYield(nowMs: number): boolean {
@@ -300,7 +300,7 @@ export abstract class RecordSource<Work> {
       });
       await tasks.waitFor(ticks).catch(() => cancel());
       this.#busyMs = 0;
-      this.#countedMs = clock.nowMs();
+      this.#countedAtMs = clock.nowMs();
       this.#yielding = undefined;
     })();
   }
