@@ -32,8 +32,8 @@ interface Observations {
   /** The length of the strings in those bytes. Unlike numbers, strings rarely decode by chance. */
   textBytes: number;
   /**
-   * Whether it is unlike most responses, which are not throttled, have a name in a list as their
-   * first text, and list no empty strings. `undefined` while nothing has decided that.
+   * Whether it is throttled, lists an empty string, or its first text is not a name in a list. Few
+   * real responses are like that, but many fragments of other messages. `undefined` until known.
    */
   mayBeFragment: boolean | undefined;
   endsWithText: boolean;
@@ -68,7 +68,10 @@ const MAX_MISSING_BYTES = 65_535;
  */
 const MIN_STEPS = 500_000;
 
-/** Hardly any number in a message has this many. A timestamp has five, after 00 00 01. */
+/**
+ * Text and keys have long runs of bytes other than 00, 01 and ff. Numbers do not: even the
+ * timestamp 00 00 01 9b 76 da a8 10 has only five.
+ */
 const MIN_DENSE_BYTES = 6;
 
 /** The secrets that one probe lists separately. A hostile message can have millions. */

@@ -63,7 +63,8 @@ export class StallTimer {
     if (hasNewData && length > 1) this.#isWindowClosed = false;
     if (contains(seq, length, this.#hole)) this.#hole = undefined;
     if (this.#hole === undefined && ahead > 1 && ahead <= MAX_WINDOW) {
-      // An empty segment gets no acknowledgement, so the one to which it replies has to do.
+      // The receiver does not acknowledge an empty segment, so nothing will confirm this hole. If
+      // the segment replies to an ACK that stops at the hole, that ACK confirms it.
       const isConfirmed = length === 0 && this.#isReplyDue() && !reverse.#hasUncapturedData;
       return this.#addHole(sent, isConfirmed);
     }

@@ -81,7 +81,7 @@ export class TcpStream<Owner extends StreamOwner = StreamOwner> {
     return seqDistance(this.#acknowledged ?? this.#next, this.#next) > 0;
   }
 
-  /** Whether the receiver has acknowledged a FIN that the capture lacks. It takes one number. */
+  /** Whether the last ACK is one past the data, which means that the capture lacks only a FIN. */
   get lacksOnlyFin(): boolean {
     const end = this.#hasPosition ? this.#pending?.end ?? this.#next : this.#firstAcknowledged;
     return this.#end === undefined && end !== undefined &&

@@ -17,12 +17,12 @@ import {
 
 /** A horizontal line of a table. */
 const BORDER = /^[\s|]*[-+=]{8}[-+=|\s]*$/;
-/** The numbers of the columns, and the start of a row, which tells them from bytes that count up. */
+/** Column numbers, as in "00 01 02 … 07". They could be bytes, so `UNDER_RULER` must follow. */
 const RULER = /\b(?<!\s[\da-f]{2} )0?0(?:[\s|+]+0?[1-6]){6}[\s|+]+0?7\b/i;
 const UNDER_RULER = /^[\s|]*(?:[\da-fx]{4}|0+(?::| {2}))/i;
 /** The `x` command of gdb and lldb prints an address, perhaps a symbol, and values. */
 const DEBUGGER_ROW = /^0x0*([\da-f]{4,12})(?: <.*>)?:(?=\t| +0x)(.*)/;
-/** A logger's prefix, which is more than digits, and ends before an offset and a byte. */
+/** What a logger puts before a row, such as "12:00:01 DEBUG " before "00000010: 6b 61". */
 const LOG_PREFIX =
   /^(?![\da-f\s]*$).*?\s(?=(?:0000[\da-f]{4}:?|0[\da-f]{3,7} \|) +[\da-f]{2}(?!\S))/i;
 const FIRST_ROW = /^[\s|]*0{4,20}[\s:|]/;

@@ -88,7 +88,7 @@ export function readDumpLine(
   list.pushHex(digits, 0, digits.length);
   const ascii = rest.replace(/\s/g, "");
   const isSetOff = /^0+$/.test(offset) && (separator !== "" || spaces.length > 1);
-  // A string after its length is no dump: "0003 61 62 63 abc".
+  // Offsets end in 0. "0003 61 62 63 abc" is no row, but a string and its length.
   const isRepeated = matchesAscii && ascii !== "" && offset.endsWith("0");
   return {
     number,

@@ -30,7 +30,7 @@ interface Literal extends Span {
 
 /** How programs abbreviate their output. "sending..." is prose, and `[...]byte` is a type of Go. */
 const ELISION = /(?<![g-z.])(?:\.{3}(?!\]\w)|…)|<repeats /i;
-/** Hexadecimal, and then a word with more dots than an ellipsis has. */
+/** Hexadecimal and then a word with four or more dots, as in "00 00 00 02 73 68 ....sh". */
 const ASCII_COLUMN = /\b[\da-f]{2,4}[ \t]+(?:[|;] )?\S*\.{4}/i;
 const UNKNOWN_DUMP = "the dots look like the ASCII column of a hex dump, whose rows must start " +
   "with an offset of four or more digits. Paste only such rows, or only the hexadecimal";
@@ -140,7 +140,7 @@ const SIGNS_OF_MORE_BYTES: readonly (readonly [sign: RegExp, problem: string])[]
   ],
   // Bytes that are all printable, so they have no escapes: `b"shop"`, or a buffer in strace.
   [/(?:\bb|iov_base=|\(\d+, )["'][^\s"']/, EXPECTED_ONE_LITERAL],
-  // The same next to a binary, as in Erlang's `[<<0,4>>,<<"shop">>]`.
+  // Printable bytes next to a binary, as in Erlang's `[<<0,4>>,<<"shop">>]`.
   [/>>[\s,[\]]+(?:<<)?"\w|\w"(?:>>)?[\s,[\]]+<<\s/, EXPECTED_ONE_LITERAL],
   // Hexadecimal that is no ID: eight pairs, a size prefix with more digits, or more than a UUID.
   [/(?:\b[\da-f]{2}[ :]){8}|\b0000[\da-f]{12}|[\da-f]{33}/i, EXPECTED_ONE_LITERAL],

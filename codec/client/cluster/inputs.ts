@@ -92,7 +92,7 @@ export type ClusterInput<Req = unknown> =
   | {
     readonly type: "useTopics";
     readonly topics: readonly string[] | null;
-    /** @internal With `null`, which of all topics a consumer needs. */
+    /** @internal If `topics` is `null`, the topics that a consumer really needs. */
     readonly needed?: NeededTopics | undefined;
   }
   /** Adds to the topics of `useTopics`, and refreshes the metadata of only these topics. */

@@ -293,7 +293,7 @@ export function findConnectionConflicts(
   if (isRedirectRules(redirector)) {
     issues.push(...redirector.checkTransport({ tls, tlsNames: transport?.tlsNames ?? true }));
   } else if (typeof Object(redirector).configure === "function") {
-    // A class from Java gets its settings there, and without them would silently redirect nothing.
+    // A class ported from Java gets its settings in `configure`, and would redirect nothing here.
     const message = "unlike Java's client, kafka-wire does not call configure(). Pass the " +
       "settings to the constructor instead, and remove or rename that method";
     issues.push(settingError("UNSUPPORTED", "redirector", message));

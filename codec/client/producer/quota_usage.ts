@@ -27,8 +27,8 @@ export class QuotaUsage {
   }
 
   /**
-   * @param batchSize The request's largest batch. The whole request would overstate the needs of a
-   *   partition. A rate for each partition would keep one that has started late behind the others.
+   * @param batchSize The request's largest batch, since the whole request overstates what one
+   *   partition needs. Partitions share the rate, or one that starts late would never catch up.
    */
   handleResponse(batchSize: number, throttleTimeMs: number, nowMs: number): void {
     const decay = Math.exp((this.#respondedMs - nowMs) / WINDOW_MS);

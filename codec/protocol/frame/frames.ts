@@ -364,7 +364,7 @@ function peekField(
   throw new DecodeError({ reason: "truncated", subject, path: [field], offset, expected, found });
 }
 
-/** Creates the error for a value that is not the side of an API whose name ends in `suffix`. */
+/** Creates the error for a wrong `api`, such as `Metadata` where `MetadataServer` is needed. */
 function createApiError(action: string, api: unknown, suffix: "" | "Server"): TypeError {
   const { name, encodeRequest, decodeRequest } = Object(api);
   const otherSide = suffix ? encodeRequest && name : decodeRequest && `${name}Server`;

@@ -88,7 +88,7 @@ export class Reader extends Cursor {
   constructor(bytes: Uint8Array, options: DecodeOptions = {}, what?: string) {
     super(what);
     const isPlain = bytes?.constructor === Uint8Array;
-    // A plain array can only be wrong by being detached, and then it appears empty.
+    // A plain Uint8Array is wrong only if it is detached. In that case, it appears empty.
     if (!isPlain || bytes[0] === undefined) checkBytes("decode message", bytes);
     this.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     // Use a plain Uint8Array, because `slice` on a Node Buffer does not copy. Do not create

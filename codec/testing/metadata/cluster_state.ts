@@ -472,7 +472,8 @@ export class ClusterState {
     if (assignments) return assignments;
     const brokers = this.liveNodes.map(({ nodeId: id, pod }) => ({ id, pod }));
     const isolation = new Isolation(brokers, rules);
-    // Each pod counts its own turns. Going by the partition index would skip some of its brokers.
+    // Each pod counts its own turns. If a pod of two brokers gets every second partition, going by
+    // the partition index would always choose the same leader.
     const turns = new Map<string | null, number>();
     const placed: number[][] = [];
     for (let index = 0; index < start + partitions; index++) {

@@ -27,7 +27,7 @@ const OTHER_PROPERTIES = new Map([
 /** Names such as `linger.ms`, `QUEUE_FULL`, `KIP-848` and `from-beginning`. */
 const KAFKA_NAME = /(?<=`)(?:[a-z]+(?:\.[a-z]+)+|[A-Z][A-Z\d_]+)(?=[`=])|\w+(?:-\w+)+/g;
 /**
- * The index divides by a field's length relative to its average, which is nearly 0 for these.
+ * Few entries have these fields, and the index penalizes a field that is longer than its average.
  *
  * A query also matches parts of words. With a much higher weight for `property`, options such as
  * `connections.max.idle.ms` would push `Connection` out of the ten results, despite the

@@ -72,8 +72,8 @@ export class ReadAhead {
     const { fetchDurationMs } = pace;
     const timing = { fetchDurationMs, idleSinceMs: hasIdleHandler ? nowMs : undefined };
     const late = partitions.filter((it) => this.#update(it, timing, nowMs));
-    // The first responses may have had room for only some partitions. For this request, suppose that
-    // the handlers are as fast in the others, which would otherwise need a round trip to show that.
+    // The first responses may have had room for only some partitions. Give the other partitions the
+    // highest limit so far, or they would need another round trip to show that they need it.
     const limitBytes = late.reduce((max, it) => Math.max(max, this.getBytes(it)), 0);
     for (const partition of late) {
       if (partition.memory.finishedBytes === 0) {
