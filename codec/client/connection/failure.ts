@@ -104,7 +104,7 @@ export function dnsFailure(code: string, host: string): Failure {
   };
 }
 
-export function openFailure(code: string, host: string): Failure {
+export function openFailure(code: string, host: string, tunnel?: string): Failure {
   if (DNS_CODES.includes(code)) return { ...dnsFailure(code, host), action: "none" };
   if (code === TUNNEL_TIMEOUT_CODE) {
     const problem = "the tunnel's connect timeout expired";
@@ -113,7 +113,8 @@ export function openFailure(code: string, host: string): Failure {
   let reason: FailureReason = "UNREACHABLE";
   if (REFUSED_CODES.includes(code)) reason = "CONNECT_REFUSED";
   else if (RESET_CODES.includes(code)) reason = "PEER_RESET";
-  return { reason, code, problem: `cannot connect: ${code}`, action: "none" };
+  const problem = `cannot connect${tunnel ? ` to the tunnel at ${tunnel}` : ""}: ${code}`;
+  return { reason, code, problem, action: "none" };
 }
 
 export function tlsFailure(

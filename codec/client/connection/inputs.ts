@@ -101,7 +101,12 @@ export type ConnectionReport =
     /** The socket is open. Set `secured` if its TLS handshake is already complete. */
     | { readonly type: "opened"; readonly remote: string; readonly secured?: boolean | undefined }
     /** The socket could not be opened. `code` is the platform's, such as `ECONNREFUSED`. */
-    | { readonly type: "openFailed"; readonly code: string }
+    | {
+      readonly type: "openFailed";
+      readonly code: string;
+      /** @internal The host and port of the WebSocket tunnel that has not accepted the socket. */
+      readonly tunnel?: string | undefined;
+    }
     /** The transport can never perform this `resolve`, `open` or `secure` action. */
     | { readonly type: "unsupported"; readonly code: string; readonly message: string }
     /** The TLS handshake succeeded. */

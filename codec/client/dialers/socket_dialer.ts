@@ -24,7 +24,7 @@ import type { TlsOptions } from "./tls.ts";
  */
 const KEEPALIVE_MS = 60_000;
 
-const NO_SOCKETS = "this runtime has no sockets that the library can find. " +
+const NO_SOCKETS = "cannot find sockets in this runtime. " +
   "In a browser, pass webSocketDialer(WebSocket, getUrl). " +
   'In a Cloudflare Worker, enable nodejs_compat or pass workersDialer(connect) with connect from "cloudflare:sockets". ' +
   "Node needs version 20.16, 22.3 or later, Deno 2.3 and Bun 1.3";

@@ -22,8 +22,7 @@ export const STATES_WITHOUT_TRANSPORT: readonly ConnectionState[] = ["idle", "ba
  */
 const PEER_CLOSED_CODES = ["ECONNRESET", "EPIPE", "ConnectionReset", "UnexpectedEof", "CLOSED"];
 
-const TLS_IGNORED =
-  "the tls option is set, but the dialer has ignored the tls property of its target. " +
+const TLS_IGNORED = "the dialer has ignored target.tls. " +
   "Start TLS with those names, or give the dialer the secure method of socketDialer()";
 
 /**
@@ -87,7 +86,7 @@ export class Transport {
         }
         return { type: "opened", remote, ...(tls && { secured: true }) };
       },
-      ({ code }) => ({ type: "openFailed", code }),
+      ({ code, tunnel }) => ({ type: "openFailed", code, tunnel }),
     );
     this.#report(report);
     // Start reading, unless the machine has reacted to "opened" by calling `secure`. The TLS
@@ -220,6 +219,7 @@ interface ErrorInfo {
   readonly isUntrusted: boolean;
   /** Why the dialer can never succeed, if it says so. */
   readonly unsupported?: string | undefined;
+  readonly tunnel?: string | undefined;
 }
 
 /**
@@ -229,11 +229,12 @@ interface ErrorInfo {
  */
 function inspectError(error: unknown): ErrorInfo {
   try {
-    const { code, name, reason, message } = Object(error);
+    const { code, name, reason, message, tunnel } = Object(error);
     return {
       code: [code, name].find((text) => text && typeof text === "string") ?? "UNKNOWN",
       isUntrusted: reason === "TLS_IDENTITY",
       unsupported: reason === "DIALER_UNSUPPORTED" ? String(message) : undefined,
+      tunnel: typeof tunnel === "string" ? tunnel : undefined,
     };
   } catch {
     return { code: "UNKNOWN", isUntrusted: false };

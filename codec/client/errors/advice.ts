@@ -172,6 +172,10 @@ export function findAdvice(failure: ErrorDetails): string | undefined {
   if (code === "TLS_FAILED") {
     return "Check that the listener uses TLS, and has a valid certificate for this host from a public authority.";
   }
+  // A WebSocket has closed. Only the tunnel knows why, because browsers hide a failed handshake.
+  if (root === "UNREACHABLE" && code.startsWith("CLOSE_")) {
+    return "Check the tunnel and its log.";
+  }
   if (root === "TLS_IDENTITY") return findCertificateAdvice(failure) ?? ADVICE.checkAuthorities;
   if (root === "AUTH_FAILED") {
     if (code === "TOO_MANY_LOGINS") {

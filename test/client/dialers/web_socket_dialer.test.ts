@@ -114,7 +114,7 @@ describe("webSocketDialer.open", () => {
   });
 
   it("rejects with the close code if the socket closes before it opens", async () => {
-    for (const code of [0, 1000, 1006]) { // Deno uses 0.
+    for (const code of [0, 1000, 1006]) {
       sockets = [];
       const opening = getFailure(dialer.open(target, signal));
       sockets[0]!.end(code);
@@ -122,9 +122,18 @@ describe("webSocketDialer.open", () => {
     }
   });
 
-  it("rejects an invalid URL", async () => {
+  it("rejects after an error that no close event follows, as on Node 22", async () => {
+    sockets = [];
+    const opening = getFailure(dialer.open(target, signal));
+    sockets[0]!.onerror?.({ type: "error" } as never);
+    expect(await opening).toEqual(failed("CLOSE_1006"));
+  });
+
+  it("rejects an invalid URL, without the runtime's error, which may quote it", async () => {
     const { open } = webSocketDialer(TestSocket, () => "nonsense");
-    expect(await getMessage(open(target, signal))).toContain("The URL of the tunnel is invalid");
+    const error = await open(target, signal).catch((error) => error);
+    expect(error.message).toContain("The URL of the tunnel is invalid");
+    expect(error.cause).toBeUndefined();
   });
 
   it("closes the socket when the signal aborts", async () => {
