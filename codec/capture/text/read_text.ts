@@ -23,6 +23,8 @@ const PARSERS = [
 const LINE_BREAK = /\r\n?|[\n\u0085\u2028\u2029]/g;
 /** The characters that editors and web pages substitute for spaces. */
 const UNICODE_SPACE = /[\u00a0\u1680\u2000-\u200b\u202f\u205f\u2060\u3000\ufeff]/g;
+const FILE_NAME = /^.*\.(p?cap(ng)?\d*|gz|log|checkpoint|bin|hex|txt)\s*$/i;
+const EXPECTED_CONTENTS = "this looks like a path. Pass the contents of the file instead";
 
 /**
  * Returns the bytes in a text, using the first of these formats that matches all of it:
@@ -70,6 +72,7 @@ export function readText(text: string): ParsedText {
       if (parse === readLiteral) hexMismatch = error;
     }
   }
+  if (FILE_NAME.test(text)) throw toDecodeError(text, new FormatMismatch(EXPECTED_CONTENTS, 1), "");
   // Plain hexadecimal is the most likely format, so its error is the most useful one.
   const hint = ". Supported formats are hex, base64, lists of numbers, strings with escapes, " +
     "hex dumps, and tshark or tcpdump output";

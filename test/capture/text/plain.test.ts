@@ -90,6 +90,15 @@ describe("readText with hexadecimal", () => {
     ] as const;
     for (const [text, problem] of cases) expect(getProblem(text)).toContain(problem);
   });
+  it("says that a path is not read, instead of reporting invalid digits", () => {
+    const paths = [
+      "kafka.pcap",
+      "C:\\my files\\a.pcapng",
+      "/tmp/a.pcap.gz",
+      "00000000000000000000.log",
+    ];
+    for (const path of paths) expect(getProblem(path)).toContain("this looks like a path");
+  });
   it("reports the offset of an error in the original text", () => {
     expect(() => readText("00 00\r\n00 0g")).toThrow("at character 11: line 2, column 5");
   });
