@@ -1,5 +1,5 @@
 // A client on Deno's own sockets. It follows redirect rules, gives up on an address after a connect
-// timeout, logs in with SCRAM and lists the brokers. Set KAFKA_USERNAME and KAFKA_PASSWORD, and run
+// timeout, and lists the brokers. To log in with SCRAM, set KAFKA_USERNAME and KAFKA_PASSWORD.
 //
 //   deno run --allow-net --allow-env docs/examples/custom_client.ts kafka-1:9092 'kafka-1 => localhost'
 
@@ -9,7 +9,8 @@ import * as parts from "kafka-wire/client-parts";
 const [address = "localhost:9092", redirector] = Deno.args;
 const { hostname, port } = new URL(`kafka://${address}`);
 const { KAFKA_USERNAME: username = "", KAFKA_PASSWORD: password = "" } = Deno.env.toObject();
-const sasl = { mechanism: "SCRAM-SHA-256", username, password } as const;
+const mechanism = "SCRAM-SHA-256" as const;
+const sasl = username || password ? { mechanism, username, password } : undefined;
 
 const connection = new Connection({
   host: hostname,
@@ -17,11 +18,11 @@ const connection = new Connection({
   connectTimeoutMs: 1_000,
   redirector,
   sasl,
-  tls: false, // For TLS, the driver would have to perform the `secure` action too.
+  tls: false, // This driver lacks the `secure` action.
   transport: { resolve: false }, // Deno.connect resolves the host name itself.
   seed: Math.floor(Math.random() * 2 ** 32),
 });
-const handleSasl = parts.createSaslHandler({ sasl, onReport: handle });
+const handleSasl = sasl && parts.createSaslHandler({ sasl, onReport: handle });
 const sockets = new Map<number, { abort(): void; writer?: WritableStreamDefaultWriter }>();
 let timer: ReturnType<typeof setTimeout> | undefined;
 let attemptsLeft = 3;
@@ -30,7 +31,7 @@ let attemptsLeft = 3;
 function handle(input: ConnectionInput): parts.CommandResult {
   const result = connection.handle(input, performance.now());
   for (let effect; (effect = connection.poll());) {
-    handleSasl(effect);
+    handleSasl?.(effect);
     performAction(effect);
     handleEvent(effect);
   }
@@ -80,7 +81,7 @@ async function openAndRead(attempt: number, hostname: string, port: number): Pro
 /** The application. It sends one request, and tries up to three times to connect. */
 function handleEvent(event: ConnectionEffect): void {
   if (event.type === "ready") {
-    console.log(`Logged in at ${event.remote}`);
+    console.log(`${sasl ? "Logged in at" : "Connected to"} ${event.remote}`);
     const request = { id: 1, message: { topics: [] }, versions: event.versions };
     const result = handle(parts.createSendCommand(Metadata, request));
     if (!result.ok) throw new Error(`Cannot send the request: ${result.reason}`);
@@ -90,6 +91,7 @@ function handleEvent(event: ConnectionEffect): void {
     handle({ type: "drain" });
   } else if (event.type === "disconnected") {
     console.error(`${event.reason}: ${event.detail.message}`);
+    if (event.reason === "PEER_CLOSED" && !sasl) console.error("The listener may require SASL.");
     if (!parts.isRetriable(event.reason) || --attemptsLeft === 0) Deno.exit(1);
     handle({ type: "connect", asap: true });
   }

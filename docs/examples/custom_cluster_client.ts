@@ -1,27 +1,30 @@
-// A client for a whole cluster, on Deno's own sockets, with TLS, SCRAM, a connect timeout and
-// redirect rules. It lists the brokers, and asks each for one of its configs. Set KAFKA_USERNAME and
-// KAFKA_PASSWORD, and DENO_CERT to the PEM file of a private certificate authority. Then run
+// A client for a whole cluster, on Deno's own sockets. It asks each broker for a config.
+// KAFKA_USERNAME and KAFKA_PASSWORD turn on SCRAM and TLS. KAFKA_TLS=true or false sets TLS
+// alone. DENO_CERT names the PEM file of a private certificate authority.
 //
-//   deno run --allow-net --allow-env custom_cluster_client.ts kafka-1:9093 'kafka-1 => localhost'
+//   deno run --allow-net --allow-env custom_cluster_client.ts kafka-1:9092 'kafka-1 => localhost'
 
 import { type Api, DescribeConfigs, Metadata, type Route, throwOnError } from "kafka-wire";
 import * as parts from "kafka-wire/client-parts";
 import { ConfigResourceType } from "kafka-wire/messages";
 
-const [bootstrapServers = "localhost:9093", redirector] = Deno.args;
+const [bootstrapServers = "localhost:9092", redirector] = Deno.args;
 const { KAFKA_USERNAME: username = "", KAFKA_PASSWORD: password = "" } = Deno.env.toObject();
-const sasl = { mechanism: "SCRAM-SHA-256", username, password } as const;
+const mechanism = "SCRAM-SHA-256" as const;
+const sasl = username || password ? { mechanism, username, password } : undefined;
+const tls = (Deno.env.get("KAFKA_TLS") ?? (sasl ? "true" : "false")) !== "false";
 
 const cluster = new parts.Cluster({
   bootstrapServers,
   connectTimeoutMs: 1_000,
+  defaultApiTimeoutMs: 10_000,
   redirector,
   sasl,
-  tls: true, // This driver starts to read only after the handshake, so it needs TLS.
+  tls,
   transport: { resolve: false }, // Deno.connect resolves the host name itself.
   seed: Math.floor(Math.random() * 2 ** 32),
 });
-const handleSasl = parts.createSaslHandler({ sasl, onReport: handle });
+const handleSasl = sasl && parts.createSaslHandler({ sasl, onReport: handle });
 const sockets = new Map<string, Socket>();
 const calls = new Map<number, PromiseWithResolvers<parts.CallCompletedEvent>>();
 let timer: ReturnType<typeof setTimeout> | undefined;
@@ -31,7 +34,7 @@ let nextCallId = 0;
 function handle<Req>(input: parts.ClusterInput<Req>): parts.CommandResult {
   const result = cluster.handle(input, performance.now());
   for (let effect; (effect = cluster.poll());) {
-    handleSasl(effect);
+    handleSasl?.(effect);
     performAction(effect);
     handleEvent(effect);
   }
@@ -77,7 +80,9 @@ class Socket {
     } catch (error) {
       return this.#fail({ ...this.id, type: "openFailed", code: getCode(error) });
     }
-    handle({ ...this.id, type: "opened", remote: `${hostname}:${port}` });
+    const opened = { ...this.id, type: "opened", remote: `${hostname}:${port}` } as const;
+    if (tls) handle(opened); // The handshake needs a socket that nobody reads.
+    else await this.#reportAndRead(opened);
   }
 
   async secureAndRead(hostname: string): Promise<void> {
@@ -90,9 +95,13 @@ class Socket {
       const authentication = /certificate/i.test(code); // Deno has no class for these errors.
       return this.#fail({ ...this.id, type: "secureFailed", code, authentication });
     }
-    this.#writer = this.#conn.writable.getWriter();
-    const reader = this.#conn.readable.getReader();
-    handle({ ...this.id, type: "secured" });
+    await this.#reportAndRead({ ...this.id, type: "secured" });
+  }
+
+  async #reportAndRead(report: parts.ClusterInput): Promise<void> {
+    this.#writer = this.#conn!.writable.getWriter();
+    const reader = this.#conn!.readable.getReader();
+    handle(report);
     const read = () => reader.read().then(({ value }) => value, () => undefined);
     for (let bytes; (bytes = await read());) handle({ ...this.id, type: "received", bytes });
     const code = await reader.closed.then(() => undefined, getCode); // Set if a read has failed
@@ -133,6 +142,7 @@ function handleEvent(event: parts.ClusterEffect): void {
     calls.get(id)?.reject(new Error(`${reason}: ${detail}. ${advice}`.trim()));
   } else if (event.type === "disconnected") {
     console.warn(`${event.reason}: ${event.detail.message}`);
+    if (event.reason === "PEER_CLOSED" && !sasl) console.warn("The listener may require SASL.");
   }
 }
 

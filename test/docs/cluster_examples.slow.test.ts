@@ -68,9 +68,48 @@ describe("the example program", () => {
     }));
 });
 
+const read = (name: string) => readFileSync(`test/fixtures/tls/${name}.pem`, "utf8");
+
+describe("a custom client", () => {
+  const sasl = { users: { alice: "alice-secret" } };
+  const tls = { cert: read("cert"), key: read("key") };
+  const login = { KAFKA_USERNAME: "alice", KAFKA_PASSWORD: "alice-secret" };
+  const trust = { DENO_CERT: "test/fixtures/tls/ca.pem" };
+
+  async function runClient(name: string, options: object, env: Record<string, string>) {
+    const kafka = await startCluster(options);
+    onTestFinished(() => kafka.close());
+    const { port } = kafka.broker(1);
+    const args = ["run", "--allow-net", "--allow-env", `docs/examples/${name}.ts`];
+    const program = new Program(DENO, [...args, `localhost:${port}`], env);
+    const status = await program.waitForExit();
+    return { status, port, stdout: program.stdout, stderr: program.stderr };
+  }
+
+  for (
+    const [name, protocol, options, env] of [
+      ["custom_client", "PLAINTEXT", {}, {}],
+      ["custom_client", "SASL_PLAINTEXT", { sasl }, login],
+      ["custom_cluster_client", "PLAINTEXT", {}, {}],
+      ["custom_cluster_client", "SASL_PLAINTEXT", { sasl }, { ...login, KAFKA_TLS: "false" }],
+      ["custom_cluster_client", "SSL", { tls }, { ...trust, KAFKA_TLS: "true" }],
+    ] as const
+  ) {
+    it(`lists the broker of a ${protocol} listener, in ${name}.ts`, async () => {
+      const { status, port, stdout, stderr } = await runClient(name, options, env);
+      expect(status, stderr).toBe(0);
+      expect(stdout).toMatch(new RegExp(`^Broker 1.* 127.0.0.1:${port}`, "m"));
+    });
+  }
+
+  it("suggests SASL if it has no credentials and the broker disconnects", async () => {
+    const { status, stderr } = await runClient("custom_client", { sasl }, {});
+    expect([status, stderr]).toEqual([1, expect.stringContaining("may require SASL")]);
+  });
+});
+
 describe("custom_cluster_client.ts", () => {
   it("asks three brokers at once, after a refused port and a lost connection", async () => {
-    const read = (name: string) => readFileSync(`test/fixtures/tls/${name}.pem`, "utf8");
     const kafka = await startCluster({
       brokers: [1, 2, 3].map((id) => ({ configs: { "message.max.bytes": `${id}000` } })),
       tls: { cert: read("cert"), key: read("key") },
