@@ -10,7 +10,7 @@ import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 const [bootstrap] = process.argv.slice(2);
 if (bootstrap === undefined) throw new Error("Usage: list_brokers.ts HOST:PORT");
 const { hostname: host, port } = new URL(`kafka://${bootstrap}`);
-const client = await connectBroker({ host, port: Number(port) });
+const client = await connectBroker({ host, port: Number(port || 9092) });
 
 const { clusterId, controllerId, brokers } = await client.call(DescribeCluster, {
   includeClusterAuthorizedOperations: false,

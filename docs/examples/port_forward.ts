@@ -9,7 +9,7 @@ import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 const [advertised, rule = ""] = process.argv.slice(2);
 if (advertised === undefined) throw new Error("Usage: port_forward.ts HOST:PORT [RULE]");
 const { hostname: host, port } = new URL(`kafka://${advertised}`);
-const endpoint = { host, port: Number(port) };
+const endpoint = { host, port: Number(port || 9092) };
 const redirector = parseRedirector(rule);
 
 try {

@@ -52,6 +52,17 @@ describe("the README", () => {
     });
   }
 
+  it("has a connection that can be redirected to a host name", async () => {
+    const code = findExample("Build your own client").replace("127.0.0.1", "localhost");
+    expect(await runExample(code)).toBe("localhost 19092\nCONNECT_TIMEOUT\n");
+  });
+
+  it("has an example that says when a capture is encrypted", async () => {
+    const path = resolve("test/fixtures/captures/broker-4.4/tls.pcap");
+    const code = findExample("Decode captured traffic").replace("kafka.pcap", path);
+    expect(await runExample(code)).toContain('"tls"');
+  });
+
   it("has an example that decodes a capture", async () => {
     expect(await runExample(findExample("Decode captured traffic")))
       .toMatch(/^BrokerRegistration request {\s+brokerId: 1,/m);
