@@ -7,7 +7,7 @@ import { Connection, type ConnectionEffect, type ConnectionInput, Metadata } fro
 import * as parts from "kafka-wire/client-parts";
 
 const [address = "localhost:9092", redirector] = Deno.args;
-const { hostname, port } = new URL(`kafka://${address}`);
+const { hostname, port } = new URL(address.replace(/^(\w+:\/\/)?/, "kafka://"));
 const { KAFKA_USERNAME: username = "", KAFKA_PASSWORD: password = "" } = Deno.env.toObject();
 const mechanism = "SCRAM-SHA-256" as const;
 const sasl = username || password ? { mechanism, username, password } : undefined;

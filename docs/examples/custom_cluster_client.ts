@@ -156,7 +156,7 @@ async function query<Req, Res>(api: Api<Req, Res>, message: NoInfer<Req>, route:
   return parts.readResponse(api, await call.promise.finally(() => calls.delete(id)));
 }
 
-const { brokers } = await query(Metadata, { topics: [] }, "any");
+const { brokers } = throwOnError(await query(Metadata, { topics: [] }, "any"));
 await Promise.all(brokers.map(async ({ nodeId, host, port }) => {
   const resources = [{
     resourceType: ConfigResourceType.BROKER,
@@ -164,6 +164,8 @@ await Promise.all(brokers.map(async ({ nodeId, host, port }) => {
     configurationKeys: ["message.max.bytes"],
   }];
   const { results } = throwOnError(await query(DescribeConfigs, { resources }, { node: nodeId }));
-  console.log(`Broker ${nodeId} at ${host}:${port} accepts ${results[0]?.configs[0]?.value} bytes`);
+  const config = results[0]?.configs[0];
+  if (!config) throw new Error("Kafka has left the config out, so it does not know that name.");
+  console.log(`Broker ${nodeId} at ${host}:${port} accepts ${config.value} bytes`);
 }));
 handle({ type: "drain" });
