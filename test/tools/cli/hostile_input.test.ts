@@ -29,10 +29,12 @@ describe("kafka-wire decode with corrupt input", () => {
           corrupt[offset] = byte;
           const { status, err } = await runCli(["decode", ...format, "a"], { a: corrupt });
           expect(err).not.toMatch(/Internal error/);
-          expect(status === 0 || status === 1 && splitLines(err).length === 1).toBe(true);
+          const errors = splitLines(err).filter((line) => !line.startsWith("Warning: "));
+          expect(status === 0 || status === 1 && errors.length === 1, err).toBe(true);
         },
       ),
-      { numRuns: 40 },
+      // The example clears the length of the second packet, so warnings precede the error.
+      { numRuns: 40, examples: [[122, 0, ["--details=all"]]] },
     );
   });
   it("still decodes the requests when a response byte is corrupt", async () => {
