@@ -153,6 +153,17 @@ describeCases("a malformed message", {
     },
     INCOMPLETE,
   ],
+  "is reported if it is a response after a gap, and the next one is malformed too": [
+    (s) => {
+      const link = s.bootstrap().addLoss(0.5);
+      for (const [time, id] of [[30, 6], [40, 7]] as const) {
+        link.call(time, "Metadata", 1, { topics: [] });
+        link.write(time + 0.1, "server", response(id, Uint8Array.of(0)));
+      }
+    },
+    "warning malformed-message: Broker 1…malformed Metadata v1 response…That happened 2 times.",
+    INCOMPLETE,
+  ],
   "is reported if it is a request, and a frame lies between it and the gap": [
     (s) => s.bootstrap().addLoss(0.5).write(1, "client", SHORT_REQUEST),
     "warning malformed-message",

@@ -32,6 +32,8 @@ interface Observation extends Defect {
   readonly evidence: Evidence;
   /** Where the latest of the corrupt batches ends, if that is known. */
   lastOffset?: bigint | undefined;
+  /** Whether it is a single response after a gap, which may be paired with the wrong request. */
+  isDoubtful?: boolean;
 }
 
 export class InvalidData extends Rule {
@@ -47,17 +49,14 @@ export class InvalidData extends Rule {
   }
 
   read(): Report[] {
-    return [...this.#observations.values()].map((observation) => this.#describe(observation));
+    return [...this.#observations.values()].filter(({ isDoubtful }) => !isDoubtful)
+      .map((observation) => this.#describe(observation));
   }
 
   #add(event: FrameEvent, moment: Required<Moment>): void {
     const { apiName, version, direction } = event;
     const { server } = moment.connection;
     for (const { problem, batch } of findDefects(event)) {
-      // After a gap, a response can be paired with the wrong request, and then fit no schema.
-      if (!batch && direction === "response" && this.traffic.losses.hasGap(moment.connection)) {
-        continue;
-      }
       const message = `${apiName} v${version} ${direction}`;
       const subject = batch ? `${quoteName(batch.topic ?? "")} ${batch.partition}` : message;
       const observation = this.#observations.getOrAdd(
@@ -66,6 +65,8 @@ export class InvalidData extends Rule {
       );
       observation.evidence.add(moment);
       observation.lastOffset = batch?.lastOffset;
+      observation.isDoubtful = !batch && direction === "response" &&
+        observation.evidence.count === 1 && this.traffic.losses.hasGap(moment.connection);
     }
   }
 
