@@ -64,7 +64,8 @@ export interface CaptureReading extends AsyncIterable<CaptureEvent> {
  * `createRegistry`. Frames of other APIs are still found and paired.
  * @throws {OptionsError} If `registry` or an option is invalid.
  * @throws {DecodeError} During iteration, if the format is not recognised, the text is malformed,
- * or a stream has both requests and their responses. Errors thrown by the source are passed on unchanged.
+ * or a stream has both requests and their responses. Errors thrown by the source are passed on
+ * unchanged.
  */
 export function decodeCapture(
   source: ByteSource | string | readonly ByteSource[],

@@ -240,7 +240,7 @@ export class Diagnosis {
     if (event.kind === "message" && event.message) this.#counts[`${event.direction}s`]++;
   }
 
-  /** Turns a report into an open check, if messages that were not captured may be its only cause. */
+  /** Turns a report into an inconclusive check, if missing messages may be its only cause. */
   #withholdIfDoubtful(result: Result): Result {
     const group = "kind" in result && result.needsEveryMessageOf;
     const isDoubtful = group && this.#traffic.losses.affects(group, result.evidence);

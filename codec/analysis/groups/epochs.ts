@@ -55,7 +55,7 @@ export function trackGroupHeartbeat(
     if (typeof subscription === "string") group.setSubscription(member, subscription);
 
     // The member has its epoch from a response that is missing, which may have had an assignment.
-    if (memberEpoch > member.epoch!) delete member.assignment;
+    if (memberEpoch > (member.epoch ?? Infinity)) delete member.assignment;
     member.epoch = response.memberEpoch;
     const generation = group.getGeneration(response.memberEpoch, event);
     if (generation === undefined) return;

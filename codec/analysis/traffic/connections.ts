@@ -221,7 +221,7 @@ export class Connections {
     this.#connections.delete(connection.id);
   }
 
-  /** Notes that responses are missing. They may have answered any earlier request, and begun a throttling. */
+  /** Notes that responses are missing. They may be for any earlier request, and may throttle. */
   addResponseGap(connection: Connection, time: number): void {
     this.dropPending(connection, connection.pending.filter((one) => one.time <= time).length);
     connection.isReadyAtKnown = false;

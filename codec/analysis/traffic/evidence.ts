@@ -293,7 +293,7 @@ export class FailedAttempts {
   refused = 0;
   /** The least time for which the unanswered attempts have lasted, in all. */
   seconds = 0;
-  /** Whether they are more than one SYN, which may be all that was captured of a good connection. */
+  /** False for a single SYN, which may be all that was captured of a good connection. */
   isCertain = false;
 
   add({ state, client, triedMs }: TcpConnectionEvent, moment: Moment): void {

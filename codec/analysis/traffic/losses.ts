@@ -7,7 +7,7 @@ import type { ByteRange } from "../../capture/event.ts";
 import type { MemoryBudget } from "../summary/counting.ts";
 import { type Connection, type Request, Table } from "./evidence.ts";
 
-/** A hole shows only with the next bytes, and the effect of a missing message may show later still. */
+/** A hole is noticed only when the next bytes arrive, and its effects may appear later still. */
 const MARGIN_SECONDS = 5;
 /** Further losses extend the last period. */
 const MAX_PERIODS = 20;
@@ -57,7 +57,7 @@ export class Losses {
     return this.#connections.has(connection);
   }
 
-  /** Returns whether a message of a group, given by its quoted ID, may be missing around a period. */
+  /** Returns whether a group, given by its quoted ID, may lack a message around a period. */
   affects(group: string, { start, end }: Period): boolean {
     return this.#groups.get(group)?.some((loss) =>
       loss.start - MARGIN_SECONDS <= end && start <= loss.end + MARGIN_SECONDS

@@ -146,17 +146,17 @@ export class Traffic {
 
   #addFrame(connection: Connection, event: FrameEvent, time: number): void {
     if (event.range.missing > 0) this.losses.add(connection, event, time, this.#latest);
-    // While the decoder waits for missing bytes or searches for a frame, it reports the other streams.
-    // Offsets make sense only in order, so for them a frame that was overtaken counts as missing.
+    // While the decoder waits for missing bytes or searches for a frame, it reports the other
+    // streams. Offsets make sense only in order, so for them a late frame counts as missing.
     const isLate = this.losses.hasGap(connection) && time < this.#latest ||
       event.direction === "request" && event.pairedWith !== undefined;
     if (isLate) this.offsets.interrupt(connection);
     let changes: readonly OffsetChange[];
     if (event.direction === "request") {
       // Its response may have been reported long ago, as one without a request.
-      const mayBeAnswered = isLate && time < connection.lastActive;
+      const mayHaveResponse = isLate && time < connection.lastActive;
       const request = this.connections.addRequest(connection, event, time);
-      if (mayBeAnswered) this.connections.dropPending(connection);
+      if (mayHaveResponse) this.connections.dropPending(connection);
       this.losses.addRequest(request);
       this.groups.add(event, request);
       this.members.addRequest(request, event);

@@ -111,7 +111,7 @@ export class Conversation {
       request: createSplitter("request", {
         match: this.#matchRequest.bind(this),
         decodes: (frame) => context.decoder.fitsSchema(frame),
-        isAnswered: (first, last) =>
+        hasResponse: (first, last) =>
           readRequestCorrelationId(first) <= this.#lastEarlyId &&
           this.#lastEarlyId < readRequestCorrelationId(last),
       }),

@@ -34,7 +34,7 @@ export interface FrameMatcher {
    */
   decodes(frame: Uint8Array): boolean | undefined;
   /** Returns whether the broker has just responded to one of the requests from `first` to `last`. */
-  isAnswered?(first: Uint8Array, last: Uint8Array): boolean;
+  hasResponse?(first: Uint8Array, last: Uint8Array): boolean;
 }
 
 /**
@@ -186,8 +186,8 @@ export class FrameScanner {
 
   /**
    * Returns whether the frames after a candidate confirm it. Two certain headers are enough. Other
-   * frames must get a response, or lead to the end of a write or beyond the size of a record, because the value of a
-   * record can itself be a row of frames.
+   * frames may be the value of a record, so they must get a response, reach the end of a write, or
+   * add up to more than the largest record.
    */
   #isFollowed(candidate: Candidate, isCertain: boolean): boolean | undefined {
     while (candidate.last - candidate.at <= MAX_RECORD_BYTES) {
@@ -197,7 +197,7 @@ export class FrameScanner {
       const next = this.#matcher.match(this.#peek(end), last);
       // A producer that fills its link never ends a write. Its requests are large.
       const isLarge = this.#findEnd(candidate.at) - candidate.at > MIN_FULL_SEGMENT_BYTES;
-      if (isLarge && this.#matcher.isAnswered?.(this.#peek(candidate.at), last)) return true;
+      if (isLarge && this.#matcher.hasResponse?.(this.#peek(candidate.at), last)) return true;
       if (next === "incomplete") return undefined;
       if (next === "no") return false;
       if (isCertain && next === "certain") return true;

@@ -43,13 +43,15 @@ export class GroupAssignment extends Rule {
   }
 
   onClose({ pending: [request] }: Connection, closure: Closure): void {
-    if (closure.closedBy || !this.#isOvertaken(request)) addWait(this.#waits, request, closure);
+    if (closure.closedBy || !this.#lacksResponse(request)) addWait(this.#waits, request, closure);
   }
 
   read(now: number): Result[] {
     const waits = new Map(this.#waits);
     for (const { pending: [request] } of this.traffic.connections.listOpen()) {
-      if (!this.#isOvertaken(request)) addWait(waits, request, { id: request?.id ?? 0, time: now });
+      if (!this.#lacksResponse(request)) {
+        addWait(waits, request, { id: request?.id ?? 0, time: now });
+      }
     }
     return [
       ...[...waits].map(([group, evidence]) => this.#describeWait(group, evidence)),
@@ -57,9 +59,13 @@ export class GroupAssignment extends Rule {
     ];
   }
 
-  /** All members join at once, so if another one has since, the capture lacks this one's response. */
-  #isOvertaken(request: Request | undefined): boolean {
-    return this.#joinedAt.get(request?.group ?? "")?.time! > request?.time!;
+  /**
+   * Returns whether the capture lacks the response to a JoinGroup. The coordinator responds to all
+   * members at once, so that is the case if another member has joined since.
+   */
+  #lacksResponse(request: Request | undefined): boolean {
+    if (request?.group === undefined) return false;
+    return (this.#joinedAt.get(request.group)?.time ?? -Infinity) > request.time;
   }
 
   #describeWait(group: string, evidence: Evidence): Report {

@@ -254,7 +254,7 @@ function describeJumps(jumps: readonly Jump[]): Report {
       "progress": [formatConsumer(progress!)],
       "error codes": isOutOfRange(cause) ? listClients(evidence) : [],
     },
-    // A member may have got the partition back, and have been told where another one left off.
+    // A member may have got the partition back, and resumed from the commit of another member.
     needsEveryMessageOf: cause === "explicit" && quoteName(progress!.group!),
     explains: isOutOfRange(cause) ? [`log ${quoteName(log.topic)}`] : [],
     symptomOf: isDeleted

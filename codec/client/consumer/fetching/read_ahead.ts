@@ -72,7 +72,7 @@ export class ReadAhead {
     const { fetchDurationMs } = pace;
     const timing = { fetchDurationMs, idleSinceMs: hasIdleHandler ? nowMs : undefined };
     const late = partitions.filter((it) => this.#update(it, timing, nowMs));
-    // The first responses may have had room for only some partitions. Give the other partitions the
+    // The first responses may have had space for only some partitions. Give the others the
     // highest limit so far, or they would need another round trip to show that they need it.
     const limitBytes = late.reduce((max, it) => Math.max(max, this.getBytes(it)), 0);
     for (const partition of late) {
