@@ -1,8 +1,10 @@
 // How a topic with new records fares beside backlogs that keep the memory full.
 
 import { describe, expect } from "vitest";
-import { type Reader, scenario } from "../../support/kit.ts";
+import { encodeBatch } from "kafka-wire/records";
+import { type Deployment, type Reader, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
+import { Random } from "../../support/random.ts";
 import { appendBatches } from "./fixtures.ts";
 
 const RECORD_BYTES = 2_000;
@@ -80,4 +82,49 @@ describe("A live topic beside backlogs", () => {
       );
     }
   }, CLUSTER);
+});
+
+/**
+ * Gives each partition of `mail` two lz4 batches that decompress to 100 kB, and a smaller third one.
+ * Its size depends on the partition, so no two backlogs are equally long.
+ */
+async function appendShortBacklogs(t: Deployment): Promise<void> {
+  const random = new Random(1);
+  const records = range(100).map(() => {
+    const value = new Uint8Array(1_000);
+    value.set(random.bytes(100));
+    return { timestamp: 0n, value };
+  });
+  const batch = await encodeBatch({ codec: "lz4", records });
+  for (const [i, { log }] of t.cluster.topic("mail")!.partitions.entries()) {
+    log.append(batch);
+    log.append(batch);
+    log.append(await encodeBatch({ codec: "lz4", records: records.slice(0, i + 1) }));
+    await t.sleep(1); // The clock gives up on a long series of awaits without a timer.
+  }
+}
+
+// These backlogs are so near the ends of their logs that the consumer treats one after another as
+// live. A topic can still wait beside them if `fetchMaxBytes` is much smaller than here.
+describe("A live topic beside short backlogs", () => {
+  const options = { ...OPTIONS, fetchMaxBytes: 2_000_000, maxPartitionFetchBytes: 100_000 };
+  const cluster = { topics: [{ name: "mail", partitions: 90 }, { name: "orders" }] };
+  const cases = [
+    { name: "has space to decode while they wait for one handler", concurrency: 1, handlerMs: 50 },
+    { name: "has space to fetch while each has a handler", concurrency: 100, handlerMs: 500 },
+  ];
+  for (const { name, concurrency, handlerMs } of cases) {
+    scenario(name, async (t) => {
+      await appendShortBacklogs(t);
+      const reader = await t.start(options, async ({ topic }) => {
+        if (topic === "mail") await t.sleep(handlerMs);
+      }, concurrency);
+      await t.sleep(1_000);
+      for (const count of range(1, 20)) {
+        await t.sleep(500);
+        t.append(1);
+        await t.untilEqual(() => reader.offsets().length, count, 2_000);
+      }
+    }, cluster);
+  }
 });

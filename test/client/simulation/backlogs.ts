@@ -2,7 +2,7 @@
 // Nothing fails. `turns.ts`, `downloads.ts` and `memory.ts` choose the sizes, and check what the
 // consumers do. Only the limit of the buffers is checked here, because it holds for all of them.
 
-import { encodeBatch } from "../../../codec/protocol/records/encode_batch.ts";
+import { encodeBatch, encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
 import type { PartitionLog } from "../../../codec/testing/log/partition_log.ts";
 import {
   connectConsumer,
@@ -24,10 +24,11 @@ export const DEFAULT_FETCH_MAX_BYTES = 50 * MIB;
 export const STEP_MS = 100;
 /** A compressed batch is about this many times as large when it is decoded. */
 export const COMPRESSION_RATIO = 4;
-/** The memory that a decoded record takes besides its value. */
-const RECORD_OVERHEAD = 200;
+/** The memory that a decoded batch takes besides its decompressed bytes. */
+const BATCH_OVERHEAD = 600;
 /** The loop "pausing" pauses a partition while its queue has this many records. */
 const MAX_QUEUE_LENGTH = 5;
+const HEADERS = ["trace", "tenant", "type"].map((key) => ({ key, value: new Uint8Array(8) }));
 
 export type Loop = "records" | "forEach" | "forEachBatch" | "pausing";
 
@@ -39,6 +40,13 @@ export interface Topic {
   readonly batchLength: number;
   /** The backlog of each partition. A quiet topic has none, and gets a batch now and then. */
   readonly backlogBytes: number;
+  /**
+   * If it is set, each backlog has a random length from `backlogBytes` up to this, and can end with
+   * a smaller batch.
+   */
+  readonly maxBacklogBytes?: number;
+  /** What its records have besides their values. By default, they have nothing. */
+  readonly fields?: "none" | "key" | "keyAndHeaders";
   /** By default, it is random. */
   readonly codec?: "none" | "lz4";
   /** Whether its records take no time in a handler. */
@@ -56,9 +64,10 @@ export interface Workload {
   readonly intervalMs: number;
   /** The run ends at this time, or when the backlogs have been read. */
   readonly maxDurationMs: number;
-  /** The choices for each member's loop, and for its concurrency. */
+  /** The choices for each member's loop, its concurrency, and the ordering of `forEach`. */
   readonly loops?: readonly Loop[];
   readonly concurrencies?: readonly number[];
+  readonly orderings?: readonly ("partition" | "unordered")[];
   /** Writes to the partitions that started without a backlog. Is called ten times a second. */
   produce?(quiet: readonly Backlog[]): void;
   createRules(member: Member): Rule[];
@@ -76,6 +85,12 @@ export interface Rule {
   check(): void;
 }
 
+/** The batch that a topic's partitions repeat. */
+interface Batch {
+  readonly bytes: Uint8Array;
+  readonly decompressedBytes: number;
+}
+
 /** One partition, and how far the application has read it. */
 export class Backlog {
   readonly place: Partition;
@@ -90,18 +105,17 @@ export class Backlog {
   readonly #log: PartitionLog;
   readonly #batch: Uint8Array;
 
-  constructor({ cluster }: World, topic: Topic, partition: number, batch: Uint8Array) {
-    const { name, codec, batchLength } = topic;
+  constructor({ cluster }: World, topic: Topic, partition: number, batch: Batch) {
+    const { name, batchLength } = topic;
     const { log, leaderId } = cluster.topic(name)!.partitions[partition]!;
     this.place = { topic: name, partition };
     this.topic = topic;
     this.leaderId = leaderId;
-    this.batchBytes = batch.length;
-    this.decodedBatchBytes = batch.length * (codec === "lz4" ? COMPRESSION_RATIO : 1) +
-      batchLength * RECORD_OVERHEAD;
-    this.recordBytes = batch.length / batchLength;
+    this.batchBytes = batch.bytes.length;
+    this.decodedBatchBytes = batch.decompressedBytes + BATCH_OVERHEAD;
+    this.recordBytes = this.batchBytes / batchLength;
     this.#log = log;
-    this.#batch = batch;
+    this.#batch = batch.bytes;
   }
 
   get endOffset(): number {
@@ -116,8 +130,16 @@ export class Backlog {
     return this.#log.batchBytes;
   }
 
-  appendBatch(): void {
-    this.#log.append(this.#batch);
+  /** Only the last batch of a log may differ from the topic's usual one. */
+  appendBatch(batch = this.#batch): void {
+    this.#log.append(batch);
+  }
+
+  /** Returns how many whole batches a response has, if it starts with the batch at this index. */
+  countBatches(firstIndex: number, bytes: number): number {
+    const count = bytes / this.batchBytes;
+    const reachesEnd = firstIndex * this.batchBytes + bytes === this.logBytes;
+    return reachesEnd ? Math.ceil(count) : Math.floor(count);
   }
 
   toString(): string {
@@ -171,22 +193,35 @@ export async function readBacklogs(world: World, workload: Workload): Promise<vo
 
 async function createBacklogs(world: World, topic: Topic): Promise<Backlog[]> {
   const { random, cluster } = world;
-  const { name, partitionCount, batchBytes, batchLength, backlogBytes } = topic;
+  const { name, partitionCount, batchBytes, batchLength, backlogBytes, maxBacklogBytes } = topic;
   const codec = topic.codec ?? world.choose("codec", ["none", "none", "lz4"]);
-  const records = range(batchLength).map(() => {
+  const { fields = "none" } = topic;
+  const headers = fields === "keyAndHeaders" ? HEADERS : [];
+  const records = range(batchLength).map((i) => {
     const noise = random.bytes(Math.floor(batchBytes / batchLength));
     const value = new Uint8Array(noise.length * (codec === "none" ? 1 : COMPRESSION_RATIO));
     value.set(noise);
-    return { timestamp: 0n, key: null, value };
+    return { timestamp: 0n, key: fields === "none" ? null : Uint8Array.of(i), value, headers };
   });
-  const batch = await encodeBatch({ codec, records });
+  const batch = {
+    bytes: await encodeBatch({ codec, records }),
+    decompressedBytes: encodePlainBatch({ records }).length,
+  };
   const assignments = range(partitionCount).map((i) => [i % cluster.brokers.length + 1]);
   cluster.createTopic({ name, assignments });
-  return range(partitionCount).map((partition) => {
-    const backlog = new Backlog(world, { ...topic, codec }, partition, batch);
-    while (backlog.logBytes < backlogBytes) backlog.appendBatch();
-    return backlog;
-  });
+  return await Promise.all(
+    range(partitionCount).map(async (partition) => {
+      const backlog = new Backlog(world, { ...topic, codec }, partition, batch);
+      while (backlog.logBytes < backlogBytes) backlog.appendBatch();
+      if (maxBacklogBytes !== undefined) {
+        const count = random.below((maxBacklogBytes - backlogBytes) / backlog.recordBytes);
+        for (const _ of range(Math.floor(count / batchLength))) backlog.appendBatch();
+        const rest = records.slice(0, count % batchLength);
+        if (rest.length > 0) backlog.appendBatch(await encodeBatch({ codec, records: rest }));
+      }
+      return backlog;
+    }),
+  );
 }
 
 /** One consumer, and its loop. */
@@ -352,6 +387,7 @@ export class Member {
     const {
       loops = ["records", "forEach", "forEach", "forEachBatch"],
       concurrencies = [1, 4, 8, 100],
+      orderings = ["partition", "partition", "unordered"],
     } = this.#workload;
     const loop = world.choose("loop", loops);
     this.#hasBatchLoop = loop === "forEachBatch";
@@ -364,7 +400,7 @@ export class Member {
     // A loop that keeps the order has work for only one handler in each partition.
     const orderedCount = Math.min(concurrency, this.#backlogs.size);
     if (loop === "forEach") {
-      const ordering = world.choose("ordering", ["partition", "partition", "unordered"]);
+      const ordering = world.choose("ordering", orderings);
       this.#maySeek = ordering === "partition";
       const busyCount = ordering === "partition" ? orderedCount : concurrency;
       const handle = (record: ConsumerRecord) => this.#handle([record], busyCount);

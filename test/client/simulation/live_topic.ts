@@ -1,5 +1,15 @@
-// A topic that the consumer has caught up with keeps up beside the backlogs of others, and recovers
-// from a burst while those last. Its records take no time in a handler.
+// A topic that the consumer has caught up with comes before the backlogs of others, but the consumer
+// does not guarantee that it keeps up. This rule covers two cases in which it does:
+//
+// - Heavy traffic keeps up, and recovers from a burst, while every backlog has more left than that.
+// - Light traffic without a burst keeps up however little the backlogs have left.
+//
+// In both, the topic has one partition, and its records take no time in a handler. A live topic can
+// wait much longer in these cases, so no run has them:
+//
+// - Many idle partitions receive large batches at once, or more than the handlers can process.
+// - Several batches expand enormously when they are decompressed.
+// - Short backlogs fill the buffers, because `fetchMaxBytes` is small or hundreds have a handler.
 
 import type { Backlog, Member, Rule, Topic } from "./backlogs.ts";
 import type { World } from "./world.ts";
@@ -9,7 +19,9 @@ export const FETCH_MAX_WAIT_MS = 500;
 /** A handler stays with one partition for this long, and then finishes its record. */
 const MAX_BUSY_MS = 100;
 /** The topic receives one record in each step, and this many of them make a turn. */
-const RECORDS_PER_TURN = 60;
+const RECORDS_PER_TURN = { heavy: 60, light: 1_000 };
+
+type Traffic = keyof typeof RECORDS_PER_TURN;
 
 interface Sizes {
   readonly fetchMaxBytes: number;
@@ -23,22 +35,25 @@ export class LiveTopic {
   readonly topic: Topic;
   readonly burstBytes: number;
   readonly #world: World;
+  readonly #traffic: Traffic;
   readonly #sizes: Sizes;
   /** When the burst is due, or `Infinity` once it has been written. */
   #burstMs: number;
   /** When each record was written. */
   readonly #writtenMs: number[] = [];
 
-  constructor(world: World, sizes: Sizes) {
+  constructor(world: World, traffic: Traffic, sizes: Sizes) {
     this.#world = world;
+    this.#traffic = traffic;
     this.#sizes = sizes;
-    // The guarantee covers bursts that take up to an eighth of `fetchMaxBytes` when decoded.
-    this.burstBytes = world.choose("burstPercent", [0, 5, 9, 9]) / 100 * sizes.fetchMaxBytes;
+    // The rule covers bursts that take up to an eighth of `fetchMaxBytes` when decoded.
+    const burstPercent = traffic === "heavy" ? world.choose("burstPercent", [0, 5, 9, 9]) : 0;
+    this.burstBytes = burstPercent / 100 * sizes.fetchMaxBytes;
     this.#burstMs = 5_000 + world.random.below(15_000);
     this.topic = {
       name: "live",
       partitionCount: 1,
-      batchBytes: sizes.turnBytes / RECORDS_PER_TURN,
+      batchBytes: sizes.turnBytes / RECORDS_PER_TURN[traffic],
       batchLength: 1,
       backlogBytes: 0,
       codec: "none",
@@ -79,7 +94,9 @@ export class LiveTopic {
       },
       check: () => {
         const backlogs = [...member.assigned].filter((it) => it !== live);
-        if (!live?.hasRecords || !backlogs.every(hasEnoughLeft)) return;
+        if (!live?.hasRecords) return;
+        // The partitions that are nearest to their ends come first, and may be backlogs.
+        if (this.#traffic === "heavy" && !backlogs.every(hasEnoughLeft)) return;
         const lagMs = world.clock.nowMs() - this.#writtenMs[live.position]!;
         const maxLagMs = this.#getMaxLagMs(member, backlogs.length);
         if (lagMs <= maxLagMs) return;

@@ -129,10 +129,12 @@ const SERVICE_RULES = [
   },
   {
     series: "memory",
-    name: "concurrent handlers download each batch once, and a live topic keeps up beside them",
+    name: "concurrent handlers download each batch once, and a modest live topic keeps up",
     expected: `
       codec:none codec:lz4 liveTopic:yes liveTopic:no burstPercent:0 burstPercent:9 broker:slow
-      loop:records loop:forEach loop:forEachBatch loop:pausing concurrency:4 concurrency:60
+      loop:records loop:forEach loop:forEachBatch loop:pausing concurrency:4 concurrency:64
+      backlogs:long backlogs:short batchLength:20 batchLength:100
+      turnsInMemory:20 turnsInMemory:50 fields:none fields:key fields:keyAndHeaders
       action:pause action:seek action:rebalance
     `,
   },

@@ -41,7 +41,7 @@ export interface Run {
 /** The slow suite runs the seeds up to this one, and the deep suite those after it. */
 export const LAST_CI_SEED = 360;
 /** The same for the series that judge service. */
-export const LAST_SERVICE_SEEDS = { turns: 15, downloads: 5, memory: 30, idle: 30 };
+export const LAST_SERVICE_SEEDS = { turns: 15, downloads: 5, memory: 45, idle: 30 };
 
 /** Every seed that is a multiple of this one has a group with uneven work. */
 const UNEVEN_PERIOD = 6;
