@@ -2,6 +2,7 @@ import { describe, expect } from "vitest";
 import type { ConsumerOptions } from "kafka-wire";
 import { type Deployment, ONE_BROKER, P0, P1, type Reader, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
+import { appendBatches } from "./fixtures.ts";
 import { hang } from "../../support/promises.ts";
 import { slowUnless } from "../../support/slow.ts";
 
@@ -221,9 +222,8 @@ describe("a consumer with a backlog in six partitions", () => {
   scenario("requests 1 MiB from a nearby broker if decoding multiplies the size", async (t) => {
     const reader = await t.start();
     for (const round of [1, 2]) {
-      const records = range(0, 600).map((i) => ({ partition: i % 6, value: "a" }));
-      t.cluster.appendRecords("orders", records);
-      await t.untilEqual(() => reader.records.length, round * 600);
+      await appendBatches(t, 1, { codec: "lz4" });
+      await t.untilEqual(() => reader.records.length, round * 60);
     }
     const request = reader.requests("Fetch").filter(({ topics }) => topics.length > 0).at(-1);
     expect(request.topics[0].partitions).toHaveLength(6);

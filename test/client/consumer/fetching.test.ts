@@ -681,15 +681,14 @@ describe("a listed partition", () => {
 });
 
 describe("compressed batches", () => {
-  scenario("with very many empty headers are decoded one at a time", async (t) => {
+  scenario("with very many empty headers stay bytes until a record is taken", async (t) => {
     const producer = await t.connectProducer({ compressionType: "lz4" });
     const headers = Array(10_000).fill({ key: "", value: null });
     for (const _ of range(0, 3)) await producer.send({ ...P0, value: null, headers });
-    let decompressed = 0;
-    const lz4 = (block: Uint8Array) => (decompressed++, decompressLz4(block));
-    await t.start({ decompressors: { lz4 } }, hang);
+    const { consumer } = await t.start({}, hang);
     await t.sleep(1_000);
-    expect(decompressed).toBe(1);
+    // A header has two bytes.
+    expect(consumer.metrics().bufferedBytes).toBeLessThan(70_000);
   });
 
   scenario("of many headers are not decoded for all loops at once [slow]", async (t) => {
