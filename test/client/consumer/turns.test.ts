@@ -1,7 +1,7 @@
 // How backlogs take turns when `fetchMaxBytes` is too small for all of them.
 
 import { describe, expect } from "vitest";
-import type { ConsumerOptions } from "kafka-wire";
+import { type ConsumerOptions, ErrorCode } from "kafka-wire";
 import { type Deployment, type Reader, scenario } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 import { slowUnless } from "../../support/slow.ts";
@@ -19,9 +19,15 @@ const onBrokers = (getNodeId: (partition: number) => number) => ({
   topics: [{ name: "orders", assignments: range(0, PARTITIONS).map((it) => [getNodeId(it)]) }],
 });
 
-function fill(t: Deployment, partition: number, batchSize: number, count = 108): void {
+function fill(
+  t: Deployment,
+  partition: number,
+  batchSize: number,
+  count = 108,
+  topic = "orders",
+): void {
   const records = Array(batchSize).fill({ partition, value: new Uint8Array(RECORD_BYTES) });
-  for (const _ of range(0, count / batchSize)) t.cluster.appendRecords("orders", records);
+  for (const _ of range(0, count / batchSize)) t.cluster.appendRecords(topic, records);
 }
 
 async function read(t: Deployment, count: number, options: Partial<ConsumerOptions> = {}) {
@@ -87,6 +93,46 @@ describe("Partitions with a backlog", () => {
     await t.sleep(30_000);
     expect(reader.offsets(10).length).toBeGreaterThan(reader.offsets(0).length / 4);
   }, onBrokers((it) => it < 10 ? 1 : 2));
+
+  // Partitions that cannot be fetched have soon waited longest. If they got the turns, a slow
+  // broker's partition would deliver nothing until the quick broker's backlogs have ended.
+  const OUTAGES: Record<string, (t: Deployment) => unknown> = {
+    "another broker has stopped": (t) => t.cluster.stop(3),
+    // The partitions have a leader, but wait for a retry.
+    "another broker fails every Fetch": (t) => {
+      const errorCode = ErrorCode.KAFKA_STORAGE_ERROR;
+      t.cluster.broker(3).injectFault({ kind: "error", api: "Fetch", errorCode, times: Infinity });
+    },
+    // The partitions have no leader, and are not retried.
+    "another topic has been deleted": async (t) => {
+      await (await t.connectAdmin()).deleteTopics(["refunds"]);
+    },
+  };
+  for (const [name, startOutage] of Object.entries(OUTAGES)) {
+    scenario(`get their turns at a slow broker if ${name}`, async (t) => {
+      for (const it of range(0, PARTITIONS - 1)) fill(t, it, 4, 200);
+      for (const it of range(0, 3)) fill(t, it, 4, 200, "refunds");
+      t.cluster.broker(2).injectFault({
+        kind: "slow",
+        api: "Fetch",
+        delayMs: 2_000,
+        times: Infinity,
+      });
+      const options = { ...OPTIONS, fetchMaxBytes: 100_000, topics: [/orders|refunds/] };
+      const { offsets } = await t.start(options, () => t.sleep(25));
+      await t.until(() => range(0, 3).every((it) => offsets(it, "refunds").length > 0));
+      await startOutage(t);
+      await t.sleep(8_000);
+      const count = offsets(10).length;
+      await t.sleep(20_000);
+      expect(offsets(10).length - count).toBeGreaterThanOrEqual(8);
+    }, {
+      topics: [
+        ...onBrokers((it) => it < 10 ? 1 : 2).topics,
+        { name: "refunds", assignments: [[3], [3], [3]] },
+      ],
+    });
+  }
 
   scenario("do not run ahead with small batches while large ones wait for memory", async (t) => {
     for (const it of range(0, 4)) fill(t, it, BATCH_SIZES.small);
