@@ -114,6 +114,17 @@ describe("a producer's burst", () => {
       expect(await measureLargestKb(t)).toBeGreaterThan(50);
     }));
 
+  it("stays in small batches after a throttle, although many partitions share each request", () =>
+    withProducer({ cluster: placeOn(...range(16).map(() => 1)) }, async (t) => {
+      t.network.setLink({ latencyMs: 400 });
+      t.cluster.injectFault({ kind: "throttle", api: "Produce", throttleTimeMs: 100 });
+      await t.send("a");
+      // The rate of all partitions together would justify larger batches, but not that of one.
+      const values = range(80).map(() => "x".repeat(4_000));
+      await Promise.all(range(16).map((partition) => t.send(values, { partition })));
+      expect(Math.max(...range(16).flatMap((it) => listSizesInKb(t, it)))).toBe(16);
+    }));
+
   it("grows despite throttles that limit the requests and not their bytes [slow]", () =>
     withProducer({}, async (t) => {
       t.network.setLink({ latencyMs: 2 });
