@@ -30,7 +30,7 @@ export interface Demand {
   readonly turnBytes: number;
 }
 
-/** Which kinds of partition have space to fetch. `BufferSpace.findFreeSpace` has the limits. */
+/** Which kinds of partition have space to fetch. `BufferSpace.allocate` has the limits. */
 export interface FreeSpace {
   readonly live: boolean;
   readonly admitted: boolean;
