@@ -41,7 +41,7 @@ for (const codec of ["none", "lz4"] as const) {
       }, CLUSTER);
     }
 
-    scenario("waits at the ceiling, and is told once a minute what is enough", async (t) => {
+    scenario("waits at the ceiling, and is told once a minute what to try", async (t) => {
       const storedBytes = await appendBatches(t, 2, { codec });
       const read = async (fetchMaxBytes: number) => {
         const peak = { bytes: 0, handlers: 0 };
@@ -72,7 +72,7 @@ for (const codec of ["none", "lz4"] as const) {
       expect(minutes).toEqual(range(Math.max(minutes.length, 2)));
       const { level, message, fetchMaxBytes } = reader.events("buffersFull")[0]!;
       expect(level).toBe("warn");
-      expect(message).toContain(`fetchMaxBytes to ${fetchMaxBytes}`);
+      expect(message).toMatch(new RegExp(`fetchMaxBytes. Try ${fetchMaxBytes} .* may be too low`));
 
       const second = await read(fetchMaxBytes);
       // There is no time for any handler to wait for another.
