@@ -52,7 +52,7 @@ import type { Endpoint } from "../redirect/decision.ts";
  * | `NOT_ACKNOWLEDGED` | In explicit mode, a record was not acknowledged within `maxPollIntervalMs`. |
  * | `LOCK_LOST` | A share consumer no longer has the lock of a record. It is reported by `onEvent` and `record.signal`. |
  * | `NO_OFFSET` | A partition has no valid position, and the consumer may not reset it. |
- * | `CORRUPT_BATCH` | A fetched batch is damaged. `offset` is where the consumer has stopped. |
+ * | `CORRUPT_BATCH` | A fetched batch or record is damaged. `offset` is where the consumer has stopped. |
  * | `UNSUPPORTED_BATCH` | A fetched batch needs a decompressor that is missing, is too large to decode, or has had its buffer transferred. |
  * | `UNSUPPORTED_VERSION` | The broker is too old for an option of the producer or the consumer, or `maxApiVersions` rules it out. |
  */
