@@ -20,6 +20,8 @@ const LONGEST_HANDLER_MS = 8_000;
 /** What the consumer counts for a response, and for a decoded record, besides their bytes. */
 const RESPONSE_OVERHEAD = 4_096;
 const RECORD_OVERHEAD = 200;
+/** What it adds for a record that has waited for its key, and has then been retried. */
+const WAITING_OVERHEAD = 1_900;
 /** Covers a record's ID, key and encoding. */
 const MAX_RECORD_BYTES = 30;
 /** Covers any batch that the run's producers write. */
@@ -153,7 +155,10 @@ export class UnevenWork {
     };
     // A topic that is created again has at most 4 partitions, or as many as before.
     const partitionCount = Math.max(this.#listPartitions().length, world.isUndisturbed ? 0 : 4);
-    const reservedCount = limits.maxUnfinishedBytes / 4 / partitionCount / this.#recordBytes;
+    const reservedBytes = limits.maxUnfinishedBytes / 4 / partitionCount;
+    // The record that is about to start has not waited yet.
+    const reservedCount = (reservedBytes + WAITING_OVERHEAD) /
+      (this.#recordBytes + WAITING_OVERHEAD);
     const roundTripMs = this.latencyMs ?? ROUND_TRIP_MS;
     const fetchMs = FETCH_MAX_WAIT_MS + roundTripMs;
     const memoryMs = fetchMaxBytes < AMPLE_BYTES ? DROP_DELAY_MS + partitionCount * fetchMs : 0;
