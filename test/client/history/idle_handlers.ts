@@ -131,7 +131,10 @@ export function checkIdleHandlers({ events, logs }: History, group: Group, repor
         if (member.loop?.concurrency !== undefined) member.running.set(event.delivery, event);
         if (!assignment) break;
         const { idle, deliveries } = assignment;
-        if (idle?.batch && idle.batch !== member.batch) {
+        // Backlogs are divided among the free handlers, whose batches then run at the same time.
+        const isDivided = idle?.batch?.atMs === atMs &&
+          [...member.running.values()].some((it) => it.batch === idle.batch!.batch);
+        if (idle?.batch && idle.batch !== member.batch && !isDivided) {
           const what = `a batch with space has left out ${formatPlace(event, idle.offset)}`;
           report("unfilledBatch", `${client}: ${what} at ${idle.batch.atMs} ms`);
         }
