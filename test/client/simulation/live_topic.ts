@@ -9,7 +9,7 @@
 //
 // - Many idle partitions receive large batches at once, or more than the handlers can process.
 // - Several batches expand enormously when they are decompressed.
-// - Short backlogs fill the buffers, because `fetchMaxBytes` is small or hundreds have a handler.
+// - Short backlogs fill the buffers, because `fetchMaxBytes` is small or very many have a handler.
 
 import type { Backlog, Member, Rule, Topic } from "./backlogs.ts";
 import type { World } from "./world.ts";

@@ -113,7 +113,8 @@ function chooseShortBacklogs(world: World): Setup {
   // could exceed the limit in `backlogs.ts`. So those get 50 turns, as by default.
   const turnsInMemory = world.choose("turnsInMemory", [20, 50]);
   const fetchMaxBytes = turnsInMemory * turnBytes;
-  const partitionCount = random.one([90, 120, 120]);
+  // With 20 turns, the batches of 120 handlers could fill even the live partitions' memory.
+  const partitionCount = random.one(turnsInMemory === 20 ? [90, 100, 100] : [90, 120, 120]);
   const codec = world.choose("codec", ["none", "lz4", "lz4", "lz4"]);
   const batchBytes = getBatchBytes(turnBytes, codec);
   // With 20 records in a batch, backlogs end during the run. With 100, a decoded batch stays in
