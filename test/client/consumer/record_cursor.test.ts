@@ -207,6 +207,14 @@ describe("A batch with a right checksum", () => {
     }, ONE_PARTITION);
   }
 
+  scenario("names an offset that is out of order", async (t) => {
+    serve(t, patch(BATCH, at(2, OFFSET), "02"));
+    const reader = await t.connect();
+    await expect(reader.read()).rejects.toThrow(
+      /records\[2\].* the offset 1, which is out of order/,
+    );
+  }, ONE_PARTITION);
+
   scenario("gives a batch handler the records before a malformed one", async (t) => {
     serve(t, patch(BATCH, at(2, KEY), "7e"));
     const { consumer } = await t.connect();
