@@ -112,6 +112,7 @@ describe("parseFilter", () => {
       ["client==null", [request({}, { header: { ...query.header, clientId: null } })], [query]],
       ["client", [query], [gap(), request({}, { header: { ...query.header, clientId: null } })]],
       [`client=="a\\u001b"`, [request({}, { header: { ...query.header, clientId: "a\x1b" } })], []],
+      [`client=="a\\u001B"`, [request({}, { header: { ...query.header, clientId: "a\x1b" } })], []],
       [`client~"a\\"b\\\\"`, [request({}, { header: { ...query.header, clientId: `a"b\\` } })], []],
     ] as [string, CaptureEvent[], CaptureEvent[]][]
   ) {

@@ -160,6 +160,15 @@ describe("readSegment() with a corrupt log", () => {
         .toEqual(["0", `corrupt ${first.length}+${n}`, "10", "20"]);
     }
   });
+  it("reports a corrupt length or magic at its position in the log", async () => {
+    for (const [at, field] of [[8, "batchLength"], [16, "magic"]] as const) {
+      const broken = second.slice();
+      broken[at] = 0x80;
+      const [warning] = warningsIn(await readEvents(concat(first, broken, third)));
+      expect(warning!.text).toContain(`Batch.${field} at byte ${first.length}:`);
+      expect(warning!.text).toContain(`(batch at byte ${first.length},`);
+    }
+  });
   it("skips a batch with a corrupt length or magic", async () => {
     for (const [at, value] of [[8, 0x80], [11, 13], [8, 0x7f], [16, 3], [16, 0xff]] as const) {
       const broken = second.slice();
