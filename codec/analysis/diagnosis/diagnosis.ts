@@ -72,6 +72,7 @@ const RULES = [
 ];
 
 const LOSS_REASON = "packets are missing where there may be a problem";
+const NUMERIC_ORDER = /* @__PURE__ */ new Intl.Collator("en", { numeric: true });
 
 /**
  * Finds out what is wrong in a capture while it is decoded: brokers that are unreachable, down or
@@ -283,9 +284,15 @@ function isFromBroker({ connection, apiKey, version }: Request): boolean {
 function listChecks(verdicts: readonly (Verdict & { name: string })[]): DiagnosisCheck[] {
   const groups = groupBy(verdicts, (verdict) => JSON.stringify(toCheck(verdict, [])));
   return [...groups.values()].map((similar) => {
-    const subjects = [...new Set(similar.flatMap(({ subject }) => subject || []))].sort();
-    return toCheck(similar[0]!, subjects);
+    const subjects = [...new Set(similar.flatMap(({ subject }) => subject || []))];
+    return toCheck(similar[0]!, subjects.sort(compareSubjects));
   });
+}
+
+/** Puts node IDs before addresses, and broker 2 before broker 10. */
+function compareSubjects(a: string, b: string): number {
+  const rank = (subject: string) => /^broker \d+$/.test(subject) ? 0 : 1;
+  return rank(a) - rank(b) || NUMERIC_ORDER.compare(a, b);
 }
 
 function toCheck(verdict: Verdict & { name: string }, subjects: string[]): DiagnosisCheck {

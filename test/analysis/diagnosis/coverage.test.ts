@@ -68,6 +68,18 @@ describe("Diagnosis.examined", () => {
       .toMatchObject({ seconds: 20, requests: 7, responses: 7, connections: 1, brokers: 1 });
   });
 
+  it("lists brokers in the order of their node IDs, and then those with only an address", async () => {
+    const brokers = { 1: BROKER, 2: SECOND_BROKER, 10: "10.0.0.10:9092" };
+    const stage: Stage = (s) => {
+      s.bootstrap({ brokers });
+      for (const server of ["1.0.0.9:9092", brokers[10], SECOND_BROKER]) {
+        s.connect(1, server).ping(2, 0.001);
+      }
+    };
+    expect(await check(stage, "availability"))
+      .toEqual(["broker 1,broker 2,broker 10,broker 1.0.0.9:9092: passed"]);
+  });
+
   it("counts a broker as available if it responds at another of its listeners", async () => {
     const listener = "10.0.0.1:9094";
     const respondAt = (time: number): Stage => (s) => {

@@ -98,6 +98,19 @@ browserTest(
   },
 );
 
+browserTest("The lists of checks are closed at first, and show their lengths", async () => {
+  const inspector = await openInspector();
+  const { page } = inspector;
+  await inspector.open(`${INCIDENTS}/healthy-replication.pcap.gz`);
+  expect(await inspector.getText("#verdict")).toContain("seen for less than 15 s");
+  for (const [name, heading] of [["unchecked", "Not checked"], ["checked", "Checked"]]) {
+    expect(await page.locator(`.${name} li:visible`).count()).toBe(0);
+    await page.press(`.${name} summary`, "Enter");
+    const count = await page.locator(`.${name} li:visible`).count();
+    expect(await page.textContent(`.${name} summary`)).toBe(`${heading} (${count})`);
+  }
+});
+
 browserTest(
   "Dragging across the timeline zooms it and lists the events of that period",
   async () => {

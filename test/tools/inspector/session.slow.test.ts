@@ -248,6 +248,14 @@ describe("The timeline", () => {
       .toEqual(["broker 1 at 10.0.0.1:9092", "broker 1 at 10.0.0.1:9094"]);
   });
 
+  it("lists the brokers with a node ID before those with only an address", async () => {
+    const scenario = new Scenario();
+    scenario.bootstrap();
+    scenario.connect(1, "10.0.0.9:9092").ping(2, 0.001);
+    const { charts } = (await openSession(scenario.toFile())).getTimeline(null, "broker");
+    expect(charts[0]!.series.map(({ name }) => name)).toEqual(["broker 1", "10.0.0.9:9092"]);
+  });
+
   it("has the numbers of the CLI's summary, and the errors of the list", async () => {
     const bytes = readCapture("incidents/leader-killed.pcap.gz");
     const { out } = await runCli(["decode", "in", "--summary", "--ndjson"], { in: bytes });

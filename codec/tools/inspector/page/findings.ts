@@ -132,6 +132,7 @@ function createCommand(command: string): HTMLElement {
   return createElement("code", {}, ...words.slice(1));
 }
 
+/** Returns a closed list. The verdict already says why a diagnosis is inconclusive. */
 function createCoverage(
   className: string,
   heading: string,
@@ -140,6 +141,13 @@ function createCoverage(
   const items = entries.map(([label, text]) =>
     createElement("li", {}, createElement("strong", {}, `${label}:`), ` ${text}`)
   );
-  const section = items.length > 0 ? createSection(heading, createElement("ul", {}, ...items)) : [];
-  return createElement("div", { class: className }, ...section);
+  const summary = createElement("summary", {}, `${heading} (${items.length})`);
+  const list = createElement(
+    "details",
+    { class: className },
+    summary,
+    createElement("ul", {}, ...items),
+  );
+  list.hidden = items.length === 0;
+  return list;
 }

@@ -65,10 +65,13 @@ export function buildTimeline(
     const addresses = [...index.nodeIds.keys()].filter((one) => index.getBrokerName(one) === name);
     return addresses.length > 1 ? `${name} at ${key}` : name;
   };
+  const rank = (key: string) => index.nodeIds.has(key) ? 0 : 1; // Node IDs before addresses.
   const shown = [...totals]
     .sort(([, a], [, b]) => b.errors - a.errors || b.requests - a.requests)
     .flatMap(([key]) => key ?? []).slice(0, MAX_SERIES)
-    .sort((a, b) => getName(a).localeCompare(getName(b), "en", { numeric: true }));
+    .sort((a, b) =>
+      rank(a) - rank(b) || getName(a).localeCompare(getName(b), "en", { numeric: true })
+    );
   const series = [
     ...shown.map((key) => ({ name: getName(key), filter: `${field}==${quoteFilterValue(key)}` })),
     ...shown.length < totals.size ? [{ name: "other" }] : [],
