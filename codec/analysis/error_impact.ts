@@ -114,7 +114,8 @@ const RETRIABLE: readonly Entry[] = [
   ],
   [
     ["UNSTABLE_OFFSET_COMMIT"],
-    "An open transaction holds the group's offsets. Find it with kafka-transactions.sh list.",
+    "An open transaction holds the group's offsets. Find its producer with kafka-wire check " +
+    "--topic __consumer_offsets, or list all transactions with kafka-transactions.sh list.",
   ],
   [
     ["OUT_OF_ORDER_SEQUENCE_NUMBER", "UNKNOWN_PRODUCER_ID", "TRANSACTION_ABORTABLE"],
@@ -231,8 +232,9 @@ const FATAL: readonly Entry[] = [
       "TRANSACTIONAL_ID_AUTHORIZATION_FAILED",
       "DELEGATION_TOKEN_AUTHORIZATION_FAILED",
     ],
-    "Check the ACLs with kafka-acls.sh --list. The broker's kafka-authorizer.log names the " +
-    "principal and the operation that were denied.",
+    "For a producer or consumer, run kafka-wire check with its settings and --topic or --group " +
+    "to see which permission it lacks. kafka-acls.sh --list shows the ACLs, and the broker's " +
+    "kafka-authorizer.log names the principal and the operation that were denied.",
   ],
   [
     [

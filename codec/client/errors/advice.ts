@@ -201,7 +201,7 @@ export function findAdvice(failure: ErrorDetails): string | undefined {
   if (isConsequence && (root === "PEER_CLOSED" || root === "PEER_RESET")) {
     return action === "connect" || code === "PEER_NOT_TLS"
       ? ADVICE.checkListener
-      : "Check the broker's log, and any proxy or firewall in between.";
+      : "Run kafka-wire check to see whether the broker still accepts these settings. Then check its log, and any proxy or firewall in between.";
   }
   return BY_REASON[root] ?? BY_REASON[reason];
 }

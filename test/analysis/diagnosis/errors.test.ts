@@ -19,6 +19,11 @@ describe("getErrorFamily", () => {
     }
   });
 
+  it("advises kafka-wire check first for a transaction that holds a group's offsets", () => {
+    expect(getErrorFamily(ErrorCode.UNSTABLE_OFFSET_COMMIT).advice)
+      .toMatch(/kafka-wire check --topic __consumer_offsets.* kafka-transactions\.sh/);
+  });
+
   it("treats an unknown code as fatal", () => {
     expect(unknown.impact).toBe("fatal");
   });

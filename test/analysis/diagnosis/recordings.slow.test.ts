@@ -39,6 +39,29 @@ describe("Diagnosis of recorded incidents", () => {
     });
   }
 
+  for (
+    const [name, command] of [
+      ["quota", "check"],
+      ["topic-denied", "check"],
+      ["group-denied", "check"],
+      ["open-transaction", "check"],
+      ["disk-full", "call"],
+    ]
+  ) {
+    it(`advises kafka-wire ${command} before any tool of Kafka for ${name}`, async () => {
+      const [finding] = (await diagnose(await readCapture(`incidents/${name}.pcap.gz`))).read();
+      expect(/kafka-wire \w+|[\w-]+\.(?:sh|log)\b/.exec(finding!.advice)?.[0])
+        .toBe(`kafka-wire ${command}`);
+    });
+  }
+
+  it("has the command that looks up the quotas of a throttled client's ID", async () => {
+    const [finding] = (await diagnose(await readCapture("incidents/quota.pcap.gz"))).read();
+    expect(finding!.command).toBe(
+      "kafka-wire check --bootstrap-server 127.0.0.1:24092 --command-property 'client.id=log-shipper'",
+    );
+  });
+
   it("says that the partition on which a group falls behind receives most of the records", async () => {
     const diagnosis = await diagnose(await readCapture("incidents/hot-key-lag.pcap.gz"));
     const { detail, related, advice } = diagnosis.read()[1]!;

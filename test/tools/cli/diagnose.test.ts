@@ -56,8 +56,8 @@ describe("kafka-wire diagnose", () => {
 
   it("prints the findings as JSON", async () => {
     const { findings, examined } = JSON.parse((await diagnose("quota.pcap.gz", "--json")).out);
-    expect(Object.keys(findings[0]))
-      .toEqual(["kind", "severity", "title", "detail", "advice", "start", "end", "events", "when"]);
+    expect(Object.keys(findings[0]).join(" "))
+      .toBe("kind severity title detail advice command start end events when");
     expect(findings[0].title).toBe('Client "log-shipper" lost 17.6 s to a quota');
     expect(examined).toMatchObject({ connections: 4, brokers: 1 });
   });

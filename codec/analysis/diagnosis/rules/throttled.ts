@@ -5,6 +5,7 @@ import { formatCount } from "../../../capture/format.ts";
 import { getThrottleTimeMs } from "../../event_fields.ts";
 import type { Response } from "../../traffic/connections.ts";
 import { type Connection, Evidence, Names } from "../../traffic/evidence.ts";
+import { formatClientCommand } from "../advice.ts";
 import { conclude, findBrevity, findSilence, type Report, type Result, Rule } from "../rule.ts";
 import { formatDuration, joinSentences } from "../wording.ts";
 
@@ -49,6 +50,8 @@ export class Throttled extends Rule {
 }
 
 function describe(client: string, { evidence, apis, lost, longest }: Throttling): Report {
+  const [connection] = evidence.connections;
+  const property = connection?.clientId && `client.id=${connection.clientId}`;
   return {
     kind: "throttled",
     severity: lost >= MIN_WARNING_SECONDS ? "warning" : "info",
@@ -60,8 +63,9 @@ function describe(client: string, { evidence, apis, lost, longest }: Throttling)
         `to ${apis}, for up to ${formatDuration(longest)} at a time.`,
       "A broker reads no further requests from a connection while it is throttled.",
     ),
-    advice: "List the quotas of this client and its user with kafka-configs.sh --describe " +
-      "--entity-type clients (or users). Raise the quota, or reduce the client's traffic.",
+    advice: "List the quotas of this client and its user with kafka-wire check. Raise the " +
+      "quota with kafka-configs.sh, or reduce the client's traffic.",
+    command: formatClientCommand("check", connection, { "command-property": property || false }),
     evidence,
     explains: lost >= MIN_WARNING_SECONDS ? ["connections"] : [],
   };

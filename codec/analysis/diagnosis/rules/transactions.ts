@@ -219,10 +219,10 @@ function describeHolds(holds: readonly Hold[], isUnnamed: boolean): Report {
       "A consumer that reads only committed records has to wait for it. Some producers, such as Flink, keep one open on purpose.",
     ),
     advice: joinSentences(
+      command && "Run kafka-wire check to see whether it is still open, and whose it is.",
       "A new producer with the same transactional.id aborts the transaction, and so does its " +
         "timeout. For one that outlives its timeout, use kafka-transactions.sh find-hanging and " +
         "abort.",
-      command && "This command shows whether it is still open.",
     ),
     command,
     evidence,

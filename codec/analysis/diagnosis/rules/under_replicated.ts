@@ -24,8 +24,8 @@ const SYMPTOMS = {
   // A replica is offline although its broker is online (KIP-112).
   disk: {
     problem: "online with a failed log directory",
-    advice: "Look for a disk that is full or broken, with kafka-log-dirs.sh --describe. Repair " +
-      "it, and restart the broker.",
+    advice: "Look for a disk that is full or broken: kafka-wire call --node ID DescribeLogDirs " +
+      "shows which directory has failed. Repair it, and restart the broker.",
   },
   lagging: {
     problem: "online, but out of sync",
