@@ -13,9 +13,9 @@ import { escapeControls } from "./text/strings.ts";
  * Unlike in Kafka's log, an int64 that `JSON.parse` would round is a string, and control characters
  * are escaped.
  *
- * @param event The later event of the pair.
+ * @param event The response, or a request without one.
  * @param findShape Finds a message's shape by name, such as `findShape` of `kafka-wire/messages`.
- * @param context `pairedWith` is the other event of the pair. `client` and `server` are the
+ * @param context `pairedWith` is the request of a response. `client` and `server` are the
  *   connection's endpoints, and are used only together. `software` is what the client reported in
  *   ApiVersions.
  * @returns The line, or `undefined` if the event is not a request or response of a known API version.

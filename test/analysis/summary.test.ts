@@ -326,15 +326,6 @@ describe("Summary unanswered requests", () => {
     recorder.exchange(produce(9), { acks: 0 }, {});
     expect(countUnanswered(recorder)).toEqual([0, 0]);
   });
-  it("pairs a response that was captured before its request", () => {
-    const recorder = new Recorder();
-    const { pairedWith: _, ...early } = response({}, { flags: ["late-pair"] });
-    const id = recorder.add(early);
-    recorder.add(request({}, { pairedWith: id }));
-    const { apis: [row], unanswered } = recorder.summary.read();
-    expect([row!.unanswered, row!.latencyMs?.count]).toEqual([0, 1]);
-    expect(unanswered.requests).toBe(0);
-  });
   it("ignores a negative latency caused by packet reordering", () => {
     const recorder = new Recorder();
     recorder.exchange(metadata(12), {}, {}, -0.1);

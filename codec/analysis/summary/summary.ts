@@ -231,9 +231,7 @@ export class Summary {
     const { id, direction, pairedWith } = frame;
     if (this.#matchesFilter === undefined) return pairedWith !== undefined;
     const requests = this.#matchedRequests;
-    if (pairedWith !== undefined) {
-      return direction === "request" ? matches : requests.delete(pairedWith);
-    }
+    if (pairedWith !== undefined) return requests.delete(pairedWith);
     if (!matches || direction !== "request" || !expectsResponse(frame)) return false;
     if (requests.add(id).size > MAX_MATCHED_REQUESTS) {
       requests.delete(requests.values().next().value!);

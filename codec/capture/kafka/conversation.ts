@@ -112,6 +112,7 @@ export class Conversation {
         match: this.#matchRequest.bind(this),
         decodes: (frame) => context.decoder.fitsSchema(frame),
         hasResponse: (first, last) =>
+          readApiKey(first) === ApiKey.Produce &&
           readRequestCorrelationId(first) <= this.#lastEarlyId &&
           this.#lastEarlyId < readRequestCorrelationId(last),
       }),
@@ -268,7 +269,7 @@ export class Conversation {
     }
     const { event, body, skippedAcks, header } = this.#context.decoder.decodeRequest(frame);
     const early = header && this.#takeEarlyResponse(header.correlationId);
-    const slot = this.#emitFrame(seq, event, early?.slot);
+    const slot = this.#emitFrame(seq, event);
     if (!header) return;
     this.#recordRequest(header);
 
@@ -287,8 +288,12 @@ export class Conversation {
     if (requestData instanceof Uint8Array) {
       request.enclosed = this.#emitEnclosedRequest(toEnclosedFrame(requestData, frame), slot);
     }
-    if (early) this.#completeRequest(request, early.frame, early.slot);
-    const dropped = early ? undefined : this.#inFlight.add(request);
+    if (early) {
+      // A response follows its request, whatever the order of their packets or timestamps.
+      this.#context.events.moveRequestsBefore(early.slot, this.#connection);
+      return this.#completeRequest(request, early.frame, early.slot);
+    }
+    const dropped = this.#inFlight.add(request);
     if (dropped && isAwaited(dropped)) this.#countMissingResponse(dropped);
   }
 
@@ -296,7 +301,7 @@ export class Conversation {
     this.#listener.addFrame();
     const hasHeader = frame.bytes.length >= RESPONSE_HEADER_END;
     const request = hasHeader
-      ? this.#inFlight.take(readResponseCorrelationId(frame.bytes))
+      ? this.#takeRequest(readResponseCorrelationId(frame.bytes), seq)
       : undefined;
     // A matching correlation ID takes precedence: if a SASL token was due, it has been lost.
     if (request) return this.#completeRequest(request, frame, seq, transferMs);
@@ -309,8 +314,16 @@ export class Conversation {
     if (!hasHeader && frame.holeCause) this.#requestsAtGap = this.#requestsAtHole;
     if (!hasHeader) return this.#resolveOrphan(early);
     this.#earlyResponses.push(early);
-    this.#lastEarlyId = readResponseCorrelationId(frame.bytes);
     timeline.addEarlyResponse(slot, this);
+  }
+
+  /** Returns the request of a response, which may be among frames that await this confirmation. */
+  #takeRequest(correlationId: number, seq: number): InFlightRequest | undefined {
+    if (!this.#inFlight.has(correlationId)) {
+      this.#lastEarlyId = correlationId;
+      this.#splitters.request.searchAgain(seq);
+    }
+    return this.#inFlight.take(correlationId);
   }
 
   #takeEarlyResponse(correlationId: number): EarlyResponse | undefined {
@@ -347,9 +360,8 @@ export class Conversation {
     const stalls = this.#takeStalls();
     if (stalls) timing.stalls = stalls;
     if (transferMs >= 1) timing.transferMs = transferMs;
-    const slot = isEarly
-      ? this.#fillSlot(position, event)
-      : this.#emitFrame(position, event, request.slot);
+    const slot = isEarly ? this.#fillSlot(position, event) : this.#emitFrame(position, event);
+    slot.pairedWith = request.slot;
     if (request.expectsResponse) this.#responseCount++;
     this.#lastCompleted = Math.max(this.#lastCompleted, request.ordinal);
 
@@ -411,9 +423,9 @@ export class Conversation {
     return keys;
   }
 
-  #emitFrame(seq: number, event: FrameDraft, pairedWith: Slot | undefined): Slot {
+  #emitFrame(seq: number, event: FrameDraft): Slot {
     const isSuppressed = this.#throttle.suppress(event);
-    return this.#context.events.add({ seq, event, pairedWith, isSuppressed });
+    return this.#context.events.add({ seq, event, isSuppressed });
   }
 
   #fillSlot(slot: Slot, event: FrameDraft): Slot {

@@ -84,6 +84,18 @@ export class EventQueue {
     return slot;
   }
 
+  /** Moves what the client of a connection has sent since an undecided slot to just before it. */
+  moveRequestsBefore(slot: Slot, connection: number): void {
+    const isRequest = ({ event }: Slot) =>
+      event && "direction" in event && event.direction === "request" &&
+      event.connection === connection;
+    const later = this.#slots.splice(this.#slots.lastIndexOf(slot));
+    for (const one of later) {
+      if (isRequest(one)) this.#slots.push(Object.assign(one, { seq: slot.seq }));
+    }
+    for (const one of later) if (!isRequest(one)) this.#slots.push(one);
+  }
+
   /** Gives an undecided slot its event. */
   fill(slot: Slot, event: Draft): void {
     slot.event = event;

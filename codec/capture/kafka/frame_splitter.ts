@@ -86,6 +86,11 @@ export class FrameSplitter implements Buffering {
     if (bytes && this.#queue.length > 0) budget.attach(this, bytes);
   }
 
+  /** Repeats a search, if there is one, because the other direction may have confirmed a frame. */
+  searchAgain(seq: number): void {
+    if (this.#search) this.#recordUsage(this.#emitParts(false, seq));
+  }
+
   /** Ends the stream. The remaining bytes become a gap. */
   end(seq: number): void {
     this.#recordUsage(this.#emitParts(true, seq));

@@ -2,8 +2,8 @@
 //
 // Records are full of bytes that look like a header. Integers pass for a size and a correlation ID,
 // and so does the start of every batch. A false frame would show record data, blame its sender, and
-// swallow the real frames within its size. So a match needs a body that decodes, and an end where a
-// segment ends or another frame starts. Whatever lacks that evidence stays part of the gap.
+// swallow the real frames within its size. So a match normally needs a body that decodes, and an end
+// where a segment ends or another frame starts. Whatever lacks evidence stays part of the gap.
 
 import { readInt32 } from "../bytes.ts";
 import { SIZE_BYTES } from "./header.ts";
@@ -33,7 +33,10 @@ export interface FrameMatcher {
    * `undefined` if there is no schema to try, as for a response whose request is missing.
    */
   decodes(frame: Uint8Array): boolean | undefined;
-  /** Returns whether the broker has just responded to one of the requests from `first` to `last`. */
+  /**
+   * Returns whether the broker has just responded to one of the Produce requests from `first` to
+   * `last`. A producer that fills its link never ends a write, so nothing else may confirm them.
+   */
   hasResponse?(first: Uint8Array, last: Uint8Array): boolean;
 }
 
@@ -57,6 +60,11 @@ const MIN_FRAME_SIZE = 4;
 const MIN_FULL_SEGMENT_BYTES = 1_200;
 /** By default, no record is larger than this (`message.max.bytes`). */
 const MAX_RECORD_BYTES = 1_048_588;
+/**
+ * A response confirms small requests only in a run of this size. A shorter one may be the value of a
+ * record. With much more, the responses would stop waiting for their requests.
+ */
+const MIN_LARGE_RUN_BYTES = 65_536;
 /** Enough for a request header with a client ID of 255 bytes. */
 export const LOOKAHEAD_BYTES = 270;
 /** The approximate memory of an entry in a `Map`. */
@@ -64,7 +72,7 @@ const MAP_ENTRY_BYTES = 32;
 
 /**
  * Scans a region without holes for its first frame, as the segments arrive. Peers usually write
- * whole frames, so candidates at the start of a segment are tried first and need less evidence.
+ * whole frames, so candidates at the start of a segment need less evidence.
  */
 export class FrameScanner {
   readonly #matcher: FrameMatcher;
@@ -112,11 +120,13 @@ export class FrameScanner {
 
   /** Returns the offset of the first confirmed frame, if there is one yet. */
   findConfirmed(atEnd: boolean): number | undefined {
-    let found = this.#confirm(this.#aligned, atEnd);
-    if (found === undefined) {
-      this.#collectUnaligned(atEnd);
-      found = this.#confirm(this.#unaligned, atEnd);
-    }
+    const aligned = this.#confirm(this.#aligned, atEnd);
+    // A frame at the start of a segment may be part of a run that began within an earlier one.
+    const unaligned = this.#confirm(this.#unaligned, atEnd) ??
+      this.#scanWithinSegments(aligned, atEnd);
+    const found = unaligned !== undefined && unaligned < (aligned ?? Infinity)
+      ? unaligned
+      : aligned;
     if (found === undefined) return undefined;
     // The match may be payload of an earlier frame that is certain but not yet complete.
     return this.#aligned.some(({ at }) => at < found && this.#isCertain(at)) ? undefined : found;
@@ -144,18 +154,29 @@ export class FrameScanner {
     return undefined;
   }
 
-  #collectUnaligned(atEnd: boolean): void {
-    const end = atEnd ? this.#length : this.#length - LOOKAHEAD_BYTES;
-    for (; this.#scannedUpTo < end; this.#scannedUpTo++) {
-      const at = this.#scannedUpTo;
+  /** Tries the new offsets before `limit`, and returns the first that is confirmed. */
+  #scanWithinSegments(limit: number | undefined, atEnd: boolean): number | undefined {
+    const candidates = this.#unaligned;
+    const end = limit ?? (atEnd ? this.#length : this.#length - LOOKAHEAD_BYTES);
+    while (this.#scannedUpTo < end) {
+      const at = this.#scannedUpTo++;
       const size = readInt32(this.#bytes, at);
       // This cheap test rejects nearly every offset.
       if (size < MIN_FRAME_SIZE || size > this.#matcher.maxFrameBytes) continue;
+      // A run of frames is one candidate. Its members would otherwise push its start off the list.
+      if (at <= (candidates.at(-1)?.last ?? 0) || this.#segmentEnds.has(at)) continue;
       const match = this.#matcher.match(this.#peek(at));
-      if (match !== "certain" && match !== "likely" || this.#segmentEnds.has(at)) continue;
-      if (this.#unaligned.length >= MAX_CANDIDATES) this.#unaligned.shift();
-      this.#unaligned.push({ at, isAligned: false, last: at });
+      if (match !== "certain" && match !== "likely") continue;
+      const candidate = { at, isAligned: false, last: at };
+      const isFrame = this.#isFrame(candidate);
+      if (isFrame === false) continue;
+      if (candidates.length >= MAX_CANDIDATES) {
+        candidates.splice(Math.max(0, candidates.findIndex((one) => one.last === one.at)), 1);
+      }
+      candidates.push(candidate);
+      if (isFrame) return at;
     }
+    return undefined;
   }
 
   /** Returns whether a candidate is a frame, or `undefined` if more bytes are needed. */
@@ -195,8 +216,8 @@ export class FrameScanner {
       if (candidate.last > candidate.at && this.#segmentEnds.get(end)) return true;
       const last = this.#peek(candidate.last);
       const next = this.#matcher.match(this.#peek(end), last);
-      // A producer that fills its link never ends a write. Its requests are large.
-      const isLarge = this.#findEnd(candidate.at) - candidate.at > MIN_FULL_SEGMENT_BYTES;
+      const isLarge = this.#findEnd(candidate.at) - candidate.at > MIN_FULL_SEGMENT_BYTES ||
+        candidate.last - candidate.at > MIN_LARGE_RUN_BYTES;
       if (isLarge && this.#matcher.hasResponse?.(this.#peek(candidate.at), last)) return true;
       if (next === "incomplete") return undefined;
       if (next === "no") return false;

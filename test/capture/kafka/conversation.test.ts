@@ -133,9 +133,9 @@ describe("Responses without a request", () => {
     expect(lines).toEqual([
       "1 0 open",
       "2 0 < Metadata 12 #1, inferred",
-      "3 0 < Metadata 12 #2, late-pair",
-      "4 0 > gap lost-segment 23 (23 missing), found after 0",
-      "5 0 > Metadata 12 #2 of 3",
+      "3 0 > gap lost-segment 23 (23 missing), found after 0",
+      "4 0 > Metadata 12 #2",
+      "5 0 < Metadata 12 #2 of 4, late-pair",
       "6 0 closed end of capture",
     ]);
     const plain = await decodeAll(source, { orphans: "header" });

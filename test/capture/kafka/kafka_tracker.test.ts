@@ -4,13 +4,15 @@ import type { CaptureLimits } from "../../../codec/capture/options.ts";
 import { registry } from "kafka-wire/messages";
 import { concat } from "../../support/bytes.ts";
 import { pack, timeAt } from "../../support/capture_writer.ts";
-import { describeEvent } from "../support/events.ts";
+import { fromHex } from "../../support/hex.ts";
+import { describeEvent, selectFrames } from "../support/events.ts";
 import {
   heartbeatRequest,
   heartbeatResponse,
   metadataRequest,
   metadataResponse,
   request,
+  response,
 } from "../support/frames.ts";
 
 describe("KafkaTracker.push", () => {
@@ -101,6 +103,59 @@ describe("limits.frameBytes", () => {
 describe("A response that precedes its request", () => {
   const [requestFrame, responseFrame] = [metadataRequest(9), metadataResponse(9)];
 
+  it("follows the requests of its connection, and precedes what others have sent since", () => {
+    const tracker = new KafkaTracker(registry);
+    const events = [
+      ...tracker.push(0, "response", timeAt(0), responseFrame),
+      ...tracker.push(1, "request", timeAt(1), heartbeatRequest(1)),
+      ...tracker.push(0, "request", timeAt(2), concat(heartbeatRequest(8), requestFrame)),
+    ];
+    expect(selectFrames(events).map(describeEvent)).toEqual([
+      "2 0 > Heartbeat 0 #8",
+      "3 0 > Metadata 12 #9",
+      "4 0 < Metadata 12 #9 of 3, late-pair",
+      "6 1 > Heartbeat 0 #1",
+    ]);
+  });
+
+  it("still precedes what the broker has sent since", () => {
+    const tracker = new KafkaTracker(registry);
+    const events = [
+      ...tracker.push(0, "request", timeAt(0), heartbeatRequest(8)),
+      ...tracker.push(0, "response", timeAt(1), concat(responseFrame, heartbeatResponse(8))),
+      ...tracker.push(0, "request", timeAt(2), requestFrame),
+    ];
+    expect(selectFrames(events).map(({ header }) => header.correlationId)).toEqual([8, 9, 9, 8]);
+  });
+
+  it("follows the request inside an Envelope too", () => {
+    const tracker = new KafkaTracker(registry);
+    const enclose = (frame: Uint8Array) =>
+      concat(Uint8Array.of(frame.length - 3), frame.subarray(4));
+    const [sent, received] = [enclose(heartbeatRequest(1)), enclose(heartbeatResponse(1))];
+    const events = [
+      ...tracker.push(0, "request", timeAt(0), heartbeatRequest(8)),
+      ...tracker.push(
+        0,
+        "response",
+        timeAt(1),
+        response(9, concat(fromHex("00"), received, fromHex("0000 00"))),
+      ),
+      ...tracker.push(
+        0,
+        "request",
+        timeAt(2),
+        request(58, 0, 9, concat(fromHex("00"), sent, fromHex("00 01 00"))),
+      ),
+    ];
+    expect(events.slice(2).map(describeEvent)).toEqual([
+      "3 0 > Envelope 0 #9",
+      "4 0 > Heartbeat 0 #1 in 3",
+      "5 0 < Envelope 0 #9 of 3, late-pair",
+      "6 0 < Heartbeat 0 #1 of 4 in 5",
+    ]);
+  });
+
   for (const delta of [-1, 0, 1]) {
     it(`waits 2,000 ms, with the request after ${2_000 + delta} ms`, () => {
       const tracker = new KafkaTracker(registry);
@@ -112,7 +167,7 @@ describe("A response that precedes its request", () => {
       expect(lines.slice(1, 3)).toEqual(
         delta > 0
           ? ["2 0 < ? undefined #9 orphan", "3 0 > Metadata 12 #9"]
-          : ["2 0 < Metadata 12 #9, late-pair", "3 0 > Metadata 12 #9 of 2"],
+          : ["2 0 > Metadata 12 #9", "3 0 < Metadata 12 #9 of 2, late-pair"],
       );
     });
   }
@@ -124,13 +179,15 @@ describe("A response that precedes its request", () => {
         { length: 1_000 + delta - 1 },
         (_, i) => heartbeatRequest(100 + i),
       );
-      const [, response] = [
+      const response = [
         ...tracker.push(0, "response", timeAt(0), responseFrame),
         ...tracker.push(0, "request", timeAt(1), concat(...between, requestFrame)),
         ...tracker.end(),
-      ].map(describeEvent);
+      ].map(describeEvent).find((line) => line.includes("<"));
       expect(response).toBe(
-        delta > 0 ? "2 0 < ? undefined #9 orphan" : "2 0 < Metadata 12 #9, late-pair",
+        delta > 0
+          ? "2 0 < ? undefined #9 orphan"
+          : `${1_002 + delta} 0 < Metadata 12 #9 of ${1_001 + delta}, late-pair`,
       );
     });
   }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { encodePlainBatch } from "kafka-wire/records";
 import { concat } from "../../support/bytes.ts";
-import { conversation, pack, pcapFile } from "../../support/capture_writer.ts";
+import { conversation, later, pack, pcapFile } from "../../support/capture_writer.ts";
 import { range } from "../../support/lists.ts";
 import { decodeAll, selectFrames } from "../support/events.ts";
 import {
@@ -318,6 +318,81 @@ describe("A row of frames", () => {
     };
     expect(await readSaturated(0)).toBe(4);
     expect(await readSaturated(77)).toBe(0);
+  });
+
+  it("is kept from its start, however many frames a segment has", async () => {
+    const requests = [concat(FILLER, createRow(1_000))];
+    const packets = conversation({ requests, handshake: false, segmentBytes: 9_000 });
+    expect((await listFrames(pcapFile(packets))).requests)
+      .toEqual(range(500, 1_500).map((id) => `Metadata #${id}`));
+  });
+
+  const endless = concat(pack([[4, 900_000]]), createRow(1).subarray(4));
+  for (
+    const [name, header, index] of [
+      ["frames that never end", endless, 2],
+      ["frames that nothing follows", concat(createRow(1), FILLER.subarray(0, 4)), 0],
+    ] as const
+  ) {
+    it(`is kept although a record in it has many ${name}`, async () => {
+      const records = [{ timestamp: 0n, value: concat(...range(500).map(() => header)) }];
+      const frames = range(3).map((id) =>
+        produceRecordsRequest(
+          id,
+          9,
+          id === index ? encodePlainBatch({ records }) : createBatch("a"),
+        )
+      );
+      const packets = conversation({
+        requests: [concat(FILLER, ...frames)],
+        handshake: false,
+        segmentBytes: 9_000,
+      });
+      expect((await listFrames(pcapFile(packets))).requests).toEqual([
+        "Produce #0",
+        "Produce #1",
+        "Produce #2",
+      ]);
+    });
+  }
+
+  it("is kept from its start if a later frame of it begins a segment", async () => {
+    const frames = range(20).map((id) => produceRecordsRequest(id, 9, createBatch("a")));
+    const padding = new Uint8Array(SEGMENT_BYTES - 5 * frames[0]!.length).fill(200);
+    const { requests } = await readLate({ request: concat(padding, ...frames.slice(0, 6)) });
+    expect(requests).toEqual(range(6).map((id) => `Produce #${id}`));
+  });
+
+  it("of small requests is confirmed by a response only if it is long", async () => {
+    const frames = range(2_000).map((id) => produceRecordsRequest(id, 9, createBatch("a")));
+    const countRequests = async (segments: number) => {
+      const request = concat(FILLER, ...frames).subarray(0, segments * SEGMENT_BYTES);
+      return (await readLate({ request, response: produceRecordsResponse(3, 9) })).requests.length;
+    };
+    expect(await countRequests(40)).toBe(0);
+    expect(await countRequests(50)).toBeGreaterThan(400);
+  });
+
+  it("is found among the last bytes of a connection", async () => {
+    const last = { request: concat(FILLER, heartbeatRequest(2)) };
+    expect((await readFromStart(exchange(1), LOST_REQUEST, last)).requests)
+      .toEqual(["Heartbeat #1", "Heartbeat #2"]);
+  });
+
+  it("is paired with the response that confirms it, even if nothing follows for long", async () => {
+    const batch = createBatch("a".repeat(5_000));
+    const stream = concat(FILLER, ...range(99).map((id) => produceRecordsRequest(id, 9, batch)));
+    const packets = toPackets([
+      { request: stream.subarray(0, 300 * SEGMENT_BYTES), response: produceRecordsResponse(0, 9) },
+      { response: produceRecordsResponse(1, 9) },
+    ], true).map((packet, i) => i > 300 ? { ...packet, t: later(packet.t!, 5e6) } : packet);
+    const responses = selectFrames(await decodeAll(pcapFile(packets))).filter(({ direction }) =>
+      direction === "response"
+    );
+    expect(responses.map(({ pairedWith, flags }) => [pairedWith !== undefined, flags])).toEqual([[
+      true,
+      [],
+    ], [true, []]]);
   });
 
   it("is believed once it is longer than a record can be, in a saturated stream", async () => {

@@ -280,7 +280,7 @@ export class EventIndex {
     if (enclosedBy === undefined && direction === "response") {
       this.#endWaits(connection, pairedRow, row);
     } else if (
-      enclosedBy === undefined && pairedRow === ABSENT && !event.reading && expectsResponse(event)
+      enclosedBy === undefined && !event.reading && expectsResponse(event)
     ) {
       columns.waitEndRow.set(row, row);
       const waiting = this.#waiting.get(connection);
