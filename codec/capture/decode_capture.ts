@@ -58,8 +58,9 @@ export interface CaptureReading extends AsyncIterable<CaptureEvent> {
  * segment or snapshot, or text such as hex, base64, a hex dump or a byte array as a program prints
  * it. A string is always the text itself, never a path. An array of pcap or pcapng files, such as
  * those that `tcpdump -C` rotates, is read as one capture in time order. Packets are then numbered
- * across all files, and a file offset refers to the file that contains the packet. An array of log
- * segments is read in the order of the array.
+ * across all files, and a file offset refers to the file that contains the packet. Files may come
+ * from different hosts, so the events' times name their `clock`. An array of log segments is read in
+ * the order of the array.
  * @param registry The codecs to use: `registry` from `kafka-wire/messages`, or a smaller one from
  * `createRegistry`. Frames of other APIs are still found and paired.
  * @throws {OptionsError} If `registry` or an option is invalid.

@@ -107,7 +107,7 @@ export interface FrameEventBase extends ConnectionEventBase {
   readonly bodyStart: number;
   /** The numbers of the packets that carried the frame, in ascending order and starting at 1. */
   readonly packets: readonly number[];
-  /** The `id` of the matching request or response. Only the later event of a pair has it. */
+  /** For a response, the `id` of its request. That is always the earlier event. */
   readonly pairedWith?: number;
   /** The `id` of the Envelope message (KIP-590) that contained this frame. */
   readonly enclosedBy?: number;
@@ -139,7 +139,7 @@ export interface FrameEventBase extends ConnectionEventBase {
    * - `fallback`: the broker rejected an ApiVersions request with a version 0 response.
    * - `inferred`: the request is not in the capture, and the API was inferred from the response.
    * - `trailing-bytes`: there are bytes after the last field.
-   * - `late-pair`: the request was captured after the response.
+   * - `late-pair`: the request was captured after the response, and is reported before it.
    * - `ambiguous`: the response may belong to another request, whose response would hold a secret.
    * - `deprecated-version`: Kafka 4 removed this version (KIP-896).
    * - `retransmitted`: some bytes were captured more than once.
@@ -443,7 +443,7 @@ export interface TcpConnectionEvent extends ConnectionEventBase {
    * - `not-kafka`: the protocol, such as `http` or `unknown`, or a preamble that has failed.
    */
   readonly detail?: string;
-  /** For the state `not-kafka`, the protocol. */
+  /** For the state `not-kafka`, the protocol. Absent if too much is missing to rule out Kafka. */
   readonly protocol?: "http" | "ssh" | "unknown";
   /** For the state `tls`, the parameters of the connection and whether it is decrypted. */
   readonly tls?: TlsInfo;

@@ -8,6 +8,11 @@ export interface CaptureTime {
   readonly seconds: number;
   /** The fraction of the second, from 0 to 999,999,999. */
   readonly nanoseconds: number;
+  /**
+   * If files are merged that may come from different hosts, a number for the clock that took the
+   * timestamp. Absent for the first clock. Timestamps of different clocks show no order.
+   */
+  readonly clock?: number;
 }
 
 /** One end of a TCP connection. */
@@ -32,6 +37,8 @@ export interface Packet {
   readonly origLen: number;
   /** The offset of `data` in the file, after decompression. */
   readonly fileOffset: number;
+  /** The index of its file, if several are merged. */
+  readonly file?: number;
   /** The number of packets that the capture tool dropped just before this one. */
   readonly lost?: number;
 }
@@ -53,6 +60,8 @@ export interface CaptureProblem {
 export type CaptureNote =
   /** The capture tool dropped `count` packets. */
   | { readonly kind: "note"; readonly note: "lost"; readonly count: number }
+  /** One of several files has ended. */
+  | { readonly kind: "note"; readonly note: "end"; readonly file: number }
   /** A view of the TLS key log in a Decryption Secrets Block. */
   | { readonly kind: "note"; readonly note: "tls-keys"; readonly keyLog: Uint8Array };
 
@@ -183,7 +192,7 @@ export type TcpChunk =
      * - `evicted`: there were more than `limits.connections`.
      */
     readonly how: "fin" | "reset" | "idle" | "reused" | "end" | "evicted";
-    /** When the end was detected, which may be at a packet of another connection. */
+    /** Without a FIN or RST, when the end was detected. That may be at another connection's packet. */
     readonly found?: CaptureTime;
     /** The side that sent the first FIN or RST. */
     readonly by?: Side;

@@ -14,6 +14,10 @@ export class PacketTracker {
   readonly #statistics: StatisticsCounters;
   readonly #segments: SegmentReader;
   readonly #tcp: TcpTracker;
+  /** By index, the clock of each merged file, and the number of its first packet. */
+  readonly #files: { clock: number; readonly first: number }[] = [];
+  /** The number of the last packet of each clock whose file has ended, and has no successor. */
+  readonly #ends = new Map<number, number>();
 
   constructor(kafka: KafkaTracker, options: CaptureOptions) {
     this.#kafka = kafka;
@@ -27,16 +31,19 @@ export class PacketTracker {
     if (item.kind === "problem") return this.#dispatch(item);
     if (item.kind === "note") {
       if (item.note === "tls-keys") return this.#kafka.addKeyLog(item.keyLog);
-      this.#statistics.lostPackets += item.count;
+      if (item.note === "lost") this.#statistics.lostPackets += item.count;
+      else this.#ends.set(this.#files[item.file]?.clock ?? item.file, this.#statistics.packets);
       return [];
     }
     const statistics = this.#statistics;
     statistics.packets++;
     statistics.bytes += item.data.length;
     statistics.lostPackets += item.lost ?? 0;
-    if (item.t) recordTime(statistics, item.t);
     const part = this.#segments.push(item);
-    return part ? this.#dispatch(part, item.t) : [];
+    const t = item.t && item.file !== undefined ? this.#addClock(item.t, item.file, part) : item.t;
+    if (t) recordTime(statistics, t);
+    if (part === undefined) return [];
+    return this.#dispatch(part.kind === "segment" && t !== item.t ? { ...part, t } : part, t);
   }
 
   /** Ends the capture, and yields the remaining events as each connection is closed. */
@@ -46,6 +53,20 @@ export class PacketTracker {
     yield* this.#kafka.advance(this.#statistics.end);
     for (const chunk of this.#tcp.end(this.#statistics.end)) yield* this.#kafka.pushTcp(chunk);
     yield* this.#kafka.end();
+  }
+
+  /**
+   * Marks a timestamp with the clock of its file. Files may come from different hosts, unless one
+   * continues a connection where another has ended, as those that tcpdump rotates do.
+   */
+  #addClock(t: CaptureTime, index: number, part: ReturnType<SegmentReader["push"]>): CaptureTime {
+    const file = this.#files[index] ??= { clock: index, first: this.#statistics.packets };
+    const last = part?.kind === "segment" && file.clock === index && this.#tcp.findLastTime(part);
+    if (last && this.#ends.get(last.clock ?? 0)! < file.first) {
+      file.clock = last.clock ?? 0;
+      this.#ends.delete(file.clock);
+    }
+    return file.clock === 0 ? t : { ...t, clock: file.clock };
   }
 
   #dispatch(

@@ -18,6 +18,13 @@ export function elapsedMsIfKnown(
   return from && to && elapsedMs(from, to);
 }
 
+/** Returns the timestamp that is `ms` milliseconds later. */
+export function addMs(time: CaptureTime, ms: number): CaptureTime {
+  const total = time.nanoseconds + Math.round(ms * 1e6);
+  const seconds = Math.floor(total / 1e9);
+  return { ...time, seconds: time.seconds + seconds, nanoseconds: total - seconds * 1e9 };
+}
+
 /** Formats a duration in milliseconds as seconds, such as `0.250 s`. */
 export function formatSeconds(ms: number): string {
   return `${(ms / 1_000).toFixed(3)} s`;

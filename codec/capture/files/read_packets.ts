@@ -29,11 +29,13 @@ export async function* readPackets(
   );
   let count = 0;
   function* takeUntil(file: PacketFile, limit: CaptureTime | undefined) {
+    const index = files.indexOf(file);
     for (let item; (item = file.peek()) !== undefined;) {
       if (item.kind === "packet" && limit && item.t && elapsedMs(limit, item.t) > 0) return;
       file.skip();
-      const isRenumbered = item.kind === "packet" && item.number !== ++count;
-      yield isRenumbered ? { ...item, number: count } : item;
+      yield item.kind === "packet" && files.length > 1
+        ? { ...item, number: ++count, file: index }
+        : item;
     }
   }
 
@@ -43,9 +45,13 @@ export async function* readPackets(
     queue.sort(compareFiles);
     for (let file; (file = queue[0]) !== undefined;) {
       yield takeUntil(file, queue[1]?.nextTime);
-      if (!await file.fill()) queue.shift();
-      // The sort is stable, so the current file continues if the next one starts at the same time.
-      else if (queue[1] && compareFiles(file, queue[1]) > 0) queue.sort(compareFiles);
+      if (!await file.fill()) {
+        queue.shift();
+        if (queue.length > 0) yield [{ kind: "note", note: "end", file: files.indexOf(file) }];
+      } else if (queue[1] && compareFiles(file, queue[1]) > 0) {
+        // The sort is stable, so the current file continues if the next one starts at the same time.
+        queue.sort(compareFiles);
+      }
     }
   } finally {
     await Promise.all(files.map((file) => file.close()));

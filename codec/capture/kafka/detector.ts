@@ -44,7 +44,7 @@ export interface TlsDetection {
 
 type Detection = KafkaDetection | TlsDetection | {
   readonly kind: "other";
-  readonly protocol: "http" | "ssh" | "unknown";
+  readonly protocol?: "http" | "ssh" | "unknown";
   readonly detail: string;
 };
 
@@ -177,9 +177,9 @@ export class ProtocolDetector {
     const incomplete = this.#detectIncomplete(hints, mustDecide);
     if (incomplete || !mustDecide) return incomplete;
     if (other) return { kind: "other", protocol: other, detail: other };
-    const hasHoles = this.#prefixes.some(({ hasHole }) => hasHole);
-    const detail = hasHoles ? "unknown, incompletely captured" : "unknown";
-    return { kind: "other", protocol: "unknown", detail };
+    return this.#prefixes.some(({ hasHole }) => hasHole)
+      ? { kind: "other", detail: "unknown, incompletely captured" }
+      : { kind: "other", protocol: "unknown", detail: "unknown" };
   }
 
   /** Skips a preamble if it is complete. Returns its description if it is incomplete or refused. */

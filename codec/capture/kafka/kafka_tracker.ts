@@ -213,7 +213,7 @@ export class KafkaTracker {
       const connection = this.#remove(number, found);
       // A SYN can carry data (RFC 7413), which makes it an ordinary connection.
       if (attempt && connection?.isSilent) connection.fail(attempt, t);
-      else connection?.close(how, by, t, retransmissions);
+      else connection?.close(how, by, { lastPacket: t, found, retransmissions });
       return this.#flush(found);
     }
     if (input.kind === "hole") return this.hole(number, input.side, t, input.bytes, input.cause);

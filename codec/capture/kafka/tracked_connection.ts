@@ -114,16 +114,20 @@ export class TrackedConnection {
     stalls.splice(lengths.indexOf(Math.min(...lengths)), 1);
   }
 
-  /** @param lastPacket The time of the first FIN or RST, or else of the last packet, if known. */
   close(
     how: CloseCause,
     by?: Direction | Side,
-    lastPacket?: CaptureTime,
-    retransmissions = 0,
+    { lastPacket, found, retransmissions }: {
+      /** The time of the first FIN or RST, or else of the last packet. */
+      readonly lastPacket?: CaptureTime | undefined;
+      /** When the connection is considered to have ended, if neither side has closed it. */
+      readonly found?: CaptureTime | undefined;
+      readonly retransmissions?: number | undefined;
+    } = {},
   ): void {
     const { events, timeline, skipped } = this.#context;
     const seq = timeline.nextSeq();
-    const t = (by === undefined ? undefined : lastPacket) ?? timeline.now;
+    const t = (by === undefined ? found : lastPacket) ?? timeline.now;
     if (!this.#tls) this.#detect(true);
     const tls = this.#tls;
     if (tls) {
@@ -215,7 +219,7 @@ export class TrackedConnection {
       skipped.otherProtocolBytes += detector.bytes;
       const event = this.#createEvent("not-kafka", t);
       event.detail = detection.detail;
-      event.protocol = detection.protocol;
+      if (detection.protocol) event.protocol = detection.protocol;
       events.add({ seq: firstSeq, event });
       return;
     }

@@ -37,6 +37,8 @@ export class TcpConnectionState implements LruNode<TcpConnectionState>, StreamOw
   packets: number = 0;
   /** The capture time of the last packet. */
   last: CaptureTime | undefined;
+  /** The time of its last copy from another host's capture. */
+  lastCopy: CaptureTime | undefined;
   /** Whether the `close` chunk has been emitted. */
   isClosed: boolean = false;
   /** Present until anything but a SYN from side 0 is seen. */
@@ -105,13 +107,12 @@ export class TcpConnectionState implements LruNode<TcpConnectionState>, StreamOw
     const attempt = rejection ?? this.attempt?.abandon(now, isOneWay);
     this.attempt = undefined;
     const retransmissions = this.streams[0].retransmissions + this.streams[1].retransmissions;
-    const isInferred = how === "idle" || how === "reused" || how === "evicted";
     chunks.push({
       kind: "close",
       connection: this.info,
       ...(t && { t }),
       how,
-      ...(isInferred && now && { found: now }),
+      ...(by === undefined && now && { found: now }),
       ...(by !== undefined && { by }),
       ...(attempt && { attempt }),
       ...(retransmissions > 0 && { retransmissions }),

@@ -10,6 +10,7 @@ import {
   createSpan,
   FIN,
   getSpanEnd,
+  RST,
   seqDistance,
   sliceSpan,
   type Span,
@@ -23,6 +24,8 @@ const MAX_JUMP = 2 ** 30;
 export const MAX_WINDOW: number = 2 ** 24;
 /** The data that can be in flight when a reset arrives: one unscaled window. */
 const MAX_IN_FLIGHT = 2 ** 16;
+/** After a longer pause, another clock is taken for the next file of a rotated capture. */
+const MAX_COPY_DELAY_MS = 10_000;
 
 /** What a stream needs from its connection. */
 export interface StreamOwner {
@@ -48,6 +51,7 @@ export class TcpStream<Owner extends StreamOwner = StreamOwner> {
   retransmissions: number = 0;
   readonly #context: ReassemblyContext;
   #lastDataAt: CaptureTime | undefined;
+  #lastSegmentAt: CaptureTime | undefined;
   /** The position of the next byte to emit. It is an estimate until the stream has started. */
   #next = 0;
   #start = 0;
@@ -93,8 +97,20 @@ export class TcpStream<Owner extends StreamOwner = StreamOwner> {
     return this.#end !== undefined;
   }
 
+  /**
+   * Returns whether a segment comes from another host's capture of the same connection, and adds
+   * nothing. It would look like a retransmission, because it is later by the clocks' difference.
+   */
+  isCopy(segment: Segment): boolean {
+    const [last, { t, flags, payload, hole }] = [this.#lastSegmentAt, segment];
+    if (!t || !last || t.clock === last.clock || (flags & (FIN | RST)) !== 0) return false;
+    return elapsedMs(last, t) <= MAX_COPY_DELAY_MS &&
+      seqDistance(getFirstDataSeq(segment), this.#next) + payload.length + hole <= 0;
+  }
+
   /** Processes a segment of an open connection. */
   take(segment: Segment): void {
+    this.#lastSegmentAt = segment.t;
     const seq = getFirstDataSeq(segment);
     this.#initPosition(seq);
     const position = toPosition(seq, this.#next);

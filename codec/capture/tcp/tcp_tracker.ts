@@ -3,6 +3,7 @@
 import { captureLimits, type LimitOverrides } from "../options.ts";
 import type { CaptureTime, CloseCause, Segment, TcpChunk, Unreachable } from "../packet.ts";
 import { createSkipCounters, type SkipCounters } from "../statistics.ts";
+import { addMs, elapsedMs } from "../time.ts";
 import { TcpConnectionState } from "./connection.ts";
 import { LruList } from "./lru_list.ts";
 import { ReassemblyContext, type TcpStream } from "./stream.ts";
@@ -19,6 +20,7 @@ const MAX_CLOSED = 10_000;
  * with holes of known size where the capture lacks data.
  *
  * - Retransmissions are dropped. If one differs from the original, the original wins.
+ * - If both ends of a connection were captured, each direction is timed by the clock that is behind.
  * - Data after a gap is buffered until the gap is filled, a limit is reached, or the receiver's
  *   acknowledgment shows that the capture lost the missing data.
  * - Without a SYN, a stream starts at its first data. Earlier data, and data after a reset, is
@@ -45,6 +47,8 @@ export class TcpTracker {
   readonly #attempts = new Set<TcpConnectionState>();
   /** The second of capture time in which the attempts were last checked. */
   #attemptsCheckedAt = -Infinity;
+  /** The latest timestamp of each clock. */
+  readonly #clocks: CaptureTime[] = [];
   #count = 0;
 
   constructor(
@@ -57,8 +61,13 @@ export class TcpTracker {
   /** Processes the next segment and returns the chunks that are now complete. */
   push(segment: Segment): readonly TcpChunk[] {
     const context = this.#context;
-    if (segment.t) context.now = segment.t;
+    if (segment.t) context.now = this.#clocks[segment.t.clock ?? 0] = segment.t;
     const known = this.#findStream(segment);
+    if (known?.isCopy(segment)) {
+      known.owner.lastCopy = segment.t;
+      context.skipped.duplicateBytes += segment.payload.length + segment.hole;
+      return [];
+    }
     if (known) {
       // Update this before the timeouts run, so that a connection's own packet never finds it idle.
       known.owner.last = context.now;
@@ -74,6 +83,11 @@ export class TcpTracker {
     return chunks.length === 1 ? [chunks.pop()!] : [];
   }
 
+  /** Returns the time of the previous packet on a segment's connection, if there was one. */
+  findLastTime(segment: Segment): CaptureTime | undefined {
+    return this.#findStream(segment)?.owner.last;
+  }
+
   /** Processes an ICMP error, which may end a connection attempt. */
   pushUnreachable(error: Unreachable, t: CaptureTime | undefined): readonly TcpChunk[] {
     if (t) this.#context.now = t;
@@ -83,12 +97,22 @@ export class TcpTracker {
 
   /** Flushes the buffered data and closes all connections at the end of the capture. */
   *end(t?: CaptureTime): Generator<TcpChunk> {
-    if (t) this.#context.now = t;
+    if (t) this.#clocks[t.clock ?? 0] = t;
     for (let next; (next = this.#open.oldest);) {
+      this.#context.now = this.#findEnd(next) ?? t;
       this.#closeAndForget(next, "end");
       yield* this.#context.chunks.splice(0);
     }
     for (let next; (next = this.#closed.oldest);) this.#forget(next);
+  }
+
+  /** Returns until when a connection was captured. One host's capture may stop before another's. */
+  #findEnd({ last, lastCopy }: TcpConnectionState): CaptureTime | undefined {
+    const getEnd = (t: CaptureTime) => this.#clocks[t.clock ?? 0] ?? t;
+    if (!last || !lastCopy) return last && getEnd(last);
+    // The other host may have watched for longer. Its clock is off, so take only the duration.
+    const watchedMs = Math.min(...[last, lastCopy].map((t) => elapsedMs(t, getEnd(lastCopy))));
+    return addMs(last, Math.max(watchedMs, elapsedMs(last, getEnd(last))));
   }
 
   /** Expires old gaps, abandoned attempts and idle connections. */

@@ -198,6 +198,14 @@ describe("Protocol detection with only responses", () => {
 });
 
 describe("Protocol detection reports other protocols", () => {
+  it("without a protocol, if too much is missing to rule out Kafka", async () => {
+    const packets = conversation({ requests: [new Uint8Array(90).fill(200)], cuts: [30, 60] });
+    expect(await decodeAll(pcapFile(packets))).toMatchObject([{ protocol: "unknown" }]);
+    const [event] = await decodeAll(pcapFile(packets.filter((_, i) => i !== 3)));
+    expect(event).toMatchObject({ state: "not-kafka", detail: "unknown, incompletely captured" });
+    expect(event).not.toHaveProperty("protocol");
+  });
+
   it("HTTP on port 9092", async () => {
     const requests = [ascii("GET / HTTP/1.1\r\nHost: kafka\r\n\r\n")];
     const responses = [ascii("HTTP/1.1 400 Bad Request\r\n\r\n")];
