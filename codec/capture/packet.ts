@@ -12,7 +12,7 @@ export interface CaptureTime {
    * If files are merged that may come from different hosts, a number for the clock that took the
    * timestamp. Absent for the first clock. Timestamps of different clocks show no order.
    */
-  readonly clock?: number;
+  readonly clock?: number | undefined;
 }
 
 /** One end of a TCP connection. */

@@ -187,3 +187,25 @@ describe("GroupHistory of a KIP-848 group", () => {
     ]);
   });
 });
+
+describe("A member whose MEMBER_ID_REQUIRED response is captured after its next request", () => {
+  it("has joined once", () => {
+    const player = new Player();
+    const apiKey = ApiKey.JoinGroup;
+    const join = { groupId: "g", groupInstanceId: null, protocolType: "consumer", protocols: [] };
+    const joined = { memberId: "m", generationId: 1, leader: "other", members: [] };
+    for (
+      const event of [
+        request({ ...join, memberId: "" }, { apiKey, id: 1 }),
+        request({ ...join, memberId: "m" }, { apiKey, id: 2 }),
+        response({ ...joined, errorCode: ErrorCode.MEMBER_ID_REQUIRED }, {
+          apiKey,
+          id: 3,
+          pairedWith: 1,
+        }),
+        response({ ...joined, errorCode: 0 }, { apiKey, id: 4, pairedWith: 2 }),
+      ]
+    ) player.traffic.add(event);
+    expect(player.changes).toEqual(["etl joined"]);
+  });
+});

@@ -1,5 +1,6 @@
 import type { CaptureReading } from "../../capture/decode_capture.ts";
 import type { CaptureEvent } from "../../capture/event.ts";
+import { addMs } from "../../capture/time.ts";
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { anArrayOf, aString, oneOf, validateOptions } from "../../protocol/options/validate.ts";
@@ -11,6 +12,7 @@ import { findVerdict } from "./format_diagnosis.ts";
 import {
   concludeOrDoubt,
   type Context,
+  LOSS_REASON,
   NOT_SHOWN,
   type Result,
   type Rule,
@@ -71,7 +73,6 @@ const RULES = [
   IncompleteCapture,
 ];
 
-const LOSS_REASON = "packets are missing where there may be a problem";
 const NUMERIC_ORDER = /* @__PURE__ */ new Intl.Collator("en", { numeric: true });
 
 /**
@@ -244,19 +245,14 @@ export class Diagnosis {
   /** Turns a report into an inconclusive check, if missing messages may be its only cause. */
   #withholdIfDoubtful(result: Result): Result {
     const group = "kind" in result && result.needsEveryMessageOf;
-    const isDoubtful = group && this.#traffic.losses.affects(group, result.evidence);
+    const isDoubtful = group && this.#traffic.losses.affects(result.evidence, group);
     return isDoubtful ? concludeOrDoubt(`group ${group}`, LOSS_REASON) : result;
   }
 
   #formatTime(seconds: number, decimals: number): string {
     const { origin } = this.#traffic;
     if (!this.#zone || !origin) return `${seconds.toFixed(decimals)} s`;
-    const nanoseconds = origin.nanoseconds + Math.round(seconds * 1e9);
-    const time = {
-      seconds: origin.seconds + Math.floor(nanoseconds / 1e9),
-      nanoseconds: nanoseconds % 1e9,
-    };
-    return formatWallClock(time, this.#zone).replace(/\d{3}(?=Z?$)/, "");
+    return formatWallClock(addMs(origin, seconds * 1_000), this.#zone).replace(/\d{3}(?=Z?$)/, "");
   }
 }
 

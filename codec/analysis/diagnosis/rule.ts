@@ -5,11 +5,11 @@ import type { Finding } from "./types.ts";
 /** The shortest observation that can rule out a trend. It covers three automatic commits. */
 export const MIN_TREND_SECONDS = 15;
 
-/** The shortest stall that is reported. Shorter ones are common on a loaded machine. */
-export const MIN_STALL_SECONDS = 3;
-
 /** The usual obstacle in a capture that starts after the clients have connected. */
 export const NOT_SHOWN = "the capture lacks the messages that would show a problem";
+
+/** The obstacle if a problem may have begun and ended in a gap. */
+export const LOSS_REASON = "packets are missing where there may be a problem";
 
 /** What the rules share apart from the traffic. */
 export interface Context {

@@ -50,8 +50,9 @@ export function trackJoinGroup(group: Group, event: MessageEvent): ResponseHandl
       return handleError(group, member, response.errorCode, event);
     }
     // Static members, and all members before version 4, join without first requesting an ID.
-    if (memberId === "") {
-      group.replaceStaticMember(member, request);
+    if (memberId === "") group.replaceStaticMember(member, request);
+    // The response with a member's ID may also have been captured after the request that uses it.
+    if (memberId === "" || member.state === "joining") {
       group.addChange(member, "joined", request, reason);
     }
     if (subscription !== undefined) group.setSubscription(member, subscription);

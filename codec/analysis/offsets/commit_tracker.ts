@@ -61,7 +61,7 @@ export class CommitTracker {
   }
 
   addCommitResponse(response: Response): void {
-    const { event, request, time } = response;
+    const { event, request, time, connection: { clock } } = response;
     const [group, pending] = [event.request?.groups[0], request && this.#commits.get(request)];
     if (group === undefined || pending === undefined) return;
     const isTransactional = event.apiKey === ApiKey.TxnOffsetCommit;
@@ -81,7 +81,7 @@ export class CommitTracker {
       if (!isExternal) this.#link(progress, group, clients.length > 1 ? readers : clients);
       const to = toOffset(offset);
       if (open && to !== undefined && this.#defer(open, progress, to)) continue;
-      this.#logs.commit(progress, to, { isExternal, isProvisional: isTransactional });
+      this.#logs.commit(progress, to, { clock, isExternal, isProvisional: isTransactional });
     }
   }
 
@@ -96,17 +96,21 @@ export class CommitTracker {
     const id = this.#transactionalIds.get(connection);
     const offsets = id === undefined ? undefined : this.#transactions.get(id);
     if (offsets === undefined) return;
-    for (const [progress, to] of offsets) this.#logs.commit(progress, to, { isProvisional: true });
+    for (const [progress, to] of offsets) {
+      this.#logs.commit(progress, to, { clock: connection.clock, isProvisional: true });
+    }
     this.#openOffsetCount -= offsets.size;
     this.#transactions.delete(id!);
   }
 
-  addEndTxnResponse({ event, request, errors }: Response): void {
+  addEndTxnResponse({ connection: { clock }, event, request, errors }: Response): void {
     const id = event.request?.transactionalId;
     const isCommitted = request && this.#endings.get(request);
     if (id === undefined || isCommitted === undefined || errors.length > 0) return;
     const offsets = this.#transactions.getOrAdd(id, () => new Map());
-    for (const [progress, to] of isCommitted ? offsets : []) this.#logs.commit(progress, to);
+    for (const [progress, to] of isCommitted ? offsets : []) {
+      this.#logs.commit(progress, to, { clock });
+    }
     this.#openOffsetCount -= offsets.size;
     offsets.clear();
   }
@@ -122,7 +126,7 @@ export class CommitTracker {
         // so they came from another consumer.
         log.consumers.delete(clientKey);
         const consumer = this.#logs.link(log, clientKey, groupId);
-        if (consumer) resume(consumer, toOffset(entry["committedOffset"]));
+        if (consumer) resume(consumer, toOffset(entry["committedOffset"]), connection);
       }
     }
   }
@@ -155,7 +159,7 @@ export class CommitTracker {
 }
 
 /** Prepares for the first fetch of a consumer that has been told its group's offset, if any. */
-function resume(consumer: Consumer, offset: number | undefined): void {
+function resume(consumer: Consumer, offset: number | undefined, { clock }: Connection): void {
   const { committed, isCommitProvisional, nextCause } = consumer;
   // If the offset has expired, the next fetch is compared with where the group had got to.
   const hasExpired = offset === undefined && committed !== undefined && !isCommitProvisional;
@@ -164,5 +168,6 @@ function resume(consumer: Consumer, offset: number | undefined): void {
     consumer.nextCause = offset === undefined ? "no-offset" : "other";
   }
   consumer.committed = offset;
+  consumer.commitClock = clock;
   consumer.previousStream = consumer.cursor = undefined;
 }

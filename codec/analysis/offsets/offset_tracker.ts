@@ -17,15 +17,18 @@ import type { FetchRequest, FetchResponsePartitionData } from "../../protocol/me
 import type { MetadataResponse } from "../../protocol/messages/metadata.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import { type FrameEvent, getTopic, isReliable, type Struct } from "../event_fields.ts";
-import type { MemoryBudget } from "../summary/counting.ts";
+import { MemoryBudget } from "../summary/counting.ts";
 import { quoteName } from "../text/strings.ts";
+import type { ObservedCluster } from "../traffic/cluster.ts";
 import type { Response } from "../traffic/connections.ts";
 import { type Connection, Evidence, type Request, Table } from "../traffic/evidence.ts";
 import { COMMIT_APIS, type Members } from "../traffic/members.ts";
+import { isKnownToPrecede, toStamp } from "../traffic/order.ts";
 import type { TopicIds } from "../traffic/topic_ids.ts";
 import { CommitTracker } from "./commit_tracker.ts";
 import {
   type Consumer,
+  type End,
   type Log,
   markShared,
   PartitionLogs,
@@ -36,32 +39,45 @@ import { ShareTracker } from "./share_tracker.ts";
 import { TopicMatcher } from "./topic_matcher.ts";
 import type { OffsetChange, PartitionLog, Progress, SeekCause } from "./types.ts";
 
-const MAX_PRODUCERS_PER_PARTITION = 16;
+const MAX_CLIENTS_PER_PARTITION = 16;
 
 /** What a Produce request has for one partition. */
 interface SentBatch {
   readonly records: number;
-  /** The lowest base offset that the broker can assign, unless the log was truncated. */
-  readonly minOffset: number;
+  /** The highest end that is known to be earlier. Only a truncation gives it a lower offset. */
+  readonly earlier?: End;
+  /** The highest end on another broker that only seems to be earlier, by its timestamp. */
+  readonly doubtful?: End;
+  /** The ID of its producer if that is idempotent, and otherwise of its connection. */
+  readonly sender: bigint | number;
 }
 
 /** Tracks log offsets, fetch positions and committed offsets. Its memory use is bounded. */
 export class OffsetTracker {
   /** By escaped name, the responses that showed a topic with records to have been deleted. */
   readonly deletions: Table<string, Evidence>;
+  readonly #cluster: ObservedCluster;
   readonly #members: Members;
   readonly #topicIds: TopicIds;
   readonly #matcher: TopicMatcher;
   readonly #logs: PartitionLogs;
   readonly #commits: CommitTracker;
   readonly #shares: ShareTracker;
+  /** Limits the `ends` beyond the first of each log. Without room, a log keeps its highest ones. */
+  readonly #endBudget = new MemoryBudget();
   readonly #streams = new WeakMap<Connection, Stream>();
   readonly #interrupted = new WeakSet<Connection>();
   readonly #sentBatches = new WeakMap<Request, Map<Log, SentBatch>>();
   /** The partitions whose end each ListOffsets request asks for. */
   readonly #requestedEnds = new WeakMap<Request, Set<Log>>();
 
-  constructor(budget: MemoryBudget, members: Members, topicIds: TopicIds) {
+  constructor(
+    budget: MemoryBudget,
+    cluster: ObservedCluster,
+    members: Members,
+    topicIds: TopicIds,
+  ) {
+    this.#cluster = cluster;
     this.#members = members;
     this.#topicIds = topicIds;
     this.#matcher = new TopicMatcher(topicIds);
@@ -176,7 +192,8 @@ export class OffsetTracker {
     }
   }
 
-  #addFetched({ connection, id, time }: Response, event: MessageEvent): void {
+  #addFetched(response: Response, event: MessageEvent): void {
+    const { connection, id, time } = response;
     const { responses, errorCode } = event.message as Struct;
     const stream = this.#streams.get(connection);
     if (stream && !errorCode) Object.assign(stream.session, { id, time });
@@ -200,7 +217,7 @@ export class OffsetTracker {
       log.logStartOffset = toOffset(data.logStartOffset) ?? log.logStartOffset;
       log.session = stream?.session ?? { id, time };
       // A follower or a new leader can report a lower high watermark without having lost anything.
-      log.endOffset = Math.max(log.endOffset ?? 0, end);
+      this.#addEnd(log, end, response);
       if (stream && !connection.isFollower) {
         // If the session began before the capture, a consumer that receives nothing is at the end.
         const readable = stream.readsCommitted ? log.lastStableOffset ?? end : end;
@@ -209,6 +226,10 @@ export class OffsetTracker {
         const offset = findFetchOffset(reader, stream, toOffset(presumed));
         const consumer = offset !== undefined && this.#moveTo(log, connection, offset);
         if (consumer) this.#addRecords(consumer, data, set);
+      }
+      if (reader?.unseenFrom !== undefined) {
+        reader.mayBeOvertaken ||= data.logStartOffset > reader.unseenFrom;
+        reader.unseenFrom = undefined;
       }
       this.#logs.addChange({ type: "log", log });
     }
@@ -238,6 +259,9 @@ export class OffsetTracker {
     const stream = this.#streams.get(connection)!;
     const { cursor, position } = consumer;
     const from = cursor?.stream.isInterrupted ? undefined : position;
+    // Whatever has moved it forward, retention may have deleted what lies in between.
+    const known = position ?? cursor?.offset ?? consumer.committed ?? to;
+    if (to > known) consumer.unseenFrom ??= known;
     const isSameStream = cursor?.stream === stream;
     // A client that returns to its previous connection at another offset is several consumers. A
     // single one continues where it left off, as it does after reading from a follower.
@@ -267,13 +291,17 @@ export class OffsetTracker {
       const log = this.#logs.get(topic, partition);
       if (!log || !batch) continue;
       // The response to an idempotent producer's retry has the offset of the first attempt.
-      const { producerId, baseSequence, count } = batch;
-      const isNew = producerId < 0n || baseSequence > (log.sequences.get(producerId) ?? Infinity);
-      if (log.sequences.size >= MAX_PRODUCERS_PER_PARTITION) log.sequences.clear();
+      // A producer that finds its records gone starts again at sequence 0, with a higher epoch.
+      const { producerId, producerEpoch, baseSequence, count } = batch;
+      const sequence = producerEpoch * 2 ** 31 + baseSequence;
+      const isNew = producerId < 0n || sequence > (log.sequences.get(producerId) ?? Infinity);
+      if (log.sequences.size >= MAX_CLIENTS_PER_PARTITION) log.sequences.clear();
       if (producerId >= 0n && (isNew || !log.sequences.has(producerId))) {
-        log.sequences.set(producerId, baseSequence);
+        log.sequences.set(producerId, sequence);
       }
-      sent.set(log, { records: count ?? 1, minOffset: isNew ? log.endOffset ?? 0 : 0 });
+      const sender = producerId < 0n ? request.connection.id : producerId;
+      const ends = isNew ? findEarlierEnds(log, request, sender) : {};
+      sent.set(log, { records: count ?? 1, sender, ...ends });
     }
     this.#sentBatches.set(request, sent);
     this.#matcher.addProduced(event.records ?? []);
@@ -284,16 +312,26 @@ export class OffsetTracker {
     for (const [log, entry] of this.#logs.listSuccesses(response)) {
       const [sent, offset] = [batches?.get(log), toOffset(entry["baseOffset"])];
       if (!sent || offset === undefined) continue;
+      const { earlier, doubtful } = sent;
       // Report a truncation only once, although all the batches that were in flight show it.
-      if (offset < sent.minOffset && sent.minOffset <= log.endOffset!) {
-        this.#truncate(log, offset);
-      }
+      const isBelow = (end: End | undefined) =>
+        end !== undefined && offset < end.offset && end.offset <= log.endOffset!;
+      if (isBelow(earlier) || isBelow(doubtful) && this.#wasElected(log, response, doubtful!)) {
+        this.#truncate(log, Math.min(offset, log.doubtfulEnd ?? offset));
+      } else if (isBelow(doubtful)) log.doubtfulEnd ??= offset;
       const moment = { id: response.id, time: response.time };
       log.writes ??= { first: moment, last: moment, records: 0 };
       log.writes.last = moment;
       log.writes.records += sent.records;
-      this.#extend(log, offset + sent.records, response);
+      this.#extend(log, offset + sent.records, response, sent.sender);
     }
+  }
+
+  /** Returns whether a response's broker has become the leader since `end`, which orders the two. */
+  #wasElected({ topic, partition }: Log, { connection }: Response, end: End): boolean {
+    const { leader, electedAt = 0 } =
+      this.#cluster.getPartitions(quoteName(topic))?.get(partition) ?? {};
+    return electedAt > end.time && leader === this.#cluster.findNodeId(connection.server);
   }
 
   /**
@@ -303,6 +341,7 @@ export class OffsetTracker {
   #addEpochEnds(response: Response): void {
     for (const [log, entry] of this.#logs.listSuccesses(response)) {
       const end = toOffset(entry["endOffset"]) ?? Infinity;
+      if (end === log.truncatedTo) continue; // A Produce response has already shown it.
       const { position = 0, cursor } = log.readers.get(response.connection.clientKey) ?? {};
       if (end < Math.min(position, cursor?.offset ?? 0, log.endOffset!)) this.#truncate(log, end);
     }
@@ -325,17 +364,51 @@ export class OffsetTracker {
     }
   }
 
-  #extend(log: Log, end: number, { time }: Response): void {
-    log.endOffset = Math.max(log.endOffset ?? 0, end);
-    log.extendedAt = time;
+  #extend(log: Log, end: number, response: Response, sender?: bigint | number): void {
+    this.#addEnd(log, end, response, sender);
+    log.extendedAt = response.time;
     this.#logs.addChange({ type: "log", log });
+  }
+
+  /** Notes that a response has shown a log to reach `offset`. A lower one than before adds nothing. */
+  #addEnd(log: Log, offset: number, response: Response, sender?: bigint | number): void {
+    const { ends } = log;
+    const id = sender ?? response.connection.id;
+    const previous = ends.get(id);
+    log.endOffset = Math.max(log.endOffset ?? 0, offset);
+    if (offset >= (previous?.offset ?? 0)) ends.set(id, { ...toStamp(response), offset });
+    if (previous || ends.size === 1) return;
+    if (ends.size <= MAX_CLIENTS_PER_PARTITION && this.#endBudget.charge(1)) return;
+    const [lowest] = [...ends].reduce((a, b) => b[1].offset < a[1].offset ? b : a);
+    ends.delete(lowest);
   }
 
   #truncate(log: Log, to: number): void {
     this.#logs.addChange({ type: "truncation", log, from: log.endOffset!, to });
-    log.endOffset = to;
+    log.endOffset = log.truncatedTo = to;
+    log.doubtfulEnd = undefined;
+    log.ends.clear();
     for (const consumer of log.consumers.values()) delete consumer.recordsEnd;
   }
+}
+
+/** Returns the ends of a log that a new batch must not be appended before. */
+function findEarlierEnds(
+  log: Log,
+  request: Request,
+  sender: bigint | number,
+): Pick<SentBatch, "earlier" | "doubtful"> {
+  const { server, openedAt } = request.connection;
+  const found: { earlier?: End; doubtful?: End } = {};
+  for (const [id, end] of log.ends) {
+    // One broker loses records only when it restarts, which no connection survives.
+    const mayHaveLost = end.server !== server || end.time < openedAt;
+    // A producer's sequence numbers order its batches, even across connections and files.
+    const isEarlier = id === sender || mayHaveLost && isKnownToPrecede(end, request);
+    const key = isEarlier ? "earlier" : end.server !== server && "doubtful";
+    if (key && end.offset > (found[key]?.offset ?? 0)) found[key] = end;
+  }
+  return found;
 }
 
 function isShareApi({ apiKey }: FrameEvent): boolean {

@@ -8,17 +8,27 @@ import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { type FrameEvent, getTopic, type Struct } from "../event_fields.ts";
 import type { MemoryBudget } from "../summary/counting.ts";
 import type { Response } from "../traffic/connections.ts";
+import type { Stamp } from "../traffic/order.ts";
 import type { TopicIdentity, TopicIds } from "../traffic/topic_ids.ts";
 import type { OffsetChange, PartitionLog, Progress, SeekCause } from "./types.ts";
 
 const MAX_CONSUMERS_PER_PARTITION = 100;
 
+/** An offset that a response has shown a log to reach. */
+export interface End extends Stamp {
+  readonly offset: number;
+}
+
 export interface Log extends PartitionLog {
   readonly consumers: Map<string, Consumer>;
   /** The consumer that the fetches of each host and client ID belong to. */
   readonly readers: Map<string, Consumer>;
-  /** The first sequence number of each producer's latest batch, to recognise retries. */
+  /** The epoch and first sequence number of each producer's latest batch, to recognise retries. */
   readonly sequences: Map<bigint, number>;
+  /** The highest end that each idempotent producer or else each connection was told, by their IDs. */
+  readonly ends: Map<bigint | number, End>;
+  /** Where the latest truncation left the end. */
+  truncatedTo?: number;
 }
 
 export interface Consumer extends Progress {
@@ -32,6 +42,8 @@ export interface Consumer extends Progress {
   nextCause?: SeekCause | undefined;
   /** The result of the consumer's latest ListOffsets request. */
   listed?: number | undefined;
+  /** The first offset that it passed unseen, until a response shows where the log starts. */
+  unseenFrom?: number | undefined;
 }
 
 /** The Fetch requests of one connection, for as long as none is missing from the capture. */
@@ -93,6 +105,7 @@ export class PartitionLogs {
       consumers: new Map(),
       readers: new Map(),
       sequences: new Map(),
+      ends: new Map(),
     };
     this.#topics.set(topic, (this.#topics.get(topic) ?? new Map()).set(partition, log));
     return log;
@@ -161,7 +174,8 @@ export class PartitionLogs {
   commit(
     progress: Consumer,
     to: number | undefined,
-    { isExternal = false, isProvisional = false }: {
+    { clock, isExternal = false, isProvisional = false }: {
+      clock?: number | undefined;
       isExternal?: boolean;
       isProvisional?: boolean;
     } = {},
@@ -169,9 +183,13 @@ export class PartitionLogs {
     // A lower offset after a provisional one only shows that its transaction was aborted.
     const wasAborted = progress.isCommitProvisional && to! < progress.committed!;
     const from = wasAborted ? undefined : progress.committed;
+    const fromClock = progress.commitClock;
     progress.committed = to;
+    progress.commitClock = clock;
     progress.isCommitProvisional = isProvisional;
-    if (to !== undefined) this.addChange({ type: "commit", progress, from, to, isExternal });
+    if (to !== undefined) {
+      this.addChange({ type: "commit", progress, from, fromClock, to, isExternal });
+    }
   }
 
   #getConsumer(log: Log, key: string, group: string | undefined): Consumer | undefined {
@@ -184,6 +202,7 @@ export class PartitionLogs {
     if (session) Object.assign(log, { session, logStartOffset, lastStableOffset });
     if (endOffset > (log.endOffset ?? -1)) log.endOffset = endOffset;
     if (writes) log.writes ??= writes;
+    if (log.ends.size === 0) source.ends.forEach((end, id) => log.ends.set(id, end));
     for (const [key, consumer] of source.consumers) {
       const known = log.readers.get(key) ?? log.consumers.get(key);
       if (known) this.#mergeConsumers(known, consumer);
@@ -196,8 +215,8 @@ export class PartitionLogs {
 
   /** Continues the fetches of `from` as those of `progress`. */
   #mergeConsumers(progress: Consumer, from: Consumer): void {
-    const { log, group, committed = from.committed } = progress;
-    Object.assign(progress, from, { log, group, committed });
+    const { log, group, committed = from.committed, commitClock } = progress;
+    Object.assign(progress, from, { log, group, committed, commitClock });
     from.mergedInto = progress;
     this.addChange({ type: "merge", progress, from });
   }

@@ -17,6 +17,8 @@ export interface PartitionLog {
   writes?: { readonly first: Moment; last: Moment; records: number };
   /** The latest Fetch response that reported the offsets, or confirmed them by omitting them. */
   session?: { id: number; time: number };
+  /** Where the end went back to on another broker, if only doubtful timestamps show that. */
+  doubtfulEnd?: number | undefined;
   /** Whether the topic has been deleted since, or turned out to be mistaken for another one. */
   isRemoved?: boolean;
   /** By group ID, or by client for consumers that are not known to belong to a group. */
@@ -42,6 +44,8 @@ export interface Progress {
   recordsEnd?: number;
   /** The committed offset. For a share group, the one after the highest accepted or rejected. */
   committed?: number | undefined;
+  /** The clock of the file that last showed the committed offset. */
+  commitClock?: number | undefined;
   /** Whether the offset was committed in a transaction, which may still be aborted. */
   isCommitProvisional?: boolean;
   /** Whether the consumer fetches with `isolation.level=read_committed`. */
@@ -50,6 +54,8 @@ export interface Progress {
   shareSession?: Moment;
   /** Whether several consumers fetch with one client ID on one host, which leaves no `position`. */
   isShared?: boolean;
+  /** Whether the start of the log has passed offsets that it was not seen to receive. */
+  mayBeOvertaken?: boolean;
 }
 
 /** Something that a request or response shows about a partition. */
@@ -85,6 +91,8 @@ export type OffsetChange =
     readonly type: "commit";
     readonly progress: Progress;
     readonly from: number | undefined;
+    /** The clock of the file that showed `from`. */
+    readonly fromClock: number | undefined;
     readonly to: number;
     readonly isExternal: boolean;
   }

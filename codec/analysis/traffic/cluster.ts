@@ -47,6 +47,8 @@ export interface Partition {
   /** The node ID of the leader, or -1. */
   leader: number;
   epoch: number;
+  /** When a Metadata response last showed that the leader has changed. */
+  electedAt?: number;
   replicas: readonly number[];
   /** The in-sync replicas. */
   isr: readonly number[];
@@ -247,6 +249,7 @@ export class ObservedCluster {
     if (partition.leader !== leader) {
       const change = { ...moment, partition: partition.name, from: partition.leader, to: leader };
       this.#remember(this.leaderChanges, change);
+      partition.electedAt = moment.time;
     }
     for (const nodeId of partition.isr) {
       if (isr.includes(nodeId) || !replicas.includes(nodeId)) continue;

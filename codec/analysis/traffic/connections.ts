@@ -263,6 +263,7 @@ export class Connections {
 
     const { server, host, pending } = connection;
     connection.requests++;
+    connection.clock = event.time?.clock;
     connection.lastActive = time;
     if (isReliable(event)) learnAboutClient(connection, event, body);
     server.hasKafka = true;
@@ -280,7 +281,7 @@ export class Connections {
     if (request.isWork && server.hosts.has(host)) server.hosts.set(host, true);
     const fits = pending.length < MAX_PENDING_PER_CONNECTION &&
       this.#pendingCount + request.entries <= MAX_PENDING;
-    if (fits && event.pairedWith === undefined && expectsResponse(event)) {
+    if (fits && expectsResponse(event)) {
       pending.push(request);
       this.#pendingCount += request.entries;
     } else if (!fits && keptBytes > 0) this.#budget.noteOmission();
@@ -357,8 +358,11 @@ function learnAboutClient(connection: Connection, event: FrameEvent, body: Struc
   const { name, version = "" } = getClientSoftware(event) ?? {};
   if (name) connection.software = { name: formatName(name), version: formatName(version) };
   if (apiKey === ApiKey.Fetch) connection.isFollower = isFollowerFetch(body);
+  if (apiKey === ApiKey.Fetch) connection.hasRack = !!body["rackId"];
   const { sessionTimeoutMs, rebalanceTimeoutMs } = body as Record<string, number>;
-  if (rebalanceTimeoutMs! > 0) connection.timeouts = { sessionTimeoutMs, rebalanceTimeoutMs };
+  // -1 normally means that the field is absent or unchanged, but JoinGroup takes it literally.
+  const isSet = apiKey === ApiKey.JoinGroup ? event.version! > 0 : rebalanceTimeoutMs! > 0;
+  if (isSet) connection.timeouts = { sessionTimeoutMs, rebalanceTimeoutMs };
 }
 
 function learnAboutServer(connection: Connection, event: FrameEvent, body: Struct): void {

@@ -65,6 +65,8 @@ export interface Connection {
   /** Whether the connection was opened before the capture started. */
   readonly isMidstream: boolean;
   readonly openedAt: number;
+  /** The clock of its timestamps, if captures from several hosts are merged. */
+  clock?: number | undefined;
   /**
    * The latest client ID. `client` is that ID quoted for display, or else the client's address.
    */
@@ -88,6 +90,8 @@ export interface Connection {
   isReadyAtKnown?: boolean;
   /** Whether it is a broker's connection for replication. */
   isFollower?: boolean;
+  /** Whether its consumer names its rack, so that it may be sent to a follower (KIP-392). */
+  hasRack?: boolean;
   /** The timeouts with which its client joined a group. */
   timeouts?: Readonly<Record<"sessionTimeoutMs" | "rebalanceTimeoutMs", number | undefined>>;
   /** The side that has closed it. */

@@ -22,6 +22,8 @@ export const MIN_SEGMENT_BYTES = 1_200;
 const COORDINATOR_WRITE_SECONDS = 5;
 /** Shorter waits do not count, for example those of a client that is shutting down. */
 export const MIN_WAIT_SECONDS = 0.9;
+/** The shortest stall that is reported. Shorter ones are common on a loaded machine. */
+export const MIN_STALL_SECONDS = 3;
 
 /** A stall, or the wait for a response. Times are in seconds from the first packet. */
 export interface Period {

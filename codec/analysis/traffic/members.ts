@@ -220,8 +220,9 @@ export class Members {
     const departure = this.#departures.get(connection);
     const isCommit = apiKey === ApiKey.OffsetCommit;
     if (departure === undefined || !(isCommit || isJoin(request, body))) return;
-    const pollIntervalMs = connection.timeouts?.rebalanceTimeoutMs ?? Infinity;
-    departure.activity.hasOverrun ||= isCommit || departure.stay * 1_000 >= pollIntervalMs;
+    const pollIntervalMs = connection.timeouts?.rebalanceTimeoutMs ?? 0;
+    departure.activity.hasOverrun ||= isCommit ||
+      pollIntervalMs > 0 && departure.stay * 1_000 >= pollIntervalMs;
     this.#departures.delete(connection);
   }
 

@@ -54,7 +54,12 @@ export class Traffic {
   readonly groups: GroupHistory = new GroupHistory(this.topicIds);
   readonly losses: Losses = new Losses(this.budget);
   readonly members: Members = new Members(this.budget);
-  readonly offsets: OffsetTracker = new OffsetTracker(this.budget, this.members, this.topicIds);
+  readonly offsets: OffsetTracker = new OffsetTracker(
+    this.budget,
+    this.cluster,
+    this.members,
+    this.topicIds,
+  );
   readonly #observers: TrafficObserver[] = [];
   #origin: CaptureTime | undefined;
   #latest = 0;
@@ -125,6 +130,7 @@ export class Traffic {
       const { id, state, closedBy, retransmissions = 0 } = event;
       const closure = { id, time, connection, closedBy, retransmissions };
       if (state === "closed" || state === "reset") {
+        this.losses.addClosure(closure, this.now);
         this.connections.addClosure(closure);
         this.#addExchange(toOpenExchange(connection, closure), event.stalls);
         for (const observer of this.#observers) observer.onClose?.(connection, closure);
@@ -146,10 +152,10 @@ export class Traffic {
 
   #addFrame(connection: Connection, event: FrameEvent, time: number): void {
     if (event.range.missing > 0) this.losses.add(connection, event, time, this.#latest);
+    else this.losses.addCompleteFrame(connection, event, time);
     // While the decoder waits for missing bytes or searches for a frame, it reports the other
     // streams. Offsets make sense only in order, so for them a late frame counts as missing.
-    const isLate = this.losses.hasGap(connection) && time < this.#latest ||
-      event.direction === "request" && event.pairedWith !== undefined;
+    const isLate = this.losses.hasGap(connection) && time < this.#latest;
     if (isLate) this.offsets.interrupt(connection);
     let changes: readonly OffsetChange[];
     if (event.direction === "request") {

@@ -776,7 +776,8 @@ describeCases("lost-records", {
   }],
   "accepts a follower that does not have the offset yet": [(s) => {
     new Consumer(s.bootstrap()).fetch(1, 9, 10).fetch(4, 10, 11);
-    new Consumer(s.connect(0, SECOND_BROKER)).fetch(3, 10, 10, OUT_OF_RANGE);
+    new Consumer(s.connect(0, SECOND_BROKER))
+      .fetch(3, 10, 10, { ...OUT_OF_RANGE, request: { rackId: "b" } });
   }],
   "reports records that a consumer had received, if their epoch ends before them": [(s) => {
     const { link } = new Consumer(s.bootstrap()).fetch(1, 100, 110).fetch(2, 110, 110);

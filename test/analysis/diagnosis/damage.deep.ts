@@ -1,6 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { HEALTHY } from "./captures.ts";
-import { damageRepeatedly, generateTraffic, readPackets, VALUES } from "./damage.ts";
+import { HEALTHY, INCIDENTS } from "./captures.ts";
+import {
+  damageRepeatedly,
+  generateTraffic,
+  listFalseAllClears,
+  readPackets,
+  VALUES,
+} from "./damage.ts";
 
 describe("A damaged capture of healthy traffic", () => {
   for (const name of HEALTHY) {
@@ -13,6 +19,15 @@ describe("A damaged capture of healthy traffic", () => {
     it(`shows nothing that did not happen, if the values are ${name}`, async () => {
       const { inventions } = await damageRepeatedly(name, generateTraffic(createValue), 50);
       expect(inventions).toEqual([]);
+    });
+  }
+});
+
+describe("A damaged capture of an incident", () => {
+  for (const [name] of INCIDENTS) {
+    it(`is not healthy while it has a trace of ${name}`, async () => {
+      const packets = await readPackets(`incidents/${name}`);
+      expect(await listFalseAllClears(name, packets, 10)).toEqual([]);
     });
   }
 });

@@ -2,7 +2,15 @@ import { describe, expect, it } from "vitest";
 import { pcapFile } from "../../support/capture_writer.ts";
 import { hashSeed, Random } from "../../support/random.ts";
 import { HEALTHY, INCIDENTS } from "./captures.ts";
-import { damageRepeatedly, drop, generateTraffic, readPackets, toFile, VALUES } from "./damage.ts";
+import {
+  damageRepeatedly,
+  drop,
+  generateTraffic,
+  listFalseAllClears,
+  readPackets,
+  toFile,
+  VALUES,
+} from "./damage.ts";
 import { diagnose, listProblems } from "./scenario.ts";
 
 const HEADER_BYTES = 66;
@@ -24,6 +32,15 @@ describe("A damaged capture of healthy traffic", () => {
       const { inventions, framesKept } = await damageRepeatedly(name, packets, 3);
       expect(inventions).toEqual([]);
       expect(framesKept).toBeGreaterThan(0.9);
+    });
+  }
+});
+
+describe("A damaged capture of an incident", () => {
+  for (const [name] of INCIDENTS) {
+    it(`is not healthy while it has a trace of ${name}`, async () => {
+      const packets = await readPackets(`incidents/${name}`);
+      expect(await listFalseAllClears(name, packets, 1)).toEqual([]);
     });
   }
 });

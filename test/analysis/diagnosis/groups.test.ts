@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { all, describeCases, type Stage } from "./cases.ts";
 import { Consumer, type ConsumerOptions, type JoinOptions, loseGroupMessages } from "./consumer.ts";
-import { BROKER, every, ONE, Scenario } from "./scenario.ts";
+import { BROKER, every, type Link, ONE, Scenario } from "./scenario.ts";
 
 interface Stay {
   readonly client: string;
@@ -187,9 +187,9 @@ describeCases("a member that leaves and returns", {
     rejoin(2, { end: "poll timeout" }),
     'warning rebalance-storm: Group "g" rebalanced because client "app" exceeded the poll interval',
   ],
-  "is reported for one expired session": [
+  "is reported if it is removed once, and its punctual heartbeats are not blamed": [
     rejoin(2, { end: ErrorCode.UNKNOWN_MEMBER_ID }),
-    'warning rebalance-storm: Group "g" evicted…| A member is removed when',
+    'warning rebalance-storm: Group "g" evicted…heartbeats were on time…| A member is also removed',
   ],
   "is accepted if it stays for longer": [rejoin(3, { stay: 910 })],
   "is accepted if it returns after more than 15 minutes": [rejoin(3, { pause: 910 })],
@@ -212,6 +212,115 @@ describeCases("a member that leaves and returns", {
         new Consumer(s, { client: "old", memberId: `m${i}` }).leave(2 * i + 0.9, "unsubscribed")
       ),
   )],
+});
+
+/** Joins as a member with a session timeout of 6 s. */
+function joinAs(link: Link, time: number, version: number, rebalanceTimeoutMs: number): Consumer {
+  const [memberId, generationId] = [`m${time}`, Math.ceil(time)];
+  const group = { groupId: "g", protocolType: "consumer", protocols: [], members: [] };
+  const request = { ...group, memberId: "", sessionTimeoutMs: 6_000, rebalanceTimeoutMs };
+  const response = {
+    ...group,
+    errorCode: 0,
+    generationId,
+    protocolName: "",
+    leader: "x",
+    memberId,
+  };
+  return new Consumer(link.call(time, "JoinGroup", version, request, response, 0), { memberId });
+}
+
+/** A member is silent for each of the `pauses`. Each time, it is then removed and joins again. */
+function evict(pauses: number[], version = 1, rebalanceTimeoutMs = 2_000): Stage {
+  return (s) => {
+    const link = s.connect(0, BROKER);
+    for (const [i, pause] of pauses.entries()) {
+      const time = 1 + 10 * i;
+      joinAs(link, time, version, rebalanceTimeoutMs).heartbeat(time).heartbeat(time + pause)
+        .heartbeat(time + pause + 1, ErrorCode.UNKNOWN_MEMBER_ID);
+    }
+    joinAs(link, 1 + 10 * pauses.length, version, rebalanceTimeoutMs);
+  };
+}
+
+const EVICTED = 'warning rebalance-storm: Group "g" evicted client "app" |';
+
+describeCases("a member that is removed", {
+  "has missed the rebalance timeout if its heartbeats were within the session timeout": [
+    evict([5.9]),
+    `${EVICTED}…heartbeats were on time.…A member may take at most 2.0 s between polls.`,
+  ],
+  "has missed the session timeout if one of them was later": [
+    evict([6.1]),
+    `${EVICTED}…It sent no heartbeat for 6.1 s…| A member is removed when it sends no heartbeat`,
+  ],
+  "is not known to be punctual if only the rejected heartbeat was captured": [
+    (s) =>
+      new Consumer(new Consumer(s).join(0.1).link, { memberId: "m" }).heartbeat(
+        1,
+        ErrorCode.UNKNOWN_MEMBER_ID,
+      ),
+    `${EVICTED}…| A member is removed when it sends no heartbeat`,
+  ],
+  "is not known to be punctual if its session timeout was not captured": [(s) => {
+    new Consumer(s, { memberId: "m" }).heartbeat(1).heartbeat(2, ErrorCode.UNKNOWN_MEMBER_ID);
+    new Consumer(s).join(3, 3);
+  }, `${EVICTED}…| A member is removed when it sends no heartbeat`],
+  "has missed the session timeout if it was silent until the next generation lacked it": [(s) => {
+    const members = { other: [1], m: [0] };
+    new Consumer(s, { client: "other" }).join(1, 1, { members }).stay(2, 49).join(50, 2).join(
+      60,
+      3,
+      { members: { other: [1], n: [0] } },
+    ).stay(61, 109).join(110, 4);
+    const { link } = new Consumer(s, { memberId: "m" }).join(1, 1, { members }).heartbeat(2);
+    new Consumer(link, { memberId: "n" }).join(60, 3, { members: { other: [1], n: [0] } })
+      .heartbeat(61);
+    new Consumer(link, { memberId: "o" }).join(120, 5, { members: { other: [1], o: [0] } });
+  }, "warning rebalance-storm…| A member is removed when it sends no heartbeat"],
+  "is not called punctual if it was late one of two times": [
+    evict([1, 7]),
+    "warning rebalance-storm…| A member is removed when it sends no heartbeat",
+  ],
+  "is not called punctual if only its joins were seen": [(s) => {
+    const link = s.connect(0, BROKER);
+    for (const time of every(10, 5, 1)) joinAs(link, time, 1, 2_000).heartbeat(time + 1);
+  }, "warning rebalance-storm…| A member is removed when it sends no heartbeat"],
+  "is never waited for with a rebalance timeout of -1": [
+    evict([1], 1, -1),
+    `${EVICTED}…The rebalance timeout is -1 ms, so the coordinator waits for no member.`,
+  ],
+  "has no rebalance timeout in version 0 of JoinGroup": [
+    evict([1], 0),
+    `${EVICTED}…timed out". |`,
+  ],
+});
+
+describeCases("a member that sends a rebalance timeout of -1", {
+  "keeps its earlier poll interval with KIP-848": [(s) => {
+    const link = s.connect(0, BROKER);
+    for (
+      const [time, memberEpoch, rebalanceTimeoutMs] of [[1, 0, 2_000], [4, -1, -1], [
+        5,
+        0,
+        -1,
+      ]] as const
+    ) {
+      const request = { groupId: "g", memberId: "m", memberEpoch, rebalanceTimeoutMs };
+      const response = {
+        throttleTimeMs: 0,
+        errorCode: 0,
+        memberEpoch: time,
+        heartbeatIntervalMs: 5_000,
+      };
+      link.call(time, "ConsumerGroupHeartbeat", 1, request, response);
+    }
+  }, "warning rebalance-storm…exceeded the poll interval"],
+  "has not exceeded its poll interval in a classic group": [(s) => {
+    const link = s.connect(0, BROKER);
+    joinAs(link, 1, 1, -1).leave(2);
+    joinAs(link, 3, 1, -1);
+  }],
 });
 
 /** Member `app` waits for a rebalance from 20 s on. `stage` adds what member `slow` does. */

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { all, describeCases, type Stage } from "./cases.ts";
+import { ErrorCode } from "kafka-wire";
+import { all, describeCases, describeVerdicts, type Stage } from "./cases.ts";
 import { Consumer, loseGroupMessages, requestNoOffsets } from "./consumer.ts";
-import { BROKER, diagnose, every, type Link, ONE, Scenario } from "./scenario.ts";
+import { BROKER, diagnose, every, type Link, ONE, Scenario, SECOND_BROKER } from "./scenario.ts";
 
 const LOSS = "info incomplete-capture";
 const SKIP = 'warning skipped-records: Group "g" skipped 5 offsets';
@@ -230,6 +231,240 @@ describeCases("a job that was not seen to leave its group", {
   "is a storm if its whole connection was captured": [
     runJob((member, time) => member.link.close(time, "client")),
     "warning rebalance-storm",
+  ],
+});
+
+/** The consumer is at offset 110. After a gap, it is at 150, and the log starts at `logStart`. */
+function passUnseen(logStart: number): (s: Scenario) => Consumer {
+  return (s) => {
+    const consumer = start(s).fetch(1, 100, 110).fetch(1.5, 110, 150);
+    consumer.link.lose(2).ping(1.6).ping(1.7);
+    return consumer.fetch(2, 150, 160, { start: logStart });
+  };
+}
+
+const OVERTAKEN = "offsets of…: retention deleted records that it was not seen to receive";
+
+describeVerdicts("a consumer that has passed offsets unseen", {
+  "has not been overtaken if the log still has them": [passUnseen(110)],
+  "may have been overtaken if the first of them is deleted": [passUnseen(111), OVERTAKEN],
+  "has not been overtaken if the log deletes only later what it has received": [
+    (s) => passUnseen(0)(s).fetch(3, 160, 170, { start: 165 }),
+  ],
+  "stays in doubt after another gap that hides nothing": [(s) => {
+    const consumer = passUnseen(111)(s).fetch(2.5, 160, 170);
+    consumer.link.lose(2).ping(2.6).ping(2.7);
+    consumer.fetch(3, 170, 180, { start: 111 });
+  }, OVERTAKEN],
+  "may have been overtaken in the first of two gaps": [(s) => {
+    const consumer = start(s).fetch(1, 100, 110);
+    consumer.link.lose(1).ping(1.1).ping(1.2);
+    consumer.fetch(1.5, 110, 150).link.lose(1).ping(1.6).ping(1.7);
+    consumer.fetch(2, 150, 160, { start: 105 });
+  }, OVERTAKEN],
+  "may have been overtaken since its committed offset": [
+    (s) => start(s).fetch(1, 150, 160, { start: 101 }),
+    OVERTAKEN,
+  ],
+  "may have been overtaken if others have its client ID": [(s) => {
+    const [a, b] = [new Consumer(s), new Consumer(s)];
+    a.fetch(1, 10, 10).fetch(1.2, 10, 10);
+    b.fetch(1.1, 20, 20).fetch(2, 150, 160, { start: 150 });
+  }, OVERTAKEN],
+  "is not judged in a capture of several clusters": [(s) => {
+    for (const clusterId of ["a", "b"]) s.bootstrap({ ...ONE, clusterId });
+    passUnseen(111)(s);
+  }],
+});
+
+/** The consumer is told that offset 110 is out of range. A gap hides any jump to `to`. */
+function refuse(rackId: string, to: number, logStart = 0): (s: Scenario) => Consumer {
+  return (s) => {
+    const request = { rackId };
+    const consumer = start(s).fetch(1, 100, 110, { request })
+      .fetch(1.5, 110, 110, { request, errorCode: ErrorCode.OFFSET_OUT_OF_RANGE });
+    if (to !== 110) consumer.fetch(2, to, to, { request }).link.lose(2).ping(2.1).ping(2.2);
+    return consumer.fetch(2.5, to, to, { request, start: logStart });
+  };
+}
+
+const OUT_OF_RANGE = "warning error-responses…OFFSET_OUT_OF_RANGE…then applies its reset policy";
+
+describeVerdicts("OFFSET_OUT_OF_RANGE", {
+  "is reported if the consumer goes on at the same offset": [refuse("", 110), OUT_OF_RANGE],
+  "is reported if a gap hides the jump": [refuse("", 500, 500), OUT_OF_RANGE, OVERTAKEN],
+  "does not explain why the client's records are sent later and later": [
+    (s) => {
+      const { link } = refuse("", 110)(s);
+      for (const time of every(8, 3, 3)) {
+        link.produce(time, { partition: 1, timestampMs: 1e12 + 500 * time });
+      }
+    },
+    OUT_OF_RANGE,
+    "warning producer-lag",
+  ],
+  "is accepted for a consumer with a rack that goes on": [refuse("a", 110)],
+  "leaves a doubt for such a consumer if a gap may hide a jump": [refuse("a", 500, 500), OVERTAKEN],
+  "is reported for such a consumer if it stops": [
+    (s) =>
+      start(s).fetch(1, 100, 100, {
+        request: { rackId: "a" },
+        errorCode: ErrorCode.OFFSET_OUT_OF_RANGE,
+      }),
+    "error error-responses…in responses to Fetch. |",
+  ],
+});
+
+describeVerdicts("an error in a response that may be misread", {
+  "leaves a doubt if it is fatal": [
+    (s) => s.bootstrap().endTransaction(1, "t", ErrorCode.INVALID_TXN_STATE).pad("server"),
+    'error codes of client "app": a response seems to have INVALID_TXN_STATE, but may be misread',
+  ],
+  "is accepted if clients retry it": [
+    (s) => s.bootstrap().endTransaction(1, "t", ErrorCode.NOT_COORDINATOR).pad("server"),
+  ],
+  "is accepted for an API whose errors do not count": [(s) => {
+    const response = { errorCode: ErrorCode.GROUP_AUTHORIZATION_FAILED };
+    s.bootstrap().call(1, "LeaveGroup", 0, { groupId: "g", memberId: "m" }, response).pad("server");
+  }],
+});
+
+/** The capture lacks all that a connection has carried for some seconds after 10 s. */
+function blackOut(seconds: number, server = BROKER): (s: Scenario) => Link {
+  return (s) => s.connect(0, server).ping(10, 0).ping(10.1).lose(2).ping(10 + seconds, 0);
+}
+
+function keepResponding(from: number, to: number): Stage {
+  return (s) => every(1, to - from + 1, from).reduce((link, t) => link.ping(t), s.bootstrap());
+}
+
+const NO_FRAME = new Uint8Array(30).fill(200);
+const BLACKOUT = "responsiveness of…: packets are missing where there may be a problem";
+
+describeVerdicts("a broker whose packets are missing", {
+  "may have stalled in 3 s": [blackOut(3), BLACKOUT],
+  "has not stalled in a shorter time": [blackOut(2.9)],
+  "has not stalled if it responds on another connection": [all(blackOut(9), keepResponding(9, 20))],
+  "has not stalled if that leaves less than 3 s at each end": [
+    all(blackOut(9), keepResponding(12, 17)),
+  ],
+  "may have stalled if that leaves more": [all(blackOut(9), keepResponding(9, 15)), BLACKOUT],
+  "need not respond to a producer with acks=0": [(s) => {
+    s.bootstrap().produce(1, { acks: 0 }).produce(2, { acks: 0 }).lose(1).produce(9, { acks: 0 });
+  }],
+  "may have stalled on a request that is missing": [
+    (s) => s.bootstrap().ping(1).ping(2, 7).loseRequest().ping(9.1),
+    BLACKOUT,
+  ],
+  "may have stalled after a gap that nothing follows": [
+    (s) => truncate(s.lastUntil(9).bootstrap().ping(1), 1.002).send(1.1, "client"),
+    BLACKOUT,
+  ],
+  "may have stalled after a missing request that nothing follows": [
+    (s) =>
+      s.lastUntil(9).bootstrap().ping(1, Infinity).lose(1).send(1.1, "server").send(1.2, "client"),
+    BLACKOUT,
+  ],
+  "may have stalled after bytes of a response in which no frame is found": [
+    (s) => s.lastUntil(9).bootstrap().write(1, "server", NO_FRAME),
+    BLACKOUT,
+  ],
+  "has not stalled after such bytes from a client": [
+    (s) => s.lastUntil(9).bootstrap().write(1, "client", NO_FRAME),
+  ],
+  "may have stalled since the oldest request whose response is missing": [
+    (s) => s.bootstrap().ping(1, 4).lose(1).ping(4, 1.1).ping(5.2),
+    BLACKOUT,
+  ],
+  "has not stalled if it is only idle after a short gap that shows late": [(s) => {
+    s.bootstrap().ping(1).lose(1).write(1.1, "server", NO_FRAME).ping(9.1);
+    s.bootstrap().ping(9);
+  }],
+  "has not stalled if the connection is closed after the gap": [
+    (s) => truncate(s.lastUntil(9).bootstrap().ping(1), 1.002).close(1.1, "client"),
+  ],
+  "has not stalled if the connection is idle after a later exchange": [
+    (s) => s.lastUntil(9).bootstrap().addLoss(1),
+  ],
+  "withholds a finding about any group, because that may have lost a connection": [
+    all(skipAt(17.5), blackOut(3, SECOND_BROKER)),
+    BLACKOUT,
+    'offsets of group "g": packets are missing',
+  ],
+  "does not withhold a finding more than 5 s later": [
+    all(skipAt(18.5), blackOut(3, SECOND_BROKER)),
+    SKIP,
+    BLACKOUT,
+  ],
+});
+
+/** Two requests wait from 5 s until the capture ends. A third connection is damaged by `damage`. */
+function waitAtEnd(damage: (link: Link) => unknown, closes = false): Stage {
+  return (s) => {
+    s.lastUntil(12).bootstrap().ping(5, Infinity);
+    const link = s.bootstrap().ping(5, Infinity);
+    if (closes) link.close(11, "client");
+    damage(s.bootstrap().ping(4.5));
+  };
+}
+
+const loseResponse = (link: Link) => link.ping(6).lose(1).send(6.1, "client").send(6.1, "server");
+const OVERDUE = "responsiveness of…: a response was overdue at the end";
+const SILENT = "error unresponsive-broker";
+
+describeVerdicts("a broker that several clients wait for at the end", {
+  "may have responded if one of its responses is missing since": [
+    waitAtEnd(loseResponse),
+    OVERDUE,
+  ],
+  "is unresponsive if one was missing before": [
+    waitAtEnd((link) => link.addLoss(4.7)),
+    SILENT,
+  ],
+  "may have responded if a request is missing, and nothing follows on that connection": [
+    waitAtEnd((link) => link.ping(6, Infinity).lose(1).send(6.1, "server").send(6.1, "client")),
+    OVERDUE,
+  ],
+  "may have responded if an earlier gap shows only after that": [
+    all(
+      waitAtEnd((link) => loseResponse(link).close(6.2, "client")),
+      (s) => s.bootstrap().ping(4).lose(1).write(4.1, "server", NO_FRAME),
+    ),
+    OVERDUE,
+  ],
+  "is unresponsive if it has responded in the end": [(s) => {
+    s.bootstrap().ping(5, 7);
+    s.bootstrap().ping(5, 7).addLoss(13);
+  }, SILENT],
+  "is unresponsive if a client has given up": [waitAtEnd(loseResponse, true), SILENT],
+});
+
+describeVerdicts("a broker that one client waits for at the end", {
+  "may have responded if any packet is missing": [
+    (s) => s.addLoss(1).lastUntil(12).bootstrap().ping(5, Infinity),
+    OVERDUE,
+  ],
+});
+
+/** The delay of a producer's records jumps by `seconds`. */
+function delay(seconds: number, hasGap: boolean): Stage {
+  return (s) => {
+    const link = s.bootstrap();
+    for (const time of every(1, 20, 1)) {
+      link.produce(time, { timestampMs: 1e12 + 1_000 * (time - (time > 18 ? seconds : 0)) });
+    }
+    if (hasGap) link.addLoss(5.5);
+  };
+}
+
+describeVerdicts("a producer whose delay shows no trend", {
+  "may fall behind if the delay has grown, and requests are missing": [
+    delay(2.1, true),
+    'send delay of client "app": packets are missing',
+  ],
+  "is accepted if the delay has grown by less than 2 s": [delay(1.9, true)],
+  "is accepted if only another client's packets are missing": [
+    all(delay(2.1, false), (s) => s.addLoss(5)),
   ],
 });
 

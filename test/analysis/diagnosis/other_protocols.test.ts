@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { encryptMessages, SYNTHETIC_KEY_LOG } from "../../capture/tls/tls_writer.ts";
 import { concat } from "../../support/bytes.ts";
 import { ascii, pack } from "../../support/capture_writer.ts";
 import { fromHex } from "../../support/hex.ts";
@@ -94,6 +95,44 @@ describe("a client with another protocol", () => {
       "server",
     );
     scenario.connect(1, SERVER);
+    expect(await summarize(scenario.toFile())).toEqual([]);
+  });
+});
+
+describe("a connection without a Kafka frame", () => {
+  const unknown = new Uint8Array(99).fill(200);
+
+  /** Returns the kinds of finding for the same message, sent three times with TLS. */
+  async function listKinds(hasHole: boolean): Promise<string[]> {
+    const [hello, first, second, third] = encryptMessages("client", [unknown, unknown, unknown]);
+    const scenario = new Scenario();
+    const link = connect(scenario).write(0.1, "client", hello!)
+      .write(0.2, "server", encryptMessages("server", [])[0]!).write(0.3, "client", first!).write(
+        0.4,
+        "client",
+        second!,
+      );
+    if (hasHole) link.lose(1);
+    link.write(0.4, "client", third!).close(0.5, "client");
+    return (await diagnose(scenario.toFile(), { keyLog: SYNTHETIC_KEY_LOG })).read().map((
+      { kind },
+    ) => kind);
+  }
+
+  it("is a mismatch if all that follows a TLS handshake was captured", async () => {
+    expect(await listKinds(false)).toEqual(["protocol-mismatch"]);
+  });
+
+  it("is only incompletely captured if a hole follows the handshake", async () => {
+    expect(await listKinds(true)).toEqual(["incomplete-capture"]);
+  });
+
+  it("is ignored without TLS, even if it has a hole", async () => {
+    const scenario = new Scenario();
+    connect(scenario).write(0.1, "client", unknown).lose(1).write(0.2, "client", unknown).close(
+      0.3,
+      "client",
+    );
     expect(await summarize(scenario.toFile())).toEqual([]);
   });
 });

@@ -338,6 +338,10 @@ describeCases("under-replicated", {
     report({ 1: IN_SYNC, 2: BEHIND, 3: IN_SYNC }),
     "warning under-replicated: Broker 2 was online, but out of sync, which left orders-0",
   ],
+  "lists replicas in numeric order": [
+    report({ 1: { ...TWO, replicas: [10, 3, 2, 1], isr: [10, 1, 2] } }),
+    "warning under-replicated…ISR [1,2,10] of [1,2,3,10].",
+  ],
   "notes a replica that is catching up": [
     report({ 1: BEHIND, 10.9: BEHIND }),
     "info under-replicated: Broker 2 was online, but out of sync, which left orders-0",

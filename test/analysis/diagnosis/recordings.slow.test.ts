@@ -5,6 +5,7 @@ import { decodeCapture } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
 import { connectionEvent, request, response } from "../events.ts";
 import { CLEARED, HEALTHY, INCIDENTS, readCapture } from "./captures.ts";
+import { divide, readPackets, toFile } from "./damage.ts";
 import { diagnose, listProblems } from "./scenario.ts";
 
 describe("Diagnosis of recorded incidents", () => {
@@ -114,6 +115,28 @@ describe("Diagnosis of recorded incidents", () => {
     const [kill] = (await diagnose(await readCapture("incidents/leader-killed.pcap.gz"))).read();
     expect(kill!.detail).toContain("Leadership moved: orders-2 to broker 3.");
   });
+
+  it("counts a loss once that both a producer and a consumer have noticed", async () => {
+    const diagnosis = await diagnose(await readCapture("incidents/unclean-election.pcap.gz"));
+    expect(diagnosis.read()[1]!.title).toContain("lost 84 records");
+  });
+
+  for (const skewMs of [undefined, -2_000, -2, 2, 2_000]) {
+    const files = skewMs ? `a file for each broker, with clocks ${skewMs} ms apart` : "one file";
+    it(`counts the records that an unclean election has lost, in ${files}`, async () => {
+      const packets = await readPackets("incidents/unclean-one-producer.pcap.gz");
+      let first: number | undefined;
+      const parts = skewMs
+        ? divide(packets, ({ broker }) => broker === (first ??= broker), skewMs)
+        : [packets];
+      const losses = (await diagnose(parts.map(toFile))).read().filter(({ kind }) =>
+        kind === "lost-records"
+      );
+      expect(losses.map(({ title }) => title)).toEqual([
+        expect.stringContaining("lost 96 records"),
+      ]);
+    });
+  }
 
   it("cites the rejected requests and their responses", async () => {
     const events = decodeCapture(await readCapture("incidents/too-large.pcap.gz"), registry);

@@ -48,8 +48,11 @@ export const CLIENT_HELLO = pack([
   Uint8Array.of(0, 0, 2, 0xc0, 0x2f, 1, 0),
 ]);
 
-/** Returns the diagnosis of a capture file. */
-export async function diagnose(file: Uint8Array, options?: CaptureOptions): Promise<Diagnosis> {
+/** Returns the diagnosis of a capture file, or of several. */
+export async function diagnose(
+  file: Uint8Array | Uint8Array[],
+  options?: CaptureOptions,
+): Promise<Diagnosis> {
   const events = decodeCapture(file, registry, { records: "batches", ...options });
   const diagnosis = new Diagnosis(events);
   for await (const _event of events);
@@ -155,6 +158,12 @@ export class Scenario {
     return pcapFile(packets);
   }
 
+  /** Returns a pcap file for each host that has captured some of the connections. */
+  toFiles(): Uint8Array[] {
+    const files = new Set(this.#segments.map(({ link }) => link.file));
+    return [...files].map((file) => this.toFile(({ link }) => link.file === file));
+  }
+
   /** Returns the warnings and errors in the capture. */
   async findProblems(keep?: (segment: Segment) => boolean): Promise<Finding[]> {
     return listProblems(await diagnose(this.toFile(keep)));
@@ -204,6 +213,7 @@ export interface ProduceOptions {
   readonly offset?: number;
   /** Makes the producer idempotent. */
   readonly sequence?: number;
+  readonly producerEpoch?: number;
   readonly transactionalId?: string;
   /** The seconds until the response. `Infinity` means that there is none. */
   readonly latency?: number;
@@ -215,6 +225,8 @@ export class Link {
   clientId: string;
   /** Longer writes are cut into segments of this size. */
   segmentBytes = Infinity;
+  /** The file that has its packets, if several hosts have captured. */
+  file = 0;
   readonly ends: Record<Side, { address: string; port: number }>;
   readonly #segments: Segment[];
   readonly #logEnds: number[];
@@ -225,6 +237,11 @@ export class Link {
     this.#segments = segments;
     this.clientId = clientId;
     this.ends = ends;
+  }
+
+  inFile(file: number): this {
+    this.file = file;
+    return this;
   }
 
   addSegment(time: number, from: Side, flags: number, payload: Uint8Array = NO_BYTES): this {
@@ -351,10 +368,10 @@ export class Link {
     const { partition: index = 0, errorCode = 0, throttleTimeMs = 0, latency } = options;
     const timestamp = BigInt(options.timestampMs ?? 0);
     const record = { timestamp, value: new Uint8Array(options.recordBytes ?? 10) };
-    const { acks = -1, sequence, transactionalId = null } = options;
+    const { acks = -1, sequence, producerEpoch = 0, transactionalId = null } = options;
     const records = encodePlainBatch({
       records: Array(options.records ?? 1).fill(record),
-      ...sequence !== undefined && { producerId: 7n, producerEpoch: 0, baseSequence: sequence },
+      ...sequence !== undefined && { producerId: 7n, producerEpoch, baseSequence: sequence },
     });
     const topicData = [{ topicId: ORDERS_ID, partitionData: [{ index, records }] }];
     const baseOffset = options.offset ?? this.#logEnds[index] ?? 0;

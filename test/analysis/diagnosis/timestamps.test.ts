@@ -47,7 +47,7 @@ describeCases("timestamps-in-seconds", {
   ],
   "explains skipped records, even without the producer's traffic": [
     skipTo(900, NOW),
-    `error ${FOUND}…Client "reader" fetched…Related: Group "g" skipped 790 offsets on orders-0. | Make`,
+    `error ${FOUND}…Client "reader" fetched…Related: Group "g" skipped 790 offsets on orders-0.…| Make`,
   ],
 });
 

@@ -12,7 +12,7 @@ import { ConfigResourceType } from "../../../protocol/enums.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import type { ResponseError } from "../../../protocol/response/find_errors.ts";
 import { type ErrorFamily, getErrorFamily } from "../../error_impact.ts";
-import type { Struct } from "../../event_fields.ts";
+import { findErrors, type Struct } from "../../event_fields.ts";
 import { formatName, quoteName } from "../../text/strings.ts";
 import {
   type Connection,
@@ -23,7 +23,15 @@ import {
   Table,
 } from "../../traffic/evidence.ts";
 import { formatClientCommand } from "../advice.ts";
-import { conclude, findSilence, type Link, type Report, type Result, Rule } from "../rule.ts";
+import {
+  conclude,
+  concludeOrDoubt,
+  findSilence,
+  type Link,
+  type Report,
+  type Result,
+  Rule,
+} from "../rule.ts";
 import type { Response } from "../../traffic/connections.ts";
 import { formatTimes, joinSentences, listExamples } from "../wording.ts";
 import { isFencingError } from "./transactions.ts";
@@ -102,10 +110,18 @@ export class ErrorResponses extends Rule {
   readonly #streaks = this.createTable<string, Table<string, Streak>>();
   /** When a client last created or deleted a topic, by client and topic. */
   readonly #changes = this.createTable<string, { time: number }>(10_000);
+  /** By client, a fatal error in a response that may be misread, as when its request is missing. */
+  readonly #unverified = this.createTable<string, string>(10_000);
 
   onResponse(connection: Connection, response: Response): void {
-    const { id, body, errors, event: { apiKey, apiName } } = response;
-    if (body === undefined || IGNORED_APIS.has(apiKey)) return;
+    const { id, body, errors, event } = response;
+    const { apiKey, apiName } = event;
+    if (IGNORED_APIS.has(apiKey)) return;
+    if (body === undefined) {
+      const error = findErrors(event).find(({ code }) => getErrorFamily(code).impact === "fatal");
+      if (error) this.#unverified.getOrAdd(connection.client, () => error.name);
+      return;
+    }
     if (apiKey === ApiKey.CreateTopics || apiKey === ApiKey.DeleteTopics) {
       this.#addChanges(response);
     }
@@ -158,7 +174,10 @@ export class ErrorResponses extends Rule {
         ? []
         : { ...conclude(`client ${client}`, obstacle, findSilence(requests)), isRequired };
     });
-    return [...reports, ...verdicts];
+    const doubts = [...this.#unverified].map(([client, name]) =>
+      concludeOrDoubt(`client ${client}`, `a response seems to have ${name}, but may be misread`)
+    );
+    return [...reports, ...verdicts, ...doubts];
   }
 
   #addChanges({ connection, body, time }: Response): void {
@@ -212,9 +231,9 @@ export class ErrorResponses extends Rule {
   #assess(streak: Streak, now: number): Report["severity"] | undefined {
     const { code, family, api, isFatal, isResolved } = streak;
     const { count, duration, start } = streak.evidence;
-    // A resolved OFFSET_OUT_OF_RANGE is not reported here. `OffsetJumps` reports it if the consumer
-    // jumps. Otherwise the consumer has only fetched from a follower too early.
-    if (code === ErrorCode.OFFSET_OUT_OF_RANGE && isResolved) return undefined;
+    // A follower also sends this error for an offset that it has yet to replicate. If a consumer that
+    // may have read from one has lost records, `OffsetJumps` sees the start of the log pass them.
+    if (code === ErrorCode.OFFSET_OUT_OF_RANGE && isResolved && streak.connection.hasRack) return;
     if (isFatal) {
       return isResolved && !CLIENT_API.test(api) && family !== ACL_ERRORS ? "warning" : "error";
     }
@@ -269,6 +288,7 @@ function describe(streaks: readonly Streak[], severity: Report["severity"]): Rep
     ? ["deletion"]
     : [];
   const groups = link("group", "group");
+  const isReset = code === ErrorCode.OFFSET_OUT_OF_RANGE && streaks.every((s) => s.isResolved);
   return {
     kind,
     severity,
@@ -279,6 +299,7 @@ function describe(streaks: readonly Streak[], severity: Report["severity"]): Rep
       }.`,
       message && `The broker's message was ${message}.`,
       family === SIZE_ERRORS && batch && `That batch had ${formatCount(batch.records, "record")}.`,
+      isReset && "A consumer then applies its reset policy, and skips or repeats records.",
       family.impact === "retriable" &&
         (streaks.every((s) => s.isResolved)
           ? "Later requests succeeded."
@@ -292,7 +313,7 @@ function describe(streaks: readonly Streak[], severity: Report["severity"]): Rep
       rebalances: groups,
       replicas: REPLICA_ERRORS.includes(family) ? link("topic", "topic") : [],
     },
-    explains: family === MEMBER_ERRORS ? [] : ["connections", ...groups],
+    explains: family === MEMBER_ERRORS || isReset ? [] : ["connections", ...groups],
     symptomOf: code === ErrorCode.OFFSET_OUT_OF_RANGE
       ? link("log", "topic")
       : code === ErrorCode.CORRUPT_MESSAGE || code === ErrorCode.INVALID_RECORD

@@ -8,9 +8,9 @@ import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { increment } from "../../summary/counting.ts";
 import type { Closure } from "../../traffic/connections.ts";
 import { type Connection, Evidence } from "../../traffic/evidence.ts";
-import type { Holdup } from "../../traffic/holdups.ts";
+import { type Holdup, MIN_STALL_SECONDS } from "../../traffic/holdups.ts";
 import { formatCommand } from "../advice.ts";
-import { MIN_STALL_SECONDS, type Result, Rule } from "../rule.ts";
+import { type Result, Rule } from "../rule.ts";
 import { joinSentences } from "../wording.ts";
 
 /** A connection with fewer frames may just have been cut off by the start or end of the capture. */
@@ -69,7 +69,7 @@ export class IncompleteCapture extends Rule {
       if (isEncrypted(connection?.tls)) increment(this.#counts, "tls", -1);
       this.#tlsAdvice ??= event.advice;
     }
-    const flaw = findFlaw(event);
+    const flaw = findFlaw(event, connection);
     if (flaw === undefined) return;
     increment(this.#counts, flaw);
     this.#evidence.add({ id: event.id, time });
@@ -133,7 +133,7 @@ export class IncompleteCapture extends Rule {
   }
 }
 
-function findFlaw(event: CaptureEvent): Flaw | undefined {
+function findFlaw(event: CaptureEvent, connection: Connection | undefined): Flaw | undefined {
   switch (event.kind) {
     case "message":
       if (event.range.missing > 0) return "lost-segment";
@@ -152,8 +152,11 @@ function findFlaw(event: CaptureEvent): Flaw | undefined {
       return event.code === "capture-truncated" || event.code === "capture-corrupt"
         ? "damaged"
         : undefined;
+    case "connection":
+      if (connection && event.state === "not-kafka" && !event.protocol) return "lost-segment";
+      return isEncrypted(event.tls) ? "tls" : undefined;
     default:
-      return event.kind === "connection" && isEncrypted(event.tls) ? "tls" : undefined;
+      return undefined;
   }
 }
 

@@ -10,7 +10,16 @@ import type { OffsetChange, PartitionLog, Progress } from "../../offsets/types.t
 import { quoteName } from "../../text/strings.ts";
 import { formatConsumer } from "../../traffic/consumers.ts";
 import { Evidence, mergeEvidence, type Moment, Names } from "../../traffic/evidence.ts";
-import { conclude, type Link, listClients, type Report, type Result, Rule } from "../rule.ts";
+import {
+  conclude,
+  concludeOrDoubt,
+  type Link,
+  listClients,
+  type Report,
+  type Result,
+  Rule,
+  type Verdict,
+} from "../rule.ts";
 import { formatPartition, joinSentences, listExamples } from "../wording.ts";
 
 const CAUSES = {
@@ -63,6 +72,10 @@ const CAUSES = {
 const LEFTOVER_ADVICE =
   "Reset the group's offsets to read what is left, and set auto.offset.reset to earliest.";
 
+const OVERTAKEN =
+  "retention deleted records that it was not seen to receive, so it may have skipped them";
+const UNORDERED = "they seem to jump, but a difference between clocks could explain that";
+
 /** The jumps of one kind on one partition. `from` and `to` are those of the longest. */
 interface Jump {
   readonly log: PartitionLog;
@@ -74,13 +87,15 @@ interface Jump {
   total: number;
   /** Where the latest jump ended. */
   latest: number;
+  /** Whether any of them cannot be explained by clocks that differ. */
+  isOrdered?: boolean;
 }
 
 export class OffsetJumps extends Rule {
   readonly check = "offsets";
   readonly #jumps = new Map<Progress | PartitionLog, Map<string, Jump>>();
 
-  onOffsets(change: OffsetChange, moment: Moment): void {
+  onOffsets(change: OffsetChange, moment: Required<Moment>): void {
     if (!("to" in change)) return;
     const found = classify(change);
     if (found === undefined) return;
@@ -96,6 +111,7 @@ export class OffsetJumps extends Rule {
     if (Math.abs(to - from) > Math.abs(jump.to - jump.from)) Object.assign(jump, { from, to });
     jump.total += Math.abs(to - from);
     jump.latest = to;
+    jump.isOrdered ||= isOrdered(change, cause, to > from, moment);
     jump.evidence.add(moment);
   }
 
@@ -106,30 +122,36 @@ export class OffsetJumps extends Rule {
     const jumps = all.flatMap((jumps) => [...jumps.values()]).flatMap(confirm);
     const similar = groupBy(
       jumps,
-      ({ cause, from, to, progress, log }) =>
-        `${cause} ${to > from} ${progress ? formatConsumer(progress) : log.topic}`,
+      (jump) => `${jump.cause} ${jump.to > jump.from} ${formatSubject(jump)}`,
     );
-    const affected = new Set(jumps.flatMap(({ progress }) => progress?.group ?? []));
-    const verdicts = offsets.listProgress()
-      .filter(({ group, firstOffset, shareSession }) =>
-        group && !shareSession && firstOffset !== undefined && !affected.has(group)
-      )
-      .map((progress) =>
-        conclude(
-          formatConsumer(progress),
-          cluster.isAmbiguous && "the capture has several clusters",
-          progress.isShared && "several consumers on one host have its client ID",
-        )
-      );
+    const affected = new Set(jumps.map(formatSubject));
+    const verdicts = [
+      ...offsets.listProgress().flatMap((progress) => this.#checkConsumer(progress) ?? []),
+      ...offsets.listLogs().filter((log) => log.doubtfulEnd !== undefined && !cluster.isAmbiguous)
+        .map((log) => concludeOrDoubt(formatSubject({ log }), UNORDERED)),
+    ].filter(({ subject }) => !affected.has(subject));
     return [
       ...[...offsets.deletions].filter(([topic]) => cluster.getPartitions(topic)).map(
         describeRecreation,
       ),
       ...[...similar.values()].map((all) =>
-        all[0]!.progress ? describeJumps(all) : this.#checkLoss(all)
+        all[0]!.progress ? checkJumps(all) : this.#checkLoss(all)
       ),
       ...verdicts,
     ];
+  }
+
+  #checkConsumer(progress: Progress): Verdict | undefined {
+    const { group, firstOffset, shareSession, isShared, mayBeOvertaken } = progress;
+    const subject = formatConsumer(progress);
+    const { isAmbiguous } = this.traffic.cluster;
+    if (mayBeOvertaken && !isAmbiguous) return concludeOrDoubt(subject, OVERTAKEN);
+    if (!group || shareSession || firstOffset === undefined) return undefined;
+    return conclude(
+      subject,
+      isAmbiguous && "the capture has several clusters",
+      isShared && "several consumers on one host have its client ID",
+    );
   }
 
   #checkLoss(jumps: readonly Jump[]): Result {
@@ -148,7 +170,7 @@ export class OffsetJumps extends Rule {
       cluster.findNodeId(s) === (leader ?? -1)
     );
     if (!change && (leaders.length !== 1 || leaders[0] !== connection!.server)) {
-      return conclude(`topic ${topic}`, "they went back, but it may exist in two clusters");
+      return concludeOrDoubt(`topic ${topic}`, "they went back, but it may exist in two clusters");
     }
     const details = jumps.map(({ log, from, to }) =>
       `The end of ${formatPartition(log)} went back from ${formatNumber(from)} to ${
@@ -172,6 +194,10 @@ export class OffsetJumps extends Rule {
       explains: [`log ${topic}`, `topic ${topic}`],
     };
   }
+}
+
+function formatSubject({ progress, log }: Pick<Jump, "log"> & Partial<Jump>): string {
+  return progress ? formatConsumer(progress) : `topic ${quoteName(log.topic)}`;
 }
 
 function describeRecreation([topic, evidence]: [string, Evidence]): Report {
@@ -216,6 +242,24 @@ function classify(
     default:
       return undefined;
   }
+}
+
+/** Returns false if a jump is measured against a committed offset from a file with another clock. */
+function isOrdered(
+  change: Extract<OffsetChange, { to: number }>,
+  cause: Jump["cause"],
+  isForward: boolean,
+  { connection: { clock } }: Required<Moment>,
+): boolean {
+  if (change.type === "commit") return change.isExternal || change.fromClock === clock;
+  if (change.type === "truncation" || isOutOfRange(cause)) return true;
+  return cause === "explicit" && isForward || change.progress.commitClock === clock;
+}
+
+function checkJumps(jumps: readonly Jump[]): Result {
+  if (jumps.some(({ isOrdered }) => isOrdered)) return describeJumps(jumps);
+  const isRequired = jumps[0]!.cause !== "first-start";
+  return { ...conclude(formatSubject(jumps[0]!), UNORDERED), isRequired };
 }
 
 /** Returns a jump, unless the rest of the capture shows that it was not a real one. */

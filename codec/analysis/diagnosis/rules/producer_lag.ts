@@ -4,8 +4,9 @@
 import { formatNumber } from "../../../capture/format.ts";
 import { quoteName } from "../../text/strings.ts";
 import { type Connection, Evidence, type Request } from "../../traffic/evidence.ts";
+import type { Losses } from "../../traffic/losses.ts";
 import { findGrowth, MIN_GROWTH, Series } from "../growth.ts";
-import { conclude, findBrevity, type Result, Rule } from "../rule.ts";
+import { conclude, concludeOrDoubt, findBrevity, LOSS_REASON, type Result, Rule } from "../rule.ts";
 import { formatDuration } from "../wording.ts";
 
 /** The samples are in tenths of a second, so that the minimum growth is two seconds. */
@@ -47,16 +48,20 @@ export class ProducerLag extends Rule {
   }
 
   read(): Result[] {
-    return [...this.#streams.values()].map(check);
+    return [...this.#streams.values()].map((stream) => check(stream, this.traffic.losses));
   }
 }
 
-function check({ topic, series: { samples }, requests, bytes }: Stream): Result {
+function check({ topic, series: { samples }, requests, bytes }: Stream, losses: Losses): Result {
   const [first, last] = findGrowth(samples) ?? [];
   const growth = first && last ? (last.lag - first.lag) / UNITS_PER_SECOND : 0;
   const evidence = new Evidence(first && last ? [first, last] : []);
   if (!first || growth > (1 - MIN_PACE) * evidence.duration) {
     const hasGrown = samples.at(-1)!.lag - samples[0]!.lag >= MIN_GROWTH;
+    // Missing requests can make a steady growth look like a jump.
+    if (hasGrown && [...requests.connections].some((one) => losses.hasGap(one))) {
+      return concludeOrDoubt(`client ${requests.clients}`, LOSS_REASON);
+    }
     const obstacle = hasGrown && "its timestamps may not be the times at which records were made";
     return conclude(`client ${requests.clients}`, findBrevity(requests.duration), obstacle);
   }

@@ -49,6 +49,12 @@ const BEHAVIOURS = {
       "A member is removed when it sends no heartbeat within session.timeout.ms, or does not " +
       "rejoin within max.poll.interval.ms. Check it for long pauses and slow processing.",
   },
+  lingers: {
+    text: "got removed from the group, although the heartbeats were on time",
+    advice:
+      "A member is also removed when it does not rejoin within the rebalance timeout, which " +
+      "is max.poll.interval.ms. That must exceed the interval of its heartbeats and of its polls.",
+  },
 } as const;
 
 type Change = MembershipChange & { readonly at: Moment; readonly activity: Activity | undefined };
@@ -195,6 +201,14 @@ function hasExceededPollInterval({ type, reason = "", activity }: Change): boole
   return type === "left" && (/poll/i.test(reason) || !!activity?.hasOverrun);
 }
 
+/** Returns whether a member's session cannot have expired by the time of a change. */
+function wasPunctual({ activity, at }: Change): boolean {
+  if (activity === undefined || activity.first === activity.last) return false;
+  const { last, longestSilence = 0 } = activity;
+  const seconds = Math.max(longestSilence, at.time - last.time);
+  return seconds * 1_000 < (last.connection.timeouts?.sessionTimeoutMs ?? 0);
+}
+
 /**
  * Returns whether most joins came on new connections, which means that the process restarts. A
  * process that keeps running joins again on the connection that it has.
@@ -244,6 +258,8 @@ function describe(
     ? "restarts"
     : departures[0]?.type === "left"
     ? "leaves"
+    : departures.length > 0 && departures.every(wasPunctual)
+    ? "lingers"
     : "expires";
   const { text, advice } = BEHAVIOURS[behaviour];
   const hasRestarts = behaviour === "restarts";
@@ -288,6 +304,8 @@ function describeTimeout(activities: readonly Activity[]): string | false {
   return silence * 1_000 > sessionTimeoutMs
     ? `It sent no heartbeat for ${formatDuration(silence)}, and its session timeout is ` +
       `${formatDuration(sessionTimeoutMs / 1_000)}.`
-    : rebalanceTimeoutMs! > 0 &&
-      `A member may take at most ${formatDuration(rebalanceTimeoutMs! / 1_000)} between polls.`;
+    : rebalanceTimeoutMs! > 0
+    ? `A member may take at most ${formatDuration(rebalanceTimeoutMs! / 1_000)} between polls.`
+    : rebalanceTimeoutMs !== undefined &&
+      `The rebalance timeout is ${rebalanceTimeoutMs} ms, so the coordinator waits for no member.`;
 }

@@ -3,15 +3,8 @@
 import { isLongPoll } from "../../event_fields.ts";
 import { findSilences } from "../../traffic/connections.ts";
 import { Evidence } from "../../traffic/evidence.ts";
-import type { Holdup } from "../../traffic/holdups.ts";
-import {
-  concludeOrDoubt,
-  listClients,
-  MIN_STALL_SECONDS,
-  type Report,
-  type Result,
-  Rule,
-} from "../rule.ts";
+import { type Holdup, MIN_STALL_SECONDS } from "../../traffic/holdups.ts";
+import { concludeOrDoubt, listClients, type Report, type Result, Rule } from "../rule.ts";
 import { formatDuration, joinSentences } from "../wording.ts";
 
 /** A client that holds up a connection for less than this gets only an `info`. */

@@ -18,6 +18,7 @@ import {
   findHoldups,
   type Holdup,
   MIN_SEGMENT_BYTES,
+  MIN_STALL_SECONDS,
   MIN_WAIT_SECONDS,
   toOpenExchange,
 } from "../../traffic/holdups.ts";
@@ -25,7 +26,7 @@ import {
   conclude,
   concludeOrDoubt,
   findBrevity,
-  MIN_STALL_SECONDS,
+  LOSS_REASON,
   type Report,
   type Result,
   Rule,
@@ -72,16 +73,18 @@ export class UnresponsiveBroker extends Rule {
       const own = server.isOneWay ? [] : waits.get(server) ?? [];
       const [longest] = [...groupBy(own, ({ after }) => after).values()]
         .sort((a, b) => mergeEvidence(b).duration - mergeEvidence(a).duration);
-      // A capture that lacks packets may also lack the last ones of a connection.
-      const mayBeCutOff = losses.hasAny && longest?.length === 1 && longest[0]!.holdup.isOngoing &&
-        !longest[0]!.holdup.connection.closedBy;
+      // A capture that lacks packets may also lack the last ones of a connection. Only a blackout is
+      // likely to remove those of several.
+      const mayBeCutOff = longest?.every(isOpenEnded) &&
+        (longest.length === 1 ? losses.hasAny : losses.affects(mergeEvidence(longest)));
       if (longest && !mayBeCutOff && mergeEvidence(longest).duration >= MIN_STALL_SECONDS) {
         return this.#describe(server, longest);
       }
       const isOverdue = own.some(({ after }) => after === server.lastResponse);
       const obstacle = isOverdue && "a response was overdue at the end" ||
         this.#interrupted.has(server) &&
-          "a message stopped halfway, while other connections worked";
+          "a message stopped halfway, while other connections worked" ||
+        losses.hasBlackout(server) && LOSS_REASON;
       if (obstacle) return concludeOrDoubt(cluster.name(server), obstacle);
       const doubt = server.failures.refused > 0 && "it refused connections";
       return conclude(cluster.name(server), doubt, findBrevity(server.respondedFor));
@@ -147,6 +150,10 @@ function listWaits(holdup: Holdup): Wait[] {
     (!isOngoing || closedBy ||
       after === server.lastResponse && start > (after?.time ?? 0) - MIN_WAIT_SECONDS)
   );
+}
+
+function isOpenEnded({ holdup: { isOngoing, connection } }: Wait): boolean {
+  return !!isOngoing && !connection.closedBy;
 }
 
 function nameAwaited({ cause, request }: Holdup): string {

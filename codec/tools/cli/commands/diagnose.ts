@@ -15,6 +15,7 @@ records; failed logins and requests; rebalance storms; open transactions; and wa
 most severe findings come first. The last lines list what passed, and what could not be checked.
 
 FILE is any capture that "kafka-wire decode" accepts. Events have the numbers that it prints.
+Pass the captures of several hosts as separate files, so that their clocks may differ.
 
 Examples:
   kafka-wire diagnose kafka.pcap
