@@ -23,7 +23,6 @@ import type { ObservedCluster } from "../traffic/cluster.ts";
 import type { Response } from "../traffic/connections.ts";
 import { type Connection, Evidence, type Request, Table } from "../traffic/evidence.ts";
 import { COMMIT_APIS, type Members } from "../traffic/members.ts";
-import { isKnownToPrecede, toStamp } from "../traffic/order.ts";
 import type { TopicIds } from "../traffic/topic_ids.ts";
 import { CommitTracker } from "./commit_tracker.ts";
 import {
@@ -40,13 +39,18 @@ import { TopicMatcher } from "./topic_matcher.ts";
 import type { OffsetChange, PartitionLog, Progress, SeekCause } from "./types.ts";
 
 const MAX_CLIENTS_PER_PARTITION = 16;
+/**
+ * Timestamps of different connections show an order only from this distance. With much less, reordered
+ * packets would pass for lost records. With much more, a log could grow back before it is compared.
+ */
+const MIN_ORDERED_SECONDS = 1;
 
 /** What a Produce request has for one partition. */
 interface SentBatch {
   readonly records: number;
-  /** The highest end that is known to be earlier. Only a truncation gives it a lower offset. */
+  /** The highest end that is known to precede the batch. A lower base offset shows a truncation. */
   readonly earlier?: End;
-  /** The highest end on another broker that only seems to be earlier, by its timestamp. */
+  /** The highest end that only seems to precede it, by a timestamp that may be out of order. */
   readonly doubtful?: End;
   /** The ID of its producer if that is idempotent, and otherwise of its connection. */
   readonly sender: bigint | number;
@@ -331,7 +335,8 @@ export class OffsetTracker {
   #wasElected({ topic, partition }: Log, { connection }: Response, end: End): boolean {
     const { leader, electedAt = 0 } =
       this.#cluster.getPartitions(quoteName(topic))?.get(partition) ?? {};
-    return electedAt > end.time && leader === this.#cluster.findNodeId(connection.server);
+    return end.server !== connection.server && electedAt > end.time &&
+      leader === this.#cluster.findNodeId(connection.server);
   }
 
   /**
@@ -373,10 +378,11 @@ export class OffsetTracker {
   /** Notes that a response has shown a log to reach `offset`. A lower one than before adds nothing. */
   #addEnd(log: Log, offset: number, response: Response, sender?: bigint | number): void {
     const { ends } = log;
-    const id = sender ?? response.connection.id;
+    const { time, connection: { id: connectionId, server, clock } } = response;
+    const id = sender ?? connectionId;
     const previous = ends.get(id);
     log.endOffset = Math.max(log.endOffset ?? 0, offset);
-    if (offset >= (previous?.offset ?? 0)) ends.set(id, { ...toStamp(response), offset });
+    if (offset >= (previous?.offset ?? 0)) ends.set(id, { offset, time, server, clock });
     if (previous || ends.size === 1) return;
     if (ends.size <= MAX_CLIENTS_PER_PARTITION && this.#endBudget.charge(1)) return;
     const [lowest] = [...ends].reduce((a, b) => b[1].offset < a[1].offset ? b : a);
@@ -398,15 +404,17 @@ function findEarlierEnds(
   request: Request,
   sender: bigint | number,
 ): Pick<SentBatch, "earlier" | "doubtful"> {
-  const { server, openedAt } = request.connection;
+  const { server, openedAt, clock } = request.connection;
   const found: { earlier?: End; doubtful?: End } = {};
   for (const [id, end] of log.ends) {
     // One broker loses records only when it restarts, which no connection survives.
     const mayHaveLost = end.server !== server || end.time < openedAt;
-    // A producer's sequence numbers order its batches, even across connections and files.
-    const isEarlier = id === sender || mayHaveLost && isKnownToPrecede(end, request);
-    const key = isEarlier ? "earlier" : end.server !== server && "doubtful";
-    if (key && end.offset > (found[key]?.offset ?? 0)) found[key] = end;
+    if (id !== sender && !mayHaveLost) continue;
+    // A connection keeps its order, and an idempotent producer does so even across connections.
+    const isOrdered = id === sender ||
+      end.clock === clock && request.time - end.time >= MIN_ORDERED_SECONDS;
+    const key = isOrdered ? "earlier" : "doubtful";
+    if (end.offset > (found[key]?.offset ?? 0)) found[key] = end;
   }
   return found;
 }

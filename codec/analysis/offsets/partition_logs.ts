@@ -8,15 +8,16 @@ import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { type FrameEvent, getTopic, type Struct } from "../event_fields.ts";
 import type { MemoryBudget } from "../summary/counting.ts";
 import type { Response } from "../traffic/connections.ts";
-import type { Stamp } from "../traffic/order.ts";
+import type { Connection } from "../traffic/evidence.ts";
 import type { TopicIdentity, TopicIds } from "../traffic/topic_ids.ts";
 import type { OffsetChange, PartitionLog, Progress, SeekCause } from "./types.ts";
 
 const MAX_CONSUMERS_PER_PARTITION = 100;
 
 /** An offset that a response has shown a log to reach. */
-export interface End extends Stamp {
+export interface End extends Pick<Connection, "server" | "clock"> {
   readonly offset: number;
+  readonly time: number;
 }
 
 export interface Log extends PartitionLog {
@@ -25,7 +26,7 @@ export interface Log extends PartitionLog {
   readonly readers: Map<string, Consumer>;
   /** The epoch and first sequence number of each producer's latest batch, to recognise retries. */
   readonly sequences: Map<bigint, number>;
-  /** The highest end that each idempotent producer or else each connection was told, by their IDs. */
+  /** The highest end in the responses to each idempotent producer, or else connection, by its ID. */
   readonly ends: Map<bigint | number, End>;
   /** Where the latest truncation left the end. */
   truncatedTo?: number;

@@ -17,7 +17,7 @@ export interface PartitionLog {
   writes?: { readonly first: Moment; last: Moment; records: number };
   /** The latest Fetch response that reported the offsets, or confirmed them by omitting them. */
   session?: { id: number; time: number };
-  /** Where the end went back to on another broker, if only doubtful timestamps show that. */
+  /** Where the end went back to, if only doubtful timestamps show that. */
   doubtfulEnd?: number | undefined;
   /** Whether the topic has been deleted since, or turned out to be mistaken for another one. */
   isRemoved?: boolean;

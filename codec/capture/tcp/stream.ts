@@ -24,7 +24,7 @@ const MAX_JUMP = 2 ** 30;
 export const MAX_WINDOW: number = 2 ** 24;
 /** The data that can be in flight when a reset arrives: one unscaled window. */
 const MAX_IN_FLIGHT = 2 ** 16;
-/** After a longer pause, another clock is taken for the next file of a rotated capture. */
+/** The largest difference between two hosts' clocks at which their copies of a packet are matched. */
 const MAX_COPY_DELAY_MS = 10_000;
 
 /** What a stream needs from its connection. */

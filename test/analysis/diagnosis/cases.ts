@@ -32,7 +32,7 @@ export function describeCases(
 }
 
 /**
- * Like {@linkcode describeCases}, but for what stands in the way of an all-clear: the warnings and
+ * Like {@linkcode describeCases}, but for what prevents the verdict `healthy`: the warnings and
  * errors, and then the `CHECKS` that make the verdict inconclusive, as `check of subject: reason`.
  */
 export function describeVerdicts(subject: string, cases: Readonly<Record<string, Case>>): void {

@@ -5,6 +5,7 @@ import {
   BROKER,
   every,
   type Link,
+  ONE,
   type ProduceOptions,
   type Scenario,
   SECOND_BROKER,
@@ -28,7 +29,7 @@ function write(time: number, file = 0, options?: ProduceOptions): (s: Scenario) 
   return (s) => s.connect(0, SECOND_BROKER).inFile(file).produce(time, { offset: 40, ...options });
 }
 
-/** Appends a record at offset 40 on broker 1, which has told a consumer at 1 s that it has 110. */
+/** Appends a record at offset 40 on broker 1, after a consumer has read up to 110 there at 1 s. */
 function writeAfterFetch(connectedAt: number, time: number): Stage {
   return (s) => {
     new Consumer(s.bootstrap()).fetch(1, 100, 110);
@@ -36,7 +37,7 @@ function writeAfterFetch(connectedAt: number, time: number): Stage {
   };
 }
 
-/** Each of `count` consumers is told `times` times, from `start` on, that the log ends at 30. */
+/** Each of `count` consumers fetches `times` times from `start` on, and the log ends at 30. */
 function poll(count: number, times = 1, start = 2.5): Stage {
   return (s) => {
     for (const i of every(1, count)) {
@@ -46,7 +47,7 @@ function poll(count: number, times = 1, start = 2.5): Stage {
   };
 }
 
-/** A consumer has read up to 110, and is told at `time` where its leader epoch ends. */
+/** A consumer has read up to 110, and learns at `time` where its leader epoch ends. */
 function endEpoch(time: number, endOffset: bigint): Stage {
   const partitions = [{ partition: 0, errorCode: 0, leaderEpoch: 0, endOffset }];
   const topics = [{ topic: "orders", partitions }];
@@ -61,7 +62,7 @@ const addCluster: Stage = (s) =>
 describeVerdicts("a log that is shorter on another broker", {
   "has lost records if that shows 1 s later": [all(fill(), write(2)), LOST],
   "may have lost records if that shows sooner": [all(fill(), write(1.99)), DOUBT],
-  "may have lost records although the old leader has since told a consumer a lower end": [
+  "may have lost records although the old leader has since sent a consumer a lower end": [
     all(fill(), (s) => new Consumer(s).fetch(1.2, 30, 30), write(1.5)),
     DOUBT,
   ],
@@ -98,7 +99,7 @@ describeVerdicts("a log that is shorter on another broker", {
     }),
     LOST,
   ],
-  "has lost records although many other clients were told a lower end since": [
+  "has lost records although many other clients have received a lower end since": [
     all(fill(), poll(20, 2), write(3)),
     LOST,
   ],
@@ -126,7 +127,21 @@ describeVerdicts("a log that is shorter on the same broker", {
     writeAfterFetch(0.9, 5),
   ],
   "has lost records on a newer connection": [writeAfterFetch(1.1, 5), LOST],
-  "is accepted on a newer connection within 1 s": [writeAfterFetch(1.1, 1.9)],
+  "may have lost records on a newer connection within 1 s": [writeAfterFetch(1.1, 1.9), DOUBT],
+  "may have lost records after its election, because the earlier end may be the newer one": [
+    (s) => {
+      new Consumer(s.bootstrap({ ...ONE, leaders: [2] })).fetch(1, 100, 110).link.metadata(
+        1.1,
+        ONE,
+      );
+      s.connect(1.2, BROKER).produce(1.3, { offset: 40 });
+    },
+    DOUBT,
+  ],
+  "may have lost records in a later file that continues no connection": [(s) => {
+    s.bootstrap().produce(1, { offset: 100, records: 10 }).close(2, "client");
+    s.connect(20, BROKER).inFile(1).produce(21, { offset: 40 });
+  }, DOUBT],
 });
 
 describeVerdicts("an idempotent producer that is given a lower offset in another file", {

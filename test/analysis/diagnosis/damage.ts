@@ -254,8 +254,8 @@ function chooseSkew(packets: readonly Packet[], random: Random, maxMs = 5_000): 
 /** Removes the packets of all connections for a while, as an overflow of tcpdump's buffer does. */
 function cutHole(packets: readonly Packet[], random: Random, ms: number): Packet[] {
   const times = packets.map(({ t }) => elapsedMs(packets[0]!.t!, t!));
-  const room = times.at(-1)! - ms - 1_000;
-  const start = room > 0 ? 500 + random.below(room) : Infinity;
+  const latestStartMs = times.at(-1)! - ms - 1_000;
+  const start = latestStartMs > 0 ? 500 + random.below(latestStartMs) : Infinity;
   return packets.filter((_, i) => times[i]! < start || times[i]! > start + ms);
 }
 

@@ -277,8 +277,8 @@ describeVerdicts("a consumer that has passed offsets unseen", {
   }],
 });
 
-/** The consumer is told that offset 110 is out of range. A gap hides any jump to `to`. */
-function refuse(rackId: string, to: number, logStart = 0): (s: Scenario) => Consumer {
+/** The broker rejects offset 110 as out of range. A gap hides any jump to `to`. */
+function rejectOffset(rackId: string, to: number, logStart = 0): (s: Scenario) => Consumer {
   return (s) => {
     const request = { rackId };
     const consumer = start(s).fetch(1, 100, 110, { request })
@@ -291,11 +291,11 @@ function refuse(rackId: string, to: number, logStart = 0): (s: Scenario) => Cons
 const OUT_OF_RANGE = "warning error-responses…OFFSET_OUT_OF_RANGE…then applies its reset policy";
 
 describeVerdicts("OFFSET_OUT_OF_RANGE", {
-  "is reported if the consumer goes on at the same offset": [refuse("", 110), OUT_OF_RANGE],
-  "is reported if a gap hides the jump": [refuse("", 500, 500), OUT_OF_RANGE, OVERTAKEN],
+  "is reported if the consumer goes on at the same offset": [rejectOffset("", 110), OUT_OF_RANGE],
+  "is reported if a gap hides the jump": [rejectOffset("", 500, 500), OUT_OF_RANGE, OVERTAKEN],
   "does not explain why the client's records are sent later and later": [
     (s) => {
-      const { link } = refuse("", 110)(s);
+      const { link } = rejectOffset("", 110)(s);
       for (const time of every(8, 3, 3)) {
         link.produce(time, { partition: 1, timestampMs: 1e12 + 500 * time });
       }
@@ -303,8 +303,11 @@ describeVerdicts("OFFSET_OUT_OF_RANGE", {
     OUT_OF_RANGE,
     "warning producer-lag",
   ],
-  "is accepted for a consumer with a rack that goes on": [refuse("a", 110)],
-  "leaves a doubt for such a consumer if a gap may hide a jump": [refuse("a", 500, 500), OVERTAKEN],
+  "is accepted for a consumer with a rack that goes on": [rejectOffset("a", 110)],
+  "leaves a doubt for such a consumer if a gap may hide a jump": [
+    rejectOffset("a", 500, 500),
+    OVERTAKEN,
+  ],
   "is reported for such a consumer if it stops": [
     (s) =>
       start(s).fetch(1, 100, 100, {

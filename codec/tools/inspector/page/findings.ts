@@ -132,7 +132,7 @@ function createCommand(command: string): HTMLElement {
   return createElement("code", {}, ...words.slice(1));
 }
 
-/** Returns a closed list. The verdict already says why a diagnosis is inconclusive. */
+/** Returns a collapsed list. The verdict already states why a diagnosis is inconclusive. */
 function createCoverage(
   className: string,
   heading: string,
