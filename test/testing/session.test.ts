@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { encodeRequestFrame } from "kafka-wire";
+import { decodeResponseFrame, encodeRequestFrame } from "kafka-wire";
 import {
   ApiVersions,
+  Fetch,
   Metadata,
   Produce,
   SaslAuthenticate,
@@ -149,5 +150,22 @@ describe("FakeBroker history", () => {
       clientId: null,
       body: null,
     }]);
+  });
+});
+
+describe("FakeSession with a reused read buffer", () => {
+  it("keeps the request behind a waiting one intact", () => {
+    const session = new FakeBroker({ topics: [{ name: "orders" }] }).accept();
+    const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1_000 }];
+    const fetch = { maxWaitMs: 500, minBytes: 1, topics: [{ topic: "orders", partitions }] };
+    const buffer = Uint8Array.of(
+      ...encodeRequestFrame(Fetch, { correlationId: 1 }, fetch, 12),
+      ...encodeRequestFrame(Metadata, { correlationId: 2 }, { topics: [] }, 12),
+    );
+    expect(session.receive(buffer)).toEqual([]);
+    buffer.fill(0xee);
+    const [, action] = session.resume(500);
+    const response = action?.type === "send" && decodeResponseFrame(Metadata, action.bytes, 12);
+    expect(response).toMatchObject({ header: { correlationId: 2 } });
   });
 });

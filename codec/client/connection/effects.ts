@@ -208,7 +208,7 @@ export interface ResponseEvent {
   readonly apiVersion: number;
   /** The correlation ID of the request and the response. */
   readonly correlationId: number;
-  /** The bytes after the response header. This may be a view of a received chunk. */
+  /** The bytes after the response header. */
   readonly body: Uint8Array;
   /** The milliseconds from the `send` command to the response. */
   readonly latencyMs: number;

@@ -1,5 +1,6 @@
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { FrameReader } from "../../protocol/frame/frame_reader.ts";
+import { setInt32 } from "../../protocol/frame/frame_size.ts";
 import { encodeRequestHeader } from "../../protocol/messages/request-header.ts";
 import { decodeResponseHeader } from "../../protocol/messages/response-header.ts";
 import type { Defined } from "../../protocol/options/validate.ts";
@@ -408,17 +409,6 @@ export class InFlightRequests {
     );
     this.engine.timers.set("requestTimeout", earliestMs);
   }
-}
-
-/**
- * Writes a big-endian int32 without a `DataView`. V8 keeps a small `Uint8Array` on its heap, where
- * it is cheap to allocate, but has to move it off the heap to create a `DataView` of it.
- */
-function setInt32(bytes: Uint8Array, offset: number, value: number): void {
-  bytes[offset] = value >> 24;
-  bytes[offset + 1] = value >> 16;
-  bytes[offset + 2] = value >> 8;
-  bytes[offset + 3] = value;
 }
 
 /** Returns the length of a response header of version 1. */

@@ -134,7 +134,7 @@ export type ConnectionReport =
       readonly message: string;
       readonly retriable?: boolean | undefined;
     }
-    /** Bytes arrived. They are not copied, so do not reuse or transfer their buffer. */
+    /** Bytes arrived. You can reuse their buffer as soon as `handle` has returned. */
     | { readonly type: "received"; readonly bytes: Uint8Array }
     /** All writes up to and including `writeSeq` have been passed to the operating system. */
     | { readonly type: "flushed"; readonly writeSeq: number }

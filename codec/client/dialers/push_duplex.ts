@@ -1,7 +1,7 @@
 // Adapts a socket that pushes its data through events, such as a Node socket or a WebSocket, to the
 // pair of web streams that a dialer returns (a `Duplex`).
 
-import { isInReadBuffer } from "../../protocol/frame/read_buffer.ts";
+import { isInReadBuffer } from "./read_buffer.ts";
 import type { Duplex } from "./dialer.ts";
 
 /** The number of bytes that may be buffered in each direction before backpressure applies. */

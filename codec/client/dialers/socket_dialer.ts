@@ -6,7 +6,7 @@ import {
   mayConnectAnywhere,
   type Socket,
 } from "../../platform/sockets.ts";
-import { getReadBuffer } from "../../protocol/frame/read_buffer.ts";
+import { getReadBuffer } from "./read_buffer.ts";
 import { throwOnErrors } from "../../protocol/options/validate.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { formatAddress } from "../machine/address.ts";

@@ -29,8 +29,7 @@ export function toDuplex(socket: Socket): Duplex {
   return pushDuplex(({ receive, end, fail }) => {
     socket.on("error", fail).on("end", end).on("close", end);
     return socket.pause().on("data", ({ buffer, byteOffset, length }: Uint8Array) => {
-      // The chunk is a Node `Buffer`, and decoded byte fields are views of it. Convert it, so that
-      // those fields are a plain `Uint8Array` on every runtime.
+      // The chunk is a Node `Buffer`. Convert it, because a `Buffer`'s `slice` does not copy.
       if (!receive(new Uint8Array(buffer, byteOffset, length))) socket.pause();
     });
   });

@@ -1,6 +1,5 @@
 import { OptionsError } from "../options/options_error.ts";
 import { anInteger, invalidOption, validateOptions } from "../options/validate.ts";
-import { toPlainBytes } from "../wire/bytes.ts";
 import type { DecodeError } from "../wire/errors.ts";
 import { formatByteCount } from "../wire/reader.ts";
 import { checkBytes } from "../wire/writer.ts";
@@ -11,13 +10,17 @@ import {
   detectOtherProtocol,
   MAX_SIZE,
   PREFIX,
+  setInt32,
 } from "./frame_size.ts";
-import { isInReadBuffer } from "./read_buffer.ts";
 
 /** The default of Kafka's `socket.request.max.bytes`. */
 const DEFAULT_MAX_SIZE = 104_857_600;
-/** Shorter parts of a frame are copied, because tracking each one would cost more than the copy. */
-const MIN_RETAINED_LENGTH = 4_096;
+/**
+ * The buffer of an incomplete frame grows by this factor. With 2, a large frame would be allocated
+ * and copied twice, and with 16 that adds at most a fifteenth. With much more, a peer could reserve
+ * a lot of memory by sending a few bytes.
+ */
+const GROWTH = 16;
 const MAX_SIZE_CHECK = /* @__PURE__ */ anInteger(0, MAX_SIZE);
 
 /** A queued chunk. `length` is its length when pushed, which reveals a later transfer. */
@@ -30,9 +33,8 @@ interface QueuedChunk {
 /**
  * Reassembles frames from the chunks of a byte stream, such as a socket.
  *
- * After each `push`, call `next` until it returns `undefined`. A frame that lies within one chunk is
- * a view of that chunk, and any other frame gets a new buffer. Do not modify or transfer a chunk
- * while a frame in it is incomplete or in use. If you reuse your read buffer, push a copy.
+ * After each `push`, call `next` until it returns `undefined`. Then you can read into the same buffer
+ * again, because each frame is copied into a buffer of its own.
  *
  * Memory use grows with the bytes received, not with the size that a prefix declares, and an invalid
  * size is rejected as soon as its four bytes arrive. After an error, the reader discards further
@@ -74,15 +76,10 @@ export class FrameReader {
   private queueHead: QueuedChunk | undefined;
   private queueTail: QueuedChunk | undefined;
 
-  // The current frame. Until `frame` is allocated, `parts` holds its bytes from earlier chunks. Small
-  // parts are first collected in `block`.
-  private prefixLength = 0;
+  // The current frame. `frameLength` counts its bytes so far, including those of the size prefix.
+  private frame: Uint8Array = this.empty;
+  private frameLength = 0;
   private size = 0;
-  private partsLength = 0;
-  private parts: Uint8Array[] = [];
-  private block: Uint8Array = this.empty;
-  private blockLength = 0;
-  private frame: Uint8Array | undefined;
 
   /**
    * Creates a reader at the start of a stream.
@@ -128,7 +125,7 @@ export class FrameReader {
     if (this.ended) throw new TypeError("Cannot push a chunk after end()");
     if (this.error || chunk.length === 0) return;
     this.pushed += chunk.length;
-    const queued: QueuedChunk = { chunk: toPlainBytes(chunk), length: chunk.length };
+    const queued: QueuedChunk = { chunk, length: chunk.length };
     if (this.queueTail) this.queueTail.next = queued;
     else this.queueHead = queued;
     this.queueTail = queued;
@@ -170,29 +167,27 @@ export class FrameReader {
 
   /** Consumes the current chunk until it completes a frame, which it returns, or runs out. */
   private readFromChunk(): Uint8Array | undefined {
-    if (this.position === this.chunkLength) return undefined; // Its last frame may have been transferred.
+    if (this.position === this.chunkLength) return undefined;
     if (this.chunk.length !== this.chunkLength) throw this.fail(createDetachedError());
-    if (this.prefixLength < PREFIX && !this.readPrefix()) return undefined;
-    const from = this.position;
-    const end = from + this.size - this.partsLength;
-    if (end > this.chunkLength) {
-      this.addPart(from === 0 ? this.chunk : this.chunk.subarray(from));
-      return undefined;
-    }
-    this.position = end;
-    this.prefixLength = 0;
-    const { chunk } = this;
-    if (this.partsLength > 0 || from < PREFIX) return this.finishFrame(chunk.subarray(from, end));
-    const start = from - PREFIX;
-    return isInReadBuffer(chunk) ? chunk.slice(start, end) : chunk.subarray(start, end);
+    if (this.frameLength < PREFIX && !this.readPrefix()) return undefined;
+    const missing = PREFIX + this.size - this.frameLength;
+    const part = this.chunk.subarray(this.position, this.position + missing);
+    this.position += part.length;
+    this.append(part);
+    if (part.length < missing) return undefined;
+    const { frame } = this;
+    this.frame = this.empty;
+    this.frameLength = 0;
+    setInt32(frame, 0, this.size);
+    return frame;
   }
 
   /** Continues reading the size prefix. Returns `true` once it is complete and valid. */
   private readPrefix(): boolean {
-    while (this.prefixLength < PREFIX) {
+    while (this.frameLength < PREFIX) {
       if (this.position === this.chunkLength) return false;
       this.size = this.size << 8 | this.chunk[this.position++]!;
-      this.prefixLength++;
+      this.frameLength++;
     }
     const error = this.checkSize(this.size);
     if (error) throw this.fail(error);
@@ -227,96 +222,31 @@ export class FrameReader {
     return next !== undefined;
   }
 
-  /**
-   * Stores part of a frame that continues in the next chunk. It is retained without copying only if
-   * it is large and fills most of its buffer, since a view keeps the whole buffer alive.
-   */
-  private addPart(part: Uint8Array): void {
-    // The next read overwrites the read buffer, so its bytes go straight into the frame. Collecting
-    // them first would copy them twice. Only a client's own sockets use that buffer, and Java's client
-    // also allocates the size that a broker declares.
-    if (isInReadBuffer(part)) this.frame ??= this.joinParts();
-    if (this.frame) {
-      this.frame.set(part, PREFIX + this.partsLength);
-      this.partsLength += part.length;
-    } else if (part.length >= MIN_RETAINED_LENGTH && 2 * part.length > part.buffer.byteLength) {
-      this.flushBlock();
-      this.parts.push(part);
-      this.partsLength += part.length;
-    } else this.copy(part);
-  }
-
-  /** Copies a part into the current block, and starts a new block if it is full. */
-  private copy(part: Uint8Array): void {
-    const free = this.block.length - this.blockLength;
-    if (part.length > free) {
-      this.copy(part.subarray(0, free));
-      const rest = part.subarray(free);
-      this.grow(rest);
-      this.copy(rest);
-      return;
+  /** Copies a part to the end of the current frame. */
+  private append(part: Uint8Array): void {
+    const length = this.frameLength + part.length;
+    if (length > this.frame.length) {
+      // Count down from the whole frame, so that the last buffer has exactly its length.
+      let capacity = PREFIX + this.size;
+      while (capacity > GROWTH * length) capacity = Math.ceil(capacity / GROWTH);
+      const grown = new Uint8Array(capacity);
+      grown.set(this.frame);
+      this.frame = grown;
     }
-    this.block.set(part, this.blockLength);
-    this.blockLength += part.length;
-    this.partsLength += part.length;
-  }
-
-  /** Starts a block for `part`. It doubles the memory for this frame, up to the frame's size. */
-  private grow(part: Uint8Array): void {
-    this.flushBlock();
-    const length = Math.max(part.length, this.partsLength);
-    this.block = new Uint8Array(Math.min(length, this.size - this.partsLength));
-  }
-
-  /** Moves the filled region of the current block to the list of parts. */
-  private flushBlock(): void {
-    if (this.blockLength > 0) this.parts.push(this.block.subarray(0, this.blockLength));
-    this.block = this.block.subarray(this.blockLength);
-    this.blockLength = 0;
-  }
-
-  /** Allocates the whole frame, and moves the prefix and the parts so far into it. */
-  private joinParts(): Uint8Array {
-    this.flushBlock();
-    const received = this.parts.reduce((sum, part) => sum + part.length, 0);
-    // A detached part has length 0.
-    if (received !== this.partsLength) throw this.fail(createDetachedError());
-    const frame = new Uint8Array(PREFIX + this.size);
-    new DataView(frame.buffer).setInt32(0, this.size);
-    let position = PREFIX;
-    for (const part of this.parts.splice(0)) {
-      frame.set(part, position);
-      position += part.length;
-    }
-    return frame;
-  }
-
-  /** Completes a frame that has begun in an earlier chunk. */
-  private finishFrame(last: Uint8Array): Uint8Array {
-    const frame = this.frame ?? this.joinParts();
-    frame.set(last, PREFIX + this.partsLength);
-    this.clearParts();
-    return frame;
-  }
-
-  /** Releases the parts of the current frame. */
-  private clearParts(): void {
-    this.parts = [];
-    this.block = this.empty;
-    this.frame = undefined;
-    this.partsLength = 0;
+    this.frame.set(part, this.frameLength);
+    this.frameLength = length;
   }
 
   /** Returns the error for a stream that ends inside a frame. */
   private createTruncatedError(): DecodeError {
-    return this.prefixLength < PREFIX
-      ? createTruncatedFrameError(this.returned, undefined, this.prefixLength)
-      : createTruncatedFrameError(this.returned, this.size, this.partsLength);
+    return this.frameLength < PREFIX
+      ? createTruncatedFrameError(this.returned, undefined, this.frameLength)
+      : createTruncatedFrameError(this.returned, this.size, this.frameLength - PREFIX);
   }
 
   /** Releases all buffered bytes and records the error for later calls. */
   private fail(error: Error): Error {
-    this.clearParts();
+    this.frame = this.empty;
     this.queueHead = undefined;
     this.advance();
     this.error = error;

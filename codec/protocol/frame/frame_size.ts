@@ -75,3 +75,14 @@ export function createTruncatedFrameError(
     : `${formatByteCount(size)} after the frame size`;
   return createFrameError("truncated", offset, expected, formatByteCount(received));
 }
+
+/**
+ * Writes a big-endian int32 without a `DataView`. V8 keeps a small `Uint8Array` on its heap, where
+ * it is cheap to allocate, but has to move it off the heap to create a `DataView` of it.
+ */
+export function setInt32(bytes: Uint8Array, offset: number, value: number): void {
+  bytes[offset] = value >> 24;
+  bytes[offset + 1] = value >> 16;
+  bytes[offset + 2] = value >> 8;
+  bytes[offset + 3] = value;
+}

@@ -4,6 +4,7 @@ import { peekRequestFrame, splitRequestFrame } from "../../protocol/frame/frames
 import { findApi } from "../../protocol/frame/headers.ts";
 import type { FetchRequest, FetchResponseInit } from "../../protocol/messages/fetch.ts";
 import { DecodeError } from "../../protocol/wire/errors.ts";
+import { checkBytes } from "../../protocol/wire/writer.ts";
 import type { FakeConfigValues } from "../configs/config_store.ts";
 import { Exchange, type Origin, type ReceivedRequest } from "./exchange.ts";
 import type { FetchSessionCache, PendingFetch } from "./fetch_session_cache.ts";
@@ -51,7 +52,7 @@ export interface FakeSession {
   readonly deadlineMs: number;
   /**
    * Processes a chunk of the client's bytes and returns the resulting actions. Chunks do not need
-   * to end at frame boundaries. Do not modify them afterwards: logged requests refer to them.
+   * to end at frame boundaries, and you can reuse their buffer afterwards.
    *
    * @param nowMs The time in milliseconds, on one clock for the whole cluster. Default 0.
    * @throws {FakeBrokerError} If a handler fails or a request is too large for the fake. The
@@ -161,7 +162,9 @@ export class BrokerSession implements FakeSession {
 
   receive(bytes: Uint8Array, nowMs = 0): readonly FakeAction[] {
     if (this.#isClosed) return [];
-    this.#reader.push(bytes);
+    checkBytes("read frames", bytes);
+    // Push a copy, because the bytes behind a request that waits are read only later.
+    this.#reader.push(new Uint8Array(bytes));
     if (!this.#waiting) return this.resume(nowMs);
     // Kafka stops reading from the socket instead, which a session cannot do.
     const { buffered, maxSize } = this.#reader;

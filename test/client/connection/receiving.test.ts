@@ -33,12 +33,22 @@ describe("Connection response framing", () => {
       latencyMs: 12,
     }]);
   });
-  it("returns the body as a view of the received chunk", () => {
-    const conn = inFlight(1);
-    const bytes = responseFrame(1, [1, 2, 3]);
-    conn.receive(bytes);
-    expect(conn.last("response").body.buffer).toBe(bytes.buffer);
-  });
+  it.each([3_000, 30_000])(
+    "keeps a response of %i bytes intact in a reused read buffer",
+    (size) => {
+      const conn = inFlight(1);
+      const body = Uint8Array.from({ length: size }, (_, i) => i % 251);
+      const frame = responseFrame(1, [...body]);
+      const buffer = new Uint8Array(8_192);
+      for (let i = 0; i < frame.length; i += buffer.length) {
+        const chunk = frame.subarray(i, i + buffer.length);
+        buffer.set(chunk);
+        conn.receive(buffer.subarray(0, chunk.length));
+      }
+      buffer.fill(0);
+      expect(conn.last("response").body).toEqual(body);
+    },
+  );
   it("discards the bytes after a frame that ends the connection", () => {
     const conn = inFlight(1);
     const effects = conn.receive(concat(responseFrame(9), responseFrame(1)));

@@ -3,6 +3,7 @@
 import { Connection, type ConnectionInput } from "kafka-wire/client-parts";
 import { pollAll } from "../../support/connection_harness.ts";
 import { cloneMachine, stateKey } from "../../support/machine_state.ts";
+import { withReusedBuffer } from "../../support/reused_buffer.ts";
 import {
   type Configuration,
   DEFAULT_OPTIONS,
@@ -132,7 +133,7 @@ class ConnectionModel implements Subject<ConnectionModelState> {
     let seen = atTime(before.seen, nowMs, machine.deadlineMs);
     const calls: Call[] = [];
     for (const { input, delivery } of moves) {
-      const result = machine.handle(input, nowMs);
+      const result = withReusedBuffer(input, (it) => machine.handle(it, nowMs));
       calls.push({ input, result, seen, delivery });
       seen = afterInput(seen, input, result, nowMs, options, delivery);
     }

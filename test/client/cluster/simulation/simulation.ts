@@ -16,6 +16,7 @@ import {
 import { ActionRunner, type SocketId, type SocketReport } from "../../../support/action_runner.ts";
 import type { Network } from "../../../support/network.ts";
 import { Random } from "../../../support/random.ts";
+import { withReusedBuffer } from "../../../support/reused_buffer.ts";
 import { INCIDENTS } from "./incidents.ts";
 import { InvariantChecker } from "./invariants.ts";
 import { createRequest } from "./messages.ts";
@@ -286,7 +287,8 @@ class Simulation {
     const isLate = nowMs > dueMs && (dueMs > graceEndMs || nowMs > graceEndMs + MAX_GRACE_MS);
     for (const next of isLate ? [{ type: "postponeTimeouts", delayMs } as const, input] : [input]) {
       this.#report.seen.add(next.type);
-      this.#checker.recordInput(next, nowMs, this.#machine.handle(next, nowMs), this.#machine);
+      const result = withReusedBuffer(next, (input) => this.#machine.handle(input, nowMs));
+      this.#checker.recordInput(next, nowMs, result, this.#machine);
       this.#poll();
     }
     this.#inputCount++;
