@@ -63,7 +63,7 @@ async function openAndRead(attempt: number, hostname: string, port: number): Pro
   const controller = new AbortController();
   sockets.set(attempt, controller);
   const socket = await Deno.connect({ hostname, port, signal: controller.signal }).catch((e) => {
-    handle({ type: "openFailed", attempt, code: String(e.code ?? e.message) });
+    handle({ type: "openFailed", attempt, code: e.code ?? e.message });
   });
   if (socket) {
     socket.setNoDelay(true);

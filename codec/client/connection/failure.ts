@@ -118,10 +118,11 @@ export function openFailure(code: string, host: string, tunnel?: string): Failur
 }
 
 export function tlsFailure(
-  { code, authentication }: InputOf<"secureFailed">,
+  code: string,
   verifyName: string,
+  isUntrusted: boolean | undefined,
 ): Failure {
-  if (authentication) {
+  if (isUntrusted) {
     const tlsProblem = classifyCertificateError(code);
     const problem = tlsProblem === "wrongHost"
       ? `the certificate is not valid for ${verifyName}: ${code}`

@@ -3,6 +3,7 @@ import {
   anArrayOf,
   aString,
   type Check,
+  either,
   invalidOption,
   nullable,
   required,
@@ -83,7 +84,12 @@ export interface SendCommand {
   readonly timeoutMs?: number | undefined;
 }
 
-/** The result of an action, or an event on the socket. Reports of past attempts are ignored. */
+/**
+ * The result of an action, or an event on the socket. Reports of past attempts are ignored.
+ *
+ * A `code` is that of the runtime's error: a string such as `"ECONNREFUSED"`, or a number for a
+ * `DOMException`. Deno's DNS and TLS errors have none, so pass `error.code ?? error.message`.
+ */
 export type ConnectionReport =
   & {
     /** The `attempt` of the action that this report refers to. */
@@ -97,13 +103,13 @@ export type ConnectionReport =
     /** The host name resolved to these IP addresses. */
     | { readonly type: "resolved"; readonly addresses: readonly string[] }
     /** The host name could not be resolved. */
-    | { readonly type: "resolveFailed"; readonly code: string }
+    | { readonly type: "resolveFailed"; readonly code: string | number | undefined }
     /** The socket is open. Set `secured` if its TLS handshake is already complete. */
     | { readonly type: "opened"; readonly remote: string; readonly secured?: boolean | undefined }
-    /** The socket could not be opened. `code` is the platform's, such as `ECONNREFUSED`. */
+    /** The socket could not be opened. */
     | {
       readonly type: "openFailed";
-      readonly code: string;
+      readonly code: string | number | undefined;
       /** @internal The host and port of the WebSocket tunnel that has not accepted the socket. */
       readonly tunnel?: string | undefined;
     }
@@ -114,7 +120,7 @@ export type ConnectionReport =
     /** The TLS handshake failed. Set `authentication` if the certificate was rejected. */
     | {
       readonly type: "secureFailed";
-      readonly code: string;
+      readonly code: string | number | undefined;
       readonly authentication?: boolean | undefined;
     }
     /**
@@ -140,8 +146,8 @@ export type ConnectionReport =
     | { readonly type: "flushed"; readonly writeSeq: number }
     /** The broker closed its side of the socket. */
     | { readonly type: "halfClosed" }
-    /** The socket is closed. `code` is the platform's error code, if there was an error. */
-    | { readonly type: "peerClosed"; readonly code?: string | undefined }
+    /** The socket is closed. Set `code` if there was an error. */
+    | { readonly type: "peerClosed"; readonly code?: string | number | undefined }
   );
 
 /** The input with the given `type`. */
@@ -160,6 +166,7 @@ const INPUT_FIELDS: ReadonlyMap<string, FieldChecks> = /* @__PURE__ */ (() => {
   // Bytes of the wrong type, such as a SASL token as a string, must not be quoted in an error.
   const bytes = required({ expected: "a Uint8Array", test: isBytes, secret: true });
   const attempt = number;
+  const code = either(aString, optionalNumber);
   const fields: Record<ConnectionInput["type"], FieldChecks> = {
     connect: { asap: aBoolean },
     send: {
@@ -188,18 +195,18 @@ const INPUT_FIELDS: ReadonlyMap<string, FieldChecks> = /* @__PURE__ */ (() => {
     redirected: { attempt },
     redirectFailed: { attempt, message: string },
     resolved: { attempt, addresses: required(anArrayOf(aString)) },
-    resolveFailed: { attempt, code: string },
+    resolveFailed: { attempt, code },
     opened: { attempt, remote: string, secured: aBoolean },
-    openFailed: { attempt, code: string },
+    openFailed: { attempt, code },
     unsupported: { attempt, code: string, message: string },
     secured: { attempt },
-    secureFailed: { attempt, code: string, authentication: aBoolean },
+    secureFailed: { attempt, code, authentication: aBoolean },
     saslToken: { attempt, round: number, token: bytes, done: aBoolean },
     saslFailed: { attempt, round: number, message: string, retriable: aBoolean },
     received: { attempt, bytes },
     flushed: { attempt, writeSeq: number },
     halfClosed: { attempt },
-    peerClosed: { attempt, code: aString },
+    peerClosed: { attempt, code },
   };
   return new Map(Object.entries(fields));
 })();

@@ -6,6 +6,7 @@ import {
   dial,
   type Effect,
   inFlight,
+  openConnection,
   type Options,
   SCRAM,
   withoutSeq,
@@ -284,5 +285,38 @@ describe("Connection commands in the wrong state", () => {
     const conn = new ConnectionHarness();
     expect(conn.step({ type: "reset", reason: "test" })).toEqual([]);
     expect(conn.step({ type: "retarget", host: "b2", port: 9092 })).toEqual([]);
+  });
+});
+
+describe("Connection with the runtime's error code as it is", () => {
+  const STARTS = {
+    resolveFailed() {
+      const conn = new ConnectionHarness({ host: "b1.test" });
+      conn.step({ type: "connect" });
+      return conn;
+    },
+    openFailed: () => dial(new ConnectionHarness()),
+    secureFailed: () => openConnection({ tls: true }),
+    peerClosed: () => inFlight(1),
+  };
+  for (const type of Object.keys(STARTS) as (keyof typeof STARTS)[]) {
+    it(`reports a number in ${type} as a string`, () => {
+      const conn = STARTS[type]();
+      conn.report(type, { code: 20 });
+      expect(conn.last("disconnected").detail.code).toBe("20");
+    });
+  }
+
+  it("reports an error without a code as UNKNOWN", () => {
+    const conn = STARTS.openFailed();
+    conn.report("openFailed", { code: undefined });
+    expect(conn.last("disconnected").detail.message).toMatch(/cannot connect: UNKNOWN$/);
+  });
+
+  it("ignores the error with which an aborted attempt ends", () => {
+    const conn = STARTS.openFailed();
+    conn.tickAtDeadline();
+    const { code } = new DOMException("Aborted", "AbortError");
+    expect(conn.report("openFailed", { code })).toEqual([]);
   });
 });
