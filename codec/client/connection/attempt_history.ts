@@ -11,7 +11,7 @@ import type { ConnectionSettings } from "./options.ts";
 export class AttemptHistory {
   /** The number of the current or last attempt, counted from 1. */
   attempt = 0;
-  /** The number of failures since the connection was last ready. The backoff grows with it. */
+  /** The number of failures since a request was last accepted. The backoff grows with it. */
   failedAttempts = 0;
   /** The number of consecutive failures during setup. The two timeouts grow with it. */
   setupFailures = 0;
@@ -34,6 +34,19 @@ export class AttemptHistory {
     if (isRoutine(reason)) return;
     this.failedAttempts++;
     this.setupFailures = duringSetup ? this.setupFailures + 1 : 0;
+  }
+
+  recordReady(): void {
+    this.setupFailures = 0;
+    this.lastFailure = null;
+  }
+
+  /**
+   * Starts the backoff over. Being ready is not enough for that, because the application may reject
+   * the node as soon as it sees its versions, and would then reconnect at the shortest interval.
+   */
+  recordRequest(): void {
+    this.failedAttempts = 0;
   }
 
   clearFailures(): void {

@@ -157,7 +157,7 @@ export type ConnectionEvent =
         readonly reason: FailureReason;
         readonly phase: ConnectionPhase;
         readonly detail: FailureDetail;
-        /** The number of failures since the connection was last ready. */
+        /** The number of failures since the connection last accepted a request. */
         readonly failedAttempts: number;
         /** The number of consecutive failures before the `negotiating` state. */
         readonly setupFailures: number;

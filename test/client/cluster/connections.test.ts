@@ -164,3 +164,14 @@ describe("The allNodesDown event", () => {
     );
   });
 });
+
+describe("Cluster's reconnect backoff", () => {
+  it("grows for a bootstrap server that is a controller, as for a closed port", () => {
+    const options = { bootstrapServers: "b1.test:9092" };
+    const nodes = [{ nodeId: 1, versions: { Metadata: null } }];
+    const countDials = (h: ClusterHarness) =>
+      h.handle({ type: "tick" }).run(6_000).effects("open").length;
+    const toClosedPort = countDials(new ClusterHarness(options, { nodes }).setMode("down", 1));
+    expect(countDials(new ClusterHarness(options, { nodes }))).toBeLessThan(1.5 * toClosedPort);
+  });
+});

@@ -154,7 +154,7 @@ describe("Connection after repeated failures", () => {
     expect(reason).toBe("CONNECT_TIMEOUT");
     expect(ms).toBeLessThanOrEqual(1_200);
   });
-  it("starts with the shortest backoff again once it has been ready", () => {
+  it("starts with the shortest backoff again once it has sent a request", () => {
     const conn = new ConnectionHarness();
     for (let i = 0; i < 5; i++) backoff(dial(conn));
     dial(conn).opened();

@@ -3,7 +3,7 @@ import { CONFIGURATIONS } from "./configurations.ts";
 import { explore } from "./connection_model.ts";
 
 /** connection.deep.ts explores the larger configurations too. */
-const MAX_STATES = 160;
+const MAX_STATES = 170;
 
 describe("Connection", () => {
   for (const configuration of CONFIGURATIONS.filter(({ states }) => states <= MAX_STATES)) {

@@ -323,7 +323,7 @@ export const INVARIANTS: Record<string, (transition: Transition) => boolean> = {
     (calls.some(({ input, result }) => input.type === "retarget" && result.ok) ||
       after.machine["requests"].throttledUntilMs >= before.machine["requests"].throttledUntilMs),
 
-  "Failures are counted until the connection is ready, and determine the backoff": (t) =>
+  "Failures are counted until a request is accepted, and determine the backoff": (t) =>
     ofType(t, "disconnected").every(({ effect, seen }) => {
       const isCounted = !UNCOUNTED.includes(effect.reason);
       const isSetup = !["negotiating", "ready", "draining"].includes(effect.phase);

@@ -183,7 +183,7 @@ function accept(
     extended: false,
     polled: false,
   };
-  return { ...seen, requests: [...seen.requests, request] };
+  return { ...seen, requests: [...seen.requests, request], failedAttempts: 0 };
 }
 
 /** Applies a throttle, which extends every timeout. */
@@ -297,7 +297,6 @@ function apply(seen: Observed, effect: ConnectionEffect, nowMs: number): Observe
         ...seen,
         attemptMs: null,
         throttledInSetup: false,
-        failedAttempts: 0,
         setupFailures: 0,
       };
     case "response":
