@@ -57,7 +57,7 @@ export function socketDialer(tls: TlsOptions = {}): Dialer & Required<Pick<Diale
     // A setting that is `undefined` counts too. With `{ ca: process.env.CA }`, the caller wants TLS
     // even if the variable is not set, and must not get a plaintext connection instead.
     requiresTls: Object.keys(tls).length > 0,
-    ...(mayConnectAnywhere() && { resolve: resolveHost }),
+    ...(mayConnectAnywhere() && { resolve: createResolver() }),
     open(target, signal) {
       const deno = findDeno();
       return deno && target.address === null
@@ -68,8 +68,22 @@ export function socketDialer(tls: TlsOptions = {}): Dialer & Required<Pick<Diale
   };
 }
 
+/**
+ * Returns a `resolve` method with which connections share an unfinished lookup of a host. A lookup
+ * cannot be cancelled, and Node runs only two at a time. If a name server is silent, a new lookup
+ * for each attempt would make those of the whole process wait behind an ever longer queue.
+ */
+export function createResolver(): (host: string) => Promise<readonly string[]> {
+  const lookups = new Map<string, Promise<readonly string[]>>();
+  return (host) => {
+    const lookup = lookups.get(host) ?? resolveHost(host).finally(() => lookups.delete(host));
+    lookups.set(host, lookup);
+    return lookup;
+  };
+}
+
 /** Returns the IP addresses of a host, in the order of the system resolver. */
-export async function resolveHost(host: string): Promise<string[]> {
+async function resolveHost(host: string): Promise<string[]> {
   const { lookup } = getSocketModule("node:dns/promises");
   const results = await lookup(host, { all: true, verbatim: true }).catch((error) => {
     throw explainPermission(error, "--allow-net");

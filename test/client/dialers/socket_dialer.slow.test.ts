@@ -1,4 +1,5 @@
 import { createPrivateKey } from "node:crypto";
+import dns from "node:dns/promises";
 import { Socket } from "node:net";
 import { mock } from "node:test";
 import { inspect } from "node:util";
@@ -70,6 +71,20 @@ describe("socketDialer", () => {
 
   it("resolves a host name to its addresses", async () => {
     expect(await socketDialer().resolve!("localhost", "any", signal)).toContain("127.0.0.1");
+  });
+
+  it("shares a lookup of a host until it has succeeded or failed", async () => {
+    const lookup = mock.method(dns, "lookup");
+    const { resolve } = socketDialer();
+    const hosts = ["localhost", "localhost", "127.0.0.1", "no such host", "no such host"];
+    const resolveAll = () => Promise.allSettled(hosts.map((host) => resolve!(host, "any", signal)));
+    const results = await resolveAll();
+    await resolveAll();
+    const looked = lookup.mock.calls.map((call) => call.arguments[0]);
+    lookup.mock.restore();
+    expect(results.map(({ status }) => status === "fulfilled"))
+      .toEqual([true, true, true, false, false]);
+    expect(looked).toEqual([...new Set(hosts), ...new Set(hosts)]);
   });
 
   it("rejects with Node's code for a refused connection, a bad port or an unknown host", async () => {

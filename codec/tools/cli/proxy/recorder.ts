@@ -7,7 +7,7 @@ import type { Direction } from "../../../capture/event.ts";
 import type { CaptureTime, TcpConnection, TcpEndpoint } from "../../../capture/packet.ts";
 import { elapsedMs } from "../../../capture/time.ts";
 import type { Dialer, DialTarget, Duplex } from "../../../client/dialers/dialer.ts";
-import { resolveHost, type socketDialer } from "../../../client/dialers/socket_dialer.ts";
+import { createResolver, type socketDialer } from "../../../client/dialers/socket_dialer.ts";
 import { findSocket } from "../../../client/dialers/socket_streams.ts";
 import { parseHost } from "../../../client/redirect/host.ts";
 import { now, type TrafficLog } from "../traffic_log.ts";
@@ -47,7 +47,7 @@ export class Recorder {
     const recordings = new WeakMap<Duplex, Recording>();
     return {
       // Packets need IP addresses, which the dialer does not always look up itself on Deno.
-      resolve: resolveHost,
+      resolve: createResolver(),
       open: async (target, signal) => {
         const start = now();
         const socket = await dialer.open(target, signal).catch(async (error) => {
