@@ -1,5 +1,6 @@
 // Connects to one address, and explains why that has failed.
 
+import { CHECK_REDIRECT } from "../client/cluster/wait_causes.ts";
 import { fetchMetadata } from "../client/admin/metadata.ts";
 import type { BrokerClient, BrokerClientOptions } from "../client/cluster_client/broker_client.ts";
 import { findCertificateAdvice } from "../client/errors/advice.ts";
@@ -29,7 +30,7 @@ export interface Obstacle extends Omit<Problem, "severity" | "title"> {
   readonly state: string;
   /** The step that has failed. The earlier ones have passed. */
   readonly step: "dns" | "tcp" | "tls" | "login";
-  /** The cause is in this process, such as a missing permission, and not at the address. */
+  /** The cause is not at the address, but in this process or at the target of a redirect. */
   readonly isLocal?: boolean;
 }
 
@@ -89,7 +90,13 @@ function describeUnreachable(address: string, error: ClientError): Obstacle | un
     const step = phase === "tls" ? "tls" : "dns";
     return { ...common, step, state: "cannot be checked from this runtime", advice, isLocal: true };
   }
-  if (phase === "resolve" || reason === "DNS_FAILED") {
+  const isUnresolved = phase === "resolve" || reason === "DNS_FAILED";
+  if (error.isRedirected && (isUnresolved || phase === "tcp")) {
+    const step = isUnresolved ? "dns" : "tcp";
+    const state = "is redirected to one that cannot be reached";
+    return { ...common, step, state, advice: CHECK_REDIRECT, isLocal: true };
+  }
+  if (isUnresolved) {
     const advice = "Check the spelling. The name of a container or a Kubernetes service " +
       "resolves only inside its own network.";
     return { ...common, step: "dns", state: "has no DNS entry here", advice };

@@ -130,6 +130,14 @@ describe("checkCluster's broker steps", () => {
     }, { ...options, brokers: [{}, { advertised: { host: "broker-1", port: 9092 } }] });
   }
 
+  scenario("ask to check a redirect rule that has matched, instead of giving one", async (site) => {
+    const hide = ({ dns }: { dns: Map<string, unknown> }) => dns.set("typo", null);
+    const { text } = await check(site, { ...FIRST, redirector: "kafka => typo" }, hide);
+    expect(text).toContain("advertises kafka:9092, but that address is redirected to one that");
+    expect(text).toContain("Check the redirect rule");
+    expect(text).not.toContain("broker.redirector");
+  }, { brokers: [{}, KAFKA] });
+
   scenario("give one workaround for all brokers that need one", async (site) => {
     const hide = ({ dns }: { dns: Map<string, unknown> }) => dns.set("kafka", null);
     const bootstrapServers = "broker-1:9092,broker-2:9092";

@@ -124,6 +124,10 @@ export class NodeConnection {
     return this.#machine.hasAnotherAddress;
   }
 
+  get isRedirected(): boolean {
+    return this.#machine.isRedirected;
+  }
+
   get load(): ConnectionLoad {
     return this.#machine.load(this.#engine.nowMs);
   }

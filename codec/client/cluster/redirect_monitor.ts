@@ -161,8 +161,8 @@ export class RedirectMonitor {
     return count >= RECONNECT_THRESHOLD && !connection.isRetired;
   }
 
-  /** Returns whether a connection last went to an address other than the advertised one. */
-  isRedirected({ nodeId, dialled }: NodeConnection): boolean {
+  /** Returns whether a connection last went to another host or port than its node advertises now. */
+  hasOtherTarget({ nodeId, dialled }: NodeConnection): boolean {
     const node = this.#cache.findNode(nodeId);
     return dialled !== null && node !== undefined && !isSameAddress(dialled, node);
   }

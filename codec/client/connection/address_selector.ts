@@ -54,6 +54,8 @@ interface SocketAddress {
   /** The IP address, or `null` if the transport resolves the host name itself. */
   readonly address: string | null;
   readonly port: number;
+  /** Set if a rule for IP addresses has put this address in place of another. */
+  readonly isReplaced?: boolean;
 }
 
 const KEEP: RedirectDecision = { type: "keep" };
@@ -73,6 +75,8 @@ export const ALL_ADDRESSES_REJECTED = "the rules exclude every address of the ho
  * After a failure the next attempt tries the next address, then the next candidate.
  */
 export class AddressSelector {
+  /** Whether the redirector has replaced the address of the latest attempt. */
+  isRedirected = false;
   private candidateIndex = 0;
   private node: AdvertisedNode;
   private currentIdentity: NodeIdentity;
@@ -215,6 +219,7 @@ export class AddressSelector {
       this.candidateIndex = 0;
       this.forgetAddresses();
     }
+    this.isRedirected = !isSameEndpoint(this.target, this.node);
     if (this.addresses.length > 0) return "open";
     this.excludedCount = 0;
     const { host, port, isIpAddress } = this.target;
@@ -245,7 +250,11 @@ export class AddressSelector {
       if (!isRedirectRules(redirector)) return [{ address, port }];
       const result = redirector.evaluateAddress({ ...this.redirectInput(), port }, address);
       if (result.rule === "none") return [{ address, port }];
-      return result.targets.map((target) => ({ address: target.host, port: target.port }));
+      return result.targets.map((target) => ({
+        address: target.host,
+        port: target.port,
+        isReplaced: !isSameEndpoint(target, { host: address, port }),
+      }));
     });
     // DNS often returns the same addresses in the same order. If the first is the address that we
     // tried last, it may be the reason for the disconnect, so start with the second. The Java
@@ -257,7 +266,8 @@ export class AddressSelector {
 
   /** Returns the address to open, and records that it has been tried. */
   dial(): SocketAddress {
-    const next = this.addresses[this.addressIndex]!;
+    const { isReplaced = false, ...next } = this.addresses[this.addressIndex]!;
+    this.isRedirected ||= isReplaced;
     this.lastTried = `${this.target.host} ${next.address}`;
     this.dialled = { host: next.address ?? this.target.host, port: next.port };
     return next;
@@ -323,8 +333,14 @@ export class AddressSelector {
       connectionProblem,
       advertised,
       ...(dialled && { dialled }),
+      ...(this.isRedirected && { isRedirected: true }),
     };
   }
+}
+
+function isSameEndpoint(first: Endpoint, second: Endpoint): boolean {
+  return first.port === second.port &&
+    describeHost(first.host).canonicalHost === describeHost(second.host).canonicalHost;
 }
 
 export function isPending(decision: unknown): decision is PendingDecision {

@@ -246,6 +246,8 @@ export interface FailureDetail {
   readonly advertised: Endpoint;
   /** The address after redirection and DNS, if the attempt got that far. */
   readonly dialled?: Endpoint;
+  /** @internal Set if the redirector has replaced the advertised address. */
+  readonly isRedirected?: boolean;
 }
 
 /**

@@ -7,7 +7,7 @@
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { CHECK_REQUEST_SIZE } from "../cluster/drop_monitor.ts";
-import { CHECK_ADVERTISED } from "../cluster/wait_causes.ts";
+import { CHECK_ADVERTISED, CHECK_REDIRECT } from "../cluster/wait_causes.ts";
 import type { ClientErrorReason, ErrorDetails } from "./client_error.ts";
 
 /** Advice that names an option or a method, which the CLI replaces with its own wording. */
@@ -59,7 +59,6 @@ const BY_REASON: { readonly [Reason in ClientErrorReason]?: string } = /* @__PUR
   REDIRECT_REJECTED: ADVICE.checkRedirector,
   REDIRECT_INVALID: ADVICE.checkRedirector,
   REDIRECT_FAILED: "Check what the redirector function depends on.",
-  DNS_FAILED: ADVICE.checkHost,
   CONNECT_REFUSED: "Check that the broker is running and listens on this address.",
   UNREACHABLE: ADVICE.checkAddress,
   CONNECT_TIMEOUT: ADVICE.connectTimeout,
@@ -176,6 +175,9 @@ export function findAdvice(failure: ErrorDetails): string | undefined {
   if (root === "UNREACHABLE" && code.startsWith("CLOSE_")) {
     return "Check the tunnel and its log.";
   }
+  const isUnknownHost = root === "DNS_FAILED" || root === "SETUP_TIMEOUT" && code === "DNS";
+  if (failure.isRedirected && (isUnknownHost || root === "UNREACHABLE")) return CHECK_REDIRECT;
+  if (isUnknownHost) return ADVICE.checkHost;
   if (root === "TLS_IDENTITY") return findCertificateAdvice(failure) ?? ADVICE.checkAuthorities;
   if (root === "AUTH_FAILED") {
     if (code === "TOO_MANY_LOGINS") {
@@ -187,7 +189,6 @@ export function findAdvice(failure: ErrorDetails): string | undefined {
     if (failure.tlsProblem === "rejected") return ADVICE.checkCertificate;
   }
   if (root === "SETUP_TIMEOUT") {
-    if (code === "DNS") return BY_REASON.DNS_FAILED;
     if (code === "REDIRECTOR") return BY_REASON.REDIRECT_FAILED;
     if (code === "MECHANISM") return BY_REASON.TOKEN_UNAVAILABLE;
     // The client has connected with these options before, so they are not to blame.

@@ -57,8 +57,10 @@ export function describeCause({ action, problem }: ClientError): string {
 export function toErrorFields(cause: Cause): Omit<ErrorFields, "reason"> {
   const { problem, lastFailure, errorCode, advice, connectionFailure } = cause;
   const nodeId = cause.nodeId! >= 0 ? cause.nodeId : undefined;
-  const { code = cause.code, tlsProblem, advertised, dialled } = connectionFailure ?? {};
-  return { problem, lastFailure, errorCode, nodeId, advice, code, tlsProblem, advertised, dialled };
+  const { code = cause.code, tlsProblem, advertised, dialled, isRedirected } = connectionFailure ??
+    {};
+  const address = { advertised, dialled, isRedirected };
+  return { problem, lastFailure, errorCode, nodeId, advice, code, tlsProblem, ...address };
 }
 
 /**

@@ -162,6 +162,8 @@ export class ClientError extends Error {
   declare readonly advertised?: Endpoint | undefined;
   /** The address that the client tried to connect to, after redirect rules. */
   declare readonly dialled?: Endpoint | undefined;
+  /** @internal Set if the redirector has replaced the advertised address. */
+  declare readonly isRedirected?: boolean | undefined;
   /** The last connection failure, if that is not the `reason` itself. */
   declare readonly lastFailure?: RequestFailureReason | undefined;
   /** For a cluster client, the route of the call. */

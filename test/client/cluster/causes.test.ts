@@ -38,6 +38,16 @@ describe("The cause of a cluster call's timeout", () => {
     expect(timeOut(h, LEADER, 2_000)["advice"]).toEqual(CORRECT_LISTENERS);
   });
 
+  for (const mode of ["down", "blackHole"] as const) {
+    it(`is a redirect rule whose target is ${mode}, and not the advertised address`, () => {
+      const h = startCluster({ redirector: "b1.test => b2.test" }).setMode(mode, 2);
+      expect(timeOut(h, { node: 1 }, 2_000)).toMatchObject({
+        detail: expect.stringMatching(/the target of the redirect has never worked$/),
+        advice: expect.stringMatching(/^Check the redirect rule/),
+      });
+    });
+  }
+
   it("may be a crash instead, if another advertised address works", () => {
     const h = startCluster().connect(1).setMode("down", 2);
     expect(timeOut(h, { node: 2 })["advice"]).toMatch(/advertised\.listeners.* check that broker/);

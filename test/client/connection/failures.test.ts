@@ -210,6 +210,7 @@ describe("Connection failures", () => {
     expect(conn.last("disconnected").detail).toEqual({
       message:
         "node 3 advertised b1.internal:9092, dialled 127.0.0.1:1: connect timed out after 5000 ms",
+      isRedirected: true,
       connectionProblem: "connect timed out after 5000 ms",
       advertised: { host: "b1.internal", port: 9092 },
       dialled: { host: "127.0.0.1", port: 1 },

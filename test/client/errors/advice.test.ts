@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { type ClientError, connectBroker, connectCluster } from "kafka-wire";
 import { findAdvice } from "../../../codec/client/errors/advice.ts";
 
 describe("findAdvice()", () => {
@@ -8,4 +9,34 @@ describe("findAdvice()", () => {
         .toMatch(/^Run kafka-wire check .* its log/);
     }
   });
+});
+
+describe("The advice for an address that cannot be reached", () => {
+  const CASES = [
+    ["ENOTFOUND", "B1.test", undefined, /add a redirect rule/],
+    ["EHOSTUNREACH", "b1.test", "other.test => b2.test", /add a redirect rule/],
+    ["EHOSTUNREACH", "10.0.0.1", "10.0.0.0/8 & stage:address => keep", /add a redirect rule/],
+    ["ENOTFOUND", "b1.test", "b1.test => b2.test", /^Check the redirect rule/],
+    ["EHOSTUNREACH", "b1.test", "b1.test => b1.test:9093", /^Check the redirect rule/],
+    [
+      "EHOSTUNREACH",
+      "10.0.0.1",
+      "10.0.0.1 & stage:address => 10.0.0.2",
+      /^Check the redirect rule/,
+    ],
+  ] as const;
+  it.each(CASES)(
+    "after %s for %s with the rules %s is %s",
+    async (code, host, redirector, advice) => {
+      const options = { redirector, dialer: () => Promise.reject({ code }) };
+      const getAdvice = (error: ClientError) => error.advice;
+      expect(await connectBroker({ ...options, host, port: 9092 }).catch(getAdvice)).toMatch(
+        advice,
+      );
+      expect(
+        await connectCluster({ ...options, bootstrapServers: `${host}:9092` }).catch(getAdvice),
+      )
+        .toMatch(advice);
+    },
+  );
 });
