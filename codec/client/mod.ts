@@ -1,7 +1,8 @@
 /**
  * The state machines {@linkcode Connection} and {@linkcode Cluster}, and other parts for writing or
  * configuring a client: SASL, dialers, the reader of Java's properties files, and helpers for
- * partitions and groups. The ready-made clients are in `kafka-wire`.
+ * partitions and groups. Each message has its own module, such as `kafka-wire/messages/metadata`.
+ * The ready-made clients are in `kafka-wire`.
  *
  * @module
  */
@@ -23,7 +24,6 @@ export {
   type Tick,
   timerDelayMs,
 } from "./machine/machine.ts";
-export { createSendCommand, readResponse } from "./connection/calls.ts";
 export { Connection } from "./connection/connection.ts";
 export type {
   ConnectionAction,
@@ -56,6 +56,13 @@ export type {
 export type { CallCommand, ClusterInput, Route } from "./cluster/inputs.ts";
 export type { ClusterOptions, WithBootstrapControllers } from "./cluster/options.ts";
 export type { ClusterNode, ClusterPartition, ClusterView } from "./cluster/view.ts";
+
+// Build requests and read responses
+export { type Api, DecodeError } from "../protocol/wire/mod.ts";
+export { ConfigResourceType } from "../protocol/enums.ts";
+export { createSendCommand, readResponse } from "./connection/calls.ts";
+export { ClientError } from "./errors/client_error.ts";
+export { throwOnError } from "./errors/response_errors.ts";
 
 // Log in with SASL from either machine
 export { createSaslHandler, type SaslHandlerOptions } from "./driver/sasl_handler.ts";

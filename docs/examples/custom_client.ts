@@ -3,8 +3,8 @@
 //
 //   deno run --allow-net --allow-env docs/examples/custom_client.ts kafka-1:9092 'kafka-1 => localhost'
 
-import { Connection, type ConnectionEffect, type ConnectionInput, Metadata } from "kafka-wire";
 import * as parts from "kafka-wire/client-parts";
+import { Metadata } from "kafka-wire/messages/metadata";
 
 const [address = "localhost:9092", redirector] = Deno.args;
 const { hostname, port } = new URL(address.replace(/^(\w+:\/\/)?/, "kafka://"));
@@ -12,7 +12,7 @@ const { KAFKA_USERNAME: username = "", KAFKA_PASSWORD: password = "" } = Deno.en
 const mechanism = "SCRAM-SHA-256" as const;
 const sasl = username || password ? { mechanism, username, password } : undefined;
 
-const connection = new Connection({
+const connection = new parts.Connection({
   host: hostname,
   port: Number(port || 9092),
   connectTimeoutMs: 1_000,
@@ -28,7 +28,7 @@ let timer: ReturnType<typeof setTimeout> | undefined;
 let attemptsLeft = 3;
 
 /** Passes an input to the connection, acts on its effects, and sets a timer for its deadline. */
-function handle(input: ConnectionInput): parts.CommandResult {
+function handle(input: parts.ConnectionInput): parts.CommandResult {
   const result = connection.handle(input, performance.now());
   for (let effect; (effect = connection.poll());) {
     handleSasl?.(effect);
@@ -43,7 +43,7 @@ function handle(input: ConnectionInput): parts.CommandResult {
   return result;
 }
 
-function performAction(action: ConnectionEffect): void {
+function performAction(action: parts.ConnectionEffect): void {
   if (action.type === "open") {
     void openAndRead(action.attempt, action.address ?? action.host, action.port);
   } else if (action.type === "write") {
@@ -79,7 +79,7 @@ async function openAndRead(attempt: number, hostname: string, port: number): Pro
 }
 
 /** The application. It sends one request, and tries up to three times to connect. */
-function handleEvent(event: ConnectionEffect): void {
+function handleEvent(event: parts.ConnectionEffect): void {
   if (event.type === "ready") {
     console.log(`${sasl ? "Logged in at" : "Connected to"} ${event.remote}`);
     const request = { id: 1, message: { topics: [] }, versions: event.versions };

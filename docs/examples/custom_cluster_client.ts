@@ -4,9 +4,10 @@
 //
 //   deno run --allow-net --allow-env custom_cluster_client.ts kafka-1:9092 'kafka-1 => localhost'
 
-import { type Api, DescribeConfigs, Metadata, type Route, throwOnError } from "kafka-wire";
 import * as parts from "kafka-wire/client-parts";
-import { ConfigResourceType } from "kafka-wire/messages";
+import { type Api, ConfigResourceType, type Route, throwOnError } from "kafka-wire/client-parts";
+import { DescribeConfigs } from "kafka-wire/messages/describe-configs";
+import { Metadata } from "kafka-wire/messages/metadata";
 
 const [bootstrapServers = "localhost:9092", redirector] = Deno.args;
 const { KAFKA_USERNAME: username = "", KAFKA_PASSWORD: password = "" } = Deno.env.toObject();
