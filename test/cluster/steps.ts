@@ -1,6 +1,7 @@
 // What is tried on a cluster. The steps are independent, so that any of them can be left out.
 
 import type { Consumer, ConsumerOptions, Producer, ProducerRecord } from "kafka-wire";
+import { ConfigResourceType, ConfigSource, DescribeConfigs } from "kafka-wire/messages";
 import { eventually } from "../interop/eventually.ts";
 import type { Session } from "./session.ts";
 
@@ -189,12 +190,18 @@ async function changeTopic(session: Session): Promise<void> {
   await admin.createPartitions([{ name: topic, partitions }]);
   const [description] = await admin.describeTopics([topic]);
   expectValues("the number of partitions", [description!.partitions.length], [partitions]);
-  const read = async () => (await admin.describeConfigs({ topic }))["retention.ms"];
-  const retention = await read();
+  const retention = (await admin.describeConfigs({ topic }))["retention.ms"];
   if (!retention?.value) throw new Error("The topic has no retention.ms.");
   await admin.alterConfigs({ topic }, { "retention.ms": retention.value });
+  const resources = [
+    { resourceType: ConfigResourceType.TOPIC, resourceName: topic, configurationKeys: null },
+  ];
   await eventually(async () => {
-    if ((await read())!.isDefault) throw new Error("The topic still inherits retention.ms.");
+    const { results } = await admin.call(DescribeConfigs, { resources });
+    const entry = results[0]?.configs.find(({ name }) => name === "retention.ms");
+    if (entry?.configSource !== ConfigSource.TOPIC_CONFIG) {
+      throw new Error("The topic still inherits retention.ms.");
+    }
   }, 5_000);
 }
 

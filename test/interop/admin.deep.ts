@@ -84,13 +84,10 @@ describe("the admin client on three brokers", () => {
         "configs",
         `--describe --entity-type ${type}s --entity-name ${name}`,
       );
-      const own = Object.entries(await admin.describeConfigs(resource)).filter(([, it]) =>
-        !it.isDefault
-      );
-      expect(own.map(([name, { value }]) => `${name}=${value}`)).toEqual(
-        lines.map((it) => it.split(" ")[0]),
-      );
-      expect(own).toHaveLength(1);
+      expect(lines).toHaveLength(1);
+      const [key, value] = lines[0]!.split(/[= ]/);
+      const configs = await admin.describeConfigs(resource);
+      expect(configs[key!]).toMatchObject({ value, isDefault: false });
     }
     await expect(admin.alterConfigs({ client: "shop" }, { acks: "1" })).rejects.toThrow("KIP-649");
     await expect(admin.describeConfigs({ client: "shop" })).rejects.toThrow("KIP-649");

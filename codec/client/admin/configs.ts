@@ -16,10 +16,7 @@ import type { ConfigEntry, ConfigResource } from "./types.ts";
 interface Target {
   readonly type: number;
   readonly name: string;
-  /**
-   * The `ConfigSource` that a value has if it was set on this very resource. A value from any other
-   * source is reported as a default.
-   */
+  /** The `ConfigSource` that a value has if it was set on this very resource. */
   readonly ownSource: number;
   /**
    * Where to send the requests. It is set for the configs of a broker, which only that broker
@@ -32,16 +29,11 @@ export async function describeConfigs(
   caller: Caller,
   resource: ConfigResource,
 ): Promise<{ [name: string]: ConfigEntry }> {
-  const { type, name, ownSource, route } = toTarget(resource);
-  const request = {
-    resources: [{ resourceType: type, resourceName: name, configurationKeys: null }],
-  };
-  const { results } = await caller.call(DescribeConfigs, request, route).catch(rejectUnknownBroker);
   return Object.fromEntries(
-    checkResult(resource, results).configs.map((config) => [config.name, {
+    (await fetchConfigs(caller, resource)).map((config) => [config.name, {
       value: config.value,
       // Version 0 of DescribeConfigs has `isDefault` in place of `configSource`.
-      isDefault: config.configSource < 0 ? config.isDefault : config.configSource !== ownSource,
+      isDefault: config.isDefault || config.configSource === ConfigSource.DEFAULT_CONFIG,
       isSensitive: config.isSensitive,
       isReadOnly: config.readOnly,
     }]),
@@ -53,7 +45,7 @@ export async function alterConfigs(
   resource: ConfigResource,
   values: { readonly [name: string]: string | null },
 ): Promise<void> {
-  const { type, name, route } = toTarget(resource);
+  const { type, name, ownSource, route } = toTarget(resource);
   const configs = Object.entries(values).map(([name, value]) => (
     { name, value, configOperation: value === null ? ConfigOperation.DELETE : ConfigOperation.SET }
   ));
@@ -64,13 +56,22 @@ export async function alterConfigs(
     checkResult(resource, responses, Object.keys(values));
   });
   await awaitBrokers(operation, async (broker) => {
-    const entries = await describeConfigs(broker, resource);
+    const entries = await fetchConfigs(broker, resource);
     return configs.every(({ name, value }) => {
-      const entry = entries[name];
-      if (!entry || entry.isDefault) return value === null;
+      const entry = entries.find((it) => it.name === name && it.configSource === ownSource);
+      if (!entry) return value === null;
       return value !== null && (entry.isSensitive || entry.value === value);
     });
   });
+}
+
+async function fetchConfigs(caller: Caller, resource: ConfigResource) {
+  const { type, name, route } = toTarget(resource);
+  const request = {
+    resources: [{ resourceType: type, resourceName: name, configurationKeys: null }],
+  };
+  const { results } = await caller.call(DescribeConfigs, request, route).catch(rejectUnknownBroker);
+  return checkResult(resource, results).configs;
 }
 
 function toTarget(resource: ConfigResource): Target {

@@ -211,7 +211,11 @@ export type ConfigResource =
 export interface ConfigEntry {
   /** The value, or `null` if it has none or is sensitive. */
   readonly value: string | null;
-  /** Whether the value comes from a default. If `false`, it was set on this resource itself. */
+  /**
+   * Whether the value is Kafka's built-in default. It is `false` for a value that a topic inherits
+   * from a broker's settings. To find where a value is set, send `DescribeConfigs` with `call` and
+   * read `configSource`.
+   */
   readonly isDefault: boolean;
   /** Whether the value is a secret, which brokers do not return. */
   readonly isSensitive: boolean;

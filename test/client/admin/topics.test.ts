@@ -199,6 +199,17 @@ describe("the admin client's configs", () => {
     expect(error.message).toMatch(/^Cannot change the configs of topic "orders": .*retention/);
   });
 
+  scenario("are defaults only if they are set nowhere, as in Java", async (site) => {
+    const admin = await site.connectAdmin();
+    await admin.alterConfigs({ broker: "" }, { "message.max.bytes": "2000" });
+    expect(await admin.describeConfigs({ broker: 1 })).toMatchObject({
+      "node.id": { value: "1", isDefault: false },
+      "log.cleaner.threads": { value: "1", isDefault: true },
+    });
+    const configs = await admin.describeConfigs({ topic: "orders" });
+    expect(configs["max.message.bytes"]).toMatchObject({ value: "2000", isDefault: false });
+  });
+
   scenario("can be set to an empty string, which does not restore the default", async (site) => {
     const admin = await site.connectAdmin();
     const resource = { topic: "orders" };
@@ -223,7 +234,7 @@ describe("the admin client's configs", () => {
     await admin.alterConfigs({ broker: 3 }, { "message.max.bytes": "3000" });
     const read = async (broker: number) =>
       (await admin.describeConfigs({ broker }))["message.max.bytes"];
-    expect(await read(2)).toMatchObject({ value: "2000", isDefault: true });
+    expect(await read(2)).toMatchObject({ value: "2000", isDefault: false });
     expect(await read(3)).toMatchObject({ value: "3000", isDefault: false });
     const failing = catchClientError(read(7));
     expect(await site.measure(failing)).toBeLessThan(1_000);
@@ -272,7 +283,7 @@ describe("the admin client's configs", () => {
     await admin.alterConfigs({ client: "shop" }, { acks: "1" });
     expect(await admin.describeConfigs({ client: "shop" })).toMatchObject({
       "acks": { value: "1", isDefault: false },
-      "session.timeout.ms": { value: "9000", isDefault: true },
+      "session.timeout.ms": { value: "9000", isDefault: false },
     });
   });
 });
