@@ -2,7 +2,12 @@
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { CLIENT_RESOURCE_TYPE } from "../../protocol/client_resource_type.ts";
-import { ConfigOperation, ConfigResourceType, ConfigSource } from "../../protocol/enums.ts";
+import {
+  ConfigOperation,
+  ConfigResourceType,
+  ConfigSource,
+  ConfigType,
+} from "../../protocol/enums.ts";
 import { DescribeConfigs } from "../../protocol/messages/describe-configs.ts";
 import { IncrementalAlterConfigs } from "../../protocol/messages/incremental-alter-configs.ts";
 import type { Route } from "../cluster/inputs.ts";
@@ -12,6 +17,10 @@ import { createResponseError, requireEntry } from "../errors/response_errors.ts"
 import { awaitBrokers } from "./metadata.ts";
 import type { Caller, Operation } from "./operation.ts";
 import type { ConfigEntry, ConfigResource } from "./types.ts";
+
+const BOOLEAN = /^(?:true|false)$/i;
+const INTEGER = /^[+-]?\d+$/;
+const DOUBLE = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?[df]?$/i;
 
 interface Target {
   readonly type: number;
@@ -60,9 +69,28 @@ export async function alterConfigs(
     return configs.every(({ name, value }) => {
       const entry = entries.find((it) => it.name === name && it.configSource === ownSource);
       if (!entry) return value === null;
-      return value !== null && (entry.isSensitive || entry.value === value);
+      if (value === null) return false;
+      // A broker hides a sensitive value, so we cannot tell the new one from the old.
+      return entry.isSensitive || isSameValue(value, entry.value ?? "", entry.configType);
     });
   });
+}
+
+/**
+ * Returns whether two texts mean the same to a broker. It parses most values and prints them again,
+ * so it shows `0.50` as `0.5`, `TRUE` as `true` and `a, b` as `a,b`. Before Kafka 2.6 it does not
+ * report the type, so the form of the texts decides how they are compared.
+ */
+function isSameValue(sent: string, shown: string, configType: number): boolean {
+  const [a, b] = [sent.trim(), shown.trim()];
+  if (configType === ConfigType.STRING) return a === b;
+  const areBoth = (pattern: RegExp) => pattern.test(a) && pattern.test(b);
+  if (areBoth(INTEGER)) return BigInt(a) === BigInt(b);
+  if (areBoth(DOUBLE)) return parseFloat(a) === parseFloat(b);
+  if (areBoth(BOOLEAN)) return a.toLowerCase() === b.toLowerCase();
+  const normalizeList = (text: string) =>
+    [...new Set(text.split(",").map((it) => it.trim()))].join();
+  return normalizeList(a) === normalizeList(b);
 }
 
 async function fetchConfigs(caller: Caller, resource: ConfigResource) {

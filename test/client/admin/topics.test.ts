@@ -1,5 +1,5 @@
 import { describe, expect } from "vitest";
-import { type Admin, ErrorCode, OptionsError } from "kafka-wire";
+import { type Admin, type ConfigResource, ErrorCode, OptionsError } from "kafka-wire";
 import {
   CreateTopicsServer,
   DescribeCluster,
@@ -241,22 +241,42 @@ describe("the admin client's configs", () => {
     expect((await failing).message).toMatch(/broker 7.*lists nodes 1, 2, 3/);
   });
 
-  scenario("are visible on every broker when alterConfigs resolves", async (site) => {
-    const admin = await site.connectAdmin();
-    let untilMs = 0;
-    let stale: DescribeConfigsResponseInit | undefined;
-    site.cluster.broker(2).on(DescribeConfigsServer, (request, { next }) => {
-      const response = next(request)!;
-      if (site.clock.nowMs() >= untilMs) return stale = response;
-      return stale ?? { ...response, results: [{ ...response.results[0]!, configs: [] }] };
+  const topic = { topic: "orders" };
+  const changes: [ConfigResource, name: string, values: (string | null)[]][] = [
+    [{ group: "g" }, "consumer.session.timeout.ms", ["50000", "55000", null]],
+    [topic, "retention.ms", [" +01000", "9223372036854775806", "9223372036854775807"]],
+    [topic, "min.cleanable.dirty.ratio", ["0.50", "1", "1e-4"]],
+    [topic, "preallocate", ["TRUE", "False"]],
+    [topic, "cleanup.policy", ["compact, delete", "delete,compact", "compact,compact", " "]],
+    [topic, "leader.replication.throttled.replicas", ["0:1", "0:2"]],
+    [topic, "min.insync.replicas", ["2", null]],
+    [{ broker: 2 }, "log.cleaner.io.max.bytes.per.second", ["9223372036854775807"]],
+    [{ broker: 2 }, "sasl.kerberos.service.name", [" 01 ", "1", "a, b", "a,b"]],
+    [{ broker: 2 }, "listener.name.ssl.ssl.key.password", ["secret", null]],
+  ];
+  for (const [resource, name, values] of changes) {
+    scenario(`are awaited just until every broker shows the new ${name}`, async (site) => {
+      const admin = await site.connectAdmin();
+      // An inherited value must not be taken for the topic's own.
+      await admin.alterConfigs({ broker: "" }, { "min.insync.replicas": "2" });
+      let untilMs = 0;
+      let stale: DescribeConfigsResponseInit | undefined;
+      site.cluster.broker(2).on(DescribeConfigsServer, (request, { next }) => {
+        const response = next(request)!;
+        if (site.clock.nowMs() >= untilMs) return stale = response;
+        return stale!;
+      });
+      await admin.alterConfigs(resource, { [name]: null });
+      for (const value of values) {
+        const alter = () => site.measure(admin.alterConfigs(resource, { [name]: value }));
+        untilMs = site.clock.nowMs() + 500;
+        const elapsedMs = await alter();
+        expect(elapsedMs, `${value}`).toBeGreaterThanOrEqual(500);
+        expect(elapsedMs, `${value}`).toBeLessThan(1_000);
+        expect(await alter(), `${value} again`).toBeLessThan(100);
+      }
     });
-    for (const value of ["50000", "55000", null]) {
-      untilMs = site.clock.nowMs() + 1_000;
-      await admin.alterConfigs({ group: "g" }, { "consumer.session.timeout.ms": value });
-      expect(site.clock.nowMs() - untilMs).toBeGreaterThan(0);
-      expect(site.clock.nowMs() - untilMs).toBeLessThan(1_000);
-    }
-  });
+  }
 
   scenario("of a client that are invalid are named, without advice about KIP-649", async (site) => {
     enableClientConfigs(site.cluster);
