@@ -57,6 +57,15 @@ describe("a generated codec", () => {
     });
   }
 
+  it("omits a tagged struct only if the structs at every level inside it are default", async () => {
+    const inner = field("Inner", "C", { fields: [field("Value", "int8")] });
+    const middle = field("Middle", "B", { fields: [inner] });
+    const { encodeM, decodeM } = await load(field("Outer", "A", { ...TAGGED, fields: [middle] }));
+    const withValue = (value: number) => ({ outer: { middle: { inner: { value } } } });
+    expect([...encodeM(withValue(0), 1)]).toEqual([0]); // The number of tagged fields.
+    expect(decodeM(encodeM(withValue(7), 1), 1)).toEqual(withValue(7));
+  });
+
   it("encodes tagged fields named A and HasA", async () => {
     const { encodeM, decodeM } = await load(
       field("A", "int8", TAGGED),
