@@ -11,13 +11,19 @@ import {
   emitRegistry,
   emitSecrets,
   emitShapeIndex,
+  type ErrorRow,
 } from "./emit_catalog.ts";
 import { emitDenoJson } from "./emit_exports.ts";
-import { emitMessageFile, groupIntoFiles } from "./emit_message.ts";
-import { emitCodesPage, emitErrorCodesPage, emitMessagesPage } from "./emit_reference.ts";
+import { type ApiKeyRow, emitMessageFile, groupIntoFiles } from "./emit_message.ts";
+import { emitCodesPage, emitErrorCodesPage, emitMessagesPage, type Row } from "./emit_reference.ts";
+import { parseTable } from "./json.ts";
 import { type Overlay, parseOverlays, secretPaths } from "./overlay.ts";
 import { parseMessage } from "./parse.ts";
 import { type MessageSpec, MODULES } from "./spec.ts";
+
+const CODES = "schemas/codes.json";
+const ERROR_CODES = "schemas/error_codes.json";
+const DESCRIPTIONS = "schemas/descriptions.json";
 
 /** File contents by path, relative to the root of the repository. */
 export type Files = ReadonlyMap<string, string>;
@@ -30,8 +36,8 @@ export type Files = ReadonlyMap<string, string>;
 export function generate(sources: Files): Files {
   const overlays = readOverlays(sources);
   const specs = parseMessages(sources, overlays);
-  const codes = JSON.parse(sources.get("schemas/codes.json")!);
-  const errors = JSON.parse(sources.get("schemas/error_codes.json")!);
+  const codes = parseTable<{ apiKeys: (ApiKeyRow & Row)[] }>(CODES, sources.get(CODES)!);
+  const errors = parseTable<ErrorRow[]>(ERROR_CODES, sources.get(ERROR_CODES)!);
   const outline = overlays.flatMap((overlay) => overlay.outline);
   const files = groupIntoFiles(specs, codes.apiKeys);
   return new Map([
@@ -59,9 +65,8 @@ export function parseMessages(
   sources: Files,
   overlays: readonly Overlay[] = readOverlays(sources),
 ): MessageSpec[] {
-  const descriptions = new Map<string, string>(
-    Object.entries(JSON.parse(sources.get("schemas/descriptions.json") ?? "{}")),
-  );
+  const table = parseTable<Record<string, string>>(DESCRIPTIONS, sources.get(DESCRIPTIONS) ?? "{}");
+  const descriptions = new Map(Object.entries(table));
   const specs = MODULES.flatMap((module) =>
     selectFolder(sources, `schemas/${module}/`)
       .map(({ file, text }) => parseMessage({ file, module, text }, { overlays, descriptions }))

@@ -5,6 +5,7 @@ import { SchemaError } from "./errors.ts";
 
 /** An unclosed string or comment matches too, because searching it again would take quadratic time. */
 const STRING_OR_COMMENT = /"(?:\\.|[^"\\])*"?|\/\/[^\r\n]*|\/\*.*?(?:\*\/|$)/gs;
+const LINE_END = /\r\n?|\n/g;
 
 /**
  * Parses JSON with comments, the format of Kafka's schemas, and records the line of each value.
@@ -17,7 +18,7 @@ const STRING_OR_COMMENT = /"(?:\\.|[^"\\])*"?|\/\/[^\r\n]*|\/\*.*?(?:\*\/|$)/gs;
  */
 export function parseJson(file: string, text: string): JsonObject {
   const reader = new JsonReader(file, text.replace(STRING_OR_COMMENT, blankComment));
-  const lineEnds = Array.from(text.matchAll(/\r\n?|\n/g), ({ index }) => index);
+  const lineEnds = Array.from(text.matchAll(LINE_END), ({ index }) => index);
   let lastLine = 1;
 
   /** The offsets of successive calls must not decrease. */
@@ -61,13 +62,33 @@ export function parseJson(file: string, text: string): JsonObject {
     reader.expectEnd();
     return object;
   } catch (error) {
-    if (!(error instanceof DecodeError)) throw error;
-    // The reader never quotes its input, which may be secret. A schema is not.
-    const [token] = /^(?:\w+|\/\*|.)/su.exec(text.slice(error.offset)) ?? [];
-    const found = token === undefined ? "end of text" : quote(token);
-    const problem = error.expected ? `expected ${error.expected}, found ${found}` : error.problem;
-    throw new SchemaError({ file, line: findLine(error.offset) }, "JSON", problem);
+    throw error instanceof DecodeError ? toSchemaError(file, text, error) : error;
   }
+}
+
+/**
+ * Parses one of the tables in `schemas`, which are plain JSON. It checks only the syntax.
+ *
+ * @throws {SchemaError} With the file and line, which an error of `JSON.parse` would lack.
+ */
+export function parseTable<T>(file: string, text: string): T {
+  const reader = new JsonReader(file, text);
+  try {
+    reader.skipValue();
+    reader.expectEnd();
+  } catch (error) {
+    throw error instanceof DecodeError ? toSchemaError(file, text, error) : error;
+  }
+  return JSON.parse(text);
+}
+
+function toSchemaError(file: string, text: string, error: DecodeError): SchemaError {
+  // The reader never quotes its input, which may be secret. A schema is not.
+  const [token] = /^(?:\w+|\/\*|.)/su.exec(text.slice(error.offset)) ?? [];
+  const found = token === undefined ? "end of text" : quote(token);
+  const problem = error.expected ? `expected ${error.expected}, found ${found}` : error.problem;
+  const line = text.slice(0, error.offset).split(LINE_END).length;
+  return new SchemaError({ file, line }, "JSON", problem);
 }
 
 /** Replaces a comment with spaces, so that all offsets stay the same. An unclosed one is kept. */

@@ -2,13 +2,14 @@
 // of date and exits with status 1 if there are any.
 
 import { existsSync } from "node:fs";
-import { generate } from "./generate.ts";
+import { SchemaError } from "./errors.ts";
+import { type Files, generate } from "./generate.ts";
 
 /** Files in these folders are deleted if the generator no longer produces them. */
 const GENERATED_FOLDERS = ["codec/protocol/messages", "codec/protocol/catalog"];
 
 const inputs = [...listFiles("schemas").filter((file) => file.endsWith(".json")), "deno.json"];
-const files = generate(new Map(inputs.map((file) => [file, Deno.readTextFileSync(file)])));
+const files = generateOrExit(new Map(inputs.map((file) => [file, Deno.readTextFileSync(file)])));
 const stale = [
   ...[...files.keys()].filter((file) =>
     !existsSync(file) || Deno.readTextFileSync(file) !== files.get(file)
@@ -31,6 +32,17 @@ for (const file of stale) {
   }
 }
 console.log(`Generated ${files.size} files, ${stale.length} changed.`);
+
+/** An invalid schema is its author's mistake, so only other errors get a stack trace. */
+function generateOrExit(sources: Files): Files {
+  try {
+    return generate(sources);
+  } catch (error) {
+    if (!(error instanceof SchemaError)) throw error;
+    console.error(error.message);
+    Deno.exit(1);
+  }
+}
 
 function listFiles(folder: string): string[] {
   if (!existsSync(folder)) return [];

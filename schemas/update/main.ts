@@ -39,21 +39,19 @@ await import("../generate/main.ts");
 function readRelease(folder: string): Files {
   const files = new Map<string, string>();
   for (const file of listFiles(folder)) {
-    if (file.endsWith(".json")) files.set(file, readFileSync(`${folder}/${file}`, "utf8"));
-    if (!KAFKA_JAR.test(file)) continue;
-    for (const [entry, bytes] of Object.entries(readJar(`${folder}/${file}`))) {
-      files.set(`${file.split("/").at(-1)}/${entry}`, strFromU8(bytes));
+    const path = `${folder}/${file}`;
+    try {
+      if (file.endsWith(".json")) files.set(file, readFileSync(path, "utf8"));
+      if (!KAFKA_JAR.test(file)) continue;
+      const jar = unzipSync(readFileSync(path), { filter: ({ name }) => SCHEMA_IN_JAR.test(name) });
+      for (const [entry, bytes] of Object.entries(jar)) {
+        files.set(`${file.split("/").at(-1)}/${entry}`, strFromU8(bytes));
+      }
+    } catch (error) {
+      fail(`Cannot read ${path}: ${(error as Error).message}`);
     }
   }
   return files;
-}
-
-function readJar(file: string): Record<string, Uint8Array> {
-  try {
-    return unzipSync(readFileSync(file), { filter: ({ name }) => SCHEMA_IN_JAR.test(name) });
-  } catch (error) {
-    fail(`Cannot read ${file}: ${(error as Error).message}`);
-  }
 }
 
 function readSchemas(): Files {

@@ -1,7 +1,7 @@
 import { checkMessages } from "../generate/check.ts";
 import { SchemaError } from "../generate/errors.ts";
 import { type Files, readOverlays, selectFolder } from "../generate/generate.ts";
-import { parseJson } from "../generate/json.ts";
+import { parseJson, parseTable } from "../generate/json.ts";
 import { versionsIn } from "../generate/model.ts";
 import { apiName, kebabCase } from "../generate/names.ts";
 import type { Overlay } from "../generate/overlay.ts";
@@ -200,7 +200,7 @@ function reportUntested(
 
 /** Returns `codes.json` with the listeners and version ranges of the release's APIs. */
 function updateApiKeys(text: string, release: readonly Schema[], report: Report): string {
-  const codes: { apiKeys: { id: number; [column: string]: unknown }[] } = JSON.parse(text);
+  const codes: { apiKeys: { id: number; [column: string]: unknown }[] } = parseTable(CODES, text);
   for (const { message } of release.filter(({ message }) => message.type === "request")) {
     const { apiKey: id, validVersions: { lowest, highest } } = message;
     if (id === null) continue; // `checkMessages` reports it.
