@@ -107,6 +107,26 @@ describe("the guides", () => {
     }
   });
 
+  /** Runs the example of a guide that reads the file `name`, with a fixture in its place. */
+  function runWithFixture(guide: string, name: string, fixture: string): Promise<string> {
+    const code = readFileSync(`docs/guide/${guide}`, "utf8").match(
+      /(?<=```ts ignore\n).*?(?=```)/gs,
+    )!
+      .find((code) => code.includes(name))!;
+    return runExample(code.replace(name, resolve("test/fixtures/captures", fixture)));
+  }
+
+  it("have an example that counts each client's records in a capture", async () => {
+    expect(await runWithFixture("captures.md", "kafka.pcap", "broker-4.4/codecs.pcap"))
+      .toContain('"producer-gzip" => 120');
+  });
+
+  it("have an example that lists the registrations in a metadata log", async () => {
+    const segment = "__cluster_metadata-0/00000000000000000000.log";
+    expect(await runWithFixture("records.md", segment, `log-dir/${segment}`))
+      .toMatch(/^1 \[\s+{\s+name: "PLAINTEXT"/);
+  });
+
   it("have examples that show their output", () => {
     expect(examples.length).toBeGreaterThan(0);
   });

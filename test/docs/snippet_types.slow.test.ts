@@ -1,4 +1,5 @@
-// The client guides are in JavaScript, but people paste them into TypeScript.
+// The client guides are in JavaScript, but people paste them into TypeScript. Deno does not check
+// the examples that read a file either, because it would also run them.
 
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
@@ -10,7 +11,7 @@ const PAGES = [
   "README.md",
   ...["producing", "consuming", "transactions", "from-kafkajs", "client", "testing", "admin"]
     .map((name) => `docs/guide/${name}.md`),
-  "docs/guide/what-to-consume.md",
+  ...["what-to-consume", "captures", "records"].map((name) => `docs/guide/${name}.md`),
   "docs/reference/producer_consumer.md",
 ];
 
@@ -25,6 +26,8 @@ const GLOBALS = `
   declare const bootstrapServers: string, url: string, value: string;
   declare const orders: { id: string }[];
   declare const records: import("kafka-wire").ProducerRecord[];
+  declare const events: ReturnType<typeof import("kafka-wire/capture").decodeCapture>;
+  declare const batch: import("kafka-wire/records").Batch;
   type Work = (...args: unknown[]) => Promise<void>;
   declare const bill: Work, store: Work, insertRows: Work, invoice: Work;
   declare const toInvoice: (order: unknown) => string;
@@ -36,11 +39,11 @@ const GLOBALS = `
   declare const cache: Record<"load" | "save" | "discard", Work>;
 `;
 
-it("the examples of the client guides compile under strict TypeScript", () => {
+it("the examples of the guides compile under strict TypeScript", () => {
   const files = new Map([[resolve("globals.d.ts"), GLOBALS]]);
   for (const page of PAGES) {
     const text = readFileSync(page, "utf8");
-    for (const { 1: code, index } of text.matchAll(/```js ignore\n(.*?)```/gs)) {
+    for (const { 1: code, index } of text.matchAll(/```[jt]s ignore\n(.*?)```/gs)) {
       const line = text.slice(0, index).split("\n").length;
       files.set(resolve(`${page}.${line}.ts`), `${code}export {};`);
     }
