@@ -2,11 +2,19 @@
 
 import { type ByteSource, readChunks } from "../protocol/records/byte_source.ts";
 
-/**
- * Reads a big-endian int32 without allocating a `DataView`. Bytes past the end count as 0.
- */
-export function readInt32(bytes: Uint8Array, at: number): number {
+/** Returns a big-endian int32 without allocating a `DataView`. Bytes past the end count as 0. */
+export function getInt32(bytes: Uint8Array, at: number): number {
   return bytes[at]! << 24 | bytes[at + 1]! << 16 | bytes[at + 2]! << 8 | bytes[at + 3]!;
+}
+
+/** Like {@linkcode getInt32}, for a uint32. */
+export function getUint32(bytes: Uint8Array, at: number): number {
+  return getInt32(bytes, at) >>> 0;
+}
+
+/** Like {@linkcode getInt32}, for a uint16. */
+export function getUint16(bytes: Uint8Array, at: number): number {
+  return bytes[at]! << 8 | bytes[at + 1]!;
 }
 
 /** Copies bytes that are a view of a much larger buffer, so that they do not keep it alive. */

@@ -1,5 +1,6 @@
 // Formats addresses, numbers and placeholders for events and warnings.
 
+import { normalizeIpv6, toIpv6Bytes } from "../platform/hosts.ts";
 import type { TcpEndpoint } from "./packet.ts";
 
 /** Formats the IPv4 address at an offset in dotted-decimal notation. */
@@ -15,7 +16,13 @@ export function formatIPv6(bytes: Uint8Array, at: number): string {
   );
   const text = groups.join(":");
   if (text.startsWith("0:0:0:0:0:ffff:")) return `::ffff:${formatIPv4(bytes, at + 12)}`;
-  return new URL(`http://[${text}]`).hostname.slice(1, -1);
+  return normalizeIpv6(text)!;
+}
+
+/** Returns an IPv6 address as events spell it, or `undefined` if it is invalid. */
+export function reformatIPv6(text: string): string | undefined {
+  const address = normalizeIpv6(text);
+  return address && formatIPv6(Uint8Array.from(toIpv6Bytes(address)), 0);
 }
 
 /** Formats an endpoint as `10.0.0.2:9092` or `[::1]:9092`. */

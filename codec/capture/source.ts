@@ -10,7 +10,7 @@ import {
 } from "../protocol/records/layout.ts";
 import { toDataView } from "../protocol/wire/bytes.ts";
 import { DecodeError, type DecodeLimits, type Registry } from "../protocol/wire/mod.ts";
-import { readInt32 } from "./bytes.ts";
+import { getInt32 } from "./bytes.ts";
 import { detectCaptureFormat, unknownFormatError } from "./files/capture_format.ts";
 import {
   type ApiHeader,
@@ -77,7 +77,7 @@ export function checkOneDirection(
   while ((length = readFrameLength(bytes)) >= RESPONSE_HEADER_END && length <= bytes.length) {
     const frame = bytes.subarray(0, length);
     bytes = bytes.subarray(length);
-    const request = requests.get(readInt32(frame, SIZE_BYTES));
+    const request = requests.get(getInt32(frame, SIZE_BYTES));
     const keys = request && [toVersionKey(request.apiKey, request.apiVersion)];
     if (keys && inferResponseApi(frame, [keys], registry, limits)?.[0] === request.apiKey) {
       const problem = "it has both requests and responses. Pass each direction as a separate file";
@@ -120,9 +120,9 @@ function startsWithBatch(first: Uint8Array): boolean {
 /** Checks for a response header, and for another size prefix if the sample continues after it. */
 function startsWithResponse(first: Uint8Array): boolean {
   const hasSizeAt = (at: number) =>
-    readInt32(first, at) >= 4 && readInt32(first, at) <= MAX_FRAME_BYTES;
-  if (first.length < RESPONSE_HEADER_END || !hasSizeAt(0) || readInt32(first, 4) < 0) return false;
-  const end = SIZE_BYTES + readInt32(first, 0);
+    getInt32(first, at) >= 4 && getInt32(first, at) <= MAX_FRAME_BYTES;
+  if (first.length < RESPONSE_HEADER_END || !hasSizeAt(0) || getInt32(first, 4) < 0) return false;
+  const end = SIZE_BYTES + getInt32(first, 0);
   if (end > first.length) return first.length === SNIFF_BYTES;
   return end === first.length || end + SIZE_BYTES <= first.length && hasSizeAt(end);
 }

@@ -4,10 +4,10 @@ import { quoteName } from "../analysis/text/strings.ts";
 import { formatCount } from "../capture/format.ts";
 import { OFFSETS_TOPIC } from "../client/admin/groups.ts";
 import { fetchMetadata } from "../client/admin/metadata.ts";
-import { formatErrorCode } from "../client/cluster/error_codes.ts";
 import { createResponseError } from "../client/errors/response_errors.ts";
 import { ErrorCode } from "../protocol/catalog/constants.ts";
 import { CoordinatorType } from "../protocol/enums.ts";
+import { formatErrorCode } from "../protocol/format_error_code.ts";
 import { isDenied, type Session } from "./session.ts";
 
 /** How long to wait for a coordinator. A new cluster first has to create its internal topic. */

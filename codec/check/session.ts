@@ -1,6 +1,5 @@
 import type { Caller } from "../client/admin/operation.ts";
 import type { ConfigEntry } from "../client/admin/types.ts";
-import { formatErrorCode } from "../client/cluster/error_codes.ts";
 import type { Route } from "../client/cluster/inputs.ts";
 import {
   type BrokerClient,
@@ -20,6 +19,7 @@ import {
 import { pickOptions } from "../client/machine/options.ts";
 import { ErrorCode } from "../protocol/catalog/constants.ts";
 import { CoordinatorType } from "../protocol/enums.ts";
+import { formatErrorCode } from "../protocol/format_error_code.ts";
 import {
   FindCoordinator,
   type FindCoordinatorResponse,

@@ -52,7 +52,7 @@ export async function watchBrokers(
       }
     } catch (thrown) {
       if (signal.aborted) return;
-      const error = toClientError(thrown);
+      const error = toListingError(thrown);
       // A SASL listener responds to ApiVersions, and disconnects at the next request.
       const isDropped = client && ["PEER_CLOSED", "PEER_RESET"].includes(error.reason);
       if (isDropped && !hasListed && !settings.sasl) {
@@ -72,7 +72,8 @@ export async function watchBrokers(
   }
 }
 
-function toClientError(error: unknown): ClientError {
+/** Accepts any error, because `openPorts` can fail too, and the next attempt may succeed. */
+function toListingError(error: unknown): ClientError {
   if (error instanceof ClientError) return error;
   // A controller's listener does not support Metadata.
   const reason = error instanceof EncodeError ? "UNSUPPORTED_VERSION" : "PROTOCOL_ERROR";

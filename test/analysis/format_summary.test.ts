@@ -72,7 +72,7 @@ describe("formatSummary", () => {
         "Produce (0)         2         1          0                                  removed in Kafka 4; " +
         "2 unanswered; 1 undecodable",
         "Metadata (3)       12     1,000        998   0.123    1.24    12.4     501  2 unanswered; " +
-        "throttled for 4.00 s; 200 × LEADER_NOT_AVAILABLE; 1 × error 12345",
+        "throttled for 4.00 s; 200 × LEADER_NOT_AVAILABLE; 1 × error code 12345",
       ]);
   });
   it("omits empty columns and labels unknown APIs", () => {

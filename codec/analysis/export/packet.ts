@@ -1,5 +1,6 @@
 // Builds synthetic Ethernet packets with IPv4 (RFC 791) or IPv6 (RFC 8200) and TCP (RFC 9293).
 
+import { normalizeIpv6, toIpv6Bytes } from "../../platform/hosts.ts";
 import { concatBytes } from "../../protocol/records/concat_bytes.ts";
 
 /** One end of a synthetic TCP connection. */
@@ -91,11 +92,5 @@ function toIpv6(address: Uint8Array): Uint8Array {
 /** Returns the 4 or 16 bytes of a valid IP address. */
 export function parseIpAddress(text: string): Uint8Array {
   if (!text.includes(":")) return Uint8Array.from(text.split("."), Number);
-  // The URL parser writes only hexadecimal groups, and "::" for a run of zeros.
-  const [head = [], tail = []] = new URL(`http://[${text}]`).hostname.slice(1, -1).split("::").map((
-    part,
-  ) => part ? part.split(":") : []);
-  const groups = [...head, ...Array<string>(8 - head.length - tail.length).fill("0"), ...tail];
-  const words = groups.map((group) => Number.parseInt(group, 16));
-  return Uint8Array.from(words.flatMap((word) => [word >> 8, word & 0xff]));
+  return Uint8Array.from(toIpv6Bytes(normalizeIpv6(text)!));
 }

@@ -1,9 +1,9 @@
 import { formatCount, formatNumber } from "../../capture/format.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
 import { elapsedMs } from "../../capture/time.ts";
+import { formatErrorCode } from "../../protocol/format_error_code.ts";
 import type { RecordCount } from "../event_fields.ts";
 import { describeGroupHistory } from "../groups/format_groups.ts";
-import { formatErrorCode } from "../text/frames.ts";
 import {
   escapeControls,
   formatOmitted,

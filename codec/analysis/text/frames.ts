@@ -4,7 +4,6 @@ import { findDefects } from "../../capture/defects.ts";
 import type { UndecodableEvent } from "../../capture/event.ts";
 import { formatCount, formatNumber } from "../../capture/format.ts";
 import { NO_HEADER } from "../../capture/kafka/header.ts";
-import { findErrorCode } from "../../protocol/catalog/error_codes.ts";
 import { formatPath } from "../../protocol/wire/mod.ts";
 import type { KnownConnection } from "../connection_table.ts";
 import type { FrameEvent } from "../event_fields.ts";
@@ -181,9 +180,4 @@ function describeReason({ reason, version, apiKey, failedAt }: UndecodableEvent)
   if (reason === "unknown-api") return `${text} ${apiKey}`;
   if (reason !== "malformed" || !failedAt) return text;
   return `${text} at ${formatPath(failedAt.path) || "the end"}`;
-}
-
-/** Returns Kafka's name for an error code, or `error 999` for an unknown one. */
-export function formatErrorCode(code: number): string {
-  return findErrorCode(code)?.name ?? `error ${code}`;
 }

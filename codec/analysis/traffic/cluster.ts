@@ -1,6 +1,6 @@
 // What the responses in a capture reveal about the cluster: its brokers, leaders and replicas.
 
-import { formatEndpoint } from "../../capture/format.ts";
+import { formatEndpoint, reformatIPv6 } from "../../capture/format.ts";
 import type { TcpEndpoint } from "../../capture/packet.ts";
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import type { FindCoordinatorResponse } from "../../protocol/messages/find-coordinator.ts";
@@ -21,7 +21,6 @@ const MAX_PARTITIONS = 250_000;
 const MAX_REPLICAS = 10;
 const MAX_HISTORY = 10_000;
 const IPV4_ADDRESS = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(?:\.(?!$)|$)){4}$/;
-const IPV6_ADDRESS = /^\[?([\da-f.]*:[\da-f.:]*)\]?$/i;
 
 type Address = Pick<Server, "name"> & Partial<Pick<Server, "endpoint">>;
 type Node = Pick<MetadataResponse["brokers"][number], "nodeId" | "host" | "port">;
@@ -318,6 +317,6 @@ function listCoordinators({ event, body }: Response): Node[] {
 function resolveHost(host: string): string[] {
   if (IPV4_ADDRESS.test(host)) return [host];
   if (host.toLowerCase() === "localhost") return ["127.0.0.1", "::1"];
-  const url = `http://[${IPV6_ADDRESS.exec(host)?.[1]}]`;
-  return URL.canParse(url) ? [new URL(url).hostname.slice(1, -1)] : [];
+  const address = reformatIPv6(host.replace(/^\[|\]$/g, ""));
+  return address ? [address] : [];
 }

@@ -1,7 +1,7 @@
 // Buffers one direction of a connection, and remembers which packet each byte came from.
 
 import { concatBytes } from "../../protocol/records/concat_bytes.ts";
-import { detachBytes, readInt32 } from "../bytes.ts";
+import { detachBytes, getInt32 } from "../bytes.ts";
 import type { ByteRange } from "../event.ts";
 import type { CaptureTime } from "../packet.ts";
 import { type Chunk, CHUNK_OVERHEAD, skipBytes } from "./chunk.ts";
@@ -94,7 +94,7 @@ export class ByteQueue {
     // This runs for every packet, so it avoids the view that `peek` allocates.
     const first = this.#chunks[this.#head]?.bytes;
     const bytes = first && first.length >= 4 ? first : this.peek(4);
-    return bytes.length < 4 ? undefined : readInt32(bytes, 0);
+    return bytes.length < 4 ? undefined : getInt32(bytes, 0);
   }
 
   /** Removes and returns the next `length` bytes, which must not exceed the queue's length. */

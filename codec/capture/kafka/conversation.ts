@@ -2,7 +2,7 @@
 // its request.
 
 import { ApiKey } from "../../protocol/catalog/constants.ts";
-import { readInt32 } from "../bytes.ts";
+import { getInt32 } from "../bytes.ts";
 import type { ByteRange, Direction, Stall } from "../event.ts";
 import { formatEndpoint, formatMask } from "../format.ts";
 import type { CaptureTime, Mutable, TcpEndpoint } from "../packet.ts";
@@ -480,7 +480,7 @@ export class Conversation {
 
   #matchResponse(bytes: Uint8Array, previous?: Uint8Array): Match {
     if (bytes.length < RESPONSE_HEADER_END) return "incomplete";
-    const size = readInt32(bytes, 0);
+    const size = getInt32(bytes, 0);
     if (size < 4 || size > this.#context.limits.frameBytes) return "no";
     const correlationId = readResponseCorrelationId(bytes);
     const isNext = !previous || isNextId(readResponseCorrelationId(previous), correlationId);

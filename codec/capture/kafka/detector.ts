@@ -4,7 +4,7 @@ import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { chooseRequestHeader } from "../../protocol/frame/headers.ts";
 import { DecodeError, type Registry } from "../../protocol/wire/mod.ts";
 import { concatBytes } from "../../protocol/records/concat_bytes.ts";
-import { readInt32 } from "../bytes.ts";
+import { getInt32 } from "../bytes.ts";
 import type { DecoderLimits } from "../options.ts";
 import type { Side } from "../packet.ts";
 import { HandshakeType } from "../tls/handshake.ts";
@@ -472,7 +472,7 @@ class StreamPrefix {
     const ids = requests.filter(({ length }) => length >= REQUEST_HEADER_END)
       .map(readRequestCorrelationId);
     return this.segmentStarts.some((at) =>
-      at + RESPONSE_HEADER_END <= bytes.length && readInt32(bytes, at) >= 4 &&
+      at + RESPONSE_HEADER_END <= bytes.length && getInt32(bytes, at) >= 4 &&
       ids.includes(readResponseCorrelationId(bytes.subarray(at)))
     );
   }
@@ -482,7 +482,7 @@ class StreamPrefix {
     const ids: number[] = [];
     let { bytes } = this;
     while (ids.length < MAX_FRAMES && bytes.length >= RESPONSE_HEADER_END) {
-      const size = readInt32(bytes, 0);
+      const size = getInt32(bytes, 0);
       const id = readResponseCorrelationId(bytes);
       if (size < 4 || size > maxFrameBytes || SIZE_BYTES + size > bytes.length || id < 0) return [];
       ids.push(id);

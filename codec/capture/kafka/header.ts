@@ -9,7 +9,7 @@ import {
 } from "../../protocol/frame/headers.ts";
 import { DecodeError, Reader, type Registry } from "../../protocol/wire/mod.ts";
 import { readUvarintBits } from "../../protocol/wire/read.ts";
-import { readInt32 } from "../bytes.ts";
+import { getInt32 } from "../bytes.ts";
 import type { FrameHeader } from "../event.ts";
 import type { Mutable } from "../packet.ts";
 import { findKnownApi } from "./known_apis.ts";
@@ -50,16 +50,16 @@ export function readApiVersion(request: Uint8Array): number {
 }
 
 export function readRequestCorrelationId(request: Uint8Array): number {
-  return readInt32(request, 8);
+  return getInt32(request, 8);
 }
 
 export function readResponseCorrelationId(response: Uint8Array): number {
-  return readInt32(response, 4);
+  return getInt32(response, 4);
 }
 
 /** Returns the length that a frame declares, including its size prefix. */
 export function readFrameLength(frame: Uint8Array): number {
-  return SIZE_BYTES + readInt32(frame, 0);
+  return SIZE_BYTES + getInt32(frame, 0);
 }
 
 /**
@@ -75,7 +75,7 @@ export function classifyRequest(
   registry?: Registry,
 ): "known" | "plausible" | "incomplete" | "invalid" {
   if (bytes.length < SIZE_BYTES) return "incomplete";
-  const size = readInt32(bytes, 0);
+  const size = getInt32(bytes, 0);
   if (size < REQUEST_HEADER_END - SIZE_BYTES || size > maxFrameBytes) return "invalid";
   if (bytes.length < REQUEST_HEADER_END) return "incomplete";
   const apiKey = readApiKey(bytes);

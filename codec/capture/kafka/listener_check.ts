@@ -1,7 +1,7 @@
 // Finds out from a server's first bytes that it is not the plaintext listener that its client expects.
 
 import { concatBytes } from "../../protocol/records/concat_bytes.ts";
-import { readInt32 } from "../bytes.ts";
+import { getInt32 } from "../bytes.ts";
 import type { OtherProtocol } from "../event.ts";
 import { readLeadingAlert } from "../tls/record.ts";
 import type { Chunk } from "./chunk.ts";
@@ -83,14 +83,14 @@ export class ListenerCheck {
     if (protocol || prefix.length < RESPONSE_HEADER_END) return protocol;
     if (client.isInFlight(readResponseCorrelationId(prefix))) return undefined;
     if (client.hasRequests && isHttp2Settings(prefix)) return "http";
-    return readInt32(prefix, 0) >>> 0 >= MIN_TEXT_SIZE ? "unknown" : undefined;
+    return getInt32(prefix, 0) >>> 0 >= MIN_TEXT_SIZE ? "unknown" : undefined;
   }
 }
 
 /** An HTTP/2 server starts with a SETTINGS frame on stream 0 (RFC 9113, section 3.4). */
 function isHttp2Settings(prefix: Uint8Array): boolean {
-  const lengthAndType = readInt32(prefix, 0);
+  const lengthAndType = getInt32(prefix, 0);
   return (lengthAndType & ~0xff00) === HTTP2_SETTINGS &&
-    (lengthAndType >> 8) % HTTP2_SETTING_BYTES === 0 && readInt32(prefix, 4) === 0 &&
+    (lengthAndType >> 8) % HTTP2_SETTING_BYTES === 0 && getInt32(prefix, 4) === 0 &&
     prefix[8] === 0;
 }

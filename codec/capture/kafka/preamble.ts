@@ -1,6 +1,7 @@
 // Reads what precedes Kafka or TLS on a connection through a proxy or a load balancer. A preamble
 // can contain the password for the proxy, so only addresses are taken from it.
 
+import { getUint16 } from "../bytes.ts";
 import { formatEndpoint, formatIPv4, formatIPv6 } from "../format.ts";
 
 export interface Preamble {
@@ -40,7 +41,7 @@ function readSocks4(client: Uint8Array, server: Uint8Array): Preamble | undefine
   if (!request) return { detail: "socks4" };
   const isGranted = server.length >= SOCKS4_FIXED_BYTES && server[1] === SOCKS4_GRANTED;
   return {
-    detail: describe("socks4", host, readUint16(client, 2)),
+    detail: describe("socks4", host, getUint16(client, 2)),
     clientBytes: request.length,
     serverBytes: isGranted ? SOCKS4_FIXED_BYTES : undefined,
   };
@@ -66,7 +67,7 @@ function readSocks5(client: Uint8Array, server: Uint8Array): Preamble | undefine
   const replyStart = server[1] === SOCKS5_PASSWORD_METHOD ? 4 : 2;
   const isGranted = server[replyStart + 1] === SOCKS5_SUCCEEDED;
   return {
-    detail: describe("socks5", request.host, readUint16(client, request.end - 2)),
+    detail: describe("socks5", request.host, getUint16(client, request.end - 2)),
     clientBytes: request.end,
     serverBytes: isGranted ? readSocks5Address(server, replyStart)?.end : undefined,
   };
@@ -132,15 +133,15 @@ function readProxyHeader(bytes: Uint8Array): Preamble | undefined {
   const start = text.slice(0, PROXY_V2_SIGNATURE.length);
   if (start.length < 5 || !PROXY_V2_SIGNATURE.startsWith(start)) return undefined;
   if (bytes.length < PROXY_V2_FIXED_BYTES) return { detail: "proxy-v2" };
-  const length = PROXY_V2_FIXED_BYTES + readUint16(bytes, 14);
+  const length = PROXY_V2_FIXED_BYTES + getUint16(bytes, 14);
   if (bytes.length < length) return { detail: "proxy-v2" };
   // The source and destination addresses are followed by the source and destination ports.
   const family = bytes[13]! >> 4;
   let detail = "proxy-v2";
   if (family === AF_INET && length >= 28) {
-    detail = describe(detail, formatIPv4(bytes, 16), readUint16(bytes, 24));
+    detail = describe(detail, formatIPv4(bytes, 16), getUint16(bytes, 24));
   } else if (family === AF_INET6 && length >= 52) {
-    detail = describe(detail, formatIPv6(bytes, 16), readUint16(bytes, 48));
+    detail = describe(detail, formatIPv6(bytes, 16), getUint16(bytes, 48));
   }
   return { detail, clientBytes: length, serverBytes: 0 };
 }
@@ -149,10 +150,6 @@ function readProxyHeader(bytes: Uint8Array): Preamble | undefined {
 function describe(protocol: string, address: string | undefined, port: number): string {
   const isHost = address !== undefined && /^(?:[\w.-]+|[\da-f.:]+)$/i.test(address);
   return isHost ? `${protocol} ${formatEndpoint({ address, port })}` : protocol;
-}
-
-function readUint16(bytes: Uint8Array, at: number): number {
-  return bytes[at]! << 8 | bytes[at + 1]!;
 }
 
 function toText(bytes: Uint8Array): string {

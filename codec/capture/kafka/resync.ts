@@ -5,7 +5,7 @@
 // swallow the real frames within its size. So a match normally needs a body that decodes, and an end
 // where a segment ends or another frame starts. Whatever lacks evidence stays part of the gap.
 
-import { readInt32 } from "../bytes.ts";
+import { getInt32 } from "../bytes.ts";
 import { SIZE_BYTES } from "./header.ts";
 
 /** How well some bytes match the header of a frame. */
@@ -160,7 +160,7 @@ export class FrameScanner {
     const end = limit ?? (atEnd ? this.#length : this.#length - LOOKAHEAD_BYTES);
     while (this.#scannedUpTo < end) {
       const at = this.#scannedUpTo++;
-      const size = readInt32(this.#bytes, at);
+      const size = getInt32(this.#bytes, at);
       // This cheap test rejects nearly every offset.
       if (size < MIN_FRAME_SIZE || size > this.#matcher.maxFrameBytes) continue;
       // A run of frames is one candidate. Its members would otherwise push its start off the list.
@@ -233,7 +233,7 @@ export class FrameScanner {
   }
 
   #findEnd(at: number): number {
-    return at + SIZE_BYTES + readInt32(this.#bytes, at);
+    return at + SIZE_BYTES + getInt32(this.#bytes, at);
   }
 
   #peek(at: number): Uint8Array {

@@ -1,8 +1,9 @@
 // Interns flows, so that addresses are formatted once per flow rather than once per packet.
 
+import { getUint16 } from "../bytes.ts";
 import { formatEndpoint, formatIPv4, formatIPv6 } from "../format.ts";
 import type { Flow } from "../packet.ts";
-import { type PacketCursor, readUint16 } from "./packet_cursor.ts";
+import type { PacketCursor } from "./packet_cursor.ts";
 
 /** The table is only a cache, so it is emptied when it is full. */
 const MAX_FLOWS = 32_768;
@@ -39,7 +40,7 @@ export class FlowTable {
 }
 
 function readWord({ data, at, addressesAt, addressSize }: PacketCursor, i: number): number {
-  return readUint16(data, i < addressSize ? addressesAt + 2 * i : at + 2 * (i - addressSize));
+  return getUint16(data, i < addressSize ? addressesAt + 2 * i : at + 2 * (i - addressSize));
 }
 
 function isSameFlow(words: readonly number[], cursor: PacketCursor): boolean {
@@ -50,10 +51,10 @@ function isSameFlow(words: readonly number[], cursor: PacketCursor): boolean {
 
 function createFlow({ data, at, addressesAt, addressSize }: PacketCursor): Flow {
   const format = addressSize === 4 ? formatIPv4 : formatIPv6;
-  const source = { address: format(data, addressesAt), port: readUint16(data, at) };
+  const source = { address: format(data, addressesAt), port: getUint16(data, at) };
   const destination = {
     address: format(data, addressesAt + addressSize),
-    port: readUint16(data, at + 2),
+    port: getUint16(data, at + 2),
   };
   return { source, destination, key: `${formatEndpoint(source)} > ${formatEndpoint(destination)}` };
 }

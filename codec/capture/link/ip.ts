@@ -1,7 +1,8 @@
 // Parses IPv4 and IPv6 headers.
 
+import { getUint16 } from "../bytes.ts";
 import type { Fault } from "../files/problem_limiter.ts";
-import { type PacketCursor, packetFault, readUint16 } from "./packet_cursor.ts";
+import { type PacketCursor, packetFault } from "./packet_cursor.ts";
 
 const IPV4_HEADER = 20;
 const IPV6_HEADER = 40;
@@ -43,9 +44,9 @@ function enterIpv4(cursor: PacketCursor): Fault | undefined {
   if (!cursor.has(IPV4_HEADER)) return TRUNCATED;
   const header = (data[at]! & 15) * 4;
   if (header < IPV4_HEADER) return SHORT_HEADER;
-  const total = readUint16(data, at + 2);
+  const total = getUint16(data, at + 2);
   if (total > 0 && total < header) return SHORT_PACKET;
-  cursor.isFragment = (readUint16(data, at + 6) & IPV4_FRAGMENT_BITS) !== 0;
+  cursor.isFragment = (getUint16(data, at + 6) & IPV4_FRAGMENT_BITS) !== 0;
   cursor.protocol = data[at + 9]!;
   setAddresses(cursor, at + IPV4_ADDRESSES, 4);
   if (total > 0) limitEnd(cursor, at + total);
@@ -56,7 +57,7 @@ function enterIpv4(cursor: PacketCursor): Fault | undefined {
 function enterIpv6(cursor: PacketCursor): Fault | undefined {
   const { data, at } = cursor;
   if (!cursor.has(IPV6_HEADER)) return TRUNCATED;
-  const length = readUint16(data, at + 4);
+  const length = getUint16(data, at + 4);
   cursor.protocol = data[at + 6]!;
   setAddresses(cursor, at + IPV6_ADDRESSES, 16);
   cursor.at = at + IPV6_HEADER;
@@ -81,7 +82,7 @@ function skipExtensions(cursor: PacketCursor): Fault | undefined {
     const { data, at, protocol } = cursor;
     cursor.protocol = data[at]!;
     if (protocol === FRAGMENT) {
-      cursor.isFragment = (readUint16(data, at + 2) & IPV6_FRAGMENT_BITS) !== 0;
+      cursor.isFragment = (getUint16(data, at + 2) & IPV6_FRAGMENT_BITS) !== 0;
       cursor.at += 8;
     } else if (protocol === AUTHENTICATION) cursor.at += (data[at + 1]! + 2) * 4;
     else cursor.at += (data[at + 1]! + 1) * 8;

@@ -1,7 +1,8 @@
 // Parses link-layer headers: https://www.tcpdump.org/linktypes.html
 
+import { getUint16, getUint32 } from "../bytes.ts";
 import type { Fault } from "../files/problem_limiter.ts";
-import { type PacketCursor, packetFault, readUint16, readUint32 } from "./packet_cursor.ts";
+import { type PacketCursor, packetFault } from "./packet_cursor.ts";
 
 export const NULL = 0;
 export const ETHERNET = 1;
@@ -61,7 +62,7 @@ export function enterEthernet(cursor: PacketCursor): Fault | undefined {
 /** Advances past a header of `size` bytes that has an EtherType at `typeAt`. */
 function enterTyped(cursor: PacketCursor, size: number, typeAt: number): Fault | undefined {
   if (!cursor.has(size)) return TRUNCATED;
-  const etherType = readUint16(cursor.data, cursor.at + typeAt);
+  const etherType = getUint16(cursor.data, cursor.at + typeAt);
   cursor.at += size;
   return enterEtherType(cursor, etherType);
 }
@@ -74,7 +75,7 @@ function enterNflog(cursor: PacketCursor): Fault | undefined {
   cursor.at += 4;
   // Attributes use the byte order of the capturing host. Their types are below 256.
   const isBigEndian = data[cursor.at + 2] === 0;
-  const read = (at: number) => isBigEndian ? readUint16(data, at) : data[at]! | data[at + 1]! << 8;
+  const read = (at: number) => isBigEndian ? getUint16(data, at) : data[at]! | data[at + 1]! << 8;
   for (; cursor.has(4); cursor.at += Math.max(4, read(cursor.at) + 3 & ~3)) {
     if (read(cursor.at + 2) !== NFLOG_PAYLOAD) continue;
     cursor.at += 4;
@@ -99,7 +100,7 @@ export function enterEtherType(cursor: PacketCursor, etherType: number): Fault |
   for (let tags = 0; type === VLAN || type === QINQ || type === OLD_QINQ; tags++) {
     if (tags === MAX_VLAN_TAGS) return TOO_MANY_TAGS;
     if (!cursor.has(4)) return TRUNCATED;
-    type = readUint16(cursor.data, cursor.at + 2);
+    type = getUint16(cursor.data, cursor.at + 2);
     cursor.at += 4;
   }
   cursor.isIp = type === IPV4 || type === IPV6;
@@ -109,7 +110,7 @@ export function enterEtherType(cursor: PacketCursor, etherType: number): Fault |
 /** Reads the address family of a BSD loopback header. */
 function enterLoopback(cursor: PacketCursor, linkType: number): Fault | undefined {
   if (!cursor.has(4)) return TRUNCATED;
-  let family = readUint32(cursor.data, cursor.at);
+  let family = getUint32(cursor.data, cursor.at);
   // LINKTYPE_NULL uses the byte order of the capturing host.
   if (linkType === NULL && family > 0xffff) family = family >>> 24 | family >>> 8 & 0xff00;
   cursor.at += 4;

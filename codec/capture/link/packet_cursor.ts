@@ -1,6 +1,5 @@
 // The parser state that the link-layer, IP and tunnel parsers share.
 
-import { readInt32 } from "../bytes.ts";
 import type { Fault } from "../files/problem_limiter.ts";
 
 const EMPTY = /* @__PURE__ */ new Uint8Array(0);
@@ -44,14 +43,4 @@ export class PacketCursor {
 /** Returns a fault for a malformed packet header. */
 export function packetFault(reason: string): Fault {
   return { code: "bad-packet", noun: "packet", reason };
-}
-
-/** Reads a big-endian uint16. The caller checks the bounds. */
-export function readUint16(bytes: Uint8Array, at: number): number {
-  return bytes[at]! << 8 | bytes[at + 1]!;
-}
-
-/** Reads a big-endian uint32. The caller checks the bounds. */
-export function readUint32(bytes: Uint8Array, at: number): number {
-  return readInt32(bytes, at) >>> 0;
 }

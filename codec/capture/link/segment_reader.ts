@@ -1,5 +1,6 @@
 // Extracts TCP segments from packets.
 
+import { getUint32 } from "../bytes.ts";
 import { type Fault, ProblemLimiter } from "../files/problem_limiter.ts";
 import { formatCount } from "../format.ts";
 import { captureLimits, type LimitOverrides } from "../options.ts";
@@ -10,7 +11,7 @@ import { FlowTable } from "./flow_table.ts";
 import { enterUnreachable } from "./icmp.ts";
 import { enterIp } from "./ip.ts";
 import { enterLink, UNSUPPORTED_LINK } from "./link_layer.ts";
-import { PacketCursor, packetFault, readUint32 } from "./packet_cursor.ts";
+import { PacketCursor, packetFault } from "./packet_cursor.ts";
 import { enterTunnel, findUdpTunnel, mayCarryTunnel, UDP } from "./tunnels.ts";
 
 const TCP = 6;
@@ -94,7 +95,7 @@ export class SegmentReader {
     }
     const { data, at } = this.#cursor;
     const flow = this.#flows.find(this.#cursor);
-    return { kind: "unreachable", flow, seq: readUint32(data, at + 4), cause };
+    return { kind: "unreachable", flow, seq: getUint32(data, at + 4), cause };
   }
 
   #readTcp(packet: Packet): Segment | Fault {
@@ -104,9 +105,9 @@ export class SegmentReader {
     const start = at + header;
     const captured = end < data.length ? end : data.length;
     const flow = this.#flows.find(this.#cursor);
-    const seq = readUint32(data, at + 4);
+    const seq = getUint32(data, at + 4);
     const flags = data[at + 13]!;
-    const ack = (flags & ACK) > 0 ? readUint32(data, at + 8) : 0;
+    const ack = (flags & ACK) > 0 ? getUint32(data, at + 8) : 0;
     const window = data[at + 14]! << 8 | data[at + 15]!;
     const payload = captured > start ? data.subarray(start, captured) : NO_BYTES;
     const hole = end - start - payload.length;

@@ -1,8 +1,9 @@
 // Decapsulates IP-in-IP, VXLAN (RFC 7348), Geneve (RFC 8926), GRE (RFC 2784) and ERSPAN.
 
+import { getUint16, getUint32 } from "../bytes.ts";
 import type { Fault } from "../files/problem_limiter.ts";
 import { enterEthernet, enterEtherType } from "./link_layer.ts";
-import { type PacketCursor, packetFault, readUint16, readUint32 } from "./packet_cursor.ts";
+import { type PacketCursor, packetFault } from "./packet_cursor.ts";
 
 const IPV4_IN_IP = 4;
 export const UDP = 17;
@@ -49,14 +50,14 @@ export function enterTunnel(cursor: PacketCursor): Fault | undefined {
 export function findUdpTunnel(cursor: PacketCursor): typeof enterVxlan | undefined {
   if (!cursor.has(UDP_HEADER)) return undefined;
   const { data, at } = cursor;
-  const port = readUint16(data, at + 2);
+  const port = getUint16(data, at + 2);
   if (port === GENEVE_PORT) return enterGeneve;
   if (VXLAN_PORTS.includes(port)) return enterVxlan;
   // The port is configurable, so also accept a plain VXLAN header before an Ethernet frame with IP.
   const vxlan = at + UDP_HEADER;
   const isVxlan = cursor.has(UDP_HEADER + VXLAN_HEADER + 14) &&
-    readUint32(data, vxlan) === VXLAN_FLAGS && data[vxlan + 7] === 0 &&
-    IP_ETHER_TYPES.includes(readUint16(data, vxlan + VXLAN_HEADER + 12));
+    getUint32(data, vxlan) === VXLAN_FLAGS && data[vxlan + 7] === 0 &&
+    IP_ETHER_TYPES.includes(getUint16(data, vxlan + VXLAN_HEADER + 12));
   return isVxlan ? enterVxlan : undefined;
 }
 
@@ -68,15 +69,15 @@ function enterVxlan(cursor: PacketCursor): Fault | undefined {
 function enterGeneve(cursor: PacketCursor): Fault | undefined {
   if (!cursor.has(GENEVE_HEADER)) return TRUNCATED;
   const options = (cursor.data[cursor.at]! & 63) * 4;
-  const protocol = readUint16(cursor.data, cursor.at + 2);
+  const protocol = getUint16(cursor.data, cursor.at + 2);
   cursor.at += GENEVE_HEADER + options;
   return protocol === BRIDGED ? enterEthernet(cursor) : enterEtherType(cursor, protocol);
 }
 
 function enterGre(cursor: PacketCursor): Fault | undefined {
   if (!cursor.has(4)) return TRUNCATED;
-  const flags = readUint16(cursor.data, cursor.at);
-  const protocol = readUint16(cursor.data, cursor.at + 2);
+  const flags = getUint16(cursor.data, cursor.at);
+  const protocol = getUint16(cursor.data, cursor.at + 2);
   if ((flags & GRE_VERSION) !== 0) return undefined; // PPTP
   const hasSequence = (flags & GRE_SEQUENCE) > 0;
   cursor.at += 4 + ((flags & GRE_CHECKSUM) > 0 ? 4 : 0) + ((flags & GRE_KEY) > 0 ? 4 : 0) +

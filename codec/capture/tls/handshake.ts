@@ -2,7 +2,7 @@
 // section 7.4; RFC 5077).
 
 import { concatBytes } from "../../protocol/records/concat_bytes.ts";
-import { readInt32 } from "../bytes.ts";
+import { getInt32, getUint16 } from "../bytes.ts";
 
 export const HandshakeType = {
   CLIENT_HELLO: 1,
@@ -60,7 +60,7 @@ export class HandshakeReader {
     this.#needed = MESSAGE_HEADER_BYTES;
     while (bytes.length >= MESSAGE_HEADER_BYTES) {
       const type = bytes[0]!;
-      const end = MESSAGE_HEADER_BYTES + (readInt32(bytes, 0) & 0xffffff);
+      const end = MESSAGE_HEADER_BYTES + (getInt32(bytes, 0) & 0xffffff);
       const isWanted = type <= HandshakeType.NEW_SESSION_TICKET && end <= MAX_MESSAGE_BYTES;
       if (isWanted && bytes.length < end) {
         this.#needed = end;
@@ -83,27 +83,27 @@ interface RawMessage {
 /** Reads a hello, which may be truncated. Returns `undefined` if it ends before its extensions. */
 export function readHello({ type, body }: RawMessage): Hello | undefined {
   let position = 0;
-  const read = (length: number) => {
+  const take = (length: number) => {
     position += length;
     return body.subarray(position - length, position);
   };
-  const readUint8 = () => body[position++] ?? 0;
-  const readUint16 = () => readUint8() << 8 | readUint8();
+  const takeUint8 = () => body[position++] ?? 0;
+  const takeUint16 = () => takeUint8() << 8 | takeUint8();
 
   const isClient = type === HandshakeType.CLIENT_HELLO;
   const hello: Hello = {
-    version: readUint16(),
-    random: copy(read(RANDOM_BYTES)),
-    sessionId: copy(read(readUint8())),
+    version: takeUint16(),
+    random: copy(take(RANDOM_BYTES)),
+    sessionId: copy(take(takeUint8())),
   };
-  if (isClient) read(readUint16());
-  else hello.cipherSuite = readUint16();
+  if (isClient) take(takeUint16());
+  else hello.cipherSuite = takeUint16();
   if (position > body.length) return undefined;
-  read(isClient ? readUint8() : 1); // The compression methods.
-  read(2); // The length of the extensions.
+  take(isClient ? takeUint8() : 1); // The compression methods.
+  take(2); // The length of the extensions.
   while (position + 4 <= body.length) {
-    const extension = readUint16();
-    const data = read(readUint16());
+    const extension = takeUint16();
+    const data = take(takeUint16());
     if (extension === Extension.SUPPORTED_VERSIONS) {
       // A client sends a list. GREASE values (RFC 8701) do not have major version 3.
       for (let i = isClient ? 1 : 0; i + 1 < data.length; i += 2) {
@@ -111,7 +111,7 @@ export function readHello({ type, body }: RawMessage): Hello | undefined {
       }
     } else if (extension === Extension.SERVER_NAME) {
       // The name follows the list length, the name type and its own length (RFC 6066).
-      const name = new TextDecoder().decode(data.slice(5, 5 + (data[3]! << 8 | data[4]!)));
+      const name = new TextDecoder().decode(data.slice(5, 5 + getUint16(data, 3)));
       if (/^[\w.:-]{1,255}$/.test(name)) hello.serverName = name;
     } else if (extension === Extension.SESSION_TICKET) hello.ticketId = identifyTicket(data);
   }

@@ -47,10 +47,6 @@ export function isFatalLookupError(code: number): boolean {
     code !== ErrorCode.UNKNOWN_SERVER_ERROR && code !== ErrorCode.BROKER_NOT_AVAILABLE;
 }
 
-export function formatErrorCode(code: number): string {
-  return findErrorCode(code)?.name ?? `error code ${code}`;
-}
-
 export function isTopicIdError(code: number | undefined): boolean {
   return code === ErrorCode.UNKNOWN_TOPIC_ID || code === ErrorCode.INCONSISTENT_TOPIC_ID;
 }

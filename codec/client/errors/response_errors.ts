@@ -1,9 +1,9 @@
 // Turns the error codes in a response into a `ClientError`.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { formatErrorCode } from "../../protocol/format_error_code.ts";
 import { findErrors, type ResponseError } from "../../protocol/response/find_errors.ts";
 import { quote } from "../../protocol/wire/escape.ts";
-import { formatErrorCode } from "../cluster/error_codes.ts";
 import type { TopicPartition } from "../cluster/partitions.ts";
 import type { ClusterView } from "../cluster/view.ts";
 import { findErrorAdvice } from "./advice.ts";

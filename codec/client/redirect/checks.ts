@@ -158,8 +158,8 @@ function needsSeparateTlsName({ source: { match, tls }, targets }: CompiledRule)
   const { serverName, verifyName } = typeof tls === "object" ? tls : {};
   return targets.some((target) =>
     [serverName, verifyName].some((name) => {
-      if (!isAdvertisedHost(target)) return !isSameHost(name ?? advertised, target.host);
-      return name !== undefined && !isSameHost(name, advertised);
+      if (!isAdvertisedHost(target)) return !isSameValidHost(name ?? advertised, target.host);
+      return name !== undefined && !isSameValidHost(name, advertised);
     })
   );
 }
@@ -168,7 +168,7 @@ function needsSeparateTlsName({ source: { match, tls }, targets }: CompiledRule)
  * Returns whether two hosts are certainly the same. It returns `false` if either is missing or
  * contains a placeholder.
  */
-function isSameHost(first = "", second = ""): boolean {
+function isSameValidHost(first = "", second = ""): boolean {
   const [a, b] = [parseHost(first), parseHost(second)];
   return typeof a !== "string" && typeof b !== "string" && a.canonical === b.canonical;
 }

@@ -1,5 +1,6 @@
 // Parses hosts and ports, and normalizes hosts so that different spellings compare as equal.
 
+import { normalizeIpv6, parseUrlHost, toIpv6Bytes } from "../../platform/hosts.ts";
 import type { RedirectInput } from "./decision.ts";
 import { quotePart, RedirectProblem } from "./problem.ts";
 
@@ -20,12 +21,9 @@ export type HostErrorCode = "EMPTY_HOST" | "BAD_HOST" | "BAD_IPV4";
 export const MAX_PORT = 65_535;
 const MAX_HOST_LENGTH = 255;
 const MAX_NAME_LENGTH = 253;
-const IPV6_GROUP_COUNT = 8;
-/** The first six groups of an IPv4-mapped IPv6 address (RFC 4291, section 2.5.5.2). */
-const IPV4_MAPPED_PREFIX = [0, 0, 0, 0, 0, 0xffff];
+/** The first 12 bytes of an IPv4-mapped IPv6 address (RFC 4291, section 2.5.5.2). */
+const IPV4_MAPPED_PREFIX = [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff];
 const DIGITS_AND_DOTS = /^[\d.]+$/;
-
-declare const URL: new (url: string) => { readonly hostname: string };
 
 /** Splits `host:port`, `[IPv6]:port` or `:port`. An IPv6 address without brackets has no port. */
 export function splitHostPort(text: string): readonly [host: string, port?: string] {
@@ -59,11 +57,11 @@ export function parseHost(text: string): Host | HostErrorCode {
   if (host === "") return "EMPTY_HOST";
   if (host.includes(":")) {
     const address = normalizeIpv6(host.replace(/%[\w.~-]+$/, ""));
-    return address ? createAddress(toGroups(address), address, host) : "BAD_HOST";
+    return address ? createAddress(toIpv6Bytes(address), address, host) : "BAD_HOST";
   }
   if (DIGITS_AND_DOTS.test(host)) {
-    const groups = parseIpv4(host);
-    return groups ? createAddress([...IPV4_MAPPED_PREFIX, ...groups], host, host) : "BAD_IPV4";
+    const bytes = parseIpv4(host);
+    return bytes ? createAddress([...IPV4_MAPPED_PREFIX, ...bytes], host, host) : "BAD_IPV4";
   }
   return parseName(host) ?? "BAD_HOST";
 }
@@ -115,43 +113,17 @@ function toPunycode(name: string): string | undefined {
   return /[^\w.\u0080-\uffff-]/.test(name) ? undefined : parseUrlHost(name);
 }
 
-function parseUrlHost(host: string): string | undefined {
-  try {
-    return new URL(`http://${host}`).hostname;
-  } catch {
-    return undefined;
-  }
-}
-
-/** Returns an IPv4 address as two 16-bit groups. */
+/** Returns the four bytes of an IPv4 address. */
 function parseIpv4(text: string): number[] | undefined {
   const parts = text.split(".");
   const isOctet = (part: string) => /^(?:0|[1-9]\d*)$/.test(part) && Number(part) <= 255;
-  if (parts.length !== 4 || !parts.every(isOctet)) return undefined;
-  const [a, b, c, d] = parts.map(Number);
-  return [a! * 256 + b!, c! * 256 + d!];
+  return parts.length === 4 && parts.every(isOctet) ? parts.map(Number) : undefined;
 }
 
-/**
- * Returns an IPv6 address in the canonical form of RFC 5952, or `undefined` if it is invalid. The
- * platform's URL parser does the work.
- */
-function normalizeIpv6(text: string): string | undefined {
-  return /^[\da-f:.]+$/i.test(text) ? parseUrlHost(`[${text}]`)?.slice(1, -1) : undefined;
-}
-
-/** Returns a normalized IPv6 address as eight 16-bit groups. "::" replaces groups of zeros. */
-function toGroups(address: string): number[] {
-  const [head = [], tail = []] = address.split("::").map((half) => half ? half.split(":") : []);
-  const zeros = new Array<string>(IPV6_GROUP_COUNT - head.length - tail.length).fill("0");
-  return [...head, ...zeros, ...tail].map((group) => parseInt(group, 16));
-}
-
-function createAddress(groups: readonly number[], canonical: string, dial: string): Host {
-  const bits = groups.map((group) => group.toString(2).padStart(16, "0")).join("");
-  if (IPV4_MAPPED_PREFIX.every((group, i) => groups[i] === group)) {
-    const octets = groups.slice(-2).flatMap((group) => [group >> 8, group & 0xff]);
-    return { kind: "ipv4", canonical: octets.join("."), dial, bits };
+function createAddress(bytes: readonly number[], canonical: string, dial: string): Host {
+  const bits = bytes.map((byte) => byte.toString(2).padStart(8, "0")).join("");
+  if (IPV4_MAPPED_PREFIX.every((byte, i) => bytes[i] === byte)) {
+    return { kind: "ipv4", canonical: bytes.slice(-4).join("."), dial, bits };
   }
   return { kind: "ipv6", canonical, dial, bits };
 }

@@ -1,4 +1,5 @@
 import { formatString } from "../../analysis/text/strings.ts";
+import { reformatIPv6 } from "../../capture/format.ts";
 import { splitHostPort } from "../../client/redirect/host.ts";
 import { anAdvertisedHost } from "../../protocol/options/validate.ts";
 import type { Arguments, Option } from "./arguments.ts";
@@ -130,14 +131,13 @@ export const BROKER_HINT_OPTIONS: readonly Option[] = [
 
 /** Returns the capture options for {@linkcode BROKER_HINT_OPTIONS}. */
 export function parseBrokerHints(args: Arguments): { ports: number[]; servers: string[] } {
-  // The decoder compares addresses as text: lower case, and brackets only around IPv6 with a port.
+  // The decoder compares addresses as text, with brackets only around IPv6 with a port.
   const servers = args.getAll("server").map((text) => {
     if (/^\d{1,3}(?:\.\d{1,3}){3}(?::\d{1,5})?$/.test(text)) return text;
-    const [, address = text, port] = /^\[([^\]]*)\](:\d{1,5})?$/.exec(text) ?? [];
-    if (!/^[0-9a-f]*:[0-9a-f:.]*:[0-9a-f:.]*$/i.test(address)) {
-      throw args.invalidValue("server", text, "an IP address with an optional port");
-    }
-    return (port === undefined ? address : text).toLowerCase();
+    const [, host = text, port] = /^\[([^\]]*)\](:\d{1,5})?$/.exec(text) ?? [];
+    const address = reformatIPv6(host);
+    if (!address) throw args.invalidValue("server", text, "an IP address with an optional port");
+    return port === undefined ? address : `[${address}]${port}`;
   });
   return { ports: args.getIntegers("port", 1, 65_535), servers };
 }

@@ -34,6 +34,12 @@ describe("CLI argument parsing", () => {
     expect([args.files, args.has("ndjson")]).toEqual([["--ndjson", "-"], false]);
   });
 
+  it("spells an IPv6 address in a broker hint as events do", () => {
+    const servers = ["2001:0db8:0:0:0:0:0:1", "[0:0:0:0:0:0:0:1]:9092", "::ffff:a00:2"];
+    expect(parseBrokerHints(parse(`--server ${servers.join(" --server ")}`)).servers)
+      .toEqual(["2001:db8::1", "[::1]:9092", "::ffff:10.0.0.2"]);
+  });
+
   it("collects repeated broker hints and normalises IPv6 addresses", () => {
     const servers = ["10.0.0.2", "10.0.0.3:9092", "[::1]:9092", "FE80::1", "[::1]"];
     expect(parseBrokerHints(parse(`--port 65535 --port=1 --server ${servers.join(" --server ")}`)))

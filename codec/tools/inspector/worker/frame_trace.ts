@@ -1,7 +1,7 @@
 // Maps the bytes of a frame to its fields.
 
 import { formatCount } from "../../../capture/format.ts";
-import { readInt32 } from "../../../capture/bytes.ts";
+import { getInt32 } from "../../../capture/bytes.ts";
 import { SIZE_BYTES } from "../../../capture/kafka/header.ts";
 import { findMessage, registry } from "../../../protocol/catalog/registry.ts";
 import type { Span } from "../../../protocol/inspect/span.ts";
@@ -45,7 +45,7 @@ export function buildSpanTree(
       end: SIZE_BYTES,
       type: "int32",
       role: "length",
-      value: readInt32(bytes, 0),
+      value: getInt32(bytes, 0),
     } as const;
     append("frame", 0, [{ ...spans[0]!, ...size }]);
   }
