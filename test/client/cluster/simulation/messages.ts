@@ -80,7 +80,9 @@ export function readResult(
     return { errorCode: response.responses[0].partitionResponses[0].errorCode };
   }
   const [{ name, resourceName, errorCode }] = response.results ?? response.topics;
-  return { token: Number(name ?? resourceName), errorCode };
+  const bytes = response.unknownTaggedFields?.[0]?.data;
+  const token = Number(bytes ? new TextDecoder().decode(bytes) : name ?? resourceName);
+  return { token, errorCode };
 }
 
 // These lists are independent of the library's on purpose.

@@ -117,8 +117,16 @@ export class World {
 
   #addHandlers(broker: FakeBroker): void {
     const isController = broker instanceof FakeController;
-    this.#record(broker, DescribeConfigsServer, ({ resources }) => ({
+    this.#record(broker, DescribeConfigsServer, ({ resources }, { apiVersion }) => ({
       throttleTimeMs: 0,
+      // Repeat the token as bytes too. Unlike a string, decoded bytes are a view of the frame, so
+      // they reveal a frame that was left in the driver's read buffer. Tags need version 4.
+      ...(apiVersion >= 4 && {
+        unknownTaggedFields: [{
+          tag: 0,
+          data: new TextEncoder().encode(resources[0]!.resourceName),
+        }],
+      }),
       results: resources.map(({ resourceType, resourceName }) => (
         { errorCode: 0, errorMessage: null, resourceType, resourceName, configs: [] }
       )),
