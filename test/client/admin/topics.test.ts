@@ -210,6 +210,12 @@ describe("the admin client's configs", () => {
     expect(configs["max.message.bytes"]).toMatchObject({ value: "2000", isDefault: false });
   });
 
+  scenario("are marked as defaults by version 0 of DescribeConfigs too", async (site) => {
+    const admin = await site.connectAdmin();
+    expect(await admin.describeConfigs({ topic: "orders" }))
+      .toMatchObject({ "retention.ms": { isDefault: true } });
+  }, { versions: { DescribeConfigs: { min: 0, max: 0 } } });
+
   scenario("can be set to an empty string, which does not restore the default", async (site) => {
     const admin = await site.connectAdmin();
     const resource = { topic: "orders" };

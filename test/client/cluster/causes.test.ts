@@ -48,6 +48,13 @@ describe("The cause of a cluster call's timeout", () => {
     });
   }
 
+  it("is an advertised address if only some of the silent nodes are redirected", () => {
+    const h = startCluster({ redirector: "b1.test => b2.test" }, [1, 2]).setMode("blackHole", 1, 2);
+    h.call({ node: 1 });
+    h.call({ node: 2 });
+    expect(timeOut(h, "any", 2_000)["advice"]).toEqual(CORRECT_LISTENERS);
+  });
+
   it("may be a crash instead, if another advertised address works", () => {
     const h = startCluster().connect(1).setMode("down", 2);
     expect(timeOut(h, { node: 2 })["advice"]).toMatch(/advertised\.listeners.* check that broker/);

@@ -271,6 +271,19 @@ describe("Connection with a redirector", () => {
     const second = { ...first, attempt: 2, setupFailures: 1, lastFailure: "CONNECT_REFUSED" };
     expect(inputs).toEqual([first, second]);
   });
+  it("counts only the setup failures since it was last ready", () => {
+    const inputs: RedirectInput[] = [];
+    const redirector = (input: RedirectInput) => {
+      inputs.push(input);
+      return TO("127.0.0.1");
+    };
+    const conn = dial(failOpen(dial(new ConnectionHarness({ redirector }))));
+    conn.opened();
+    conn.replyVersions();
+    conn.tickAtDeadline(); // The connection is idle, so it closes.
+    dial(conn);
+    expect(inputs.map(({ setupFailures }) => setupFailures)).toEqual([0, 1, 0]);
+  });
   it("passes the promise of an asynchronous redirector to the driver", () => {
     // Vitest would report this rejection if the connection left it unhandled.
     const decision = Promise.reject(new Error("down"));

@@ -303,8 +303,8 @@ describe("Connection with the runtime's error code as it is", () => {
   for (const type of Object.keys(STARTS) as (keyof typeof STARTS)[]) {
     it(`reports a number in ${type} as a string`, () => {
       const conn = STARTS[type]();
-      conn.report(type, { code: 20 });
-      expect(conn.last("disconnected").detail.code).toBe("20");
+      conn.report(type, { code: 0 });
+      expect(conn.last("disconnected").detail.code).toBe("0");
     });
   }
 
@@ -312,6 +312,12 @@ describe("Connection with the runtime's error code as it is", () => {
     const conn = STARTS.openFailed();
     conn.report("openFailed", { code: undefined });
     expect(conn.last("disconnected").detail.message).toMatch(/cannot connect: UNKNOWN$/);
+  });
+
+  it("reports no code for a socket that closes without an error", () => {
+    const conn = STARTS.peerClosed();
+    conn.report("peerClosed", {});
+    expect(conn.last("disconnected").detail.code).toBeUndefined();
   });
 
   it("ignores the error with which an aborted attempt ends", () => {

@@ -33,9 +33,8 @@ describe("Connection response framing", () => {
       latencyMs: 12,
     }]);
   });
-  it.each([3_000, 30_000])(
-    "keeps a response of %i bytes intact in a reused read buffer",
-    (size) => {
+  for (const size of [3_000, 30_000]) {
+    it(`keeps a response of ${size} bytes intact in a reused read buffer`, () => {
       const conn = inFlight(1);
       const body = Uint8Array.from({ length: size }, (_, i) => i % 251);
       const frame = responseFrame(1, [...body]);
@@ -47,8 +46,8 @@ describe("Connection response framing", () => {
       }
       buffer.fill(0);
       expect(conn.last("response").body).toEqual(body);
-    },
-  );
+    });
+  }
   it("discards the bytes after a frame that ends the connection", () => {
     const conn = inFlight(1);
     const effects = conn.receive(concat(responseFrame(9), responseFrame(1)));

@@ -9,6 +9,7 @@ import {
   type PushEvents,
   readDirectly,
 } from "../../../codec/client/dialers/push_duplex.ts";
+import { getReadBuffer } from "../../../codec/client/dialers/read_buffer.ts";
 import { nextTurn } from "../../support/promises.ts";
 import { getMessage, readText } from "./outcomes.ts";
 
@@ -151,5 +152,15 @@ describe("pushDuplex writable", () => {
       expect(await getMessage(duplex.writable.getWriter().write(bytes("a")))).toBe("reset");
       expect(calls).toEqual([]);
     }
+  });
+});
+
+describe("pushDuplex with the shared read buffer", () => {
+  it("keeps a queued chunk intact when the next read overwrites the buffer", async () => {
+    const { events, duplex } = new TestSocket();
+    const chunk = getReadBuffer().subarray(0, 2);
+    events.receive(chunk.fill(1));
+    chunk.fill(2);
+    expect((await duplex.readable.getReader().read()).value).toEqual(Uint8Array.of(1, 1));
   });
 });
