@@ -57,8 +57,6 @@ export function findSupportedApi(apiKey: number, version: number): ProxyApi | un
 /** @throws {DecodeError} If the frame is malformed. */
 export function readRequest(api: ProxyApi, frame: Uint8Array): Request {
   const { header: { requestApiVersion: version, correlationId }, body } = decodeRequest(api, frame);
-  // A view would keep the whole chunk alive in which the frame arrived.
-  if (frame.length < frame.buffer.byteLength) frame = frame.slice();
   return { api, version, correlationId, hasResponse: hasResponse(api, body), frame };
 }
 
