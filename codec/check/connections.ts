@@ -1,7 +1,7 @@
 // Connects to one address, and explains why that has failed.
 
-import { CHECK_REDIRECT } from "../client/cluster/wait_causes.ts";
 import { fetchMetadata } from "../client/admin/metadata.ts";
+import { CHECK_REDIRECT } from "../client/cluster/wait_causes.ts";
 import type { BrokerClient, BrokerClientOptions } from "../client/cluster_client/broker_client.ts";
 import { findCertificateAdvice } from "../client/errors/advice.ts";
 import { toClientError } from "../client/errors/causes.ts";
@@ -93,7 +93,7 @@ function describeUnreachable(address: string, error: ClientError): Obstacle | un
   const isUnresolved = phase === "resolve" || reason === "DNS_FAILED";
   if (error.isRedirected && (isUnresolved || phase === "tcp")) {
     const step = isUnresolved ? "dns" : "tcp";
-    const state = "is redirected to one that cannot be reached";
+    const state = "is redirected to a target that cannot be reached";
     return { ...common, step, state, advice: CHECK_REDIRECT, isLocal: true };
   }
   if (isUnresolved) {

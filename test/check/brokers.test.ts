@@ -133,10 +133,23 @@ describe("checkCluster's broker steps", () => {
   scenario("ask to check a redirect rule that has matched, instead of giving one", async (site) => {
     const hide = ({ dns }: { dns: Map<string, unknown> }) => dns.set("typo", null);
     const { text } = await check(site, { ...FIRST, redirector: "kafka => typo" }, hide);
-    expect(text).toContain("advertises kafka:9092, but that address is redirected to one that");
+    expect(text).toContain("advertises kafka:9092, but that address is redirected to a target");
     expect(text).toContain("Check the redirect rule");
     expect(text).not.toContain("broker.redirector");
   }, { brokers: [{}, KAFKA] });
+
+  for (
+    const [mode, expected] of [
+      ["down", /^error alias:9092 is redirected to a target that cannot be reached/],
+      ["silent", /accepts connections\nerror .* but does not respond/],
+    ] as const
+  ) {
+    scenario(`blame a redirect only if its target is unreachable: ${mode}`, async (site) => {
+      const options = { bootstrapServers: "alias:9092", redirector: "alias => broker-1" };
+      const { text } = await check(site, options, (it) => it.listener("broker-1:9092").mode = mode);
+      expect(text).toMatch(expected);
+    });
+  }
 
   scenario("give one workaround for all brokers that need one", async (site) => {
     const hide = ({ dns }: { dns: Map<string, unknown> }) => dns.set("kafka", null);

@@ -42,8 +42,8 @@ export class AttemptHistory {
   }
 
   /**
-   * Starts the backoff over. Being ready is not enough for that, because the application may reject
-   * the node as soon as it sees its versions, and would then reconnect at the shortest interval.
+   * Resets the backoff. `recordReady` does not, because the application may reject a node as soon as
+   * it sees the node's API versions, and would then keep reconnecting at the shortest interval.
    */
   recordRequest(): void {
     this.failedAttempts = 0;

@@ -71,7 +71,7 @@ export function socketDialer(tls: TlsOptions = {}): Dialer & Required<Pick<Diale
 /**
  * Returns a `resolve` method with which connections share an unfinished lookup of a host. A lookup
  * cannot be cancelled, and Node runs only two at a time. If a name server is silent, a new lookup
- * for each attempt would make those of the whole process wait behind an ever longer queue.
+ * for each attempt would build an ever longer queue, which delays every lookup in the process.
  */
 export function createResolver(): (host: string) => Promise<readonly string[]> {
   const lookups = new Map<string, Promise<readonly string[]>>();

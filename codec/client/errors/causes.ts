@@ -55,10 +55,9 @@ export function describeCause({ action, problem }: ClientError): string {
 
 /** Converts a cause that the `Cluster` machine has found to the fields of an error. */
 export function toErrorFields(cause: Cause): Omit<ErrorFields, "reason"> {
-  const { problem, lastFailure, errorCode, advice, connectionFailure } = cause;
+  const { problem, lastFailure, errorCode, advice, connectionFailure: failure } = cause;
   const nodeId = cause.nodeId! >= 0 ? cause.nodeId : undefined;
-  const { code = cause.code, tlsProblem, advertised, dialled, isRedirected } = connectionFailure ??
-    {};
+  const { code = cause.code, tlsProblem, advertised, dialled, isRedirected } = failure ?? {};
   const address = { advertised, dialled, isRedirected };
   return { problem, lastFailure, errorCode, nodeId, advice, code, tlsProblem, ...address };
 }

@@ -16,9 +16,9 @@ import {
 /** The default of Kafka's `socket.request.max.bytes`. */
 const DEFAULT_MAX_SIZE = 104_857_600;
 /**
- * The buffer of an incomplete frame grows by this factor. With 2, a large frame would be allocated
- * and copied twice, and with 16 that adds at most a fifteenth. With much more, a peer could reserve
- * a lot of memory by sending a few bytes.
+ * The buffer of an incomplete frame grows by this factor. With 2, the outgrown buffers would add up
+ * to the size of the frame again, whereas with 16 they add up to a fifteenth of it. With much more,
+ * a peer could reserve a lot of memory by sending a few bytes.
  */
 const GROWTH = 16;
 const MAX_SIZE_CHECK = /* @__PURE__ */ anInteger(0, MAX_SIZE);

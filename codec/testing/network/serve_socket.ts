@@ -72,7 +72,7 @@ export function serveSocket(
       if (isPrefix && chunk.length === size) missingBytes = toDataView(chunk).getInt32(0);
       else missingBytes -= chunk.length;
       requestBytes = isPrefix ? 0 : requestBytes + chunk.length;
-      // The decoders rely on `slice()` making a copy, which `Buffer.slice()` does not.
+      // An observer may rely on `slice()` making a copy, which `Buffer.slice()` does not.
       const bytes = new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length);
       observe?.("request", bytes);
       connection.receive(bytes);

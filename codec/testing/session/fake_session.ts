@@ -163,7 +163,7 @@ export class BrokerSession implements FakeSession {
   receive(bytes: Uint8Array, nowMs = 0): readonly FakeAction[] {
     if (this.#isClosed) return [];
     checkBytes("read frames", bytes);
-    // Push a copy, because the bytes behind a request that waits are read only later.
+    // Push a copy, because while a request waits, the bytes after it stay unread in the reader.
     this.#reader.push(new Uint8Array(bytes));
     if (!this.#waiting) return this.resume(nowMs);
     // Kafka stops reading from the socket instead, which a session cannot do.
