@@ -67,7 +67,7 @@ export class OffsetTracker {
   readonly #logs: PartitionLogs;
   readonly #commits: CommitTracker;
   readonly #shares: ShareTracker;
-  /** Limits the `ends` beyond the first of each log. Without room, a log keeps its highest ones. */
+  /** Limits the `ends` beyond the first of each log. At the limit, a log keeps its highest ones. */
   readonly #endBudget = new MemoryBudget();
   readonly #streams = new WeakMap<Connection, Stream>();
   readonly #interrupted = new WeakSet<Connection>();

@@ -70,7 +70,7 @@ export async function alterConfigs(
       const entry = entries.find((it) => it.name === name && it.configSource === ownSource);
       if (!entry) return value === null;
       if (value === null) return false;
-      // A broker hides a sensitive value, so we cannot tell the new one from the old.
+      // A broker hides a sensitive value, so the new value looks the same as the old.
       return entry.isSensitive || isSameValue(value, entry.value ?? "", entry.configType);
     });
   });

@@ -338,6 +338,7 @@ export class AddressSelector {
   }
 }
 
+/** Compares hosts in their canonical form, because a redirect's target may be spelled differently. */
 function isSameEndpoint(first: Endpoint, second: Endpoint): boolean {
   return first.port === second.port &&
     describeHost(first.host).canonicalHost === describeHost(second.host).canonicalHost;

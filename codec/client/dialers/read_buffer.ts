@@ -1,4 +1,4 @@
-// Memory that is reused for receiving, so that a frame is the only allocation that its bytes cause.
+// Memory that is reused for receiving, so that only `FrameReader` allocates for received bytes.
 //
 // V8 starts a full garbage collection whenever some 20 MB of buffers have been allocated. With a new
 // chunk for each read, a frame is allocated twice. Reusing the memory instead reduces the CPU time of
