@@ -20,7 +20,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["connectBroker", "kafka-wire", 84_000],
   ["connectCluster", "kafka-wire", 84_500],
   ["connectProducer", "kafka-wire", 121_000],
-  ["connectConsumer", "kafka-wire", 155_000],
+  ["connectConsumer", "kafka-wire", 156_000],
   ["connectProducer, connectConsumer", "kafka-wire", 178_500],
   ["connectShareConsumer", "kafka-wire", 116_500],
   ["connectAdmin", "kafka-wire", 103_000],

@@ -279,13 +279,13 @@ describe("The memory of a record that has left its FetchBuffer", () => {
     const commits = { isFinishedByPreviousOwner: () => false };
     const partition = { buffer, memory, commits, seekEpoch: ownership };
     const unfinished = new UnfinishedRecords(partition, { ordering: "key" }, () => {});
-    return { budget, unfinished, entry: unfinished.start(0, false)! };
+    return { budget, unfinished, entry: unfinished.start(0, Infinity)! };
   }
 
   it("is larger while it waits for its key, and is then all returned", async () => {
     const { budget, unfinished } = await start(2);
     const startedBytes = budget.unfinishedBytes;
-    expect(unfinished.start(0, false)).toBeUndefined();
+    expect(unfinished.start(0, Infinity)).toBeUndefined();
     expect(budget.unfinishedBytes - startedBytes).toBeGreaterThan(2 * startedBytes);
     unfinished.dropFrom(0n);
     expect(budget.unfinishedBytes).toBe(0);
