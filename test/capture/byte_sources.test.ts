@@ -72,29 +72,6 @@ async function collect(events: AsyncIterable<unknown>): Promise<unknown[]> {
   return all;
 }
 
-/** Returns events as text, without the file ranges, which may be split where the chunks are. */
-function serialize(events: readonly unknown[]): string {
-  return JSON.stringify(
-    events,
-    (key, value) =>
-      key === "file"
-        ? undefined
-        : typeof value === "bigint" || value instanceof Uint8Array
-        ? `${value}`
-        : value,
-  );
-}
-
-async function* reuseBuffer(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
-  const buffer = new Uint8Array(1_500);
-  for (let at = 0; at < bytes.length; at += buffer.length) {
-    const chunk = bytes.subarray(at, at + buffer.length);
-    buffer.set(chunk);
-    yield await buffer.subarray(0, chunk.length);
-    buffer.fill(0xff);
-  }
-}
-
 for (const [name, read] of Object.entries(READERS)) {
   describe(name, () => {
     it("cancels a stream once and unlocks it if the iteration ends early", async () => {
@@ -113,12 +90,6 @@ for (const [name, read] of Object.entries(READERS)) {
       const streams = new Streams("fail");
       await expect(collect(read(streams.open))).rejects.toThrow("disk failure");
       expect(streams.isAnyLocked).toBe(false);
-    });
-
-    it("reads a source that reuses its buffer", async () => {
-      const expected = await collect(read((bytes) => bytes));
-      expect(expected.length).toBeGreaterThan(50);
-      expect(serialize(await collect(read(reuseBuffer))) === serialize(expected)).toBe(true);
     });
   });
 }

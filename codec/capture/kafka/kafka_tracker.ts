@@ -1,5 +1,5 @@
 import { invalidOption, throwOnErrors } from "../../protocol/options/validate.ts";
-import type { Registry } from "../../protocol/wire/mod.ts";
+import { describeKind, isBytes, type Registry } from "../../protocol/wire/mod.ts";
 import type { CaptureEvent, CaptureStatistics, Direction } from "../event.ts";
 import { captureLimits, type CaptureOptions, validateCaptureOptions } from "../options.ts";
 import type { CaptureTime, Side, TcpChunk, TcpConnection, TcpEndpoint } from "../packet.ts";
@@ -118,9 +118,9 @@ export class KafkaTracker {
    * @param connection Any number that identifies the connection.
    * @param direction Pass 0 and 1 for the two sides if you do not know which is the client.
    * @param t The time at which the bytes were sent, if known.
-   * @param bytes Events refer to these bytes, so do not modify them afterwards.
+   * @param bytes They are copied, so you can reuse their buffer once this call returns.
    * @param origin The packet that contained the bytes, which the events then report.
-   * @throws {TypeError} If `direction` or `t` is invalid.
+   * @throws {TypeError} If `direction`, `t` or `bytes` is invalid.
    */
   push(
     connection: number,
@@ -141,7 +141,12 @@ export class KafkaTracker {
     if (t !== undefined && !(Number.isFinite(t?.seconds) && Number.isFinite(t?.nanoseconds))) {
       throw new TypeError("Invalid timestamp. Pass { seconds, nanoseconds } or undefined.");
     }
-    return this.#pushChunk(connection, direction, { bytes, length: bytes.length, t, ...origin });
+    if (!isBytes(bytes)) {
+      throw new TypeError(`Invalid bytes: expected Uint8Array, found ${describeKind(bytes)}.`);
+    }
+    // Events and incomplete frames keep views of the chunk. The `slice` of a `Buffer` would not copy.
+    const chunk = { bytes: new Uint8Array(bytes), length: bytes.length, t, ...origin };
+    return this.#pushChunk(connection, direction, chunk);
   }
 
   /** Reports that the next `length` bytes of one direction were not captured. */

@@ -7,7 +7,10 @@ import type { ProducerRecord } from "./types.ts";
 export interface FailedRecord {
   /** The record's position in the source, counted from 0. */
   readonly index: number;
-  /** The same object that the source has yielded, and not a copy. */
+  /**
+   * The same object that the source has yielded, and not a copy. If the source reuses a buffer, the
+   * record's bytes may have been overwritten since. Do not send it again then, but use `index`.
+   */
   readonly record: ProducerRecord;
   /**
    * Why the record has failed. `sent` is `"no"` if it is certainly not in the log, and else

@@ -6,8 +6,11 @@ import { concatBytes } from "./concat_bytes.ts";
 /**
  * The input of a log or capture: bytes, a `Blob` or `File`, a web stream, or a Node.js stream.
  *
- * The chunks of a stream are copied, so it may reuse its buffer. If reading stops early, the stream
- * is cancelled. A web stream is unlocked in either case.
+ * Each chunk is copied when it is read, so a generator may reuse its buffer. A stream that queues
+ * chunks, as web and Node.js streams do by default, needs a new buffer for each. A `Uint8Array` is
+ * not copied, so do not modify it while you use the results.
+ *
+ * If reading stops early, a stream is cancelled. A web stream is unlocked in either case.
  */
 export type ByteSource =
   | Uint8Array

@@ -59,6 +59,15 @@ describe("KafkaTracker.push", () => {
     });
   }
 
+  it("rejects what is not bytes", () => {
+    const buffer = new ArrayBuffer(4);
+    for (const input of ["abcd", 4, undefined, [0, 0, 0, 4], buffer, new DataView(buffer)]) {
+      const push = () => tracker.push(1, "request", undefined, input as never);
+      expect(push).toThrow(TypeError);
+      expect(push).toThrow("Invalid bytes: expected Uint8Array, found");
+    }
+  });
+
   for (const t of [1_700_000_000, null, { seconds: 1 }, { seconds: NaN, nanoseconds: 0 }]) {
     it(`rejects the timestamp ${JSON.stringify(t)}`, () => {
       expect(() => tracker.push(1, "request", t as never, heartbeatRequest(1))).toThrow(
