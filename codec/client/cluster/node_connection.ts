@@ -143,6 +143,12 @@ export class NodeConnection {
     return this.isActive && this.state !== "ready" && this.state !== "draining";
   }
 
+  /** Whether an attempt has started and has no open socket yet. */
+  get isDialling(): boolean {
+    const { state } = this;
+    return state === "redirecting" || state === "resolving" || state === "tcp";
+  }
+
   handle(input: ConnectionInput): CommandResult {
     this.#unread.push(this);
     return this.#machine.step(input, this.#engine.nowMs);

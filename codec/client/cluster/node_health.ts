@@ -18,7 +18,10 @@ const NOT_REACHED: readonly FailureReason[] = [
  */
 export class NodeHealth {
   readonly #lastAttemptsMs = new Map<number, number>();
-  readonly #failures = new Map<number, { reason: FailureReason; isFinal: boolean }>();
+  readonly #failures = new Map<
+    number,
+    { reason: FailureReason; isFinal: boolean; isUnreachable: boolean }
+  >();
   readonly #down = new Set<number>();
   readonly #rejecting = new Set<number>();
   readonly #withBadMetadata = new Set<number>();
@@ -56,6 +59,11 @@ export class NodeHealth {
   /** Returns why the last connection has failed, unless a connection has become ready since. */
   findFailure(nodeId: number): FailureReason | undefined {
     return this.#failures.get(nodeId)?.reason;
+  }
+
+  /** Returns whether the node has failed since it was last ready, and each time as `NOT_REACHED`. */
+  isUnreachable(nodeId: number): boolean {
+    return this.#failures.get(nodeId)?.isUnreachable === true;
   }
 
   /** Returns whether another attempt is unlikely to cure the node's last failure. */
@@ -148,7 +156,9 @@ export class NodeHealth {
     const { nodeId, hasAnotherAddress } = connection;
     const { reason } = event;
     const isFinal = this.#rejectedLogins.recordFailure(nodeId, event, nowMs);
-    this.#failures.set(nodeId, { reason, isFinal });
+    const isUnreachable = NOT_REACHED.includes(reason) &&
+      this.#failures.get(nodeId)?.isUnreachable !== false;
+    this.#failures.set(nodeId, { reason, isFinal, isUnreachable });
     // One address that cannot be reached says little about the node. For example, `localhost` can
     // resolve to ::1 first, while the broker listens only on 127.0.0.1.
     if (!hasAnotherAddress || !NOT_REACHED.includes(reason)) this.#down.add(nodeId);

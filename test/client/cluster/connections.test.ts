@@ -144,6 +144,14 @@ describe("The allNodesDown event", () => {
     expect([h.disconnects, h.events("allNodesDown")]).toEqual([["n:1/main PEER_RESET"], []]);
   });
 
+  it("is not emitted while a retry has reached a server that used to refuse", () => {
+    const h = new ClusterHarness({ bootstrapServers: "b1.test:9092,b2.test:9092" });
+    h.setMode("down", 1).setMode("blackHole", 2).handle({ type: "tick" });
+    h.runUntil(() => h.disconnects.length > 0).setMode("normal", 1).hold("ApiVersions", 1);
+    h.runUntil(() => h.disconnects.some((it) => it.endsWith("CONNECT_TIMEOUT")));
+    expect([h.states.get("b:-1/main"), h.events("allNodesDown")]).toEqual(["negotiating", []]);
+  });
+
   it("is emitted if no bootstrap address resolves, and the cluster recovers later", () => {
     const h = new ClusterHarness({ bootstrapServers: `x.test:1,${BOOTSTRAP}` });
     h.network.dns.set("boot.test", null).set("x.test", null);

@@ -2,6 +2,8 @@ import { describe, expect, it } from "vitest";
 import type { ClusterClientOptions } from "kafka-wire";
 import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 import type { FakeNodeOptions } from "../../../codec/testing/node_options.ts";
+import { scenario } from "../../support/kit.ts";
+import { Network } from "../../support/network.ts";
 import { catchRejection, track } from "../../support/promises.ts";
 import { ClusterWorld, expectNothingLeft, SERVERS } from "./worlds.ts";
 
@@ -92,6 +94,71 @@ describe("connectCluster when the bootstrap servers fail", () => {
     const message = String(await catchRejection(connecting));
     for (const address of SERVERS.split(", ")) expect(message).toContain(address);
     expectNothingLeft(world);
+  });
+
+  for (const nodeIds of [[1, 2], [1, 2, 3]]) {
+    it(`rejects once each of ${nodeIds.length} silent servers has timed out`, async () => {
+      const bootstrapServers = SERVERS.split(", ").slice(0, nodeIds.length);
+      for (const seed of [1, 2, 3, 4]) {
+        const world = faulty("blackHole", ...nodeIds);
+        expect(await world.failure(world.connecting({ bootstrapServers, seed })))
+          .toMatchObject({ reason: "ALL_NODES_DOWN", lastFailure: "CONNECT_TIMEOUT" });
+        expect(new Set(world.dialled).size).toBe(nodeIds.length);
+        expect(world.clock.nowMs()).toBeLessThanOrEqual(5_000 * nodeIds.length);
+        expectNothingLeft(world);
+      }
+    });
+  }
+
+  for (
+    const [name, hosts] of Object.entries({
+      "servers whose lookups take 15 s": ["slow-1", "slow-2", "slow-3"],
+      "a server whose lookup takes 15 s, beside a silent one": ["silent", "slow-1"],
+      "the last address of a server, beside a silent server": ["silent", "mixed"],
+    })
+  ) {
+    scenario(`connects to ${name}`, async (t) => {
+      for (const seed of [1, 2, 3, 4]) {
+        const network = new Network(t.cluster.brokers, { clock: t.clock, latencyMs: 1 });
+        for (const id of [1, 2, 3]) network.dns.set(`slow-${id}`, [`broker-${id}`]);
+        network.dns.set("mixed", ["closing", "silent", "broker-1"]);
+        network.listener("silent:9092").mode = "blackHole";
+        Object.assign(network.listener("closing:9092"), {
+          mode: "hangUp",
+          broker: t.cluster.broker(1),
+        });
+        const resolve: typeof network.dialer.resolve = async (host, ...args) => {
+          if (host.startsWith("slow")) await t.sleep(15_000);
+          return await network.dialer.resolve(host, ...args);
+        };
+        const dialer = { ...network.dialer, resolve };
+        const bootstrapServers = hosts.map((host) => `${host}:9092`);
+        const client = await t.connectCluster({ bootstrapServers, dialer, seed });
+        expect(client.view().nodes).toHaveLength(3);
+      }
+    });
+  }
+
+  scenario("rejects once each lookup has failed, although their retries overlap", async (t) => {
+    const { dialer } = new Network(t.cluster.brokers, { clock: t.clock });
+    const resolve = async () => {
+      await t.sleep(4_000);
+      throw Object.assign(new Error("the name server is silent"), { code: "EAI_AGAIN" });
+    };
+    expect(await catchRejection(t.connectCluster({ dialer: { ...dialer, resolve } })))
+      .toMatchObject({ reason: "ALL_NODES_DOWN", lastFailure: "DNS_FAILED" });
+    expect(t.clock.nowMs()).toBeLessThan(15_000);
+  });
+
+  scenario("rejects once each server has refused, although the redirector is slow", async (t) => {
+    for (const broker of t.cluster.brokers) broker.injectFault({ kind: "refuse", times: Infinity });
+    const redirector = async () => {
+      await t.sleep(4_000);
+      return undefined;
+    };
+    expect(await catchRejection(t.connectCluster({ redirector })))
+      .toMatchObject({ reason: "ALL_NODES_DOWN", lastFailure: "CONNECT_REFUSED" });
+    expect(t.clock.nowMs()).toBeLessThan(15_000);
   });
 
   it("lists at most ten servers in the error", async () => {
