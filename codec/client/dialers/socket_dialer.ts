@@ -24,6 +24,14 @@ import type { TlsOptions } from "./tls.ts";
  */
 const KEEPALIVE_MS = 60_000;
 
+/**
+ * A DNS lookup that has run for this long may never end, so another may start beside it. Most lookups
+ * have failed by then. With much more, a producer would have little of its delivery timeout left.
+ */
+const STUCK_LOOKUP_MS = 30_000;
+/** How many lookups of one host may be unfinished. */
+const MAX_LOOKUPS = 2;
+
 const NO_SOCKETS = "cannot find sockets in this runtime. " +
   "In a browser, pass webSocketDialer(WebSocket, getUrl). " +
   'In a Cloudflare Worker, enable nodejs_compat or pass workersDialer(connect) with connect from "cloudflare:sockets". ' +
@@ -72,13 +80,25 @@ export function socketDialer(tls: TlsOptions = {}): Dialer & Required<Pick<Diale
  * Returns a `resolve` method with which connections share an unfinished lookup of a host. A lookup
  * cannot be cancelled, and Node runs only two at a time. If a name server is silent, a new lookup
  * for each attempt would build an ever longer queue, which delays every lookup in the process.
+ *
+ * A lookup that is stuck must not block its host for good, so a second one may start beside it.
  */
 export function createResolver(): (host: string) => Promise<readonly string[]> {
-  const lookups = new Map<string, Promise<readonly string[]>>();
+  const unfinished = new Set<{ host: string; startMs: number; addresses: Promise<string[]> }>();
   return (host) => {
-    const lookup = lookups.get(host) ?? resolveHost(host).finally(() => lookups.delete(host));
-    lookups.set(host, lookup);
-    return lookup;
+    const nowMs = performance.now();
+    const lookups = [...unfinished].filter((it) => it.host === host);
+    const areStuck = lookups.every(({ startMs }) => nowMs - startMs >= STUCK_LOOKUP_MS);
+    if (areStuck && lookups.length < MAX_LOOKUPS) {
+      const addresses: Promise<string[]> = resolveHost(host).finally(() =>
+        unfinished.delete(lookup)
+      );
+      const lookup = { host, startMs: nowMs, addresses };
+      unfinished.add(lookup);
+      lookups.push(lookup);
+    }
+    // The older lookup may only be slow, and still finish first.
+    return Promise.race(lookups.map(({ addresses }) => addresses));
   };
 }
 

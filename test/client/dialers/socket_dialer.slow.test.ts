@@ -7,6 +7,7 @@ import { describe, expect, it } from "vitest";
 import { connectBroker, connectCluster } from "kafka-wire";
 import { socketDialer } from "kafka-wire/client-parts";
 import { readPem } from "../../support/pem.ts";
+import { hang } from "../../support/promises.ts";
 import { startServers } from "./loopback.ts";
 import { failed, getFailure, untrusted } from "./outcomes.ts";
 import { LOCALHOST, MB, Probe } from "./probe.ts";
@@ -85,6 +86,49 @@ describe("socketDialer", () => {
     expect(results.map(({ status }) => status === "fulfilled"))
       .toEqual([true, true, true, false, false]);
     expect(looked).toEqual([...new Set(hosts), ...new Set(hosts)]);
+  });
+
+  it("starts a second lookup after 30 s, but never a third", async () => {
+    let nowMs = 0;
+    const answers: (() => void)[] = [];
+    const now = mock.method(performance, "now", () => nowMs);
+    const lookup = mock.method(dns, "lookup", () => {
+      const address = `10.0.0.${answers.length + 1}`;
+      return new Promise((resolve) => answers.push(() => resolve([{ address }])));
+    });
+    const { resolve } = socketDialer();
+    const resolveAt = (ms: number) => {
+      nowMs = ms;
+      return resolve!("broker", "any", signal);
+    };
+    try {
+      const results = [0, 29_000, 31_000, 32_000, 600_000].map(resolveAt);
+      expect(answers).toHaveLength(2);
+      answers[1]!();
+      expect(await Promise.all(results.slice(2))).toEqual(Array(3).fill(["10.0.0.2"]));
+      // The first lookup is still stuck, and does not hold up later ones.
+      results.push(resolveAt(600_001), resolveAt(700_000));
+      expect(answers).toHaveLength(3);
+      for (const answer of answers) answer();
+      // Whichever lookup finishes first is used, even the old one.
+      expect((await Promise.all(results)).map(([address]) => address!.at(-1)).join(""))
+        .toBe("1122211");
+    } finally {
+      for (const { mock } of [now, lookup]) mock.restore();
+    }
+  });
+
+  it("starts a second lookup of each host that is stuck", () => {
+    const now = mock.method(performance, "now", () => 0);
+    const lookup = mock.method(dns, "lookup", hang);
+    const { resolve } = socketDialer();
+    for (const nowMs of [0, 31_000, 62_000]) {
+      now.mock.mockImplementation(() => nowMs);
+      for (const host of ["a", "b"]) void resolve!(host, "any", signal);
+    }
+    const looked = lookup.mock.calls.map((call) => call.arguments[0]);
+    for (const { mock } of [now, lookup]) mock.restore();
+    expect(looked).toEqual(["a", "b", "a", "b"]);
   });
 
   it("rejects with Node's code for a refused connection, a bad port or an unknown host", async () => {
