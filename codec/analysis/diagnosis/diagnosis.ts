@@ -73,6 +73,9 @@ const RULES = [
   IncompleteCapture,
 ];
 
+/** The name of a doubt about the whole capture. No check can pass beside it. */
+const ALL_TRAFFIC = "traffic";
+
 const NUMERIC_ORDER = /* @__PURE__ */ new Intl.Collator("en", { numeric: true });
 
 /**
@@ -155,7 +158,8 @@ export class Diagnosis {
   get examined(): ExaminedTraffic {
     const results = this.#readResults();
     const names = new Set(results.map(({ name }) => name));
-    const reason = this.#counts.responses === 0 ? "no response was captured" : undefined;
+    const [doubt] = results.flatMap((it) => it.name === ALL_TRAFFIC && "reason" in it ? it : []);
+    const reason = this.#counts.responses === 0 ? "no response was captured" : doubt?.reason;
     const contradicted = this.#listContradicted(results);
     const verdicts = results.flatMap((result) => {
       const { name } = result;
@@ -211,7 +215,7 @@ export class Diagnosis {
       rule.read(this.#traffic.now).map((result) => this.#withholdIfDoubtful(result)).sort((a, b) =>
         getStart(a) - getStart(b)
       )
-        .map((result) => ({ ...result, name: rule.check! }))
+        .map((result) => ({ ...result, name: rule.check ?? ALL_TRAFFIC }))
     );
   }
 

@@ -109,6 +109,7 @@ export type Result = Report | Verdict;
  * evidence with the methods of `TrafficObserver`.
  */
 export abstract class Rule {
+  /** A rule without a check gives no passes. If it has a doubt, no other check passes either. */
   abstract readonly check: Check | undefined;
   protected readonly traffic: Traffic;
   protected readonly context: Context;

@@ -1,13 +1,15 @@
+import { describe, expect, it } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { all, describeCases, type Stage } from "./cases.ts";
 import { Consumer } from "./consumer.ts";
 import {
   BROKER,
   type ClusterState,
+  diagnose,
   every,
   type Link,
   ONE,
-  type Scenario,
+  Scenario,
   SECOND_BROKER,
   TWO,
 } from "./scenario.ts";
@@ -157,6 +159,25 @@ describeCases("a broker that stops", {
     all(respondAt(19), reject([20]), report({ 1: BOTH, 21: REMOVED })),
     "info planned-shutdown: Broker 2 at 10.0.0.2:9092 was shut down in a controlled way",
   ],
+  "was shut down if it is removed less than 7 s after its last response": [
+    all(respondAt(14.2), reject([20]), report({ 1: BOTH, 21: REMOVED })),
+    "info planned-shutdown: Broker 2 at 10.0.0.2:9092 was shut down in a controlled way",
+  ],
+  "may have crashed if it is removed later, and no connection was open": [
+    all(respondAt(13.8), reject([20]), report({ 1: BOTH, 21: REMOVED })),
+    "info broker-down: Broker 2 at 10.0.0.2:9092 was shut down or has crashed…cannot tell",
+  ],
+  "went down if it is still listed after it has rejected a connection": [
+    all(respondAt(10), reject([20]), report({ 1: BOTH, 22: BOTH, 25: REMOVED })),
+    DOWN,
+  ],
+  "was shut down if an idle connection shows when": [
+    all(
+      (s) => s.connect(0, SECOND_BROKER).close(20, "server"),
+      report({ 1: BOTH, 21: REMOVED }),
+    ),
+    "info planned-shutdown: Broker 2 at 10.0.0.2:9092 was shut down in a controlled way",
+  ],
   "went down if an attempt got no response instead": [
     all(
       respondAt(19),
@@ -234,6 +255,22 @@ describeCases("a broker that stops", {
     ),
     "info planned-shutdown: Broker 2 at 10.0.0.2:9092 was shut down in a controlled way",
   ],
+});
+
+describe("a broker that may have crashed", () => {
+  it("gets no all-clear from a later controlled shutdown", async () => {
+    const scenario = new Scenario();
+    all(
+      respondAt(10),
+      reject([20]),
+      (s) => s.connect(40, SECOND_BROKER).ping(59.9).close(60, "server"),
+      report({ 1: BOTH, 21: REMOVED, 41: BOTH, 61: REMOVED }),
+    )(scenario);
+    const diagnosis = await diagnose(scenario.toFile());
+    expect(diagnosis.verdict).toBe("inconclusive");
+    expect(diagnosis.examined.unchecked.filter(({ isRequired }) => isRequired))
+      .toMatchObject([{ name: "availability", subjects: ["broker 2"] }]);
+  });
 });
 
 /** The second broker keeps responding from 0 s to 5 s. */

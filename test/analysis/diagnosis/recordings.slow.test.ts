@@ -56,6 +56,30 @@ describe("Diagnosis of recorded incidents", () => {
     });
   }
 
+  for (const name of ["killed-between-runs", "stopped-between-runs"]) {
+    it(`is inconclusive for ${name}, in which nothing shows how the broker stopped`, async () => {
+      const diagnosis = await diagnose(await readCapture(`incidents/${name}.pcap.gz`));
+      expect(diagnosis.verdict).toBe("inconclusive");
+      expect(diagnosis.examined.unchecked.filter(({ isRequired }) => isRequired))
+        .toMatchObject([{ name: "availability", subjects: ["broker 2"] }]);
+    });
+  }
+
+  for (const name of ["lagging-java", "rebalance-storm", "healthy-java"]) {
+    it(`gives no all-clear for ${name} with a short snap length, and advises -s 0`, async () => {
+      const packets = await readPackets(`incidents/${name}.pcap.gz`);
+      for (const length of [96, 128, 160, 200]) {
+        const cut = packets.map((it) => ({ ...it, data: it.data.subarray(0, length) }));
+        const diagnosis = await diagnose(toFile(cut));
+        const text = formatDiagnosis(diagnosis.read(), diagnosis.examined, Infinity).join("\n");
+        expect(diagnosis.verdict, text).not.toBe("healthy");
+        expect(text).toContain("tcpdump -s 0");
+        expect(text).toContain(": the snap length has cut packets");
+        expect(diagnosis.examined.checked).toEqual([]);
+      }
+    });
+  }
+
   it("has the command that looks up the quotas of a throttled client's ID", async () => {
     const [finding] = (await diagnose(await readCapture("incidents/quota.pcap.gz"))).read();
     expect(finding!.command).toBe(

@@ -4,6 +4,8 @@
 //
 // In a controlled shutdown, a broker hands over its partitions while it still responds, and leaves
 // the metadata as it closes its connections. After a crash, both take `broker.session.timeout.ms`.
+// If no connection was open, nothing shows when the broker stopped, and the two can look the same.
+// That is no pass, but no warning either, or every rolling restart would alarm a health check.
 
 import { isAt } from "../../traffic/cluster.ts";
 import { findSilences, isWebPort } from "../../traffic/connections.ts";
@@ -28,9 +30,20 @@ const SHUTDOWN_SECONDS = 10;
 const MAX_PROPAGATION_SECONDS = 1.5;
 /** A client waits this long before it repeats a SYN, and a parallel attempt is cancelled sooner. */
 const MIN_DELAY_SECONDS = 0.9;
+/**
+ * A broker that has crashed stays in the metadata for at least this long. That is the default of
+ * `broker.session.timeout.ms`, less that of `broker.heartbeat.interval.ms`.
+ */
+const MIN_SESSION_SECONDS = 7;
 const ADVICE = "Check whether the broker's process is running, and look in its log and the " +
   "host's for a shutdown, a crash or an out-of-memory kill. If it is running, check the network " +
   "and any firewall in front of it.";
+
+/** The report of a period in which a broker was away. */
+interface Stop extends Report {
+  /** Whether it may have been either a controlled shutdown or a crash. */
+  readonly isAmbiguous: boolean;
+}
 
 export class BrokerDown extends Rule {
   readonly check = "availability";
@@ -59,7 +72,15 @@ export class BrokerDown extends Rule {
     if (worst) {
       const similar = stops.filter(({ title }) => title === worst.title);
       const title = worst.title + (similar.length > 1 ? ` ${formatTimes(similar.length)}` : "");
-      return [{ ...worst, title, evidence: mergeEvidence(similar) }];
+      const doubts = stops.some(({ isAmbiguous }) => isAmbiguous)
+        ? [
+          concludeOrDoubt(
+            cluster.name(server),
+            "it may have crashed while no connection was open",
+          ),
+        ]
+        : [];
+      return [{ ...worst, title, evidence: mergeEvidence(similar) }, ...doubts];
     }
     const { failures } = server;
     const wasServing = failures.evidence.end > server.lastResponse!.time - server.respondedFor;
@@ -88,7 +109,7 @@ export class BrokerDown extends Rule {
     }];
   }
 
-  #describeStop(server: Server, silence: Silence, now: number): Report | undefined {
+  #describeStop(server: Server, silence: Silence, now: number): Stop | undefined {
     const { cluster } = this.traffic;
     const { formatTime } = this.context;
     const { after, until, closures, failures, wasOverdue } = silence;
@@ -114,14 +135,20 @@ export class BrokerDown extends Rule {
     // controlled.
     const offline = changes.flatMap(({ partition, to }) => to < 0 ? partition : []);
     const deadline = evidence.start + MAX_PROPAGATION_SECONDS;
-    const isPlanned = after && removal && removal.lastListed <= deadline && offline.length === 0 &&
-      !wasOverdue && failures?.refused !== 0 &&
+    const looksPlanned = !!after && !!removal && removal.lastListed <= deadline &&
+      offline.length === 0 && !wasOverdue && failures?.refused !== 0 &&
       (removal.time <= deadline || changes.some(({ time }) => time <= after.time));
+    // Without a connection that closed, the broker may have crashed right after its last response.
+    const isAmbiguous = looksPlanned && !closures &&
+      removal.time - after.time >= MIN_SESSION_SECONDS;
+    const isPlanned = looksPlanned && !isAmbiguous;
     // Clients that start before their broker are harmless, unless the cluster directed them to it.
     const isEarly = !after &&
       !cluster.findListeners(server.endpoint!).some((l) => l.advertised.time <= evidence.start);
     const [state, severity] = isPlanned
       ? ["was shut down in a controlled way", "info"] as const
+      : isAmbiguous
+      ? ["was shut down or has crashed", "info"] as const
       : !after
       ? ["was not accepting connections at first", isEarly ? "info" : "warning"] as const
       : isDown
@@ -147,6 +174,9 @@ export class BrokerDown extends Rule {
           : other
           ? `It did not respond again at this address, but did at ${other.name}.`
           : "It did not respond again.",
+        isAmbiguous &&
+          "No connection was open when it stopped, so the capture cannot tell a controlled " +
+            "shutdown from a crash.",
       ),
       advice: isPlanned ? "Nothing is needed if this was intended." : ADVICE,
       evidence: evidence.add({ id: (until ?? removal ?? after)!.id, time: end }),
@@ -157,6 +187,7 @@ export class BrokerDown extends Rule {
         latency: subjects,
         connections: subjects,
       },
+      isAmbiguous,
     };
   }
 

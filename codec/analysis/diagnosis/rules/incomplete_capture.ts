@@ -10,7 +10,7 @@ import type { Closure } from "../../traffic/connections.ts";
 import { type Connection, Evidence } from "../../traffic/evidence.ts";
 import { type Holdup, MIN_STALL_SECONDS } from "../../traffic/holdups.ts";
 import { formatCommand } from "../advice.ts";
-import { type Result, Rule } from "../rule.ts";
+import { concludeOrDoubt, type Result, Rule } from "../rule.ts";
 import { joinSentences } from "../wording.ts";
 
 /** A connection with fewer frames may just have been cut off by the start or end of the capture. */
@@ -22,6 +22,11 @@ const BOTH_DIRECTIONS =
   "Capture both directions. On a host with containers, NAT can give them different addresses, so " +
   "capture in the network namespace of the client's or the broker's container.";
 const LIST = "This command lists what is affected.";
+/**
+ * A short snap length cuts all but the smallest messages, and so hides whole kinds of them from the
+ * other rules. What is left can look like a healthy, idle client.
+ */
+const CUT_REASON = "the snap length has cut packets";
 
 /** For each flaw, what is counted, what happened to it, and the advice. */
 const FLAWS = {
@@ -112,6 +117,7 @@ export class IncompleteCapture extends Rule {
     }
     const advice = new Set(flaws.map(([, advice]) => advice));
     const filter = "gap || undecodable || warning || flag==trailing-bytes";
+    const doubts = counts.has("snaplen") ? [concludeOrDoubt("", CUT_REASON)] : [];
     return flaws.length === 0 ? [] : [{
       kind: "incomplete-capture",
       severity: "info",
@@ -122,7 +128,7 @@ export class IncompleteCapture extends Rule {
         ? formatCommand("decode", { filter }, this.context.input)
         : undefined,
       evidence: this.#evidence,
-    }];
+    }, ...doubts];
   }
 
   /** Returns whether most of the connections that lack data have no message in one direction. */
