@@ -591,7 +591,7 @@ describeGuide("docs/guide/admin.md", {
 
   async "Read and change configs"(section) {
     await runWithAdmin(section);
-    expect(section.lines).toEqual(["60000"]);
+    expect(section.lines).toEqual(["60000", "true"]);
   },
 
   async "Create an ACL"(section) {

@@ -88,6 +88,7 @@ describe("the admin client on three brokers", () => {
       const [key, value] = lines[0]!.split(/[= ]/);
       const configs = await admin.describeConfigs(resource);
       expect(configs[key!]).toMatchObject({ value, isDefault: false });
+      expect(Object.keys(configs).filter((name) => configs[name]!.isOverride)).toEqual([key]);
     }
     await expect(admin.alterConfigs({ client: "shop" }, { acks: "1" })).rejects.toThrow("KIP-649");
     await expect(admin.describeConfigs({ client: "shop" })).rejects.toThrow("KIP-649");

@@ -38,11 +38,12 @@ export async function describeConfigs(
   caller: Caller,
   resource: ConfigResource,
 ): Promise<{ [name: string]: ConfigEntry }> {
+  const { ownSource } = toTarget(resource);
   return Object.fromEntries(
     (await fetchConfigs(caller, resource)).map((config) => [config.name, {
       value: config.value,
-      // Version 0 of DescribeConfigs has `isDefault` in place of `configSource`.
-      isDefault: config.isDefault || config.configSource === ConfigSource.DEFAULT_CONFIG,
+      isDefault: config.configSource === ConfigSource.DEFAULT_CONFIG,
+      isOverride: config.configSource === ownSource,
       isSensitive: config.isSensitive,
       isReadOnly: config.readOnly,
     }]),
@@ -99,7 +100,15 @@ async function fetchConfigs(caller: Caller, resource: ConfigResource) {
     resources: [{ resourceType: type, resourceName: name, configurationKeys: null }],
   };
   const { results } = await caller.call(DescribeConfigs, request, route).catch(rejectUnknownBroker);
-  return checkResult(resource, results).configs;
+  // Version 0 has `isDefault` in place of `configSource`. Its brokers have no dynamic configs, so a
+  // value that is not the default comes from the topic or from the broker's file, as Java assumes.
+  const { DEFAULT_CONFIG, TOPIC_CONFIG, STATIC_BROKER_CONFIG } = ConfigSource;
+  const otherSource = "topic" in resource ? TOPIC_CONFIG : STATIC_BROKER_CONFIG;
+  return checkResult(resource, results).configs.map((config) =>
+    config.configSource >= 0
+      ? config
+      : { ...config, configSource: config.isDefault ? DEFAULT_CONFIG : otherSource }
+  );
 }
 
 function toTarget(resource: ConfigResource): Target {

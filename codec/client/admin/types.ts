@@ -213,10 +213,14 @@ export interface ConfigEntry {
   readonly value: string | null;
   /**
    * Whether the value is Kafka's built-in default. It is `false` for a value that a topic inherits
-   * from a broker's settings. To find where a value is set, send `DescribeConfigs` with `call` and
-   * read `configSource`.
+   * from a broker's settings.
    */
   readonly isDefault: boolean;
+  /**
+   * Whether the value is set on this very resource, so that `alterConfigs` can remove it. It is
+   * `false` for an inherited value, and for one in a broker's properties file.
+   */
+  readonly isOverride: boolean;
   /** Whether the value is a secret, which brokers do not return. */
   readonly isSensitive: boolean;
   /** Whether the config cannot be changed while the broker runs. */

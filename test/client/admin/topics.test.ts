@@ -8,6 +8,7 @@ import {
   MetadataServer,
 } from "kafka-wire/messages";
 import { enableClientConfigs } from "kafka-wire/testing";
+import { ConfigResourceType } from "../../../codec/protocol/enums.ts";
 import { scenario } from "../../support/kit.ts";
 import { catchClientError } from "../../support/promises.ts";
 import { runRelease } from "../producer/fixtures.ts";
@@ -210,10 +211,35 @@ describe("the admin client's configs", () => {
     expect(configs["max.message.bytes"]).toMatchObject({ value: "2000", isDefault: false });
   });
 
-  scenario("are marked as defaults by version 0 of DescribeConfigs too", async (site) => {
+  scenario("are overrides only on the resource on which they are set", async (site) => {
     const admin = await site.connectAdmin();
-    expect(await admin.describeConfigs({ topic: "orders" }))
-      .toMatchObject({ "retention.ms": { isDefault: true } });
+    const changes: [ConfigResource, string][] = [
+      [{ broker: "" }, "message.max.bytes"],
+      [{ broker: 1 }, "log.cleaner.threads"],
+      [{ topic: "orders" }, "retention.ms"],
+      [{ group: "g" }, "consumer.session.timeout.ms"],
+    ];
+    const listOverrides = async (resource: ConfigResource) =>
+      Object.entries(await admin.describeConfigs(resource))
+        .flatMap(([name, { isOverride }]) => isOverride ? name : []);
+    for (const [resource, name] of changes) await admin.alterConfigs(resource, { [name]: "50000" });
+    for (const [resource, name] of changes.slice(1)) {
+      expect(await listOverrides(resource)).toEqual([name]);
+      await admin.alterConfigs(resource, { [name]: null });
+      expect(await listOverrides(resource)).toEqual([]);
+    }
+    expect(await listOverrides({ broker: "" })).toContain("message.max.bytes");
+  });
+
+  scenario("are marked as defaults and overrides by version 0 of DescribeConfigs", async (site) => {
+    const admin = await site.connectAdmin();
+    site.cluster.configs.set(ConfigResourceType.TOPIC, "orders", { "segment.ms": "60000" });
+    expect(await admin.describeConfigs({ topic: "orders" })).toMatchObject({
+      "retention.ms": { isDefault: true, isOverride: false },
+      "segment.ms": { isDefault: false, isOverride: true },
+    });
+    expect(await admin.describeConfigs({ broker: 1 }))
+      .toMatchObject({ "node.id": { isDefault: false, isOverride: false } });
   }, { versions: { DescribeConfigs: { min: 0, max: 0 } } });
 
   scenario("can be set to an empty string, which does not restore the default", async (site) => {
