@@ -357,6 +357,57 @@ for (const [row, [outageName, outage]] of Object.entries(OUTAGES).entries()) {
   });
 }
 
+describe("While one leader is reachable and the others are not", () => {
+  const WAITS: Record<string, (t: SecureDeployment) => Promise<unknown>> = {
+    "a consumer that looks up the ends": (t) => t.connectConsumer({ ...t.options, until: "end" }),
+    "a consumer that keeps trying to connect": (t) =>
+      t.connectConsumer({ ...t.options, until: "end", retryConnect: true }),
+    "a consumer that keeps trying to connect with a short timeout": (t) =>
+      t.connectConsumer({
+        ...t.options,
+        until: "end",
+        retryConnect: true,
+        defaultApiTimeoutMs: 3_000,
+      }),
+    "a consumer that starts at the ends": (t) =>
+      t.start({ ...t.options, autoOffsetReset: "latest" }),
+    "a consumer that adds a topic": async (t) => {
+      const options = { groupId: "g", topics: ["refunds"], autoOffsetReset: "latest" } as const;
+      const { consumer } = await t.start({ ...t.options, ...options });
+      await consumer.subscribe(["refunds", "orders"]);
+    },
+    "a producer": async (t) => {
+      const producer = await t.connectProducer(t.options);
+      await producer.sendAll([0, 1, 2].map((partition) => ({ ...ORDER, partition })));
+    },
+    "listOffsets": async (t) => (await t.connectAdmin(t.options)).listOffsets("orders", "end"),
+  };
+
+  for (const [index, [name, wait]] of Object.entries(WAITS).entries()) {
+    testWithSeeds(
+      `the warnings of ${name} name a failed connection${slowUnless(index < 3)}`,
+      async (t) => {
+        for (const topic of ["orders", "refunds"]) t.cluster.setLeader(topic, 0, 1);
+        t.cluster.setCoordinator("g", 1);
+        for (const host of ["broker-2", "broker-3"]) {
+          t.network.listener(`${host}:9092`).mode = "down";
+        }
+        const waiting = wait(t).catch(() => {});
+        await t.sleep(80_000);
+        const errors = t.warnings.flatMap((it) => it.type === "stalled" ? it.error : []);
+        expect(errors).not.toEqual([]);
+        for (const { problem } of errors) {
+          expect(problem).toMatch(
+            /broker-[23]:9092.* ECONNREFUSED/,
+          );
+        }
+        t.network.heal();
+        await waiting;
+      },
+    );
+  }
+});
+
 describe("A timeout", () => {
   const options = { defaultApiTimeoutMs: 5_000 };
 

@@ -297,13 +297,14 @@ export class Context<Settings extends ContextSettings> {
    */
   retryConnect<Result>(step: () => Promise<Result>): Promise<Result> {
     if (!this.settings.retryConnect) return step();
-    const work = { action: "connect", route: "any" as const };
+    const work = { action: "connect", route: "any" as Route };
     return this.retry(work, () =>
       step().catch((error) => {
         // If the retries go on for long, the client reports a stall with `work.action`. Use the
         // action of the step that keeps failing. Unlike "connect", it says what is missing, such as
-        // a topic.
+        // a topic. Likewise, the step's route shows which broker it needs.
         work.action = error.action ?? work.action;
+        work.route = error.route ?? "any";
         throw error;
       }));
   }

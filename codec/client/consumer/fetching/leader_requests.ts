@@ -154,9 +154,17 @@ export async function findEnds(
 ): Promise<void> {
   const timestamp = OffsetSpec.LATEST;
   const queries = partitions.map((it) => ({ ...it, leaderEpoch: -1, timestamp }));
-  const work = { action: "find the ends of the partitions", route: "any" } as const;
+  const isMissing = (partition: TopicPartition) => !ends.has(formatPartition(partition));
+  const work = {
+    action: "find the ends of the partitions",
+    // A stall is explained by a leader that has not responded, even if the others have.
+    get route() {
+      const missing = partitions.find(isMissing);
+      return missing ? { leader: missing.topic, partition: missing.partition } : "any" as const;
+    },
+  };
   await context.retry(work, async (timeoutMs) => {
-    const remaining = queries.filter((query) => !ends.has(formatPartition(query)));
+    const remaining = queries.filter(isMissing);
     const errors: unknown[] = [];
     await Promise.all(
       groupByLeader(context.cluster.view, remaining).map(async ({ route, topics }) => {
