@@ -151,19 +151,19 @@ describe("readRecords() rejects as corrupt", () => {
         "a record longer than its fields",
         1,
         "0e00000001010000",
-        "Batch.records[0] at byte 61: expected 7 bytes, found 6",
+        "Batch.records[0] at byte 61: the record declares 7 bytes, but its fields take 6 bytes, with 1 byte left over",
       ],
       [
         "a record shorter than its fields",
         2,
         "0a000000010100" + "0c000002010100",
-        "Batch.records[0] at byte 61: expected 5 bytes, found 6",
+        "Batch.records[0] at byte 61: the record declares 5 bytes, but its fields take 6 bytes",
       ],
       [
         "an empty record",
         1,
         "00000000010100",
-        "Batch.records[0] at byte 61: expected 0 bytes, found 6",
+        "Batch.records[0] at byte 61: the record declares 0 bytes, but its fields take 6 bytes",
       ],
       [
         "a timestamp varint that does not end",
@@ -270,7 +270,7 @@ describe("readRecords() rejects as corrupt", () => {
       "expected at most 8 elements in the remaining 62 bytes, found 9",
     );
     expect(toText(9, `${block}00000000000000`)).toContain(
-      "records[8] at byte 117: expected 0 bytes",
+      "records[8] at byte 117: the record declares 0 bytes",
     );
   });
   it("records truncated at any byte", () => {
