@@ -189,8 +189,9 @@ describe("the packed package", () => {
 
 describe("an application in TypeScript", () => {
   const tsc6 = resolve("node_modules/.bin/tsc");
-  /** The oldest version that docs/guide/runtimes.md promises. */
-  const tsc5 = `${TOOLCHAINS}/.bin/tsc`;
+  /** The first and the last patch of the oldest version that docs/guide/runtimes.md promises. */
+  const tsc5 = `${TOOLCHAINS}/typescript/bin/tsc`;
+  const lastPatch = `${TOOLCHAINS}/typescript-last-patch/bin/tsc`;
   const DOM = "--target es2022 --lib es2022,dom";
   const NODE = `--types node --typeRoots ${resolve("node_modules/@types")}`;
   const EXACT = "--exactOptionalPropertyTypes";
@@ -198,6 +199,12 @@ describe("an application in TypeScript", () => {
     ["for a bundler", tsc6, "ts", `${DOM} --module esnext --moduleResolution bundler`],
     ["as an ES module with Node's types", tsc6, "ts", `--lib esnext --module nodenext ${NODE}`],
     ["as an ES module with the oldest compiler", tsc5, "ts", `${DOM} --module nodenext ${EXACT}`],
+    [
+      "as an ES module with that compiler's last patch",
+      lastPatch,
+      "ts",
+      `${DOM} --module nodenext`,
+    ],
     ["as CommonJS with node16 resolution", tsc5, "cts", `${DOM} --module node16`],
     ["as CommonJS with node10 resolution", tsc5, "cts", `${DOM} --module commonjs`],
   ];
@@ -214,7 +221,9 @@ describe("an application in TypeScript", () => {
     const [, version] = /TypeScript (\S+) or later/.exec(
       readFileSync("docs/guide/runtimes.md", "utf8"),
     )!;
-    expect(await project.run(tsc5, "--version")).toContain(`Version ${version}.`);
+    for (const tsc of [tsc5, lastPatch]) {
+      expect(await project.run(tsc, "--version")).toContain(`Version ${version}.`);
+    }
   });
 
   it("closes a producer and a consumer with `await using`", async () => {

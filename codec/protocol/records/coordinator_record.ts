@@ -20,7 +20,8 @@ export type CoordinatorRecord =
   & {
     [Key in keyof MessageTypes]: Key extends `${infer Name}Key` ? {
         readonly name: Name;
-        readonly key: MessageTypes[Key];
+        // TypeScript 5.4.5 rejects `MessageTypes[Key]` here.
+        readonly key: MessageTypes[Key & keyof MessageTypes];
         readonly value: MessageTypes[`${Name}Value` & keyof MessageTypes] | null;
       }
       : never;
