@@ -61,7 +61,7 @@ export class NodeHealth {
     return this.#failures.get(nodeId)?.reason;
   }
 
-  /** Returns whether the node has failed since it was last ready, and each time as `NOT_REACHED`. */
+  /** Returns whether the node has failed since it was last ready, and was never reached. */
   isUnreachable(nodeId: number): boolean {
     return this.#failures.get(nodeId)?.isUnreachable === true;
   }
@@ -154,9 +154,12 @@ export class NodeHealth {
 
   recordFailure(connection: NodeConnection, event: Disconnected, nowMs: number): void {
     const { nodeId, hasAnotherAddress } = connection;
-    const { reason } = event;
+    const { reason, phase } = event;
     const isFinal = this.#rejectedLogins.recordFailure(nodeId, event, nowMs);
-    const isUnreachable = NOT_REACHED.includes(reason) &&
+    // The setup timeout stands in for a connect timeout that is longer or turned off. It marks the
+    // node as down even if another address is left, whose attempt must therefore still count.
+    const isSilent = reason === "SETUP_TIMEOUT" && phase === "tcp" && !hasAnotherAddress;
+    const isUnreachable = (NOT_REACHED.includes(reason) || isSilent) &&
       this.#failures.get(nodeId)?.isUnreachable !== false;
     this.#failures.set(nodeId, { reason, isFinal, isUnreachable });
     // One address that cannot be reached says little about the node. For example, `localhost` can

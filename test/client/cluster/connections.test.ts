@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import type { ClusterInput } from "kafka-wire/client-parts";
 import {
   BOOTSTRAP,
   ClusterHarness,
@@ -150,6 +151,18 @@ describe("The allNodesDown event", () => {
     h.runUntil(() => h.disconnects.length > 0).setMode("normal", 1).hold("ApiVersions", 1);
     h.runUntil(() => h.disconnects.some((it) => it.endsWith("CONNECT_TIMEOUT")));
     expect([h.states.get("b:-1/main"), h.events("allNodesDown")]).toEqual(["negotiating", []]);
+  });
+
+  it("is not emitted during the TLS handshake of such a retry", () => {
+    const h = new class extends ClusterHarness {
+      override submit(input: ClusterInput, nowMs?: number) {
+        return input.type === "secured" ? { ok: true } as const : super.submit(input, nowMs);
+      }
+    }({ bootstrapServers: "b1.test:9092,b2.test:9092", tls: true });
+    h.setMode("down", 1).setMode("blackHole", 2).handle({ type: "tick" });
+    h.runUntil(() => h.disconnects.length > 0).setMode("normal", 1);
+    h.runUntil(() => h.disconnects.some((it) => it.endsWith("CONNECT_TIMEOUT")));
+    expect([h.states.get("b:-1/main"), h.events("allNodesDown")]).toEqual(["tls", []]);
   });
 
   it("is emitted if no bootstrap address resolves, and the cluster recovers later", () => {

@@ -110,6 +110,31 @@ describe("connectCluster when the bootstrap servers fail", () => {
     });
   }
 
+  for (const options of [{ socketConnectionSetupTimeoutMs: 4_000 }, { connectTimeoutMs: null }]) {
+    it(`rejects once each silent server has timed out with ${JSON.stringify(options)}`, async () => {
+      for (const seed of [1, 2, 3, 4]) {
+        const world = faulty("blackHole", 1, 2, 3);
+        expect(await world.failure(world.connecting({ ...options, seed })))
+          .toMatchObject({ reason: "ALL_NODES_DOWN" });
+        expect(world.clock.nowMs()).toBeLessThan(20_000);
+      }
+    });
+  }
+
+  scenario(
+    "tries a server's next address after a setup timeout, beside a silent server",
+    async (t) => {
+      const network = new Network(t.cluster.brokers, { clock: t.clock, latencyMs: 1 });
+      network.dns.set("mixed", ["silent", "broker-1"]);
+      network.listener("silent:9092").mode = "blackHole";
+      const options = { bootstrapServers: "silent:9092,mixed:9092", connectTimeoutMs: null };
+      for (const seed of [1, 2, 3, 4]) {
+        const client = await t.connectCluster({ ...options, dialer: network.dialer, seed });
+        expect(client.view().nodes).toHaveLength(3);
+      }
+    },
+  );
+
   for (
     const [name, hosts] of Object.entries({
       "servers whose lookups take 15 s": ["slow-1", "slow-2", "slow-3"],
