@@ -406,6 +406,19 @@ describe("While one leader is reachable and the others are not", () => {
       },
     );
   }
+
+  testWithSeeds(
+    "the warning names a failed connection, even if that leader returns errors",
+    async (t) => {
+      t.cluster.setLeader("orders", 0, 1);
+      t.cluster.setLeader("orders", 1, 2);
+      t.inject({ kind: "error", api: "ListOffsets", errorCode: ErrorCode.OFFSET_NOT_AVAILABLE });
+      t.network.listener("broker-2:9092").mode = "down";
+      await catchClientError(t.connectConsumer({ ...t.options, until: "end" }));
+      const [error] = t.warnings.flatMap((it) => it.type === "stalled" ? it.error : []);
+      expect(error?.problem).toMatch(/broker-2:9092.* ECONNREFUSED/);
+    },
+  );
 });
 
 describe("A timeout", () => {

@@ -155,11 +155,13 @@ export async function findEnds(
   const timestamp = OffsetSpec.LATEST;
   const queries = partitions.map((it) => ({ ...it, leaderEpoch: -1, timestamp }));
   const isMissing = (partition: TopicPartition) => !ends.has(formatPartition(partition));
+  const unanswered = new Set(queries);
   const work = {
     action: "find the ends of the partitions",
-    // A stall is explained by a leader that has not responded, even if the others have.
+    // `retry` reads this each time that it explains a stall. The cause is a leader that has not
+    // responded, if there is one, and else a leader that has returned an error.
     get route() {
-      const missing = partitions.find(isMissing);
+      const missing = [...unanswered, ...queries].find(isMissing);
       return missing ? { leader: missing.topic, partition: missing.partition } : "any" as const;
     },
   };
@@ -171,6 +173,7 @@ export async function findEnds(
         const ofLeader = topics.flatMap(({ partitions }) => partitions);
         const results = await listOffsets(context, route, ofLeader, timeoutMs).catch(toClientError);
         for (const query of ofLeader) {
+          if (!(results instanceof ClientError)) unanswered.delete(query);
           const result = getResult(results, query);
           if (result instanceof ClientError) errors.push(describeReadError(query, result));
           else ends.set(formatPartition(query), result);
