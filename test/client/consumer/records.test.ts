@@ -51,6 +51,18 @@ describe("the bytes of a consumed record", () => {
     expect(`${key} ${value} ${headers[0]!.value}`).toBe("42 paid 1");
   });
 
+  scenario("stay null after a retry, so that a tombstone is still one", async (t) => {
+    const headers = [{ key: "id", value: null }];
+    t.log().append(
+      await encodeBatch({ records: [{ timestamp: 0n, key: null, value: null, headers }] }),
+    );
+    const reader = await t.start({}, (record) => {
+      if (record.deliveryCount === 1) reader.consumer.retry(record);
+    });
+    await t.untilEqual(() => reader.records.length, 2);
+    expect(reader.records[1]).toMatchObject({ key: null, value: null, headers });
+  });
+
   scenario("keep a byte order mark in every form of text, which json() skips", async (t) => {
     const text = "\ufeff[1]";
     t.cluster.appendRecords("orders", [{ value: text, headers: { h: text } }]);
