@@ -146,7 +146,9 @@ describe("The diagnosis of a damaged recording", () => {
   }
 
   it("advises on the snap length only if packets were truncated", async () => {
-    expect(await readAdvice(snap(96))).toEqual(["Capture whole packets (tcpdump -s 0)."]);
+    expect(await readAdvice(snap(96))).toEqual([
+      "Capture whole packets (tcpdump -s 0). Cut packets can hide a problem, or look like one.",
+    ]);
   });
 
   it("advises on the buffer only if packets were lost", async () => {

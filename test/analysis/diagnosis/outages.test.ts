@@ -165,7 +165,7 @@ describeCases("a broker that stops", {
   ],
   "may have crashed if it is removed later, and no connection was open": [
     all(respondAt(13.8), reject([20]), report({ 1: BOTH, 21: REMOVED })),
-    "info broker-down: Broker 2 at 10.0.0.2:9092 was shut down or has crashed…cannot tell",
+    "info broker-down: Broker 2 at 10.0.0.2:9092 was shut down or has crashed…cannot tell…| Check whether",
   ],
   "went down if it is still listed after it has rejected a connection": [
     all(respondAt(10), reject([20]), report({ 1: BOTH, 22: BOTH, 25: REMOVED })),

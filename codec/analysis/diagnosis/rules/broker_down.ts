@@ -35,6 +35,7 @@ const MIN_DELAY_SECONDS = 0.9;
  * `broker.session.timeout.ms`, less that of `broker.heartbeat.interval.ms`.
  */
 const MIN_SESSION_SECONDS = 7;
+const AMBIGUOUS_REASON = "it may have crashed while no connection was open";
 const ADVICE = "Check whether the broker's process is running, and look in its log and the " +
   "host's for a shutdown, a crash or an out-of-memory kill. If it is running, check the network " +
   "and any firewall in front of it.";
@@ -73,12 +74,7 @@ export class BrokerDown extends Rule {
       const similar = stops.filter(({ title }) => title === worst.title);
       const title = worst.title + (similar.length > 1 ? ` ${formatTimes(similar.length)}` : "");
       const doubts = stops.some(({ isAmbiguous }) => isAmbiguous)
-        ? [
-          concludeOrDoubt(
-            cluster.name(server),
-            "it may have crashed while no connection was open",
-          ),
-        ]
+        ? [concludeOrDoubt(cluster.name(server), AMBIGUOUS_REASON)]
         : [];
       return [{ ...worst, title, evidence: mergeEvidence(similar) }, ...doubts];
     }

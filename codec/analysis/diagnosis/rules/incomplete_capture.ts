@@ -35,7 +35,7 @@ const FLAWS = {
   "snaplen": [
     "place",
     "lacked data because of the snap length",
-    "Capture whole packets (tcpdump -s 0).",
+    "Capture whole packets (tcpdump -s 0). Cut packets can hide a problem, or look like one.",
   ],
   "lost-segment": ["place", "lacked data because packets were not captured", BUFFER],
   "encrypted": ["place", "lacked data because it could not be decrypted", LIST],
