@@ -255,6 +255,10 @@ describe("readRecords() rejects as corrupt", () => {
       expect(toText(count, block)).toBe(`corrupt: Cannot decode ${message} ${where}`);
     });
   }
+  it("a record of the wrong length, with both sizes in the error's fields", () => {
+    expect(outcome(() => recordsIn(1, "0e00000001010000")))
+      .toMatchObject({ expected: "7 bytes", found: "6 bytes" });
+  });
   it("a count of 2^31 - 1 records", () => {
     expect(toText(2_147_483_647, "0c000000010100")).toBe(
       `corrupt: Cannot decode Batch.records at byte 61: expected at most 1 element in the remaining 7 bytes, found 2147483647 ${where}`,
