@@ -106,6 +106,10 @@ export class InspectorPage {
   /** Opens a file with the file picker and waits until it has been read and diagnosed. */
   async open(path: string): Promise<void> {
     await this.page.setInputFiles("#file", path);
+    // Until the file is listed, the progress and the verdict are those of the previous source.
+    await this.page.locator("#source :checked", { hasText: basename(path) }).waitFor({
+      state: "attached",
+    });
     await this.waitUntilRead();
     await this.page.locator("#verdict", { hasNotText: /^$|^The findings appear/ }).waitFor({
       state: "attached",
