@@ -73,7 +73,7 @@ const RULES = [
   IncompleteCapture,
 ];
 
-/** The name of a doubt about the whole capture. No check can pass beside it. */
+/** What is listed as not checked if a flaw of the capture could hide any problem. */
 const ALL_TRAFFIC = "traffic";
 
 const NUMERIC_ORDER = /* @__PURE__ */ new Intl.Collator("en", { numeric: true });
@@ -158,8 +158,9 @@ export class Diagnosis {
   get examined(): ExaminedTraffic {
     const results = this.#readResults();
     const names = new Set(results.map(({ name }) => name));
-    const [doubt] = results.flatMap((it) => it.name === ALL_TRAFFIC && "reason" in it ? it : []);
-    const reason = this.#counts.responses === 0 ? "no response was captured" : doubt?.reason;
+    // A reason that applies to the whole capture keeps every check from passing.
+    const [flaw] = results.flatMap((it) => it.name === ALL_TRAFFIC && "reason" in it ? it : []);
+    const reason = this.#counts.responses === 0 ? "no response was captured" : flaw?.reason;
     const contradicted = this.#listContradicted(results);
     const verdicts = results.flatMap((result) => {
       const { name } = result;

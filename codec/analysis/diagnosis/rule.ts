@@ -109,7 +109,10 @@ export type Result = Report | Verdict;
  * evidence with the methods of `TrafficObserver`.
  */
 export abstract class Rule {
-  /** A rule without a check gives no passes. If it has a doubt, no other check passes either. */
+  /**
+   * The check that the rule makes, or `undefined` if it examines the capture itself. If such a rule
+   * returns a verdict with a `reason`, no check is listed as passed.
+   */
   abstract readonly check: Check | undefined;
   protected readonly traffic: Traffic;
   protected readonly context: Context;

@@ -156,8 +156,8 @@ export class NodeHealth {
     const { nodeId, hasAnotherAddress } = connection;
     const { reason, phase } = event;
     const isFinal = this.#rejectedLogins.recordFailure(nodeId, event, nowMs);
-    // The setup timeout stands in for a connect timeout that is longer or turned off. It marks the
-    // node as down even if another address is left, whose attempt must therefore still count.
+    // If the connect timeout is longer or turned off, the setup timeout ends the TCP handshake. That
+    // marks the node as down, but it is not unreachable until its other addresses have been tried.
     const isSilent = reason === "SETUP_TIMEOUT" && phase === "tcp" && !hasAnotherAddress;
     const isUnreachable = (NOT_REACHED.includes(reason) || isSilent) &&
       this.#failures.get(nodeId)?.isUnreachable !== false;

@@ -32,6 +32,14 @@ const STUCK_LOOKUP_MS = 30_000;
 /** How many lookups of one host may be unfinished. */
 const MAX_LOOKUPS = 2;
 
+/** A DNS lookup that has not finished. */
+interface Lookup {
+  readonly host: string;
+  /** When it started, by `performance.now()`. */
+  readonly startMs: number;
+  readonly addresses: Promise<string[]>;
+}
+
 const NO_SOCKETS = "cannot find sockets in this runtime. " +
   "In a browser, pass webSocketDialer(WebSocket, getUrl). " +
   'In a Cloudflare Worker, enable nodejs_compat or pass workersDialer(connect) with connect from "cloudflare:sockets". ' +
@@ -84,16 +92,14 @@ export function socketDialer(tls: TlsOptions = {}): Dialer & Required<Pick<Diale
  * A lookup that is stuck must not block its host for good, so a second one may start beside it.
  */
 export function createResolver(): (host: string) => Promise<readonly string[]> {
-  const unfinished = new Set<{ host: string; startMs: number; addresses: Promise<string[]> }>();
+  const unfinished = new Set<Lookup>();
   return (host) => {
     const nowMs = performance.now();
     const lookups = [...unfinished].filter((it) => it.host === host);
     const areStuck = lookups.every(({ startMs }) => nowMs - startMs >= STUCK_LOOKUP_MS);
     if (areStuck && lookups.length < MAX_LOOKUPS) {
-      const addresses: Promise<string[]> = resolveHost(host).finally(() =>
-        unfinished.delete(lookup)
-      );
-      const lookup = { host, startMs: nowMs, addresses };
+      const addresses = resolveHost(host).finally(() => unfinished.delete(lookup));
+      const lookup: Lookup = { host, startMs: nowMs, addresses };
       unfinished.add(lookup);
       lookups.push(lookup);
     }
