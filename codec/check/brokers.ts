@@ -10,6 +10,7 @@ import { formatAddress } from "../client/machine/address.ts";
 import type { Endpoint } from "../client/redirect/decision.ts";
 import { parseHost } from "../client/redirect/host.ts";
 import { ApiKey, ErrorCode } from "../protocol/catalog/constants.ts";
+import { isShellSafe, toArgument } from "../protocol/shell.ts";
 import {
   type Contact,
   contact,
@@ -29,7 +30,7 @@ interface Visit extends Contact {
   readonly isConfirmed: boolean;
 }
 
-/** A problem of an advertised address, and the redirect rule that works around it. */
+/** A problem of an advertised address, and a redirect rule around it that is safe in a shell. */
 type ListenerProblem = Problem & { readonly rule?: string; readonly isGuess?: boolean };
 
 /** Returns the brokers of the cluster, or `undefined` if no bootstrap server works. */
@@ -186,7 +187,7 @@ async function explainListener(
   }
   const isDuplicate = isShared(node, nodes);
   // A broker can advertise any text, which must not become part of a shell command.
-  const isSafe = /^[\w.:[\]-]+$/.test(address);
+  const isSafe = isShellSafe(address);
   const target = isSafe ? await findWorkingAddress(session, node, servers) : undefined;
   const problem: Problem = {
     kind: "unreachable-advertised-listener",
@@ -199,11 +200,11 @@ async function explainListener(
         "seconds more. Set its advertised.listeners to an address of its own that clients can " +
         "reach.",
   };
-  if (!isSafe) return problem;
+  const destination = target ?? guessAddress(node, nodes, servers[0]!.endpoint);
+  if (!isSafe || !isShellSafe(destination)) return problem;
 
   const source = isDuplicate ? `node:${nodeId}` : address;
-  const rule = `${source} => ${target ?? guessAddress(node, nodes, servers[0]!.endpoint)}`;
-  return { ...problem, rule, isGuess: !target };
+  return { ...problem, rule: `${source} => ${destination}`, isGuess: !target };
 }
 
 function addWorkaround(
@@ -213,13 +214,14 @@ function addWorkaround(
   rules: string,
 ): Problem {
   if (!rule) return problem;
-  const flags = `-b ${formatAddress(bootstrap)}${tls || sasl ? " --command-config FILE" : ""}`;
+  const { text: server = "HOST:PORT" } = toArgument`${formatAddress(bootstrap)}`;
+  const flags = `-b ${server}${tls || sasl ? " --command-config FILE" : ""}`;
   return {
     ...problem,
     advice: `${problem.advice} Until then, a kafka-wire client can set broker.redirector to ` +
       `"${rules}"${isGuess ? " with the broker's real address" : ""}, and any other client can ` +
       "connect through the proxy.",
-    command: `kafka-wire proxy ${flags} --port 0 --redirect '${rules}'`,
+    command: `kafka-wire proxy ${flags} --port 0 --redirect "${rules}"`,
   };
 }
 

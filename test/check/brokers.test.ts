@@ -118,7 +118,7 @@ describe("checkCluster's broker steps", () => {
       expect(kinds).toEqual(["error unreachable-advertised-listener"]);
       expect(text).toContain("Broker 2 advertises kafka:9092, but that address has no DNS entry");
       expect(text).toContain("Change kafka:9092 to broker-2:9092 in the advertised.listeners");
-      const redirector = /--redirect '(.*)'$/.exec(findings[0]!.command!)![1]!;
+      const redirector = /--redirect "(.*)"$/.exec(findings[0]!.command!)![1]!;
       expect(text).toContain(`broker.redirector to "${redirector}"`);
       expect((await check(site, { bootstrapServers, redirector }, hide)).kinds).toEqual([]);
     }, { ...options, brokers: [{}, KAFKA] });
@@ -156,7 +156,7 @@ describe("checkCluster's broker steps", () => {
     const bootstrapServers = "broker-1:9092,broker-2:9092";
     const { findings, text } = await check(site, { bootstrapServers }, hide);
     const redirector = "kafka:9092 => broker-1:9092; kafka:9093 => broker-2:9092";
-    expect(findings.map(({ command }) => command?.split("'")[1])).toEqual([redirector, redirector]);
+    expect(findings.map(({ command }) => command?.split('"')[1])).toEqual([redirector, redirector]);
     expect(text).toContain(`broker.redirector to "${redirector}"`);
     expect((await check(site, { bootstrapServers, redirector }, hide)).kinds).toEqual([]);
   }, { brokers: [KAFKA, { advertised: { host: "kafka", port: 9093 } }] });

@@ -1,6 +1,7 @@
 // Makes advice fit its reader: settings have the names of the client's library, and commands can be
-// pasted into a shell.
+// pasted into any shell.
 
+import { type ShellArgument, toArgument } from "../../protocol/shell.ts";
 import type { Connection, Evidence } from "../traffic/evidence.ts";
 
 /** Neutral words for the client settings that Java and librdkafka name alike. */
@@ -49,21 +50,21 @@ export function nameSettings(text: string, { connections }: Evidence): string {
   );
 }
 
-type Options = Readonly<Record<string, string | number | boolean | undefined>>;
+/** A string is a name, and so has to be safe in a shell. */
+type Options = Readonly<Record<string, string | number | boolean | ShellArgument | undefined>>;
 
-/** Returns a `kafka-wire` command line, unless a name from the capture is not safe to print. */
-export function formatCommand(
+/** Returns a `kafka-wire` command line, unless it needs a name that is not safe in a shell. */
+function formatCommand(
   name: string,
   options: Options,
-  input: readonly string[] = [],
+  operands: readonly ShellArgument[],
 ): string | undefined {
-  const args = Object.entries(options).flatMap(([option, value = false]) =>
-    value === false ? [] : value === true ? `--${option}` : [`--${option}`, `${value}`]
-  );
-  const quote = (arg: string) =>
-    /^[\w./:-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", "'\\''")}'`;
-  const line = ["kafka-wire", name, ...args, ...input].map(quote).join(" ");
-  return /[\p{C}\p{Zl}\p{Zp}]/u.test(line) ? undefined : line;
+  const args = Object.entries(options).flatMap(([option, value = false]) => {
+    if (typeof value === "boolean") return value ? `--${option}` : [];
+    return [`--${option}`, (typeof value === "object" ? value : toArgument`${value}`).text];
+  });
+  const words = ["kafka-wire", name, ...args, ...operands.map(({ text }) => text)];
+  return words.includes(undefined) ? undefined : words.join(" ");
 }
 
 /** Returns a command that connects to the broker of a connection, as its client did. */
@@ -71,14 +72,29 @@ export function formatClientCommand(
   name: string,
   connection: Connection | undefined,
   options?: Options,
-  input?: readonly string[],
+  operands: readonly ShellArgument[] = [],
 ): string | undefined {
   const { server, mechanism, tls } = connection ?? {};
   return formatCommand(name, {
     "bootstrap-server": server?.endpoint ? server.name : "HOST:PORT",
     "command-config": (mechanism ?? tls) !== undefined && "client.properties",
     ...options,
-  }, input);
+  }, operands);
+}
+
+/** Returns a command that decodes the capture. `FILE` stands for a path that is not safe. */
+export function formatDecodeCommand(
+  input: readonly string[],
+  options: Options,
+): string | undefined {
+  const operands = input.map((word) => {
+    if (/^--[a-z-]+$/.test(word)) return { text: word };
+    // Spaces, commas, equal signs and single backslashes are literal between double quotes.
+    const separators = word.match(/[ ,=\\]/g) ?? [];
+    const { text = "FILE" } = toArgument(["", ...separators, ""], ...word.split(/[ ,=\\]/));
+    return { text };
+  });
+  return formatCommand("decode", options, operands);
 }
 
 /** Returns a command that prints the records in one event of the capture, or only one of them. */
@@ -87,6 +103,6 @@ export function formatRecordsCommand(
   event: number,
   offset?: number,
 ): string | undefined {
-  const options = { filter: `id==${event}`, offset, details: "all", "show-records": true };
-  return formatCommand("decode", options, input);
+  const filter = toArgument`id==${event}`;
+  return formatDecodeCommand(input, { filter, offset, details: "all", "show-records": true });
 }

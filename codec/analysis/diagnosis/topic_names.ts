@@ -1,6 +1,7 @@
 // Puts the names of topics into findings. A rule keeps a topic as the messages had it at the time,
 // which can be an ID whose name the capture reveals only later, or never.
 
+import { toArgument } from "../../protocol/shell.ts";
 import { formatName, quoteName } from "../text/strings.ts";
 import { Names } from "../traffic/evidence.ts";
 import type { TopicIds } from "../traffic/topic_ids.ts";
@@ -23,9 +24,8 @@ export function nameTopics(report: Report, topicIds: TopicIds): Report {
   const [title, detail] = [rename(report.title), rename(report.detail)];
   const [id] = unnamed;
   const [connection] = report.evidence.connections;
-  // An ID can begin with a hyphen, like an option.
   const command = id && !report.command &&
-    formatClientCommand("topics", connection, {}, id.startsWith("-") ? ["--", id] : [id]);
+    formatClientCommand("topics", connection, {}, [toArgument`${id}`]);
   const note = id &&
     `The capture has ${new Names(unnamed).after("the topic ID")}, but no name.`;
   const words = title.split(/,? /).flatMap((word) => [word, word.replace(/-\d+$/, "")]);

@@ -51,7 +51,10 @@ export interface Finding {
   readonly related?: readonly string[];
   /** What to check or change. */
   readonly advice: string;
-  /** A `kafka-wire` command line that the advice refers to, quoted for a POSIX shell. */
+  /**
+   * A `kafka-wire` command line that the advice refers to. It is safe to paste into a POSIX shell,
+   * fish, PowerShell or cmd.exe, and is absent if it would need a name that is not.
+   */
   readonly command?: string;
   /** The record that a consumer has not got past, and the `id` of a Fetch response that has it. */
   readonly record?: {

@@ -8,6 +8,7 @@ import {
 } from "../../platform/sockets.ts";
 import { getReadBuffer } from "./read_buffer.ts";
 import { throwOnErrors } from "../../protocol/options/validate.ts";
+import { isShellSafe } from "../../protocol/shell.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { formatAddress } from "../machine/address.ts";
 import { settingError } from "../machine/options.ts";
@@ -143,15 +144,16 @@ async function openSocket(
     },
   });
   return await waitUntilOpen(socket, "connect", signal).catch((error) => {
-    throw explainPermission(error, `--allow-net=${formatAddress({ host: address ?? host, port })}`);
+    throw explainPermission(error, formatAddress({ host: address ?? host, port }));
   });
 }
 
 /** Replaces Deno's error for a missing permission by one that names the flag to add. */
-function explainPermission(cause: unknown, flag: string): unknown {
+function explainPermission(cause: unknown, address: string): unknown {
   const { name, code } = Object(cause);
   // Deno reports EPERM if it may not look up a host name.
   if (name !== "NotCapable" && (code !== "EPERM" || mayConnectAnywhere())) return cause;
+  const flag = `--allow-net=${isShellSafe(address) ? address : "HOST:PORT"}`;
   const message = `Deno has no permission to connect. Add ${flag} to its flags.`;
   return new ClientError(message, { reason: "DIALER_UNSUPPORTED", code: "NotCapable", cause });
 }

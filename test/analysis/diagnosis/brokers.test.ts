@@ -12,7 +12,7 @@ function summarise(findings: readonly Finding[]): string[] {
 }
 
 function readRule({ advice, command = "" }: Finding): string {
-  return /node:\d+ => [^'\s]+/.exec(advice + command)![0];
+  return /node:\d+ => [^"\s]+/.exec(advice + command)![0];
 }
 
 describe("unreachable-advertised-listener", () => {

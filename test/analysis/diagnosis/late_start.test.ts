@@ -321,8 +321,10 @@ describe("A diagnosis without topic names", () => {
     const scenario = new Scenario();
     const [link, id] = [scenario.resume(), `-${ORDERS.slice(1)}`];
     for (const time of TIMES) [commitById, fetchById].forEach((send) => send(link, time, id));
-    expect((await diagnose(scenario.toFile())).read()[0]!.command)
-      .toBe(`kafka-wire topics --bootstrap-server ${BROKER} -- ${id}`);
+    const [finding] = (await diagnose(scenario.toFile())).read();
+    expect(finding!.detail).toContain(id);
+    expect(finding!.command).toBeUndefined();
+    expect(finding!.advice).not.toContain("prints the topic's name");
   });
 
   it("does not take a name that looks like an ID for one", async () => {

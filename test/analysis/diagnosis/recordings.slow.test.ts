@@ -83,7 +83,7 @@ describe("Diagnosis of recorded incidents", () => {
   it("has the command that looks up the quotas of a throttled client's ID", async () => {
     const [finding] = (await diagnose(await readCapture("incidents/quota.pcap.gz"))).read();
     expect(finding!.command).toBe(
-      "kafka-wire check --bootstrap-server 127.0.0.1:24092 --command-property 'client.id=log-shipper'",
+      'kafka-wire check --bootstrap-server 127.0.0.1:24092 --command-property "client.id=log-shipper"',
     );
   });
 

@@ -270,6 +270,7 @@ function describe(streaks: readonly Streak[], severity: Report["severity"]): Rep
   const options = code === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION && api === "Metadata"
     ? { topic }
     : code === ErrorCode.COORDINATOR_NOT_AVAILABLE && { group };
+  const command = options ? formatClientCommand("check", connection, options) : undefined;
   const kind = family === ACL_ERRORS
     ? "authorization-failure"
     : family === SIZE_ERRORS
@@ -305,8 +306,8 @@ function describe(streaks: readonly Streak[], severity: Report["severity"]): Rep
           ? "Later requests succeeded."
           : "No later request succeeded."),
     ),
-    advice: joinSentences(family.advice, options && "This command looks for the cause."),
-    command: options ? formatClientCommand("check", connection, options) : undefined,
+    advice: joinSentences(family.advice, command && "This command looks for the cause."),
+    command,
     evidence,
     contradicts: {
       assignment: groups,

@@ -5,11 +5,12 @@ import { findDefects } from "../../../capture/defects.ts";
 import type { CaptureEvent, MessageEvent } from "../../../capture/event.ts";
 import { formatCount } from "../../../capture/format.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
+import { toArgument } from "../../../protocol/shell.ts";
 import { increment } from "../../summary/counting.ts";
 import type { Closure } from "../../traffic/connections.ts";
 import { type Connection, Evidence } from "../../traffic/evidence.ts";
 import { type Holdup, MIN_STALL_SECONDS } from "../../traffic/holdups.ts";
-import { formatCommand } from "../advice.ts";
+import { formatDecodeCommand } from "../advice.ts";
 import { concludeOrDoubt, type Result, Rule } from "../rule.ts";
 import { joinSentences } from "../wording.ts";
 
@@ -116,7 +117,7 @@ export class IncompleteCapture extends Rule {
       ]);
     }
     const advice = new Set(flaws.map(([, advice]) => advice));
-    const filter = "gap || undecodable || warning || flag==trailing-bytes";
+    const filter = toArgument`gap || undecodable || warning || flag==trailing-bytes`;
     const doubts = counts.has("snaplen") ? [concludeOrDoubt("", CUT_REASON)] : [];
     return flaws.length === 0 ? [] : [{
       kind: "incomplete-capture",
@@ -124,9 +125,7 @@ export class IncompleteCapture extends Rule {
       title: "Some traffic could not be examined",
       detail: joinSentences(...flaws.map(([detail]) => detail)),
       advice: joinSentences(...advice),
-      command: advice.has(LIST)
-        ? formatCommand("decode", { filter }, this.context.input)
-        : undefined,
+      command: advice.has(LIST) ? formatDecodeCommand(this.context.input, { filter }) : undefined,
       evidence: this.#evidence,
     }, ...doubts];
   }

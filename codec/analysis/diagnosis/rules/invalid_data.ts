@@ -5,12 +5,13 @@
 
 import { type Defect, findDefects } from "../../../capture/defects.ts";
 import type { Direction } from "../../../capture/event.ts";
+import { toArgument } from "../../../protocol/shell.ts";
 import type { FrameEvent } from "../../event_fields.ts";
 import { nameCorruptBatch } from "../../text/records.ts";
 import { quoteName } from "../../text/strings.ts";
 import type { Response } from "../../traffic/connections.ts";
 import { type Connection, Evidence, type Moment, type Request } from "../../traffic/evidence.ts";
-import { formatCommand } from "../advice.ts";
+import { formatDecodeCommand } from "../advice.ts";
 import { type Link, type Report, Rule } from "../rule.ts";
 import { formatTimes, joinSentences } from "../wording.ts";
 
@@ -76,7 +77,7 @@ export class InvalidData extends Rule {
     const broker = this.traffic.cluster.describe(server);
     const [sender, receiver] = direction === "request" ? [clients, broker] : [broker, clients];
     const subject = batch ? nameCorruptBatch(batch) : `malformed ${message}`;
-    const filter = `id==${evidence.read().events[0]}`;
+    const filter = toArgument`id==${evidence.read().events[0]!}`;
     return {
       kind: batch ? "corrupt-batch" : "malformed-message",
       // A message can also look malformed because a fork of Kafka has changed its schema.
@@ -90,7 +91,7 @@ export class InvalidData extends Rule {
       advice: `${
         batch ? BATCH_ADVICE[direction] : MESSAGE_ADVICE
       } This command prints the message.`,
-      command: formatCommand("decode", { filter, details: "all" }, this.context.input),
+      command: formatDecodeCommand(this.context.input, { filter, details: "all" }),
       evidence,
       explains: direction === "request" ? ["rejections"] : this.#listEffects(observation),
     };

@@ -2,6 +2,7 @@
 // request with `acks=0` has no response, so nothing reports it there.
 
 import { formatCount } from "../../../capture/format.ts";
+import { toArgument } from "../../../protocol/shell.ts";
 import { getThrottleTimeMs } from "../../event_fields.ts";
 import type { Response } from "../../traffic/connections.ts";
 import { type Connection, Evidence, Names } from "../../traffic/evidence.ts";
@@ -51,7 +52,7 @@ export class Throttled extends Rule {
 
 function describe(client: string, { evidence, apis, lost, longest }: Throttling): Report {
   const [connection] = evidence.connections;
-  const property = connection?.clientId && `client.id=${connection.clientId}`;
+  const property = connection?.clientId && toArgument`client.id=${connection.clientId}`;
   return {
     kind: "throttled",
     severity: lost >= MIN_WARNING_SECONDS ? "warning" : "info",

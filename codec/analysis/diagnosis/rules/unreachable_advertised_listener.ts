@@ -6,6 +6,7 @@
 // gets no further looks like a tool that lists metadata. `kafka-wire check` tries the name itself.
 
 import { groupBy } from "../../../protocol/group_by.ts";
+import { toArgument } from "../../../protocol/shell.ts";
 import { isAt, type Listener } from "../../traffic/cluster.ts";
 import { Evidence, Names, type Server } from "../../traffic/evidence.ts";
 import { formatClientCommand } from "../advice.ts";
@@ -114,13 +115,14 @@ export class UnreachableAdvertisedListener extends Rule {
         "On the client's host, this command tries each broker.";
       return { advice, command: formatClientCommand("check", connection) };
     }
-    const redirect = `node:${nodeId} => ${known.name}`;
     if (connection.software?.name === "kafka-wire") {
-      return { advice: `${ADVICE} Until then, use this broker.redirector rule: ${redirect}` };
+      const rule = `node:${nodeId} => ${known.name}`;
+      return { advice: `${ADVICE} Until then, use this broker.redirector rule: ${rule}` };
     }
-    const advice =
-      `${ADVICE} Until then, run this proxy, and bootstrap from the address it prints.`;
-    return { advice, command: formatClientCommand("proxy", connection, { port: 0, redirect }) };
+    const redirect = toArgument`node:${nodeId} => ${known.name}`;
+    const command = formatClientCommand("proxy", connection, { port: 0, redirect });
+    const workaround = "Until then, run this proxy, and bootstrap from the address it prints.";
+    return { advice: joinSentences(ADVICE, command && workaround), command };
   }
 }
 
