@@ -1,4 +1,5 @@
-// Emits the run-time descriptions of messages that the JSON functions use.
+// Emits the run-time descriptions of messages, for the JSON functions and for code that walks any
+// message.
 
 import { ZERO_UUID } from "../../codec/protocol/wire/uuid.ts";
 import { type Imports, literal } from "./code.ts";
@@ -62,6 +63,7 @@ function formatProperties(field: FieldSpec, structs: readonly StructModel[]): st
   if (field.tag !== null) parts.push(`tagged: ${formatRange(field.taggedVersions)}`);
   const given = formatExplicitDefault(field);
   if (given !== null) parts.push(`default: ${given}`);
+  if (field.entityType !== "unknown") parts.push(`entityType: ${literal(field.entityType)}`);
   if (field.ignorable) parts.push("ignorable: true");
   const name = structName(field.type);
   const struct = structs.find(({ spec }) => spec.name === name);

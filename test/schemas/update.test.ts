@@ -93,6 +93,22 @@ describe("merging a release", () => {
       .toEqual(data("0-1", [field("ALegacy", { versions: "0", about: "Ours" }), added]));
   });
 
+  it("keeps the entity types of retired, changed and new fields", () => {
+    const entityType = "brokerId";
+    const old = field("Old", { versions: "0", entityType });
+    const nested = field("S", { type: "[]S", fields: [field("X", { entityType })] });
+    const added = field("C", { type: "[]int32", versions: "2+", entityType });
+    const current = data("0-1", [old, field("A"), nested]);
+    expect(merge(current, data("1-2", [field("A", { entityType }), nested, added])))
+      .toEqual(data("0-2", [old, field("A", { entityType }), nested, added]));
+  });
+
+  it("reports an entity type that the release has removed", () => {
+    const current = data("0", [field("A", { entityType: "brokerId" })]);
+    expect(plan(current, data("0", [field("A")])).report.format())
+      .toMatch(/\bA\b.*entityType.*brokerId.*unknown/);
+  });
+
   it("adds a tagged field to existing versions", () => {
     expect(merge(data("0", []), data("0", [tagged("A")]))).toEqual(data("0", [tagged("A")]));
   });

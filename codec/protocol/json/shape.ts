@@ -30,6 +30,20 @@ export interface FieldShape {
    * `null` for records.
    */
   readonly default?: boolean | number | bigint | string | null;
+  /**
+   * What the value identifies, if the schema says so. For an array, it applies to each element. A
+   * fork's schema can have other values than these five.
+   *
+   * Kafka leaves some names unmarked, such as those of config and ACL resources, whose meaning
+   * depends on another field. Topic IDs have no mark either.
+   */
+  readonly entityType?:
+    | "topicName"
+    | "groupId"
+    | "transactionalId"
+    | "producerId"
+    | "brokerId"
+    | (string & Record<never, never>); // A plain `string` would hide the five from editors.
   /** Present if encoders silently drop the field's value in versions that lack the field. */
   readonly ignorable?: true;
   /** Present if the field belongs to a request, and the encoder does not accept its omission. */

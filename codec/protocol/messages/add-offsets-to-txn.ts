@@ -408,10 +408,28 @@ export const addOffsetsToTxnRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 4,
   fields: [
-    { name: "transactionalId", type: "string", versions: [0, 32767], required: true },
-    { name: "producerId", type: "int64", versions: [0, 32767], required: true },
+    {
+      name: "transactionalId",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "transactionalId",
+      required: true,
+    },
+    {
+      name: "producerId",
+      type: "int64",
+      versions: [0, 32767],
+      entityType: "producerId",
+      required: true,
+    },
     { name: "producerEpoch", type: "int16", versions: [0, 32767], required: true },
-    { name: "groupId", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "groupId",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "groupId",
+      required: true,
+    },
   ],
 };
 

@@ -1074,15 +1074,27 @@ export const AddPartitionsToTxnServer: ServerApi<
 
 const addPartitionsToTxnRequestTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName", required: true },
     { name: "partitions", type: "int32", array: true, versions: [0, 32767], required: true },
   ],
 };
 
 const addPartitionsToTxnRequestTransactionShape: StructShape = {
   fields: [
-    { name: "transactionalId", type: "string", versions: [4, 32767], required: true },
-    { name: "producerId", type: "int64", versions: [4, 32767], required: true },
+    {
+      name: "transactionalId",
+      type: "string",
+      versions: [4, 32767],
+      entityType: "transactionalId",
+      required: true,
+    },
+    {
+      name: "producerId",
+      type: "int64",
+      versions: [4, 32767],
+      entityType: "producerId",
+      required: true,
+    },
     { name: "producerEpoch", type: "int16", versions: [4, 32767], required: true },
     { name: "verifyOnly", type: "bool", versions: [4, 32767] },
     {
@@ -1109,8 +1121,13 @@ export const addPartitionsToTxnRequestShape: Shape = {
       versions: [4, 32767],
       struct: addPartitionsToTxnRequestTransactionShape,
     },
-    { name: "v3AndBelowTransactionalId", type: "string", versions: [0, 3] },
-    { name: "v3AndBelowProducerId", type: "int64", versions: [0, 3] },
+    {
+      name: "v3AndBelowTransactionalId",
+      type: "string",
+      versions: [0, 3],
+      entityType: "transactionalId",
+    },
+    { name: "v3AndBelowProducerId", type: "int64", versions: [0, 3], entityType: "producerId" },
     { name: "v3AndBelowProducerEpoch", type: "int16", versions: [0, 3] },
     {
       name: "v3AndBelowTopics",
@@ -1131,7 +1148,7 @@ const addPartitionsToTxnResponsePartitionResultShape: StructShape = {
 
 const addPartitionsToTxnResponseTopicResultShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName" },
     {
       name: "resultsByPartition",
       type: "struct",
@@ -1144,7 +1161,12 @@ const addPartitionsToTxnResponseTopicResultShape: StructShape = {
 
 const addPartitionsToTxnResponseResultShape: StructShape = {
   fields: [
-    { name: "transactionalId", type: "string", versions: [4, 32767] },
+    {
+      name: "transactionalId",
+      type: "string",
+      versions: [4, 32767],
+      entityType: "transactionalId",
+    },
     {
       name: "topicResults",
       type: "struct",

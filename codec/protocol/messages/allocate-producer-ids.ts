@@ -408,7 +408,13 @@ export const allocateProducerIdsRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "brokerId", type: "int32", versions: [0, 32767], required: true },
+    {
+      name: "brokerId",
+      type: "int32",
+      versions: [0, 32767],
+      entityType: "brokerId",
+      required: true,
+    },
     { name: "brokerEpoch", type: "int64", versions: [0, 32767], default: -1n },
   ],
 };
@@ -421,7 +427,7 @@ export const allocateProducerIdsResponseShape: Shape = {
   fields: [
     { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
     { name: "errorCode", type: "int16", versions: [0, 32767] },
-    { name: "producerIdStart", type: "int64", versions: [0, 32767] },
+    { name: "producerIdStart", type: "int64", versions: [0, 32767], entityType: "producerId" },
     { name: "producerIdLen", type: "int32", versions: [0, 32767] },
   ],
 };

@@ -870,13 +870,14 @@ const alterPartitionReassignmentsRequestReassignablePartitionShape: StructShape 
       versions: [0, 32767],
       nullable: [0, 32767],
       default: null,
+      entityType: "brokerId",
     },
   ],
 };
 
 const alterPartitionReassignmentsRequestReassignableTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName", required: true },
     {
       name: "partitions",
       type: "struct",
@@ -917,7 +918,7 @@ const alterPartitionReassignmentsResponseReassignablePartitionResponseShape: Str
 
 const alterPartitionReassignmentsResponseReassignableTopicResponseShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName" },
     {
       name: "partitions",
       type: "struct",

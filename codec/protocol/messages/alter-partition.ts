@@ -1091,7 +1091,13 @@ export const AlterPartitionServer: ServerApi<AlterPartitionRequest, AlterPartiti
 
 const alterPartitionRequestBrokerStateShape: StructShape = {
   fields: [
-    { name: "brokerId", type: "int32", versions: [3, 32767], required: true },
+    {
+      name: "brokerId",
+      type: "int32",
+      versions: [3, 32767],
+      entityType: "brokerId",
+      required: true,
+    },
     { name: "brokerEpoch", type: "int64", versions: [3, 32767], default: -1n },
   ],
 };
@@ -1100,7 +1106,7 @@ const alterPartitionRequestPartitionDataShape: StructShape = {
   fields: [
     { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
     { name: "leaderEpoch", type: "int32", versions: [0, 32767], required: true },
-    { name: "newIsr", type: "int32", array: true, versions: [0, 2] },
+    { name: "newIsr", type: "int32", array: true, versions: [0, 2], entityType: "brokerId" },
     {
       name: "newIsrWithEpochs",
       type: "struct",
@@ -1115,7 +1121,13 @@ const alterPartitionRequestPartitionDataShape: StructShape = {
 
 const alterPartitionRequestTopicDataShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 1], ignorable: true },
+    {
+      name: "topicName",
+      type: "string",
+      versions: [0, 1],
+      entityType: "topicName",
+      ignorable: true,
+    },
     { name: "topicId", type: "uuid", versions: [2, 32767], ignorable: true },
     {
       name: "partitions",
@@ -1134,7 +1146,13 @@ export const alterPartitionRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 3,
   fields: [
-    { name: "brokerId", type: "int32", versions: [0, 32767], required: true },
+    {
+      name: "brokerId",
+      type: "int32",
+      versions: [0, 32767],
+      entityType: "brokerId",
+      required: true,
+    },
     { name: "brokerEpoch", type: "int64", versions: [0, 32767], default: -1n },
     {
       name: "topics",
@@ -1151,9 +1169,9 @@ const alterPartitionResponsePartitionDataShape: StructShape = {
   fields: [
     { name: "partitionIndex", type: "int32", versions: [0, 32767] },
     { name: "errorCode", type: "int16", versions: [0, 32767] },
-    { name: "leaderId", type: "int32", versions: [0, 32767] },
+    { name: "leaderId", type: "int32", versions: [0, 32767], entityType: "brokerId" },
     { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
-    { name: "isr", type: "int32", array: true, versions: [0, 32767] },
+    { name: "isr", type: "int32", array: true, versions: [0, 32767], entityType: "brokerId" },
     { name: "leaderRecoveryState", type: "int8", versions: [1, 32767], ignorable: true },
     { name: "partitionEpoch", type: "int32", versions: [0, 32767] },
   ],
@@ -1161,7 +1179,13 @@ const alterPartitionResponsePartitionDataShape: StructShape = {
 
 const alterPartitionResponseTopicDataShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 1], ignorable: true },
+    {
+      name: "topicName",
+      type: "string",
+      versions: [0, 1],
+      entityType: "topicName",
+      ignorable: true,
+    },
     { name: "topicId", type: "uuid", versions: [2, 32767], ignorable: true },
     {
       name: "partitions",

@@ -738,7 +738,7 @@ export const AlterReplicaLogDirsServer: ServerApi<
 
 const alterReplicaLogDirsRequestAlterReplicaLogDirTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName", required: true },
     { name: "partitions", type: "int32", array: true, versions: [0, 32767], required: true },
   ],
 };
@@ -783,7 +783,7 @@ const alterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultShape: StructS
 
 const alterReplicaLogDirsResponseAlterReplicaLogDirTopicResultShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767], entityType: "topicName" },
     {
       name: "partitions",
       type: "struct",

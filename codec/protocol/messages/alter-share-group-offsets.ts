@@ -803,7 +803,13 @@ const alterShareGroupOffsetsRequestPartitionShape: StructShape = {
 
 const alterShareGroupOffsetsRequestTopicShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "topicName",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "topicName",
+      required: true,
+    },
     {
       name: "partitions",
       type: "struct",
@@ -821,7 +827,13 @@ export const alterShareGroupOffsetsRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "groupId",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "groupId",
+      required: true,
+    },
     {
       name: "topics",
       type: "struct",
@@ -849,7 +861,7 @@ const alterShareGroupOffsetsResponsePartitionShape: StructShape = {
 
 const alterShareGroupOffsetsResponseTopicShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767], entityType: "topicName" },
     { name: "topicId", type: "uuid", versions: [0, 32767] },
     {
       name: "partitions",

@@ -943,7 +943,13 @@ export const assignReplicasToDirsRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "brokerId", type: "int32", versions: [0, 32767], required: true },
+    {
+      name: "brokerId",
+      type: "int32",
+      versions: [0, 32767],
+      entityType: "brokerId",
+      required: true,
+    },
     { name: "brokerEpoch", type: "int64", versions: [0, 32767], default: -1n },
     {
       name: "directories",

@@ -1126,14 +1126,26 @@ const beginQuorumEpochRequestPartitionDataShape: StructShape = {
   fields: [
     { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
     { name: "voterDirectoryId", type: "uuid", versions: [1, 32767], ignorable: true },
-    { name: "leaderId", type: "int32", versions: [0, 32767], required: true },
+    {
+      name: "leaderId",
+      type: "int32",
+      versions: [0, 32767],
+      entityType: "brokerId",
+      required: true,
+    },
     { name: "leaderEpoch", type: "int32", versions: [0, 32767], required: true },
   ],
 };
 
 const beginQuorumEpochRequestTopicDataShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "topicName",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "topicName",
+      required: true,
+    },
     {
       name: "partitions",
       type: "struct",
@@ -1166,7 +1178,14 @@ export const beginQuorumEpochRequestShape: Shape = {
       nullable: [0, 32767],
       default: null,
     },
-    { name: "voterId", type: "int32", versions: [1, 32767], default: -1, ignorable: true },
+    {
+      name: "voterId",
+      type: "int32",
+      versions: [1, 32767],
+      default: -1,
+      entityType: "brokerId",
+      ignorable: true,
+    },
     {
       name: "topics",
       type: "struct",
@@ -1190,14 +1209,14 @@ const beginQuorumEpochResponsePartitionDataShape: StructShape = {
   fields: [
     { name: "partitionIndex", type: "int32", versions: [0, 32767] },
     { name: "errorCode", type: "int16", versions: [0, 32767] },
-    { name: "leaderId", type: "int32", versions: [0, 32767] },
+    { name: "leaderId", type: "int32", versions: [0, 32767], entityType: "brokerId" },
     { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
   ],
 };
 
 const beginQuorumEpochResponseTopicDataShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767], entityType: "topicName" },
     {
       name: "partitions",
       type: "struct",
@@ -1210,7 +1229,7 @@ const beginQuorumEpochResponseTopicDataShape: StructShape = {
 
 const beginQuorumEpochResponseNodeEndpointShape: StructShape = {
   fields: [
-    { name: "nodeId", type: "int32", versions: [1, 32767] },
+    { name: "nodeId", type: "int32", versions: [1, 32767], entityType: "brokerId" },
     { name: "host", type: "string", versions: [1, 32767] },
     { name: "port", type: "uint16", versions: [1, 32767] },
   ],

@@ -590,7 +590,13 @@ export const brokerHeartbeatRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 2,
   fields: [
-    { name: "brokerId", type: "int32", versions: [0, 32767], required: true },
+    {
+      name: "brokerId",
+      type: "int32",
+      versions: [0, 32767],
+      entityType: "brokerId",
+      required: true,
+    },
     { name: "brokerEpoch", type: "int64", versions: [0, 32767], default: -1n },
     { name: "currentMetadataOffset", type: "int64", versions: [0, 32767], required: true },
     { name: "wantFence", type: "bool", versions: [0, 32767], required: true },

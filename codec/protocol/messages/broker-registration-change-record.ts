@@ -345,7 +345,7 @@ export const brokerRegistrationChangeRecordShape: Shape = {
   minVersion: 0,
   maxVersion: 3,
   fields: [
-    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "brokerId", type: "int32", versions: [0, 32767], entityType: "brokerId" },
     { name: "brokerEpoch", type: "int64", versions: [0, 32767] },
     { name: "fenced", type: "int8", versions: [0, 32767], tagged: [0, 32767] },
     { name: "inControlledShutdown", type: "int8", versions: [1, 32767], tagged: [1, 32767] },

@@ -849,7 +849,13 @@ export const brokerRegistrationRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 4,
   fields: [
-    { name: "brokerId", type: "int32", versions: [0, 32767], required: true },
+    {
+      name: "brokerId",
+      type: "int32",
+      versions: [0, 32767],
+      entityType: "brokerId",
+      required: true,
+    },
     { name: "clusterId", type: "string", versions: [0, 32767], required: true },
     { name: "incarnationId", type: "uuid", versions: [0, 32767], required: true },
     {

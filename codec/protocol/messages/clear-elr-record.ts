@@ -136,6 +136,6 @@ export const clearElrRecordShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767], entityType: "topicName" },
   ],
 };

@@ -1056,7 +1056,14 @@ export const consumerGroupDescribeRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 1,
   fields: [
-    { name: "groupIds", type: "string", array: true, versions: [0, 32767], required: true },
+    {
+      name: "groupIds",
+      type: "string",
+      array: true,
+      versions: [0, 32767],
+      entityType: "groupId",
+      required: true,
+    },
     { name: "includeAuthorizedOperations", type: "bool", versions: [0, 32767] },
   ],
 };
@@ -1064,7 +1071,7 @@ export const consumerGroupDescribeRequestShape: Shape = {
 const consumerGroupDescribeResponseTopicPartitionsShape: StructShape = {
   fields: [
     { name: "topicId", type: "uuid", versions: [0, 32767] },
-    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767], entityType: "topicName" },
     { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
   ],
 };
@@ -1095,7 +1102,13 @@ const consumerGroupDescribeResponseMemberShape: StructShape = {
     { name: "memberEpoch", type: "int32", versions: [0, 32767] },
     { name: "clientId", type: "string", versions: [0, 32767] },
     { name: "clientHost", type: "string", versions: [0, 32767] },
-    { name: "subscribedTopicNames", type: "string", array: true, versions: [0, 32767] },
+    {
+      name: "subscribedTopicNames",
+      type: "string",
+      array: true,
+      versions: [0, 32767],
+      entityType: "topicName",
+    },
     {
       name: "subscribedTopicRegex",
       type: "string",
@@ -1129,7 +1142,7 @@ const consumerGroupDescribeResponseDescribedGroupShape: StructShape = {
       nullable: [0, 32767],
       default: null,
     },
-    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767], entityType: "groupId" },
     { name: "groupState", type: "string", versions: [0, 32767] },
     { name: "groupEpoch", type: "int32", versions: [0, 32767] },
     { name: "assignmentEpoch", type: "int32", versions: [0, 32767] },

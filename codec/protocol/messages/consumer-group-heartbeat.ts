@@ -942,7 +942,13 @@ export const consumerGroupHeartbeatRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 1,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "groupId",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "groupId",
+      required: true,
+    },
     { name: "memberId", type: "string", versions: [0, 32767], required: true },
     { name: "memberEpoch", type: "int32", versions: [0, 32767], required: true },
     {
@@ -961,6 +967,7 @@ export const consumerGroupHeartbeatRequestShape: Shape = {
       versions: [0, 32767],
       nullable: [0, 32767],
       default: null,
+      entityType: "topicName",
     },
     {
       name: "subscribedTopicRegex",

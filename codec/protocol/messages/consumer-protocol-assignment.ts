@@ -256,7 +256,7 @@ function writeConsumerProtocolAssignment(w: Writer, m: ConsumerProtocolAssignmen
 
 const consumerProtocolAssignmentTopicPartitionShape: StructShape = {
   fields: [
-    { name: "topic", type: "string", versions: [0, 32767] },
+    { name: "topic", type: "string", versions: [0, 32767], entityType: "topicName" },
     { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
   ],
 };

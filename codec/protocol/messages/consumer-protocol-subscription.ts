@@ -345,7 +345,7 @@ function writeConsumerProtocolSubscription(
 
 const consumerProtocolSubscriptionTopicPartitionShape: StructShape = {
   fields: [
-    { name: "topic", type: "string", versions: [1, 32767] },
+    { name: "topic", type: "string", versions: [1, 32767], entityType: "topicName" },
     { name: "partitions", type: "int32", array: true, versions: [1, 32767] },
   ],
 };

@@ -475,14 +475,20 @@ export const controlledShutdownRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 3,
   fields: [
-    { name: "brokerId", type: "int32", versions: [0, 32767], required: true },
+    {
+      name: "brokerId",
+      type: "int32",
+      versions: [0, 32767],
+      entityType: "brokerId",
+      required: true,
+    },
     { name: "brokerEpoch", type: "int64", versions: [2, 32767], default: -1n, ignorable: true },
   ],
 };
 
 const controlledShutdownResponseRemainingPartitionShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767], entityType: "topicName" },
     { name: "partitionIndex", type: "int32", versions: [0, 32767] },
   ],
 };

@@ -708,13 +708,20 @@ export const CreatePartitionsServer: ServerApi<
 
 const createPartitionsRequestAssignmentShape: StructShape = {
   fields: [
-    { name: "brokerIds", type: "int32", array: true, versions: [0, 32767], required: true },
+    {
+      name: "brokerIds",
+      type: "int32",
+      array: true,
+      versions: [0, 32767],
+      entityType: "brokerId",
+      required: true,
+    },
   ],
 };
 
 const createPartitionsRequestTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName", required: true },
     { name: "count", type: "int32", versions: [0, 32767], required: true },
     {
       name: "assignments",
@@ -748,7 +755,7 @@ export const createPartitionsRequestShape: Shape = {
 
 const createPartitionsResponseTopicResultShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName" },
     { name: "errorCode", type: "int16", versions: [0, 32767] },
     {
       name: "errorMessage",

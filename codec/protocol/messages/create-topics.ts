@@ -1122,7 +1122,14 @@ export const CreateTopicsServer: ServerApi<CreateTopicsRequest, CreateTopicsResp
 const createTopicsRequestCreatableReplicaAssignmentShape: StructShape = {
   fields: [
     { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
-    { name: "brokerIds", type: "int32", array: true, versions: [0, 32767], required: true },
+    {
+      name: "brokerIds",
+      type: "int32",
+      array: true,
+      versions: [0, 32767],
+      entityType: "brokerId",
+      required: true,
+    },
   ],
 };
 
@@ -1135,7 +1142,7 @@ const createTopicsRequestCreatableTopicConfigShape: StructShape = {
 
 const createTopicsRequestCreatableTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName", required: true },
     { name: "numPartitions", type: "int32", versions: [0, 32767] },
     { name: "replicationFactor", type: "int16", versions: [0, 32767] },
     {
@@ -1186,7 +1193,7 @@ const createTopicsResponseCreatableTopicConfigsShape: StructShape = {
 
 const createTopicsResponseCreatableTopicResultShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName" },
     { name: "topicId", type: "uuid", versions: [7, 32767], ignorable: true },
     { name: "errorCode", type: "int16", versions: [0, 32767] },
     {

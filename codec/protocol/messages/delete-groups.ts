@@ -438,13 +438,20 @@ export const deleteGroupsRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 3,
   fields: [
-    { name: "groupsNames", type: "string", array: true, versions: [0, 32767], required: true },
+    {
+      name: "groupsNames",
+      type: "string",
+      array: true,
+      versions: [0, 32767],
+      entityType: "groupId",
+      required: true,
+    },
   ],
 };
 
 const deleteGroupsResponseDeletableGroupResultShape: StructShape = {
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767], entityType: "groupId" },
     { name: "errorCode", type: "int16", versions: [0, 32767] },
     {
       name: "errorMessage",

@@ -750,7 +750,7 @@ const deleteRecordsRequestPartitionShape: StructShape = {
 
 const deleteRecordsRequestTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName", required: true },
     {
       name: "partitions",
       type: "struct",
@@ -790,7 +790,7 @@ const deleteRecordsResponsePartitionResultShape: StructShape = {
 
 const deleteRecordsResponseTopicResultShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName" },
     {
       name: "partitions",
       type: "struct",

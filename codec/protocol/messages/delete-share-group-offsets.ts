@@ -616,7 +616,13 @@ export const DeleteShareGroupOffsetsServer: ServerApi<
 
 const deleteShareGroupOffsetsRequestTopicShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "topicName",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "topicName",
+      required: true,
+    },
   ],
 };
 
@@ -626,7 +632,13 @@ export const deleteShareGroupOffsetsRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "groupId",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "groupId",
+      required: true,
+    },
     {
       name: "topics",
       type: "struct",
@@ -640,7 +652,7 @@ export const deleteShareGroupOffsetsRequestShape: Shape = {
 
 const deleteShareGroupOffsetsResponseTopicShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767], entityType: "topicName" },
     { name: "topicId", type: "uuid", versions: [0, 32767] },
     { name: "errorCode", type: "int16", versions: [0, 32767] },
     {

@@ -612,7 +612,14 @@ export const DeleteTopicsServer: ServerApi<DeleteTopicsRequest, DeleteTopicsResp
 
 const deleteTopicsRequestDeleteTopicStateShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [6, 32767], nullable: [6, 32767], default: null },
+    {
+      name: "name",
+      type: "string",
+      versions: [6, 32767],
+      nullable: [6, 32767],
+      default: null,
+      entityType: "topicName",
+    },
     { name: "topicId", type: "uuid", versions: [6, 32767] },
   ],
 };
@@ -630,14 +637,27 @@ export const deleteTopicsRequestShape: Shape = {
       versions: [6, 32767],
       struct: deleteTopicsRequestDeleteTopicStateShape,
     },
-    { name: "topicNames", type: "string", array: true, versions: [0, 5], ignorable: true },
+    {
+      name: "topicNames",
+      type: "string",
+      array: true,
+      versions: [0, 5],
+      entityType: "topicName",
+      ignorable: true,
+    },
     { name: "timeoutMs", type: "int32", versions: [0, 32767] },
   ],
 };
 
 const deleteTopicsResponseDeletableTopicResultShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767], nullable: [6, 32767] },
+    {
+      name: "name",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [6, 32767],
+      entityType: "topicName",
+    },
     { name: "topicId", type: "uuid", versions: [6, 32767], ignorable: true },
     { name: "errorCode", type: "int16", versions: [0, 32767] },
     {

@@ -712,7 +712,7 @@ export const describeClusterRequestShape: Shape = {
 
 const describeClusterResponseBrokerShape: StructShape = {
   fields: [
-    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "brokerId", type: "int32", versions: [0, 32767], entityType: "brokerId" },
     { name: "host", type: "string", versions: [0, 32767] },
     { name: "port", type: "int32", versions: [0, 32767] },
     { name: "rack", type: "string", versions: [0, 32767], nullable: [0, 32767], default: null },
@@ -746,7 +746,13 @@ export const describeClusterResponseShape: Shape = {
     },
     { name: "endpointType", type: "int8", versions: [1, 32767], default: 1 },
     { name: "clusterId", type: "string", versions: [0, 32767] },
-    { name: "controllerId", type: "int32", versions: [0, 32767], default: -1 },
+    {
+      name: "controllerId",
+      type: "int32",
+      versions: [0, 32767],
+      default: -1,
+      entityType: "brokerId",
+    },
     {
       name: "brokers",
       type: "struct",

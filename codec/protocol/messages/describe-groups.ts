@@ -773,7 +773,14 @@ export const describeGroupsRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 6,
   fields: [
-    { name: "groups", type: "string", array: true, versions: [0, 32767], required: true },
+    {
+      name: "groups",
+      type: "string",
+      array: true,
+      versions: [0, 32767],
+      entityType: "groupId",
+      required: true,
+    },
     { name: "includeAuthorizedOperations", type: "bool", versions: [3, 32767] },
   ],
 };
@@ -806,7 +813,7 @@ const describeGroupsResponseDescribedGroupShape: StructShape = {
       nullable: [6, 32767],
       default: null,
     },
-    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767], entityType: "groupId" },
     { name: "groupState", type: "string", versions: [0, 32767] },
     { name: "protocolType", type: "string", versions: [0, 32767] },
     { name: "protocolData", type: "string", versions: [0, 32767] },

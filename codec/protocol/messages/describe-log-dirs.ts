@@ -868,7 +868,13 @@ export const DescribeLogDirsServer: ServerApi<
 
 const describeLogDirsRequestDescribableLogDirTopicShape: StructShape = {
   fields: [
-    { name: "topic", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "topic",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "topicName",
+      required: true,
+    },
     { name: "partitions", type: "int32", array: true, versions: [0, 32767], required: true },
   ],
 };
@@ -901,7 +907,7 @@ const describeLogDirsResponsePartitionShape: StructShape = {
 
 const describeLogDirsResponseTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName" },
     {
       name: "partitions",
       type: "struct",

@@ -807,7 +807,7 @@ export const DescribeProducersServer: ServerApi<
 
 const describeProducersRequestTopicRequestShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName", required: true },
     { name: "partitionIndexes", type: "int32", array: true, versions: [0, 32767], required: true },
   ],
 };
@@ -831,7 +831,7 @@ export const describeProducersRequestShape: Shape = {
 
 const describeProducersResponseProducerStateShape: StructShape = {
   fields: [
-    { name: "producerId", type: "int64", versions: [0, 32767] },
+    { name: "producerId", type: "int64", versions: [0, 32767], entityType: "producerId" },
     { name: "producerEpoch", type: "int32", versions: [0, 32767] },
     { name: "lastSequence", type: "int32", versions: [0, 32767], default: -1 },
     { name: "lastTimestamp", type: "int64", versions: [0, 32767], default: -1n },
@@ -863,7 +863,7 @@ const describeProducersResponsePartitionResponseShape: StructShape = {
 
 const describeProducersResponseTopicResponseShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName" },
     {
       name: "partitions",
       type: "struct",

@@ -1156,7 +1156,13 @@ const describeQuorumRequestPartitionDataShape: StructShape = {
 
 const describeQuorumRequestTopicDataShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "topicName",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "topicName",
+      required: true,
+    },
     {
       name: "partitions",
       type: "struct",
@@ -1187,7 +1193,7 @@ export const describeQuorumRequestShape: Shape = {
 
 const describeQuorumResponseReplicaStateShape: StructShape = {
   fields: [
-    { name: "replicaId", type: "int32", versions: [0, 32767] },
+    { name: "replicaId", type: "int32", versions: [0, 32767], entityType: "brokerId" },
     { name: "replicaDirectoryId", type: "uuid", versions: [2, 32767] },
     { name: "logEndOffset", type: "int64", versions: [0, 32767] },
     {
@@ -1218,7 +1224,7 @@ const describeQuorumResponsePartitionDataShape: StructShape = {
       nullable: [2, 32767],
       ignorable: true,
     },
-    { name: "leaderId", type: "int32", versions: [0, 32767] },
+    { name: "leaderId", type: "int32", versions: [0, 32767], entityType: "brokerId" },
     { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
     { name: "highWatermark", type: "int64", versions: [0, 32767] },
     {
@@ -1240,7 +1246,7 @@ const describeQuorumResponsePartitionDataShape: StructShape = {
 
 const describeQuorumResponseTopicDataShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767], entityType: "topicName" },
     {
       name: "partitions",
       type: "struct",
@@ -1261,7 +1267,7 @@ const describeQuorumResponseListenerShape: StructShape = {
 
 const describeQuorumResponseNodeShape: StructShape = {
   fields: [
-    { name: "nodeId", type: "int32", versions: [2, 32767] },
+    { name: "nodeId", type: "int32", versions: [2, 32767], entityType: "brokerId" },
     {
       name: "listeners",
       type: "struct",

@@ -964,14 +964,26 @@ export const DescribeShareGroupOffsetsServer: ServerApi<
 
 const describeShareGroupOffsetsRequestTopicShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "topicName",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "topicName",
+      required: true,
+    },
     { name: "partitions", type: "int32", array: true, versions: [0, 32767], required: true },
   ],
 };
 
 const describeShareGroupOffsetsRequestGroupShape: StructShape = {
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "groupId",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "groupId",
+      required: true,
+    },
     {
       name: "topics",
       type: "struct",
@@ -1020,7 +1032,7 @@ const describeShareGroupOffsetsResponsePartitionShape: StructShape = {
 
 const describeShareGroupOffsetsResponseTopicShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767], entityType: "topicName" },
     { name: "topicId", type: "uuid", versions: [0, 32767] },
     {
       name: "partitions",
@@ -1034,7 +1046,7 @@ const describeShareGroupOffsetsResponseTopicShape: StructShape = {
 
 const describeShareGroupOffsetsResponseGroupShape: StructShape = {
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767], entityType: "groupId" },
     {
       name: "topics",
       type: "struct",

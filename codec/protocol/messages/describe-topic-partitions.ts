@@ -1058,13 +1058,19 @@ export const DescribeTopicPartitionsServer: ServerApi<
 
 const describeTopicPartitionsRequestTopicRequestShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName", required: true },
   ],
 };
 
 const describeTopicPartitionsRequestCursorShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "topicName",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "topicName",
+      required: true,
+    },
     { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
   ],
 };
@@ -1099,10 +1105,16 @@ const describeTopicPartitionsResponsePartitionShape: StructShape = {
   fields: [
     { name: "errorCode", type: "int16", versions: [0, 32767] },
     { name: "partitionIndex", type: "int32", versions: [0, 32767] },
-    { name: "leaderId", type: "int32", versions: [0, 32767] },
+    { name: "leaderId", type: "int32", versions: [0, 32767], entityType: "brokerId" },
     { name: "leaderEpoch", type: "int32", versions: [0, 32767], default: -1, ignorable: true },
-    { name: "replicaNodes", type: "int32", array: true, versions: [0, 32767] },
-    { name: "isrNodes", type: "int32", array: true, versions: [0, 32767] },
+    {
+      name: "replicaNodes",
+      type: "int32",
+      array: true,
+      versions: [0, 32767],
+      entityType: "brokerId",
+    },
+    { name: "isrNodes", type: "int32", array: true, versions: [0, 32767], entityType: "brokerId" },
     {
       name: "eligibleLeaderReplicas",
       type: "int32",
@@ -1110,6 +1122,7 @@ const describeTopicPartitionsResponsePartitionShape: StructShape = {
       versions: [0, 32767],
       nullable: [0, 32767],
       default: null,
+      entityType: "brokerId",
     },
     {
       name: "lastKnownElr",
@@ -1118,15 +1131,29 @@ const describeTopicPartitionsResponsePartitionShape: StructShape = {
       versions: [0, 32767],
       nullable: [0, 32767],
       default: null,
+      entityType: "brokerId",
     },
-    { name: "offlineReplicas", type: "int32", array: true, versions: [0, 32767], ignorable: true },
+    {
+      name: "offlineReplicas",
+      type: "int32",
+      array: true,
+      versions: [0, 32767],
+      entityType: "brokerId",
+      ignorable: true,
+    },
   ],
 };
 
 const describeTopicPartitionsResponseTopicShape: StructShape = {
   fields: [
     { name: "errorCode", type: "int16", versions: [0, 32767] },
-    { name: "name", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    {
+      name: "name",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      entityType: "topicName",
+    },
     { name: "topicId", type: "uuid", versions: [0, 32767], ignorable: true },
     { name: "isInternal", type: "bool", versions: [0, 32767], ignorable: true },
     {
@@ -1147,7 +1174,7 @@ const describeTopicPartitionsResponseTopicShape: StructShape = {
 
 const describeTopicPartitionsResponseCursorShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767], entityType: "topicName" },
     { name: "partitionIndex", type: "int32", versions: [0, 32767] },
   ],
 };

@@ -657,13 +657,20 @@ export const describeTransactionsRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "transactionalIds", type: "string", array: true, versions: [0, 32767], required: true },
+    {
+      name: "transactionalIds",
+      type: "string",
+      array: true,
+      versions: [0, 32767],
+      entityType: "transactionalId",
+      required: true,
+    },
   ],
 };
 
 const describeTransactionsResponseTopicDataShape: StructShape = {
   fields: [
-    { name: "topic", type: "string", versions: [0, 32767] },
+    { name: "topic", type: "string", versions: [0, 32767], entityType: "topicName" },
     { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
   ],
 };
@@ -671,11 +678,16 @@ const describeTransactionsResponseTopicDataShape: StructShape = {
 const describeTransactionsResponseTransactionStateShape: StructShape = {
   fields: [
     { name: "errorCode", type: "int16", versions: [0, 32767] },
-    { name: "transactionalId", type: "string", versions: [0, 32767] },
+    {
+      name: "transactionalId",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "transactionalId",
+    },
     { name: "transactionState", type: "string", versions: [0, 32767] },
     { name: "transactionTimeoutMs", type: "int32", versions: [0, 32767] },
     { name: "transactionStartTimeMs", type: "int64", versions: [0, 32767] },
-    { name: "producerId", type: "int64", versions: [0, 32767] },
+    { name: "producerId", type: "int64", versions: [0, 32767], entityType: "producerId" },
     { name: "producerEpoch", type: "int16", versions: [0, 32767] },
     {
       name: "topics",

@@ -685,7 +685,13 @@ export const ElectLeadersServer: ServerApi<ElectLeadersRequest, ElectLeadersResp
 
 const electLeadersRequestTopicPartitionsShape: StructShape = {
   fields: [
-    { name: "topic", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "topic",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "topicName",
+      required: true,
+    },
     { name: "partitions", type: "int32", array: true, versions: [0, 32767], required: true },
   ],
 };
@@ -720,7 +726,7 @@ const electLeadersResponsePartitionResultShape: StructShape = {
 
 const electLeadersResponseReplicaElectionResultShape: StructShape = {
   fields: [
-    { name: "topic", type: "string", versions: [0, 32767] },
+    { name: "topic", type: "string", versions: [0, 32767], entityType: "topicName" },
     {
       name: "partitionResult",
       type: "struct",

@@ -1204,7 +1204,13 @@ export const EndQuorumEpochServer: ServerApi<EndQuorumEpochRequest, EndQuorumEpo
 
 const endQuorumEpochRequestReplicaInfoShape: StructShape = {
   fields: [
-    { name: "candidateId", type: "int32", versions: [1, 32767], required: true },
+    {
+      name: "candidateId",
+      type: "int32",
+      versions: [1, 32767],
+      entityType: "brokerId",
+      required: true,
+    },
     { name: "candidateDirectoryId", type: "uuid", versions: [1, 32767], required: true },
   ],
 };
@@ -1212,7 +1218,13 @@ const endQuorumEpochRequestReplicaInfoShape: StructShape = {
 const endQuorumEpochRequestPartitionDataShape: StructShape = {
   fields: [
     { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
-    { name: "leaderId", type: "int32", versions: [0, 32767], required: true },
+    {
+      name: "leaderId",
+      type: "int32",
+      versions: [0, 32767],
+      entityType: "brokerId",
+      required: true,
+    },
     { name: "leaderEpoch", type: "int32", versions: [0, 32767], required: true },
     { name: "preferredSuccessors", type: "int32", array: true, versions: [0, 0], ignorable: true },
     {
@@ -1228,7 +1240,13 @@ const endQuorumEpochRequestPartitionDataShape: StructShape = {
 
 const endQuorumEpochRequestTopicDataShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "topicName",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "topicName",
+      required: true,
+    },
     {
       name: "partitions",
       type: "struct",
@@ -1284,14 +1302,14 @@ const endQuorumEpochResponsePartitionDataShape: StructShape = {
   fields: [
     { name: "partitionIndex", type: "int32", versions: [0, 32767] },
     { name: "errorCode", type: "int16", versions: [0, 32767] },
-    { name: "leaderId", type: "int32", versions: [0, 32767] },
+    { name: "leaderId", type: "int32", versions: [0, 32767], entityType: "brokerId" },
     { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
   ],
 };
 
 const endQuorumEpochResponseTopicDataShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767], entityType: "topicName" },
     {
       name: "partitions",
       type: "struct",
@@ -1304,7 +1322,7 @@ const endQuorumEpochResponseTopicDataShape: StructShape = {
 
 const endQuorumEpochResponseNodeEndpointShape: StructShape = {
   fields: [
-    { name: "nodeId", type: "int32", versions: [1, 32767] },
+    { name: "nodeId", type: "int32", versions: [1, 32767], entityType: "brokerId" },
     { name: "host", type: "string", versions: [1, 32767] },
     { name: "port", type: "uint16", versions: [1, 32767] },
   ],

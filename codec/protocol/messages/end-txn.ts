@@ -422,8 +422,20 @@ export const endTxnRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 5,
   fields: [
-    { name: "transactionalId", type: "string", versions: [0, 32767], required: true },
-    { name: "producerId", type: "int64", versions: [0, 32767], required: true },
+    {
+      name: "transactionalId",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "transactionalId",
+      required: true,
+    },
+    {
+      name: "producerId",
+      type: "int64",
+      versions: [0, 32767],
+      entityType: "producerId",
+      required: true,
+    },
     { name: "producerEpoch", type: "int16", versions: [0, 32767], required: true },
     { name: "committed", type: "bool", versions: [0, 32767], required: true },
   ],
@@ -437,7 +449,14 @@ export const endTxnResponseShape: Shape = {
   fields: [
     { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
     { name: "errorCode", type: "int16", versions: [0, 32767] },
-    { name: "producerId", type: "int64", versions: [5, 32767], default: -1n, ignorable: true },
+    {
+      name: "producerId",
+      type: "int64",
+      versions: [5, 32767],
+      default: -1n,
+      entityType: "producerId",
+      ignorable: true,
+    },
     { name: "producerEpoch", type: "int16", versions: [5, 32767], default: -1, ignorable: true },
   ],
 };

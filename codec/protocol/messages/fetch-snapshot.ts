@@ -1400,7 +1400,7 @@ const fetchSnapshotRequestPartitionSnapshotShape: StructShape = {
 
 const fetchSnapshotRequestTopicSnapshotShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName", required: true },
     {
       name: "partitions",
       type: "struct",
@@ -1426,7 +1426,7 @@ export const fetchSnapshotRequestShape: Shape = {
       tagged: [0, 32767],
       default: null,
     },
-    { name: "replicaId", type: "int32", versions: [0, 32767], default: -1 },
+    { name: "replicaId", type: "int32", versions: [0, 32767], default: -1, entityType: "brokerId" },
     { name: "maxBytes", type: "int32", versions: [0, 32767], default: 2147483647 },
     {
       name: "topics",
@@ -1448,7 +1448,7 @@ const fetchSnapshotResponseSnapshotIdShape: StructShape = {
 
 const fetchSnapshotResponseLeaderIdAndEpochShape: StructShape = {
   fields: [
-    { name: "leaderId", type: "int32", versions: [0, 32767] },
+    { name: "leaderId", type: "int32", versions: [0, 32767], entityType: "brokerId" },
     { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
   ],
 };
@@ -1478,7 +1478,7 @@ const fetchSnapshotResponsePartitionSnapshotShape: StructShape = {
 
 const fetchSnapshotResponseTopicSnapshotShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName" },
     {
       name: "partitions",
       type: "struct",
@@ -1491,7 +1491,7 @@ const fetchSnapshotResponseTopicSnapshotShape: StructShape = {
 
 const fetchSnapshotResponseNodeEndpointShape: StructShape = {
   fields: [
-    { name: "nodeId", type: "int32", versions: [1, 32767] },
+    { name: "nodeId", type: "int32", versions: [1, 32767], entityType: "brokerId" },
     { name: "host", type: "string", versions: [1, 32767] },
     { name: "port", type: "uint16", versions: [1, 32767] },
   ],

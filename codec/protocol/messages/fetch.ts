@@ -2208,7 +2208,13 @@ export const FetchServer: ServerApi<FetchRequest, FetchResponseInit> = {
 
 const fetchRequestReplicaStateShape: StructShape = {
   fields: [
-    { name: "replicaId", type: "int32", versions: [15, 32767], default: -1 },
+    {
+      name: "replicaId",
+      type: "int32",
+      versions: [15, 32767],
+      default: -1,
+      entityType: "brokerId",
+    },
     { name: "replicaEpoch", type: "int64", versions: [15, 32767], default: -1n },
   ],
 };
@@ -2247,7 +2253,7 @@ const fetchRequestPartitionShape: StructShape = {
 
 const fetchRequestTopicShape: StructShape = {
   fields: [
-    { name: "topic", type: "string", versions: [0, 12], ignorable: true },
+    { name: "topic", type: "string", versions: [0, 12], entityType: "topicName", ignorable: true },
     { name: "topicId", type: "uuid", versions: [13, 32767], ignorable: true },
     {
       name: "partitions",
@@ -2262,7 +2268,7 @@ const fetchRequestTopicShape: StructShape = {
 
 const fetchRequestForgottenTopicShape: StructShape = {
   fields: [
-    { name: "topic", type: "string", versions: [7, 12], ignorable: true },
+    { name: "topic", type: "string", versions: [7, 12], entityType: "topicName", ignorable: true },
     { name: "topicId", type: "uuid", versions: [13, 32767], ignorable: true },
     { name: "partitions", type: "int32", array: true, versions: [7, 32767], required: true },
   ],
@@ -2283,7 +2289,7 @@ export const fetchRequestShape: Shape = {
       default: null,
       ignorable: true,
     },
-    { name: "replicaId", type: "int32", versions: [0, 14], default: -1 },
+    { name: "replicaId", type: "int32", versions: [0, 14], default: -1, entityType: "brokerId" },
     {
       name: "replicaState",
       type: "struct",
@@ -2325,7 +2331,7 @@ const fetchResponseEpochEndOffsetShape: StructShape = {
 
 const fetchResponseLeaderIdAndEpochShape: StructShape = {
   fields: [
-    { name: "leaderId", type: "int32", versions: [12, 32767], default: -1 },
+    { name: "leaderId", type: "int32", versions: [12, 32767], default: -1, entityType: "brokerId" },
     { name: "leaderEpoch", type: "int32", versions: [12, 32767], default: -1 },
   ],
 };
@@ -2339,7 +2345,7 @@ const fetchResponseSnapshotIdShape: StructShape = {
 
 const fetchResponseAbortedTransactionShape: StructShape = {
   fields: [
-    { name: "producerId", type: "int64", versions: [4, 32767] },
+    { name: "producerId", type: "int64", versions: [4, 32767], entityType: "producerId" },
     { name: "firstOffset", type: "int64", versions: [4, 32767] },
   ],
 };
@@ -2387,14 +2393,20 @@ const fetchResponsePartitionDataShape: StructShape = {
       ignorable: true,
       struct: fetchResponseAbortedTransactionShape,
     },
-    { name: "preferredReadReplica", type: "int32", versions: [11, 32767], default: -1 },
+    {
+      name: "preferredReadReplica",
+      type: "int32",
+      versions: [11, 32767],
+      default: -1,
+      entityType: "brokerId",
+    },
     { name: "records", type: "records", versions: [0, 32767], nullable: [0, 32767] },
   ],
 };
 
 const fetchResponseFetchableTopicResponseShape: StructShape = {
   fields: [
-    { name: "topic", type: "string", versions: [0, 12], ignorable: true },
+    { name: "topic", type: "string", versions: [0, 12], entityType: "topicName", ignorable: true },
     { name: "topicId", type: "uuid", versions: [13, 32767], ignorable: true },
     {
       name: "partitions",
@@ -2408,7 +2420,7 @@ const fetchResponseFetchableTopicResponseShape: StructShape = {
 
 const fetchResponseNodeEndpointShape: StructShape = {
   fields: [
-    { name: "nodeId", type: "int32", versions: [16, 32767] },
+    { name: "nodeId", type: "int32", versions: [16, 32767], entityType: "brokerId" },
     { name: "host", type: "string", versions: [16, 32767] },
     { name: "port", type: "int32", versions: [16, 32767] },
     { name: "rack", type: "string", versions: [16, 32767], nullable: [16, 32767], default: null },

@@ -701,7 +701,7 @@ export const findCoordinatorRequestShape: Shape = {
 const findCoordinatorResponseCoordinatorShape: StructShape = {
   fields: [
     { name: "key", type: "string", versions: [4, 32767] },
-    { name: "nodeId", type: "int32", versions: [4, 32767] },
+    { name: "nodeId", type: "int32", versions: [4, 32767], entityType: "brokerId" },
     { name: "host", type: "string", versions: [4, 32767] },
     { name: "port", type: "int32", versions: [4, 32767] },
     { name: "errorCode", type: "int16", versions: [4, 32767] },
@@ -724,7 +724,7 @@ export const findCoordinatorResponseShape: Shape = {
     { name: "throttleTimeMs", type: "int32", versions: [1, 32767], ignorable: true },
     { name: "errorCode", type: "int16", versions: [0, 3] },
     { name: "errorMessage", type: "string", versions: [1, 3], nullable: [1, 3], ignorable: true },
-    { name: "nodeId", type: "int32", versions: [0, 3] },
+    { name: "nodeId", type: "int32", versions: [0, 3], entityType: "brokerId" },
     { name: "host", type: "string", versions: [0, 3] },
     { name: "port", type: "int32", versions: [0, 3] },
     {

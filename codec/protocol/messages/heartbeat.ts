@@ -367,7 +367,13 @@ export const heartbeatRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 4,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "groupId",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "groupId",
+      required: true,
+    },
     { name: "generationId", type: "int32", versions: [0, 32767], required: true },
     { name: "memberId", type: "string", versions: [0, 32767], required: true },
     {

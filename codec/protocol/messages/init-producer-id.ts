@@ -553,9 +553,21 @@ export const initProducerIdRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 6,
   fields: [
-    { name: "transactionalId", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    {
+      name: "transactionalId",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      entityType: "transactionalId",
+    },
     { name: "transactionTimeoutMs", type: "int32", versions: [0, 32767] },
-    { name: "producerId", type: "int64", versions: [3, 32767], default: -1n },
+    {
+      name: "producerId",
+      type: "int64",
+      versions: [3, 32767],
+      default: -1n,
+      entityType: "producerId",
+    },
     { name: "producerEpoch", type: "int16", versions: [3, 32767], default: -1 },
     { name: "enable2Pc", type: "bool", versions: [6, 32767] },
     { name: "keepPreparedTxn", type: "bool", versions: [6, 32767] },
@@ -570,9 +582,21 @@ export const initProducerIdResponseShape: Shape = {
   fields: [
     { name: "throttleTimeMs", type: "int32", versions: [0, 32767], ignorable: true },
     { name: "errorCode", type: "int16", versions: [0, 32767] },
-    { name: "producerId", type: "int64", versions: [0, 32767], default: -1n },
+    {
+      name: "producerId",
+      type: "int64",
+      versions: [0, 32767],
+      default: -1n,
+      entityType: "producerId",
+    },
     { name: "producerEpoch", type: "int16", versions: [0, 32767] },
-    { name: "ongoingTxnProducerId", type: "int64", versions: [6, 32767], default: -1n },
+    {
+      name: "ongoingTxnProducerId",
+      type: "int64",
+      versions: [6, 32767],
+      default: -1n,
+      entityType: "producerId",
+    },
     { name: "ongoingTxnProducerEpoch", type: "int16", versions: [6, 32767], default: -1 },
   ],
 };

@@ -829,7 +829,13 @@ export const joinGroupRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 9,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "groupId",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "groupId",
+      required: true,
+    },
     { name: "sessionTimeoutMs", type: "int32", versions: [0, 32767], required: true },
     {
       name: "rebalanceTimeoutMs",

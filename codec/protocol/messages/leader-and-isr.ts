@@ -1279,16 +1279,50 @@ export const LeaderAndIsrServer: ServerApi<LeaderAndIsrRequest, LeaderAndIsrResp
 
 const leaderAndIsrRequestPartitionStateShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 1], ignorable: true },
+    {
+      name: "topicName",
+      type: "string",
+      versions: [0, 1],
+      entityType: "topicName",
+      ignorable: true,
+    },
     { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
     { name: "controllerEpoch", type: "int32", versions: [0, 32767], required: true },
-    { name: "leader", type: "int32", versions: [0, 32767], required: true },
+    { name: "leader", type: "int32", versions: [0, 32767], entityType: "brokerId", required: true },
     { name: "leaderEpoch", type: "int32", versions: [0, 32767], required: true },
-    { name: "isr", type: "int32", array: true, versions: [0, 32767], required: true },
+    {
+      name: "isr",
+      type: "int32",
+      array: true,
+      versions: [0, 32767],
+      entityType: "brokerId",
+      required: true,
+    },
     { name: "partitionEpoch", type: "int32", versions: [0, 32767], required: true },
-    { name: "replicas", type: "int32", array: true, versions: [0, 32767], required: true },
-    { name: "addingReplicas", type: "int32", array: true, versions: [3, 32767], ignorable: true },
-    { name: "removingReplicas", type: "int32", array: true, versions: [3, 32767], ignorable: true },
+    {
+      name: "replicas",
+      type: "int32",
+      array: true,
+      versions: [0, 32767],
+      entityType: "brokerId",
+      required: true,
+    },
+    {
+      name: "addingReplicas",
+      type: "int32",
+      array: true,
+      versions: [3, 32767],
+      entityType: "brokerId",
+      ignorable: true,
+    },
+    {
+      name: "removingReplicas",
+      type: "int32",
+      array: true,
+      versions: [3, 32767],
+      entityType: "brokerId",
+      ignorable: true,
+    },
     { name: "isNew", type: "bool", versions: [1, 32767], ignorable: true },
     { name: "leaderRecoveryState", type: "int8", versions: [6, 32767] },
   ],
@@ -1296,7 +1330,13 @@ const leaderAndIsrRequestPartitionStateShape: StructShape = {
 
 const leaderAndIsrRequestTopicStateShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [2, 32767], required: true },
+    {
+      name: "topicName",
+      type: "string",
+      versions: [2, 32767],
+      entityType: "topicName",
+      required: true,
+    },
     { name: "topicId", type: "uuid", versions: [5, 32767], ignorable: true },
     {
       name: "partitionStates",
@@ -1311,7 +1351,13 @@ const leaderAndIsrRequestTopicStateShape: StructShape = {
 
 const leaderAndIsrRequestLiveLeaderShape: StructShape = {
   fields: [
-    { name: "brokerId", type: "int32", versions: [0, 32767], required: true },
+    {
+      name: "brokerId",
+      type: "int32",
+      versions: [0, 32767],
+      entityType: "brokerId",
+      required: true,
+    },
     { name: "hostName", type: "string", versions: [0, 32767], required: true },
     { name: "port", type: "int32", versions: [0, 32767], required: true },
   ],
@@ -1323,7 +1369,13 @@ export const leaderAndIsrRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 7,
   fields: [
-    { name: "controllerId", type: "int32", versions: [0, 32767], required: true },
+    {
+      name: "controllerId",
+      type: "int32",
+      versions: [0, 32767],
+      entityType: "brokerId",
+      required: true,
+    },
     { name: "isKRaftController", type: "bool", versions: [7, 32767] },
     { name: "controllerEpoch", type: "int32", versions: [0, 32767], required: true },
     { name: "brokerEpoch", type: "int64", versions: [2, 32767], default: -1n, ignorable: true },
@@ -1355,7 +1407,13 @@ export const leaderAndIsrRequestShape: Shape = {
 
 const leaderAndIsrResponsePartitionErrorShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 4], ignorable: true },
+    {
+      name: "topicName",
+      type: "string",
+      versions: [0, 4],
+      entityType: "topicName",
+      ignorable: true,
+    },
     { name: "partitionIndex", type: "int32", versions: [0, 32767] },
     { name: "errorCode", type: "int16", versions: [0, 32767] },
   ],

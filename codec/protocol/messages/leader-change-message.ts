@@ -305,7 +305,7 @@ export const leaderChangeMessageShape: Shape = {
   maxVersion: 1,
   fields: [
     { name: "version", type: "int16", versions: [0, 32767] },
-    { name: "leaderId", type: "int32", versions: [0, 32767] },
+    { name: "leaderId", type: "int32", versions: [0, 32767], entityType: "brokerId" },
     {
       name: "voters",
       type: "struct",

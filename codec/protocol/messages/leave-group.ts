@@ -624,7 +624,13 @@ export const leaveGroupRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 5,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "groupId",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "groupId",
+      required: true,
+    },
     { name: "memberId", type: "string", versions: [0, 2] },
     {
       name: "members",

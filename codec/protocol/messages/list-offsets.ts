@@ -923,7 +923,7 @@ const listOffsetsRequestPartitionShape: StructShape = {
 
 const listOffsetsRequestTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName", required: true },
     {
       name: "partitions",
       type: "struct",
@@ -941,7 +941,7 @@ export const listOffsetsRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 11,
   fields: [
-    { name: "replicaId", type: "int32", versions: [0, 32767] },
+    { name: "replicaId", type: "int32", versions: [0, 32767], entityType: "brokerId" },
     { name: "isolationLevel", type: "int8", versions: [2, 32767] },
     {
       name: "topics",
@@ -968,7 +968,7 @@ const listOffsetsResponsePartitionResponseShape: StructShape = {
 
 const listOffsetsResponseTopicResponseShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName" },
     {
       name: "partitions",
       type: "struct",

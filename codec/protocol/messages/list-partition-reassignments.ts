@@ -714,7 +714,7 @@ export const ListPartitionReassignmentsServer: ServerApi<
 
 const listPartitionReassignmentsRequestTopicsShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName", required: true },
     { name: "partitionIndexes", type: "int32", array: true, versions: [0, 32767], required: true },
   ],
 };
@@ -741,15 +741,27 @@ export const listPartitionReassignmentsRequestShape: Shape = {
 const listPartitionReassignmentsResponseOngoingPartitionReassignmentShape: StructShape = {
   fields: [
     { name: "partitionIndex", type: "int32", versions: [0, 32767] },
-    { name: "replicas", type: "int32", array: true, versions: [0, 32767] },
-    { name: "addingReplicas", type: "int32", array: true, versions: [0, 32767] },
-    { name: "removingReplicas", type: "int32", array: true, versions: [0, 32767] },
+    { name: "replicas", type: "int32", array: true, versions: [0, 32767], entityType: "brokerId" },
+    {
+      name: "addingReplicas",
+      type: "int32",
+      array: true,
+      versions: [0, 32767],
+      entityType: "brokerId",
+    },
+    {
+      name: "removingReplicas",
+      type: "int32",
+      array: true,
+      versions: [0, 32767],
+      entityType: "brokerId",
+    },
   ],
 };
 
 const listPartitionReassignmentsResponseOngoingTopicReassignmentShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName" },
     {
       name: "partitions",
       type: "struct",

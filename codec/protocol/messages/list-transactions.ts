@@ -596,7 +596,13 @@ export const listTransactionsRequestShape: Shape = {
   maxVersion: 2,
   fields: [
     { name: "stateFilters", type: "string", array: true, versions: [0, 32767] },
-    { name: "producerIdFilters", type: "int64", array: true, versions: [0, 32767] },
+    {
+      name: "producerIdFilters",
+      type: "int64",
+      array: true,
+      versions: [0, 32767],
+      entityType: "producerId",
+    },
     { name: "durationFilter", type: "int64", versions: [1, 32767], default: -1n },
     {
       name: "transactionalIdPattern",
@@ -610,8 +616,13 @@ export const listTransactionsRequestShape: Shape = {
 
 const listTransactionsResponseTransactionStateShape: StructShape = {
   fields: [
-    { name: "transactionalId", type: "string", versions: [0, 32767] },
-    { name: "producerId", type: "int64", versions: [0, 32767] },
+    {
+      name: "transactionalId",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "transactionalId",
+    },
+    { name: "producerId", type: "int64", versions: [0, 32767], entityType: "producerId" },
     { name: "transactionState", type: "string", versions: [0, 32767] },
   ],
 };

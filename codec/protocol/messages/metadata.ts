@@ -1173,7 +1173,13 @@ export const MetadataServer: ServerApi<MetadataRequest, MetadataResponseInit> = 
 const metadataRequestTopicShape: StructShape = {
   fields: [
     { name: "topicId", type: "uuid", versions: [10, 32767], ignorable: true },
-    { name: "name", type: "string", versions: [0, 32767], nullable: [10, 32767] },
+    {
+      name: "name",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [10, 32767],
+      entityType: "topicName",
+    },
   ],
 };
 
@@ -1200,7 +1206,7 @@ export const metadataRequestShape: Shape = {
 
 const metadataResponseBrokerShape: StructShape = {
   fields: [
-    { name: "nodeId", type: "int32", versions: [0, 32767] },
+    { name: "nodeId", type: "int32", versions: [0, 32767], entityType: "brokerId" },
     { name: "host", type: "string", versions: [0, 32767] },
     { name: "port", type: "int32", versions: [0, 32767] },
     {
@@ -1227,18 +1233,37 @@ const metadataResponsePartitionShape: StructShape = {
   fields: [
     { name: "errorCode", type: "int16", versions: [0, 32767] },
     { name: "partitionIndex", type: "int32", versions: [0, 32767] },
-    { name: "leaderId", type: "int32", versions: [0, 32767] },
+    { name: "leaderId", type: "int32", versions: [0, 32767], entityType: "brokerId" },
     { name: "leaderEpoch", type: "int32", versions: [7, 32767], default: -1, ignorable: true },
-    { name: "replicaNodes", type: "int32", array: true, versions: [0, 32767] },
-    { name: "isrNodes", type: "int32", array: true, versions: [0, 32767] },
-    { name: "offlineReplicas", type: "int32", array: true, versions: [5, 32767], ignorable: true },
+    {
+      name: "replicaNodes",
+      type: "int32",
+      array: true,
+      versions: [0, 32767],
+      entityType: "brokerId",
+    },
+    { name: "isrNodes", type: "int32", array: true, versions: [0, 32767], entityType: "brokerId" },
+    {
+      name: "offlineReplicas",
+      type: "int32",
+      array: true,
+      versions: [5, 32767],
+      entityType: "brokerId",
+      ignorable: true,
+    },
   ],
 };
 
 const metadataResponseTopicShape: StructShape = {
   fields: [
     { name: "errorCode", type: "int16", versions: [0, 32767] },
-    { name: "name", type: "string", versions: [0, 32767], nullable: [12, 32767] },
+    {
+      name: "name",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [12, 32767],
+      entityType: "topicName",
+    },
     { name: "topicId", type: "uuid", versions: [10, 32767], ignorable: true },
     { name: "isInternal", type: "bool", versions: [1, 32767], ignorable: true },
     {
@@ -1279,7 +1304,14 @@ export const metadataResponseShape: Shape = {
       default: null,
       ignorable: true,
     },
-    { name: "controllerId", type: "int32", versions: [1, 32767], default: -1, ignorable: true },
+    {
+      name: "controllerId",
+      type: "int32",
+      versions: [1, 32767],
+      default: -1,
+      entityType: "brokerId",
+      ignorable: true,
+    },
     {
       name: "topics",
       type: "struct",

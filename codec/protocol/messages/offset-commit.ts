@@ -943,7 +943,7 @@ const offsetCommitRequestPartitionShape: StructShape = {
 
 const offsetCommitRequestTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 9], ignorable: true },
+    { name: "name", type: "string", versions: [0, 9], entityType: "topicName", ignorable: true },
     { name: "topicId", type: "uuid", versions: [10, 32767], ignorable: true },
     {
       name: "partitions",
@@ -962,7 +962,13 @@ export const offsetCommitRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 10,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "groupId",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "groupId",
+      required: true,
+    },
     {
       name: "generationIdOrMemberEpoch",
       type: "int32",
@@ -999,7 +1005,7 @@ const offsetCommitResponsePartitionShape: StructShape = {
 
 const offsetCommitResponseTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 9], ignorable: true },
+    { name: "name", type: "string", versions: [0, 9], entityType: "topicName", ignorable: true },
     { name: "topicId", type: "uuid", versions: [10, 32767], ignorable: true },
     {
       name: "partitions",

@@ -643,7 +643,7 @@ const offsetDeleteRequestPartitionShape: StructShape = {
 
 const offsetDeleteRequestTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName", required: true },
     {
       name: "partitions",
       type: "struct",
@@ -661,7 +661,13 @@ export const offsetDeleteRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "groupId",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "groupId",
+      required: true,
+    },
     {
       name: "topics",
       type: "struct",
@@ -682,7 +688,7 @@ const offsetDeleteResponsePartitionShape: StructShape = {
 
 const offsetDeleteResponseTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName" },
     {
       name: "partitions",
       type: "struct",

@@ -1405,14 +1405,14 @@ export const OffsetFetchServer: ServerApi<OffsetFetchRequest, OffsetFetchRespons
 
 const offsetFetchRequestTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 7], required: true },
+    { name: "name", type: "string", versions: [0, 7], entityType: "topicName", required: true },
     { name: "partitionIndexes", type: "int32", array: true, versions: [0, 7], required: true },
   ],
 };
 
 const offsetFetchRequestTopicsShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [8, 9], ignorable: true },
+    { name: "name", type: "string", versions: [8, 9], entityType: "topicName", ignorable: true },
     { name: "topicId", type: "uuid", versions: [10, 32767], ignorable: true },
     { name: "partitionIndexes", type: "int32", array: true, versions: [8, 32767], required: true },
   ],
@@ -1420,7 +1420,13 @@ const offsetFetchRequestTopicsShape: StructShape = {
 
 const offsetFetchRequestGroupShape: StructShape = {
   fields: [
-    { name: "groupId", type: "string", versions: [8, 32767], required: true },
+    {
+      name: "groupId",
+      type: "string",
+      versions: [8, 32767],
+      entityType: "groupId",
+      required: true,
+    },
     {
       name: "memberId",
       type: "string",
@@ -1448,7 +1454,7 @@ export const offsetFetchRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 10,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 7] },
+    { name: "groupId", type: "string", versions: [0, 7], entityType: "groupId" },
     {
       name: "topics",
       type: "struct",
@@ -1480,7 +1486,7 @@ const offsetFetchResponsePartitionShape: StructShape = {
 
 const offsetFetchResponseTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 7] },
+    { name: "name", type: "string", versions: [0, 7], entityType: "topicName" },
     {
       name: "partitions",
       type: "struct",
@@ -1509,7 +1515,7 @@ const offsetFetchResponsePartitionsShape: StructShape = {
 
 const offsetFetchResponseTopicsShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [8, 9], ignorable: true },
+    { name: "name", type: "string", versions: [8, 9], entityType: "topicName", ignorable: true },
     { name: "topicId", type: "uuid", versions: [10, 32767], ignorable: true },
     {
       name: "partitions",
@@ -1523,7 +1529,7 @@ const offsetFetchResponseTopicsShape: StructShape = {
 
 const offsetFetchResponseGroupShape: StructShape = {
   fields: [
-    { name: "groupId", type: "string", versions: [8, 32767] },
+    { name: "groupId", type: "string", versions: [8, 32767], entityType: "groupId" },
     {
       name: "topics",
       type: "struct",

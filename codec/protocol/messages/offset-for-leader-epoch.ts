@@ -847,7 +847,13 @@ const offsetForLeaderEpochRequestOffsetForLeaderPartitionShape: StructShape = {
 
 const offsetForLeaderEpochRequestOffsetForLeaderTopicShape: StructShape = {
   fields: [
-    { name: "topic", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "topic",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "topicName",
+      required: true,
+    },
     {
       name: "partitions",
       type: "struct",
@@ -865,7 +871,14 @@ export const offsetForLeaderEpochRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 4,
   fields: [
-    { name: "replicaId", type: "int32", versions: [3, 32767], default: -2, ignorable: true },
+    {
+      name: "replicaId",
+      type: "int32",
+      versions: [3, 32767],
+      default: -2,
+      entityType: "brokerId",
+      ignorable: true,
+    },
     {
       name: "topics",
       type: "struct",
@@ -888,7 +901,7 @@ const offsetForLeaderEpochResponseEpochEndOffsetShape: StructShape = {
 
 const offsetForLeaderEpochResponseOffsetForLeaderTopicResultShape: StructShape = {
   fields: [
-    { name: "topic", type: "string", versions: [0, 32767] },
+    { name: "topic", type: "string", versions: [0, 32767], entityType: "topicName" },
     {
       name: "partitions",
       type: "struct",

@@ -521,8 +521,16 @@ export const partitionChangeRecordShape: Shape = {
       nullable: [0, 32767],
       tagged: [0, 32767],
       default: null,
+      entityType: "brokerId",
     },
-    { name: "leader", type: "int32", versions: [0, 32767], tagged: [0, 32767], default: -2 },
+    {
+      name: "leader",
+      type: "int32",
+      versions: [0, 32767],
+      tagged: [0, 32767],
+      default: -2,
+      entityType: "brokerId",
+    },
     {
       name: "replicas",
       type: "int32",
@@ -531,6 +539,7 @@ export const partitionChangeRecordShape: Shape = {
       nullable: [0, 32767],
       tagged: [0, 32767],
       default: null,
+      entityType: "brokerId",
     },
     {
       name: "removingReplicas",
@@ -540,6 +549,7 @@ export const partitionChangeRecordShape: Shape = {
       nullable: [0, 32767],
       tagged: [0, 32767],
       default: null,
+      entityType: "brokerId",
     },
     {
       name: "addingReplicas",
@@ -549,6 +559,7 @@ export const partitionChangeRecordShape: Shape = {
       nullable: [0, 32767],
       tagged: [0, 32767],
       default: null,
+      entityType: "brokerId",
     },
     {
       name: "leaderRecoveryState",
@@ -574,6 +585,7 @@ export const partitionChangeRecordShape: Shape = {
       nullable: [2, 32767],
       tagged: [2, 32767],
       default: null,
+      entityType: "brokerId",
     },
     {
       name: "lastKnownElr",
@@ -583,6 +595,7 @@ export const partitionChangeRecordShape: Shape = {
       nullable: [2, 32767],
       tagged: [2, 32767],
       default: null,
+      entityType: "brokerId",
     },
   ],
 };

@@ -461,11 +461,23 @@ export const partitionRecordShape: Shape = {
   fields: [
     { name: "partitionId", type: "int32", versions: [0, 32767], default: -1 },
     { name: "topicId", type: "uuid", versions: [0, 32767] },
-    { name: "replicas", type: "int32", array: true, versions: [0, 32767] },
+    { name: "replicas", type: "int32", array: true, versions: [0, 32767], entityType: "brokerId" },
     { name: "isr", type: "int32", array: true, versions: [0, 32767] },
-    { name: "removingReplicas", type: "int32", array: true, versions: [0, 32767] },
-    { name: "addingReplicas", type: "int32", array: true, versions: [0, 32767] },
-    { name: "leader", type: "int32", versions: [0, 32767], default: -1 },
+    {
+      name: "removingReplicas",
+      type: "int32",
+      array: true,
+      versions: [0, 32767],
+      entityType: "brokerId",
+    },
+    {
+      name: "addingReplicas",
+      type: "int32",
+      array: true,
+      versions: [0, 32767],
+      entityType: "brokerId",
+    },
+    { name: "leader", type: "int32", versions: [0, 32767], default: -1, entityType: "brokerId" },
     { name: "leaderRecoveryState", type: "int8", versions: [0, 32767], tagged: [0, 32767] },
     { name: "leaderEpoch", type: "int32", versions: [0, 32767], default: -1 },
     { name: "partitionEpoch", type: "int32", versions: [0, 32767], default: -1 },
@@ -478,6 +490,7 @@ export const partitionRecordShape: Shape = {
       nullable: [2, 32767],
       tagged: [2, 32767],
       default: null,
+      entityType: "brokerId",
     },
     {
       name: "lastKnownElr",
@@ -487,6 +500,7 @@ export const partitionRecordShape: Shape = {
       nullable: [2, 32767],
       tagged: [2, 32767],
       default: null,
+      entityType: "brokerId",
     },
   ],
 };

@@ -1330,7 +1330,7 @@ const produceRequestPartitionProduceDataShape: StructShape = {
 
 const produceRequestTopicProduceDataShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 12], ignorable: true },
+    { name: "name", type: "string", versions: [0, 12], entityType: "topicName", ignorable: true },
     { name: "topicId", type: "uuid", versions: [13, 32767], ignorable: true },
     {
       name: "partitionData",
@@ -1355,6 +1355,7 @@ export const produceRequestShape: Shape = {
       versions: [3, 32767],
       nullable: [3, 32767],
       default: null,
+      entityType: "transactionalId",
     },
     { name: "acks", type: "int16", versions: [0, 32767], required: true },
     { name: "timeoutMs", type: "int32", versions: [0, 32767], required: true },
@@ -1384,7 +1385,7 @@ const produceResponseBatchIndexAndErrorMessageShape: StructShape = {
 
 const produceResponseLeaderIdAndEpochShape: StructShape = {
   fields: [
-    { name: "leaderId", type: "int32", versions: [10, 32767], default: -1 },
+    { name: "leaderId", type: "int32", versions: [10, 32767], default: -1, entityType: "brokerId" },
     { name: "leaderEpoch", type: "int32", versions: [10, 32767], default: -1 },
   ],
 };
@@ -1424,7 +1425,7 @@ const produceResponsePartitionProduceResponseShape: StructShape = {
 
 const produceResponseTopicProduceResponseShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 12], ignorable: true },
+    { name: "name", type: "string", versions: [0, 12], entityType: "topicName", ignorable: true },
     { name: "topicId", type: "uuid", versions: [13, 32767], ignorable: true },
     {
       name: "partitionResponses",
@@ -1438,7 +1439,7 @@ const produceResponseTopicProduceResponseShape: StructShape = {
 
 const produceResponseNodeEndpointShape: StructShape = {
   fields: [
-    { name: "nodeId", type: "int32", versions: [10, 32767] },
+    { name: "nodeId", type: "int32", versions: [10, 32767], entityType: "brokerId" },
     { name: "host", type: "string", versions: [10, 32767] },
     { name: "port", type: "int32", versions: [10, 32767] },
     { name: "rack", type: "string", versions: [10, 32767], nullable: [10, 32767], default: null },

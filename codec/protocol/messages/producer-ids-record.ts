@@ -167,7 +167,7 @@ export const producerIdsRecordShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "brokerId", type: "int32", versions: [0, 32767], entityType: "brokerId" },
     { name: "brokerEpoch", type: "int64", versions: [0, 32767], default: -1n },
     { name: "nextProducerId", type: "int64", versions: [0, 32767] },
   ],

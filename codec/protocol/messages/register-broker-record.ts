@@ -675,7 +675,7 @@ export const registerBrokerRecordShape: Shape = {
   minVersion: 0,
   maxVersion: 4,
   fields: [
-    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "brokerId", type: "int32", versions: [0, 32767], entityType: "brokerId" },
     { name: "isMigratingZkBroker", type: "bool", versions: [2, 32767] },
     { name: "incarnationId", type: "uuid", versions: [0, 32767] },
     { name: "brokerEpoch", type: "int64", versions: [0, 32767] },

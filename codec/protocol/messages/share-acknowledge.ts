@@ -1264,7 +1264,14 @@ export const shareAcknowledgeRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 2,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767], nullable: [0, 32767], default: null },
+    {
+      name: "groupId",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+      entityType: "groupId",
+    },
     {
       name: "memberId",
       type: "string",
@@ -1327,7 +1334,7 @@ const shareAcknowledgeResponseTopicResponseShape: StructShape = {
 
 const shareAcknowledgeResponseNodeEndpointShape: StructShape = {
   fields: [
-    { name: "nodeId", type: "int32", versions: [0, 32767] },
+    { name: "nodeId", type: "int32", versions: [0, 32767], entityType: "brokerId" },
     { name: "host", type: "string", versions: [0, 32767] },
     { name: "port", type: "int32", versions: [0, 32767] },
     { name: "rack", type: "string", versions: [0, 32767], nullable: [0, 32767], default: null },

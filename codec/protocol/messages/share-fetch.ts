@@ -1702,7 +1702,14 @@ export const shareFetchRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 2,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767], nullable: [0, 32767], default: null },
+    {
+      name: "groupId",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+      entityType: "groupId",
+    },
     {
       name: "memberId",
       type: "string",
@@ -1802,7 +1809,7 @@ const shareFetchResponseShareFetchableTopicResponseShape: StructShape = {
 
 const shareFetchResponseNodeEndpointShape: StructShape = {
   fields: [
-    { name: "nodeId", type: "int32", versions: [0, 32767] },
+    { name: "nodeId", type: "int32", versions: [0, 32767], entityType: "brokerId" },
     { name: "host", type: "string", versions: [0, 32767] },
     { name: "port", type: "int32", versions: [0, 32767] },
     { name: "rack", type: "string", versions: [0, 32767], nullable: [0, 32767], default: null },

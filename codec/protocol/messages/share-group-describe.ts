@@ -955,7 +955,14 @@ export const shareGroupDescribeRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 1,
   fields: [
-    { name: "groupIds", type: "string", array: true, versions: [0, 32767], required: true },
+    {
+      name: "groupIds",
+      type: "string",
+      array: true,
+      versions: [0, 32767],
+      entityType: "groupId",
+      required: true,
+    },
     { name: "includeAuthorizedOperations", type: "bool", versions: [0, 32767] },
   ],
 };
@@ -963,7 +970,7 @@ export const shareGroupDescribeRequestShape: Shape = {
 const shareGroupDescribeResponseTopicPartitionsShape: StructShape = {
   fields: [
     { name: "topicId", type: "uuid", versions: [0, 32767] },
-    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767], entityType: "topicName" },
     { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
   ],
 };
@@ -987,7 +994,13 @@ const shareGroupDescribeResponseMemberShape: StructShape = {
     { name: "memberEpoch", type: "int32", versions: [0, 32767] },
     { name: "clientId", type: "string", versions: [0, 32767] },
     { name: "clientHost", type: "string", versions: [0, 32767] },
-    { name: "subscribedTopicNames", type: "string", array: true, versions: [0, 32767] },
+    {
+      name: "subscribedTopicNames",
+      type: "string",
+      array: true,
+      versions: [0, 32767],
+      entityType: "topicName",
+    },
     {
       name: "assignment",
       type: "struct",
@@ -1007,7 +1020,7 @@ const shareGroupDescribeResponseDescribedGroupShape: StructShape = {
       nullable: [0, 32767],
       default: null,
     },
-    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767], entityType: "groupId" },
     { name: "groupState", type: "string", versions: [0, 32767] },
     { name: "groupEpoch", type: "int32", versions: [0, 32767] },
     { name: "assignmentEpoch", type: "int32", versions: [0, 32767] },

@@ -708,7 +708,13 @@ export const shareGroupHeartbeatRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 1,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "groupId",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "groupId",
+      required: true,
+    },
     { name: "memberId", type: "string", versions: [0, 32767], required: true },
     { name: "memberEpoch", type: "int32", versions: [0, 32767], required: true },
     { name: "rackId", type: "string", versions: [0, 32767], nullable: [0, 32767], default: null },
@@ -719,6 +725,7 @@ export const shareGroupHeartbeatRequestShape: Shape = {
       versions: [0, 32767],
       nullable: [0, 32767],
       default: null,
+      entityType: "topicName",
     },
   ],
 };

@@ -961,14 +961,20 @@ export const StopReplicaServer: ServerApi<StopReplicaRequest, StopReplicaRespons
 
 const stopReplicaRequestPartitionV0Shape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 0], required: true },
+    {
+      name: "topicName",
+      type: "string",
+      versions: [0, 0],
+      entityType: "topicName",
+      required: true,
+    },
     { name: "partitionIndex", type: "int32", versions: [0, 0], required: true },
   ],
 };
 
 const stopReplicaRequestTopicV1Shape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [1, 2], required: true },
+    { name: "name", type: "string", versions: [1, 2], entityType: "topicName", required: true },
     { name: "partitionIndexes", type: "int32", array: true, versions: [1, 2], required: true },
   ],
 };
@@ -983,7 +989,13 @@ const stopReplicaRequestPartitionStateShape: StructShape = {
 
 const stopReplicaRequestTopicStateShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [3, 32767], required: true },
+    {
+      name: "topicName",
+      type: "string",
+      versions: [3, 32767],
+      entityType: "topicName",
+      required: true,
+    },
     {
       name: "partitionStates",
       type: "struct",
@@ -1001,7 +1013,13 @@ export const stopReplicaRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 4,
   fields: [
-    { name: "controllerId", type: "int32", versions: [0, 32767], required: true },
+    {
+      name: "controllerId",
+      type: "int32",
+      versions: [0, 32767],
+      entityType: "brokerId",
+      required: true,
+    },
     { name: "isKRaftController", type: "bool", versions: [4, 32767] },
     { name: "controllerEpoch", type: "int32", versions: [0, 32767], required: true },
     { name: "brokerEpoch", type: "int64", versions: [1, 32767], default: -1n, ignorable: true },
@@ -1032,7 +1050,7 @@ export const stopReplicaRequestShape: Shape = {
 
 const stopReplicaResponsePartitionErrorShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767], entityType: "topicName" },
     { name: "partitionIndex", type: "int32", versions: [0, 32767] },
     { name: "errorCode", type: "int16", versions: [0, 32767] },
   ],

@@ -2434,7 +2434,14 @@ export const streamsGroupDescribeRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 1,
   fields: [
-    { name: "groupIds", type: "string", array: true, versions: [0, 32767], required: true },
+    {
+      name: "groupIds",
+      type: "string",
+      array: true,
+      versions: [0, 32767],
+      entityType: "groupId",
+      required: true,
+    },
     { name: "includeAuthorizedOperations", type: "bool", versions: [0, 32767] },
     { name: "includeTopologyDescription", type: "bool", versions: [1, 32767] },
   ],
@@ -2449,7 +2456,7 @@ const streamsGroupDescribeResponseKeyValueShape: StructShape = {
 
 const streamsGroupDescribeResponseTopicInfoShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName" },
     { name: "partitions", type: "int32", versions: [0, 32767] },
     { name: "replicationFactor", type: "int16", versions: [0, 32767] },
     {
@@ -2465,8 +2472,20 @@ const streamsGroupDescribeResponseTopicInfoShape: StructShape = {
 const streamsGroupDescribeResponseSubtopologyShape: StructShape = {
   fields: [
     { name: "subtopologyId", type: "string", versions: [0, 32767] },
-    { name: "sourceTopics", type: "string", array: true, versions: [0, 32767] },
-    { name: "repartitionSinkTopics", type: "string", array: true, versions: [0, 32767] },
+    {
+      name: "sourceTopics",
+      type: "string",
+      array: true,
+      versions: [0, 32767],
+      entityType: "topicName",
+    },
+    {
+      name: "repartitionSinkTopics",
+      type: "string",
+      array: true,
+      versions: [0, 32767],
+      entityType: "topicName",
+    },
     {
       name: "stateChangelogTopics",
       type: "struct",
@@ -2612,13 +2631,20 @@ const streamsGroupDescribeResponseTopologyDescriptionNodeShape: StructShape = {
   fields: [
     { name: "name", type: "string", versions: [1, 32767] },
     { name: "nodeType", type: "int8", versions: [1, 32767] },
-    { name: "sourceTopics", type: "string", array: true, versions: [1, 32767] },
+    {
+      name: "sourceTopics",
+      type: "string",
+      array: true,
+      versions: [1, 32767],
+      entityType: "topicName",
+    },
     {
       name: "sinkTopic",
       type: "string",
       versions: [1, 32767],
       nullable: [1, 32767],
       default: null,
+      entityType: "topicName",
     },
     { name: "stores", type: "string", array: true, versions: [1, 32767] },
     { name: "successors", type: "string", array: true, versions: [1, 32767] },
@@ -2684,7 +2710,7 @@ const streamsGroupDescribeResponseDescribedGroupShape: StructShape = {
       nullable: [0, 32767],
       default: null,
     },
-    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767], entityType: "groupId" },
     { name: "groupState", type: "string", versions: [0, 32767] },
     { name: "groupEpoch", type: "int32", versions: [0, 32767] },
     { name: "assignmentEpoch", type: "int32", versions: [0, 32767] },

@@ -2450,7 +2450,7 @@ const streamsGroupHeartbeatRequestKeyValueShape: StructShape = {
 
 const streamsGroupHeartbeatRequestTopicInfoShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName", required: true },
     { name: "partitions", type: "int32", versions: [0, 32767], required: true },
     { name: "replicationFactor", type: "int16", versions: [0, 32767], required: true },
     {
@@ -2475,7 +2475,13 @@ const streamsGroupHeartbeatRequestCopartitionGroupShape: StructShape = {
 const streamsGroupHeartbeatRequestSubtopologyShape: StructShape = {
   fields: [
     { name: "subtopologyId", type: "string", versions: [0, 32767], required: true },
-    { name: "sourceTopics", type: "string", array: true, versions: [0, 32767] },
+    {
+      name: "sourceTopics",
+      type: "string",
+      array: true,
+      versions: [0, 32767],
+      entityType: "topicName",
+    },
     { name: "sourceTopicRegex", type: "string", array: true, versions: [0, 32767] },
     {
       name: "stateChangelogTopics",
@@ -2484,7 +2490,13 @@ const streamsGroupHeartbeatRequestSubtopologyShape: StructShape = {
       versions: [0, 32767],
       struct: streamsGroupHeartbeatRequestTopicInfoShape,
     },
-    { name: "repartitionSinkTopics", type: "string", array: true, versions: [0, 32767] },
+    {
+      name: "repartitionSinkTopics",
+      type: "string",
+      array: true,
+      versions: [0, 32767],
+      entityType: "topicName",
+    },
     {
       name: "repartitionSourceTopics",
       type: "struct",
@@ -2544,7 +2556,13 @@ export const streamsGroupHeartbeatRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 1,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "groupId",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "groupId",
+      required: true,
+    },
     { name: "memberId", type: "string", versions: [0, 32767], required: true },
     { name: "memberEpoch", type: "int32", versions: [0, 32767], required: true },
     { name: "endpointInformationEpoch", type: "int32", versions: [0, 32767], required: true },
@@ -2661,7 +2679,7 @@ const streamsGroupHeartbeatResponseEndpointShape: StructShape = {
 
 const streamsGroupHeartbeatResponseTopicPartitionShape: StructShape = {
   fields: [
-    { name: "topic", type: "string", versions: [0, 32767] },
+    { name: "topic", type: "string", versions: [0, 32767], entityType: "topicName" },
     { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
   ],
 };

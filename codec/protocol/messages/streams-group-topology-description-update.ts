@@ -1016,13 +1016,21 @@ const streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeShape: 
   fields: [
     { name: "name", type: "string", versions: [0, 32767], required: true },
     { name: "nodeType", type: "int8", versions: [0, 32767], required: true },
-    { name: "sourceTopics", type: "string", array: true, versions: [0, 32767], required: true },
+    {
+      name: "sourceTopics",
+      type: "string",
+      array: true,
+      versions: [0, 32767],
+      entityType: "topicName",
+      required: true,
+    },
     {
       name: "sinkTopic",
       type: "string",
       versions: [0, 32767],
       nullable: [0, 32767],
       default: null,
+      entityType: "topicName",
     },
     { name: "stores", type: "string", array: true, versions: [0, 32767], required: true },
     { name: "successors", type: "string", array: true, versions: [0, 32767], required: true },
@@ -1091,7 +1099,13 @@ export const streamsGroupTopologyDescriptionUpdateRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "groupId",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "groupId",
+      required: true,
+    },
     { name: "memberId", type: "string", versions: [0, 32767], required: true },
     { name: "topologyEpoch", type: "int32", versions: [0, 32767], required: true },
     {

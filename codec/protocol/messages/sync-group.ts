@@ -607,7 +607,13 @@ export const syncGroupRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 5,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "groupId",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "groupId",
+      required: true,
+    },
     { name: "generationId", type: "int32", versions: [0, 32767], required: true },
     { name: "memberId", type: "string", versions: [0, 32767], required: true },
     {

@@ -153,7 +153,7 @@ export const topicRecordShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName" },
     { name: "topicId", type: "uuid", versions: [0, 32767] },
   ],
 };

@@ -998,7 +998,7 @@ const txnOffsetCommitRequestPartitionShape: StructShape = {
 
 const txnOffsetCommitRequestTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 5], ignorable: true },
+    { name: "name", type: "string", versions: [0, 5], entityType: "topicName", ignorable: true },
     { name: "topicId", type: "uuid", versions: [6, 32767], ignorable: true },
     {
       name: "partitions",
@@ -1017,9 +1017,27 @@ export const txnOffsetCommitRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 6,
   fields: [
-    { name: "transactionalId", type: "string", versions: [0, 32767], required: true },
-    { name: "groupId", type: "string", versions: [0, 32767], required: true },
-    { name: "producerId", type: "int64", versions: [0, 32767], required: true },
+    {
+      name: "transactionalId",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "transactionalId",
+      required: true,
+    },
+    {
+      name: "groupId",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "groupId",
+      required: true,
+    },
+    {
+      name: "producerId",
+      type: "int64",
+      versions: [0, 32767],
+      entityType: "producerId",
+      required: true,
+    },
     { name: "producerEpoch", type: "int16", versions: [0, 32767], required: true },
     { name: "generationIdOrMemberEpoch", type: "int32", versions: [3, 32767], default: -1 },
     { name: "memberId", type: "string", versions: [3, 32767] },
@@ -1050,7 +1068,7 @@ const txnOffsetCommitResponsePartitionShape: StructShape = {
 
 const txnOffsetCommitResponseTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 5], ignorable: true },
+    { name: "name", type: "string", versions: [0, 5], entityType: "topicName", ignorable: true },
     { name: "topicId", type: "uuid", versions: [6, 32767], ignorable: true },
     {
       name: "partitions",

@@ -156,7 +156,7 @@ export const unfenceBrokerRecordShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "id", type: "int32", versions: [0, 32767] },
+    { name: "id", type: "int32", versions: [0, 32767], entityType: "brokerId" },
     { name: "epoch", type: "int64", versions: [0, 32767] },
   ],
 };

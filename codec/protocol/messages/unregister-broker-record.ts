@@ -164,7 +164,7 @@ export const unregisterBrokerRecordShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "brokerId", type: "int32", versions: [0, 32767], entityType: "brokerId" },
     { name: "brokerEpoch", type: "int64", versions: [0, 32767] },
   ],
 };

@@ -356,7 +356,13 @@ export const unregisterBrokerRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "brokerId", type: "int32", versions: [0, 32767], required: true },
+    {
+      name: "brokerId",
+      type: "int32",
+      versions: [0, 32767],
+      entityType: "brokerId",
+      required: true,
+    },
   ],
 };
 

@@ -1176,21 +1176,54 @@ export const UpdateMetadataServer: ServerApi<UpdateMetadataRequest, UpdateMetada
 
 const updateMetadataRequestPartitionStateShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 4], ignorable: true },
+    {
+      name: "topicName",
+      type: "string",
+      versions: [0, 4],
+      entityType: "topicName",
+      ignorable: true,
+    },
     { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
     { name: "controllerEpoch", type: "int32", versions: [0, 32767], required: true },
-    { name: "leader", type: "int32", versions: [0, 32767], required: true },
+    { name: "leader", type: "int32", versions: [0, 32767], entityType: "brokerId", required: true },
     { name: "leaderEpoch", type: "int32", versions: [0, 32767], required: true },
-    { name: "isr", type: "int32", array: true, versions: [0, 32767], required: true },
+    {
+      name: "isr",
+      type: "int32",
+      array: true,
+      versions: [0, 32767],
+      entityType: "brokerId",
+      required: true,
+    },
     { name: "zkVersion", type: "int32", versions: [0, 32767], required: true },
-    { name: "replicas", type: "int32", array: true, versions: [0, 32767], required: true },
-    { name: "offlineReplicas", type: "int32", array: true, versions: [4, 32767], ignorable: true },
+    {
+      name: "replicas",
+      type: "int32",
+      array: true,
+      versions: [0, 32767],
+      entityType: "brokerId",
+      required: true,
+    },
+    {
+      name: "offlineReplicas",
+      type: "int32",
+      array: true,
+      versions: [4, 32767],
+      entityType: "brokerId",
+      ignorable: true,
+    },
   ],
 };
 
 const updateMetadataRequestTopicStateShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [5, 32767], required: true },
+    {
+      name: "topicName",
+      type: "string",
+      versions: [5, 32767],
+      entityType: "topicName",
+      required: true,
+    },
     { name: "topicId", type: "uuid", versions: [7, 32767], ignorable: true },
     {
       name: "partitionStates",
@@ -1214,7 +1247,7 @@ const updateMetadataRequestEndpointShape: StructShape = {
 
 const updateMetadataRequestBrokerShape: StructShape = {
   fields: [
-    { name: "id", type: "int32", versions: [0, 32767], required: true },
+    { name: "id", type: "int32", versions: [0, 32767], entityType: "brokerId", required: true },
     { name: "v0Host", type: "string", versions: [0, 0], ignorable: true },
     { name: "v0Port", type: "int32", versions: [0, 0], ignorable: true },
     {
@@ -1235,7 +1268,13 @@ export const updateMetadataRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 8,
   fields: [
-    { name: "controllerId", type: "int32", versions: [0, 32767], required: true },
+    {
+      name: "controllerId",
+      type: "int32",
+      versions: [0, 32767],
+      entityType: "brokerId",
+      required: true,
+    },
     { name: "isKRaftController", type: "bool", versions: [8, 32767] },
     { name: "type", type: "int8", versions: [8, 32767], tagged: [8, 32767] },
     { name: "controllerEpoch", type: "int32", versions: [0, 32767], required: true },

@@ -842,7 +842,7 @@ export const updateRaftVoterRequestShape: Shape = {
 
 const updateRaftVoterResponseCurrentLeaderShape: StructShape = {
   fields: [
-    { name: "leaderId", type: "int32", versions: [0, 32767], default: -1 },
+    { name: "leaderId", type: "int32", versions: [0, 32767], default: -1, entityType: "brokerId" },
     { name: "leaderEpoch", type: "int32", versions: [0, 32767], default: -1 },
     { name: "host", type: "string", versions: [0, 32767] },
     { name: "port", type: "int32", versions: [0, 32767] },

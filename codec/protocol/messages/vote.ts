@@ -1013,7 +1013,13 @@ const voteRequestPartitionDataShape: StructShape = {
   fields: [
     { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
     { name: "replicaEpoch", type: "int32", versions: [0, 32767], required: true },
-    { name: "replicaId", type: "int32", versions: [0, 32767], required: true },
+    {
+      name: "replicaId",
+      type: "int32",
+      versions: [0, 32767],
+      entityType: "brokerId",
+      required: true,
+    },
     { name: "replicaDirectoryId", type: "uuid", versions: [1, 32767], ignorable: true },
     { name: "voterDirectoryId", type: "uuid", versions: [1, 32767], ignorable: true },
     { name: "lastOffsetEpoch", type: "int32", versions: [0, 32767], required: true },
@@ -1024,7 +1030,13 @@ const voteRequestPartitionDataShape: StructShape = {
 
 const voteRequestTopicDataShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "topicName",
+      type: "string",
+      versions: [0, 32767],
+      entityType: "topicName",
+      required: true,
+    },
     {
       name: "partitions",
       type: "struct",
@@ -1049,7 +1061,14 @@ export const voteRequestShape: Shape = {
       nullable: [0, 32767],
       default: null,
     },
-    { name: "voterId", type: "int32", versions: [1, 32767], default: -1, ignorable: true },
+    {
+      name: "voterId",
+      type: "int32",
+      versions: [1, 32767],
+      default: -1,
+      entityType: "brokerId",
+      ignorable: true,
+    },
     {
       name: "topics",
       type: "struct",
@@ -1065,7 +1084,7 @@ const voteResponsePartitionDataShape: StructShape = {
   fields: [
     { name: "partitionIndex", type: "int32", versions: [0, 32767] },
     { name: "errorCode", type: "int16", versions: [0, 32767] },
-    { name: "leaderId", type: "int32", versions: [0, 32767] },
+    { name: "leaderId", type: "int32", versions: [0, 32767], entityType: "brokerId" },
     { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
     { name: "voteGranted", type: "bool", versions: [0, 32767] },
   ],
@@ -1073,7 +1092,7 @@ const voteResponsePartitionDataShape: StructShape = {
 
 const voteResponseTopicDataShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767], entityType: "topicName" },
     {
       name: "partitions",
       type: "struct",
@@ -1086,7 +1105,7 @@ const voteResponseTopicDataShape: StructShape = {
 
 const voteResponseNodeEndpointShape: StructShape = {
   fields: [
-    { name: "nodeId", type: "int32", versions: [1, 32767] },
+    { name: "nodeId", type: "int32", versions: [1, 32767], entityType: "brokerId" },
     { name: "host", type: "string", versions: [1, 32767] },
     { name: "port", type: "uint16", versions: [1, 32767] },
   ],

@@ -449,7 +449,7 @@ const votersRecordKRaftVersionFeatureShape: StructShape = {
 
 const votersRecordVoterShape: StructShape = {
   fields: [
-    { name: "voterId", type: "int32", versions: [0, 32767] },
+    { name: "voterId", type: "int32", versions: [0, 32767], entityType: "brokerId" },
     { name: "voterDirectoryId", type: "uuid", versions: [0, 32767] },
     {
       name: "endpoints",

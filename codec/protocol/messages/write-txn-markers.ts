@@ -897,14 +897,20 @@ export const WriteTxnMarkersServer: ServerApi<
 
 const writeTxnMarkersRequestWritableTxnMarkerTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName", required: true },
     { name: "partitionIndexes", type: "int32", array: true, versions: [0, 32767], required: true },
   ],
 };
 
 const writeTxnMarkersRequestWritableTxnMarkerShape: StructShape = {
   fields: [
-    { name: "producerId", type: "int64", versions: [0, 32767], required: true },
+    {
+      name: "producerId",
+      type: "int64",
+      versions: [0, 32767],
+      entityType: "producerId",
+      required: true,
+    },
     { name: "producerEpoch", type: "int16", versions: [0, 32767], required: true },
     { name: "transactionResult", type: "bool", versions: [0, 32767], required: true },
     {
@@ -946,7 +952,7 @@ const writeTxnMarkersResponseWritableTxnMarkerPartitionResultShape: StructShape 
 
 const writeTxnMarkersResponseWritableTxnMarkerTopicResultShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], entityType: "topicName" },
     {
       name: "partitions",
       type: "struct",
@@ -959,7 +965,7 @@ const writeTxnMarkersResponseWritableTxnMarkerTopicResultShape: StructShape = {
 
 const writeTxnMarkersResponseWritableTxnMarkerResultShape: StructShape = {
   fields: [
-    { name: "producerId", type: "int64", versions: [0, 32767] },
+    { name: "producerId", type: "int64", versions: [0, 32767], entityType: "producerId" },
     {
       name: "topics",
       type: "struct",

@@ -327,14 +327,28 @@ describe("kafka-wire generate", () => {
   });
 
   it("accepts the listeners and entity types of a fork", async () => {
-    const fields = ["streamId", "constructor", "*/ throw 1; /*"]
-      .map((entityType, i) => field(`F${i}`, "int8", { entityType }));
-    const { encodeHeartbeatRequest, encodeA } = await load({
+    const entityTypes = ["streamId", "constructor", "*/ throw 1; /*", '", a: [`\\'];
+    const fields = entityTypes.map((entityType, i) => field(`F${i}`, "int8", { entityType }));
+    const { encodeHeartbeatRequest, encodeA, aShape } = await load({
       "a.json": defineData("A", ...fields),
       "b.json": extend("HeartbeatRequest", { listeners: ["broker", "gateway"] }),
     });
-    expect([...encodeA({ f0: 1, f1: 2, f2: 3 }, 0).subarray(0, 3)]).toEqual([1, 2, 3]);
+    expect([...encodeA({ f0: 1, f1: 2, f2: 3, f3: 4 }, 0).subarray(0, 3)]).toEqual([1, 2, 3]);
     expect(encodeHeartbeatRequest).toBeTypeOf("function");
+    expect((aShape as Shape).fields.map(({ entityType }) => entityType)).toEqual(entityTypes);
+  });
+
+  it("puts the entity types of a schema and of an overlay into the shape", async () => {
+    const { aShape } = await load({
+      "a.json": defineData(
+        "A",
+        field("Topics", "[]string", { entityType: "topicName" }),
+        field("Note", "string", { entityType: "unknown" }),
+      ),
+      "b.json": { message: "A", fields: [{ ...tagged("Group", "0+"), entityType: "groupId" }] },
+    });
+    expect((aShape as Shape).fields.map(({ entityType }) => entityType))
+      .toEqual(["topicName", undefined, "groupId"]);
   });
 
   it("reports a schema without versions, which has no module", async () => {
