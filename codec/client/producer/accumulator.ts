@@ -166,9 +166,9 @@ export class Accumulator implements TopicOwner {
           resolveTrace(result);
           resolve(result);
         };
-        const rejectBoth = (error: unknown) => {
+        const rejectBoth: Receipt["reject"] = (error, readSent) => {
           rejectTrace(error);
-          reject(error);
+          reject(error, readSent);
         };
         this.#add(input, checkOpen, resolveBoth, rejectBoth, isAdmitted, trace.headers);
       });

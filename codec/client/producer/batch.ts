@@ -10,7 +10,7 @@ import { appendCompressed } from "../../protocol/records/encode_batch.ts";
 import { CODECS, V2_HEADER_SIZE } from "../../protocol/records/layout.ts";
 import { readBatches } from "../../protocol/records/read_batches.ts";
 import { readRecords } from "../../protocol/records/read_records.ts";
-import type { Receipt } from "./record.ts";
+import type { KeyAndValue, Receipt } from "./record.ts";
 
 export interface Compression {
   readonly codec: CompressionCodec;
@@ -60,6 +60,8 @@ export class ProducerBatch {
   readonly #pool: BufferPool;
   readonly #builder: BatchBuilder;
   #compressed: Uint8Array | undefined;
+  /** The decoded records, once one of them has failed. */
+  #records: readonly KeyAndValue[] | undefined;
   #isSealed = false;
 
   constructor(createdMs: number, pool: BufferPool) {
@@ -142,6 +144,12 @@ export class ProducerBatch {
     return bytes;
   }
 
+  /** Returns the record of `first`, as views of the batch's buffer. The batch must be sealed. */
+  readFirst(): KeyAndValue {
+    this.#records ??= this.#decode();
+    return this.#records[this.expiredCount]!;
+  }
+
   /**
    * Divides the records among new, smaller batches, which together keep this batch's range of
    * sequence numbers. If an earlier attempt has written the whole batch, the broker therefore
@@ -150,9 +158,8 @@ export class ProducerBatch {
    * @param groups For each new batch, the indexes of its records. Empty groups are skipped.
    */
   split(groups: readonly (readonly number[])[]): ProducerBatch[] {
-    const [plain] = readBatches(this.#builder.build(), { crc: "skip" });
     const encoder = new TextEncoder();
-    const records = readRecords(plain!, { limits: { budget: Infinity, elements: Infinity } });
+    const records = this.#decode();
     const parts = groups.filter(({ length }) => length > 0).map((indexes) => {
       const part = new ProducerBatch(this.createdMs, this.#pool);
       for (const i of indexes) {
@@ -173,6 +180,11 @@ export class ProducerBatch {
       part.mayBeWritten = part.isFragment = this.mayBeWritten;
     }
     return parts;
+  }
+
+  #decode(): ReturnType<typeof readRecords> {
+    const [plain] = readBatches(this.#builder.build(), { crc: "skip" });
+    return readRecords(plain!, { limits: { budget: Infinity, elements: Infinity } });
   }
 }
 

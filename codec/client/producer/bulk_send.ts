@@ -1,7 +1,8 @@
 import { ClientError } from "../errors/client_error.ts";
 import type { Accumulator } from "./accumulator.ts";
 import type { Backpressure, BulkCall } from "./backpressure.ts";
-import { toRecordError } from "./record.ts";
+import { type KeyAndValue, toRecordError } from "./record.ts";
+import { completeSnapshot, takeSnapshot } from "./record_snapshot.ts";
 import { type FailedRecord, SendAllError } from "./send_all_error.ts";
 import type {
   ProducerRecord,
@@ -175,23 +176,25 @@ export class BulkSend implements BulkCall {
     if (!taken) return;
     this.#held = undefined;
     const { accumulator } = this.#owner;
+    const snapshot = takeSnapshot(taken.record);
     let memory = 0;
     let isSettled = false;
-    const settle = (outcome: RecordMetadata | ClientError) => {
+    const settle = (outcome: RecordMetadata | ClientError, readSent?: () => KeyAndValue) => {
       // A record can be settled twice: it expires, and then its batch is acknowledged after all.
       if (isSettled) return;
       isSettled = true;
       this.#addMemory(-memory);
       if (outcome instanceof ClientError) {
-        this.#failures.push({ ...taken, error: outcome });
+        const record = snapshot ? completeSnapshot(snapshot, readSent) : taken.record;
+        this.#failures.push({ index: taken.index, record, error: outcome });
         this.#fail(outcome);
       } else this.#addWritten(outcome);
       if (--this.#pendingCount === 0) this.#wake();
     };
     this.#pendingCount++;
     const usedBefore = accumulator.usedMemory;
-    accumulator.appendAdmitted(taken.record, this.#checkOpen, settle, (error) => {
-      settle(toRecordError(error));
+    accumulator.appendAdmitted(taken.record, this.#checkOpen, settle, (error, readSent) => {
+      settle(toRecordError(error), readSent);
     });
     if (isSettled) return;
     memory = accumulator.usedMemory - usedBefore;

@@ -510,7 +510,7 @@ export class PartitionQueue {
       if (receipt.hasFailed) continue;
       receipt.hasFailed = true;
       this.#owner.context.counters.recordErrors++;
-      receipt.reject(error);
+      receipt.reject(error, () => batch.readFirst());
     }
     if (producer) this.#owner.epochs.abandon(this.#producerId);
     // The failed batch may leave a gap in the sequence numbers. The gap is final, meaning that no

@@ -18,6 +18,8 @@ export interface OutgoingRecord extends SerializedRecord {
   readonly partition: number | undefined;
 }
 
+export type KeyAndValue = Pick<SerializedRecord, "key" | "value">;
+
 /** What the producer keeps of a record to settle the promise that `send` has returned. */
 export interface Receipt {
   /**
@@ -35,10 +37,18 @@ export interface Receipt {
    */
   hasFailed?: boolean;
   resolve(metadata: RecordMetadata): void;
-  reject(error: unknown): void;
+  /** @param readSent Reads the record from the buffer. It is valid only during this call. */
+  reject(error: unknown, readSent?: () => KeyAndValue): void;
 }
 
-const FIELDS: readonly string[] = ["topic", "key", "value", "headers", "partition", "timestamp"];
+export const FIELDS: readonly string[] = [
+  "topic",
+  "key",
+  "value",
+  "headers",
+  "partition",
+  "timestamp",
+];
 /** The longest name that Kafka accepts. */
 const MAX_TOPIC_LENGTH = 249;
 

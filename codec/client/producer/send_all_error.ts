@@ -8,8 +8,8 @@ export interface FailedRecord {
   /** The record's position in the source, counted from 0. */
   readonly index: number;
   /**
-   * The same object that the source has yielded, and not a copy. If the source reuses a buffer, the
-   * record's bytes may have been overwritten since. Do not send it again then, but use `index`.
+   * A copy of the record as the source has yielded it. It can be sent again, even if the source has
+   * since reused the object or its buffers.
    */
   readonly record: ProducerRecord;
   /**

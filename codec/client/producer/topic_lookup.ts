@@ -341,7 +341,7 @@ export class TopicLookup {
         this.#owner.enqueue(topic, record, receipt, nowMs);
       } catch (error) {
         this.#context.counters.recordErrors++;
-        receipt.reject(error);
+        receipt.reject(error, () => record);
       }
     }
     topic.waiting = [];
@@ -385,7 +385,10 @@ export class TopicLookup {
       this.#owner.adjustMemory(-memory);
       const details = { topic: topic.name, partition: record.partition, sent: "no" } as const;
       this.#context.counters.recordErrors++;
-      receipt.reject(addContext(`send to ${describePartition(record)}`, error, details));
+      receipt.reject(
+        addContext(`send to ${describePartition(record)}`, error, details),
+        () => record,
+      );
     }
     this.#context.tasks.notify();
   }

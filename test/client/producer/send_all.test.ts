@@ -245,7 +245,7 @@ describe("a sendAll that fails", () => {
       );
       expect(source).toEqual({ takenCount: 13, isClosed: true });
       expect([error.takenCount, ...listFailures(error)]).toEqual([13, "12 RECORD_TOO_LARGE no"]);
-      expect(error.failures[0]!.record).toBe(TOO_LARGE);
+      expect(error.failures[0]!.record).toStrictEqual(TOO_LARGE);
       expect(await readKeys(t)).toEqual(range(12));
       // It is not safe to send everything again.
       expect(summarize(error)).toBe("RECORD_TOO_LARGE maybe");
