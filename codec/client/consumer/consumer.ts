@@ -472,7 +472,7 @@ class ConsumerImpl {
    */
   #checkCommitted(partition: AssignedPartition, reason: ClientError): void {
     const committer = this.#context.settings.enableAutoCommit && this.#group?.committer;
-    if (!committer || !committer.exists(partition)) return;
+    if (!committer || !committer.exists(partition) || partition.isRejected) return;
     const { buffer, isSeeking } = partition;
     if (buffer ? !needsCommit(partition, selectFinished(partition)) : !isSeeking) return;
     const { topic, partition: index, key } = partition;

@@ -160,8 +160,8 @@ export class Positions {
   handleRemoval(partition: ReadonlyPartition): void {
     const { key, topic, finishedOffset, topicId = this.#context.cluster.view.topicIdOf(topic) } =
       partition;
-    if (finishedOffset === undefined || this.#context.settings.autoOffsetReset !== "latest") return;
-    this.#stops?.set(key, { topic, topicId, end: partition.describeOffset(finishedOffset) });
+    if (!partition.isCommittable || this.#context.settings.autoOffsetReset !== "latest") return;
+    this.#stops?.set(key, { topic, topicId, end: partition.describeOffset(finishedOffset!) });
   }
 
   /**
@@ -256,6 +256,7 @@ export class Positions {
     // (KIP-207). A Fetch, in contrast, can report too low an end just after an election.
     if (stopOffset !== undefined) assigned.stopAt(end);
     assigned.end.update(end, this.#context.clock.nowMs());
+    if (assigned.buffer && assigned.isSeeking) assigned.rejectPosition();
     if (!commits.needsLogEnd || !assigned.buffer) return;
     // The metadata of the group's commit lists later offsets that a previous owner has finished,
     // which we skip. Any member can write that list, so do not trust it if it reaches beyond the
@@ -283,8 +284,9 @@ export class Positions {
     const { type, end, invalidOffset } = lookup;
     const found = { offset: result.offset, leaderEpoch: result.leaderEpoch };
     if (type === "time" && !end) return partition.continueWith({ ...lookup, end: found });
-    if (lookup.isSought && invalidOffset! > found.offset) {
+    if (lookup.isSeek && (invalidOffset ?? -1n) > found.offset) {
       const problem = "that offset is beyond the end of the log";
+      partition.rejectPosition();
       return this.#fail(partition, problem, ADVICE.seek, invalidOffset);
     }
     const target = found.offset < 0n && end ? end : found;
@@ -347,12 +349,13 @@ export class Positions {
     const { position: invalidOffset, isSought } = partition;
     if (autoOffsetReset === "none") {
       if (isNewTopic) partition.restart({ type: "committed" });
+      else partition.rejectPosition();
       const problem = isNewTopic ? "the topic was created again" : "that offset is not in the log";
       return this.#fail(partition, problem, ADVICE.seekOrReset, invalidOffset);
     }
     const type = autoOffsetReset === "latest" && !isSought && !isNewTopic ? "end" : "start";
-    const lookup = { type, invalidOffset, isSought: isSought && !isNewTopic } as const;
-    partition.restart(lookup, invalidOffset);
+    const isSeek = isSought && !isNewTopic;
+    partition.restart({ type, invalidOffset, isSeek }, invalidOffset);
   }
 
   /**
@@ -370,6 +373,7 @@ export class Positions {
         const problem = `a new leader has lost the records from offset ${offset} on`;
         partition.refetch(position);
         partition.epochs.handleTruncationError();
+        partition.rejectPosition();
         return this.#fail(partition, problem, ADVICE.seekOrReset, position);
       }
       this.#emit("truncated", partition, position, offset);

@@ -1,0 +1,170 @@
+// A position that is not in the log is never committed. The group's next consumer would skip the
+// records that are written up to there, or apply its `autoOffsetReset`.
+
+import { describe, expect } from "vitest";
+import type { Consumer, ConsumerOptions } from "kafka-wire";
+import { OffsetCommitServer } from "kafka-wire/messages";
+import { type Deployment, ONE_PARTITION, P0, scenario } from "../../support/kit.ts";
+import { range } from "../../support/lists.ts";
+import { describeGroups, EAGER, MANUAL, RARE_COMMITS } from "./fixtures.ts";
+
+const NO_OFFSET = { reason: "NO_OFFSET" };
+const NONE = { autoOffsetReset: "none" } as const;
+
+/** Gives each partition ten records, commits 4, and returns the offsets that are committed later. */
+function prepare(t: Deployment, partitions = [0]): Set<bigint> {
+  for (const partition of partitions) {
+    t.append(10, partition);
+    t.setCommitted(4, partition);
+  }
+  const offsets = new Set([4n]);
+  t.on(OffsetCommitServer, (request, next) => {
+    for (const { partitions } of request.topics) {
+      for (const { committedOffset } of partitions) offsets.add(committedOffset);
+    }
+    return next(request);
+  });
+  return offsets;
+}
+
+function seekWhenAssigned(offset: bigint): Partial<ConsumerOptions> {
+  return {
+    onPartitionsAssigned: (partitions, consumer) => {
+      for (const partition of partitions) consumer.seek(partition, offset);
+    },
+  };
+}
+
+async function takeTen(consumer: Consumer) {
+  consumer.seek(P0, 0n);
+  for await (const records of consumer.batches({ maxRecords: 10 })) return records;
+  throw new Error("The consumer has closed.");
+}
+
+describeGroups("a seek beyond the end of the log", (group) => {
+  for (const autoOffsetReset of ["none", "earliest", "latest"] as const) {
+    scenario(`is not committed with "${autoOffsetReset}"`, async (t) => {
+      const offsets = prepare(t, [0, 1]);
+      const options = { ...group, autoOffsetReset, autoCommitIntervalMs: 1 };
+      const reader = await t.connect({ ...options, ...seekWhenAssigned(500n) });
+      await expect(reader.read()).rejects.toMatchObject({ ...NO_OFFSET, offset: 500n });
+      await t.sleep(300);
+      await reader.consumer.commit();
+      await reader.consumer.close();
+      expect([...offsets]).toEqual([4n]);
+    });
+  }
+
+  scenario("is not committed in a rebalance", async (t) => {
+    const offsets = prepare(t, [0, 1]);
+    const first = await t.connect({ ...group, ...NONE, ...seekWhenAssigned(500n) });
+    await expect(first.read()).rejects.toMatchObject(NO_OFFSET);
+    const second = await t.start({ ...group, ...NONE });
+    await t.untilEqual(() => second.records.map(({ offset }) => offset).join(), "4,5,6,7,8,9");
+    expect(offsets.has(500n)).toBe(false);
+  });
+});
+
+describe("a seek that no Fetch has tried", () => {
+  const ends: [string, Partial<ConsumerOptions>, (it: Consumer, t: Deployment) => unknown][] = [
+    ["close", RARE_COMMITS, (consumer) => consumer.close()],
+    ["commit", MANUAL, (consumer) => consumer.commit()],
+    ["an automatic commit", {}, (_, t) => t.sleep(6_000)],
+  ];
+  for (const [name, options, end] of ends) {
+    for (const isPaused of [false, true]) {
+      const state = isPaused ? "paused" : "running";
+      const seek = async (t: Deployment, offset: bigint) => {
+        const offsets = prepare(t, [0, 1]);
+        const reader = await t.connect({ ...EAGER, ...options });
+        reader.read().catch(() => {});
+        await t.untilEqual(() => reader.records.length, 12);
+        await reader.consumer.commit();
+        if (isPaused) reader.consumer.pause();
+        t.append(10);
+        reader.consumer.seek(P0, offset);
+        const error = await Promise.resolve(end(reader.consumer, t)).catch((error) => error);
+        return { offsets, error, reader };
+      };
+
+      scenario(`is stored by ${name} if the log has its target (${state})`, async (t) => {
+        const { error } = await seek(t, 20n);
+        expect([error, t.committed()]).toEqual([undefined, 20]);
+      });
+
+      scenario(`is not stored by ${name} if the log ends before it (${state})`, async (t) => {
+        const { offsets, error, reader } = await seek(t, 21n);
+        expect([...offsets]).toEqual([4n, 10n]);
+        if (name === "commit") expect(error).toMatchObject({ ...NO_OFFSET, ...P0 });
+        else expect(error).toBeUndefined();
+        if (name === "close") expect(reader.events("commitFailed")).toHaveLength(1);
+      });
+    }
+  }
+});
+
+describe("a rejected position", () => {
+  const test = (name: string, body: (t: Deployment) => Promise<void>) =>
+    scenario(name, body, ONE_PARTITION);
+
+  test('before the start of the log is not committed with "none"', async (t) => {
+    const offsets = prepare(t);
+    t.log().deleteBefore(3n);
+    const reader = await t.connect({ ...EAGER, ...NONE, ...seekWhenAssigned(1n) });
+    await expect(reader.read()).rejects.toMatchObject({ ...NO_OFFSET, offset: 1n });
+    await reader.consumer.close();
+    expect([...offsets]).toEqual([4n]);
+  });
+
+  test("is replaced by the start of the log before commit() resolves", async (t) => {
+    t.append(10);
+    t.log().deleteBefore(3n);
+    const consumer = await t.connectConsumer({ ...MANUAL, partitions: [P0] });
+    await takeTen(consumer);
+    consumer.seek(P0, 1n);
+    await t.until(() => consumer.assignment()[0]!.position === undefined);
+    await consumer.commit();
+    expect(t.committed()).toBe(3);
+  });
+
+  test('in a truncated log is not committed with "none"', async (t) => {
+    const offsets = prepare(t);
+    const reader = await t.connect({ ...EAGER, ...NONE, ...RARE_COMMITS });
+    const reading = reader.read();
+    await t.untilEqual(() => reader.records.length, 6);
+    t.cluster.truncate("orders", 0, 6n);
+    await expect(reading).rejects.toThrow(/lost the records from offset 6/);
+    await expect(reader.consumer.commit(reader.records.at(-1))).rejects.toMatchObject(NO_OFFSET);
+    await reader.consumer.close();
+    expect([...offsets]).toEqual([4n]);
+  });
+
+  test("is committed once the log has reached it", async (t) => {
+    prepare(t);
+    const reader = await t.connect({ ...EAGER, ...NONE, ...seekWhenAssigned(15n) });
+    await expect(reader.read()).rejects.toMatchObject(NO_OFFSET);
+    t.append(7);
+    reader.read();
+    await t.untilEqual(() => t.committed(), 17);
+    expect(reader.offsets()).toEqual([15, 16]);
+  });
+
+  test("does not keep a later seek from being committed", async (t) => {
+    prepare(t);
+    const reader = await t.connect({ ...EAGER, ...NONE, ...seekWhenAssigned(500n) });
+    await expect(reader.read()).rejects.toMatchObject(NO_OFFSET);
+    reader.consumer.seek(P0, 7n);
+    await reader.consumer.close();
+    expect(t.committed()).toBe(7);
+  });
+
+  test("is not committed with the records from before the seek", async (t) => {
+    const offsets = prepare(t);
+    const consumer = await t.connectConsumer({ ...MANUAL, partitions: [P0] });
+    const records = await takeTen(consumer);
+    consumer.pause();
+    consumer.seek(P0, 500n);
+    await consumer.commit(records);
+    expect([...offsets]).toEqual([4n, 10n]);
+  });
+});
