@@ -31,7 +31,8 @@ export function emitEntry(files: readonly MessageFile[]): string {
 // Look up messages and error codes
 export * from "./registry.ts";
 export type { ApiName, MessageTypes } from "./message_types.ts";
-export { createRegistry, type Registry } from "../wire/mod.ts";
+export { createRegistry, type KnownApi } from "../registry.ts";
+export type { Registry, RegistryApi } from "../wire/mod.ts";
 export { findShape } from "./shapes.ts";
 export { type ErrorCodeInfo, findErrorCode } from "./error_codes.ts";
 
@@ -50,7 +51,8 @@ ${files.map(({ file }) => `export * from "../messages/${file}.ts";`).join("\n")}
 export function emitRegistry(files: readonly MessageFile[]): string {
   const { imports, names } = importFromAll(files, (name) => `${name}Codec`);
   return template(`
-import { createRegistry, type MessageCodec, type Registry } from "../wire/mod.ts";
+import { createRegistry, type KnownApi } from "../registry.ts";
+import type { MessageCodec, Registry } from "../wire/mod.ts";
 ${imports}
 import type { MessageTypes } from "./message_types.ts";
 
@@ -58,7 +60,7 @@ import type { MessageTypes } from "./message_types.ts";
 export const messages: readonly MessageCodec[] = ${formatArray(names)};
 
 /** Finds the codec of any message by its API key or record type. */
-export const registry: Registry = /* @__PURE__ */ createRegistry(messages);
+export const registry: Registry<KnownApi> = /* @__PURE__ */ createRegistry(messages);
 
 /** Returns the codec for a message name such as \`"MetadataResponse"\`, or \`undefined\`. */
 export function findMessage<Name extends keyof MessageTypes>(
@@ -79,8 +81,9 @@ ${imports.replaceAll("import {", "import type {")}
 
 /**
  * The type of every decoded message, by the name of its schema. The types of captured messages,
- * internal records and a fake broker's requests are derived from it. To include the messages of
- * your own schemas, add them to this interface in a \`declare module "kafka-wire/messages"\` block.
+ * internal records, a registry's APIs and a fake broker's requests are derived from it. To include
+ * the messages of your own schemas, add them to this interface in a
+ * \`declare module "kafka-wire/messages"\` block.
  */
 export interface MessageTypes {
 ${names.map((name) => `  /** See {@linkcode ${name}}. */\n  ${name}: ${name};`).join("\n")}

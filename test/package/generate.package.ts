@@ -6,7 +6,7 @@ import { Project } from "./project.ts";
 
 /** Calls the API through a dialer that copies both directions, and decodes the copies. */
 const CAPTURING_PROGRAM = `
-import { connectBroker, type Dial } from "kafka-wire";
+import { connectBroker, decodeRequestFrame, type Dial, encodeRequestFrame } from "kafka-wire";
 import { decodeStreams } from "kafka-wire/capture";
 import { createRegistry, messages } from "kafka-wire/messages";
 import { FakeBroker, memoryDial } from "kafka-wire/testing";
@@ -45,6 +45,11 @@ for await (const event of decodeStreams(streams, registry)) {
     if (event.direction === "request") event.message?.resource satisfies string | undefined;
   }
 }
+
+const api = registry.api(10000)!;
+const frame = encodeRequestFrame(api, { correlationId: 1 }, { resource: "scanner" }, 0);
+const { apiName, body } = decodeRequestFrame(api, frame);
+if (apiName === "Lease") console.log(body.resource satisfies string);
 `;
 
 describe("an API that is defined only by schema files in a new project", () => {
@@ -68,6 +73,6 @@ describe("an API that is defined only by schema files in a new project", () => {
 
     expect(await project.run(process.execPath, "build/guide.js")).toBe("key-to-printer\n");
     expect(await project.run(process.execPath, "build/capture.js"))
-      .toBe('{"resource":"printer"}\n{"errorCode":0,"token":"«14 bytes»"}\n');
+      .toBe('{"resource":"printer"}\n{"errorCode":0,"token":"«14 bytes»"}\nscanner\n');
   });
 });

@@ -447,8 +447,9 @@ import type { ZkMigrationStateRecord } from "../messages/zk-migration-state-reco
 
 /**
  * The type of every decoded message, by the name of its schema. The types of captured messages,
- * internal records and a fake broker's requests are derived from it. To include the messages of
- * your own schemas, add them to this interface in a `declare module "kafka-wire/messages"` block.
+ * internal records, a registry's APIs and a fake broker's requests are derived from it. To include
+ * the messages of your own schemas, add them to this interface in a
+ * `declare module "kafka-wire/messages"` block.
  */
 export interface MessageTypes {
   /** See {@linkcode AbortTransactionRecord}. */

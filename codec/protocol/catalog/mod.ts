@@ -12,7 +12,8 @@
 // Look up messages and error codes
 export * from "./registry.ts";
 export type { ApiName, MessageTypes } from "./message_types.ts";
-export { createRegistry, type Registry } from "../wire/mod.ts";
+export { createRegistry, type KnownApi } from "../registry.ts";
+export type { Registry, RegistryApi } from "../wire/mod.ts";
 export { findShape } from "./shapes.ts";
 export { type ErrorCodeInfo, findErrorCode } from "./error_codes.ts";
 

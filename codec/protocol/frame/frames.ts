@@ -16,6 +16,7 @@ import { toDataView } from "../wire/bytes.ts";
 import { type Bytes, runEncode } from "../wire/entry.ts";
 import { checkUsage, DecodeError, EncodeError } from "../wire/errors.ts";
 import { type DecodeOptions, formatByteCount, Reader, type TaggedField } from "../wire/reader.ts";
+import type { RegistryApi } from "../wire/registry.ts";
 import { checkBytes, describeKind, type Writer } from "../wire/writer.ts";
 import {
   createFrameError,
@@ -95,6 +96,20 @@ export function encodeRequestFrame<Req>(
 }
 
 /**
+ * Decodes a request of a known API. With an API from a registry, test `apiName` to narrow the type
+ * of `body`.
+ *
+ * @param frame One frame including its size prefix, as returned by {@linkcode FrameReader}.
+ * @param options Applied to the header and the body separately.
+ * @throws {DecodeError} If `frame` is not exactly one valid request of this API.
+ */
+export function decodeRequestFrame<Apis extends RegistryApi>(
+  api: Apis,
+  frame: Uint8Array,
+  options?: DecodeOptions,
+): Apis extends RegistryApi<infer Name, infer Req, unknown> ? RequestFrame<Req> & { apiName: Name }
+  : never;
+/**
  * Decodes a request of a known API. Use {@linkcode peekRequestFrame} to find out which API a frame
  * belongs to.
  *
@@ -116,8 +131,13 @@ export function encodeRequestFrame<Req>(
 export function decodeRequestFrame<Req>(
   api: ServerApi<Req, never>,
   frame: Uint8Array,
+  options?: DecodeOptions,
+): RequestFrame<Req> & { apiName: string };
+export function decodeRequestFrame<Req>(
+  api: ServerApi<Req, never>,
+  frame: Uint8Array,
   options: DecodeOptions = {},
-): RequestFrame<Req> {
+): RequestFrame<Req> & { apiName: string } {
   if (typeof api?.decodeRequest !== "function") {
     throw createApiError("decode a request", api, "Server");
   }
@@ -137,7 +157,7 @@ export function decodeRequestFrame<Req>(
   const headerVersion = chooseRequestHeader(api, apiVersion);
   const { header, body } = split(frame, "Request", decodeRequestHeader, headerVersion, options);
   const decode = () => api.decodeRequest(body, apiVersion, options);
-  return { header, body: decodePart(frame, body, `${name}Request`, decode) };
+  return { apiName: name, header, body: decodePart(frame, body, `${name}Request`, decode) };
 }
 
 /**
@@ -180,6 +200,23 @@ export function encodeResponseFrame<Res>(
 }
 
 /**
+ * Decodes a response. With an API from a registry, test `apiName` to narrow the type of `body`.
+ *
+ * @param frame One frame including its size prefix, as returned by {@linkcode FrameReader}.
+ * @param version The API version of the request.
+ * @param options Applied to the header and the body separately.
+ * @returns Also the version in which the body was decoded, which can be 0 for ApiVersions (KIP-511).
+ * @throws {DecodeError} If `frame` is not exactly one valid response.
+ */
+export function decodeResponseFrame<Apis extends RegistryApi>(
+  api: Apis,
+  frame: Uint8Array,
+  version: number,
+  options?: DecodeOptions,
+): Apis extends RegistryApi<infer Name, unknown, infer Res>
+  ? ResponseFrame<Res> & { apiName: Name; version: number }
+  : never;
+/**
  * Decodes a response. A response contains neither its API key nor its version, so pass those of the
  * request.
  *
@@ -189,7 +226,7 @@ export function encodeResponseFrame<Res>(
  *
  * @param frame One frame including its size prefix, as returned by {@linkcode FrameReader}.
  * @param options Applied to the header and the body separately.
- * @returns The header, the body, and the version in which the body was decoded.
+ * @returns The API's name, the header, the body, and the version in which the body was decoded.
  * @throws {DecodeError} If `frame` is not exactly one valid response. `offset` is relative to
  *   `frame`.
  * @example
@@ -208,15 +245,22 @@ export function decodeResponseFrame<Res>(
   api: Api<never, Res>,
   frame: Uint8Array,
   version: number,
+  options?: DecodeOptions,
+): ResponseFrame<Res> & { apiName: string; version: number };
+export function decodeResponseFrame<Res>(
+  api: Api<never, Res>,
+  frame: Uint8Array,
+  version: number,
   options: DecodeOptions = {},
-): ResponseFrame<Res> & { version: number } {
+): ResponseFrame<Res> & { apiName: string; version: number } {
   if (typeof api?.decodeResponse !== "function") throw createApiError("decode a response", api, "");
   checkFrame(frame);
   const headerVersion = chooseResponseHeader(api, version);
   const { header, body } = split(frame, "Response", decodeResponseHeader, headerVersion, options);
   const decodeAs = (version: number) => {
     const decode = () => api.decodeResponse(body, version, options);
-    return { header, body: decodePart(frame, body, `${api.name}Response`, decode), version };
+    const message = decodePart(frame, body, `${api.name}Response`, decode);
+    return { apiName: api.name, header, body: message, version };
   };
   try {
     return decodeAs(version);

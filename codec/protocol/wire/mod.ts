@@ -31,7 +31,7 @@ export {
   Reader,
   type TaggedField,
 } from "./reader.ts";
-export { createRegistry, type Registry } from "./registry.ts";
+export type { Registry, RegistryApi } from "./registry.ts";
 export { decodeCachedText } from "./text.ts";
 export { formatUuid, ZERO_UUID } from "./uuid.ts";
 export * from "./write.ts";

@@ -1,11 +1,38 @@
-import type { MessageCodec } from "./api.ts";
+// These types are apart from `createRegistry`, whose type refers to every message. Deno loads even
+// the modules that are imported only for their types.
 
-/** Finds codecs by the numbers on the wire. Each method returns `undefined` if there is no match. */
-export interface Registry {
+import type { Api, MessageCodec, ServerApi } from "./api.ts";
+
+/**
+ * Both sides of an API, as a {@linkcode Registry} returns it. All four frame functions accept it.
+ * Its encoders take any object, and check it at run time.
+ *
+ * For a client's `call`, use the API's own constant, such as `Fetch`. Only that tells the client
+ * about topic IDs, throttling and unstable versions.
+ *
+ * @typeParam Req The decoded request.
+ * @typeParam Res The decoded response.
+ */
+export interface RegistryApi<Name extends string = string, Req = object, Res = object>
+  extends Api<object, Res>, ServerApi<Req, object> {
+  /** The name of the API, such as `"Metadata"`. */
+  readonly name: Name;
+  /** The codec of the request. */
+  readonly request: MessageCodec;
+  /** The codec of the response. */
+  readonly response: MessageCodec;
+}
+
+/**
+ * Finds codecs by the numbers on the wire. Each method returns `undefined` if there is no match.
+ *
+ * @typeParam Apis What `api` returns.
+ */
+export interface Registry<Apis extends RegistryApi = RegistryApi> {
   /** All codecs in the registry. */
   readonly codecs: readonly MessageCodec[];
-  /** Returns the request and response codecs for an API key. */
-  api(key: number): { request: MessageCodec; response: MessageCodec } | undefined;
+  /** Returns the API with this key, for the frame functions, with the codecs of both messages. */
+  api(key: number): Apis | undefined;
   /** Returns the codec for a record type of the KRaft metadata log. */
   record(id: number): MessageCodec | undefined;
   /** Returns the key and value codecs for a record type of a coordinator's internal topic. */
@@ -15,42 +42,4 @@ export interface Registry {
   ): { key: MessageCodec; value: MessageCodec } | undefined;
   /** Returns the codec of a message that has no number, such as `ConsumerProtocolAssignment`. */
   data(name: string): MessageCodec | undefined;
-}
-
-/**
- * Creates a registry of the given codecs. Use it instead of the complete `registry` of
- * `kafka-wire/messages` to keep a bundle small, or to add codecs from `kafka-wire generate`. A
- * codec replaces an earlier one for the same message.
- *
- * @example
- * ```ts
- * import assert from "node:assert/strict";
- * import { MetadataRequestCodec, MetadataResponseCodec } from "kafka-wire";
- * import { ApiKey, createRegistry } from "kafka-wire/messages";
- *
- * const registry = createRegistry([MetadataRequestCodec, MetadataResponseCodec]);
- * assert.equal(registry.api(ApiKey.Metadata)?.response.name, "MetadataResponse");
- * assert.equal(registry.api(ApiKey.Fetch), undefined);
- * ```
- */
-export function createRegistry(codecs: readonly MessageCodec[]): Registry {
-  const byId = new Map(codecs.map((codec) => {
-    const { type, module, apiKey, name } = codec;
-    return [apiKey === null ? `${type} ${name}` : `${type} ${module} ${apiKey}`, codec];
-  }));
-  return {
-    codecs: [...byId.values()],
-    api(key) {
-      const request = byId.get(`request clients ${key}`);
-      const response = byId.get(`response clients ${key}`);
-      return request && response && { request, response };
-    },
-    record: (id) => byId.get(`metadata metadata ${id}`),
-    coordinator(module, type) {
-      const key = byId.get(`coordinator-key ${module} ${type}`);
-      const value = byId.get(`coordinator-value ${module} ${type}`);
-      return key && value && { key, value };
-    },
-    data: (name) => byId.get(`data ${name}`),
-  };
 }

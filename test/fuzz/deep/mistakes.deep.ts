@@ -12,7 +12,8 @@ import {
   chooseResponseHeader,
   findApi,
 } from "../../../codec/protocol/frame/headers.ts";
-import { createRegistry, DecodeError } from "../../../codec/protocol/wire/mod.ts";
+import { createRegistry } from "../../../codec/protocol/registry.ts";
+import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
 import { concat, utf8 } from "../../support/bytes.ts";
 import { goldenBodies, goldenFrames } from "../../support/golden.ts";
 import { toHex } from "../../support/hex.ts";

@@ -108,10 +108,8 @@ describe("registry", () => {
       OffsetCommitValueCodec,
       LeaderChangeMessageCodec,
     ]);
-    expect(small.api(3)).toEqual({
-      request: MetadataRequestCodec,
-      response: MetadataResponseCodec,
-    });
+    expect(small.api(3)?.request).toBe(MetadataRequestCodec);
+    expect(small.api(3)?.response).toBe(MetadataResponseCodec);
     expect(small.api(18)).toBeUndefined();
     expect(small.record(0)).toBe(RegisterBrokerRecordCodec);
     expect(small.record(1)).toBeUndefined();

@@ -7,6 +7,8 @@ import { describe, expect, it } from "vitest";
 import {
   connectBroker,
   connectCluster,
+  decodeRequestFrame,
+  decodeResponseFrame,
   encodeRequestFrame,
   encodeResponseFrame,
   type MessageCodec,
@@ -159,6 +161,30 @@ describe("generated code with the clients and the fake broker", () => {
     ]).finally(() => client.close());
     expect(responses).toMatchObject([{ note: "v1" }, { brokers: [{ zone: "z1", pod: null }] }]);
   });
+});
+
+describe("generated code in a registry", () => {
+  const header = { correlationId: 1 };
+  const cases = [
+    ["Lease", 0, { resource: "printer" }, { token: "key" }],
+    ["Upload", 0, { data: utf8("a"), label: "not flexible" }, {}],
+    ["OffsetDelete", 1, { groupId: "g", topics: [], note: "a" }, { topics: [], note: "b" }],
+  ] as const;
+  for (const [apiName, version, request, response] of cases) {
+    it(`gives the frame functions version ${version} of ${apiName}`, () => {
+      const api = registry.api(custom[apiName].key)!;
+      const sent = encodeRequestFrame(api, header, request, version);
+      expect(sent).toEqual(encodeRequestFrame(custom[apiName], header, request, version));
+      expect(decodeRequestFrame(api, sent)).toMatchObject({ apiName, body: request });
+      const received = encodeResponseFrame(api, header, response, version);
+      const server = custom[`${apiName}Server`];
+      expect(received).toEqual(encodeResponseFrame(server, header, response, version));
+      expect(decodeResponseFrame(api, received, version)).toMatchObject({
+        apiName,
+        body: response,
+      });
+    });
+  }
 });
 
 describe("generated code in captures", () => {
