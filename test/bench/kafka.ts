@@ -53,6 +53,7 @@ export async function startCoordinator(bootstrapServers: string): Promise<void> 
     bootstrapServers,
     groupId: topic.name,
     topics: topic.names,
+    acknowledgementMode: "implicit",
   });
   for await (const _ of consumer) break;
 }

@@ -272,7 +272,8 @@ describe("the properties of producers and consumers", () => {
     };
     expect(resolveMode(file)).toBe("explicit");
     expect(resolveMode({ ...file, acknowledgementMode: "implicit" })).toBe("implicit");
-    expect(resolveMode(load(servers))).toBe("implicit");
+    expect(resolveMode(load(servers, "share.acknowledgement.mode=implicit"))).toBe("implicit");
+    expect(resolveMode(load(servers))).toBeUndefined();
     const invalid = load(servers, "share.acknowledgement.mode=manual");
     expect(() => resolveMode(invalid)).toThrow("Invalid share.acknowledgement.mode: ");
     expect(await connectAll(invalid)).toEqual({});
@@ -280,6 +281,16 @@ describe("the properties of producers and consumers", () => {
     const consumer = await connectConsumer({ ...file, dialer, topics: ["orders"] });
     expect(() => consumer.acknowledge([])).toThrow('set it to "explicit"');
     await consumer.close();
+  });
+
+  it("let a group's consumer iterate with enable.auto.commit=false, but not with a share mode", async () => {
+    const connect = (line: string) =>
+      connectConsumer({ ...load(servers, "group.id=g", line), dialer, topics: ["orders"] });
+    const manual = await connect("enable.auto.commit=false");
+    const automatic = await connect("share.acknowledgement.mode=implicit");
+    expect(() => manual.batches()).not.toThrow();
+    expect(() => automatic.batches()).toThrow("Invalid acknowledgementMode: set it to iterate");
+    await Promise.all([manual.close(), automatic.close()]);
   });
 
   it("are rejected if they need a config provider", async () => {

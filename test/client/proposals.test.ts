@@ -295,7 +295,11 @@ describe("dynamic configuration", () => {
         const producer = await deployment.connectProducer(options);
         await producer.send({ topic: "orders", value: "a" });
         timesMs.push(deployment.clock.nowMs());
-        const consumer = await deployment.connectConsumer({ ...options, groupId: "billing" });
+        const consumer = await deployment.connectConsumer({
+          ...options,
+          groupId: "billing",
+          acknowledgementMode: "implicit",
+        });
         for await (const _ of consumer) break;
         timesMs.push(deployment.clock.nowMs());
       }, { brokers: 1 });

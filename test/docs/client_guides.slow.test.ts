@@ -193,6 +193,13 @@ describeGuide("docs/guide/consuming.md", {
     }, { bill });
   },
 
+  async "Use a `for await` loop"(section) {
+    section.kafka.appendRecords("orders", ["1", "2", "not JSON", "4"]);
+    const bill = createSpy();
+    await expect(section.run({ bill })).rejects.toThrow(SyntaxError);
+    expect([bill.calls, section.getCommitted()]).toEqual([[1, 2], 2n]);
+  },
+
   async "Read ahead, or use a stream"(section) {
     section.examples.push(section.examples[0]!);
     const packages = { "node:stream": stream, "node:stream/promises": stream.promises };
@@ -419,9 +426,8 @@ describeGuide("docs/guide/from-kafkajs.md", {
   async "Commit and seek"(section) {
     section.kafka.appendRecords("orders", Array(50).fill("1"));
     await section.run();
-    const loop = section.consumers[0]![Symbol.asyncIterator]();
-    expect((await loop.next()).value.offset).toBe(42n);
-    await loop.return!();
+    const reading = section.consumers[0]!.forEach((record) => Promise.reject(record));
+    await expect(reading).rejects.toMatchObject({ offset: 42n });
     await section.consumers[0]!.close();
     expect(section.getCommitted()).toBe(42n);
   },

@@ -15,9 +15,7 @@ describeGuide("docs/guide/testing.md", {
 
   async "Test a consumer"(section) {
     const consumer = await section.connectConsumer();
-    const consume = async () => {
-      for await (const record of consumer) expect(record.offset).toBe(0n);
-    };
+    const consume = () => consumer.forEach((record) => expect(record.offset).toBe(0n));
     const variables = { kafka: section.kafka, startBilling: () => consumer, expect };
     await Promise.all([section.run(variables), consume()]);
     expect(section.getCommitted()).toBe(1n);

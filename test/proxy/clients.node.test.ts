@@ -27,7 +27,12 @@ describe("through the proxy", () => {
     await producer.send({ topic: "orders", partition: 0, value: "stopped" });
     await producer.close();
 
-    const consumer = await connectConsumer({ bootstrapServers, groupId: "g", topics: ["orders"] });
+    const consumer = await connectConsumer({
+      bootstrapServers,
+      groupId: "g",
+      topics: ["orders"],
+      acknowledgementMode: "implicit",
+    });
     const values: (string | null)[] = [];
     for await (const record of consumer) if (values.push(record.text()) === 3) break;
     await consumer.close();

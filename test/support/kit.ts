@@ -62,7 +62,7 @@ export function scenario(
  * alone. Inside `run`, time passes whenever the test waits. Outside it, the test advances `clock`.
  */
 export class Deployment {
-  readonly clock: VirtualClock = new VirtualClock();
+  readonly clock: VirtualClock;
   readonly cluster: FakeCluster;
   readonly networks: Map<AnyClient, Network> = new Map();
   readonly events: Map<AnyClient, ClientEvent[]> = new Map();
@@ -74,7 +74,8 @@ export class Deployment {
   #isRunning = false;
 
   /** By default it has three brokers, and a topic `orders` with two partitions. */
-  constructor(options: FakeClusterOptions = {}) {
+  constructor(options: FakeClusterOptions = {}, clock: VirtualClock = new VirtualClock()) {
+    this.clock = clock;
     const topics = [{ name: "orders", partitions: 2 }];
     this.cluster = new FakeCluster({ brokers: 3, topics, clock: this.clock, ...options });
     // The fake's own intervals are so short that they make long tests slow.

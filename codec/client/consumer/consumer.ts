@@ -71,7 +71,8 @@ import { limitDisconnects } from "./shared/disconnects.ts";
 import {
   aConcurrency,
   iterateBatches,
-  Loop,
+  iterateRecords,
+  type Loop,
   RECORD,
   runBatchHandlers,
   runHandlers,
@@ -120,8 +121,8 @@ const DEFAULT_RETRY_DELAY_MS = 1_000;
  *   topics: ["orders"],
  *   until: "end",
  * });
- * const values = [];
- * for await (const record of consumer) values.push(record.text());
+ * const values: string[] = [];
+ * await consumer.forEach((record) => values.push(record.text()));
  * assert.deepEqual(values, ["created", "paid"]);
  * ```
  */
@@ -282,7 +283,7 @@ class ConsumerImpl {
   }
 
   [Symbol.asyncIterator](): Loop<Work, FetchedRecord> {
-    return new Loop(this.#delivery, RECORD);
+    return iterateRecords(this.#delivery);
   }
 
   batches(options?: BatchOptions): AsyncIterable<ConsumerRecord[]> {

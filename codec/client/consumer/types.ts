@@ -199,19 +199,24 @@ export interface PartitionProgress extends TopicPartition {
 }
 
 /**
- * Reads records from Kafka. Create one with `connectConsumer`, and iterate over it.
+ * Reads records from Kafka. Create one with `connectConsumer`, and call `forEach`. Only finished
+ * records are committed, and a record is finished when its handler resolves.
  *
- * A record is finished when the loop requests the next one, and only finished records are
- * committed. So code that reads ahead, such as a stream, needs `acknowledgementMode: "explicit"`.
- * After `break` or an exception, the current record is unfinished and will be delivered again. The
- * loop ends when the consumer is closed, and throws if it cannot continue. A second loop cannot
+ * You can also iterate over a consumer. If it commits automatically, that throws an `OptionsError`
+ * unless you have chosen an `acknowledgementMode`. With `"explicit"`, which a stream needs, only
+ * `acknowledge` finishes a record. Otherwise a record is finished when the loop requests the next
+ * one. After `break` or an exception, the current record is unfinished and will be delivered again.
+ *
+ * A loop ends when the consumer is closed, and throws if it cannot continue. A second loop cannot
  * start while the first is processing a record.
  */
 export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   /**
    * Returns the records in batches. A batch is an array of at least one record. It can mix
    * partitions, and has the records of each partition in order. It is finished when the loop
-   * requests the next batch.
+   * requests the next batch, or in explicit mode when it is acknowledged.
+   *
+   * @throws {OptionsError} If the consumer commits automatically, and has no `acknowledgementMode`.
    */
   batches(options?: BatchOptions): AsyncIterable<ConsumerRecord[]>;
   /**
@@ -247,7 +252,7 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    * that has since been passed to `retry`, or been dropped by a `seek` or a rebalance. If a record
    * is not acknowledged within `maxPollIntervalMs`, the consumer closes and its loop throws.
    *
-   * @throws {OptionsError} In implicit mode.
+   * @throws {OptionsError} Unless `acknowledgementMode` is `"explicit"`.
    * @throws {TypeError} If it is called with a share consumer's `"release"` or `"reject"`.
    */
   acknowledge(finished: ConsumerRecord | readonly ConsumerRecord[]): void;

@@ -40,7 +40,10 @@ export interface ShareConsumerOptions extends
 
 export type ShareSettings =
   & ContextSettings
-  & Resolved<Omit<ShareConsumerOptions, keyof CommonOptions>, "decompressors">;
+  & Resolved<
+    Omit<ShareConsumerOptions, keyof CommonOptions>,
+    "acknowledgementMode" | "decompressors"
+  >;
 
 export type ShareContext = Context<ShareSettings>;
 

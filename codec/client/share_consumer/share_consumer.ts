@@ -17,7 +17,8 @@ import { limitDisconnects } from "../consumer/shared/disconnects.ts";
 import {
   aConcurrency,
   iterateBatches,
-  Loop,
+  iterateRecords,
+  type Loop,
   RECORD,
   runBatchHandlers,
   runHandlers,
@@ -138,7 +139,7 @@ class ShareConsumerImpl {
   }
 
   [Symbol.asyncIterator](): Loop<Work, FetchedRecord> {
-    return new Loop(this.#queue, RECORD);
+    return iterateRecords(this.#queue);
   }
 
   batches(options?: BatchOptions): AsyncIterable<ConsumerRecord[]> {

@@ -35,11 +35,14 @@ export interface ShareConsumerMetrics extends RequestMetrics {
 
 /**
  * Reads records as a member of a share group (KIP-932), which is a work queue. Each record goes to
- * one member at a time, in no particular order. Create one with `connectShareConsumer`.
+ * one member at a time, in no particular order. Create one with `connectShareConsumer`, and call
+ * `forEach`.
  *
- * In a `for await` loop, a record is accepted when the loop requests the next one, and released
- * after `break` or an exception. With `acknowledgementMode: "explicit"`, only `acknowledge` accepts
- * or releases it. Until then, the consumer renews the record's lock, for up to `maxPollIntervalMs`.
+ * You can also iterate over it, which throws an `OptionsError` unless you have chosen an
+ * `acknowledgementMode`. With `"implicit"`, a record is accepted when the loop requests the next
+ * one, and released after `break` or an exception. With `"explicit"`, which a stream needs, only
+ * `acknowledge` accepts or releases it. Until then, the consumer renews the record's lock, for up
+ * to `maxPollIntervalMs`.
  *
  * @experimental
  */
@@ -58,10 +61,12 @@ export interface ShareConsumer extends AsyncIterable<ConsumerRecord>, AsyncDispo
     options?: Pick<ForEachOptions, "concurrency">,
   ): Promise<void>;
   /**
-   * Returns the records in batches, which are never empty. A batch is accepted when the loop
-   * requests the next one. A redelivered record comes in a batch of its own, so that a record that
-   * always fails does not use up the deliveries of others. A batch waits to fill for at most half
-   * of the group's lock duration.
+   * Returns the records in batches, which are never empty. In implicit mode, a batch is accepted
+   * when the loop requests the next one. A redelivered record comes in a batch of its own, so that
+   * a record that always fails does not use up the deliveries of others. A batch waits to fill for
+   * at most half of the group's lock duration.
+   *
+   * @throws {OptionsError} If the consumer has no `acknowledgementMode`.
    */
   batches(options?: BatchOptions): AsyncIterable<ConsumerRecord[]>;
   /**
@@ -73,8 +78,8 @@ export interface ShareConsumer extends AsyncIterable<ConsumerRecord>, AsyncDispo
     options?: Omit<ForEachBatchOptions, "signal">,
   ): Promise<void>;
   /**
-   * Accepts, releases or rejects records, in either `acknowledgementMode`. The acknowledgement is
-   * sent in the background, within about `fetchMaxWaitMs`. If it fails, or the record's lock has
+   * Accepts, releases or rejects records, whatever the `acknowledgementMode`. The acknowledgement
+   * is sent in the background, within about `fetchMaxWaitMs`. If it fails, or the record's lock has
    * been lost, there is a `lockLost` event.
    *
    * @param type `"accept"`, the default, finishes a record. `"release"` returns it to the queue at

@@ -106,7 +106,11 @@ for (const loop of ["forEachBatch", "batches"] as const) {
     scenario("starts before a rebalance, so that the next owner repeats nothing", async (t) => {
       t.append(2, 0);
       t.append(2, 1);
-      const consumer = await t.connectConsumer({ ...group, ...RARE_COMMITS });
+      const consumer = await t.connectConsumer({
+        ...group,
+        ...RARE_COMMITS,
+        acknowledgementMode: "implicit",
+      });
       const { sizes } = read(t, consumer, LONG_WAIT, () => t.sleep(1_000), loop);
       await t.sleep(5_000);
       const next = await t.start(group);

@@ -129,7 +129,7 @@ describeGroups("maxPollIntervalMs", (group) => {
 
   scenario("may be exceeded by many pauses between loops", async (t) => {
     t.append(1);
-    const reader = await t.connect(options);
+    const reader = await t.connect({ ...options, acknowledgementMode: "implicit" });
     for (const _ of range(0, 4)) {
       for await (const _ of reader.consumer) break;
       await t.sleep(3_000);

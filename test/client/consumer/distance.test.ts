@@ -22,7 +22,7 @@ async function readBacklog(
   onRecord?: (reader: Reader) => void,
 ): Promise<Reader> {
   t.limitMs = 2_000_000;
-  const reader = await t.connect({ groupId: "g", ...options });
+  const reader = await t.connect({ groupId: "g", acknowledgementMode: "implicit", ...options });
   const total = counts.reduce((sum, count) => sum + count);
   for await (const record of reader.consumer) {
     onRecord?.(reader);

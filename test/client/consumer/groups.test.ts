@@ -662,7 +662,11 @@ describeGroups("a failure outside the loop", (group) => {
   scenario("rejects close() if onPartitionsRevoked throws after the loop has ended", async (t) => {
     t.append(1);
     const onPartitionsRevoked = () => Promise.reject(new Error("cannot store the results"));
-    const { consumer } = await t.connect({ ...group, onPartitionsRevoked });
+    const { consumer } = await t.connect({
+      ...group,
+      acknowledgementMode: "implicit",
+      onPartitionsRevoked,
+    });
     for await (const _ of consumer) break;
     await expect(consumer.close()).rejects.toThrow("cannot store the results");
     await consumer.close();

@@ -354,7 +354,7 @@ describeGroups("close", (group) => {
 
   scenario("inside the loop does not commit the current record", async (t) => {
     t.append(5);
-    const consumer = await t.connectConsumer(group);
+    const consumer = await t.connectConsumer({ ...group, acknowledgementMode: "implicit" });
     for await (const { offset } of consumer) if (offset === 2n) await consumer.close();
     expect(t.committed()).toBe(2);
     await expectToHaveLeft(t, group);

@@ -67,7 +67,10 @@ describe("a record in a log", () => {
     const admin = await t.connectAdmin();
     await admin.alterConfigs({ group: "q" }, { "share.auto.offset.reset": "earliest" });
     const expected = toLogged(await roundTrip(t, { key: "42", value: "paid" }));
-    const consumer = await t.connectShareConsumer({ groupId: "q" });
+    const consumer = await t.connectShareConsumer({
+      groupId: "q",
+      acknowledgementMode: "implicit",
+    });
     const { value: record } = await consumer[Symbol.asyncIterator]().next();
     expect(toLogged(record)).toEqual(expected);
   });

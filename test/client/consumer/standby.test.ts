@@ -121,7 +121,7 @@ describe("the first loop of a standby", () => {
 
   scenario("starts when its iterator first requests a record", async (t) => {
     t.append(3);
-    const { consumer } = await connectStandby(t);
+    const { consumer } = await connectStandby(t, { acknowledgementMode: "implicit" });
     const iterator = consumer[Symbol.asyncIterator]();
     await t.sleep(1_000);
     t.setCommitted(2);
@@ -298,7 +298,7 @@ describe("a standby without a loop", () => {
 
   scenario("repeats no offset after its loop has ended, but commits a seek", async (t) => {
     t.append(3);
-    const { consumer } = await connectStandby(t);
+    const { consumer } = await connectStandby(t, { acknowledgementMode: "implicit" });
     for await (const { offset } of consumer) if (offset === 1n) break;
     await t.untilEqual(() => t.committed(), 1);
     t.setCommitted(3);

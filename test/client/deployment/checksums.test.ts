@@ -33,7 +33,7 @@ for (const connect of ["connectConsumer", "connectShareConsumer"] as const) {
   describe(`a wrong checksum with ${connect}`, () => {
     async function readFirst(options: { checkCrcs?: boolean }): Promise<string | undefined> {
       const site = await setUp();
-      const consumer = await site[connect](options);
+      const consumer = await site[connect]({ ...options, acknowledgementMode: "implicit" });
       const read = async () => {
         for await (const record of consumer) return record.text();
       };

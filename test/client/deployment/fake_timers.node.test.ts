@@ -77,7 +77,12 @@ it("with Vitest's default fake timers, a retry and a consumer group wait for the
   expect((await advanceFor(retried)).offset).toBe(1n);
   await producer.close();
 
-  const consumer = await connectConsumer({ ...getOptions(), groupId: "g", topics: ["t"] });
+  const consumer = await connectConsumer({
+    ...getOptions(),
+    groupId: "g",
+    topics: ["t"],
+    acknowledgementMode: "implicit",
+  });
   const records = consumer[Symbol.asyncIterator]();
   expect((await advanceFor(records.next())).value?.offset).toBe(0n);
   await records.return!();

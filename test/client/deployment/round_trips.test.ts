@@ -53,7 +53,8 @@ class Site {
   }
 
   consume(options: Partial<ConsumerOptions> = {}): Promise<number> {
-    return this.count(connectConsumer({ ...this.options, topics: ["orders"], ...options }), read);
+    const defaults = { topics: ["orders"], acknowledgementMode: "implicit" } as const;
+    return this.count(connectConsumer({ ...this.options, ...defaults, ...options }), read);
   }
 }
 
@@ -77,7 +78,12 @@ const CLIENTS: Record<string, [number, number, (site: Site) => Promise<number>]>
   "a share consumer": [9, 9, async (site) => {
     const config = { "share.auto.offset.reset": "earliest" };
     await site.count(connectAdmin(site.options), (it) => it.alterConfigs({ group: "g" }, config));
-    const connecting = connectShareConsumer({ ...site.options, ...GROUP, topics: ["orders"] });
+    const connecting = connectShareConsumer({
+      ...site.options,
+      ...GROUP,
+      topics: ["orders"],
+      acknowledgementMode: "implicit",
+    });
     return site.count(connecting, read);
   }],
   "an admin client": [4, 6, (site) => {

@@ -13,18 +13,19 @@ export async function configure(site: Deployment, configs: Record<string, string
   return admin;
 }
 
-/** Connects a share consumer, and returns its `Reader`. */
+/** Connects a share consumer, and returns its `Reader`. It has a mode, so that a test can iterate. */
 export async function connect(
   site: Deployment,
   options: Partial<ShareConsumerOptions> = {},
   limits: Partial<Limits> = {},
 ): Promise<Reader<ShareConsumer>> {
-  return new Reader(site, await site.connectShareConsumer(options, limits));
+  const all = { acknowledgementMode: "implicit", ...options } as const;
+  return new Reader(site, await site.connectShareConsumer(all, limits));
 }
 
-/** Returns the deliveries that a new member receives within five seconds. */
+/** Returns the deliveries that a new member with the default options receives within five seconds. */
 export async function readRest(site: Deployment): Promise<string[]> {
-  const worker = await connect(site);
+  const worker = new Reader(site, await site.connectShareConsumer());
   worker.read();
   await site.sleep(5_000);
   await worker.consumer.close();

@@ -287,6 +287,7 @@ export class Member {
         ...common,
         ...options,
         ...listeners,
+        acknowledgementMode: "implicit",
         autoOffsetReset: "earliest",
         requestTimeoutMs: 30_000,
       })

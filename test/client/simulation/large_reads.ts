@@ -236,11 +236,13 @@ class JobQueue {
   async #runWorkers(process: Process): Promise<void> {
     const world = this.#world;
     for (let life = 0; process.isRunning; life++) {
+      const isLast = !this.#isRestarted || life === MAX_RESTARTS;
+      // Only the last worker may iterate, so only that worker needs a mode.
+      const acknowledgementMode = isLast ? "implicit" : undefined;
       const consumer = await process.connect(({ enableDynamicConfig: _, ...common }) =>
-        connectShareConsumer({ ...common, ...WORKER_OPTIONS })
+        connectShareConsumer({ ...common, ...WORKER_OPTIONS, acknowledgementMode })
       );
       if (!process.isRunning) return await consumer.close();
-      const isLast = !this.#isRestarted || life === MAX_RESTARTS;
       let closing: Promise<void> | undefined;
       await this.#runLoop(consumer, isLast, (records) => {
         if (!isLast) {

@@ -332,12 +332,15 @@ export const HANDLERS: Comparison[] = [
     },
     async kafkaWire(side) {
       const sizes: number[] = [];
-      const unlimited = await side.connectConsumer({ groupId: side.otherTopic });
+      const unlimited = await side.connectConsumer({
+        groupId: side.otherTopic,
+        acknowledgementMode: "implicit",
+      });
       for await (const records of unlimited.batches({ maxRecords: 30, maxWaitMs: 60_000 })) {
         expect(records).toHaveLength(30);
         break;
       }
-      const consumer = await side.connectConsumer();
+      const consumer = await side.connectConsumer({ acknowledgementMode: "implicit" });
       for await (const records of consumer.batches({ maxRecords: 10, maxWaitMs: 60_000 })) {
         if (sizes.push(records.length) === 3) break;
       }
@@ -421,7 +424,7 @@ export const HANDLERS: Comparison[] = [
     },
     async kafkaWire(side) {
       const lags: number[] = [];
-      const consumer = await side.connectConsumer();
+      const consumer = await side.connectConsumer({ acknowledgementMode: "implicit" });
       for await (const _ of consumer.batches({ maxRecords: 1 })) {
         if (lags.push(Number(consumer.assignment()[0]!.lag)) === 3) break;
       }

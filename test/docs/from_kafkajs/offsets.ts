@@ -199,7 +199,10 @@ export const OFFSETS: Comparison[] = [
     },
     async kafkaWire(side) {
       const committed: number[] = [];
-      const consumer = await side.connectConsumer({ autoCommitIntervalMs: 600_000 });
+      const consumer = await side.connectConsumer({
+        acknowledgementMode: "implicit",
+        autoCommitIntervalMs: 600_000,
+      });
       for await (const record of consumer) {
         const count = committed.push(...await side.readCommitted());
         if (count % 3 === 0) await consumer.commit(record);

@@ -53,7 +53,11 @@ export async function checkRoundTrip(options, compressionType = "gzip") {
     const value = JSON.stringify({ groupProtocol });
     await producer.send({ topic: "events", key: "42", value, headers: { currency: "€" } });
     const group = { groupId: "billing", groupProtocol, topics: ["events"] };
-    const consumer = await connectConsumer({ ...options, ...group });
+    const consumer = await connectConsumer({
+      ...options,
+      ...group,
+      acknowledgementMode: "implicit",
+    });
     for await (const record of consumer) {
       const { groupProtocol } = JSON.parse(record.value.slice());
       received.push(`${record.offset} ${groupProtocol} ${record.headers[0].value}`);

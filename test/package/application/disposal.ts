@@ -13,6 +13,7 @@ await using consumer = await connectConsumer({
   bootstrapServers,
   groupId: "billing",
   topics: ["orders"],
+  acknowledgementMode: "implicit",
 });
 for await (const record of consumer) {
   console.log(record.text());

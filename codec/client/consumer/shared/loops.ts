@@ -54,6 +54,12 @@ type BatchSettings = Pick<ConsumerSettings, "maxPollRecords" | "clientId" | "gro
 const BATCH_OPTIONS =
   /* @__PURE__ */ (() => ({ maxRecords: anInteger(1), maxWaitMs: anInteger(0) }))();
 
+/** Implements `[Symbol.asyncIterator]`. */
+export function iterateRecords<Work>(source: RecordSource<Work>): Loop<Work, FetchedRecord> {
+  source.checkMayIterate();
+  return new Loop(source, RECORD);
+}
+
 /** Implements `batches`. */
 export function iterateBatches<Work>(
   source: RecordSource<Work>,
@@ -61,6 +67,7 @@ export function iterateBatches<Work>(
   options: BatchOptions = {},
 ): AsyncIterable<ConsumerRecord[]> {
   validateOptions(options, BATCH_OPTIONS);
+  source.checkMayIterate();
   const unit = createBatchUnit(settings, options);
   return { [Symbol.asyncIterator]: () => new Loop(source, unit) };
 }

@@ -1,7 +1,9 @@
+import { OptionsError } from "../../../protocol/options/options_error.ts";
 import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
 import type { Context } from "../../context/context.ts";
 import type { ContextSettings } from "../../context/options.ts";
 import { ClientError } from "../../errors/client_error.ts";
+import { settingError } from "../../machine/options.ts";
 import type { ConsumerSettings } from "../options.ts";
 import type { FetchedRecord } from "./record.ts";
 import type { ForEachOptions } from "../types.ts";
@@ -101,6 +103,8 @@ export abstract class RecordSource<Work> {
 
   /** Whether no iterator or handler has a record at the moment. */
   abstract get isIdle(): boolean;
+  /** Whether a finished record is committed or accepted without a call by the application. */
+  protected abstract get commitsAutomatically(): boolean;
   /** Returns the record that an iterator or a handler has been processing for longest. */
   abstract findBusiest(): Progress | undefined;
   /** In explicit mode, returns the record that has waited longest for its acknowledgement. */
@@ -176,6 +180,22 @@ export abstract class RecordSource<Work> {
       `${maxPollIntervalMs} ms`;
     const details = { action: "continue", advice, topic, partition, offset };
     throw new ClientError(problem, { reason: "NOT_ACKNOWLEDGED", ...details });
+  }
+
+  /**
+   * Throws if an iterator could lose records because the application has not chosen when they are
+   * finished. A plain loop requests the next record when it has processed the previous one, but a
+   * stream does so to fill its buffer, whose records would then be committed. An iterator cannot
+   * tell the two apart, so neither mode is a safe default.
+   */
+  checkMayIterate(): void {
+    const { acknowledgementMode } = this.#context.settings;
+    if (acknowledgementMode !== undefined || !this.commitsAutomatically) return;
+    const message = "set it to iterate over this consumer, because an iterator cannot tell when " +
+      'a record has been processed. Choose "implicit" for a loop that awaits all its work on ' +
+      'each record. For a stream or other code that reads ahead, choose "explicit" and call ' +
+      "acknowledge(). Or use forEach() or forEachBatch(), which need no mode";
+    throw new OptionsError([settingError("REQUIRED", "acknowledgementMode", message)]);
   }
 
   /** @throws {TypeError} If a loop cannot start now. */

@@ -192,6 +192,8 @@ function readConsumerOptions(args: Arguments): ConsumerOptions {
   return {
     ...options,
     decompressors,
+    // The loop awaits the output of each batch before it requests the next.
+    acknowledgementMode: "implicit",
     // The default is that of Kafka's console consumer, and not the library's.
     autoOffsetReset: isFromBeginning ? "earliest" : options.autoOffsetReset ?? "latest",
     ...(partition === undefined

@@ -35,7 +35,12 @@ test("a record reaches a group in memory while the timers are fake", async () =>
   const producer = await connectProducer(options);
   await producer.send({ topic: "orders", value: "paid" });
   await producer.close();
-  const consumer = await connectConsumer({ ...options, groupId: "billing", topics: ["orders"] });
+  const consumer = await connectConsumer({
+    ...options,
+    groupId: "billing",
+    topics: ["orders"],
+    acknowledgementMode: "implicit",
+  });
   const next = consumer[Symbol.asyncIterator]().next();
   await jest.advanceTimersByTimeAsync(10_000);
   expect((await next).value.offset).toBe(0n);
