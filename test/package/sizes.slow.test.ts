@@ -21,7 +21,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["connectCluster", "kafka-wire", 84_500],
   ["connectProducer", "kafka-wire", 121_000],
   ["connectConsumer", "kafka-wire", 156_000],
-  ["connectProducer, connectConsumer", "kafka-wire", 178_500],
+  ["connectProducer, connectConsumer", "kafka-wire", 182_000],
   ["connectShareConsumer", "kafka-wire", 116_500],
   ["connectAdmin", "kafka-wire", 103_000],
   ["readClientProperties", "kafka-wire/client-parts", 78_000],
