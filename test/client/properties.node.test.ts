@@ -184,6 +184,73 @@ describe("readClientProperties", () => {
   }
 });
 
+describe("a properties file as people save it", () => {
+  const readLatin1 = (...lines: string[]) =>
+    readClientProperties(write("latin1.properties", Buffer.from(lines.join("\n"), "latin1")));
+  const expectRejection = (action: () => unknown, text: string) => {
+    expect(action).toThrow(OptionsError);
+    expect(action).toThrow(text);
+    expect(action).not.toThrow(/secret/);
+  };
+
+  it("is read as UTF-8, with the same result as escapes", () => {
+    expect(read("group.id=facturación", SASL, USER.replace("secret", "pä€🔑")))
+      .toMatchObject({ groupId: "facturación", sasl: { password: "pä€🔑" } });
+    expect(read("group.id=facturaci\\u00f3n")).toEqual({ groupId: "facturación" });
+  });
+
+  it("may be several files that each start with a byte order mark", () => {
+    expect(read("\ufeffclient.id=a", "\ufeffgroup.id=b")).toEqual({ clientId: "a", groupId: "b" });
+  });
+
+  it("may have ISO 8859-1 in comments and in properties that are not used", () => {
+    const unused = ["# für", "título=año", "security.protocol=PLAINTEXT", "sasl.password=é"];
+    expect(readLatin1(...unused, "group.id=g").groupId).toBe("g");
+  });
+
+  it("is rejected if a value that is used is not UTF-8, which is not quoted", () => {
+    expectRejection(() => readLatin1("group.id=facturación"), "group.id: its value is not UTF-8");
+    expectRejection(
+      () => readLatin1(SASL, USER.replace("secret", "secreté")),
+      "sasl.jaas.config: its value is not UTF-8",
+    );
+  });
+
+  for (
+    const name of [
+      "Group.id",
+      "BOOTSTRAP.SERVERS",
+      "Metadata.Broker.List",
+      "Security.Protocol",
+      "sasl.JAAS.config",
+      "SSL.truststore.location",
+      "Interceptor.classes",
+      "Share.acknowledgement.mode",
+    ]
+  ) {
+    it(`is rejected if it has ${name}, which differs from a known name only in case`, () => {
+      const message = `${name}: names are case-sensitive. Write ${name.toLowerCase()}`;
+      expectRejection(() => read(SASL, USER, `${name}=secret`), message);
+    });
+  }
+
+  it("is rejected if a known name has an invisible character", () => {
+    for (const name of ["group.id\u00a0", "\u00a0\u00a0group.id", "group.\u200bid"]) {
+      expectRejection(() => read(`${name}=g`), "invisible character");
+    }
+    expectRejection(() => readLatin1("group.id\u00a0=g"), "invisible character");
+  });
+
+  it("is rejected if a security setting in another case would be ignored", () => {
+    expectRejection(() => read("SASL.password=secret"), "required because SASL.password is set");
+    expectRejection(() => read(SSL, "SSL.cipher.suites=a"), "not supported");
+  });
+
+  it("may have unknown names in any case", () => {
+    expect(read("Schema.Registry.URL=a")).toEqual({});
+  });
+});
+
 describe("the properties of producers and consumers", () => {
   const JAVA = "org.apache.kafka.clients.consumer";
   const { brokers, bootstrapServers } = new FakeCluster({

@@ -7,8 +7,6 @@ const MAX_FILE_BYTES = 4 << 20;
 const ESCAPES: { readonly [letter: string]: string } = { t: "\t", n: "\n", r: "\r", f: "\f" };
 /** A name ends at the first `=`, `:` or blank that is not escaped. */
 const NAME_AND_SEPARATOR = /^((?:\\.|[^\\=: \t\f])*)[ \t\f]*[=:]?[ \t\f]*/s;
-/** The UTF-8 byte order mark, read as ISO 8859-1. */
-const BYTE_ORDER_MARK = /^\xEF\xBB\xBF/;
 
 /**
  * Parses the text of a file in the format of `java.util.Properties`.
@@ -16,11 +14,10 @@ const BYTE_ORDER_MARK = /^\xEF\xBB\xBF/;
  * @throws {OptionsError} If the text is binary or has an invalid `\u` escape.
  */
 export function parsePropertiesFile(text: string): Properties {
-  if (text.includes("\0")) throw fileError("the file is binary or UTF-16; save it as ASCII text");
-  // Remove a byte order mark. Java would treat it as part of the first property's name, and so
-  // silently ignore that property.
-  const lines = text.replace(BYTE_ORDER_MARK, "").split(/\r\n?|\n/)
-    .map((line) => line.replace(/^[ \t\f]+/, ""));
+  if (text.includes("\0")) throw fileError("the file is binary or UTF-16; save it as UTF-8");
+  // Any line can start with a byte order mark, if files were concatenated. Java would treat the mark
+  // as part of the property's name, and so silently ignore that property.
+  const lines = text.split(/\r\n?|\n/).map((line) => line.replace(/^[ \t\f\uFEFF]+/, ""));
   const properties = new Map<string, string>();
   for (let i = 0; i < lines.length; i++) {
     if (/^([#!]|$)/.test(lines[i]!)) continue;
@@ -53,12 +50,12 @@ function fileError(message: string): OptionsError {
   return new OptionsError([settingError("SYNTAX", "properties file", message)]);
 }
 
-/** Reads a small file or a pipe as ISO 8859-1. */
-export function readFile(path: string | URL): string {
-  let bytes: Uint8Array;
+/** Reads a small file or a pipe. */
+export function readFile(path: string | URL): Uint8Array {
   try {
-    bytes = readFileStart(path, MAX_FILE_BYTES + 1);
+    const bytes = readFileStart(path, MAX_FILE_BYTES + 1);
     if (bytes.length > MAX_FILE_BYTES) throw new Error("it is larger than 4 MiB");
+    return bytes;
   } catch (error) {
     const { code, message } = Object(error);
     // Do not quote a path that may be a secret passed by mistake: several lines or "-----" suggest
@@ -69,6 +66,4 @@ export function readFile(path: string | URL): string {
       : JSON.stringify(String(path));
     throw new Error(`cannot read ${name}: ${code ?? message}`);
   }
-  // `TextDecoder` cannot do this, because its "latin1" is really Windows-1252.
-  return Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
 }

@@ -64,16 +64,37 @@ function rejectJoinedLines(name: string): void {
 }
 
 /**
+ * Returns a name in lower case and without invisible characters, such as the no-break space that
+ * comes with text from a web page. In ISO 8859-1, that space is not UTF-8 and is read as U+FFFD.
+ */
+export function normalizeName(name: string): string {
+  return name.toLowerCase().replace(/[\s\p{Cf}\uFFFD]/gu, "");
+}
+
+/**
  * Returns the trimmed text of a property. It ignores the object's prototype.
  *
  * @throws {OptionsError} If the text contains something like `password=`, a sign that the next line
  *   of the file was joined to it by accident. The password could otherwise be quoted in an error,
- *   or be sent to the broker as part of `client.id`.
+ *   or be sent to the broker as part of `client.id`. Also if the text was not UTF-8, or if another
+ *   name only looks like this one, and would be ignored as unknown.
  */
 export function getProperty(properties: Properties, name: string): string | undefined {
+  const similar = Object.keys(properties).find((it) => it !== name && normalizeName(it) === name);
+  if (similar !== undefined) {
+    const cause = similar.toLowerCase() === name
+      ? "names are case-sensitive"
+      : "its name has an invisible character, such as a no-break space";
+    throwOnErrors([settingError("SYNTAX", escapeControls(similar), `${cause}. Write ${name}`)]);
+  }
   const value = Object.hasOwn(properties, name) ? properties[name] : undefined;
   if (value === undefined) return undefined;
   const text = String(value).trim(); // JavaScript callers may pass numbers and booleans.
   if (!SECRET_PROPERTY.test(name) && OTHER_SECRET.test(text)) rejectJoinedLines(name);
+  if (text.includes("\uFFFD")) {
+    const message = "its value is not UTF-8. Save the file as UTF-8, or write characters outside " +
+      "ASCII as \\uXXXX, which Java reads too";
+    throwOnErrors([settingError("SYNTAX", escapeControls(name), message)]);
+  }
   return text;
 }

@@ -37,15 +37,17 @@ export interface ClientProperties extends ProducerOptions, Omit<ConsumerOptions,
  * `partitioner.class`.
  *
  * It reads the credentials for PLAIN, SCRAM and OAuth's client credentials flow, and PEM trust
- * stores and key stores, either inline or by location (KIP-651). As in Kafka, the file is ISO
- * 8859-1, and locations are relative to the working directory.
+ * stores and key stores, either inline or by location (KIP-651). As in Kafka, locations are
+ * relative to the working directory.
+ *
+ * The file is UTF-8, whereas Java reads ISO 8859-1. Both read an escape such as `\u00f3` alike.
  *
  * It is synchronous on purpose: spreading a promise by mistake would drop every security setting.
  *
  * @param options `sasl` replaces the file's `sasl.*` properties, for a mechanism that needs code.
  * @throws {OptionsError} If a file cannot be read, a connection setting is invalid, or a security
  *   setting cannot be applied. For a JKS or PKCS12 store, the message has the commands that convert
- *   it.
+ *   it. Also if the value of a known property is not UTF-8, or its name is in another case.
  * @example
  * ```ts ignore
  * import { connectProducer } from "kafka-wire";
@@ -69,7 +71,8 @@ export function readClientProperties(
 export function readPropertiesFile(path: string | URL): Properties {
   let text: string;
   try {
-    text = readFile(path);
+    // Invalid bytes become U+FFFD, which `getProperty` rejects. So a comment can have any encoding.
+    text = new TextDecoder().decode(readFile(path));
   } catch (error) {
     throw new OptionsError([settingError("FILE", "properties file", (error as Error).message)]);
   }

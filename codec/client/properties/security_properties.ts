@@ -3,7 +3,13 @@ import { escapeControls } from "../../protocol/wire/escape.ts";
 import type { SaslOptions } from "../connection/sasl_options.ts";
 import { settingError } from "../machine/options.ts";
 import { readFile } from "./file.ts";
-import { getProperty, hasPlaceholder, NO_CONFIG_PROVIDERS, type Properties } from "./properties.ts";
+import {
+  getProperty,
+  hasPlaceholder,
+  NO_CONFIG_PROVIDERS,
+  normalizeName,
+  type Properties,
+} from "./properties.ts";
 
 /** A key store or trust store that is not PEM. */
 export interface BinaryStore {
@@ -87,7 +93,8 @@ export class SecurityProperties {
     const path = this.take(name)!;
     const kind = name.split(".")[1];
     try {
-      const contents = readFile(path);
+      // A store may be binary. `TextDecoder` would alter it, as its "latin1" is Windows-1252.
+      const contents = Array.from(readFile(path), (byte) => String.fromCharCode(byte)).join("");
       if (!contents.includes("\0")) return contents;
       const isStore = kind === "keystore" || kind === "truststore";
       if (!convertStore || !isStore) {
@@ -102,10 +109,11 @@ export class SecurityProperties {
 
   /** Lists the matching properties that are set, have an effect and have not been read. */
   listUnused(pattern: RegExp): string[] {
-    return Object.keys(this.#properties).filter((name) =>
-      pattern.test(name) && !this.#used.has(name) && !WITHOUT_EFFECT.some((it) => it.test(name)) &&
-      getProperty(this.#properties, name)
-    );
+    return Object.keys(this.#properties).filter((name) => {
+      const normalized = normalizeName(name);
+      return pattern.test(normalized) && !this.#used.has(name) &&
+        !WITHOUT_EFFECT.some((it) => it.test(normalized)) && getProperty(this.#properties, name);
+    });
   }
 
   rejectUnused(pattern: RegExp): void {

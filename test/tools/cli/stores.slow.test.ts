@@ -4,7 +4,7 @@ import { createPrivateKey, X509Certificate } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import type { TlsOptions } from "kafka-wire";
-import { toClientOptions } from "../../../codec/client/properties/read.ts";
+import { readPropertiesFile, toClientOptions } from "../../../codec/client/properties/read.ts";
 import { convertStore } from "../../../codec/tools/cli/client/stores/convert.ts";
 import { runCli } from "./run_cli.ts";
 
@@ -128,7 +128,10 @@ describe("--command-config", () => {
     ],
     "a missing key password": [keyStore(locate("java-key-password")), "Set ssl.key.password"],
     "a missing password": [trustStore(locate("keytool-trust"), ""), "Set ssl.truststore.password"],
-    "a password in UTF-8": [keyStore(locate("openssl-unicode"), "pä€🔑"), "as \\uXXXX"],
+    "a password in ISO 8859-1": [
+      keyStore(locate("openssl-unicode"), "pä"),
+      "ssl.keystore.password: its value is not UTF-8",
+    ],
     "an altered file": [trustStore(write("altered.p12", altered)), "the file is damaged"],
     "a truncated file": [keyStore(write("short.p12", valid.subarray(0, 900))), "it is damaged"],
     "too many MAC iterations": [keyStore(locate("openssl-slow-mac")), "1000000 iterations"],
@@ -144,7 +147,10 @@ describe("--command-config", () => {
   };
   for (const [name, [lines, message]] of Object.entries(FAILURES)) {
     it(`reports ${name}, without the password`, async () => {
-      const path = write("client.properties", `security.protocol=SSL\n${lines}`);
+      const path = write(
+        "client.properties",
+        Buffer.from(`security.protocol=SSL\n${lines}`, "latin1"),
+      );
       const args = ["--bootstrap-server", "127.0.0.1:1", "--command-config", path];
       const { status, err } = await runCli(["call", ...args, "Metadata"]);
       expect(err).toContain(message);
@@ -152,4 +158,9 @@ describe("--command-config", () => {
       expect(status).toBe(2);
     });
   }
+
+  it("opens a store with a password in UTF-8", () => {
+    const path = write("client.properties", keyStore(locate("openssl-unicode"), "pä€🔑"));
+    expect(listSubjects(readTls(readPropertiesFile(path)).cert)).toContain("ec");
+  });
 });

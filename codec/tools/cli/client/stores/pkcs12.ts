@@ -212,10 +212,7 @@ export class Pkcs12Store implements Store {
 /** Returns the error for a password that is missing or does not decrypt the store. */
 export function passwordError({ property, text }: Password): StoreError {
   if (text === undefined) return new StoreError(`it is encrypted. Set ${property}`);
-  const hint = /[^ -~]/.test(text)
-    ? ". A properties file is ISO 8859-1, so write characters outside ASCII as \\uXXXX"
-    : "";
-  return new StoreError(`${property} is wrong, or the file is damaged${hint}`);
+  return new StoreError(`${property} is wrong, or the file is damaged`);
 }
 
 /** Returns the nested element at these indexes. */
