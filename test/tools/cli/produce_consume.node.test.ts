@@ -12,6 +12,10 @@ async function* keepOpen(text: string): AsyncGenerator<Uint8Array> {
   await new Promise(() => {});
 }
 
+async function* yieldEachByte(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
+  for (const byte of bytes) yield Uint8Array.of(byte);
+}
+
 describe("kafka-wire produce", () => {
   it("sends each line, however it ends and is split into chunks", async () => {
     const { produce, readValues } = await setUp();
@@ -20,6 +24,77 @@ describe("kafka-wire produce", () => {
     };
     expect(await produce("--topic orders", input())).toMatchObject({ status: 0, out: "", err: "" });
     expect(await readValues()).toEqual(["a", "", "bc", "d"]);
+  });
+
+  const FORMATS = [
+    ["values", "", "paid", null],
+    ["keys and values", "--key-separator :", "42:paid", "42"],
+    ["NDJSON", "--ndjson", '{"key": "42", "value": "paid"}', "42"],
+  ] as const;
+  for (const [format, args, line, key] of FORMATS) {
+    it(`drops a byte order mark before ${format}, even if it is split into chunks`, async () => {
+      const { cluster, produce } = await setUp();
+      for (const text of [`\ufeff${line}\r\n`, `\ufeff${line}`, "\ufeff"]) {
+        for (const input of [text, yieldEachByte(utf8(text))]) {
+          expect(await produce(`--topic orders ${args}`, input)).toMatchObject({ status: 0 });
+        }
+      }
+      expect(await cluster.readRecords("orders")).toMatchObject(
+        Array(4).fill({ key, value: "paid" }),
+      );
+    });
+
+    it(`refuses ${format} in UTF-16 before it sends anything`, async () => {
+      const { produce, listRequests } = await setUp();
+      const encode = (text: string) => Buffer.from(`\ufeff${text}`, "utf16le");
+      for (const bytes of [encode(`${line}\r\n`), encode(`\n${line}`).swap16(), encode(line)]) {
+        const { status, err } = await produce(`--topic orders ${args}`, yieldEachByte(bytes));
+        expect(status).toBe(1);
+        expect(err).toMatch(/^Line 1: .*UTF-16.*Save it as UTF-8/);
+      }
+      expect(listRequests("Produce")).toEqual([]);
+    });
+  }
+
+  it("skips blank lines with --key-separator, and still counts them", async () => {
+    const { produce, readValues } = await setUp();
+    const { err } = await produce("--topic orders --key-separator :", "\na:1\r\n\r\n \t\n:\nb\n");
+    expect(err).toMatch(/^Line 6: It does not contain/);
+    expect(await readValues()).toEqual(["1", ""]);
+  });
+
+  it("reads the same key from files that were concatenated with their marks", async () => {
+    const { cluster, produce } = await setUp();
+    await produce("--topic orders --key-separator :", "\ufeff42:a\n\ufeff42:\ufeffb\n");
+    expect(await cluster.readRecords("orders"))
+      .toMatchObject([{ key: "42", value: "a" }, { key: "42", value: "\ufeffb" }]);
+  });
+
+  it("refuses text whose lines end with CR alone, but not a value that contains a CR", async () => {
+    const { produce, readValues } = await setUp();
+    expect((await produce("--topic orders", "a\rb\r")).err).toMatch(/^Line 1: .*end with CR alone/);
+    for (const input of ["a\rb\n", "\x08\rb"]) await produce("--topic orders", input);
+    expect(await readValues()).toEqual(["a\rb", "\x08\rb"]);
+  });
+
+  it("sends binary values unchanged", async () => {
+    const { cluster, produce } = await setUp();
+    const values = [[0xef, 0xbb, 0, 0xff], [0xff, 0xfe, 0x61, 0], [0xef, 0xbb, 0xbf, 0x80]];
+    await produce("--topic orders", Uint8Array.from(values.flatMap((bytes) => [...bytes, 0x0a])));
+    expect((await cluster.readRecords("orders")).map(({ raw }) => [...raw.value!])).toEqual(values);
+  });
+
+  it("reads --command-config as UTF-8, and names a property in another case", async () => {
+    const { produce, listRequests } = await setUp();
+    mkdirSync("build/properties", { recursive: true });
+    const file = "build/properties/utf8.properties";
+    writeFileSync(file, "client.id=facturación\n");
+    await produce(`--topic orders --command-config ${file}`, "a");
+    expect(listRequests("Produce")).toMatchObject([{ clientId: "facturación" }]);
+    writeFileSync(file, "Acks=1\n");
+    const { status, err } = await produce(`--topic orders --command-config ${file}`, "a");
+    expect(status).toBe(2);
+    expect(err).toContain("Acks: names are case-sensitive. Write acks");
   });
 
   it("applies --command-property over --command-config", async () => {

@@ -63,7 +63,10 @@ function createLineParser(args: Arguments): LineParser {
   if (!args.has("ndjson")) {
     if (topic === undefined) throw args.usageError("Missing --topic.");
     const [separator] = args.getAll("key-separator").map((text) => new TextEncoder().encode(text));
-    return (line) => ({ topic, ...parsePlainRecord(line, separator) });
+    return (line) => {
+      const record = parsePlainRecord(line, separator);
+      return record && { topic, ...record };
+    };
   }
   // A line's partition would bypass the canary partitioner.
   const ignoresPartition = args.has("ignore-partition") || args.has("canary-interval");
