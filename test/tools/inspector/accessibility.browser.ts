@@ -108,6 +108,12 @@ const STATES:
       await inspector.drop(`${INCIDENTS}/slow-handler.pcapng.gz`);
       await inspector.waitForText(".member-line", "without a heartbeat");
     }],
+    ["visible secrets", async (inspector) => {
+      await inspector.page.click("#toggle-start");
+      await inspector.page.check("#show-secrets");
+      await inspector.open(`${CAPTURES}/sasl.pcap`);
+      await inspector.page.locator("#secrets-sign").waitFor();
+    }],
   ];
 
 /** The themes differ only in their colours, so the other rules run once. */

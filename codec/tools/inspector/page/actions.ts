@@ -18,9 +18,20 @@ import {
   NO_SELECTION,
   type OpenSource,
   type PageState,
+  showsRecords,
   Store,
 } from "./state.ts";
 import { WorkerClient } from "./worker_client.ts";
+
+const NO_PROGRESS: Progress = {
+  phase: "reading",
+  generation: 0,
+  tabs: ["events"],
+  bytesRead: 0,
+  totalBytes: 0,
+  eventCount: 0,
+  rowCount: 0,
+};
 
 /** The user actions that involve the worker. Each calls it and stores the result in the state. */
 export class Actions {
@@ -90,6 +101,7 @@ export class Actions {
       finding: null,
       isStartScreenVisible: !source,
       filterError: "",
+      isFilterPending: false,
       error: source?.progress.error ?? "",
     });
     if (source) this.#leaveEmptyTab(source.progress);
@@ -97,7 +109,7 @@ export class Actions {
 
   /** Closes a source. If it was being shown, the most recently opened one takes its place. */
   closeSource(sourceId: number): void {
-    void this.#worker.call(sourceId, "close");
+    this.#worker.close(sourceId);
     const sources = this.state.sources.filter(({ id }) => id !== sourceId);
     this.store.update({ sources });
     if (sourceId === this.state.sourceId) this.showSource(sources.at(-1)?.id ?? 0);
@@ -107,7 +119,24 @@ export class Actions {
   reloadSources(options: ReadOptions): void {
     const { sources } = this.state;
     this.store.update({ options, isStartScreenVisible: sources.length === 0 });
-    this.#reload(sources);
+    for (const source of sources) this.#reload({ ...source, options });
+  }
+
+  /**
+   * Changes the options that reveal data. A source that shows more than they allow is read again at
+   * once, and keeps its other options. To show more in an open source, call `reloadSources`.
+   */
+  setRedaction(changes: Partial<Pick<ReadOptions, "redact" | "showRecords">>): void {
+    const allowed = { ...this.state.options, ...changes };
+    this.store.update({ options: allowed });
+    for (const source of this.state.sources) {
+      const redact = source.options.redact || allowed.redact;
+      const showRecords = showsRecords(source.options) && showsRecords(allowed);
+      if (redact === source.options.redact && showRecords === showsRecords(source.options)) {
+        continue;
+      }
+      this.#reload({ ...source, options: { ...source.options, redact, showRecords } });
+    }
   }
 
   /**
@@ -118,8 +147,7 @@ export class Actions {
     const { sourceId } = this.state;
     if (name !== "") await this.call("checkMessageName", name);
     if (sourceId !== this.state.sourceId) return;
-    this.#updateSource(sourceId, { readAs: name });
-    this.#reload([getCurrentSource(this.state)!]);
+    this.#reload({ ...getCurrentSource(this.state)!, options: this.state.options, readAs: name });
   }
 
   /** Whether the event list is filtered or sorted, or is about to be. */
@@ -184,7 +212,10 @@ export class Actions {
   async showRecordContents(): Promise<void> {
     const { sources, options, details } = this.state;
     this.store.update({ options: { ...options, showRecords: true } });
-    for (const { id } of sources) void this.#worker.call(id, "showRecords");
+    for (const { id, options } of sources) {
+      this.#updateSource(id, { options: { ...options, showRecords: true } });
+      void this.#worker.call(id, "showRecords");
+    }
     if (details) await this.loadDetails(details.id);
   }
 
@@ -286,21 +317,25 @@ export class Actions {
 
   #addSource(name: string, data: Blob | string): number {
     const id = ++this.#lastSourceId;
-    const counts = { bytesRead: 0, totalBytes: 0, eventCount: 0, rowCount: 0 };
-    const progress: Progress = { phase: "reading", generation: 0, tabs: ["events"], ...counts };
-    const sources = [...this.state.sources, { id, name, data, query: ALL_EVENTS, progress }];
+    const { options, keyLogs } = this.state;
+    const source = { id, name, data, options, query: ALL_EVENTS, progress: NO_PROGRESS };
+    const sources = [...this.state.sources, source];
     this.store.update({ sources, error: "", tab: "diagnosis", isDetailsOpen: false });
-    void this.#worker.call(id, "open", data, this.state.options, this.state.keyLogs);
+    void this.#worker.call(id, "open", data, options, keyLogs);
     return id;
   }
 
-  #reload(sources: readonly OpenSource[]): void {
-    this.store.update({ ...NO_SELECTION, filterError: "", error: "" });
-    for (const { id, data, progress, readAs } of sources) {
-      this.#updateSource(id, { query: ALL_EVENTS, progress: { ...progress, phase: "reading" } });
-      const options = { ...this.state.options, as: readAs || undefined };
-      void this.#worker.call(id, "open", data, options, this.state.keyLogs);
-    }
+  /** Replaces the open source that has this one's ID, and reads it under a new ID. */
+  #reload(source: OpenSource): void {
+    const { sourceId, isStartScreenVisible, keyLogs } = this.state;
+    const id = ++this.#lastSourceId;
+    const progress = { ...NO_PROGRESS, tabs: source.progress.tabs };
+    this.#worker.close(source.id);
+    this.#updateSource(source.id, { ...source, id, query: ALL_EVENTS, progress });
+    if (source.id === sourceId) this.showSource(id);
+    this.store.update({ isStartScreenVisible, error: "" });
+    const options = { ...source.options, as: source.readAs || undefined };
+    void this.#worker.call(id, "open", source.data, options, keyLogs);
   }
 
   #updateSource(sourceId: number, changes: Partial<OpenSource>): void {

@@ -85,6 +85,11 @@ export class FilterBar {
     setInputError("filter", state.filterError);
     byId("filter-clear").hidden = filter === "";
     if (state.sourceId !== previous.sourceId || filter !== oldFilter) this.#input.value = filter;
+    // The suggestions quote the values of fields, which may be hidden by now.
+    if (state.sourceId !== previous.sourceId) {
+      this.#menu.replaceChildren();
+      this.#menu.hidden = true;
+    }
     this.#renderHint();
   }
 

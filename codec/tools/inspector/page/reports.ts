@@ -8,6 +8,9 @@ const METHODS = { summary: "getSummary", pods: "getPods" } as const;
 export function setUpReportTabs(actions: Actions): void {
   actions.store.subscribe(async (state, previous) => {
     const { tab } = state;
+    if (state.sourceId !== previous.sourceId) {
+      for (const name of Object.keys(METHODS)) byId(`panel-${name}`).replaceChildren();
+    }
     const progress = getCurrentSource(state)?.progress;
     if (!progress || (tab !== "summary" && tab !== "pods")) return;
     if (tab === previous.tab && progress === getCurrentSource(previous)?.progress) return;

@@ -7,7 +7,7 @@ import { parseLimits } from "../../limits.ts";
 import type { ReadOptions } from "../protocol.ts";
 import type { Actions } from "./actions.ts";
 import { byId, onSubmit, setInputError, setText } from "./dom.ts";
-import { isListVisible, type PageState } from "./state.ts";
+import { isListVisible, type PageState, showsRecords } from "./state.ts";
 
 /** Sets up the start screen. */
 export function setUpStartScreen(actions: Actions): void {
@@ -31,6 +31,7 @@ export function setUpStartScreen(actions: Actions): void {
   byId("toggle-start").addEventListener("click", () => {
     store.update({ isStartScreenVisible: !store.state.isStartScreenVisible });
   });
+  setUpRedaction(actions);
   setUpOptions(actions);
   setUpDragAndDrop(actions);
   store.subscribe(render);
@@ -58,28 +59,42 @@ function setUpFilePicker(buttonId: string, inputId: string, open: (files: File[]
   });
 }
 
-function setUpOptions(actions: Actions): void {
+/** These boxes have their own listeners, so that no other field can keep them from taking effect. */
+function setUpRedaction(actions: Actions): void {
   const showSecrets = byId<HTMLInputElement>("show-secrets");
   const showRecords = byId<HTMLInputElement>("show-records");
+  // Browsers restore form values after a reload, but the page must always start with redaction on.
+  showSecrets.checked = showRecords.checked = false;
+  showSecrets.addEventListener(
+    "change",
+    () => actions.setRedaction({ redact: !showSecrets.checked }),
+  );
+  showRecords.addEventListener("change", () => {
+    // Without redaction, the records would stay visible although their box is empty.
+    actions.setRedaction({ showRecords: showRecords.checked, redact: true });
+  });
+  actions.store.subscribe(({ options, sources }) => {
+    showSecrets.checked = !options.redact;
+    showRecords.checked = showsRecords(options);
+    const isRedacted = sources.every(({ options }) => options.redact);
+    byId("secrets-sign").hidden = byId("record-secrets-sign").hidden = isRedacted;
+  });
+}
+
+function setUpOptions(actions: Actions): void {
   const ports = byId<HTMLInputElement>("ports");
   const decode = byId<HTMLSelectElement>("decode");
   const topic = byId<HTMLSelectElement>("topic");
-  // Browsers restore form values after a reload, but the page must always start with redaction on.
-  showSecrets.checked = showRecords.checked = false;
   ports.value = "";
   decode.value = actions.state.options.decode;
-
-  actions.store.subscribe(({ options }, previous) => {
-    if (options !== previous.options) showRecords.checked = options.showRecords;
-  });
 
   const readOptions = (): ReadOptions => {
     const words = ports.value.split(/[\s,;]+/).filter(Boolean);
     const invalid = words.find((word) => !/^\d+$/.test(word) || +word < 1 || +word > 65_535);
     setInputError("ports", invalid ? `Invalid port "${invalid}". Use 1 to 65535.` : "");
     return {
-      redact: !showSecrets.checked,
-      showRecords: showRecords.checked,
+      redact: actions.state.options.redact,
+      showRecords: actions.state.options.showRecords,
       ports: invalid ? [] : words.map(Number),
       decode: decode.value as ReadOptions["decode"],
       ...(topic.value && { topic: topic.value }),

@@ -15,9 +15,12 @@ import type {
 
 /** A file or text that the user has opened. */
 export interface OpenSource {
+  /** Changes when the source is read again, so that nothing of the earlier reading is shown. */
   readonly id: number;
   readonly name: string;
   readonly data: Blob | string;
+  /** The options that it is read with. They never reveal more than the page's options. */
+  readonly options: ReadOptions;
   readonly progress: Progress;
   readonly query: Query;
   /** The value of "Read as", which is empty to identify the bytes. Absent if it does not apply. */
@@ -128,6 +131,11 @@ export class Store {
 /** Returns the source being shown. */
 export function getCurrentSource({ sources, sourceId }: PageState): OpenSource | undefined {
   return sources.find(({ id }) => id === sourceId);
+}
+
+/** Returns whether record contents are shown, which they also are if nothing is redacted. */
+export function showsRecords({ redact, showRecords }: ReadOptions): boolean {
+  return showRecords || !redact;
 }
 
 /** Returns the period that the timeline and the event list show, if the source has packet times. */

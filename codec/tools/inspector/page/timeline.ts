@@ -80,6 +80,7 @@ export class TimelineView {
   async #render(state: PageState, previous: PageState): Promise<void> {
     const [source, old] = [getCurrentSource(state), getCurrentSource(previous)];
     if (state.finding !== previous.finding) { for (const plot of this.#plots) plot.redraw(false); }
+    if (state.sourceId !== previous.sourceId) this.#clear();
     if (!source) return;
     const { period } = source.query;
     const isReading = source.progress.phase === "reading";
@@ -110,10 +111,16 @@ export class TimelineView {
     this.#draw();
   }
 
-  #draw(): void {
+  #clear(): void {
     for (const plot of this.#plots.splice(0)) plot.destroy();
-    this.#container.replaceChildren();
+    for (const element of [this.#container, this.#tooltip, byId("legend")]) {
+      element.replaceChildren();
+    }
     this.#tooltip.hidden = true;
+  }
+
+  #draw(): void {
+    this.#clear();
     const { charts, members, boundaries } = this.#timeline;
     const timing = getCurrentSource(this.#actions.state)?.progress.timing;
     if (!timing || charts.length === 0) return;

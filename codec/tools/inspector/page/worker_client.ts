@@ -4,6 +4,7 @@ import { parseBase64 } from "../../../protocol/wire/base64.ts";
 import type { Progress, WorkerApi, WorkerMessage, WorkerRequest } from "../protocol.ts";
 
 interface PendingCall {
+  readonly sourceId: number;
   resolve(result: unknown): void;
   reject(error: Error): void;
 }
@@ -45,9 +46,20 @@ export class WorkerClient {
   ): Promise<Awaited<ReturnType<WorkerApi[Method]>>> {
     const request: WorkerRequest = { callId: ++this.#lastCallId, sourceId, method, args };
     return new Promise((resolve, reject) => {
-      this.#pendingCalls.set(request.callId, { resolve, reject });
+      this.#pendingCalls.set(request.callId, { sourceId, resolve, reject });
       this.#worker.then((worker) => worker.postMessage(request)).catch(reject);
     });
+  }
+
+  /**
+   * Closes a source. Its pending calls never settle, because a late result, such as an export, may
+   * hold a secret that the user has hidden since.
+   */
+  close(sourceId: number): void {
+    for (const [callId, call] of this.#pendingCalls) {
+      if (call.sourceId === sourceId) this.#pendingCalls.delete(callId);
+    }
+    void this.call(sourceId, "close");
   }
 }
 
