@@ -10,6 +10,7 @@ import { Traffic, type TrafficObserver } from "../traffic/traffic.ts";
 import { mergeCauses, type MergedReports } from "./causes.ts";
 import { findVerdict } from "./format_diagnosis.ts";
 import {
+  type Check,
   concludeOrDoubt,
   type Context,
   LOSS_REASON,
@@ -73,8 +74,8 @@ const RULES = [
   IncompleteCapture,
 ];
 
-/** What is listed as not checked if a flaw of the capture could hide any problem. */
-const ALL_TRAFFIC = "traffic";
+/** Why a check is open if its report was withheld. */
+const CUT_DOUBT = "there are signs of a problem, but the cut bytes might explain them";
 
 const NUMERIC_ORDER = /* @__PURE__ */ new Intl.Collator("en", { numeric: true });
 
@@ -157,23 +158,22 @@ export class Diagnosis {
   /** What has been examined and checked so far. */
   get examined(): ExaminedTraffic {
     const results = this.#readResults();
-    const names = new Set(results.map(({ name }) => name));
-    // A reason that applies to the whole capture keeps every check from passing.
-    const [flaw] = results.flatMap((it) => it.name === ALL_TRAFFIC && "reason" in it ? it : []);
-    const reason = this.#counts.responses === 0 ? "no response was captured" : flaw?.reason;
+    const names = new Set(results.map(({ check }) => check));
+    const [flaw] = results.flatMap((it) => "flaw" in it && !it.check ? it.flaw : []);
+    const reason = this.#counts.responses === 0 ? "no response was captured" : flaw;
     const contradicted = this.#listContradicted(results);
-    const verdicts = results.flatMap((result) => {
-      const { name } = result;
-      if (!("kind" in result)) {
-        const subject = nameSubject(result.subject, this.#traffic.topicIds);
-        const isBroker = this.#brokerClients.has(subject);
-        const isContradicted = !result.reason && contradicted.has(name, subject);
-        return isBroker || isContradicted
-          ? []
-          : { ...result, subject, reason: result.reason ?? reason };
-      }
-      return [];
+    const verdicts = results.flatMap(({ check: name, ...result }) => {
+      if (!name || !("subject" in result)) return [];
+      const subject = nameSubject(result.subject, this.#traffic.topicIds);
+      const isBroker = this.#brokerClients.has(subject);
+      const isContradicted = !result.reason && contradicted.has(name, subject);
+      return isBroker || isContradicted
+        ? []
+        : { ...result, name, subject, reason: result.reason ?? reason };
     });
+    const flawed = new Map(
+      results.flatMap((it) => "flaw" in it && it.check ? [[it.check, it.flaw]] : []),
+    );
     const absent = new Set(
       this.#rules.flatMap(({ check }) => names.has(check!) ? [] : check ?? []),
     );
@@ -186,10 +186,17 @@ export class Diagnosis {
       ...this.#counts,
       brokers: this.#traffic.connections.listBrokers().length,
       scope: verdicts.flatMap(({ scope, reason }) => scope && !reason ? scope : []),
+      ...flaw && { flaw },
       checked: listChecks(verdicts.filter(({ name, subject }) => !open.has(name, subject))),
       unchecked: [
+        ...[...flawed].map(([name, reason]) => ({
+          name,
+          subjects: [],
+          reason,
+          isRequired: true as const,
+        })),
         ...listChecks(undecided),
-        ...[...absent].map((name) => ({ name, subjects: [], reason: NOT_SHOWN })),
+        ...[...absent].map((name) => ({ name, subjects: [], reason: flaw ?? NOT_SHOWN })),
       ],
     };
   }
@@ -210,13 +217,13 @@ export class Diagnosis {
     });
   }
 
-  #readResults(): (Result & { name: string })[] {
+  #readResults(): (Result & { check: Check | undefined })[] {
     const getStart = (result: Result) => "kind" in result ? result.evidence.read().start : 0;
     return this.#rules.flatMap((rule) =>
-      rule.read(this.#traffic.now).map((result) => this.#withholdIfDoubtful(result)).sort((a, b) =>
-        getStart(a) - getStart(b)
+      rule.read(this.#traffic.now).flatMap((result) => this.#withholdIfDoubtful(result, rule)).sort(
+        (a, b) => getStart(a) - getStart(b),
       )
-        .map((result) => ({ ...result, name: rule.check ?? ALL_TRAFFIC }))
+        .map((result) => ({ ...result, check: rule.check }))
     );
   }
 
@@ -247,11 +254,14 @@ export class Diagnosis {
     if (event.kind === "message" && event.message) this.#counts[`${event.direction}s`]++;
   }
 
-  /** Turns a report into an inconclusive check, if missing messages may be its only cause. */
-  #withholdIfDoubtful(result: Result): Result {
-    const group = "kind" in result && result.needsEveryMessageOf;
-    const isDoubtful = group && this.#traffic.losses.affects(result.evidence, group);
-    return isDoubtful ? concludeOrDoubt(`group ${group}`, LOSS_REASON) : result;
+  /** Turns a report into an inconclusive check, if missing bytes may be its only cause. */
+  #withholdIfDoubtful(result: Result, { check }: Rule): Result[] {
+    if (!("kind" in result)) return [result];
+    const { cuts, losses } = this.#traffic;
+    const { evidence, needsEveryMessageOf: group, refutableBy = "any" } = result;
+    if (cuts.affects(refutableBy)) return check ? [{ flaw: CUT_DOUBT }] : [];
+    const isDoubtful = group && losses.affects(evidence, group);
+    return [isDoubtful ? concludeOrDoubt(`group ${group}`, LOSS_REASON) : result];
   }
 
   #formatTime(seconds: number, decimals: number): string {
@@ -285,7 +295,7 @@ function isFromBroker({ connection, apiKey, version }: Request): boolean {
 function listChecks(verdicts: readonly (Verdict & { name: string })[]): DiagnosisCheck[] {
   const groups = groupBy(verdicts, (verdict) => JSON.stringify(toCheck(verdict, [])));
   return [...groups.values()].map((similar) => {
-    const subjects = [...new Set(similar.flatMap(({ subject }) => subject || []))];
+    const subjects = [...new Set(similar.map(({ subject }) => subject))];
     return toCheck(similar[0]!, subjects.sort(compareSubjects));
   });
 }

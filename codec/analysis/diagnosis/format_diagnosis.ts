@@ -84,11 +84,12 @@ export function formatFinding(finding: Finding, width: number): string[] {
 /** Returns the verdict. A capture that is too short for a trend cannot show that all is well. */
 export function findVerdict(
   findings: readonly Finding[],
-  { seconds, requests, responses, unchecked }: ExaminedTraffic,
+  { seconds, requests, responses, flaw, unchecked }: ExaminedTraffic,
 ): DiagnosisVerdict {
   if (findings.some(({ severity }) => severity !== "info")) return "problem";
   const isTooShort = requests === 0 || responses === 0 || seconds < MIN_TREND_SECONDS;
-  return isTooShort || unchecked.some(({ isRequired }) => isRequired) ? "inconclusive" : "healthy";
+  const isOpen = flaw || unchecked.some(({ isRequired }) => isRequired);
+  return isTooShort || isOpen ? "inconclusive" : "healthy";
 }
 
 /** Returns the headline, and what was examined and checked. */
@@ -99,13 +100,13 @@ export function summarize(findings: readonly Finding[], examined: ExaminedTraffi
     return length === 0 ? [] : formatCount(length, severity);
   }).join(" and ");
   const open = unchecked.filter(({ isRequired }) => isRequired);
-  if (responses === 0 && open.length === 0) {
-    const flaw = `no Kafka ${requests === 0 ? "messages" : "responses"} that could be read.`;
+  if (responses === 0 && open.length === 0 && !examined.flaw) {
+    const lack = `no Kafka ${requests === 0 ? "messages" : "responses"} that could be read.`;
     const advice = findings.length > 0 ? "" : " Check the interface and the filter of the capture.";
     return {
       headline: problems
-        ? `Found ${problems}, but ${flaw}`
-        : `No diagnosis is possible: the input has ${flaw}${advice}`,
+        ? `Found ${problems}, but ${lack}`
+        : `No diagnosis is possible: the input has ${lack}${advice}`,
     };
   }
   const doubts = [...groupBy(open, ({ name, reason }) => `${name} ${reason}`).values()].map(
@@ -119,10 +120,12 @@ export function summarize(findings: readonly Finding[], examined: ExaminedTraffi
   const hasConsumers = [...checked, ...unchecked].some(({ name, subjects }) =>
     name === "progress" && subjects.length > 0
   );
+  const flaw = examined.flaw && `No check can pass: ${examined.flaw}.`;
   const sentences = {
-    problem: [`Found ${problems}.`],
+    problem: [`Found ${problems}.`, flaw],
     inconclusive: [
       "Inconclusive.",
+      flaw,
       findBrevity(seconds)
         ? `It takes a capture of ${MIN_TREND_SECONDS} s to rule out most problems.`
         : listExamples(doubts, "check"),

@@ -1,3 +1,4 @@
+import type { MessageName } from "../traffic/cuts.ts";
 import { type Evidence, Table } from "../traffic/evidence.ts";
 import type { Traffic } from "../traffic/traffic.ts";
 import type { Finding } from "./types.ts";
@@ -86,6 +87,12 @@ export interface Report extends Pick<Finding, "kind" | "severity" | "title" | "d
    * such as commit. It is withheld if the capture lacks messages of that group at the time.
    */
   readonly needsEveryMessageOf?: string | false;
+  /**
+   * The messages whose unread bytes could disprove the report. It is withheld if the snap length has
+   * cut one of them. The default is `"any"`, so that a rule is safe without thinking of this. The
+   * list is empty if the report only states what was read, such as an error code or a reset.
+   */
+  readonly refutableBy?: readonly MessageName[] | "any";
 }
 
 /** A subject has passed a check or, if there is a `reason`, the evidence was not sufficient. */
@@ -100,7 +107,16 @@ export interface Verdict {
   readonly scope?: string;
 }
 
-export type Result = Report | Verdict;
+/**
+ * A flaw of the capture that keeps a check from being made, whatever its subject. It makes the
+ * diagnosis inconclusive.
+ */
+export interface CaptureFlaw {
+  /** Such as `the snap length has cut packets`. */
+  readonly flaw: string;
+}
+
+export type Result = Report | Verdict | CaptureFlaw;
 
 /**
  * Checks one thing for each of its subjects, such as groups or brokers, and returns a finding or a
@@ -110,8 +126,8 @@ export type Result = Report | Verdict;
  */
 export abstract class Rule {
   /**
-   * The check that the rule makes, or `undefined` if it examines the capture itself. If such a rule
-   * returns a verdict with a `reason`, no check is listed as passed.
+   * The check that the rule makes, or `undefined` if it rules nothing out. If such a rule returns a
+   * `CaptureFlaw`, that applies to all checks.
    */
   abstract readonly check: Check | undefined;
   protected readonly traffic: Traffic;

@@ -77,8 +77,8 @@ export interface Finding {
  * The result of a diagnosis in one word.
  *
  * - `problem`: a finding is a warning or an error.
- * - `inconclusive`: none is, but the capture has no response, is shorter than 15 s, or lacks the
- *   evidence for a check that has `isRequired`.
+ * - `inconclusive`: none is, but the capture has no response, is shorter than 15 s, has a
+ *   `flaw`, or lacks the evidence for a check that has `isRequired`.
  * - `healthy`: neither applies. That covers only the traffic in the capture.
  *
  * @experimental
@@ -103,6 +103,11 @@ export interface ExaminedTraffic {
   readonly brokers: number;
   /** For each consumer that keeps up, a sentence on what it was seen to do. */
   readonly scope: readonly string[];
+  /**
+   * A flaw of the capture that could hide any problem, such as `the snap length has cut packets`.
+   * If there is one, no check passes.
+   */
+  readonly flaw?: string;
   /** The checks that passed. A subject is not listed for a check that a finding about it contradicts. */
   readonly checked: readonly DiagnosisCheck[];
   /** The checks for which the capture is too short or too partial. */

@@ -303,6 +303,11 @@ export class Connections {
     const errors = body ? findErrors(event) : [];
     if (body) learnAboutServer(connection, event, body);
     else connection.unreadable++;
+    // A response that is cut still shows that its request needed no login.
+    const isCut = event.kind === "undecodable" && event.reason === "snaplen";
+    if ((body || isCut && event.apiName) && !HANDSHAKE_APIS.has(event.apiKey)) {
+      connection.server.servesWithoutSasl ||= !connection.isMidstream && !connection.mechanism;
+    }
     const lifetimeMs = Number(body?.["sessionLifetimeMs"]);
     // The broker starts the session shortly before it responds.
     if (lifetimeMs > 0) connection.sessionExpiresAt = (last ?? { time }).time + lifetimeMs / 1_000;
@@ -367,9 +372,7 @@ function learnAboutClient(connection: Connection, event: FrameEvent, body: Struc
 
 function learnAboutServer(connection: Connection, event: FrameEvent, body: Struct): void {
   const { apiKeys } = body;
-  if (!HANDSHAKE_APIS.has(event.apiKey)) {
-    connection.server.servesWithoutSasl ||= !connection.isMidstream && !connection.mechanism;
-  } else if (event.apiKey === ApiKey.ApiVersions && body["errorCode"] === 0) {
+  if (event.apiKey === ApiKey.ApiVersions && body["errorCode"] === 0) {
     connection.server.versions = new Map(
       (apiKeys as ApiVersionsResponse["apiKeys"]).slice(0, MAX_APIS)
         .map(({ apiKey, minVersion, maxVersion }) => [apiKey, [minVersion, maxVersion]]),

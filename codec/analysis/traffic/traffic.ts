@@ -10,6 +10,7 @@ import type { OffsetChange } from "../offsets/types.ts";
 import { MemoryBudget } from "../summary/counting.ts";
 import { ObservedCluster } from "./cluster.ts";
 import { type Closure, Connections, type Response } from "./connections.ts";
+import { Cuts } from "./cuts.ts";
 import type { Connection, Moment, Request } from "./evidence.ts";
 import { type Exchange, findHoldups, type Holdup, toOpenExchange } from "./holdups.ts";
 import { Losses } from "./losses.ts";
@@ -53,6 +54,7 @@ export class Traffic {
   readonly topicIds: TopicIds = new TopicIds(this.budget);
   readonly groups: GroupHistory = new GroupHistory(this.topicIds);
   readonly losses: Losses = new Losses(this.budget);
+  readonly cuts: Cuts = new Cuts();
   readonly members: Members = new Members(this.budget);
   readonly offsets: OffsetTracker = new OffsetTracker(
     this.budget,
@@ -122,6 +124,7 @@ export class Traffic {
       if (event.enclosedBy === undefined) this.#addFrame(connection, event, time);
     } else if (event.kind === "gap") {
       this.losses.add(connection, event, time, this.#latest);
+      this.cuts.add(event, time);
       this.offsets.interrupt(connection);
       if (event.direction === "response") this.connections.addResponseGap(connection, time);
     } else if (event.kind === "connection" && event.state === "tls" && event.tls) {
@@ -151,6 +154,7 @@ export class Traffic {
   }
 
   #addFrame(connection: Connection, event: FrameEvent, time: number): void {
+    this.cuts.add(event, time);
     if (event.range.missing > 0) this.losses.add(connection, event, time, this.#latest);
     else this.losses.addCompleteFrame(connection, event, time);
     // While the decoder waits for missing bytes or searches for a frame, it reports the other

@@ -73,10 +73,8 @@ const DAMAGES: Readonly<Record<string, Damage>> = {
     return result;
   },
   "a late start": (packets, random) => packets.slice(1 + random.below(0.6 * packets.length)),
-  "a short snap length": (packets, random) => {
-    const bytes = random.one([80, 96, 128, 200, 256, 512, 1_024]);
-    return packets.map((packet) => ({ ...packet, data: packet.data.subarray(0, bytes) }));
-  },
+  "a short snap length": (packets, random) =>
+    cut(packets, random.one([80, 96, 128, 200, 256, 512, 1_024])),
   [ONLY_REQUESTS]: (packets, random) => keepDirection(packets, random, true),
   [ONLY_RESPONSES]: (packets, random) => keepDirection(packets, random, false),
 };
@@ -134,6 +132,11 @@ export function toFile(packets: readonly Packet[]): Uint8Array {
 
 export function drop(packets: readonly Packet[], random: Random, percent: number): Packet[] {
   return packets.filter(() => !random.chance(percent));
+}
+
+/** Returns the packets as `tcpdump -s` records them. */
+export function cut(packets: readonly Packet[], snapLength: number): Packet[] {
+  return packets.map((packet) => ({ ...packet, data: packet.data.subarray(0, snapLength) }));
 }
 
 /** Returns 20 s of a producer, and of a consumer that keeps up with it and commits. */

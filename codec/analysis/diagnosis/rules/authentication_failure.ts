@@ -143,6 +143,7 @@ function describe(failures: readonly FailedLogins[]): Report {
     ),
     advice,
     evidence,
+    refutableBy: [],
     explains: ["connections"],
     contradicts: { "error codes": listClients(evidence) },
   };

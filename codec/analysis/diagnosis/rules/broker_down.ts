@@ -35,15 +35,24 @@ const MIN_DELAY_SECONDS = 0.9;
  * `broker.session.timeout.ms`, less that of `broker.heartbeat.interval.ms`.
  */
 const MIN_SESSION_SECONDS = 7;
-const AMBIGUOUS_REASON = "it may have crashed while no connection was open";
+/** Why a stop may have been either a controlled shutdown or a crash. */
+const DOUBTS = {
+  idle: {
+    detail: "No connection was open when it stopped",
+    reason: "it may have crashed while no connection was open",
+  },
+  cut: {
+    detail: "The snap length has cut the metadata",
+    reason: "it stopped, and may have crashed",
+  },
+} as const;
 const ADVICE = "Check whether the broker's process is running, and look in its log and the " +
   "host's for a shutdown, a crash or an out-of-memory kill. If it is running, check the network " +
   "and any firewall in front of it.";
 
 /** The report of a period in which a broker was away. */
 interface Stop extends Report {
-  /** Whether it may have been either a controlled shutdown or a crash. */
-  readonly isAmbiguous: boolean;
+  readonly doubt: keyof typeof DOUBTS | undefined;
 }
 
 export class BrokerDown extends Rule {
@@ -73,9 +82,9 @@ export class BrokerDown extends Rule {
     if (worst) {
       const similar = stops.filter(({ title }) => title === worst.title);
       const title = worst.title + (similar.length > 1 ? ` ${formatTimes(similar.length)}` : "");
-      const doubts = stops.some(({ isAmbiguous }) => isAmbiguous)
-        ? [concludeOrDoubt(cluster.name(server), AMBIGUOUS_REASON)]
-        : [];
+      const doubts = stops.flatMap(({ doubt }) =>
+        doubt ? concludeOrDoubt(cluster.name(server), DOUBTS[doubt].reason) : []
+      );
       return [{ ...worst, title, evidence: mergeEvidence(similar) }, ...doubts];
     }
     const { failures } = server;
@@ -101,12 +110,13 @@ export class BrokerDown extends Rule {
       advice: "Check the firewall rules for these hosts, the broker's max.connections limits and " +
         "its socket.listen.backlog.size.",
       evidence: failures.evidence,
+      refutableBy: [],
       explains: ["brokers"],
     }];
   }
 
   #describeStop(server: Server, silence: Silence, now: number): Stop | undefined {
-    const { cluster } = this.traffic;
+    const { cluster, cuts } = this.traffic;
     const { formatTime } = this.context;
     const { after, until, closures, failures, wasOverdue } = silence;
     if (!closures && !failures) return undefined;
@@ -131,19 +141,24 @@ export class BrokerDown extends Rule {
     // controlled.
     const offline = changes.flatMap(({ partition, to }) => to < 0 ? partition : []);
     const deadline = evidence.start + MAX_PROPAGATION_SECONDS;
-    const looksPlanned = !!after && !!removal && removal.lastListed <= deadline &&
-      offline.length === 0 && !wasOverdue && failures?.refused !== 0 &&
+    const mayBePlanned = !!after && (removal?.lastListed ?? 0) <= deadline &&
+      offline.length === 0 && !wasOverdue && failures?.refused !== 0;
+    const looksPlanned = mayBePlanned && !!removal &&
       (removal.time <= deadline || changes.some(({ time }) => time <= after.time));
-    // Without a connection that closed, the broker may have crashed right after its last response.
-    const isAmbiguous = looksPlanned && !closures &&
-      removal.time - after.time >= MIN_SESSION_SECONDS;
-    const isPlanned = looksPlanned && !isAmbiguous;
+    // Only Metadata shows a controlled shutdown. And without a connection that closed, the broker may
+    // have crashed right after its last response.
+    const doubt = mayBePlanned && cuts.affects(["MetadataResponse"])
+      ? "cut"
+      : looksPlanned && !closures && removal.time - after.time >= MIN_SESSION_SECONDS
+      ? "idle"
+      : undefined;
+    const isPlanned = looksPlanned && !doubt;
     // Clients that start before their broker are harmless, unless the cluster directed them to it.
     const isEarly = !after &&
       !cluster.findListeners(server.endpoint!).some((l) => l.advertised.time <= evidence.start);
     const [state, severity] = isPlanned
       ? ["was shut down in a controlled way", "info"] as const
-      : isAmbiguous
+      : doubt
       ? ["was shut down or has crashed", "info"] as const
       : !after
       ? ["was not accepting connections at first", isEarly ? "info" : "warning"] as const
@@ -170,12 +185,12 @@ export class BrokerDown extends Rule {
           : other
           ? `It did not respond again at this address, but did at ${other.name}.`
           : "It did not respond again.",
-        isAmbiguous &&
-          "No connection was open when it stopped, so the capture cannot tell a controlled " +
-            "shutdown from a crash.",
+        doubt &&
+          `${DOUBTS[doubt].detail}, so the capture cannot tell a controlled shutdown from a crash.`,
       ),
       advice: isPlanned ? "Nothing is needed if this was intended." : ADVICE,
       evidence: evidence.add({ id: (until ?? removal ?? after)!.id, time: end }),
+      refutableBy: [],
       explains: after ? ["brokers", `silence ${server.name}`] : [],
       contradicts: {
         availability: subjects,
@@ -183,7 +198,7 @@ export class BrokerDown extends Rule {
         latency: subjects,
         connections: subjects,
       },
-      isAmbiguous,
+      doubt,
     };
   }
 
@@ -224,6 +239,7 @@ export class BrokerDown extends Rule {
       detail: `${failures}. ${isRemoved ? "Metadata stopped listing it" : "It never responded"}.`,
       advice: joinSentences(!isRemoved && "Check the host and port in bootstrap.servers.", ADVICE),
       evidence: failures.evidence,
+      refutableBy: [],
       explains: isRemoved ? ["brokers"] : [],
     }];
   }
@@ -260,6 +276,7 @@ export class BrokerDown extends Rule {
         "socket.connection.setup.timeout.ms in Java and librdkafka, and connect.timeout.ms in " +
         "kafka-wire.",
       evidence: failures.evidence,
+      refutableBy: ["MetadataResponse"],
     };
   }
 }

@@ -32,6 +32,7 @@ import {
   type Result,
   Rule,
 } from "../rule.ts";
+import type { MessageName } from "../../traffic/cuts.ts";
 import type { Response } from "../../traffic/connections.ts";
 import { formatTimes, joinSentences, listExamples } from "../wording.ts";
 import { isFencingError } from "./transactions.ts";
@@ -102,6 +103,8 @@ interface Streak extends Pick<ResponseError, "code" | "name"> {
   /** The ID of the latest response with the error, and whether a later one was without it. */
   lastId: number;
   isResolved: boolean;
+  /** Whether a later response that was cut may have been without the error. */
+  readonly mayBeResolved?: boolean;
 }
 
 export class ErrorResponses extends Rule {
@@ -141,6 +144,7 @@ export class ErrorResponses extends Rule {
 
   read(now: number): Result[] {
     const all = [...this.#streaks.values()].flatMap((streaks) => [...streaks.values()])
+      .map((streak) => ({ ...streak, mayBeResolved: this.#mayHideSuccess(streak) }))
       .map((streak) => ({ ...streak, severity: this.#assess(streak, now) }));
     // The errors of one family are one finding. Authorization errors are split by client and size
     // errors by topic, because each client has its own ACLs, and each topic its own size limit.
@@ -228,6 +232,10 @@ export class ErrorResponses extends Rule {
       api === "Metadata" && !!this.traffic.cluster.getPartitions(topic!);
   }
 
+  #mayHideSuccess({ api, evidence }: Streak): boolean {
+    return this.traffic.cuts.affects([`${api}Response` as MessageName], evidence.end);
+  }
+
   #assess(streak: Streak, now: number): Report["severity"] | undefined {
     const { code, family, api, isFatal, isResolved } = streak;
     const { count, duration, start } = streak.evidence;
@@ -239,7 +247,7 @@ export class ErrorResponses extends Rule {
     }
     const isRepeated = count >= MIN_REPEATS;
     // A `recovered` error counts as resolved, because the client starts a new session at once.
-    if (this.#isResolved(streak) || family.impact === "recovered") {
+    if (this.#isResolved(streak) || streak.mayBeResolved || family.impact === "recovered") {
       return isRepeated && duration >= MIN_RESOLVED_SECONDS ? "warning" : undefined;
     }
     if (isRepeated && duration >= MIN_UNRESOLVED_SECONDS) return "error";
@@ -304,11 +312,14 @@ function describe(streaks: readonly Streak[], severity: Report["severity"]): Rep
       family.impact === "retriable" &&
         (streaks.every((s) => s.isResolved)
           ? "Later requests succeeded."
+          : streaks.every((s) => s.isResolved || s.mayBeResolved)
+          ? "The later responses were cut, and may have been successful."
           : "No later request succeeded."),
     ),
     advice: joinSentences(family.advice, command && "This command looks for the cause."),
     command,
     evidence,
+    refutableBy: [],
     contradicts: {
       assignment: groups,
       rebalances: groups,

@@ -6,6 +6,7 @@ import { groupBy } from "../../../protocol/group_by.ts";
 import type { GroupSummary } from "../../groups/types.ts";
 import { quoteName } from "../../text/strings.ts";
 import type { Closure, Response } from "../../traffic/connections.ts";
+import { MEMBERSHIP_MESSAGES } from "../../traffic/cuts.ts";
 import {
   type Connection,
   Evidence,
@@ -88,6 +89,7 @@ export class GroupAssignment extends Rule {
         "is busy for up to max.poll.interval.ms. Close consumers on shutdown, and lower " +
         "max.poll.records. With the consumer protocol of KIP-848, the other members do not wait.",
       evidence,
+      refutableBy: MEMBERSHIP_MESSAGES,
       contradicts: { assignment: subjects, rebalances: subjects, progress: subjects },
       explains: [`stall ${group}`],
       symptomOf: ["brokers", `group ${group}`, `restarts ${group}`],

@@ -11,7 +11,7 @@ import type { Closure } from "../../traffic/connections.ts";
 import { type Connection, Evidence } from "../../traffic/evidence.ts";
 import { type Holdup, MIN_STALL_SECONDS } from "../../traffic/holdups.ts";
 import { formatDecodeCommand } from "../advice.ts";
-import { concludeOrDoubt, type Result, Rule } from "../rule.ts";
+import { type Result, Rule } from "../rule.ts";
 import { joinSentences } from "../wording.ts";
 
 /** A connection with fewer frames may just have been cut off by the start or end of the capture. */
@@ -23,11 +23,6 @@ const BOTH_DIRECTIONS =
   "Capture both directions. On a host with containers, NAT can give them different addresses, so " +
   "capture in the network namespace of the client's or the broker's container.";
 const LIST = "This command lists what is affected.";
-/**
- * A short snap length cuts all but the smallest messages, and so hides whole kinds of them from the
- * other rules. What is left can look like a healthy, idle client.
- */
-const CUT_REASON = "the snap length has cut packets";
 
 /** For each flaw, what is counted, what happened to it, and the advice. */
 const FLAWS = {
@@ -36,7 +31,7 @@ const FLAWS = {
   "snaplen": [
     "place",
     "lacked data because of the snap length",
-    "Capture whole packets (tcpdump -s 0). Cut packets can hide a problem, or look like one.",
+    "Capture whole packets (tcpdump -s 0). Cut packets can hide a problem.",
   ],
   "lost-segment": ["place", "lacked data because packets were not captured", BUFFER],
   "encrypted": ["place", "lacked data because it could not be decrypted", LIST],
@@ -95,7 +90,7 @@ export class IncompleteCapture extends Rule {
   }
 
   read(): Result[] {
-    const { connections, statistics, isIncomplete } = this.traffic;
+    const { connections, cuts, statistics, isIncomplete } = this.traffic;
     const { unsupportedLinkPackets = 0, unreadablePackets = 0 } = statistics?.skipped ?? {};
     const counts = new Map(this.#counts);
     increment(counts, "one-way", connections.listOpen().filter(isOneWay).length);
@@ -118,7 +113,8 @@ export class IncompleteCapture extends Rule {
     }
     const advice = new Set(flaws.map(([, advice]) => advice));
     const filter = toArgument`gap || undecodable || warning || flag==trailing-bytes`;
-    const doubts = counts.has("snaplen") ? [concludeOrDoubt("", CUT_REASON)] : [];
+    // What a short snap length leaves can look like a healthy, idle client.
+    const doubts = cuts.affects("any") ? [{ flaw: "the snap length has cut packets" }] : [];
     return flaws.length === 0 ? [] : [{
       kind: "incomplete-capture",
       severity: "info",
@@ -127,6 +123,7 @@ export class IncompleteCapture extends Rule {
       advice: joinSentences(...advice),
       command: advice.has(LIST) ? formatDecodeCommand(this.context.input, { filter }) : undefined,
       evidence: this.#evidence,
+      refutableBy: [],
     }, ...doubts];
   }
 

@@ -93,6 +93,7 @@ export class InvalidData extends Rule {
       } This command prints the message.`,
       command: formatDecodeCommand(this.context.input, { filter, details: "all" }),
       evidence,
+      refutableBy: [],
       explains: direction === "request" ? ["rejections"] : this.#listEffects(observation),
     };
   }

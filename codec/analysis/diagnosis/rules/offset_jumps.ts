@@ -209,6 +209,7 @@ function describeRecreation([topic, evidence]: [string, Evidence]): Report {
       "groups had committed are gone.",
     advice: "Find out who deleted the topic, and restart its clients.",
     evidence,
+    refutableBy: ["MetadataResponse"],
     explains: [`log ${topic}`, `topic ${topic}`, "deletion"],
   };
 }

@@ -52,6 +52,7 @@ export class PacketLoss extends Rule {
           `${formatCount(requests.count, "request")}.`,
         advice: "Check the network path of this host for congestion and faulty links.",
         evidence,
+        refutableBy: [],
         explains: ["connections"],
         symptomOf: ["brokers", `host ${address}`],
       };

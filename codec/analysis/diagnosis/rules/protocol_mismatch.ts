@@ -6,6 +6,7 @@ import type { CaptureEvent } from "../../../capture/event.ts";
 import { formatCount, formatEndpoint } from "../../../capture/format.ts";
 import { isCommonBrokerPort } from "../../../capture/kafka/broker_ports.ts";
 import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
+import type { MessageName } from "../../traffic/cuts.ts";
 import { type Connection, Evidence, type Moment, type Server } from "../../traffic/evidence.ts";
 import { formatClientCommand } from "../advice.ts";
 import { concludeOrDoubt, listClients, type Report, type Result, Rule } from "../rule.ts";
@@ -79,6 +80,12 @@ const SYMPTOMS = {
 } as const;
 
 type Symptom = keyof typeof SYMPTOMS;
+
+/** The symptoms that are inferred from a closed connection. The others are read from the bytes. */
+const REFUTATIONS: { readonly [symptom in Symptom]?: readonly MessageName[] } = {
+  "missing-sasl": ["SaslHandshakeRequest"],
+  "unsupported-version": ["ApiVersionsResponse"],
+};
 
 interface Mismatch {
   readonly server: Server;
@@ -158,6 +165,7 @@ export class ProtocolMismatch extends Rule {
         ),
         advice,
         evidence,
+        refutableBy: REFUTATIONS[symptom] ?? [],
         explains: ["connections"],
         contradicts: {
           "logins": listClients(evidence),

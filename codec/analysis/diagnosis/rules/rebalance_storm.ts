@@ -9,6 +9,7 @@ import { groupBy } from "../../../protocol/group_by.ts";
 import type { GroupSummary, MembershipChange } from "../../groups/types.ts";
 import { formatName, quoteName } from "../../text/strings.ts";
 import type { Response } from "../../traffic/connections.ts";
+import { MEMBERSHIP_MESSAGES } from "../../traffic/cuts.ts";
 import { type Connection, Evidence, type Moment, Names } from "../../traffic/evidence.ts";
 import type { Losses } from "../../traffic/losses.ts";
 import type { Activity } from "../../traffic/members.ts";
@@ -272,6 +273,7 @@ function describe(
   const clients = new Names(changes.map(formatMember)).after("client");
   return {
     kind: "rebalance-storm",
+    refutableBy: MEMBERSHIP_MESSAGES,
     severity,
     title: behaviour === "overruns"
       ? `Group ${group} ${rebalances > 0 ? "keeps rebalancing" : "rebalanced"} because ` +

@@ -79,6 +79,7 @@ export class StalledTransfers extends Rule {
           "that too.",
       ),
       evidence,
+      refutableBy: cause === "unsent" ? "any" : [],
       contradicts: { efficiency: listClients(evidence), progress: listClients(evidence) },
       explains: isHarmless ? [] : ["connections"],
     };
@@ -110,6 +111,7 @@ export class StalledTransfers extends Rule {
             "paused process.",
       ),
       evidence,
+      refutableBy: cause === "unsent" ? "any" : [],
       contradicts: {
         "packet loss": [`host ${host}`],
         availability: brokers,

@@ -68,6 +68,7 @@ function describe(client: string, { evidence, apis, lost, longest }: Throttling)
       "quota with kafka-configs.sh, or reduce the client's traffic.",
     command: formatClientCommand("check", connection, { "command-property": property || false }),
     evidence,
+    refutableBy: [],
     explains: lost >= MIN_WARNING_SECONDS ? ["connections"] : [],
   };
 }

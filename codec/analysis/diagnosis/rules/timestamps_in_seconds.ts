@@ -111,6 +111,7 @@ function describe(topic: string, observations: readonly Observation[]): Report {
       "message.timestamp.type to LogAppendTime. Raising retention.ms by days or years does not " +
       "keep records that seem to be decades old.",
     evidence: mergeEvidence([...sent, ...fetched]),
+    refutableBy: [],
     explains: isStored ? [`retention ${topic}`] : [],
   };
 }

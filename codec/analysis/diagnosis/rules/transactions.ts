@@ -188,6 +188,7 @@ function describeFencing([id, producer]: [string, Producer]): Report {
       cause !== "replaced" && "Keep transactions shorter than transaction.timeout.ms, or raise it.",
     ),
     evidence: new Evidence().merge(fencing).merge(cause === "replaced" ? starts : fencing),
+    refutableBy: [],
     explains: ["connections"],
     contradicts: {
       "error codes": listClients(fencing),
@@ -226,6 +227,7 @@ function describeHolds(holds: readonly Hold[], isUnnamed: boolean): Report {
     ),
     command,
     evidence,
+    refutableBy: ["FetchResponse"],
     contradicts: { progress: readers.map(formatConsumer) },
     explains: readers.map((one) => `stall ${quoteName(getGroup(one) ?? "")}` as const),
   };

@@ -118,6 +118,7 @@ export class UnderReplicated extends Rule {
       detail: listExamples(details, "partition"),
       advice: SYMPTOMS[symptom].advice,
       evidence,
+      refutableBy: ["MetadataResponse"],
       explains: mayBeCatchingUp
         ? []
         : ["replication", ...new Set(partitions.map(({ topic }) => `topic ${topic}` as const))],

@@ -74,6 +74,8 @@ export class UnreachableAdvertisedListener extends Rule {
           !stuck.isEmpty && progress,
         ),
         evidence: new Evidence([advertised]).merge(failed.failures.evidence),
+        // A later response may have dropped the broker, which is then down.
+        refutableBy: ["MetadataResponse"],
         explains: ["connections"],
         contradicts: { availability: [`broker ${nodeId}`], connections: [`broker ${nodeId}`] },
       }];
@@ -136,6 +138,7 @@ function describeSharedAddress(listeners: readonly Listener[]): Report {
   const nodeIds = new Names(listeners.map(({ nodeId }) => `${nodeId}`));
   return {
     kind: "unreachable-advertised-listener",
+    refutableBy: [],
     severity: "warning",
     title: `Brokers ${nodeIds} advertise the same address, ${name}`,
     detail: "A client must reach each partition's leader, but a connection to this address can " +

@@ -120,6 +120,8 @@ export class UnresponsiveBroker extends Rule {
           "check the network path for dropped packets, also behind any proxy.",
       ),
       evidence,
+      // Any response may have announced a quota, but not before a connection's first request.
+      refutableBy: holdups.some(isStalledHandshake) ? [] : "any",
       contradicts: { latency: subjects, availability: isLocal ? subjects : [] },
       explains: isLocal ? ["brokers"] : [],
       symptomOf: [
@@ -154,6 +156,10 @@ function listWaits(holdup: Holdup): Wait[] {
 
 function isOpenEnded({ holdup: { isOngoing, connection } }: Wait): boolean {
   return !!isOngoing && !connection.closedBy;
+}
+
+function isStalledHandshake({ request, start, end }: Holdup): boolean {
+  return request?.apiKey === ApiKey.ApiVersions && end - start >= MIN_STALL_SECONDS;
 }
 
 function nameAwaited({ cause, request }: Holdup): string {
