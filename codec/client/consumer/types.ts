@@ -279,7 +279,12 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    * Without an argument, it commits the finished records of all partitions. Inside the loop, the
    * current record or batch is not finished yet, so pass it if it should be included. A partition
    * whose records are in an open transaction is left out. After a `seek`, it commits the new
-   * position, and waits if that has to be looked up. Concurrent calls share a request.
+   * position, and waits if the leader has to look that up or confirm it. Concurrent calls share a
+   * request.
+   *
+   * A position that is not in the log is never committed. If the leader has rejected it already,
+   * `commit()` leaves the partition out, because the loop reports that. If the leader rejects it
+   * during the call, or you pass records of that partition, the call fails with `NO_OFFSET`.
    *
    * @throws {ClientError} If the broker rejects the commit or does not respond within
    *   `defaultApiTimeoutMs`, or if a partition is no longer assigned. The other partitions are
@@ -324,8 +329,8 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   /**
    * Moves a partition, as in Java: its next record is the first at or after `position`, and the
    * last seek wins. Unfinished records before `position` are dropped, and those from there on are
-   * delivered again. The next commit has the new position. In a group, seek in
-   * `onPartitionsAssigned` or in the loop.
+   * delivered again. The next commit has the new position, unless that is not in the log. In a
+   * group, seek in `onPartitionsAssigned` or in the loop.
    *
    * To repeat a single record, call `retry` instead.
    *
