@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { inspect } from "node:util";
 import { describe, expect, it } from "vitest";
@@ -173,6 +173,12 @@ describe("readClientProperties", () => {
     [[SSL, `ssl.keystore.location=${pkcs12}`], "ssl.keystore.location", "Run `openssl pkcs12"],
     [["a\0=\0b\0"], "properties file", "UTF-16"],
   ];
+  it("leaves the path of a store out of a command unless every shell takes it as text", () => {
+    const odd = `${jks} & echo RUN`;
+    copyFileSync(jks, odd);
+    expect(() => read(SSL, `ssl.truststore.location=${odd}`)).toThrow("-keystore FILE > ca.pem");
+  });
+
   for (const [lines, setting, text] of ERRORS) {
     it(`rejects ${setting} with "${text}" and shows no credential`, async () => {
       const error = await Promise.resolve().then(() => read(...lines)).catch((error) => error);

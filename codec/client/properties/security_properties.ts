@@ -1,5 +1,6 @@
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
-import { escapeControls } from "../../protocol/wire/escape.ts";
+import { isShellSafe } from "../../protocol/shell.ts";
+import { escapeControls, quote } from "../../protocol/wire/escape.ts";
 import type { SaslOptions } from "../connection/sasl_options.ts";
 import { settingError } from "../machine/options.ts";
 import { readFile } from "./file.ts";
@@ -154,8 +155,10 @@ function extractPem(text: string, label: string): string {
 /** Returns the commands that convert a JKS or PKCS12 store to PEM. */
 function explainConversion(name: string, path: string, contents: string): string {
   const isJks = contents.startsWith(JKS_MAGIC);
-  const file = `'${path.replaceAll("'", "'\\''")}'`;
-  const problem = `${file} is not a PEM file, and ${isJks ? "JKS" : "PKCS12"} is not supported.`;
+  const file = isShellSafe(path) ? `"${path}"` : "FILE";
+  const problem = `${quote(path, 300)} is not a PEM file, and ${
+    isJks ? "JKS" : "PKCS12"
+  } is not supported.`;
   if (name !== "ssl.keystore.location") {
     return `${problem} Run \`keytool -list -rfc -keystore ${file} > ca.pem\`, ` +
       `then set ${name}=ca.pem and ssl.truststore.type=PEM`;

@@ -5,7 +5,6 @@ import { describe, expect } from "vitest";
 import type { Consumer, ConsumerOptions } from "kafka-wire";
 import { OffsetCommitServer } from "kafka-wire/messages";
 import { type Deployment, ONE_PARTITION, P0, scenario } from "../../support/kit.ts";
-import { range } from "../../support/lists.ts";
 import { describeGroups, EAGER, MANUAL, RARE_COMMITS } from "./fixtures.ts";
 
 const NO_OFFSET = { reason: "NO_OFFSET" };
