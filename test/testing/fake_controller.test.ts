@@ -93,6 +93,18 @@ describe("FakeController BrokerRegistration", () => {
       expect(controller.log.endOffset).toBe(end);
     });
   }
+  it("requires the level of kraft.version, although no metadata record has it", () => {
+    const controller = new FakeController();
+    const request = createBroker(controller, 1).createRegistrationRequest();
+    const name = "kraft.version";
+    const others = request.features.filter((it) => it.name !== name);
+    const codes = [[], [0], [1]].map((levels) => {
+      const own = levels.map((it) => ({ name, minSupportedVersion: it, maxSupportedVersion: it }));
+      const features = [...others, ...own];
+      return call(controller, BrokerRegistration, { ...request, features }).errorCode;
+    });
+    expect(codes).toEqual([35, 35, 0]);
+  });
   it("rejects versions below 4, which cannot send log directories or disabled features", () => {
     const controller = new FakeController();
     const { pod: _, ...request } = createBroker(controller, 1).createRegistrationRequest();
@@ -111,7 +123,7 @@ describe("FakeController BrokerRegistration", () => {
   it("stores the pod from versions 2, 3 and 4", () => {
     const controller = new FakeController();
     const off = ["eligible.leader.replicas.version", "group.version", "share.version"];
-    const features = [...off, "streams.version", "transaction.version"];
+    const features = [...off, "kraft.version", "streams.version", "transaction.version"];
     controller.write(
       features.map((name) =>
         encodeMetadataRecord(FeatureLevelRecordCodec, { name, featureLevel: 0 }, 0)

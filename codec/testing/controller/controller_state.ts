@@ -24,6 +24,7 @@ import {
   type MetadataWriter,
   type PlacementFailure,
 } from "../metadata/cluster_state.ts";
+import { KRAFT_VERSION } from "../metadata/features.ts";
 import { validateConfigs } from "../configs/config_store.ts";
 import {
   applyPartitionChange,
@@ -56,8 +57,8 @@ export class ControllerState implements MetadataWriter {
   readonly registrations: Map<number, Registration> = new Map();
   /** The broker epoch of each broker that has sent a heartbeat and has not timed out. */
   readonly sessions: Map<number, bigint> = new Map();
-  /** The finalized feature levels, without those that are 0. */
-  readonly features: Map<string, number> = new Map();
+  /** The finalized feature levels that are not 0. `kraft.version` is in no metadata record. */
+  readonly features: Map<string, number> = new Map([[KRAFT_VERSION, 1]]);
   readonly #place: TopicPlacer;
   /** The nodes of all `FakeBroker`s, which move into `nodes` when they register. */
   readonly #brokerNodes = new Map<number, FakeNode>();

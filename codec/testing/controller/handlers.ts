@@ -53,7 +53,15 @@ export function createControllerHandlers(state: ControllerState): ApiHandler[] {
       (quorum.isLeader(node) ? undefined : NOT_CONTROLLER);
   return [
     // Unlike a broker, a Kafka 4.4 controller does not check the cluster and node IDs of KIP-1242.
-    defineHandler(ApiVersionsServer, (request, { next }) => next({ ...request, clusterId: null })),
+    defineHandler(ApiVersionsServer, (request, { next }) => {
+      const response = next({ ...request, clusterId: null });
+      if (!response?.finalizedFeatures) return response;
+      // A broker needs all of these to register, also those that the fake's brokers hide.
+      const finalizedFeatures = Array.from(state.features, ([name, level]) => (
+        { name, minVersionLevel: level, maxVersionLevel: level }
+      ));
+      return { ...response, finalizedFeatures };
+    }),
 
     defineHandler(BrokerRegistrationServer, (request, context) => {
       const error = checkActive(context, AclOperation.CLUSTER_ACTION);
