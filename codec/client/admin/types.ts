@@ -88,7 +88,10 @@ export interface Admin extends AsyncDisposal, Pick<Client, "call"> {
     resource: ConfigResource,
     configs: { readonly [name: string]: string | null },
   ): Promise<void>;
-  /** Returns the ID of the cluster and its live brokers, sorted by ID. */
+  /**
+   * Returns the ID of the cluster and its live brokers, sorted by ID. It sends Metadata, which every
+   * broker supports. For fenced brokers or authorized operations, pass `DescribeCluster` to `call`.
+   */
   describeCluster(): Promise<{ clusterId: string | null; nodes: ClusterNode[] }>;
   /** Closes the connections, and rejects what is still pending. It can be called more than once. */
   close(): Promise<void>;
