@@ -60,7 +60,7 @@ describe("checkCluster's quota step", () => {
     setQuotas(site, [[{ "client-id": "billing" }, 1024, "consumer_byte_rate"]]);
     await site.start({ ...EAGER, clientId: "billing" });
     await site.sleep(5_000);
-    const { text, kinds } = await check(site, EAGER);
+    const { text, kinds } = await check(site, { groupId: EAGER.groupId });
     expect(kinds).toEqual(["info throttled"]);
     expect(text).toContain('with client ID "billing" to consumer_byte_rate=1,024');
     expect(text).not.toMatch(/not checked .*quota/i);
@@ -88,7 +88,7 @@ describe("checkCluster's quota step", () => {
     setQuotas(site, [[{ user: "CN=shop", "client-id": "billing" }, 1]]);
     for (const clientId of ["audit", "billing"]) await site.start({ ...EAGER, clientId });
     await site.sleep(5_000);
-    expect((await check(site, { ...EAGER, tls: true })).text)
+    expect((await check(site, { groupId: EAGER.groupId, tls: true })).text)
       .toContain('not checked The quotas of user "CN=shop"');
   });
 
