@@ -61,6 +61,11 @@ export async function checkCoordinator(
     session.pass(
       key === undefined ? "Groups have a coordinator" : `Broker ${nodeId} coordinates ${subject}`,
     );
+    // FindCoordinator needs only Describe. InitProducerId needs Write, but would fence the producer.
+    if (kind === "transaction") {
+      const reason = "Kafka tests it only when a producer starts, which would fence a running one";
+      session.skip(`The permission to write with ${subject}`, "unsupported", reason);
+    }
     return true;
   }
   if (errorCode === ErrorCode.COORDINATOR_NOT_AVAILABLE) {

@@ -45,7 +45,8 @@ export interface CheckStep {
    *   then an error.
    * - `undecided`: the group has a lag, and the check cannot tell whether it is working on it.
    * - `denied`: the user lacks a permission.
-   * - `unsupported`: the broker lacks an API, or the check does not cover this kind of group.
+   * - `unsupported`: the broker lacks an API, the step would disturb a running client, or the check
+   *   does not cover this kind of group.
    * - `unknown`: the step needs something that was not given or found, such as a group ID.
    */
   readonly reason?: "failed" | "undecided" | "denied" | "unsupported" | "unknown";

@@ -226,6 +226,13 @@ describe("checkCluster's coordinator steps", () => {
     expect(text).toContain('no coordinator for transactional ID "t"');
   }, { brokers: 1, defaultConfigs: { "offsets.topic.replication.factor": "3" } });
 
+  scenario("do not pass the permission to write with a transactional ID", async (site) => {
+    allowOnly(site.cluster, "TRANSACTIONAL_ID", "t", "DESCRIBE");
+    const { text, kinds } = await check(site, { transactionalId: "t" });
+    expect(text).toContain('not checked The permission to write with transactional ID "t"');
+    expect(kinds).toEqual([]);
+  }, OPEN_BY_DEFAULT);
+
   scenario("name a group or a transactional ID that is denied", async (site) => {
     allowOnly(site.cluster, "GROUP", "*");
     allowOnly(site.cluster, "TRANSACTIONAL_ID", "t");

@@ -1,4 +1,5 @@
 import { describe, expect } from "vitest";
+import { ApiVersionsServer } from "kafka-wire/messages/api-versions";
 import { DescribeGroupsServer } from "kafka-wire/messages/describe-groups";
 import { ShareGroupDescribeServer } from "kafka-wire/messages/share-group-describe";
 import { allowOnly, OPEN_BY_DEFAULT } from "../client/admin/grants.ts";
@@ -319,4 +320,23 @@ describe("checkCluster's group steps", () => {
     expect(await find({ sessionTimeoutMs: 6_000 })).toBe("warning unknown-group");
     expect(await find({ groupProtocol: "consumer" })).toBe("error rejected-setting");
   }, runRelease("3.3.2"));
+
+  scenario(
+    "reject group.protocol=consumer only if group.version is known to be 0",
+    async (site) => {
+      const run = (features: object) => {
+        site.on(ApiVersionsServer, (request, next) => ({ ...next(request)!, ...features }));
+        return check(site, { ...GROUP, groupProtocol: "consumer" });
+      };
+      expect((await run({})).text).not.toContain("group.protocol");
+      expect((await run({ finalizedFeatures: [] })).text)
+        .toMatch(/error .* group.protocol=consumer \| The feature group.version is 0/);
+      // The early access releases have the protocol without the feature.
+      expect((await run({ finalizedFeatures: [], supportedFeatures: [] })).text)
+        .not.toContain("group.protocol");
+      const { text, kinds } = await run({ finalizedFeatures: [], finalizedFeaturesEpoch: -1n });
+      expect(text).toContain("not checked group.protocol=consumer: the broker does not report");
+      expect(kinds).toEqual(["warning unknown-group"]);
+    },
+  );
 });
