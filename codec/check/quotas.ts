@@ -105,6 +105,8 @@ function selectQuotas(
 }
 
 function matches(entity: EntityName, name: string | undefined): boolean {
+  // Kafka's `findQuota` does not even apply the default to an empty name, such as a missing ID.
+  if (name === "") return entity === undefined;
   return typeof entity !== "string" || entity === name;
 }
 

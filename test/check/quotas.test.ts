@@ -49,6 +49,17 @@ describe("checkCluster's quota step", () => {
     }
   }, USERS);
 
+  scenario("applies only a user's own quotas to a client without an ID", async (site) => {
+    const defaults = [{}, { user: null }, { user: "ANONYMOUS" }]
+      .map((entity) => [{ ...entity, "client-id": null } as Entity, 1] as const);
+    for (const clientId of [null, ""]) {
+      setQuotas(site, defaults);
+      expect((await check(site, { clientId })).text).toContain("passed No quota limits");
+      setQuotas(site, [...defaults, [{ user: null }, 2]]);
+      expect((await check(site, { clientId })).text).toContain("to producer_byte_rate=2 ");
+    }
+  });
+
   scenario("resolves each kind of quota by itself", async (site) => {
     setQuotas(site, [[{ user: "ANONYMOUS" }, 1024], [{ user: null }, 0.5, "request_percentage"]]);
     expect((await check(site)).text).toMatch(
