@@ -99,7 +99,12 @@ function createAdmin(context: Context<ContextSettings>): Omit<Admin, symbol> {
   const retry = <Result>(action: string, steps: Steps<Result>) =>
     run(action, (operation) => operation.retry(() => steps(operation)));
   const aName = required(aTopicName);
-  const aGroupId = { ...aName, expected: "a group ID" };
+  // Kafka lets a client without a group ID commit offsets, and lists them as the group "".
+  const aGroupId: Check = {
+    ...aName,
+    expected: "a group ID",
+    test: (value) => value === "" || aName.test(value),
+  };
   const aConfigMap = (value: Check) => ({ ...aRecordOf(value), secret: true });
 
   return {

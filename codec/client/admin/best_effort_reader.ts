@@ -4,6 +4,7 @@ import { groupBy } from "../../protocol/group_by.ts";
 import { FindCoordinator } from "../../protocol/messages/find-coordinator.ts";
 import { Metadata } from "../../protocol/messages/metadata.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
+import { BATCHED_LOOKUP_VERSION } from "../cluster/dispatcher.ts";
 import type { Route } from "../cluster/inputs.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import type { Context } from "../context/context.ts";
@@ -139,7 +140,9 @@ export class BestEffortReader implements Caller {
       // Find the coordinator here, instead of leaving that to the cluster client. Its lookup could
       // wait for a frozen broker, whereas `call` also asks other brokers.
       const request = { keyType: CoordinatorType.GROUP, key: groupId };
-      const { errorCode, nodeId } = await this.call(FindCoordinator, request);
+      // An empty `key` is the default, so it would not select a version that has that field.
+      const api = { ...FindCoordinator, maxVersion: BATCHED_LOOKUP_VERSION - 1 };
+      const { errorCode, nodeId } = await this.call(api, request);
       if (errorCode) throw addContext("find its coordinator", createResponseError(errorCode));
       return await steps({
         remainingMs: this.waitMs,

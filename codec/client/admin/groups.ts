@@ -143,6 +143,8 @@ async function describeAssignedGroup(
   groupId: string,
   type: "consumer" | "share",
 ): Promise<Group | undefined> {
+  // Only a classic group can have an empty ID. These APIs reject it with INVALID_GROUP_ID.
+  if (groupId === "") return undefined;
   const request = { groupIds: [groupId] };
   const call = type === "share"
     ? caller.call(ShareGroupDescribe, request, toRoute(groupId))

@@ -25,6 +25,16 @@ async function commit(site: Deployment, to: bigint, groupId = "g"): Promise<void
 }
 
 describe("listGroups", () => {
+  scenario("returns an empty ID that the other methods accept", async (site) => {
+    await commit(site, 0n, "");
+    const admin = await site.connectAdmin();
+    const { groupId } = (await admin.listGroups())[0]!;
+    expect(await admin.describeGroup(groupId))
+      .toMatchObject({ groupId: "", type: "classic", offsets: [{ ...P0, committed: 0n }] });
+    await admin.deleteGroups([groupId]);
+    expect(await admin.listGroups()).toEqual([]);
+  });
+
   scenario("returns the groups of every broker, after one has loaded them", async (site) => {
     await createGroups(site);
     const admin = await site.connectAdmin();

@@ -367,7 +367,7 @@ describe("the admin client", () => {
       [admin.listOffsets("orders"), "position"],
       [admin.resetOffsets("g", { topic: "orders", to: Date.now() }), "an offset as a bigint"],
       [admin.resetOffsets("g", { topic: "orders", to: new Date(NaN) }), "a Date"],
-      [admin.describeGroup(""), "a group ID"],
+      [admin.describeGroup(undefined as never), "a group ID"],
       [admin.describeConfigs({ topic: "a", broker: 1 }), "one of topic, broker"],
       [admin.describeConfigs({ topic: undefined }), "one of topic, broker"],
       [admin.alterConfigs({ broker: 1 }, { "ssl.key.password": 4711 }), "found a number"],
