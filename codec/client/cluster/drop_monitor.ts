@@ -15,6 +15,9 @@
 //
 // A broker or a proxy also closes the connection at a request that exceeds its size limit, without
 // an error code. So if a node keeps doing that only at large requests, their errors name the size.
+//
+// One false range is known in advance. Kafka 4 has removed Produce 0 to 2 (KIP-896), but advertises
+// them because librdkafka would otherwise not compress. Their first drop already names the version.
 
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import type { RequestFailureReason } from "../connection/effects.ts";
@@ -53,6 +56,12 @@ const REMINDER_MS = 60_000;
 
 export const CHECK_REQUEST_SIZE =
   "The broker (socket.request.max.bytes) or a proxy may limit the size of requests. Raise that limit, or send less at a time. For a producer, lower maxRequestSize.";
+
+export const USE_NEWER_PRODUCE =
+  "Use version 3 or later, whose records are batches of message format 2.";
+
+/** The lowest version of Produce that Kafka 4 implements, and the highest that Kafka 4.0 has. */
+const KAFKA_4_PRODUCE = { min: 3, max: 12 };
 
 /** A request that was written to a connection. */
 export interface SentRequest {
@@ -149,7 +158,7 @@ export class DropMonitor {
     series.haveOthersWorked = false;
     if (++series.count < MIN_DROPS || nowMs < series.reportAtMs) return;
     series.reportAtMs = nowMs + REMINDER_MS;
-    const lowest = Math.max(api.minVersion, connection.versions[api.key]?.min ?? 0);
+    const lowest = Math.max(api.minVersion, findLowestVersion(connection, api.key));
     this.#engine.emit({
       type: "requestsDropped",
       nodeId: nodeId < 0 ? null : nodeId,
@@ -166,13 +175,26 @@ export class DropMonitor {
     else this.#largeDrops.set(nodeId, { count: last.count + 1, size: Math.min(last.size, size) });
   }
 
-  /** Adds the size to the cause of a closed connection, if the node drops only large requests. */
-  explainSize({ nodeId }: NodeConnection, cause: Cause): Cause {
-    const { count = 0, size } = this.#largeDrops.get(nodeId) ?? {};
-    if (count < 2 || !isClosedByPeer(cause.lastFailure)) return cause;
+  /** Adds the request's version or size to the cause of a closed connection, if it is to blame. */
+  explainDrop(connection: NodeConnection, { api, version }: SentRequest, cause: Cause): Cause {
+    if (!isClosedByPeer(cause.lastFailure)) return cause;
+    if (version < findLowestVersion(connection, api.key)) {
+      const problem = `${cause.problem}, probably because Kafka 4 advertises ${api.name} ` +
+        `version ${version} but does not implement it`;
+      return { ...cause, problem, advice: USE_NEWER_PRODUCE };
+    }
+    const { count = 0, size } = this.#largeDrops.get(connection.nodeId) ?? {};
+    if (count < 2) return cause;
     const problem = `${cause.problem}, as it keeps doing at requests of ${size} bytes or more`;
     return { ...cause, problem, advice: CHECK_REQUEST_SIZE };
   }
+}
+
+/** Returns the lowest version of an API that the broker really implements. */
+function findLowestVersion({ versions }: NodeConnection, apiKey: number): number {
+  const { min = 0, max = 0, uncappedMax = max } = versions[apiKey] ?? {};
+  const isFalse = apiKey === ApiKey.Produce && uncappedMax >= KAFKA_4_PRODUCE.max;
+  return isFalse ? Math.max(min, KAFKA_4_PRODUCE.min) : min;
 }
 
 function isClosedByPeer(reason: RequestFailureReason | undefined): boolean {

@@ -85,6 +85,54 @@ describe("a broker that keeps dropping one kind of request", () => {
   });
 });
 
+describe("a call with a version of Produce that Kafka 4 only advertises", () => {
+  const REQUEST = { acks: 1, timeoutMs: 1_000, topicData: [] };
+  const route = { node: 1 };
+
+  for (
+    const [reason, options] of Object.entries({
+      OUTCOME_UNKNOWN: {},
+      RETRIES_EXHAUSTED: { idempotent: true, retries: 1 },
+      CALL_TIMEOUT: { idempotent: true, timeoutMs: 3_000 },
+    })
+  ) {
+    it(`names the version in ${reason}, and does not advise a retry`, async () => {
+      const { site } = setUp();
+      const client = await site.connectCluster();
+      const call = client.call(Produce, REQUEST, { route, version: 2, ...options });
+      expect(await site.clock.run(call.catch((error) => error))).toMatchObject({
+        reason,
+        problem: expect.stringContaining("Kafka 4 advertises Produce version 2 but"),
+        advice: expect.stringMatching(/^Use version 3 or later/),
+      });
+    });
+  }
+
+  it("names the version if a cap has chosen it", async () => {
+    const { site } = setUp();
+    const client = await site.connectBroker({ maxApiVersions: { Produce: 2 } });
+    const { message } = await site.clock.run(client.call(Produce, REQUEST).catch((error) => error));
+    expect(message).toMatch(/Produce version 2 but.*Use version 3/);
+  });
+
+  it("does not blame the version on an older broker", async () => {
+    const { site } = setUp({ versions: { Produce: { min: 0, max: 11 } } });
+    site.cluster.injectFault({ kind: "close", api: "Produce" });
+    const client = await site.connectCluster();
+    const call = client.call(Produce, REQUEST, { route, version: 2 });
+    expect((await site.clock.run(call.catch((error) => error))).message).not.toContain("Kafka 4");
+  });
+
+  it("is never advised as a cap", async () => {
+    const { site, warnings, onEvent } = setUp();
+    const producer = await site.connectProducer({ onEvent, maxApiVersions: { Produce: 3 } });
+    site.cluster.injectFault({ kind: "close", api: "Produce", ...ALWAYS });
+    await site.clock.run(producer.send({ topic: "orders", value: "v" }).catch(() => {}));
+    expect(warnings[0]!.message).toContain("no lower version");
+    await site.clock.run(producer.close());
+  });
+});
+
 describe("a broker whose responses cannot be decoded", () => {
   for (const server of [FindCoordinatorServer, JoinGroupServer, FetchServer, MetadataServer]) {
     const api = server.name;
