@@ -1,6 +1,6 @@
 import { escapeControls } from "../../protocol/wire/escape.ts";
 import { formatAddress } from "../machine/address.ts";
-import { getMessage } from "../machine/failure.ts";
+import { concealError, getMessage } from "../machine/failure.ts";
 import { type Candidate, type ResolvedDecision, resolveDecision } from "../redirect/candidates.ts";
 import {
   type AnyRedirector,
@@ -42,6 +42,7 @@ export type NodeIdentity = Pick<ConnectionSettings, "nodeId" | "clusterId" | "pu
 
 /** The outcome of redirection. `source` is absent if no redirector made a valid decision. */
 export type Redirection = ResolvedDecision & {
+  readonly cause?: Error;
   readonly source?: {
     readonly decision: RedirectDecision;
     readonly rule: number | "function" | "none";
@@ -161,7 +162,12 @@ export class AddressSelector {
       decision.then(undefined, () => {});
       return decision;
     } catch (error) {
-      return { type: "invalid", code: "THREW", detail: getMessage(error) };
+      return {
+        type: "invalid",
+        code: "THREW",
+        detail: getMessage(error),
+        cause: concealError(error),
+      };
     }
   }
 
@@ -308,7 +314,7 @@ export class AddressSelector {
   }
 
   /** Adds the advertised and the dialled address to a failure. */
-  describe({ problem, code, errorCode, tlsProblem }: Failure): FailureDetail {
+  describe({ problem, code, errorCode, tlsProblem, cause }: Failure): FailureDetail {
     const { advertised, dialled, excludedCount } = this;
     const { nodeId, purpose } = this.identity;
     const { addressFamily } = this.options;
@@ -334,6 +340,7 @@ export class AddressSelector {
       advertised,
       ...(dialled && { dialled }),
       ...(this.isRedirected && { isRedirected: true }),
+      ...(cause && { cause }),
     };
   }
 }

@@ -248,6 +248,8 @@ export interface FailureDetail {
   readonly dialled?: Endpoint;
   /** @internal Set if the redirector has replaced the advertised address. */
   readonly isRedirected?: boolean;
+  /** @internal The `cause` for a `ClientError`. It is safe to log. */
+  readonly cause?: unknown;
 }
 
 /**

@@ -12,6 +12,7 @@ export interface Failure {
   readonly code?: string | undefined;
   readonly errorCode?: number;
   readonly tlsProblem?: FailureDetail["tlsProblem"];
+  readonly cause?: Error | undefined;
   /**
    * What the driver must do with the socket: `abort` by default, `none` if it is already closed.
    */

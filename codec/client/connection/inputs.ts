@@ -94,6 +94,8 @@ export type ConnectionReport =
   & {
     /** The `attempt` of the action that this report refers to. */
     readonly attempt: number;
+    /** @internal For a failure of the application's code, the result of `concealError`. */
+    readonly cause?: Error | undefined;
   }
   & (
     /** The redirector returned. `null` and `undefined` keep the advertised address. */

@@ -14,7 +14,7 @@ import { DEFAULT_SETUP_TIMEOUT_MS } from "../connection/options.ts";
 import type { SaslExchange } from "../connection/sasl_authenticator.ts";
 import { type SaslOptions, validateSasl } from "../connection/sasl_options.ts";
 import { ClientError } from "../errors/client_error.ts";
-import { getMessage } from "../machine/failure.ts";
+import { concealError, getMessage } from "../machine/failure.ts";
 import { findScramConflicts, type SaslLogin, startExchange } from "../sasl/mechanisms.ts";
 import { aClock, type Clock, systemClock } from "./clock.ts";
 import { shareToken, TokenCache } from "./token_cache.ts";
@@ -143,6 +143,8 @@ async function evaluateChallenge(
     const message = error instanceof ClientError && !error.action
       ? error.problem
       : getMessage(error);
-    return { type: "saslFailed", round, message, retriable };
+    const original = error instanceof ClientError ? error.cause : error;
+    const details = original !== undefined && { cause: concealError(original) };
+    return { type: "saslFailed", round, message, retriable, ...details };
   }
 }

@@ -4,6 +4,7 @@ import type { ConnectionReport } from "../connection/inputs.ts";
 import type { Dialer, Duplex } from "../dialers/dialer.ts";
 import { type DirectWrite, findDirectWrite, readDirectly } from "../dialers/push_duplex.ts";
 import { ignoreErrors, release } from "../dialers/release.ts";
+import { concealError } from "../machine/failure.ts";
 
 /** A report without its `attempt` field, which the driver adds. */
 export type Report = ConnectionReport extends infer R
@@ -58,7 +59,7 @@ export class Transport {
         Array.isArray(addresses) && addresses.every((address) => typeof address === "string")
           ? { type: "resolved", addresses }
           : { type: "resolveFailed", code: "NOT_ADDRESSES" },
-      ({ code }) => ({ type: "resolveFailed", code }),
+      ({ code, cause }) => ({ type: "resolveFailed", code, cause }),
     );
     this.#report(report);
   }
@@ -86,7 +87,7 @@ export class Transport {
         }
         return { type: "opened", remote, ...(tls && { secured: true }) };
       },
-      ({ code, tunnel }) => ({ type: "openFailed", code, tunnel }),
+      ({ code, tunnel, cause }) => ({ type: "openFailed", code, tunnel, cause }),
     );
     this.#report(report);
     // Start reading, unless the machine has reacted to "opened" by calling `secure`. The TLS
@@ -99,10 +100,10 @@ export class Transport {
     const report = await this.#callDialer(
       (signal) => this.#dialer.secure!(this.#duplex!, { serverName, verifyName }, signal),
       (duplex) => this.#adopt(duplex) ? { type: "secured" } : notADuplex("secure"),
-      ({ code, isUntrusted }) =>
+      ({ code, isUntrusted, cause }) =>
         PEER_CLOSED_CODES.includes(code)
           ? { type: "peerClosed", code }
-          : { type: "secureFailed", code, authentication: isUntrusted },
+          : { type: "secureFailed", code, authentication: isUntrusted, cause },
     );
     this.#report(report);
     if (report.type === "secured") this.#read();
@@ -199,8 +200,9 @@ export class Transport {
   }
 
   #reportClosed(error?: unknown): void {
-    const details = error !== undefined && { code: inspectError(error).code };
-    this.#report({ type: "peerClosed", ...details });
+    if (error === undefined) return this.#report({ type: "peerClosed" });
+    const { code, cause } = inspectError(error);
+    this.#report({ type: "peerClosed", code, cause });
   }
 
   #report(report: Report): void {
@@ -220,6 +222,8 @@ interface ErrorInfo {
   /** Why the dialer can never succeed, if it says so. */
   readonly unsupported?: string | undefined;
   readonly tunnel?: string | undefined;
+  /** Set if the error has no code, because its name alone does not say what has happened. */
+  readonly cause?: Error | undefined;
 }
 
 /**
@@ -235,8 +239,9 @@ function inspectError(error: unknown): ErrorInfo {
       isUntrusted: reason === "TLS_IDENTITY",
       unsupported: reason === "DIALER_UNSUPPORTED" ? String(message) : undefined,
       tunnel: typeof tunnel === "string" ? tunnel : undefined,
+      cause: code && typeof code === "string" ? undefined : concealError(error),
     };
   } catch {
-    return { code: "UNKNOWN", isUntrusted: false };
+    return { code: "UNKNOWN", isUntrusted: false, cause: concealError(error) };
   }
 }

@@ -59,7 +59,8 @@ export function toErrorFields(cause: Cause): Omit<ErrorFields, "reason"> {
   const nodeId = cause.nodeId! >= 0 ? cause.nodeId : undefined;
   const { code = cause.code, tlsProblem, advertised, dialled, isRedirected } = failure ?? {};
   const address = { advertised, dialled, isRedirected };
-  return { problem, lastFailure, errorCode, nodeId, advice, code, tlsProblem, ...address };
+  const fields = { problem, lastFailure, errorCode, nodeId, advice, code, tlsProblem, ...address };
+  return failure?.cause === undefined ? fields : { ...fields, cause: failure.cause };
 }
 
 /**

@@ -107,6 +107,10 @@ export type ClientErrorReason =
  * of `throwOnError`, a producer, a consumer or the admin client quote the broker's error message,
  * which can repeat a value from the request.
  *
+ * If a redirector, `sasl.token` or a SASL mechanism throws, or a dialer throws an error without a
+ * code, `cause.original` is that error. It could contain a secret, so `cause` itself shows a logger
+ * only where it was thrown.
+ *
  * `client.call` does not throw for the error codes inside a response. Use `throwOnError` for that.
  *
  * @example

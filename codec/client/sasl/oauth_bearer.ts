@@ -39,8 +39,9 @@ export async function callTokenFunction(
   let token: unknown;
   try {
     token = await options.token(signal);
-  } catch (error) {
-    throw new Error(`sasl.token() failed: ${getMessage(error)}`);
+  } catch (cause) {
+    const problem = `sasl.token() failed: ${getMessage(cause)}`;
+    throw new ClientError(problem, { reason: "TOKEN_UNAVAILABLE", cause });
   }
   if (isBearerToken(token)) return token;
   // The value may be a valid token with a line break, so it must not be shown.

@@ -1,6 +1,8 @@
 import { inspect } from "node:util";
 import { describe, expect, it } from "vitest";
 import { connectBroker, connectCluster } from "kafka-wire";
+import { ListGroups } from "kafka-wire/messages/list-groups";
+import { SaslHandshakeServer } from "kafka-wire/messages/sasl-handshake";
 import { FakeBroker, memoryDial } from "kafka-wire/testing";
 import * as node from "../../../mod.ts";
 import { catchRejection } from "../../support/promises.ts";
@@ -29,6 +31,74 @@ const CREDENTIALS = {
 function print(value: unknown): string {
   return inspect(value, { depth: Infinity, showHidden: true }) + JSON.stringify(value);
 }
+
+describe("an error of the application's code", () => {
+  const thrown = Object.assign(new TypeError(`cannot open\n  at ${PASSWORD}`), { url: PASSWORD });
+  // The client quotes the message of a redirector or a mechanism, but no other property.
+  const quoted = Object.assign(new Error("no luck"), { request: PASSWORD, cause: thrown });
+  const saslBroker = new FakeBroker({ sasl: { users: { alice: PASSWORD } } });
+  saslBroker.on(SaslHandshakeServer, () => ({ errorCode: 0, mechanisms: [] }));
+  const open = memoryDial(saslBroker);
+  const reject = (error: Error) => () => Promise.reject(error);
+  const fail = (error: Error) => () => {
+    throw error;
+  };
+  const openBroken = () =>
+    Promise.resolve({
+      readable: new ReadableStream<Uint8Array>({ pull: fail(thrown) }),
+      writable: new WritableStream<Uint8Array>(),
+    });
+  const places: Record<string, [Error, object]> = {
+    "a dial function": [thrown, { dialer: fail(thrown) }],
+    "resolve()": [thrown, { dialer: { open, resolve: reject(thrown) } }],
+    "secure()": [thrown, { tls: true, dialer: { open, secure: reject(thrown) } }],
+    "a dialer's stream": [thrown, { dialer: openBroken }],
+    "a redirector": [quoted, { redirector: fail(quoted) }],
+    "an asynchronous redirector": [quoted, { redirector: reject(quoted) }],
+    "sasl.token()": [quoted, { sasl: { mechanism: "OAUTHBEARER", token: reject(quoted) } }],
+    "a SASL mechanism": [quoted, { sasl: { mechanism: "PLAIN", start: fail(quoted) } }],
+  };
+  for (const [place, [original, options]] of Object.entries(places)) {
+    it(`in ${place} is kept, but a logger prints only where it was thrown`, async () => {
+      const common = { dialer: open, tls: false, ...options };
+      for (
+        const connect of [
+          () => connectBroker({ host: "localhost", port: 9092, ...common }),
+          () => connectCluster({ bootstrapServers: "localhost:9092", ...common }),
+        ]
+      ) {
+        const error = await catchRejection(connect()) as Error;
+        const cause = error.cause as Error & { original: unknown };
+        expect(cause.original).toBe(original);
+        expect(cause.stack).toContain("credentials.node.test.ts");
+        // pino appends the message and the stack of each cause.
+        expect([print(error), cause.message, cause.stack, cause.cause].join())
+          .not.toContain(PASSWORD);
+      }
+    });
+  }
+
+  it("is kept for a call that times out after connecting", async () => {
+    const broker = new FakeBroker();
+    let dial = memoryDial(broker);
+    const dialer: typeof dial = (target, signal) => dial(target, signal);
+    const client = await connectCluster({ dialer, bootstrapServers: "localhost:9092" });
+    dial = fail(thrown);
+    broker.disconnect("close");
+    const error = await catchRejection(
+      client.call(ListGroups, {}, { timeoutMs: 300, idempotent: true }),
+    );
+    await client.close();
+    expect(error).toHaveProperty("cause.original", thrown);
+  });
+
+  it("does not replace the reason of an aborted signal", async () => {
+    const signal = AbortSignal.timeout(50);
+    const options = { dialer: fail(thrown), retryConnect: true, signal };
+    const error = await catchRejection(connectCluster({ bootstrapServers: "b:1", ...options }));
+    expect((error as Error).cause).toBe(signal.reason);
+  });
+});
 
 describe("a password", () => {
   for (const [place, credentials] of Object.entries(CREDENTIALS)) {
