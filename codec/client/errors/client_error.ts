@@ -192,7 +192,7 @@ export class ClientError extends Error {
     problem: string,
     details:
       & Pick<ClientError, "reason">
-      & Partial<Omit<ClientError, "name" | "message" | "stack" | "problem">>,
+      & Partial<Omit<ClientError, "name" | "message" | "stack" | "problem" | "toJSON">>,
   ) {
     const isValid = typeof problem === "string" && details?.reason !== undefined;
     checkUsage(isValid, "new ClientError(problem, { reason })");
@@ -206,6 +206,19 @@ export class ClientError extends Error {
       if (value !== undefined) Object.assign(this, { [name]: value });
     }
   }
+
+  /**
+   * Returns the error's message and properties for `JSON.stringify`, with offsets as strings. It
+   * leaves out `stack`, and `cause`, which can be any value of the application.
+   */
+  toJSON(): object {
+    return toJsonObject({ ...this, message: this.message });
+  }
+}
+
+/** Returns a deep copy in which each bigint is a string, because JSON has no bigints. */
+export function toJsonObject(fields: object): object {
+  return JSON.parse(JSON.stringify(fields, (_, it) => typeof it === "bigint" ? `${it}` : it));
 }
 
 /** The second argument of the {@linkcode ClientError} constructor. */

@@ -1,10 +1,31 @@
 import { describe, expect, it } from "vitest";
-import { ClientError } from "kafka-wire";
+import { ClientError, PartialGroupError } from "kafka-wire";
 import { createFailureError } from "../../../codec/client/errors/causes.ts";
 import { catchRejection, nextTurn, track } from "../../support/promises.ts";
 import { connected, connecting, Echo } from "./worlds.ts";
 
 describe("ClientError", () => {
+  it("has JSON with its message, offsets as strings at any depth, and no cause", () => {
+    const details = { reason: "CORRUPT_BATCH", offset: 2n ** 60n, cause: "secret" } as const;
+    const error = new ClientError("it is damaged", details);
+    const json = {
+      name: "ClientError",
+      message: "It is damaged.",
+      problem: "it is damaged",
+      reason: "CORRUPT_BATCH",
+      sent: "no",
+      offset: "1152921504606846976",
+    };
+    expect(JSON.parse(JSON.stringify(error))).toEqual(json);
+    const group = { groupId: "g", offsets: [{ lag: 1n }] };
+    const unavailable = [{ topic: "t", partition: 0, committed: 2n, error }];
+    expect(JSON.parse(JSON.stringify(new PartialGroupError(group as never, unavailable))))
+      .toMatchObject({
+        partial: { offsets: [{ lag: "1" }] },
+        unavailable: [{ committed: "2", error: json }],
+      });
+  });
+
   it("has only the properties that are known", () => {
     const error = new ClientError("closed", { reason: "CLOSED", nodeId: undefined });
     expect({ ...error }).toEqual({

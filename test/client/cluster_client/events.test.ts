@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { ClientEvent } from "kafka-wire";
 import { MetadataServer } from "kafka-wire/messages/metadata";
-import { Deployment, ONE_BROKER } from "../../support/kit.ts";
+import { Deployment, ONE_BROKER, P0, scenario } from "../../support/kit.ts";
 import { track } from "../../support/promises.ts";
 import { captureWarnings } from "../../support/warnings.ts";
 import { LOADING } from "../consumer/fixtures.ts";
@@ -15,6 +15,22 @@ function refuseAll(world: ClusterWorld): () => void {
   const repairs = world.brokers.map((it) => it.injectFault({ kind: "refuse", times: Infinity }));
   return () => repairs.forEach((repair) => repair());
 }
+
+describe("the JSON of an event", () => {
+  scenario("has its offsets as strings, and not the error of a handler", async (t) => {
+    t.append(1);
+    const events: ClientEvent[] = [];
+    const reader = await t.connect({ onEvent: (event) => events.push(event) });
+    const thrown = Object.assign(new Error("failed"), { token: "secret", itself: {} });
+    thrown.itself = thrown;
+    await reader.consumer.forEach(() => Promise.reject(thrown)).catch(() => {});
+    await t.sleep(1);
+    const event = events.find(({ type }) => type === "handlerFailed")!;
+    const fields = { type: "handlerFailed", level: "warn", message: event.message, ...P0 };
+    expect(event).toStrictEqual({ ...fields, offset: 0n, cause: thrown });
+    expect(JSON.parse(JSON.stringify(event))).toEqual({ ...fields, offset: "0" });
+  });
+});
 
 describe("onEvent", () => {
   it("receives the events of connecting, throttling and a lost connection", async () => {
