@@ -1,3 +1,4 @@
+import { SLOW_LOOKUP } from "../connection/failure.ts";
 import { type Disconnected, RejectedLogins } from "../connection/rejected_logins.ts";
 import type { FailureReason } from "../machine/failure.ts";
 import type { NodeConnection } from "./node_connection.ts";
@@ -20,7 +21,7 @@ export class NodeHealth {
   readonly #lastAttemptsMs = new Map<number, number>();
   readonly #failures = new Map<
     number,
-    { reason: FailureReason; isFinal: boolean; isUnreachable: boolean }
+    { reason: FailureReason; isFinal: boolean; isUnreachable: boolean | undefined }
   >();
   readonly #down = new Set<number>();
   readonly #rejecting = new Set<number>();
@@ -159,8 +160,11 @@ export class NodeHealth {
     // If the connect timeout is longer or turned off, the setup timeout ends the TCP handshake. That
     // marks the node as down, but it is not unreachable until its other addresses have been tried.
     const isSilent = reason === "SETUP_TIMEOUT" && phase === "tcp" && !hasAnotherAddress;
-    const isUnreachable = (NOT_REACHED.includes(reason) || isSilent) &&
-      this.#failures.get(nodeId)?.isUnreachable !== false;
+    const wasUnreachable = this.#failures.get(nodeId)?.isUnreachable;
+    // A handshake that a slow lookup has left little time for proves nothing either way.
+    const isUnreachable = isSilent && event.detail.code === SLOW_LOOKUP
+      ? wasUnreachable
+      : (NOT_REACHED.includes(reason) || isSilent) && wasUnreachable !== false;
     this.#failures.set(nodeId, { reason, isFinal, isUnreachable });
     // One address that cannot be reached says little about the node. For example, `localhost` can
     // resolve to ::1 first, while the broker listens only on 127.0.0.1.

@@ -97,6 +97,9 @@ const DNS_CODES = ["ENOTFOUND", "EAI_AGAIN"];
 /** `kafka-wire tunnel` closes a WebSocket with 4504 when the tunnel's connect timeout expires. */
 const TUNNEL_TIMEOUT_CODE = "CLOSE_4504";
 
+/** The `code` of a setup timeout if the redirector and DNS have used more than half of the time. */
+export const SLOW_LOOKUP = "SLOW_LOOKUP";
+
 export function dnsFailure(code: string, host: string): Failure {
   return {
     reason: "DNS_FAILED",

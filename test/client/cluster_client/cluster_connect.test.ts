@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { ClusterClientOptions } from "kafka-wire";
 import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 import type { FakeNodeOptions } from "../../../codec/testing/node_options.ts";
-import { scenario } from "../../support/kit.ts";
+import { type Deployment, scenario } from "../../support/kit.ts";
 import { Network } from "../../support/network.ts";
 import { catchRejection, track } from "../../support/promises.ts";
 import { ClusterWorld, expectNothingLeft, SERVERS } from "./worlds.ts";
@@ -161,6 +161,37 @@ describe("connectCluster when the bootstrap servers fail", () => {
         const client = await t.connectCluster({ bootstrapServers, dialer, seed });
         expect(client.view().nodes).toHaveLength(3);
       }
+    });
+  }
+
+  for (const step of ["lookups", "redirectors"]) {
+    /** Returns options with which that step takes 8 s, and a TCP handshake `handshakeMs`. */
+    const slowDown = (t: Deployment, handshakeMs: number): Partial<ClusterClientOptions> => {
+      const { dialer } = new Network(t.cluster.brokers, { clock: t.clock });
+      const open: typeof dialer.open = async (...args) => {
+        await t.sleep(handshakeMs);
+        return await dialer.open(...args);
+      };
+      const resolve: typeof dialer.resolve = async (...args) => {
+        if (step === "lookups") await t.sleep(8_000);
+        return await dialer.resolve(...args);
+      };
+      const redirector = () => t.sleep(8_000).then(() => undefined);
+      return { dialer: { ...dialer, open, resolve }, ...step !== "lookups" && { redirector } };
+    };
+
+    scenario(`connects if slow ${step} leave too little time for a first handshake`, async (t) => {
+      for (let seed = 1; seed <= 6; seed++) {
+        const client = await t.connectCluster({ ...slowDown(t, 3_000), seed });
+        expect(client.view().nodes).toHaveLength(3);
+        await client.close();
+      }
+    });
+
+    scenario(`rejects silent servers at their second attempt after slow ${step}`, async (t) => {
+      expect(await catchRejection(t.connectCluster(slowDown(t, 100_000))))
+        .toMatchObject({ reason: "ALL_NODES_DOWN" });
+      expect(t.clock.nowMs()).toBeLessThan(35_000);
     });
   }
 
