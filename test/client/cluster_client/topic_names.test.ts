@@ -167,6 +167,26 @@ describe("a cluster client", () => {
       expect(responses[0]!.topic).toBe("orders");
     }));
 
+  it("names a recreated topic in a fetch session by its new ID, and not by its old", () =>
+    withClient("cluster", async (world, client) => {
+      const call = (request: typeof FETCH) =>
+        world.run(client.call(Fetch, request, { version: 17 }));
+      const fetchInSession = async () => {
+        const first = { ...FETCH, sessionEpoch: 0 };
+        const { sessionId } = await call(first);
+        world.cluster.appendRecords("orders", [{ partition: 0, value: "a" }]);
+        const next = { ...FETCH, sessionId, sessionEpoch: 1, topics: [] };
+        return (await call(next)).responses[0]!.topic;
+      };
+      expect(await fetchInSession()).toBe("orders");
+      const { topicId: oldId } = world.cluster.topic("orders")!;
+      recreateTopic(world);
+      await world.run(world.client.refreshMetadata());
+      expect(await fetchInSession()).toBe("orders");
+      const stale = await world.run(client.call(Produce, produce({ topicId: oldId })));
+      expect(stale.responses).toMatchObject([{ topicId: oldId, name: "" }]);
+    }));
+
   it("sends Produce with acks=0 by name, because a stale ID would go unnoticed", () =>
     withClient("cluster", async (world, client) => {
       await world.run(client.call(Fetch, FETCH, { route }));

@@ -518,6 +518,21 @@ describe("retry", () => {
 });
 
 describe("explicit acknowledgement", () => {
+  scenario("does not start a key's next record until the handler has returned too", async (t) => {
+    appendKeys(t, "aab");
+    const reader = await t.connect(EXPLICIT);
+    const { end, running } = readByHand(t, reader, "key");
+    await t.untilEqual(() => running().length, 2);
+    reader.consumer.acknowledge(reader.records);
+    await t.sleep(100);
+    expect(running()).toEqual([0, 2]);
+    await end(0);
+    expect(running()).toEqual([2, 1]);
+    reader.consumer.acknowledge(reader.records);
+    await end(1);
+    await end(2);
+  });
+
   scenario("lets a loop read ahead, and commits up to the oldest missing", async (t) => {
     t.append(5);
     const reader = await t.connect(EXPLICIT);
