@@ -137,7 +137,7 @@ export function enableTracing(api: OpenTelemetryApi, options: TracingOptions = {
   if (!send || !process) {
     throw new Error(
       "Cannot enable tracing: this runtime has no node:diagnostics_channel. Use Node, Deno, Bun, " +
-        "or a Worker with the nodejs_compat flag.",
+        "or a Worker with the nodejs_compat flag and a compatibility date from 2024-09-23.",
     );
   }
   const globals = globalThis as { [SUBSCRIBED]?: Subscription };

@@ -221,7 +221,8 @@ export interface ConfigEntry {
   readonly isDefault: boolean;
   /**
    * Whether the value is set on this very resource, so that `alterConfigs` can remove it. It is
-   * `false` for an inherited value, and for one in a broker's properties file.
+   * `false` for an inherited value, and for one in a broker's properties file. Kafka may refuse to
+   * remove `min.insync.replicas` from `{ broker: "" }` (KIP-966).
    */
   readonly isOverride: boolean;
   /** Whether the value is a secret, which brokers do not return. */

@@ -43,7 +43,8 @@ interface Lookup {
 
 const NO_SOCKETS = "cannot find sockets in this runtime. " +
   "In a browser, pass webSocketDialer(WebSocket, getUrl). " +
-  'In a Cloudflare Worker, enable nodejs_compat or pass workersDialer(connect) with connect from "cloudflare:sockets". ' +
+  "In a Cloudflare Worker, enable nodejs_compat with a compatibility date from 2024-09-23, " +
+  'or pass workersDialer(connect) with connect from "cloudflare:sockets". ' +
   "Node needs version 20.16, 22.3 or later, Deno 2.3 and Bun 1.3";
 
 /**

@@ -17,7 +17,8 @@ export interface WorkersSocket extends Duplex {
 }
 
 /**
- * Returns a dialer for Cloudflare Workers. With `nodejs_compat`, the clients use it by default.
+ * Returns a dialer for Cloudflare Workers. With `nodejs_compat` and a compatibility date from
+ * 2024-09-23, the clients use it by default.
  *
  * The runtime resolves host names itself and trusts only its own certificate authorities. It cannot
  * send one TLS server name and verify another (`TLS_NAMES_DIFFER`). Its errors have no codes, so

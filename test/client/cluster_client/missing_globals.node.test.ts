@@ -10,3 +10,11 @@ it("connecting names a global that an old Jest hides, even with retryConnect", a
       .rejects.toThrow(/lacks the globals ReadableStream\. In Jest, use version 28/);
   }
 });
+
+it("connecting without sockets names the compatibility date that a Worker needs", async () => {
+  const { getBuiltinModule } = process;
+  Object.assign(process, { getBuiltinModule: undefined });
+  onTestFinished(() => void Object.assign(process, { getBuiltinModule }));
+  await expect(connectCluster({ bootstrapServers: "127.0.0.1:1" }))
+    .rejects.toThrow("enable nodejs_compat with a compatibility date from 2024-09-23");
+});
