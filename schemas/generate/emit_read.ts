@@ -14,6 +14,7 @@ import { Lines } from "./lines.ts";
 import {
   cacheByLayout,
   elementCost,
+  findProposal,
   findRange,
   flexibleTest,
   formatConditional,
@@ -211,8 +212,13 @@ function emitTagReader(ctx: Context): boolean {
   const cases = new Lines();
   for (const field of spec.fields) emitTagCase({ ...ctx, struct, out: cases }, field);
   const usesVersion = /(?<![."])\bversion\b/.test(`${cases}`); // Ignores a field named "version".
-  const version = usesVersion ? ", version: number" : "";
-  const open = `function read${type}Tag(r: Reader, m: ${type}, tag: number${version}): boolean {`;
+  const usesSize = spec.fields.some((field) =>
+    findProposal(field) && versionsIn(struct.context).some((v) => isTagged(field, v))
+  );
+  const parameters = ["r: Reader", `m: ${type}`, "tag: number"];
+  if (usesVersion || usesSize) parameters.push(`${usesVersion ? "" : "_"}version: number`);
+  if (usesSize) parameters.push("size: number");
+  const open = `function read${type}Tag(${parameters.join(", ")}): boolean {`;
   out.block(open, "}", () => {
     out.block("switch (tag) {", "}", () => out.append(cases));
     out.add("return false;");
@@ -222,16 +228,32 @@ function emitTagReader(ctx: Context): boolean {
 }
 
 function emitTagCase(ctx: Context, field: FieldSpec): void {
-  const { out, struct: { context } } = ctx;
+  const { out, imports, struct: { context } } = ctx;
   const otherwise = formatVersionTest(context, (v) => !isTagged(field, v));
   if (otherwise === "") return;
   const known = findRange(context, (v) => isTagged(field, v));
+  const target = `m.${fieldName(field.name)}`;
+  const skipOtherVersions = otherwise === null ? [] : [`if (${otherwise}) return false;`];
+  const isProposed = findProposal(field) !== undefined;
+  if (isProposed && field.type.kind === "string" && field.default.kind === "null") {
+    const given = ["r", formatKey(field), "size"];
+    if (field.repeating) given.push(imports.value("decodeCachedText"));
+    out.block(`case ${field.tag}: {`, "}", () => {
+      out.add(...skipOtherVersions);
+      out.add(`const text = ${imports.value("readProposedString")}(${given.join(", ")});`);
+      out.add("if (text === undefined) return false;", `${target} = text;`, "return true;");
+    });
+    return;
+  }
   out.add(`case ${field.tag}:`);
   out.indented(() => {
-    if (otherwise !== null) out.add(`if (${otherwise}) return false;`);
+    out.add(...skipOtherVersions);
     const render = cacheByLayout(field, (v) => formatRead(ctx, field, v, known));
     const value = formatConditional(known, render);
-    out.add(`m.${fieldName(field.name)} = ${value};`);
-    out.add("return true;");
+    if (isProposed) {
+      const given = `r, size, ${field.default.kind !== "null"}, (r) => ${value}`;
+      out.add(`if (!${imports.value("isProposedValue")}(${given})) return false;`);
+    }
+    out.add(`${target} = ${value};`, "return true;");
   });
 }

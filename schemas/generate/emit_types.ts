@@ -1,6 +1,6 @@
 import { bind, formatDefault, formatTsType, type Imports, literal, mapTypeNames } from "./code.ts";
 import type { Lines } from "./lines.ts";
-import { isFlexible, type StructModel, versionsIn } from "./model.ts";
+import { findProposal, isFlexible, type StructModel, versionsIn } from "./model.ts";
 import { fieldName } from "./names.ts";
 import type { Default, FieldSpec, MessageSpec } from "./spec.ts";
 import { formatType } from "./types.ts";
@@ -165,15 +165,13 @@ function describeField({ spec, message }: StructModel, field: FieldSpec): string
   const kip = findProposal(field);
   if (kip) {
     lines.push("", `Proposed in ${kip}. No Kafka release up to 4.4.0 has this field.`);
+    if (field.tag !== null) {
+      lines.push("If its tag holds a value of another type, that stays in `unknownTaggedFields`.");
+    }
   }
   const origin = spec === message ? field.name : `${spec.name}.${field.name}`;
   lines.push("", ...kip ? ["@experimental"] : [], `@generated from ${message.name}.json ${origin}`);
   return lines;
-}
-
-/** Returns the KIP that proposes a field, such as `KIP-1095`, or `undefined` for any other field. */
-function findProposal(field: FieldSpec): string | undefined {
-  return /^kip-\d+$/.exec(field.overlay)?.[0].toUpperCase();
 }
 
 /** Returns a description as a paragraph of a docstring, followed by a blank line, or nothing. */

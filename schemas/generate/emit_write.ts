@@ -16,6 +16,7 @@ import type { Lines } from "./lines.ts";
 import {
   cacheByLayout,
   type Case,
+  findProposal,
   findRange,
   fixedSize,
   flexibleTest,
@@ -317,7 +318,7 @@ function emitKnownTags(ctx: Context): void {
   const count = fields.length === 1 ? sent[0]!.slice(1, -1) : sent.join(" + ");
   out.add(`let unknown = ${imports.value("writeTagCount")}(w, unknownTaggedFields, ${count});`);
   for (const { field, test } of fields) {
-    const known = `unknown = ${imports.value("writeTagsBefore")}(w, unknown, ${field.tag});`;
+    const known = formatTagsBefore(ctx, field);
     out.add(test === "" ? known : `if (${test}) ${known}`);
     out.block(`if (has${field.name}) {`, "}", () => {
       out.add(
@@ -330,6 +331,15 @@ function emitKnownTags(ctx: Context): void {
     });
   }
   out.add(`${imports.value("writeTagsBefore")}(w, unknown);`);
+}
+
+/** Returns a statement that writes the unknown fields whose tag is below that of `field`. */
+function formatTagsBefore(ctx: Context, field: FieldSpec): string {
+  const { imports, struct: { spec, type } } = ctx;
+  const given = `w, unknown, ${field.tag}`;
+  if (!findProposal(field)) return `unknown = ${imports.value("writeTagsBefore")}(${given});`;
+  const proposed = `has${field.name}, read${type}Tag${versionArgument(ctx, spec.name)}`;
+  return `unknown &&= ${imports.value("writeTagsBeforeProposed")}(${given}, ${proposed});`;
 }
 
 /**

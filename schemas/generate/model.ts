@@ -157,6 +157,11 @@ export function hasKnownTags({ spec, context }: StructModel): boolean {
   return spec.fields.some((field) => versionsIn(context).some((v) => isTagged(field, v)));
 }
 
+/** Returns the KIP that proposes a field, such as `KIP-1095`, or `undefined` for any other field. */
+export function findProposal(field: FieldSpec): string | undefined {
+  return /^kip-\d+$/.exec(field.overlay)?.[0].toUpperCase();
+}
+
 /** Returns whether a field exists in a version. */
 export function isPresent(field: FieldSpec, version: number): boolean {
   return hasVersion(field.versions, version);

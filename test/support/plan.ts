@@ -49,6 +49,8 @@ export interface PlannedField {
   readonly compact: boolean;
   /** Its tag, or -1 if it is not tagged. */
   readonly tag: number;
+  /** Whether only a proposal defines its tag, so that a value of another type is an unknown field. */
+  readonly proposed: boolean;
   /** The default value. */
   readonly default: unknown;
   /** Whether the schema declares a default, so that callers may omit the field. */
@@ -164,6 +166,7 @@ class Planner {
       present: isInRange(f.versions, this.#version),
       nullable: isInRange(f.nullable, this.#version),
       tag: isInRange(f.tagged, this.#version) ? findTag(this.#message, f.name, index) : -1,
+      proposed: f.name === "pod",
       default: getDefault(f, struct),
       optional: f.default !== undefined,
       ignorable: f.ignorable === true,

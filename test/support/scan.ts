@@ -209,13 +209,15 @@ export class Scanner implements Scan {
     if (count > MAX_INT32) throw new ScanError("varint-range", start);
     if (count * 2 > this.#end - this.position) throw this.#badLength(start);
     const seen: number[] = [];
+    const taken: number[] = [];
     let isDefault = true;
-    for (let i = 0; i < count; i++) if (!this.#tag(plan, seen, path)) isDefault = false;
+    for (let i = 0; i < count; i++) if (!this.#tag(plan, seen, taken, path)) isDefault = false;
     for (let i = 1; i < count; i++) if (seen[i]! < seen[i - 1]!) this.forms.add("tags descending");
     return isDefault;
   }
 
-  #tag(plan: Plan, seen: number[], path: string): boolean {
+  /** @param taken The tags among `seen` that were read as known fields. */
+  #tag(plan: Plan, seen: number[], taken: number[], path: string): boolean {
     const start = this.position;
     const tag = this.#uvarint();
     this.#site("tag", true, start, 1, path);
@@ -224,15 +226,29 @@ export class Scanner implements Scan {
     const size = this.#uvarint();
     this.#site("size", true, sizeAt, 1, path);
     if (size > this.#end - this.position) throw this.#badLength(sizeAt);
-    const twice = seen.includes(tag);
+    if (taken.includes(tag)) throw new ScanError("tag-duplicate", start);
+    if (seen.includes(tag)) this.forms.add("unknown tag twice");
     seen.push(tag);
     const known = plan.tagged.find((f) => f.tag === tag);
-    if (known && twice) throw new ScanError("tag-duplicate", start);
-    if (known) return this.#known(known, size, sizeAt, path);
-    if (twice) this.forms.add("unknown tag twice");
+    if (known && (!known.proposed || this.#isCanonicalString(known, size))) {
+      taken.push(tag);
+      return this.#known(known, size, sizeAt, path);
+    }
     if (tag === MAX_INT32) this.forms.add("unknown tag 2147483647");
     this.position += size;
     return false;
+  }
+
+  /** Returns whether the next `size` bytes are what an encoder writes for some non-null string. */
+  #isCanonicalString(f: PlannedField, size: number): boolean {
+    const trial = new Scanner(this.#bytes.subarray(this.position, this.position + size), false);
+    try {
+      trial.#string(f, false, "");
+    } catch (error) {
+      if (error instanceof ScanError) return false;
+      throw error;
+    }
+    return trial.position === size && trial.forms.size === 0;
   }
 
   #known(f: PlannedField, size: number, sizeAt: number, path: string): boolean {

@@ -34,6 +34,7 @@ import {
   readInt64,
   readList,
   readNullableString,
+  readProposedString,
   readString,
   readTags,
   readUint16,
@@ -56,6 +57,7 @@ import {
   writeString,
   writeTagCount,
   writeTagsBefore,
+  writeTagsBeforeProposed,
   writeUnknownTags,
   writeUuid,
 } from "../wire/mod.ts";
@@ -357,6 +359,7 @@ export interface BrokerRegistrationRequest {
    * Type string, versions 0+, nullable in 0+, tag 0 in 0+, default null, ignorable.
    *
    * Proposed in KIP-1095. No Kafka release up to 4.4.0 has this field.
+   * If its tag holds a value of another type, that stays in `unknownTaggedFields`.
    *
    * @experimental
    * @generated from BrokerRegistrationRequest.json Pod
@@ -494,11 +497,16 @@ function readBrokerRegistrationRequestTag(
   r: Reader,
   m: BrokerRegistrationRequest,
   tag: number,
+  _version: number,
+  size: number,
 ): boolean {
   switch (tag) {
-    case 0:
-      m.pod = readNullableString(r, "pod", COMPACT, decodeCachedText);
+    case 0: {
+      const text = readProposedString(r, "pod", size, decodeCachedText);
+      if (text === undefined) return false;
+      m.pod = text;
       return true;
+    }
   }
   return false;
 }
@@ -595,7 +603,14 @@ function writeBrokerRegistrationRequest(
   if (version >= 3) writeInt64(w, "previousBrokerEpoch", previousBrokerEpoch);
   const hasPod = pod !== null;
   let unknown = writeTagCount(w, unknownTaggedFields, hasPod ? 1 : 0);
-  unknown = writeTagsBefore(w, unknown, 0);
+  unknown &&= writeTagsBeforeProposed(
+    w,
+    unknown,
+    0,
+    hasPod,
+    readBrokerRegistrationRequestTag,
+    version,
+  );
   if (hasPod) {
     const p = startTag(w, 0);
     writeNullableString(w, "pod", pod, COMPACT);

@@ -29,6 +29,7 @@ import {
   readInt32,
   readInt8,
   readNullableString,
+  readProposedString,
   readString,
   readTags,
   requireDefault,
@@ -48,6 +49,7 @@ import {
   writeString,
   writeTagCount,
   writeTagsBefore,
+  writeTagsBeforeProposed,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -320,6 +322,7 @@ export interface DescribeClusterResponseBroker {
    * Type string, versions 0+, nullable in 0+, tag 0 in 0+, default null, ignorable.
    *
    * Proposed in KIP-1095. No Kafka release up to 4.4.0 has this field.
+   * If its tag holds a value of another type, that stays in `unknownTaggedFields`.
    *
    * @experimental
    * @generated from DescribeClusterResponse.json DescribeClusterBroker.Pod
@@ -531,11 +534,16 @@ function readDescribeClusterResponseBrokerTag(
   r: Reader,
   m: DescribeClusterResponseBroker,
   tag: number,
+  _version: number,
+  size: number,
 ): boolean {
   switch (tag) {
-    case 0:
-      m.pod = readNullableString(r, "pod", COMPACT, decodeCachedText);
+    case 0: {
+      const text = readProposedString(r, "pod", size, decodeCachedText);
+      if (text === undefined) return false;
+      m.pod = text;
       return true;
+    }
   }
   return false;
 }
@@ -608,7 +616,14 @@ function writeDescribeClusterResponseBrokerList(
     else requireDefault(w, "isFenced", isFenced === false, "2+");
     const hasPod = pod !== null;
     let unknown = writeTagCount(w, unknownTaggedFields, hasPod ? 1 : 0);
-    unknown = writeTagsBefore(w, unknown, 0);
+    unknown &&= writeTagsBeforeProposed(
+      w,
+      unknown,
+      0,
+      hasPod,
+      readDescribeClusterResponseBrokerTag,
+      version,
+    );
     if (hasPod) {
       const p = startTag(w, 0);
       writeNullableString(w, "pod", pod, COMPACT);

@@ -14,7 +14,6 @@ import {
   allocateList,
   type Api,
   type Bytes,
-  COMPACT,
   decodeCachedText,
   type DecodeOptions,
   EMPTY,
@@ -34,6 +33,7 @@ import {
   readInt32s,
   readNullableCount,
   readNullableString,
+  readProposedString,
   readString,
   readTags,
   readUuid,
@@ -57,6 +57,7 @@ import {
   writeString,
   writeTagCount,
   writeTagsBefore,
+  writeTagsBeforeProposed,
   writeUnknownTags,
   writeUuid,
   ZERO_UUID,
@@ -427,6 +428,7 @@ export interface MetadataResponseBroker {
    * Type string, versions 11+, nullable in 11+, tag 0 in 11+, default null, ignorable.
    *
    * Proposed in KIP-1095. No Kafka release up to 4.4.0 has this field.
+   * If its tag holds a value of another type, that stays in `unknownTaggedFields`.
    *
    * @experimental
    * @generated from MetadataResponse.json MetadataResponseBroker.Pod
@@ -854,12 +856,16 @@ function readMetadataResponseBrokerTag(
   m: MetadataResponseBroker,
   tag: number,
   version: number,
+  size: number,
 ): boolean {
   switch (tag) {
-    case 0:
+    case 0: {
       if (version <= 10) return false;
-      m.pod = readNullableString(r, "pod", COMPACT, decodeCachedText);
+      const text = readProposedString(r, "pod", size, decodeCachedText);
+      if (text === undefined) return false;
+      m.pod = text;
       return true;
+    }
   }
   return false;
 }
@@ -995,7 +1001,16 @@ function writeMetadataResponseBrokerList(
     if (flexible) {
       const hasPod = version >= 11 && pod !== null;
       let unknown = writeTagCount(w, unknownTaggedFields, hasPod ? 1 : 0);
-      if (version >= 11) unknown = writeTagsBefore(w, unknown, 0);
+      if (version >= 11) {
+        unknown &&= writeTagsBeforeProposed(
+          w,
+          unknown,
+          0,
+          hasPod,
+          readMetadataResponseBrokerTag,
+          version,
+        );
+      }
       if (hasPod) {
         const p = startTag(w, 0);
         writeNullableString(w, "pod", pod, flexible);

@@ -35,6 +35,7 @@ import {
   readList,
   readNullableCount,
   readNullableString,
+  readProposedString,
   readString,
   readTags,
   readUint16,
@@ -56,6 +57,7 @@ import {
   writeString,
   writeTagCount,
   writeTagsBefore,
+  writeTagsBeforeProposed,
   writeUnknownTags,
   writeUuid,
 } from "../wire/mod.ts";
@@ -356,6 +358,7 @@ export interface RegisterBrokerRecord {
    * Type string, versions 0+, nullable in 0+, tag 2 in 0+, default null, ignorable.
    *
    * Proposed in KIP-1095. No Kafka release up to 4.4.0 has this field.
+   * If its tag holds a value of another type, that stays in `unknownTaggedFields`.
    *
    * @experimental
    * @generated from RegisterBrokerRecord.json Pod
@@ -504,6 +507,7 @@ function readRegisterBrokerRecordTag(
   m: RegisterBrokerRecord,
   tag: number,
   version: number,
+  size: number,
 ): boolean {
   switch (tag) {
     case 0:
@@ -517,9 +521,12 @@ function readRegisterBrokerRecordTag(
         (n) => readList(r, n, readUuid),
       );
       return true;
-    case 2:
-      m.pod = readNullableString(r, "pod", COMPACT, decodeCachedText);
+    case 2: {
+      const text = readProposedString(r, "pod", size, decodeCachedText);
+      if (text === undefined) return false;
+      m.pod = text;
       return true;
+    }
   }
   return false;
 }
@@ -643,7 +650,7 @@ function writeRegisterBrokerRecord(w: Writer, m: RegisterBrokerRecordInit, versi
     );
     endTag(w, p);
   }
-  unknown = writeTagsBefore(w, unknown, 2);
+  unknown &&= writeTagsBeforeProposed(w, unknown, 2, hasPod, readRegisterBrokerRecordTag, version);
   if (hasPod) {
     const p = startTag(w, 2);
     writeNullableString(w, "pod", pod, COMPACT);

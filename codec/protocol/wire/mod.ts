@@ -23,7 +23,7 @@ export { CLASSIC, COMPACT, MINUS_ONE } from "./constants.ts";
 export { type DecodeLimits, defaultBudget } from "./limits.ts";
 export * from "./read.ts";
 export * from "./read_list.ts";
-export { readTags, type TagReader } from "./read_tags.ts";
+export * from "./read_tags.ts";
 export {
   type DecodeOptions,
   formatByteCount,

@@ -1,7 +1,8 @@
 // Writers for the tagged fields (KIP-482) at the end of a struct. Known and unknown fields are
 // merged, because the protocol requires ascending tags.
 
-import type { TaggedField } from "./reader.ts";
+import type { TagReader } from "./read_tags.ts";
+import { Reader, type TaggedField } from "./reader.ts";
 import { writeUvarint } from "./write.ts";
 import { isEmptyList } from "./write_list.ts";
 import { append, byteCount, isBytes, type Writer } from "./writer.ts";
@@ -60,6 +61,27 @@ function writeSortedTags(w: Writer, sorted: readonly TaggedField[], next = MAX_T
   if (sorted[i]?.tag !== next) return sorted.slice(i);
   w.at("unknownTaggedFields");
   throw w.error(`tag ${next} belongs to a known field in this version; set that field instead`);
+}
+
+/**
+ * Like `writeTagsBefore`, for a tag that only a proposal defines. An unknown field may have that tag
+ * if the proposed field is not set, and if a decoder would not take the one for the other.
+ */
+export function writeTagsBeforeProposed<T>(
+  w: Writer,
+  sorted: readonly TaggedField[],
+  tag: number,
+  isSet: boolean,
+  read: TagReader<T>,
+  version?: number, // The generator passes it if `read` needs it.
+): Tags {
+  const data = sorted.find((field) => field.tag === tag)?.data;
+  if (!data || read(new Reader(data), {} as T, tag, version!, data.length)) {
+    return writeSortedTags(w, sorted, tag);
+  }
+  if (!isSet) return sorted;
+  w.at("unknownTaggedFields");
+  throw w.error(`tag ${tag} belongs to a known field that is set; omit one of them`);
 }
 
 /** Starts a known tagged field. Returns the offset of its size, for `endTag`. */

@@ -11,7 +11,7 @@ import type { Accepted, KafkaResult } from "./kafka.ts";
 import { type Decoded, decodeNormalized, LENIENT, tryDecode } from "./normalize.ts";
 import { findPodSites, hasPod, shapeWithoutPod } from "./pod.ts";
 import { type Difference, DIFFERENCES, MismatchError } from "./differences.ts";
-import { findTagEnd, findUnknownTags, type UnknownTags } from "./wire.ts";
+import { findUnknownTags, type UnknownTags } from "./wire.ts";
 
 /** Which side accepted the body, and the known differences that apply to it. */
 export interface Outcome {
@@ -82,9 +82,8 @@ function explainOurRejection(
 }
 
 function explainInvalidText(message: Message): Difference[] {
-  return ((message["invalidText"] ?? []) as InvalidText[]).map(({ path, data }) => {
+  return ((message["invalidText"] ?? []) as InvalidText[]).map(({ data }) => {
     if (isUtf8(data, 0, data.length)) throw new MismatchError(`${toHex(data)} is valid UTF-8`);
-    if (path.at(-1) === "pod") return DIFFERENCES.pod;
     const isSurrogate = (byte: number, i: number) => byte === 0xed && data[i + 1]! >> 5 === 0b101;
     return data.some(isSurrogate) ? DIFFERENCES.surrogate : DIFFERENCES.utf8;
   });
@@ -196,16 +195,6 @@ function explainDifferentBytes(
   ) {
     if (hasSurrogate) return DIFFERENCES.surrogate;
     if (scan(target.plan, theirs).forms.has("NaN payload")) return DIFFERENCES.nan;
-    if (differsInPod(target, ours, theirs)) return DIFFERENCES.pod;
   }
   throw new MismatchError(`re-encoded as ${toHex(ours)}, but by Kafka as ${toHex(theirs)}`);
-}
-
-/** Kafka re-encodes a pod verbatim, even if it is null or has an overlong length. */
-function differsInPod(target: MessageVersion, ours: Uint8Array, theirs: Uint8Array): boolean {
-  const pods = (bytes: Uint8Array) =>
-    findPodSites(target, bytes).map(({ offset }) =>
-      bytes.subarray(offset, findTagEnd(bytes, offset))
-    );
-  return pods(ours).map(toHex).join() !== pods(theirs).map(toHex).join();
 }

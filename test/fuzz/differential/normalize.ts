@@ -80,10 +80,10 @@ function normalizeOnce(target: MessageVersion, bytes: Uint8Array, error: DecodeE
   throw new MismatchError(`only Kafka accepts it: ${error.message} (${error.reason})`);
 }
 
-/** Kafka neither parses a pod nor rejects a second one, so it becomes an unknown tag. */
-const fixPod: Normalizer = (target, bytes, { offset, path }) => {
+/** Kafka does not reject the tag of a pod after a pod, so it becomes another unknown tag. */
+const fixPod: Normalizer = (target, bytes, { offset }) => {
   const site = findPodSites(target, bytes).filter((site) => site.offset <= offset).at(-1);
-  if (!site || !(path.at(-1) === "pod" || offset <= site.offset + site.length)) return;
+  if (!site || offset > site.offset + site.length) return;
   return [DIFFERENCES.pod, withVarint(bytes, site.offset, UNUSED_TAG)];
 };
 

@@ -22,7 +22,7 @@ import {
   REGISTRATION,
 } from "./sample_messages.ts";
 import { POD, VECTORS } from "./sample_vectors.ts";
-import { catchDecodeError, catchEncodeError } from "../../support/codec_errors.ts";
+import { catchEncodeError } from "../../support/codec_errors.ts";
 
 const CANARY = "canary-broker";
 const CANARY_HEX = "0e 63616e6172792d62726f6b6572"; // a compact string of 13 bytes
@@ -94,13 +94,14 @@ describe("pod values", () => {
     expect(podIn("00")).toBe(null);
   });
 
-  it("decode an explicit null, and omit it when re-encoding", () => {
+  it("decode an explicit null, and keep its bytes, which could be another field", () => {
     const request = decodeBrokerRegistrationRequest(
       fromHex(`${VECTORS.BR4.slice(0, -2)} 01 00 01 00`),
       4,
     );
     expect(request.pod).toBe(null);
-    expect(toHex(encodeBrokerRegistrationRequest(request, 4))).toBe(VECTORS.BR4);
+    expect(toHex(encodeBrokerRegistrationRequest(request, 4)))
+      .toBe(`${VECTORS.BR4.slice(0, -2)}01000100`);
   });
 
   it("distinguish an empty string from null", () => {
@@ -122,17 +123,12 @@ describe("pod values", () => {
     });
   }
 
-  it("are rejected at 32768 UTF-8 bytes by both encoder and decoder", () => {
+  it("are neither encoded nor decoded at 32768 UTF-8 bytes", () => {
     for (const pod of ["a".repeat(32768), "é".repeat(16384)]) {
       expect(catchEncodeError(() => encodeTaggedSection(pod)).path).toEqual(["pod"]);
     }
     const section = toHex(fromHex(`01 00 838002 818002 ${"61".repeat(32768)}`));
-    expect(catchDecodeError(() => podIn(section))).toMatchObject({
-      reason: "length-out-of-range",
-      path: ["pod"],
-      expected: "at most 32767 bytes",
-      found: "32768",
-    });
+    expect(podIn(section)).toBe(null);
   });
 
   it("appear in JSON unless they are null", () => {
@@ -192,11 +188,9 @@ describe("other uses of BrokerRegistration tags", () => {
   it("do not mistake CordonedLogDirs, briefly tag 0 in Kafka's trunk, for a pod", () => {
     const dirs = "02 20202020202020202020202020202020"; // Reads as a one-character string with 15 bytes left over.
     const bytes = fromHex(`${VECTORS.BR4.slice(0, -2)} 01 00 11 ${dirs}`);
-    expect(catchDecodeError(() => decodeBrokerRegistrationRequest(bytes, 4))).toMatchObject({
-      reason: "tag-size",
-      path: ["pod"],
-      expected: "2 bytes",
-      found: "17 bytes",
+    expect(decodeBrokerRegistrationRequest(bytes, 4)).toEqual({
+      ...REGISTRATION,
+      unknownTaggedFields: [{ tag: 0, data: fromHex(dirs) }],
     });
   });
 });

@@ -103,10 +103,12 @@ const INVALID: readonly InvalidCase[] = [
   },
   {
     reason: "tag-size",
-    path: ["pod"],
-    run: register(`${BROKER} 01 02 03 0261 62`),
+    path: ["cordonedLogDirs"],
+    // Version 4 also has a flag after the broker ID, and one at the end.
+    run: () =>
+      decodeRegisterBrokerRecord(fromHex(`${BROKER.replace(" ", " 00 ")} 00 01 01 03 01 6162`), 4),
     expectedMessage:
-      "Cannot decode RegisterBrokerRecord.pod at byte 34: the tagged field declares 3 bytes, but its value takes 2 bytes",
+      "Cannot decode RegisterBrokerRecord.cordonedLogDirs at byte 36: the tagged field declares 3 bytes, but its value takes 1 byte",
   },
   {
     reason: "tag-duplicate",

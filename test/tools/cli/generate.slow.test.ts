@@ -22,6 +22,7 @@ import { encodeBatch, encodeMetadataRecord } from "kafka-wire/records";
 import { FakeBroker, FakeCluster, memoryDial } from "kafka-wire/testing";
 import { LEASE_SCHEMAS, ZONE_OVERLAY } from "../../docs/custom_schemas.ts";
 import { utf8 } from "../../support/bytes.ts";
+import { fromHex } from "../../support/hex.ts";
 import { runCli } from "./run_cli.ts";
 
 const root = fs.mkdtempSync(join(tmpdir(), "generate-"));
@@ -160,6 +161,56 @@ describe("generated code with the clients and the fake broker", () => {
       client.call(custom.Metadata, { topics: [] }),
     ]).finally(() => client.close());
     expect(responses).toMatchObject([{ note: "v1" }, { brokers: [{ zone: "z1", pod: null }] }]);
+  });
+});
+
+describe("the tagged field of an overlay", () => {
+  const inner = { fields: [field("X", "int8")] };
+  const nullable = { nullableVersions: "0+" };
+  const optional = { ...nullable, default: "null" };
+  /** The type and keys of a field, a value with its bytes, and bytes that are no such value. */
+  const cases = [
+    ["int32", {}, 5, "00000005", ["", "05", "0000000500"]],
+    ["string", optional, "a", "0261", ["", "00", "02", "02ff", "026100"]],
+    ["string", nullable, null, "00", ["", "02ff", "0000"]],
+    ["[]int16", optional, [1], "020001", ["00", "0200", "ffffffffff", "ffffff7f"]],
+    ["S", { ...optional, ...inner }, { x: 7 }, "010700", ["00", "0107", "01070000"]],
+  ] as const;
+  const wrap = (hex: string) => fromHex(`01 00 0${hex.length / 2} ${hex}`);
+  const loadOverlay = (folder: string, type: string, keys: object) =>
+    load({
+      "a.json": defineData("A"),
+      [`${folder}/b.json`]: {
+        message: "A",
+        fields: [field("F", type, { taggedVersions: "0+", tag: 0, ...keys })],
+      },
+    });
+
+  for (const [type, keys, f, hex, others] of cases) {
+    it(`of a proposal is read from ${hex} as ${type}, and other bytes are kept`, async () => {
+      const { decodeA, encodeA } = await loadOverlay("kip-9999", type, keys);
+      expect(decodeA(wrap(hex), 0)).toEqual({ f });
+      expect(encodeA({ f }, 0)).toEqual(wrap(hex));
+      expect(() => encodeA({ unknownTaggedFields: [{ tag: 0, data: fromHex(hex) }] }, 0))
+        .toThrow("set that field instead");
+      for (const other of others) {
+        const unknownTaggedFields = [{ tag: 0, data: fromHex(other) }];
+        const message = decodeA(wrap(other), 0);
+        expect(message).toEqual({ ...decodeA(fromHex("00"), 0), unknownTaggedFields });
+        expect(encodeA(message, 0)).toEqual(wrap(other));
+      }
+    });
+  }
+
+  it("of a proposal counts towards the limits", async () => {
+    const { decodeA } = await loadOverlay("kip-9999", "[]int8", {});
+    expect(() => decodeA(wrap("04010203"), 0, { limits: { elements: 2 } }))
+      .toThrow("A.f at byte 4: the message has more than 2 elements");
+  });
+
+  it("is as strict as Kafka's own, unless its folder is named after a KIP", async () => {
+    const { decodeA } = await loadOverlay("vendor", "string", optional);
+    expect(() => decodeA(wrap("026100"), 0)).toThrow("the tagged field declares 3 bytes");
   });
 });
 
