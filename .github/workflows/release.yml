@@ -33,8 +33,7 @@ jobs:
       - run: npm ci --ignore-scripts
       - name: Name the repository, which npm compares with the provenance
         run: npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
-      - run: npm run build
-      - run: npm pack --ignore-scripts
+      - run: npm pack # This builds the package, in `prepare`.
       - uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
           name: package
