@@ -6,6 +6,7 @@ import type { Api, ServerApi } from "../wire/api.ts";
 import type { DecodeError } from "../wire/errors.ts";
 import { readInt16, readInt32 } from "../wire/read.ts";
 import type { DecodeOptions } from "../wire/reader.ts";
+import type { RegistryApi } from "../wire/registry.ts";
 import { checkBytes } from "../wire/writer.ts";
 import type { Span } from "./span.ts";
 import type { DraftSpan } from "./span_list.ts";
@@ -48,6 +49,23 @@ export function traceResponseFrame<Res extends object>(
   api: Api<never, Res>,
   frame: Uint8Array,
   version: number,
+  options?: TraceOptions,
+): Trace<Res, ResponseHeader> & { readonly version: number };
+/**
+ * Traces a response frame with an API from a registry.
+ *
+ * @experimental
+ */
+export function traceResponseFrame(
+  api: RegistryApi,
+  frame: Uint8Array,
+  version: number,
+  options?: TraceOptions,
+): Trace<object, ResponseHeader> & { readonly version: number };
+export function traceResponseFrame<Res extends object>(
+  api: Api<never, Res>,
+  frame: Uint8Array,
+  version: number,
   options: TraceOptions = {},
 ): Trace<Res, ResponseHeader> & { readonly version: number } {
   const headerOnly = { ...api, decodeResponse: (body: Uint8Array) => body };
@@ -85,6 +103,21 @@ export function traceResponseFrame<Res extends object>(
  *
  * @experimental
  */
+export function traceRequestFrame<Req extends object>(
+  api: ServerApi<Req, never>,
+  frame: Uint8Array,
+  options?: TraceOptions,
+): Trace<Req, RequestHeader>;
+/**
+ * Traces a request frame with an API from a registry.
+ *
+ * @experimental
+ */
+export function traceRequestFrame(
+  api: RegistryApi,
+  frame: Uint8Array,
+  options?: TraceOptions,
+): Trace<object, RequestHeader>;
 export function traceRequestFrame<Req extends object>(
   api: ServerApi<Req, never>,
   frame: Uint8Array,

@@ -12,6 +12,7 @@ import {
   MetadataServer,
   peekRequestFrame,
 } from "kafka-wire";
+import { traceRequestFrame, traceResponseFrame } from "kafka-wire/inspect";
 import {
   ApiKey,
   type ApiName,
@@ -63,6 +64,12 @@ describe("an API from a registry", () => {
     const api = createRegistry([MetadataRequestCodec, MetadataResponseCodec, older]).api(3)!;
     expect(api.maxVersion).toBe(12);
     expect(toHex(encodeResponseFrame(api, HEADER, {}, 0))).toBe("00000005000000072a");
+  });
+
+  it("is accepted by the functions that trace frames", () => {
+    const api = registry.api(ApiKey.Metadata)!;
+    expect(traceRequestFrame(api, REQUEST).message).toMatchObject({ topics: [{ name: "orders" }] });
+    expect(traceResponseFrame(api, RESPONSE, 12).message).toMatchObject({ brokers: BROKERS });
   });
 
   it("passes options to its decoders, and checks what it encodes", () => {
