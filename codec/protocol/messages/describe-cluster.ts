@@ -688,6 +688,7 @@ export const DescribeCluster: Api<DescribeClusterRequestInit, DescribeClusterRes
   minVersion: 0,
   maxVersion: 2,
   flexibleFrom: 0,
+  throttlesFrom: 0,
   requestFields: {
     includeClusterAuthorizedOperations: true,
     endpointType: true,

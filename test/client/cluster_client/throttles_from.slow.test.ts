@@ -97,11 +97,11 @@ describe("Api.throttlesFrom", async () => {
     expect(wrong.map(({ name }) => name)).toEqual([]);
   });
 
-  it("is set for every API with that field except DescribeCluster", () => {
+  it("is set for every API with that field", () => {
     const silent = all.filter(({ key, throttlesFrom }) =>
       field.has(key) && throttlesFrom === undefined
     );
-    expect([...new Set(silent.map(({ name }) => name))]).toEqual(["DescribeCluster"]);
+    expect([...new Set(silent.map(({ name }) => name))]).toEqual([]);
   });
 
   it("is higher than the field's first version for APIs that predate KIP-219", () => {
