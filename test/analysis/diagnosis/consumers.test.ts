@@ -465,6 +465,16 @@ describeCases("a consumer whose offset jumps", {
     (s) => read(s).fetch(3, 110, 110, OUT_OF_RANGE).fetch(4, 900, 900, { start: 500 }),
     'error skipped-records: Group "g" skipped 790 offsets on orders-0',
   ],
+  "is compared with the log's range at that time": [
+    (s) =>
+      read(s).fetch(3, 110, 110, OUT_OF_RANGE).fetch(4, 900, 910, { start: 500 })
+        .fetch(5, 910, 990, { start: 905 }),
+    "error skipped-records…from 110 to 900, and the log reaches from 500 to 910.",
+  ],
+  "has no range if no later response shows it": [
+    (s) => read(s).fetch(3, 110, 110, OUT_OF_RANGE).fetch(4, 900, 900, OUT_OF_RANGE),
+    "error skipped-records…from 110 to 900. Retention",
+  ],
   "is an error even if packets were lost, because the broker rejected the offset": [
     all(
       (s) => read(s).fetch(3, 110, 110, OUT_OF_RANGE).fetchOffset(3.5, 110).fetch(4, 900, 900),

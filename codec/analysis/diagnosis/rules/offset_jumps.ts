@@ -85,6 +85,8 @@ interface Jump {
   from: number;
   to: number;
   total: number;
+  /** The log's range in the first response from `to` on. Both ends may have moved far since. */
+  range?: { readonly start: number; readonly end: number } | undefined;
   /** Where the latest jump ended. */
   latest: number;
   /** Whether any of them cannot be explained by clocks that differ. */
@@ -96,6 +98,12 @@ export class OffsetJumps extends Rule {
   readonly #jumps = new Map<Progress | PartitionLog, Map<string, Jump>>();
 
   onOffsets(change: OffsetChange, moment: Required<Moment>): void {
+    if (change.type === "fetch") {
+      const { logStartOffset: start = 0, endOffset: end = change.offset } = change.progress.log;
+      for (const jump of this.#jumps.get(change.progress)?.values() ?? []) {
+        if (jump.to === change.offset) jump.range ??= { start, end };
+      }
+    }
     if (!("to" in change)) return;
     const found = classify(change);
     if (found === undefined) return;
@@ -108,7 +116,9 @@ export class OffsetJumps extends Rule {
     const jump: Jump = jumps.get(key) ??
       { log, progress, cause, from, to, total: 0, latest: to, evidence: new Evidence() };
     this.#jumps.set(progress ?? log, jumps.set(key, jump));
-    if (Math.abs(to - from) > Math.abs(jump.to - jump.from)) Object.assign(jump, { from, to });
+    if (Math.abs(to - from) > Math.abs(jump.to - jump.from)) {
+      Object.assign(jump, { from, to, range: undefined });
+    }
     jump.total += Math.abs(to - from);
     jump.latest = to;
     jump.isOrdered ||= isOrdered(change, cause, to > from, moment);
@@ -310,13 +320,13 @@ function describeJumps(jumps: readonly Jump[]): Report {
   };
 }
 
-function describeJump({ cause, log, from, to, evidence: { clients, count } }: Jump): string {
-  const [before, after, start, end] = [from, to, log.logStartOffset ?? 0, log.endOffset ?? to].map(
+function describeJump({ cause, log, from, to, range, evidence: { clients, count } }: Jump): string {
+  const [before, after, start, end] = [from, to, range?.start ?? 0, range?.end ?? 0].map(
     formatNumber,
   );
   return `${clients.after("client")} moved on ${formatPartition(log)} from ${before} to ${after}` +
     (count > 1 ? `, the longest of ${count} jumps` : "") +
-    (isOutOfRange(cause) ? `, and the log reaches from ${start} to ${end}.` : ".");
+    (range && isOutOfRange(cause) ? `, and the log reaches from ${start} to ${end}.` : ".");
 }
 
 function isOutOfRange(cause: Jump["cause"]): boolean {
