@@ -7,7 +7,7 @@ import { readDump, rejectWordDump } from "./dump.ts";
 import { readFollowedStream } from "./follow.ts";
 import { readLiteral } from "./literal.ts";
 import { readTcpdump, selectPackets } from "./packets.ts";
-import { FormatMismatch, type Line, type ParsedText } from "./parser.ts";
+import { FormatMismatch, type Line, type ParsedText, WORD } from "./parser.ts";
 import { BYTE_ESCAPE } from "./strings.ts";
 
 /** The parsers, from the most specific format to the most permissive. */
@@ -25,6 +25,11 @@ const LINE_BREAK = /\r\n?|[\n\u0085\u2028\u2029]/g;
 const UNICODE_SPACE = /[\u00a0\u1680\u2000-\u200b\u202f\u205f\u2060\u3000\ufeff]/g;
 const FILE_NAME = /^.*\.(p?cap(ng)?\d*|gz|log|checkpoint|bin|hex|txt)\s*$/i;
 const EXPECTED_CONTENTS = "this looks like a path. Pass the contents of the file instead";
+const NOT_BYTES = "it is not a capture, a log segment or bytes";
+const SUPPORTED_FORMATS = ". Supported formats are hex, base64, lists of numbers, strings with " +
+  "escapes, hex dumps, and tshark or tcpdump output";
+/** Three small numbers in a row, four bytes in hexadecimal, or a word as long as base64. */
+const BYTE_RUN = /\b(?:(?:0x)?[\da-f]{1,3}[\s,]+){2}(?:0x)?[\da-f]{1,3}\b|[\da-f]{8}|\w{20}/i;
 
 /**
  * Returns the bytes in a text, using the first of these formats that matches all of it:
@@ -42,15 +47,9 @@ const EXPECTED_CONTENTS = "this looks like a path. Pass the contents of the file
 export function readText(text: string): ParsedText {
   // The secrets are hexadecimal, so a parser might otherwise show them as data or quote them.
   if (containsSecret(text)) {
-    const problem =
-      "it is a TLS key log, not a capture. Pass it with --keylog, or as the keyLog option";
-    throw new DecodeError({
-      reason: "unknown-format",
-      subject: "text",
-      path: [],
-      offset: 0,
-      problem,
-    });
+    throw createError(
+      "it is a TLS key log, not a capture. Pass it with --keylog, or as the keyLog option",
+    );
   }
   const lines: Line[] = [];
   text.replace(/^\ufeff/, "").split(LINE_BREAK).forEach((original, i) => {
@@ -68,15 +67,37 @@ export function readText(text: string): ParsedText {
       return mayBePackets && selectPackets(parsed, true) || parsed;
     } catch (error) {
       if (!(error instanceof FormatMismatch)) throw error;
-      if (error.isDefinite) throw toDecodeError(text, error, "");
+      if (error.isDefinite) throw explainMismatch(text, lines, error);
       if (parse === readLiteral) hexMismatch = error;
     }
   }
   if (FILE_NAME.test(text)) throw toDecodeError(text, new FormatMismatch(EXPECTED_CONTENTS, 1), "");
   // Plain hexadecimal is the most likely format, so its error is the most useful one.
-  const hint = ". Supported formats are hex, base64, lists of numbers, strings with escapes, " +
-    "hex dumps, and tshark or tcpdump output";
-  throw toDecodeError(text, hexMismatch, hint);
+  throw explainMismatch(text, lines, hexMismatch);
+}
+
+/** What a parser expected only helps if the text was meant to be bytes, which prose is not. */
+function explainMismatch(
+  text: string,
+  lines: readonly Line[],
+  mismatch: FormatMismatch,
+): DecodeError {
+  const line = lines.find(({ number }) => number === mismatch.line)?.text ?? "";
+  const tokens = text.slice(0, SAMPLE_BYTES).match(/\w+/g) ?? [];
+  const isProse = tokens.filter((token) => WORD.test(token)).length > tokens.length / 2 &&
+    !BYTE_RUN.test(line) && !BYTE_ESCAPE.test(line);
+  if (isProse) return createError(NOT_BYTES + SUPPORTED_FORMATS);
+  return toDecodeError(text, mismatch, mismatch.isDefinite ? "" : SUPPORTED_FORMATS);
+}
+
+function createError(problem: string): DecodeError {
+  return new DecodeError({
+    reason: "unknown-format",
+    subject: "text",
+    path: [],
+    offset: 0,
+    problem,
+  });
 }
 
 /** Returns the note that tells the user how a text was read. */

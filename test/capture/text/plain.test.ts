@@ -133,3 +133,22 @@ describe("readText with base64", () => {
     expect(describeText("AAAAKgASAAUA")[1]).toBe(`0: ${toHex(REQUEST.subarray(0, 9))}`);
   });
 });
+
+describe("readText with prose", () => {
+  it("says that it is no capture or bytes, and not what a parser expected", () => {
+    const texts = [
+      "Hello, this is my note to you.",
+      "Dear team, a meeting is at 10",
+      "Well... that went wrong.",
+      "name,age\nbob,3",
+      '{\n  "name": "kafka-wire",\n  "type": "module"\n}',
+    ];
+    for (const text of texts) {
+      expect(getProblem(text)).toMatch(/^it is not a capture, a log segment or bytes\. Supported/);
+    }
+  });
+  it("still points at a mistake in bytes that follow many words", () => {
+    expect(getProblem("The broker has received this request from the client: 00 00 00 0g"))
+      .toMatch(/^line 1, column 65: expected two hexadecimal digits/);
+  });
+});
