@@ -240,6 +240,8 @@ export interface RecordContents {
   readonly description: string;
   readonly parts: readonly RecordPart[];
   readonly omittedHeaders: number;
+  /** Whether this is one of Kafka's own records, which have no schema registry header. */
+  readonly isInternal: boolean;
   /** Why the parts are masked: record contents are hidden, or they may contain a secret. */
   readonly maskedAs: "contents" | "secret" | undefined;
 }

@@ -216,9 +216,7 @@ for (
 ) {
   browserTest(`The export menu saves a file in the ${format} format`, async () => {
     const inspector = await openRegistration();
-    const pendingDownload = inspector.page.waitForEvent("download");
-    await inspector.page.selectOption("#export", format);
-    const download = await pendingDownload;
+    const download = await inspector.export(format);
     expect(download.suggestedFilename()).toMatch(name);
     const path = await download.path();
     expect(readFileSync(path, "latin1")).toMatch(content);

@@ -10,10 +10,12 @@ import {
   type Browser,
   type BrowserContextOptions,
   chromium,
+  type Download,
   type Locator,
   type Page,
 } from "playwright";
 import { expect, it } from "vitest";
+import type { ExportFormat } from "../../../codec/tools/inspector/protocol.ts";
 
 /** The tests build their own copy, so that they do not depend on `npm run build`. */
 export const PAGE_FILE = "build/inspector/index.html";
@@ -182,6 +184,14 @@ export class InspectorPage {
       const shownId = document.querySelector<HTMLElement>("#details-title")!.dataset["event"];
       return shownId && idCell?.textContent === shownId;
     });
+  }
+
+  /** Chooses a format in the export menu, and returns the download. */
+  async export(format: ExportFormat): Promise<Download> {
+    const download = this.page.waitForEvent("download");
+    await this.page.click("#export");
+    await this.page.getByRole("menuitem", { name: format === "c" ? "C array" : format }).click();
+    return await download;
   }
 
   async applyFilter(expression: string): Promise<void> {

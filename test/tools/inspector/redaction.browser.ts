@@ -4,6 +4,7 @@
 
 import { readFileSync } from "node:fs";
 import { expect } from "vitest";
+import type { ExportFormat } from "../../../codec/tools/inspector/protocol.ts";
 import { ApiKey } from "../../../codec/protocol/catalog/mod.ts";
 import { utf8 } from "../../support/bytes.ts";
 import { conversation, pcapFile } from "../../support/capture_writer.ts";
@@ -48,15 +49,13 @@ async function clearOption({ page }: InspectorPage, selector: string): Promise<v
   await page.click("#toggle-start");
 }
 
-async function exportEvent({ page }: InspectorPage, format: string): Promise<string> {
-  const download = page.waitForEvent("download");
-  await page.selectOption("#export", format);
-  return readFileSync(await (await download).path(), "latin1");
+async function exportEvent(inspector: InspectorPage, format: ExportFormat): Promise<string> {
+  return readFileSync(await (await inspector.export(format)).path(), "latin1");
 }
 
 browserTest("Clearing Show everything hides a secret in the page and in every export", async () => {
   const inspector = await openLoginWithSecrets();
-  const formats = ["hex", "c", "typescript", "pcapng"];
+  const formats = ["hex", "c", "typescript", "pcapng"] as const;
   for (const format of formats) expect(await exportEvent(inspector, format)).toMatch(SECRET);
   await clearOption(inspector, "#show-secrets");
   expect(await getAllText(inspector)).not.toMatch(SECRET);
@@ -109,9 +108,8 @@ browserTest(
     const downloads: unknown[] = [];
     inspector.page.on("download", (download) => downloads.push(download));
     const text = await inspector.page.evaluate(async () => {
-      const select = document.querySelector<HTMLSelectElement>("#export")!;
-      select.value = "hex";
-      select.dispatchEvent(new Event("change"));
+      document.querySelector<HTMLElement>("#export")!.click();
+      document.querySelector<HTMLElement>("#menu [role=menuitem]")!.click();
       document.querySelector<HTMLElement>("#show-secrets")!.click();
       await Promise.resolve(); // The page has rendered, but no message of the worker has arrived.
       return document.querySelector("main")!.textContent;

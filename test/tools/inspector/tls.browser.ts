@@ -71,9 +71,7 @@ browserTest("A key log that is chosen after the capture decrypts it, with redact
   await inspector.selectRow(/→.*SaslAuthenticate/);
   expect(await inspector.field("authBytes").innerText()).toContain("bytes»");
 
-  const download = page.waitForEvent("download");
-  await page.selectOption("#export", "pcapng");
-  const exported = readFileSync(await (await download).path());
+  const exported = readFileSync(await (await inspector.export("pcapng")).path());
   const apis = selectMessages(await decodeAll(new Uint8Array(exported))).map(({ apiName }) =>
     apiName
   );

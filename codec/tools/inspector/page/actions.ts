@@ -46,7 +46,7 @@ export class Actions {
     this.#worker = new WorkerClient(
       workerCode,
       (sourceId, progress) => this.#handleProgress(sourceId, progress),
-      () => this.store.update({ error }),
+      () => this.addError(error),
     );
   }
 
@@ -63,11 +63,11 @@ export class Actions {
   async openFiles(files: readonly File[]): Promise<void> {
     const isKeyLog = await Promise.all(files.map(isKeyLogFile));
     if (isKeyLog.includes(true)) await this.addKeyLogs(files.filter((_, i) => isKeyLog[i]));
-    const { error } = this.state;
+    const { errors } = this.state;
     const [firstId] = files.filter((_, i) => !isKeyLog[i])
       .map((file) => this.#addSource(file.name, file));
     if (firstId !== undefined) this.showSource(firstId);
-    if (isKeyLog.includes(true)) this.store.update({ error });
+    if (isKeyLog.includes(true)) this.store.update({ errors });
   }
 
   /** Opens and shows a text or blob. A text may also be a key log. */
@@ -90,7 +90,7 @@ export class Actions {
     }
     const errors = files.filter((_, i) => !isValid[i])
       .map(({ name }) => `${name} contains no TLS secrets in SSLKEYLOGFILE format.`);
-    this.store.update({ error: errors.join(" ") });
+    this.store.update({ errors });
   }
 
   showSource(sourceId: number): void {
@@ -102,7 +102,7 @@ export class Actions {
       isStartScreenVisible: !source,
       filterError: "",
       isFilterPending: false,
-      error: source?.progress.error ?? "",
+      errors: source?.progress.error ? [`${source.name}: ${source.progress.error}`] : [],
     });
     if (source) this.#leaveEmptyTab(source.progress);
   }
@@ -239,10 +239,11 @@ export class Actions {
     if (row.id !== this.state.details?.id) await this.loadDetails(row.id);
   }
 
-  /** Selects an event. Its details are shown even if the filter hides its row. */
+  /** Shows the details of an event, and selects its row unless the query hides it. */
   async selectEvent(id: number): Promise<void> {
     const position = await this.call("findPosition", id);
-    if (position >= 0) this.store.update({ position });
+    const [nearest] = position < 0 ? [] : await this.call("getRows", position, 1);
+    if (nearest?.id === id) this.store.update({ position });
     await this.loadDetails(id);
   }
 
@@ -287,8 +288,14 @@ export class Actions {
     try {
       await task();
     } catch (error) {
-      this.store.update({ error: (error as Error).message });
+      this.addError((error as Error).message);
     }
+  }
+
+  /** Adds a message to the banner, unless it is there already. */
+  addError(error: string): void {
+    const { errors } = this.state;
+    if (!errors.includes(error)) this.store.update({ errors: [...errors, error] });
   }
 
   #selectField(offset: number, { nodeId, ancestors, range, description }: FieldMatch): void {
@@ -315,12 +322,17 @@ export class Actions {
     if (getCurrentSource(this.state)?.progress.rowCount) await this.selectPosition(0);
   }
 
-  #addSource(name: string, data: Blob | string): number {
+  #addSource(fileName: string, data: Blob | string): number {
+    // Every partition has a segment of the same name, and browsers do not reveal a file's folder.
+    // The number comes first, because a narrow list cuts off the end.
+    const names = new Set(this.state.sources.map(({ name }) => name));
+    let name = fileName;
+    for (let number = 2; names.has(name); number++) name = `(${number}) ${fileName}`;
     const id = ++this.#lastSourceId;
     const { options, keyLogs } = this.state;
     const source = { id, name, data, options, query: ALL_EVENTS, progress: NO_PROGRESS };
     const sources = [...this.state.sources, source];
-    this.store.update({ sources, error: "", tab: "diagnosis", isDetailsOpen: false });
+    this.store.update({ sources, errors: [], tab: "diagnosis", isDetailsOpen: false });
     void this.#worker.call(id, "open", data, options, keyLogs);
     return id;
   }
@@ -333,7 +345,7 @@ export class Actions {
     this.#worker.close(source.id);
     this.#updateSource(source.id, { ...source, id, query: ALL_EVENTS, progress });
     if (source.id === sourceId) this.showSource(id);
-    this.store.update({ isStartScreenVisible, error: "" });
+    this.store.update({ isStartScreenVisible, errors: [] });
     const options = { ...source.options, as: source.readAs || undefined };
     void this.#worker.call(id, "open", source.data, options, keyLogs);
   }
@@ -353,14 +365,14 @@ export class Actions {
     if (!source) return;
     const readAs = source.readAs ?? (progress.canBeNamed ? "" : undefined);
     this.#updateSource(sourceId, { progress, readAs });
-    const error = progress.error && `${source.name}: ${progress.error}`;
+    if (progress.error) this.addError(`${source.name}: ${progress.error}`);
     // Bytes that fit no message stay open, so that the user can say what they should be.
     if (progress.phase === "failed" && progress.eventCount === 0 && readAs === undefined) {
+      const { errors } = this.state;
       this.closeSource(sourceId);
-      return this.store.update({ error: error ?? "" });
+      return this.store.update({ errors });
     }
     if (sourceId !== this.state.sourceId) return;
-    if (error) this.store.update({ error });
     if (progress.phase !== source.progress.phase) {
       announce(`${source.name}: ${formatProgress(progress)}`);
     }

@@ -4,6 +4,7 @@ import { formatNumber } from "../../../capture/format.ts";
 import type { EventDetails, ExportFormat } from "../protocol.ts";
 import type { Actions } from "./actions.ts";
 import { byId, createButton, createElement, download, setText } from "./dom.ts";
+import type { Menu } from "./menu.ts";
 
 const EXPORT_LABELS: Readonly<Record<ExportFormat, string>> = {
   hex: "Frame as hex",
@@ -12,14 +13,14 @@ const EXPORT_LABELS: Readonly<Record<ExportFormat, string>> = {
   pcapng: "Connection as pcapng",
 };
 
-export function setUpDetailsPane(actions: Actions): void {
+export function setUpDetailsPane(actions: Actions, menu: Menu): void {
   byId("close-details").addEventListener("click", () => {
     actions.store.update({ isDetailsOpen: false });
     byId("events").focus();
   });
   actions.store.subscribe(({ details, status, isDetailsOpen }, previous) => {
     byId("panes").classList.toggle("has-details", isDetailsOpen);
-    if (details !== previous.details) render(actions, details);
+    if (details !== previous.details) render(actions, menu, details);
     const location = status && details?.fileOffset !== undefined
       ? ` · ${details.isFrame ? "frame" : "batch"} at file offset ${
         formatNumber(details.fileOffset)
@@ -29,7 +30,7 @@ export function setUpDetailsPane(actions: Actions): void {
   });
 }
 
-function render(actions: Actions, details: EventDetails | null): void {
+function render(actions: Actions, menu: Menu, details: EventDetails | null): void {
   const title = byId("details-title");
   title.dataset["event"] = `${details?.id ?? ""}`;
   setText(title, details?.title ?? "No event selected");
@@ -40,11 +41,11 @@ function render(actions: Actions, details: EventDetails | null): void {
       createElement("div", {}, createElement("dt", {}, name), createElement("dd", {}, value))
     ),
   );
-  byId("details-actions").replaceChildren(...details ? createControls(actions, details) : []);
+  byId("details-actions").replaceChildren(...details ? createControls(actions, menu, details) : []);
   byId("notices").replaceChildren(...details ? createNotices(actions, details) : []);
 }
 
-function createControls(actions: Actions, details: EventDetails): HTMLElement[] {
+function createControls(actions: Actions, menu: Menu, details: EventDetails): HTMLElement[] {
   const { id, paired, parent, isFrame, recordCount } = details;
   const controls: HTMLElement[] = [];
   if (recordCount > 0) {
@@ -54,28 +55,21 @@ function createControls(actions: Actions, details: EventDetails): HTMLElement[] 
     if (!target) continue;
     controls.push(createButton(`Go to ${target.label}`, () => actions.selectEvent(target.id)));
   }
-  if (isFrame) {
-    controls.push(
-      createExportSelect((format) =>
-        actions.reportErrors(async () => download(await actions.call("exportEvent", id, format)))
-      ),
-    );
-  }
+  if (isFrame) controls.push(createExportButton(actions, menu, id));
   return controls;
 }
 
-function createExportSelect(onSelect: (format: ExportFormat) => unknown): HTMLElement {
-  const select = createElement(
-    "select",
-    { id: "export", "aria-label": "Export" },
-    new Option("Export…", ""),
-    ...Object.entries(EXPORT_LABELS).map(([format, label]) => new Option(label, format)),
-  );
-  select.addEventListener("change", () => {
-    if (select.value) onSelect(select.value as ExportFormat);
-    select.value = "";
+function createExportButton(actions: Actions, menu: Menu, id: number): HTMLElement {
+  const items = Object.entries(EXPORT_LABELS).map(([format, label]) => {
+    const save = async () =>
+      download(await actions.call("exportEvent", id, format as ExportFormat));
+    return [label, () => actions.reportErrors(save)] as const;
   });
-  return select;
+  const button = createButton("Export…", () => {
+    const { left, bottom } = button.getBoundingClientRect();
+    menu.open("Export", { x: left, y: bottom }, items);
+  }, { id: "export", "aria-haspopup": "menu" });
+  return button;
 }
 
 function createNotices(actions: Actions, { notices }: EventDetails): HTMLElement[] {

@@ -1,19 +1,16 @@
 import { ALL_EVENTS } from "../protocol.ts";
 import type { Actions } from "./actions.ts";
-import { byId, createButton, onSubmit, setInputError } from "./dom.ts";
+import { byId, onSubmit, setInputError } from "./dom.ts";
+import type { Menu, Point } from "./menu.ts";
 import { getCurrentSource, type PageState } from "./state.ts";
 
-/** Where to open the filter menu, in viewport coordinates, and for which field. */
-interface MenuRequest {
-  readonly x: number;
-  readonly y: number;
+/** Where to open the filter menu, and for which field. */
+interface MenuRequest extends Point {
   readonly nodeId?: number | undefined;
 }
 
 /** Set by the build, because importing the filter would add every codec to the page. */
 declare const FILTER_FIELDS: readonly (readonly [name: string, description: string])[];
-
-const VIEWPORT_MARGIN_PX = 4;
 
 /** The filter input, its switches, and the menu of suggested filters for the selection. */
 export class FilterBar {
@@ -21,12 +18,11 @@ export class FilterBar {
   readonly #input = byId<HTMLInputElement>("filter");
   readonly #errorsOnly = byId<HTMLInputElement>("errors-only");
   readonly #slowestFirst = byId<HTMLInputElement>("slowest-first");
-  readonly #menu = byId("menu");
-  /** The element that had the focus before the menu opened. */
-  #opener: HTMLElement | null = null;
+  readonly #menu: Menu;
 
-  constructor(actions: Actions) {
+  constructor(actions: Actions, menu: Menu) {
     this.#actions = actions;
+    this.#menu = menu;
     const options = FILTER_FIELDS.map(([name, description]) => new Option(description, name));
     byId("filter-fields").append(...options);
     onSubmit("filter-form", () => actions.updateQuery({ filter: this.#input.value }));
@@ -39,10 +35,6 @@ export class FilterBar {
       void actions.updateQuery({ isSlowestFirst }, isSlowestFirst ? null : undefined);
     });
     byId("filter-clear").addEventListener("click", () => this.#apply(""));
-    addEventListener("pointerdown", ({ target }) => {
-      if (!this.#menu.contains(target as Node)) this.#menu.hidden = true;
-    });
-    this.#menu.addEventListener("keydown", (event) => this.#handleMenuKey(event));
     actions.store.subscribe((state, previous) => this.#render(state, previous));
   }
 
@@ -50,22 +42,9 @@ export class FilterBar {
   async openMenu({ x, y, nodeId }: MenuRequest): Promise<void> {
     const { details } = this.#actions.state;
     if (!details) return;
-    this.#opener = document.activeElement as HTMLElement | null;
     const filters = await this.#actions.call("suggestFilters", details.id, nodeId);
-    const items = filters.map((filter) =>
-      createButton(filter, () => {
-        this.#closeMenu();
-        this.#apply(filter);
-      }, { role: "menuitem", tabindex: -1 })
-    );
-    const menu = this.#menu;
-    menu.replaceChildren(...items);
-    menu.hidden = false;
-    const clamp = (position: number, max: number) =>
-      Math.max(VIEWPORT_MARGIN_PX, Math.min(position, max - VIEWPORT_MARGIN_PX));
-    menu.style.left = `${clamp(x, innerWidth - menu.offsetWidth)}px`;
-    menu.style.top = `${clamp(y, innerHeight - menu.offsetHeight)}px`;
-    items[0]?.focus();
+    const items = filters.map((filter) => [filter, () => this.#apply(filter)] as const);
+    this.#menu.open("Suggested filters", { x, y }, items);
   }
 
   /** Opens the menu next to an element. At the tree, it suggests filters for the selected field. */
@@ -85,11 +64,6 @@ export class FilterBar {
     setInputError("filter", state.filterError);
     byId("filter-clear").hidden = filter === "";
     if (state.sourceId !== previous.sourceId || filter !== oldFilter) this.#input.value = filter;
-    // The suggestions quote the values of fields, which may be hidden by now.
-    if (state.sourceId !== previous.sourceId) {
-      this.#menu.replaceChildren();
-      this.#menu.hidden = true;
-    }
     this.#renderHint();
   }
 
@@ -102,21 +76,5 @@ export class FilterBar {
   #apply(filter: string): void {
     this.#input.value = filter;
     void this.#actions.updateQuery({ filter });
-  }
-
-  #closeMenu(): void {
-    this.#menu.hidden = true;
-    this.#opener?.focus();
-  }
-
-  #handleMenuKey(event: KeyboardEvent): void {
-    const items = [...this.#menu.children] as HTMLElement[];
-    const index = items.indexOf(document.activeElement as HTMLElement);
-    const target = { ArrowDown: index + 1, ArrowUp: index - 1, Home: 0, End: -1 }[event.key];
-    if (event.key === "Escape" || event.key === "Tab") this.#closeMenu();
-    else if (target === undefined) return;
-    else items.at(target % items.length)!.focus();
-    event.preventDefault();
-    event.stopPropagation();
   }
 }

@@ -80,20 +80,25 @@ export class FindingList {
     return createElement("div", { class: `finding finding-${severity}` }, heading, text);
   }
 
-  #createEvidence({ evidence, record, when, start, end }: ShownFinding): HTMLElement[] {
+  #createEvidence(finding: ShownFinding): HTMLElement[] {
+    const { evidence, record, when, start, end } = finding;
     if (evidence.length === 0) return [];
     const actions = this.#actions;
     const filter = evidence.map(({ id }) => `id==${id}`).join(" || ");
-    const listEvents = () => actions.updateQuery({ ...ALL_EVENTS, filter }, null);
+    const listEvents = async () => {
+      await actions.updateQuery({ ...ALL_EVENTS, filter }, null);
+      revealPane("events");
+    };
     const buttons = [createButton(`List ${formatCount(evidence.length, "event")}`, listEvents)];
     if (getCurrentSource(actions.state)?.progress.timing) {
       const margin = Math.max((end - start) * MARGIN_FRACTION, MIN_MARGIN_SECONDS);
       const period = { from: Math.max(0, start - margin), to: end + margin };
-      buttons.push(createButton(`Zoom in on ${when}`, () => actions.showPeriod(period)));
+      const zoom = () => actions.showPeriod(period).then(() => revealPane("charts"));
+      buttons.push(createButton(`Zoom in on ${when}`, zoom));
     }
     if (record) {
       const view = async () => {
-        await actions.selectEvent(record.event);
+        await actions.showFinding(finding);
         await actions.viewRecord();
       };
       buttons.unshift(createButton(`View offset ${record.offset}`, view, { class: "primary" }));
@@ -103,9 +108,10 @@ export class FindingList {
   }
 
   #createEvidenceRow({ id, time, title, notes, severity }: EventRow): HTMLElement {
-    const select = () => {
+    const select = async () => {
       this.#actions.store.update({ isDetailsOpen: true });
-      return this.#actions.updateQuery(ALL_EVENTS, id);
+      await this.#actions.updateQuery(ALL_EVENTS, id);
+      revealPane("details");
     };
     const button = createButton("", select, { class: `evidence-row ${severity}`, title: notes });
     button.append(
@@ -115,6 +121,16 @@ export class FindingList {
     );
     return button;
   }
+}
+
+/** Scrolls to a pane and focuses it, if the window is so small that it is below the findings. */
+function revealPane(id: string): void {
+  const pane = byId(id);
+  if (
+    pane.getBoundingClientRect().top < byId("verdict").parentElement!.getBoundingClientRect().bottom
+  ) return;
+  pane.scrollIntoView();
+  pane.focus({ preventScroll: true });
 }
 
 /** Returns a heading and its contents, or nothing if there are none. */

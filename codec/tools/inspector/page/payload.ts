@@ -1,6 +1,6 @@
 // Formats a whole record key, value or header value for the record viewer.
 
-import { recognizePayload } from "../../../analysis/payload.ts";
+import { type Payload, recognizePayload } from "../../../analysis/payload.ts";
 import { dumpBytes, toHexPairs } from "../../../analysis/text/bytes.ts";
 import { escapeControls } from "../../../analysis/text/strings.ts";
 import { formatCount } from "../../../capture/format.ts";
@@ -27,8 +27,15 @@ interface PayloadView {
 }
 
 /** Formats a payload as JSON, text or a hex dump. A hex dump includes the schema ID. */
-export function createPayloadView(bytes: Uint8Array, indentsJson: boolean): PayloadView {
-  const { format, text, schemaId } = recognizePayload(bytes);
+export function createPayloadView(
+  bytes: Uint8Array,
+  indentsJson: boolean,
+  isInternal: boolean = false,
+): PayloadView {
+  // Kafka's own records start with a version, which can look like a schema ID.
+  const { format, text, schemaId }: Payload = isInternal
+    ? { format: "bytes", bytes }
+    : recognizePayload(bytes);
   const description = [
     bytes.length > 0 && FORMAT_NAMES[format],
     schemaId !== undefined && `schema ID ${schemaId}`,

@@ -53,7 +53,7 @@ export class RecordViewer {
       return this.#dialog.close();
     }
     void this.#actions.reportErrors(async () => {
-      const { description, parts, omittedHeaders, maskedAs } = await this.#actions
+      const { description, parts, omittedHeaders, maskedAs, isInternal } = await this.#actions
         .call("getRecord", viewedRecord);
       if (this.#actions.state.viewedRecord !== viewedRecord) return;
       this.#number.max = `${details.recordCount}`;
@@ -64,7 +64,7 @@ export class RecordViewer {
       byId("record-secret").hidden = maskedAs !== "secret";
       const omitted = `The field tree lists ${formatCount(omittedHeaders, "more header")}.`;
       byId("record-parts").replaceChildren(
-        ...parts.map((part) => createPart(part, this.#indentsJson.checked)),
+        ...parts.map((part) => createPart(part, this.#indentsJson.checked, isInternal)),
         ...omittedHeaders > 0 ? [createElement("p", {}, omitted)] : [],
       );
       if (!this.#dialog.open) this.#dialog.showModal();
@@ -72,7 +72,11 @@ export class RecordViewer {
   }
 }
 
-function createPart({ label, data }: RecordPart, indentsJson: boolean): HTMLElement {
+function createPart(
+  { label, data }: RecordPart,
+  indentsJson: boolean,
+  isInternal: boolean,
+): HTMLElement {
   const heading = createElement("div", { class: "row" }, createElement("h3", {}, label));
   const part = createElement("div", { class: "record-part" }, heading);
   const describe = (text: string) => heading.append(createElement("span", {}, text));
@@ -80,7 +84,7 @@ function createPart({ label, data }: RecordPart, indentsJson: boolean): HTMLElem
     describe(`${data}`);
     return part;
   }
-  const view = createPayloadView(data, indentsJson);
+  const view = createPayloadView(data, indentsJson, isInternal);
   describe(view.description);
   if (data.length === 0) return part;
 

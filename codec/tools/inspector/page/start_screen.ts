@@ -6,7 +6,7 @@ import { parseBase64 } from "../../../protocol/wire/base64.ts";
 import { parseLimits } from "../../limits.ts";
 import type { ReadOptions } from "../protocol.ts";
 import type { Actions } from "./actions.ts";
-import { byId, onSubmit, setInputError, setText } from "./dom.ts";
+import { byId, onSubmit, setInputError, setParagraphs, setText } from "./dom.ts";
 import { isListVisible, type PageState, showsRecords } from "./state.ts";
 
 /** Sets up the start screen. */
@@ -25,7 +25,9 @@ export function setUpStartScreen(actions: Actions): void {
     const text = input.value;
     if (containsSecret(text)) input.value = ""; // A key log must not stay on the screen.
     if (text.trim() !== "") return actions.open("pasted text", text);
-    store.update({ error: "There is nothing to decode. Paste hex, base64 or a hex dump first." });
+    store.update({
+      errors: ["There is nothing to decode. Paste hex, base64 or a hex dump first."],
+    });
     input.focus();
   });
   byId("toggle-start").addEventListener("click", () => {
@@ -38,13 +40,16 @@ export function setUpStartScreen(actions: Actions): void {
 }
 
 function render(state: PageState, previous: PageState): void {
-  const { sources, isStartScreenVisible, error, tab, keyLogs: { length } } = state;
+  const { sources, isStartScreenVisible, errors, tab, keyLogs: { length } } = state;
   byId("start").hidden = !isStartScreenVisible;
   byId("workspace").hidden = isStartScreenVisible;
   document.body.classList.toggle("has-workspace", !isStartScreenVisible);
   byId("toggle-start").hidden = byId("reload").hidden = sources.length === 0;
   setText(byId("toggle-start"), isStartScreenVisible ? "Back to the capture" : "Open…");
-  setText(byId("alert"), error);
+  setParagraphs(byId("alert"), errors);
+  if (errors.length > 0 && errors !== previous.errors) {
+    byId("alert").scrollIntoView({ block: "nearest" });
+  }
   setText(byId("key-log-status"), length === 0 ? "" : `${formatCount(length, "key log")} loaded`);
   if (!previous.isStartScreenVisible || isStartScreenVisible) return;
   byId(isListVisible(state) ? "events" : `tab-${tab}`).focus();
@@ -105,7 +110,24 @@ function setUpOptions(actions: Actions): void {
     "change",
     () => actions.store.update({ options: readOptions() }),
   );
-  byId("reload").addEventListener("click", () => actions.reloadSources(readOptions()));
+  const fields = [ports, byId<HTMLInputElement>("limits")];
+  const listInvalid = () => fields.filter((field) => field.hasAttribute("aria-invalid"));
+  // An error that went away only with the focus would move the button from under the click.
+  for (const field of fields) field.addEventListener("input", () => setInputError(field.id, ""));
+  byId("reload").addEventListener("click", () => {
+    const options = readOptions();
+    const [invalid] = listInvalid();
+    if (invalid) invalid.focus();
+    else actions.reloadSources(options);
+  });
+  // Opening a file hides the fields, and so their errors.
+  actions.store.subscribe(({ sources }, previous) => {
+    if (sources.length <= previous.sources.length) return;
+    for (const { id, labels } of listInvalid()) {
+      const problem = byId(`${id}-error`).textContent;
+      actions.addError(`The option ${labels![0]!.textContent} was ignored: ${problem}`);
+    }
+  });
 }
 
 function readLimits(): NonNullable<ReadOptions["limits"]> {

@@ -66,7 +66,8 @@ export interface PageState extends SelectionState {
   readonly grouping: Grouping;
   /** Whether the user has opened the pane with the selected event's fields and bytes. */
   readonly isDetailsOpen: boolean;
-  readonly error: string;
+  /** The messages in the banner. Several files can fail together. */
+  readonly errors: readonly string[];
   readonly filterError: string;
   /** Whether the worker has yet to accept or reject a new filter. */
   readonly isFilterPending: boolean;
@@ -94,7 +95,7 @@ const INITIAL_STATE: PageState = {
   finding: null,
   grouping: "broker",
   isDetailsOpen: false,
-  error: "",
+  errors: [],
   filterError: "",
   isFilterPending: false,
 };

@@ -11,7 +11,11 @@ import type {
   RecordSet,
 } from "../../../capture/event.ts";
 import { formatCount } from "../../../capture/format.ts";
-import { getLegacyKeyOffset, V2_HEADER_SIZE } from "../../../protocol/records/layout.ts";
+import {
+  getLegacyKeyOffset,
+  LOG_OVERHEAD,
+  V2_HEADER_SIZE,
+} from "../../../protocol/records/layout.ts";
 import type { Path } from "../../../protocol/wire/errors.ts";
 import type { OffsetRange } from "../protocol.ts";
 import { findFieldDoc, formatScalar, getRecordTypeName, previewBytes } from "./format.ts";
@@ -96,7 +100,7 @@ function listHeaderFields(
   if (batch.magic !== 2) {
     return [
       ["offset", "int64", batch.baseOffset],
-      ["messageSize", "int32"],
+      ["messageSize", "int32", batch.size - LOG_OVERHEAD],
       ["crc", "uint32", crc],
       ["magic", "int8", batch.magic],
       ["attributes", "int8", attributes],
@@ -104,7 +108,7 @@ function listHeaderFields(
   }
   return [
     ["baseOffset", "int64", batch.baseOffset],
-    ["batchLength", "int32"],
+    ["batchLength", "int32", batch.size - LOG_OVERHEAD],
     ["partitionLeaderEpoch", "int32", batch.partitionLeaderEpoch],
     ["magic", "int8", batch.magic],
     ["crc", "uint32", crc],

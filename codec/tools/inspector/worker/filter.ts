@@ -1,6 +1,7 @@
 // Evaluates filters against the index, and suggests filters for the selection.
 
 import { parseFilter } from "../../../analysis/filter/filter.ts";
+import { formatCount } from "../../../capture/format.ts";
 import { findErrorCode } from "../../../protocol/catalog/error_codes.ts";
 import type { Path } from "../../../protocol/wire/errors.ts";
 import { ABSENT } from "./columns.ts";
@@ -58,6 +59,19 @@ export function filterIndex(index: EventIndex, expression: string): number[] | u
     if (needsFile) return undefined;
   }
   return matches;
+}
+
+/** Returns a hint if a filter is one word that rows contain, but that was read as an expression. */
+export function suggestSearch(index: EventIndex, filter: string): string[] {
+  const word = filter.trim();
+  if (!/^[\w-]+$/.test(word) || parseSearch(word)) return [];
+  const { length } = searchIndex(index, [word.toLowerCase()]);
+  return length === 0 ? [] : [
+    `The word ${word} was read as a field, keyword or API. To list the ${
+      formatCount(length, "row")
+    } ` +
+    `with that text, type "${word}" in quotes.`,
+  ];
 }
 
 function searchIndex(index: EventIndex, words: readonly string[]): number[] {

@@ -1,8 +1,12 @@
 import { explainEmptyFilter } from "../../../analysis/summary/skipped.ts";
 import { ALL_EVENTS, type EventRow, type Query } from "../protocol.ts";
 import type { EventIndex } from "./event_index.ts";
+import { suggestSearch } from "./filter.ts";
 import { formatRow, isError } from "./rows.ts";
 import { isInPeriod } from "./timeline.ts";
+
+const BODIES_NOT_READ =
+  "Error codes and other fields were not read, because only headers were decoded.";
 
 /** Shared by all lists, so that reopening a source also invalidates the page's cached rows. */
 let lastGeneration = 0;
@@ -82,14 +86,24 @@ export class ListedRows {
     if (!isErrorsOnly || isError(this.#index, row)) this.#filteredRows!.push(row);
   }
 
-  /** Returns a sentence if the query hides every event. `matches` is as for `setQuery`. */
-  explainEmpty(matches: readonly number[] | undefined): string[] {
+  /** Returns the reasons if the query hides every event. `matches` is as for `setQuery`. */
+  explainEmpty(matches: readonly number[] | undefined, hasSkippedBodies: boolean): string[] {
     const events = this.#index.length;
-    if (this.#filteredRows?.length !== 0 || events === 0) return [];
-    if (matches?.length === 0) return [explainEmptyFilter(events)];
-    const { period, isErrorsOnly } = this.#query;
-    const subject = `${matches ? "matching " : ""}${isErrorsOnly ? "errors" : "events"}`;
-    return [`There are no ${subject}${period ? " in this period" : ""}.`];
+    const { filter, period, isErrorsOnly } = this.#query;
+    const unread = hasSkippedBodies ? [BODIES_NOT_READ] : [];
+    // Without error codes, a list of errors is incomplete even if it has rows.
+    if (this.#filteredRows?.length !== 0 || events === 0) return isErrorsOnly ? unread : [];
+    if (matches?.length === 0) {
+      return [explainEmptyFilter(events), ...suggestSearch(this.#index, filter), ...unread];
+    }
+    const [matching, when] = [matches ? "matching " : "", period ? " in this period" : ""];
+    if (!isErrorsOnly) return [`There are no ${matching}events${when}.`];
+    if (hasSkippedBodies) return unread;
+    // The diagnosis may have found an error all the same, such as a consumer that is stuck.
+    const failure = this.#index.startTime
+      ? "request or connection failed"
+      : "event shows a failure";
+    return [`No ${matching}${failure}${when}.`];
   }
 
   #invalidate(): void {

@@ -6,6 +6,7 @@ import { formatTimestamp } from "../../../analysis/text/records.ts";
 import { formatName, formatString } from "../../../analysis/text/strings.ts";
 import type { RecordContents, RecordPart } from "../protocol.ts";
 import type { AnyRecord } from "./batch_tree.ts";
+import { getRecordTypeName } from "./format.ts";
 import type { Topics } from "./topics.ts";
 
 /** The viewer creates elements for each header. The field tree lists all of them. */
@@ -70,6 +71,7 @@ export function describeRecord(
       .filter(Boolean).join(" · "),
     parts,
     omittedHeaders: Math.max(0, headers.length - MAX_HEADERS),
+    isInternal: getRecordTypeName(record) !== undefined,
     maskedAs: !isMasked ? undefined : showsRecords ? "secret" : "contents",
   };
 }

@@ -480,7 +480,9 @@ export class Session implements SessionApi {
       error: this.#error,
       emptyNotice: [
         ...this.#emptyReasons,
-        ...phase === "done" ? this.#list.explainEmpty(this.#filter?.matches) : [],
+        ...phase === "done"
+          ? this.#list.explainEmpty(this.#filter?.matches, this.#hasSkippedBodies)
+          : [],
         ...this.#filter?.hint ?? [],
       ],
     });
