@@ -85,10 +85,8 @@ export class FindingList {
     if (evidence.length === 0) return [];
     const actions = this.#actions;
     const filter = evidence.map(({ id }) => `id==${id}`).join(" || ");
-    const listEvents = async () => {
-      await actions.updateQuery({ ...ALL_EVENTS, filter }, null);
-      revealPane("events");
-    };
+    const listEvents = () =>
+      actions.updateQuery({ ...ALL_EVENTS, filter }, null).then(() => revealPane("events"));
     const buttons = [createButton(`List ${formatCount(evidence.length, "event")}`, listEvents)];
     if (getCurrentSource(actions.state)?.progress.timing) {
       const margin = Math.max((end - start) * MARGIN_FRACTION, MIN_MARGIN_SECONDS);
@@ -126,9 +124,8 @@ export class FindingList {
 /** Scrolls to a pane and focuses it, if the window is so small that it is below the findings. */
 function revealPane(id: string): void {
   const pane = byId(id);
-  if (
-    pane.getBoundingClientRect().top < byId("verdict").parentElement!.getBoundingClientRect().bottom
-  ) return;
+  const { bottom } = document.querySelector(".findings")!.getBoundingClientRect();
+  if (pane.getBoundingClientRect().top < bottom) return;
   pane.scrollIntoView();
   pane.focus({ preventScroll: true });
 }

@@ -25,9 +25,7 @@ export function setUpStartScreen(actions: Actions): void {
     const text = input.value;
     if (containsSecret(text)) input.value = ""; // A key log must not stay on the screen.
     if (text.trim() !== "") return actions.open("pasted text", text);
-    store.update({
-      errors: ["There is nothing to decode. Paste hex, base64 or a hex dump first."],
-    });
+    actions.addError("There is nothing to decode. Paste hex, base64 or a hex dump first.");
     input.focus();
   });
   byId("toggle-start").addEventListener("click", () => {

@@ -66,12 +66,8 @@ export function suggestSearch(index: EventIndex, filter: string): string[] {
   const word = filter.trim();
   if (!/^[\w-]+$/.test(word) || parseSearch(word)) return [];
   const { length } = searchIndex(index, [word.toLowerCase()]);
-  return length === 0 ? [] : [
-    `The word ${word} was read as a field, keyword or API. To list the ${
-      formatCount(length, "row")
-    } ` +
-    `with that text, type "${word}" in quotes.`,
-  ];
+  const advice = `To list the ${formatCount(length, "row")} with it, type "${word}" in quotes.`;
+  return length === 0 ? [] : [`The word ${word} was read as a field, keyword or API. ${advice}`];
 }
 
 function searchIndex(index: EventIndex, words: readonly string[]): number[] {

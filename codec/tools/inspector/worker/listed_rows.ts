@@ -100,10 +100,8 @@ export class ListedRows {
     if (!isErrorsOnly) return [`There are no ${matching}events${when}.`];
     if (hasSkippedBodies) return unread;
     // The diagnosis may have found an error all the same, such as a consumer that is stuck.
-    const failure = this.#index.startTime
-      ? "request or connection failed"
-      : "event shows a failure";
-    return [`No ${matching}${failure}${when}.`];
+    const what = this.#index.startTime ? "request or connection failed" : "event shows a failure";
+    return [`No ${matching}${what}${when}.`];
   }
 
   #invalidate(): void {
