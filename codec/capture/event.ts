@@ -312,7 +312,7 @@ export interface UndecodableEvent extends Omit<FrameEventBase, "header"> {
    *
    * - `unknown-api`: the registry has no codec for the API.
    * - `unsupported-version`: the codec does not support the version.
-   * - `malformed`: the body is invalid. See `failedAt`.
+   * - `malformed`: the body is invalid, or exceeds a limit. See `failedAt`.
    * - `orphan`: the frame is a response whose request is not in the capture.
    * - `short-header`: the frame ends within its header.
    * - `invalid-header`: the frame does not start with a valid request header. It may be a raw SASL token.
@@ -333,13 +333,13 @@ export interface UndecodableEvent extends Omit<FrameEventBase, "header"> {
     | "snaplen"
     | "lost-segment"
     | "discarded";
-  /** For a malformed or incomplete body, the fields before the error. See also `masked`. */
+  /** For an invalid or incomplete body, the fields before the error. See also `masked`. */
   readonly partial?: object;
   /** For a malformed body, the location and cause of the error. */
   readonly failedAt?: {
     /** The machine-readable cause. */
     readonly reason: DecodeReason;
-    /** The field that could not be decoded. */
+    /** The field that could not be decoded. It is empty if a limit was exceeded. */
     readonly path: Path;
     /** The position of the error, in bytes from the start of the body. */
     readonly offset: number;

@@ -179,5 +179,6 @@ function describeReason({ reason, version, apiKey, failedAt }: UndecodableEvent)
   if (reason === "unsupported-version") return `${text} ${version}`;
   if (reason === "unknown-api") return `${text} ${apiKey}`;
   if (reason !== "malformed" || !failedAt) return text;
+  if (failedAt.reason.startsWith("limit")) return "over a limit";
   return `${text} at ${formatPath(failedAt.path) || "the end"}`;
 }

@@ -18,6 +18,8 @@ export interface Body {
   readonly isPlain: boolean;
 }
 
+const OVER_LIMIT = /* @__PURE__ */ Symbol("over limit");
+
 /** Returns the decoded body, or the error if it is malformed. */
 export function decodeBody(
   codec: MessageCodec,
@@ -38,6 +40,7 @@ export function decodeBody(
     const heapBytes = reader.initialBudget - reader.budget;
     return { bytes, message, trailingBytes: reader.end - reader.position, heapBytes, isPlain };
   } catch (error) {
+    if (error === OVER_LIMIT) return reader!.limitError!;
     if (error instanceof DecodeError) return error;
     throw error;
   }
@@ -47,6 +50,15 @@ class BodyReader extends Reader {
   readonly initialBudget = this.budget;
   hasBinaryString = false;
   hasUnknownTags = false;
+  limitError: DecodeError | undefined;
+
+  /** After a `DecodeError`, the decoder would read up to the limit again, only to find the path. */
+  override error(...details: Parameters<Reader["error"]>): DecodeError {
+    const error = super.error(...details);
+    if (!error.reason.startsWith("limit")) return error;
+    this.limitError = error;
+    throw OVER_LIMIT;
+  }
 
   override take(n: number, kind: string): number {
     const start = super.take(n, kind);

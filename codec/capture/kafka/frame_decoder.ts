@@ -82,6 +82,11 @@ export interface FrameInfo {
 const MAX_EXPANSION = 32;
 /** Old versions of librdkafka leave a few bytes after a request. Zeros in a record leave many. */
 const MAX_TRAILING_BYTES = 8;
+/**
+ * The decoder builds one copy of a damaged message, and `PartialMessage` a larger one. With 2, a
+ * damaged message ran out of a heap in which the intact message fits.
+ */
+const TRACED_COPIES = 3;
 
 export class FrameDecoder {
   readonly #registry: Registry;
@@ -297,10 +302,19 @@ export class FrameDecoder {
     codec: MessageCodec,
     { reason, path, offset, expected, found, problem }: DecodeError,
   ): FrameDraft {
+    const hasOwnWording = problem !== `expected ${expected}, found ${found}`;
+    const wording = hasOwnWording && { problem };
+    const failedAt = { reason, path, offset, expected, found, ...wording };
+    // Tracing a body that is over a limit would take several times what the limit is meant to allow.
+    if (reason.startsWith("limit")) {
+      const event = this.#createUndecodable(frame, info, frame.holeCause ?? "malformed");
+      if (!frame.holeCause) event.failedAt = failedAt;
+      if (this.#redact) redactEvent(event, undefined, "body");
+      return event;
+    }
     const { missing } = frame.range;
     const bytes = frame.bytes.subarray(info.bodyStart);
-    // The decoder builds one copy of the message, and `PartialMessage` another.
-    const limits = this.getLimits(frame, 2);
+    const limits = this.getLimits(frame, TRACED_COPIES);
     const builder = new PartialMessage(bytes);
     const { error } = traceMessage(codec, bytes, info.version, {
       allowTrailingBytes: true,
@@ -313,9 +327,6 @@ export class FrameDecoder {
     const isAmbiguous = this.#checkAmbiguity(frame, info, fit === "incomplete");
     const event = this.#createUndecodable(frame, info, frame.holeCause ?? "malformed");
     if (partial) event.partial = partial;
-    const hasOwnWording = problem !== `expected ${expected}, found ${found}`;
-    const wording = hasOwnWording && { problem };
-    const failedAt = { reason, path, offset, expected, found, ...wording };
     if (!frame.holeCause) event.failedAt = failedAt;
     if (this.#redact) {
       const { version } = info;

@@ -49,14 +49,28 @@ describe("An incomplete frame", () => {
     expect(rawBytes.subarray(-5_000, -100)).toEqual(frame.subarray(-5_100, -200));
   });
 
-  it("is traced with half of the budget, and masked beyond that", () => {
+  it("is traced with a third of the budget, and masked beyond that", () => {
     const frame = listCluster(1, 40); // It takes about 1 MB.
-    expect(decodeIncomplete(frame, { limits: { budget: 2_500_000 } }).topics.length).toBe(40);
-    const { topics, masked, rawBytes } = decodeIncomplete(frame, { limits: { budget: 1_250_000 } });
+    expect(decodeIncomplete(frame, { limits: { budget: 3_750_000 } }).topics.length).toBe(40);
+    const { topics, masked, rawBytes } = decodeIncomplete(frame, { limits: { budget: 2_250_000 } });
     expect(topics.length).toBeLessThan(35);
     expect([masked, topics[0]!.name]).toEqual(["text", "«7 bytes»"]);
     expect(new Set(rawBytes.subarray(-10_000))).toEqual(new Set(ascii("*")));
   });
+});
+
+describe("A message that is over a limit", () => {
+  for (const [name, reason] of [["elements", "limit"], ["budget", "limit-memory"]] as const) {
+    it(`is not read again after it has exceeded limits.${name}`, () => {
+      const tracker = new KafkaTracker(registry, { limits: { [name]: 2_000 } });
+      tracker.push(0, "request", undefined, metadataRequest(1));
+      const [event] = selectFrames(tracker.push(0, "response", undefined, listCluster(1, 40)));
+      // A second pass would find the path, and a trace the fields before it.
+      const failedAt = { reason, path: [], problem: expect.stringContaining(`limits.${name}`) };
+      expect(event).toMatchObject({ kind: "undecodable", masked: "body", failedAt });
+      expect(event).not.toHaveProperty("partial");
+    });
+  }
 });
 
 describe("A response whose pairing is in doubt", () => {
