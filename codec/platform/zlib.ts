@@ -1,4 +1,4 @@
-import { tryBuiltin } from "./builtins.ts";
+import { findBuiltin, tryBuiltin } from "./builtins.ts";
 
 interface ZlibOptions {
   readonly chunkSize?: number;
@@ -12,11 +12,25 @@ export type AsyncCodec = (
   callback: (error: Error | null, result: Uint8Array) => void,
 ) => void;
 
+/** The parts of Node's `Gunzip` stream that the library uses. */
+export interface GunzipStream {
+  on(event: "data", listener: (chunk: Uint8Array) => void): void;
+  on(event: "end" | "error", listener: () => void): void;
+  write(chunk: Uint8Array, onWritten: () => void): void;
+  end(): void;
+  destroy(): void;
+}
+
 /** The parts of `node:zlib` that the library uses. Node.js has zstd since version 22.15. */
 interface Zlib {
   readonly gzip: AsyncCodec;
   readonly gzipSync: SyncCodec;
   readonly gunzipSync: SyncCodec;
+  createGunzip(): GunzipStream;
+  inflateRawSync(
+    bytes: Uint8Array,
+    options: ZlibOptions & { readonly info: true },
+  ): { readonly engine: { readonly bytesWritten: number } };
   readonly zstdCompress?: AsyncCodec;
   readonly zstdCompressSync?: SyncCodec;
   readonly zstdDecompressSync?: SyncCodec;
@@ -47,4 +61,19 @@ export function findZlibCodec(format: "gzip" | "zstd"): ZlibCodec | undefined {
     }
     return { compressAsync, compressSync, decompressSync };
   });
+}
+
+/** Returns a stream that decompresses every member of a gzip file, if the runtime has one. */
+export function createGunzip(): GunzipStream | undefined {
+  return tryBuiltin("node:zlib", (zlib: Zlib) => zlib.createGunzip());
+}
+
+/**
+ * Returns the size of the deflate data at the start of `bytes`.
+ *
+ * @throws If the data is invalid, or expands to more than `maxOutputLength`.
+ */
+export function measureDeflate(bytes: Uint8Array, maxOutputLength: number): number {
+  const options = { info: true, maxOutputLength } as const;
+  return findBuiltin<Zlib>("node:zlib")!.inflateRawSync(bytes, options).engine.bytesWritten;
 }

@@ -8,8 +8,10 @@ import {
   findNativeDecompressor,
 } from "../../codec/protocol/records/compression/native.ts";
 import { describeCodec } from "../protocol/records/compression/conformance.ts";
+import { createGzipCases } from "../protocol/records/compression/gzip_cases.ts";
 import { outcome } from "../protocol/records/compression/hostile.ts";
 import { CHECKSUM, frame } from "../protocol/records/compression/zstd_frames.ts";
+import { concat } from "../support/bytes.ts";
 
 const codecs: CompressionCodec[] = "Deno" in globalThis || "zstdCompress" in zlib
   ? ["gzip", "zstd"]
@@ -20,6 +22,39 @@ describe("The platform's codecs", () => {
     const all = ["gzip", "snappy", "lz4", "zstd"] as const;
     expect(all.filter(findNativeCompressor)).toEqual(codecs);
     expect(all.filter(findNativeDecompressor)).toEqual(codecs);
+  });
+});
+
+describe("The platform's gzip", () => {
+  const open = (block: Uint8Array, maxBytes = 100) =>
+    findNativeDecompressor("gzip")!(block, { codec: "gzip", framing: "frame", maxBytes });
+  const member = new Uint8Array(zlib.gzipSync("abc"));
+
+  // Kafka 4.4 stores the blocks that have a text, and answers the others with UNKNOWN_SERVER_ERROR.
+  const tails: [name: string, tail: ArrayLike<number>, expected: string][] = [
+    ["one byte", [7], "abc"],
+    ["other bytes", [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12], "abc"],
+    ["half a header", member.subarray(0, 6), "abc"],
+    ["a header with another method", [0x1f, 0x8b, 9, 0, 0, 0, 0, 0, 0, 0, 0, 0], "abc"],
+    ["a header whose name does not end", [0x1f, 0x8b, 8, 8, 0, 0, 0, 0, 0, 0, 65, 65], "abc"],
+    ["another member and a byte", concat(member, [7]), "abcabc"],
+    ["a whole header", member.subarray(0, 10), "<corrupt>"],
+    ["a truncated member", member.subarray(0, -3), "<corrupt>"],
+  ];
+  for (const [name, tail, expected] of tails) {
+    it(`reads a member that is followed by ${name} as Java does`, async () => {
+      expect(await outcome(open, concat(member, Array.from(tail)))).toBe(expected);
+    });
+  }
+
+  it("accepts and rejects the same members if other bytes follow", async () => {
+    for (const [name, block, expected] of createGzipCases("some text")) {
+      expect(await outcome(open, concat(block, [7])), name).toBe(expected ?? "<corrupt>");
+    }
+  });
+
+  it("applies maxBytes to all members if other bytes follow", async () => {
+    expect(await outcome((block) => open(block, 5), concat(member, member, [7]))).toBe("<limit>");
   });
 });
 

@@ -1,12 +1,12 @@
 // Reads one capture file, gzipped or not, or merges several in time order, as `mergecap` does.
 
-import { gunzip } from "../../protocol/records/compression/gzip.ts";
 import { DecodeError } from "../../protocol/wire/errors.ts";
 import type { CaptureOptions } from "../options.ts";
 import type { CaptureTime } from "../packet.ts";
 import { peekBytes } from "../source.ts";
 import { elapsedMs } from "../time.ts";
 import { detectCaptureFormat } from "./capture_format.ts";
+import { gunzipFile } from "./gunzip_file.ts";
 import type { PacketItem } from "./packet_parser.ts";
 import { PacketReader } from "./packet_reader.ts";
 
@@ -81,7 +81,7 @@ class PacketFile {
   #reader: PacketReader | undefined;
   #next: PacketItem | undefined;
   #hasData = false;
-  #isGzipCorrupt = false;
+  #gzipProblem: string | undefined;
   #isEnded = false;
 
   constructor(chunks: AsyncIterable<Uint8Array>, options: CaptureOptions, label?: string) {
@@ -121,12 +121,10 @@ class PacketFile {
       if (!done) {
         this.#hasData ||= value.length > 0;
         this.#reader!.push(value);
-      } else if (this.#hasData && !this.#isGzipCorrupt) this.#reader!.end();
+      } else if (this.#hasData && !this.#gzipProblem) this.#reader!.end();
       else {
         // tcpdump creates the next file before it has anything to write.
-        const text = this.#isGzipCorrupt
-          ? "The file is damaged. The gzip data is truncated or corrupt"
-          : "The file is empty";
+        const text = this.#gzipProblem ?? "The file is empty";
         this.#next = this.#addLabel({ kind: "problem", code: "capture-truncated", text, count: 1 });
       }
     }
@@ -140,7 +138,7 @@ class PacketFile {
   async *#decompress(source: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
     const { first, all } = await peekBytes(source, GZIP_MAGIC_BYTES);
     const isGzip = detectCaptureFormat(first).format === "gzip";
-    yield* isGzip ? gunzip(all, () => this.#isGzipCorrupt = true) : all;
+    yield* isGzip ? gunzipFile(all, (text) => this.#gzipProblem = text) : all;
   }
 
   #addLabel(item: PacketItem | undefined): PacketItem | undefined {

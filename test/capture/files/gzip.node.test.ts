@@ -1,8 +1,11 @@
 import { readFileSync } from "node:fs";
+import { constants, gunzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { decodeCapture } from "../../../codec/capture/mod.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import type { ByteSource } from "../../../codec/protocol/records/mod.ts";
+import { withoutBuiltins } from "../../support/builtins.ts";
+import { concat } from "../../support/bytes.ts";
 import { gzip } from "../../support/gzip.ts";
 
 const url = new URL("../../fixtures/captures/broker-4.4/tools.pcap", import.meta.url);
@@ -27,6 +30,30 @@ describe("A gzipped capture", () => {
     const events = await listEvents(compressed.subarray(0, compressed.length * 0.9));
     expect(events.slice(0, 5)).toEqual((await listEvents(pcap)).slice(0, 5));
     expect(events).toContain("The file is damaged. The gzip data is truncated or corrupt");
+  });
+
+  it("keeps every message before the point at which it is truncated", async () => {
+    const start = compressed.subarray(0, compressed.length * 0.9);
+    const plain = gunzipSync(start, { finishFlush: constants.Z_SYNC_FLUSH });
+    const listMessages = async (source: ByteSource) =>
+      (await listEvents(source)).filter((text) => /^\w+ at /.test(text));
+    expect(await listMessages(start)).toEqual(await listMessages(plain));
+  });
+
+  it("is read completely if it has several members, wherever a chunk ends", async () => {
+    const members = await Promise.all([pcap.subarray(0, 9_000), pcap.subarray(9_000)].map(gzip));
+    const expected = await listEvents(pcap);
+    async function* inChunks() {
+      yield* members;
+    }
+    expect(await listEvents(concat(...members))).toEqual(expected);
+    expect(await listEvents(inChunks())).toEqual(expected);
+    expect(await listEvents(concat(...members, new Uint8Array(40_000)))).toEqual(expected);
+  });
+
+  it("advises gunzip if the web's streams stop before its end", async () => {
+    const events = await withoutBuiltins(() => listEvents(concat(compressed, [1, 2, 3])));
+    expect(events.join("\n")).toMatch(/The rest of the file is unread.*several members.*gunzip/);
   });
 
   it("passes on an error of its source", async () => {

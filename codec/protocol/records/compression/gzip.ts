@@ -1,11 +1,10 @@
-// gzip with the web's compression streams, for batches on a runtime without `node:zlib`, and for
-// capture files.
+// gzip with the web's compression streams, for a runtime without `node:zlib`.
 
 import { concatBytes } from "../concat_bytes.ts";
 import { OutputBuffer } from "./output.ts";
 
-/** A browser decompresses each write completely, and this much expands to at most 16 MiB. */
-const MAX_WRITE_BYTES = 16_384;
+/** Each write is decompressed completely, and this much expands to at most 16 MiB. */
+export const MAX_WRITE_BYTES = 16_384;
 
 /**
  * Decompresses a gzip block.
@@ -27,7 +26,8 @@ export async function decompressGzip(
 /**
  * Decompresses chunks as they arrive. An error of `source` is passed on.
  *
- * @param onCorrupt Called if the data is invalid or truncated, which ends the output.
+ * @param onCorrupt Called if the data is invalid or truncated, or continues after its first member.
+ * That ends the output.
  */
 export async function* gunzip(
   source: Iterable<Uint8Array> | AsyncIterable<Uint8Array>,

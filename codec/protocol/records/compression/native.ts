@@ -3,7 +3,12 @@
 // Decompression is synchronous: it takes a few milliseconds per megabyte, and `maxBytes` bounds it.
 // Compressing with gzip is several times slower, so large inputs go to the thread pool.
 
-import { type AsyncCodec, findZlibCodec, type SyncCodec } from "../../../platform/zlib.ts";
+import {
+  type AsyncCodec,
+  findZlibCodec,
+  measureDeflate,
+  type SyncCodec,
+} from "../../../platform/zlib.ts";
 import { DecodeError } from "../../wire/errors.ts";
 import type { Compress, CompressionCodec, Decompress } from "../batch.ts";
 import { OutputBuffer, readUintLE } from "./output.ts";
@@ -20,6 +25,10 @@ const Z_MIN_CHUNK = 64;
 
 /** A gzip trailer that declares more than this many times the size of its block may be false. */
 const MAX_TRUSTED_RATIO = 32;
+const GZIP_MAGIC_AND_METHOD = 0x08_8b_1f;
+const GZIP_TRAILER_SIZE = 8;
+/** The flags for the optional fields of a gzip header. */
+const FHCRC = 2, FEXTRA = 4, FNAME = 8, FCOMMENT = 16;
 
 /** The runtimes that have zstd, for error messages. */
 export const ZSTD_RUNTIMES = "Node.js 22.15 or later, Deno or Bun";
@@ -64,10 +73,41 @@ function readGzip(block: Uint8Array, maxBytes: number, decompress: SyncCodec): U
   const chunkSize = size >= block.length ? size : Math.max(block.length, MIN_CHUNK_SIZE);
   try {
     decompressInto(out, decompress, block, chunkSize, 0);
-    return out.finish();
+  } catch (error) {
+    if (error instanceof DecodeError) throw error;
+    readGzipMembers(block, out, decompress);
+  }
+  return out.finish();
+}
+
+/**
+ * Reads one member at a time, up to the first bytes that are no gzip header. zlib rejects such bytes,
+ * but Java's `GZIPInputStream` ignores them, so a broker stores the batch and Java's consumer reads it.
+ */
+function readGzipMembers(block: Uint8Array, out: OutputBuffer, decompress: SyncCodec): void {
+  let rest = block;
+  try {
+    do {
+      const start = measureGzipHeader(rest);
+      const end = start + measureDeflate(rest.subarray(start), out.maxBytes) + GZIP_TRAILER_SIZE;
+      decompressInto(out, decompress, rest.subarray(0, end), MIN_CHUNK_SIZE, 0);
+      out.countPart(0);
+      rest = rest.subarray(end);
+    } while (measureGzipHeader(rest) <= rest.length);
   } catch (error) {
     throw error instanceof DecodeError ? error : out.corrupt(0, "invalid gzip data");
   }
+}
+
+/** Returns the size of the gzip header that `bytes` start with (RFC 1952), or else `Infinity`. */
+function measureGzipHeader(bytes: Uint8Array): number {
+  if (readUintLE(bytes, 0, 3) !== GZIP_MAGIC_AND_METHOD) return Infinity;
+  const flags = bytes[3]!;
+  let size = 10;
+  if (flags & FEXTRA) size += 2 + readUintLE(bytes, size, 2);
+  if (flags & FNAME) size = bytes.indexOf(0, size) + 1 || Infinity;
+  if (flags & FCOMMENT) size = bytes.indexOf(0, size) + 1 || Infinity;
+  return flags & FHCRC ? size + 2 : size;
 }
 
 function readZstd(block: Uint8Array, maxBytes: number, decompress: SyncCodec): Uint8Array {

@@ -58,6 +58,8 @@ function readXerial(block: Uint8Array, out: OutputBuffer): void {
   out.requireInput(XERIAL_HEADER_SIZE, block, 0);
   if (!isXerial(block, 0)) throw out.corrupt(0, "invalid xerial header");
   for (let at = XERIAL_HEADER_SIZE; at < block.length; out.countPart(at)) {
+    // Java ignores bytes after the last chunk that are too few for a length, so brokers store them.
+    if (out.length > 0 && block.length - at < 4) break;
     out.requireInput(4, block, at);
     if (isXerial(block, at)) {
       out.requireInput(XERIAL_HEADER_SIZE, block, at);

@@ -31,7 +31,8 @@ describe("decompressSnappy()", () => {
   it("rejects a block truncated in the middle of a chunk", async () => {
     const chunk = compressSnappy(rows(100)).subarray(16);
     const block = concat(compressSnappy(rows(100)), chunk, chunk);
-    const whole = (n: number) => n >= 16 && (n - 16) % chunk.length === 0;
+    // As in Java, up to three bytes after a chunk are ignored. The record count exposes such a cut.
+    const whole = (n: number) => n === 16 || n >= 16 + chunk.length && (n - 16) % chunk.length < 4;
     expect(await findUnrejectedTruncations(open, block, whole)).toEqual([]);
     expect(await findUnrejectedTruncations(open, chunk.subarray(4))).toEqual([]);
   });

@@ -29,7 +29,7 @@ export const snappyCases: readonly DecompressionCase[] = [
   row("a header between chunks", HEADER + CHUNK + HEADER + CHUNK, "abcabc"),
   row("half a header between chunks", HEADER + CHUNK + MAGIC, null),
   row("other versions", `${MAGIC} 00000000 00000007 ${CHUNK}`, "abc"),
-  row("three bytes after the chunks", `${HEADER} ${CHUNK} 000000`, "abc", null),
+  row("three bytes after the chunks", `${HEADER} ${CHUNK} 000000`, "abc"),
   row("a length and nothing after it", `${HEADER} ${CHUNK} 00000005`, null),
   row("a chunk of length -1", `${HEADER} ffffffff ${ABC}`, null),
   row("a chunk of length 2^31 - 1", `${HEADER} 7fffffff ${ABC}`, null),
