@@ -18,9 +18,10 @@ const LABELS = [
 export type SecretLabel = typeof LABELS[number];
 
 // The pattern is not anchored to the start of a line, so it also finds a secret after a line that a
-// crashed client left unfinished, after a logger's prefix, and inside a pcapng file.
+// crashed client left unfinished, after a logger's prefix, and inside a pcapng file. After an
+// underscore, a label is only the end of another, such as Wireshark's PMS_CLIENT_RANDOM.
 const SECRET_PATTERN = /* @__PURE__ */ new RegExp(
-  `(${LABELS.join("|")})[: \\t]{1,8}([0-9a-fA-F]{64})[ \\t]{1,8}(?:Master-Key:)?` +
+  `(?<!_)(${LABELS.join("|")})[: \\t]{1,8}([0-9a-fA-F]{64})[ \\t]{1,8}(?:Master-Key:)?` +
     "([0-9a-fA-F]{96}|[0-9a-fA-F]{64}(?![0-9a-fA-F]))",
   "g",
 );
@@ -34,7 +35,7 @@ export const MAX_SECRETS = 1_000_000;
  * The secrets of a TLS key log (RFC 9850) that is read in chunks or is still growing. Pass it as
  * the `keyLog` option. Secrets that are added during the decoding apply to the later packets.
  *
- * Anything that is not a secret is ignored. The last 1,000,000 secrets are kept.
+ * It may be UTF-8 or UTF-16. Anything that is not a secret is ignored. The last 1,000,000 secrets are kept.
  *
  * @example
  * ```ts
@@ -81,8 +82,10 @@ export class KeyLog {
 
   #parse(chunk: string): void {
     // The last line may lack its line break, so it is parsed now and again with the next chunk.
-    const text = this.#unfinishedLine + chunk;
-    const end = text.slice(-MAX_LINE_LENGTH);
+    // Without its zeros, ASCII text in UTF-16 is ASCII, wherever a chunk ends.
+    const text = this.#unfinishedLine + chunk.replaceAll("\0", "");
+    // The underscore keeps a label that the cut has shortened from matching.
+    const end = text.length > MAX_LINE_LENGTH ? `_${text.slice(-MAX_LINE_LENGTH)}` : text;
     this.#unfinishedLine = end.slice(end.lastIndexOf("\n") + 1);
     for (const [, label, random, secret] of text.matchAll(SECRET_PATTERN)) {
       const key = String.fromCharCode(LABELS.indexOf(label as SecretLabel), ...parseHex(random!));

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { decodeCapture, KeyLog } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
+import { concat } from "../../support/bytes.ts";
 import { ascii } from "../../support/capture_writer.ts";
 import { toHex } from "../../support/hex.ts";
 import { decodeAll } from "../support/events.ts";
@@ -41,6 +42,22 @@ describe("KeyLog", () => {
   it("reads a line that is split anywhere", () => {
     for (let at = 0; at < LINE.length; at++) {
       expect(findSecret(LINE.slice(0, at), ascii(LINE.slice(at)))).toBe(SECRET);
+    }
+  });
+
+  it("reads UTF-16 of either byte order that is split anywhere", () => {
+    const little = concat([0xff, 0xfe], ...Array.from(ascii(`${LINE}\r\n`), (byte) => [byte, 0]));
+    for (const bytes of [little, little.map((_, i) => little[i ^ 1]!)]) {
+      for (let at = 0; at < bytes.length; at++) {
+        expect(findSecret(bytes.subarray(0, at), bytes.subarray(at))).toBe(SECRET);
+      }
+    }
+  });
+
+  it("ignores a label that only ends like a known one, wherever its line is split", () => {
+    const line = `PMS_CLIENT_RANDOM ${RANDOM} ${"00".repeat(256)}\n`;
+    for (let at = 0; at < line.length; at++) {
+      expect(findSecret(`${LINE}\n`, line.slice(0, at), line.slice(at))).toBe(SECRET);
     }
   });
 
