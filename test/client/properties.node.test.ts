@@ -1,3 +1,4 @@
+import { Buffer } from "node:buffer";
 import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { inspect } from "node:util";
@@ -141,7 +142,11 @@ describe("readClientProperties", () => {
 
   const jks = write("a.jks", Uint8Array.of(0xfe, 0xed, 0xfe, 0xed, 0, 0, 0, 2));
   const pkcs12 = write("a.p12", Uint8Array.of(0x30, 0x82, 0x04, 0x00));
+  const utf16 = write("utf16.pem", Buffer.from("\ufeff-----BEGIN CERTIFICATE-----", "utf16le"));
+  const misnamed = write("store-ca.pem", Uint8Array.of(0x30, 0x82, 0x04, 0x00));
   const ERRORS: [lines: string[], setting: string, text: string][] = [
+    [[SSL, `ssl.truststore.location=${utf16}`], "ssl.truststore.location", "is UTF-16; save it"],
+    [[SSL, `ssl.ca.location=${misnamed}`], "ssl.ca.location", "> ca-converted.pem`"],
     [["securty.protocol=SASL_SSL", USER], "security.protocol", "because sasl.jaas.config is set"],
     [["security.protocol=TLS"], "security.protocol", 'found "TLS"'],
     [["security.protocol="], "security.protocol", 'found ""'],

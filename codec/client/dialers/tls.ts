@@ -43,7 +43,7 @@ export interface TlsOptions {
 export const TLS_CHECKS: Checks<TlsOptions> = /* @__PURE__ */ (() => {
   // The runtimes skip text that is not PEM, such as a file name, without an error.
   const aPem = (label: string): Check => ({
-    expected: `the contents of a PEM file with a ${label.toLowerCase()}`,
+    expected: `the contents of a PEM file with a ${label.toLowerCase()}, in UTF-8`,
     test: (value) =>
       (typeof value === "string" || isBytes(value)) && toText(value).includes(`${label}-----`),
     secret: true,
@@ -73,8 +73,10 @@ export const TLS_CHECKS: Checks<TlsOptions> = /* @__PURE__ */ (() => {
   };
 })();
 
+/** Returns PEM as text, without the trailing spaces that OpenSSL and Java ignore, but Deno rejects. */
 export function toText(pem: string | Uint8Array): string {
-  return typeof pem === "string" ? pem : new TextDecoder().decode(pem);
+  const text = typeof pem === "string" ? pem : new TextDecoder().decode(pem);
+  return text.split("\n").map((line) => line.trimEnd()).join("\n");
 }
 
 /** Returns the error for a certificate that is expired, untrusted or issued for another name. */

@@ -30,6 +30,8 @@ export interface SecurityContext {
 }
 
 export const JKS_MAGIC = "\xFE\xED\xFE\xED";
+/** `-BEGIN` in UTF-16 of either byte order, as `keytool … > ca.pem` writes it in Windows PowerShell. */
+const UTF16_PEM = "-\0B\0E\0G\0I\0N";
 
 /** Properties that have no effect on PEM stores or on the built-in mechanisms. */
 const WITHOUT_EFFECT = [
@@ -97,6 +99,9 @@ export class SecurityProperties {
       // A store may be binary. `TextDecoder` would alter it, as its "latin1" is Windows-1252.
       const contents = Array.from(readFile(path), (byte) => String.fromCharCode(byte)).join("");
       if (!contents.includes("\0")) return contents;
+      if (contents.includes(UTF16_PEM)) {
+        return this.reject(name, `${quote(path, 300)} is UTF-16; save it as UTF-8`);
+      }
       const isStore = kind === "keystore" || kind === "truststore";
       if (!convertStore || !isStore) {
         return this.reject(name, explainConversion(name, path, contents));
@@ -157,15 +162,18 @@ function explainConversion(name: string, path: string, contents: string): string
   const isJks = contents.startsWith(JKS_MAGIC);
   const file = isShellSafe(path) ? `"${path}"` : "FILE";
   const problem = `${quote(path, 300)} is not a PEM file, and ${
-    isJks ? "JKS" : "PKCS12"
+    isJks ? "JKS" : "a binary format such as PKCS12"
   } is not supported.`;
+  const stem = name === "ssl.keystore.location" ? "client" : "ca";
+  // The commands must not overwrite the store, whatever its name.
+  const out = path.toLowerCase().includes(`${stem}.pem`) ? `${stem}-converted.pem` : `${stem}.pem`;
   if (name !== "ssl.keystore.location") {
-    return `${problem} Run \`keytool -list -rfc -keystore ${file} > ca.pem\`, ` +
-      `then set ${name}=ca.pem and ssl.truststore.type=PEM`;
+    return `${problem} Run \`keytool -list -rfc -keystore ${file} > ${out}\`, ` +
+      `then set ${name}=${out} and ssl.truststore.type=PEM`;
   }
   const toPkcs12 = `\`keytool -importkeystore -srckeystore ${file} -destkeystore client.p12 ` +
     "-deststoretype PKCS12` and ";
   return `${problem} Run ${isJks ? toPkcs12 : ""}` +
-    `\`openssl pkcs12 -in ${isJks ? "client.p12" : file} -out client.pem\`, then set ` +
-    `${name}=client.pem, ssl.keystore.type=PEM and ssl.key.password to the PEM pass phrase`;
+    `\`openssl pkcs12 -in ${isJks ? "client.p12" : file} -out ${out}\`, then set ` +
+    `${name}=${out}, ssl.keystore.type=PEM and ssl.key.password to the PEM pass phrase`;
 }

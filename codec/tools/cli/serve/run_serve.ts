@@ -67,7 +67,9 @@ export async function runServe(args: Arguments, io: CliIo, output: Output): Prom
 async function readPem(args: Arguments, io: CliIo, option: string): Promise<string> {
   const name = args.get(option)!;
   const text = await readText(io, name, MAX_PEM_MIB);
-  if (!text.includes("-----BEGIN ")) throw args.invalidValue(option, name, "a file in PEM format");
+  if (!text.includes("-----BEGIN ")) {
+    throw args.invalidValue(option, name, "a file in PEM format, in UTF-8");
+  }
   return text;
 }
 
