@@ -71,7 +71,8 @@ export function explainEmptyCapture(
   settings: { readonly ports: string; readonly keyLog: string },
 ): string[] {
   const { packets, connections, skipped, gaps } = summary;
-  if (hasKafkaData(summary)) return [];
+  // If every batch of a log was too large, its warnings are the explanation.
+  if (hasKafkaData(summary) || summary.warnings.some(({ code }) => code === "too-large")) return [];
   const contents = packets > 0 ? ` in ${formatCount(packets, "packet")}` : "";
   const lines = [`Found no Kafka messages${contents}.`];
   const { refused, unanswered, notKafka, total } = connections;

@@ -59,7 +59,7 @@ export interface RecordEvent extends Omit<LogRecord, "timestamp"> {
   readonly issues: readonly FieldIssue[];
 }
 
-/** A region of the file that is not a valid batch. */
+/** A region of the file that was not read as a batch. */
 export interface SegmentWarningEvent {
   /** Identifies the event type. */
   readonly kind: "warning";
@@ -70,8 +70,9 @@ export interface SegmentWarningEvent {
    * - `preallocated`: the file ends with zeros (`log.preallocate`).
    * - `corrupt`: invalid data, up to the next batch with a valid checksum.
    * - `scan-limit`: the search for that batch was too expensive, so the rest was skipped.
+   * - `too-large`: a batch is larger than `limits.batchBytes`, and was skipped.
    */
-  readonly code: "partial" | "preallocated" | "corrupt" | "scan-limit";
+  readonly code: "partial" | "preallocated" | "corrupt" | "scan-limit" | "too-large";
   /** A description for display. */
   readonly text: string;
   /** The byte position of the region in the file. */
@@ -80,6 +81,6 @@ export interface SegmentWarningEvent {
   readonly bytes: number;
   /** Usually 1. After ten warnings of one code, the rest are combined into one at the end. */
   readonly count: number;
-  /** The cause of a `corrupt` warning. */
+  /** The cause of a `corrupt` or `too-large` warning. */
   readonly error?: DecodeError;
 }

@@ -19,7 +19,7 @@ export class SegmentScanner {
   readonly #maxBytes: number;
   readonly #finder: BatchFinder;
 
-  /** Batches larger than `maxBytes` are treated as corrupt. */
+  /** Batches larger than `maxBytes` are skipped. */
   constructor(window: ByteWindow, maxBytes: number) {
     this.#window = window;
     this.#maxBytes = maxBytes;
@@ -34,6 +34,7 @@ export class SegmentScanner {
     try {
       const size = this.#readSize();
       if (size === 0) return await this.#readZeros();
+      if (size > this.#maxBytes && size !== Infinity) return await this.#skipOversized(size);
       if (await window.fill(size)) return await this.#readBatch(size);
       return this.#readTruncated(size);
     } catch (error) {
@@ -48,9 +49,22 @@ export class SegmentScanner {
     const view = toDataView(bytes.subarray(0, MAGIC_END));
     if (view.byteLength === MAGIC_END) this.#finder.observeMagic(view.getInt8(MAGIC_END - 1));
     if (bytes.length >= LOG_OVERHEAD && view.getInt32(8) === 0) return 0;
-    const size = readBatchSize(view, 0, offset);
-    if (size <= this.#maxBytes || size === Infinity) return size;
-    throw this.#lengthError(`the batch is larger than ${this.#maxBytes} bytes (limits.batchBytes)`);
+    return readBatchSize(view, 0, offset);
+  }
+
+  /**
+   * Skips a batch without holding it, so its checksum cannot be verified. Its length is corrupt if
+   * the log ends inside the batch, or a valid batch starts there.
+   */
+  async #skipOversized(size: number): Promise<InvalidRegion> {
+    const { offset } = this.#window;
+    const error = this.#lengthError(
+      `the batch is larger than ${this.#maxBytes} bytes (limits.batchBytes)`,
+    );
+    const region = await this.#resynchronize(error, offset, offset + size);
+    if (region.code !== "corrupt" || region.bytes !== size) return region;
+    const limit = new DecodeError({ ...region.error!, subject: "Batch", reason: "limit" });
+    return { ...region, code: "too-large", error: limit };
   }
 
   async #readBatch(size: number): Promise<Batch | InvalidRegion> {
@@ -126,15 +140,16 @@ export class SegmentScanner {
     return headerError({ offset, baseOffset, lastOffset: baseOffset }, "batchLength", problem);
   }
 
-  /** Skips to the next valid batch and reports the skipped region. */
+  /** Skips to the next valid batch, but not past the file offset `limit`, and reports the skipped region. */
   async #resynchronize(
     error: DecodeError,
     fileOffset = this.#window.offset,
+    limit = Infinity,
   ): Promise<InvalidRegion> {
     const window = this.#window;
     if (window.offset === fileOffset) window.consume(1);
     if (this.#finder.isExhausted) window.consume(await this.#drain());
-    else await this.#scan();
+    else await this.#scan(limit);
     return this.#reportSkipped(error, fileOffset);
   }
 
@@ -152,16 +167,17 @@ export class SegmentScanner {
     return { code: "corrupt", text: located.message, fileOffset, bytes, error: located };
   }
 
-  /** Advances to the next batch with a valid checksum, or to the end of the log. */
-  async #scan(): Promise<void> {
+  /** Advances to the next batch with a valid checksum, to `limit` or to the end of the log. */
+  async #scan(limit: number): Promise<void> {
     const window = this.#window;
     for (;;) {
       const hasMore = await window.fill(V2_HEADER_SIZE);
       const { bytes } = window;
-      const end = hasMore ? bytes.length - V2_HEADER_SIZE + 1 : bytes.length;
+      const searchable = hasMore ? bytes.length - V2_HEADER_SIZE + 1 : bytes.length;
+      const end = Math.min(searchable, limit - window.offset);
       const at = this.#finder.findHeader(bytes, 0, end);
       window.consume(at);
-      if (at === bytes.length) return;
+      if (at === bytes.length || window.offset === limit) return;
       if (at === end) continue;
       const isComplete = await window.fill(LOG_OVERHEAD + toDataView(bytes).getInt32(at + 8));
       if (isComplete && this.#finder.hasValidChecksum(window.bytes)) return;

@@ -218,17 +218,31 @@ describe("readSegment() with a corrupt log", () => {
     expect(warnings.map(({ count }) => count)).toEqual([...new Array(10).fill(1), 15]);
     expect(warnings[10]).toMatchObject({ code: "corrupt", bytes: 15 * 20 });
   });
-  it("treats a batch above limits.batchBytes as corrupt", async () => {
+  it("skips a batch above limits.batchBytes, without calling it corrupt", async () => {
     const batchBytes = second.length - 1;
     const log = concat(second, encodePlainBatch({ baseOffset: 99n, records: [] }));
     expect(await summarizeLog(log, { limits: { batchBytes } })).toEqual([
-      `corrupt 0+${second.length}`,
+      `too-large 0+${second.length}`,
       "99",
     ]);
     expect(await summarizeLog(log, { limits: { batchBytes: batchBytes + 1 } })).toEqual([
       "10",
       "99",
     ]);
+  });
+  it("tells batches above the limit from a corrupt length, however the log is chunked", async () => {
+    const limits = { batchBytes: second.length - 1 };
+    const last = encodePlainBatch({ baseOffset: 99n, records: [] });
+    const wrongLength = last.slice();
+    wrongLength[8] = 0x40;
+    const [n, m] = [second.length, last.length];
+    for (const size of [1, 50, 1_000]) {
+      const read = (...parts: Uint8Array[]) =>
+        summarizeLog(chunked(concat(...parts), size), { limits });
+      expect(await read(second, second)).toEqual([`too-large 0+${n}`, `too-large ${n}+${n}`]);
+      expect(await read(second.subarray(0, -1))).toEqual([`corrupt 0+${n - 1}`]);
+      expect(await read(wrongLength, last)).toEqual([`corrupt 0+${m}`, "99"]);
+    }
   });
 });
 

@@ -167,3 +167,10 @@ describe("an inconsistent metadata log", () => {
     ]);
   });
 });
+
+it("decode does not call a batch above limits.frameBytes damaged", async () => {
+  const log = encodePlainBatch({ records: [{ timestamp: 0n, value: new Uint8Array(2_000) }] });
+  const { out, err } = await runCli(["decode", "--limit", "frameBytes=1024", "a"], { a: log });
+  expect(out + err).toContain("the batch is larger than 1024 bytes (limits.frameBytes)");
+  expect(out + err).not.toMatch(/damaged|corrupt|TCP/);
+});
