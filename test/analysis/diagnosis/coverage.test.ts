@@ -289,6 +289,14 @@ describe("Diagnosis.examined", () => {
       .toEqual(["broker 1: passed", "broker 2: no request is known to have gone there"]);
   });
 
+  it("does not pass the availability of a broker that the metadata shows to be offline", async () => {
+    const stage: Stage = (s) => {
+      s.connect(0, BROKER).metadata(1, TWO).metadata(30, { ...ONE, replicas: [1, 2], isr: [1] });
+      s.connect(0, SECOND_BROKER).ping(2).close(3, "client");
+    };
+    expect(await check(stage, "availability")).toEqual(["broker 1: passed"]);
+  });
+
   it("does not pass a subject that has a finding", async () => {
     const stage: Stage = (s) => s.bootstrap().ping(1, 0.002, 900).ping(20);
     expect(await check(stage, "quotas")).toEqual([]);

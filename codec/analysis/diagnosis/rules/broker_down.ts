@@ -112,6 +112,7 @@ export class BrokerDown extends Rule {
       evidence: failures.evidence,
       refutableBy: [],
       explains: ["brokers"],
+      contradicts: { availability: [cluster.name(server)] },
     }];
   }
 
@@ -241,6 +242,7 @@ export class BrokerDown extends Rule {
       evidence: failures.evidence,
       refutableBy: [],
       explains: isRemoved ? ["brokers"] : [],
+      contradicts: { availability: isRemoved ? [`broker ${nodeId}`] : [] },
     }];
   }
 

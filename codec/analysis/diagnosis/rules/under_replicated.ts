@@ -107,6 +107,7 @@ export class UnderReplicated extends Rule {
     const offline = new Set(leaderless.map(({ topic }) => topic));
     const readers = this.traffic.offsets.listProgress()
       .filter(({ log }) => offline.has(quoteName(log.topic)));
+    const stopped = symptom === "offline" ? [...nodeIds].map((nodeId) => `broker ${nodeId}`) : [];
     return {
       kind: "under-replicated",
       severity: leaderless.length > 0 ? "error" : mayBeCatchingUp ? "info" : "warning",
@@ -123,7 +124,13 @@ export class UnderReplicated extends Rule {
         ? []
         : ["replication", ...new Set(partitions.map(({ topic }) => `topic ${topic}` as const))],
       symptomOf: ["brokers"],
-      contradicts: { progress: readers.map(formatConsumer) },
+      contradicts: {
+        progress: readers.map(formatConsumer),
+        availability: stopped,
+        responsiveness: stopped,
+        latency: stopped,
+        connections: stopped,
+      },
     };
   }
 }
