@@ -156,7 +156,12 @@ const RETRIABLE: readonly Entry[] = [
 ];
 
 const FATAL: readonly Entry[] = [
-  [["UNKNOWN_SERVER_ERROR"], "The broker threw an exception. Only its log has the stack trace."],
+  [
+    ["UNKNOWN_SERVER_ERROR"],
+    "The broker threw an exception, and its log has the stack trace. For a Produce request, the " +
+    "cause may be a batch that cannot be decompressed: kafka-wire decode --filter malformed " +
+    "checks the records.",
+  ],
   [
     ["OFFSET_OUT_OF_RANGE"],
     "Set auto.offset.reset or reset the group's offsets, and keep records for longer than the " +

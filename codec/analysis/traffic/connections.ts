@@ -365,9 +365,13 @@ function learnAboutClient(connection: Connection, event: FrameEvent, body: Struc
   if (apiKey === ApiKey.Fetch) connection.isFollower = isFollowerFetch(body);
   if (apiKey === ApiKey.Fetch) connection.hasRack = !!body["rackId"];
   const { sessionTimeoutMs, rebalanceTimeoutMs } = body as Record<string, number>;
-  // -1 normally means that the field is absent or unchanged, but JoinGroup takes it literally.
-  const isSet = apiKey === ApiKey.JoinGroup ? event.version! > 0 : rebalanceTimeoutMs! > 0;
-  if (isSet) connection.timeouts = { sessionTimeoutMs, rebalanceTimeoutMs };
+  // -1 normally means that the field is absent or unchanged, but JoinGroup takes it literally
+  // from version 1 on.
+  if (apiKey === ApiKey.JoinGroup && event.version === 0) {
+    connection.timeouts = { sessionTimeoutMs, rebalanceTimeoutMs: undefined };
+  } else if (apiKey === ApiKey.JoinGroup || rebalanceTimeoutMs! > 0) {
+    connection.timeouts = { sessionTimeoutMs, rebalanceTimeoutMs };
+  }
 }
 
 function learnAboutServer(connection: Connection, event: FrameEvent, body: Struct): void {

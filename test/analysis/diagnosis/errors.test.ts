@@ -160,6 +160,10 @@ describeCases("a fatal error code", {
     fail(ErrorCode.INVALID_RECORD, [1, 5], [2]),
     'error error-responses: Client "app" received INVALID_RECORD 2 times for topic "orders"',
   ],
+  "suggests checking the records after UNKNOWN_SERVER_ERROR": [
+    fail(ErrorCode.UNKNOWN_SERVER_ERROR, [1]),
+    `${ERROR}…cannot be decompressed: kafka-wire decode --filter malformed`,
+  ],
   "quotes why the broker rejected a record": [(s) => {
     const recordErrors = [{ batchIndex: 0, batchIndexErrorMessage: "no key" }];
     const result = { index: 0, errorCode: ErrorCode.INVALID_RECORD, baseOffset: -1n, recordErrors };

@@ -290,6 +290,14 @@ describeCases("a member that is removed", {
     evict([1], 1, -1),
     `${EVICTED}…The rebalance timeout is -1 ms, so the coordinator waits for no member.`,
   ],
+  "is not suspected of pauses if it was punctual with version 0 of JoinGroup": [
+    evict([5], 0),
+    `${EVICTED}…heartbeats were on time.…| A member is also removed…with JoinGroup v0.`,
+  ],
+  "has missed the session timeout of version 0 of JoinGroup": [
+    evict([6.1], 0),
+    `${EVICTED}…It sent no heartbeat for 6.1 s…| A member is removed when it sends no heartbeat`,
+  ],
   "has no rebalance timeout in version 0 of JoinGroup": [
     evict([1], 0),
     `${EVICTED}…timed out". |`,

@@ -54,7 +54,8 @@ const BEHAVIOURS = {
     text: "got removed from the group, although the heartbeats were on time",
     advice:
       "A member is also removed when it does not rejoin within the rebalance timeout, which " +
-      "is max.poll.interval.ms. That must exceed the interval of its heartbeats and of its polls.",
+      "is max.poll.interval.ms, or session.timeout.ms with JoinGroup v0. That must exceed the " +
+      "interval of its heartbeats and of its polls.",
   },
 } as const;
 
