@@ -12,14 +12,8 @@ export type AsyncCodec = (
   callback: (error: Error | null, result: Uint8Array) => void,
 ) => void;
 
-/** The parts of Node's `Gunzip` stream that the library uses. */
-export interface GunzipStream {
-  on(event: "data", listener: (chunk: Uint8Array) => void): void;
-  on(event: "end" | "error", listener: () => void): void;
-  write(chunk: Uint8Array, onWritten: () => void): void;
-  end(): void;
-  destroy(): void;
-}
+type GunzipStream = AsyncIterable<Uint8Array> & { read(): Uint8Array | null };
+type Pipeline = (source: unknown, stream: GunzipStream, onEnd: () => void) => GunzipStream;
 
 /** The parts of `node:zlib` that the library uses. Node.js has zstd since version 22.15. */
 interface Zlib {
@@ -27,10 +21,7 @@ interface Zlib {
   readonly gzipSync: SyncCodec;
   readonly gunzipSync: SyncCodec;
   createGunzip(): GunzipStream;
-  inflateRawSync(
-    bytes: Uint8Array,
-    options: ZlibOptions & { readonly info: true },
-  ): { readonly engine: { readonly bytesWritten: number } };
+  inflateRawSync(bytes: Uint8Array, options: ZlibOptions): { engine: { bytesWritten: number } };
   readonly zstdCompress?: AsyncCodec;
   readonly zstdCompressSync?: SyncCodec;
   readonly zstdDecompressSync?: SyncCodec;
@@ -63,17 +54,14 @@ export function findZlibCodec(format: "gzip" | "zstd"): ZlibCodec | undefined {
   });
 }
 
-/** Returns a stream that decompresses every member of a gzip file, if the runtime has one. */
-export function createGunzip(): GunzipStream | undefined {
-  return tryBuiltin("node:zlib", (zlib: Zlib) => zlib.createGunzip());
+/** Returns the output of every member of a gzip file, if the runtime can. Reading it reports errors. */
+export function pipeToGunzip(source: AsyncIterable<Uint8Array>): GunzipStream | undefined {
+  const pipeline = findBuiltin<{ pipeline: Pipeline }>("node:stream")?.pipeline;
+  return tryBuiltin("node:zlib", (zlib: Zlib) => pipeline?.(source, zlib.createGunzip(), () => {}));
 }
 
-/**
- * Returns the size of the deflate data at the start of `bytes`.
- *
- * @throws If the data is invalid, or expands to more than `maxOutputLength`.
- */
+/** Returns the size of the deflate data at the start of `bytes`, or throws zlib's error. */
 export function measureDeflate(bytes: Uint8Array, maxOutputLength: number): number {
-  const options = { info: true, maxOutputLength } as const;
+  const options = { info: true, maxOutputLength };
   return findBuiltin<Zlib>("node:zlib")!.inflateRawSync(bytes, options).engine.bytesWritten;
 }

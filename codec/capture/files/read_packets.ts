@@ -1,16 +1,20 @@
 // Reads one capture file, gzipped or not, or merges several in time order, as `mergecap` does.
 
+import { pipeToGunzip } from "../../platform/zlib.ts";
+import { gunzip } from "../../protocol/records/compression/gzip.ts";
 import { DecodeError } from "../../protocol/wire/errors.ts";
 import type { CaptureOptions } from "../options.ts";
 import type { CaptureTime } from "../packet.ts";
 import { peekBytes } from "../source.ts";
 import { elapsedMs } from "../time.ts";
 import { detectCaptureFormat } from "./capture_format.ts";
-import { gunzipFile } from "./gunzip_file.ts";
 import type { PacketItem } from "./packet_parser.ts";
 import { PacketReader } from "./packet_reader.ts";
 
 const GZIP_MAGIC_BYTES = 2;
+/** The web's streams fail alike for damage and for a second member, as in `cat a.gz b.gz`. */
+const UNREAD_GZIP: string = "The rest of the file is unread. Its gzip data is damaged, or has " +
+  "several members, which this runtime cannot read. Decompress it with gunzip first";
 
 /**
  * Yields the packets of the files in time order, numbered consecutively.
@@ -137,8 +141,17 @@ class PacketFile {
 
   async *#decompress(source: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
     const { first, all } = await peekBytes(source, GZIP_MAGIC_BYTES);
-    const isGzip = detectCaptureFormat(first).format === "gzip";
-    yield* isGzip ? gunzipFile(all, (text) => this.#gzipProblem = text) : all;
+    if (detectCaptureFormat(first).format !== "gzip") return yield* all;
+    const stream = pipeToGunzip(all);
+    if (!stream) return yield* gunzip(all, () => this.#gzipProblem = UNREAD_GZIP);
+    try {
+      yield* stream;
+    } catch (error) {
+      if (!/^Z_/.test(Object(error).code)) throw error; // It is an error of the source.
+      this.#gzipProblem = "The file is damaged. The gzip data is truncated or corrupt";
+      // Iterating a stream that has failed omits the output that it has buffered.
+      for (let chunk; (chunk = stream.read());) yield chunk;
+    }
   }
 
   #addLabel(item: PacketItem | undefined): PacketItem | undefined {

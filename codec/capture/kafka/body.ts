@@ -18,8 +18,6 @@ export interface Body {
   readonly isPlain: boolean;
 }
 
-const OVER_LIMIT = /* @__PURE__ */ Symbol("over limit");
-
 /** Returns the decoded body, or the error if it is malformed. */
 export function decodeBody(
   codec: MessageCodec,
@@ -40,7 +38,7 @@ export function decodeBody(
     const heapBytes = reader.initialBudget - reader.budget;
     return { bytes, message, trailingBytes: reader.end - reader.position, heapBytes, isPlain };
   } catch (error) {
-    if (error === OVER_LIMIT) return reader!.limitError!;
+    if (reader?.limitError) return reader.limitError;
     if (error instanceof DecodeError) return error;
     throw error;
   }
@@ -57,7 +55,7 @@ class BodyReader extends Reader {
     const error = super.error(...details);
     if (!error.reason.startsWith("limit")) return error;
     this.limitError = error;
-    throw OVER_LIMIT;
+    throw new Error(error.message);
   }
 
   override take(n: number, kind: string): number {

@@ -1,10 +1,10 @@
-// gzip with the web's compression streams, for a runtime without `node:zlib`.
+// gzip with the web's compression streams, for a runtime without `node:zlib`. They read one member.
 
 import { concatBytes } from "../concat_bytes.ts";
 import { OutputBuffer } from "./output.ts";
 
-/** Each write is decompressed completely, and this much expands to at most 16 MiB. */
-export const MAX_WRITE_BYTES = 16_384;
+/** A browser decompresses each write completely, and this much expands to at most 16 MiB. */
+const MAX_WRITE_BYTES = 16_384;
 
 /**
  * Decompresses a gzip block.
@@ -26,8 +26,7 @@ export async function decompressGzip(
 /**
  * Decompresses chunks as they arrive. An error of `source` is passed on.
  *
- * @param onCorrupt Called if the data is invalid or truncated, or continues after its first member.
- * That ends the output.
+ * @param onCorrupt Called if the data is invalid or truncated, which ends the output.
  */
 export async function* gunzip(
   source: Iterable<Uint8Array> | AsyncIterable<Uint8Array>,
