@@ -37,6 +37,7 @@ describe("The platform's gzip", () => {
     ["half a header", member.subarray(0, 6), "abc"],
     ["a header with another method", [0x1f, 0x8b, 9, 0, 0, 0, 0, 0, 0, 0, 0, 0], "abc"],
     ["a header whose name does not end", [0x1f, 0x8b, 8, 8, 0, 0, 0, 0, 0, 0, 65, 65], "abc"],
+    ["a header with a wrong checksum", [0x1f, 0x8b, 8, 2, 0, 0, 0, 0, 0, 0, 1, 1, 3, 0], "abc"],
     ["another member and a byte", concat(member, [7]), "abcabc"],
     ["a whole header", member.subarray(0, 10), "<corrupt>"],
     ["a truncated member", member.subarray(0, -3), "<corrupt>"],

@@ -11,6 +11,7 @@ import {
 } from "../../../platform/zlib.ts";
 import { DecodeError } from "../../wire/errors.ts";
 import type { Compress, CompressionCodec, Decompress } from "../batch.ts";
+import { crc32 } from "../crc32.ts";
 import { OutputBuffer, readUintLE } from "./output.ts";
 import { decompressZstd } from "./zstd.ts";
 
@@ -107,7 +108,10 @@ function measureGzipHeader(bytes: Uint8Array): number {
   if (flags & FEXTRA) size += 2 + readUintLE(bytes, size, 2);
   if (flags & FNAME) size = bytes.indexOf(0, size) + 1 || Infinity;
   if (flags & FCOMMENT) size = bytes.indexOf(0, size) + 1 || Infinity;
-  return flags & FHCRC ? size + 2 : size;
+  if (!(flags & FHCRC)) return size;
+  const isIntact = size < bytes.length &&
+    readUintLE(bytes, size, 2) === (crc32(bytes.subarray(0, size)) & 0xffff);
+  return isIntact ? size + 2 : Infinity;
 }
 
 function readZstd(block: Uint8Array, maxBytes: number, decompress: SyncCodec): Uint8Array {
