@@ -20,7 +20,7 @@ interface Zlib {
   readonly gzip: AsyncCodec;
   readonly gzipSync: SyncCodec;
   readonly gunzipSync: SyncCodec;
-  createGunzip(): GunzipStream;
+  createGunzip(options: { writableHighWaterMark: number }): GunzipStream;
   inflateRawSync(bytes: Uint8Array, options: ZlibOptions): { engine: { bytesWritten: number } };
   readonly zstdCompress?: AsyncCodec;
   readonly zstdCompressSync?: SyncCodec;
@@ -57,7 +57,12 @@ export function findZlibCodec(format: "gzip" | "zstd"): ZlibCodec | undefined {
 /** Returns the output of every member of a gzip file, if the runtime can. Reading it reports errors. */
 export function pipeToGunzip(source: AsyncIterable<Uint8Array>): GunzipStream | undefined {
   const pipeline = findBuiltin<{ pipeline: Pipeline }>("node:stream")?.pipeline;
-  return tryBuiltin("node:zlib", (zlib: Zlib) => pipeline?.(source, zlib.createGunzip(), () => {}));
+  // If the end is known before the last chunk is read, a truncated file loses that chunk's output.
+  const options = { writableHighWaterMark: 1 };
+  return tryBuiltin(
+    "node:zlib",
+    (zlib: Zlib) => pipeline?.(source, zlib.createGunzip(options), () => {}),
+  );
 }
 
 /** Returns the size of the deflate data at the start of `bytes`, or throws zlib's error. */

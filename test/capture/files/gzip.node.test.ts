@@ -33,11 +33,13 @@ describe("A gzipped capture", () => {
   });
 
   it("keeps every message before the point at which it is truncated", async () => {
-    const start = compressed.subarray(0, compressed.length * 0.9);
-    const plain = gunzipSync(start, { finishFlush: constants.Z_SYNC_FLUSH });
     const listMessages = async (source: ByteSource) =>
       (await listEvents(source)).filter((text) => /^\w+ at /.test(text));
-    expect(await listMessages(start)).toEqual(await listMessages(plain));
+    for (const length of [3_000, 12_000, compressed.length * 0.9]) {
+      const start = compressed.subarray(0, length);
+      const plain = gunzipSync(start, { finishFlush: constants.Z_SYNC_FLUSH });
+      expect(await listMessages(start)).toEqual(await listMessages(plain));
+    }
   });
 
   it("is read completely if it has several members, wherever a chunk ends", async () => {
