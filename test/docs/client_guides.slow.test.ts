@@ -102,8 +102,10 @@ describeGuide("docs/guide/producing.md", {
 
   async "Resume after `sendAll` has failed"(section) {
     const values = ["a", "x".repeat(2 << 20), "b"];
-    const records = values.map((value) => ({ topic: "orders", key: "42", value }));
-    await section.run({ producer: await section.connectProducer(), records });
+    function* readOrders(start: number) {
+      for (const value of values.slice(start)) yield { topic: "orders", key: "42", value };
+    }
+    await section.run({ producer: await section.connectProducer(), readOrders });
     expect(section.lines).toEqual(["Skipping record 1"]);
     expect(await section.readValues("orders")).toEqual(["a", "b"]);
   },
