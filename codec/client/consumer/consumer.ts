@@ -473,7 +473,9 @@ class ConsumerImpl {
    */
   #checkCommitted(partition: AssignedPartition, reason: ClientError): void {
     const committer = this.#context.settings.enableAutoCommit && this.#group?.committer;
-    if (!committer || !committer.exists(partition) || partition.isRejected) return;
+    if (!committer || !committer.exists(partition)) return;
+    // The loop or a `commitFailed` event has reported a position that is not in the log.
+    if (partition.isRejected || partition.validity === "beyondEnd") return;
     const { buffer, isSeeking } = partition;
     if (buffer ? !needsCommit(partition, selectFinished(partition)) : !isSeeking) return;
     const { topic, partition: index, key } = partition;

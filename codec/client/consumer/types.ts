@@ -282,9 +282,8 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    * position, and waits if the leader has to look that up or confirm it. Concurrent calls share a
    * request.
    *
-   * A position that is not in the log is never committed. If the leader has rejected it already,
-   * `commit()` leaves the partition out, because the loop reports that. If the leader rejects it
-   * during the call, or you pass records of that partition, the call fails with `NO_OFFSET`.
+   * It never commits a position that the leader has rejected, or a seek beyond the end of the log.
+   * It fails with `NO_OFFSET` then, or leaves the partition out if the loop reports that error.
    *
    * @throws {ClientError} If the broker rejects the commit or does not respond within
    *   `defaultApiTimeoutMs`, or if a partition is no longer assigned. The other partitions are
@@ -329,7 +328,7 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   /**
    * Moves a partition, as in Java: its next record is the first at or after `position`, and the
    * last seek wins. Unfinished records before `position` are dropped, and those from there on are
-   * delivered again. The next commit has the new position, unless that is not in the log. In a
+   * delivered again. The next commit has the new position, unless the leader rejects it. In a
    * group, seek in `onPartitionsAssigned` or in the loop.
    *
    * To repeat a single record, call `retry` instead.

@@ -68,7 +68,7 @@ describe("a seek that no Fetch has tried", () => {
   const ends: [string, Partial<ConsumerOptions>, (it: Consumer, t: Deployment) => unknown][] = [
     ["close", RARE_COMMITS, (consumer) => consumer.close()],
     ["commit", MANUAL, (consumer) => consumer.commit()],
-    ["an automatic commit", {}, (_, t) => t.sleep(6_000)],
+    ["an automatic commit", {}, (_, t) => t.sleep(11_000)],
   ];
   for (const [name, options, end] of ends) {
     for (const isPaused of [false, true]) {
@@ -102,10 +102,46 @@ describe("a seek that no Fetch has tried", () => {
   }
 });
 
-describe("a rejected position", () => {
-  const test = (name: string, body: (t: Deployment) => Promise<void>) =>
-    scenario(name, body, ONE_PARTITION);
+function test(name: string, body: (t: Deployment) => Promise<void>): void {
+  scenario(name, body, ONE_PARTITION);
+}
 
+describe("a seek beyond the known end", () => {
+  test("is checked again by each commit, because the log grows", async (t) => {
+    prepare(t);
+    const consumer = await t.connectConsumer({ ...MANUAL, partitions: [P0] });
+    consumer.seek(P0, 15n);
+    for (const _ of [1, 2]) await expect(consumer.commit()).rejects.toMatchObject(NO_OFFSET);
+    t.append(5);
+    await consumer.commit();
+    expect(t.committed()).toBe(15);
+  });
+
+  test("is committed if it is within an open transaction", async (t) => {
+    prepare(t);
+    const options = { ...MANUAL, partitions: [P0], isolationLevel: "read_committed" } as const;
+    const producer = await t.connectProducer({ transactionalId: "open" });
+    await producer.transaction(async (transaction) => {
+      await transaction.sendAll(Array(10).fill({ topic: "orders", value: "a" }));
+      const consumer = await t.connectConsumer(options);
+      consumer.seek(P0, 15n);
+      await consumer.commit();
+    });
+    expect(t.committed()).toBe(15);
+  });
+
+  test("does not wait for a long poll to be committed", async (t) => {
+    prepare(t);
+    const options = { ...EAGER, ...RARE_COMMITS, fetchMaxWaitMs: 20_000 };
+    const { consumer } = await t.start({ ...options, ...seekWhenAssigned(10n) });
+    await t.until(() => consumer.assignment()[0]?.position === 10n);
+    await t.sleep(50);
+    expect(await t.measure(consumer.commit())).toBeLessThan(1_000);
+    expect(t.committed()).toBe(10);
+  });
+});
+
+describe("a rejected position", () => {
   test('before the start of the log is not committed with "none"', async (t) => {
     const offsets = prepare(t);
     t.log().deleteBefore(3n);
@@ -161,9 +197,21 @@ describe("a rejected position", () => {
     const offsets = prepare(t);
     const consumer = await t.connectConsumer({ ...MANUAL, partitions: [P0] });
     const records = await takeTen(consumer);
-    consumer.pause();
     consumer.seek(P0, 500n);
-    await consumer.commit(records);
-    expect([...offsets]).toEqual([4n, 10n]);
+    await consumer.commit(records.slice(0, 5));
+    await t.sleep(2_000);
+    await consumer.commit(records.slice(5));
+    expect([...offsets]).toEqual([4n, 5n, 10n]);
   });
+
+  for (const autoOffsetReset of ["none", "earliest"] as const) {
+    test(`makes commit() fail if no loop reports it, with "${autoOffsetReset}"`, async (t) => {
+      const offsets = prepare(t);
+      const options = { ...MANUAL, ...seekWhenAssigned(500n), autoOffsetReset };
+      const consumer = await t.connectConsumer(options);
+      await t.sleep(8_000);
+      await expect(consumer.commit()).rejects.toMatchObject(NO_OFFSET);
+      expect([...offsets]).toEqual([4n]);
+    });
+  }
 });

@@ -87,10 +87,11 @@ export async function listOffsets(
   route: Route,
   queries: readonly (TopicPartition & { leaderEpoch: number; timestamp: bigint })[],
   timeoutMs?: number,
+  isolationLevel: number = getIsolationLevel(context),
 ): Promise<Results<EpochOffset>> {
   const request = {
     replicaId: CONSUMER_REPLICA_ID,
-    isolationLevel: getIsolationLevel(context),
+    isolationLevel,
     timeoutMs: context.settings.requestTimeoutMs,
     topics: nestByTopic(queries, ({ partition, leaderEpoch, timestamp }) => (
       { partitionIndex: partition, currentLeaderEpoch: leaderEpoch, timestamp }

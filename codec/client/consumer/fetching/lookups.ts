@@ -1,4 +1,4 @@
-import { OffsetSpec } from "../../../protocol/enums.ts";
+import { IsolationLevel, OffsetSpec } from "../../../protocol/enums.ts";
 import { toClientError } from "../../errors/causes.ts";
 import { ClientError } from "../../errors/client_error.ts";
 import { createNotListedError } from "../../errors/response_errors.ts";
@@ -69,6 +69,19 @@ export class Lookups {
     return this.#apply(partitions, sending, (it, found) => positions.handleLookupResult(it, found));
   }
 
+  /**
+   * Compares the target of each seek with the high watermark. The last stable offset would not do,
+   * because a seek into an open transaction is valid.
+   */
+  checkSeeks(nodeId: number, partitions: Partitions): Promise<void> {
+    const { context } = this.#components;
+    const [queries, level] = [partitions.map(toEndQuery), IsolationLevel.READ_UNCOMMITTED];
+    const sending = listOffsets(context, { node: nodeId }, queries, undefined, level);
+    return this.#apply(partitions, sending, (partition, end) => {
+      partition.setValidity(partition.position! > end.offset ? "beyondEnd" : "confirmed");
+    });
+  }
+
   /** Checks that a new leader has the records up to each position (KIP-320). */
   validatePositions(nodeId: number, partitions: Partitions): Promise<void> {
     const { context, positions } = this.#components;
@@ -102,10 +115,7 @@ export class Lookups {
     // refresh takes priority over Fetch, so a ListOffsets that kept failing would stop all fetching
     // of these partitions.
     for (const { end } of partitions) end.cancelRefresh();
-    const queries = partitions.map(({ topic, partition, replicas: { leaderEpoch } }) => (
-      { topic, partition, leaderEpoch, timestamp: OffsetSpec.LATEST }
-    ));
-    const sending = listOffsets(context, { node: nodeId }, queries);
+    const sending = listOffsets(context, { node: nodeId }, partitions.map(toEndQuery));
     // A successful response normally shows that a partition is not stalled. But if its Fetch keeps
     // failing, a successful ListOffsets must not hide that. The exception is a partition with a
     // full buffer or a provisional position, which needs no Fetch at the moment.
@@ -151,4 +161,8 @@ export class Lookups {
     this.#responses.apply(outcomes, sentMs, onResult, isProgress);
     assignment.markChanged(partitions);
   }
+}
+
+function toEndQuery({ topic, partition, replicas: { leaderEpoch } }: FetchingPartition) {
+  return { topic, partition, leaderEpoch, timestamp: OffsetSpec.LATEST };
 }

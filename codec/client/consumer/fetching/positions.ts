@@ -256,7 +256,6 @@ export class Positions {
     // (KIP-207). A Fetch, in contrast, can report too low an end just after an election.
     if (stopOffset !== undefined) assigned.stopAt(end);
     assigned.end.update(end, this.#context.clock.nowMs());
-    if (assigned.buffer && assigned.isSeeking) assigned.rejectPosition();
     if (!commits.needsLogEnd || !assigned.buffer) return;
     // The metadata of the group's commit lists later offsets that a previous owner has finished,
     // which we skip. Any member can write that list, so do not trust it if it reaches beyond the
@@ -286,7 +285,7 @@ export class Positions {
     if (type === "time" && !end) return partition.continueWith({ ...lookup, end: found });
     if (lookup.isSeek && (invalidOffset ?? -1n) > found.offset) {
       const problem = "that offset is beyond the end of the log";
-      partition.rejectPosition();
+      partition.setValidity("rejected");
       return this.#fail(partition, problem, ADVICE.seek, invalidOffset);
     }
     const target = found.offset < 0n && end ? end : found;
@@ -349,7 +348,7 @@ export class Positions {
     const { position: invalidOffset, isSought } = partition;
     if (autoOffsetReset === "none") {
       if (isNewTopic) partition.restart({ type: "committed" });
-      else partition.rejectPosition();
+      else partition.setValidity("rejected");
       const problem = isNewTopic ? "the topic was created again" : "that offset is not in the log";
       return this.#fail(partition, problem, ADVICE.seekOrReset, invalidOffset);
     }
@@ -373,7 +372,7 @@ export class Positions {
         const problem = `a new leader has lost the records from offset ${offset} on`;
         partition.refetch(position);
         partition.epochs.handleTruncationError();
-        partition.rejectPosition();
+        partition.setValidity("rejected");
         return this.#fail(partition, problem, ADVICE.seekOrReset, position);
       }
       this.#emit("truncated", partition, position, offset);

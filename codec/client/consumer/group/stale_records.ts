@@ -22,7 +22,10 @@ export function getOwner(
     const problem = "this consumer no longer owns the partition";
     throw createCommitError(record, "NOT_ASSIGNED", problem, record.signal.reason);
   }
-  if (partition.isRejected) throw createRejectedError(partition);
+  // If the rejected position is the target of a seek, the earlier records are still in the log.
+  if (partition.isRejected && partition.buffer && !partition.isSought) {
+    throw createRejectedError(partition);
+  }
   if (FetchedRecord.findOwner(record)) return partition;
   const problem =
     "the consumer has moved back and will deliver it again, or has sought a time or the end";
