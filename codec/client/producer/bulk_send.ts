@@ -193,9 +193,15 @@ export class BulkSend implements BulkCall {
     };
     this.#pendingCount++;
     const usedBefore = accumulator.usedMemory;
-    accumulator.appendAdmitted(taken.record, this.#checkOpen, settle, (error, readSent) => {
-      settle(toRecordError(error), readSent);
-    });
+    // Send the snapshot, so that a getter of the record is called only once.
+    accumulator.appendAdmitted(
+      snapshot ?? taken.record,
+      this.#checkOpen,
+      settle,
+      (error, readSent) => {
+        settle(toRecordError(error), readSent);
+      },
+    );
     if (isSettled) return;
     memory = accumulator.usedMemory - usedBefore;
     this.#addMemory(memory);

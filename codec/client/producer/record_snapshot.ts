@@ -19,9 +19,11 @@ export function takeSnapshot(record: ProducerRecord): ProducerRecord | undefined
   if (typeof record !== "object" || record === null) return undefined;
   try {
     const snapshot: Properties = { ...record };
-    // Spreading leaves out the getters of a class.
-    if (record.constructor !== Object) {
-      for (const name of FIELDS) if (name in record) snapshot[name] = Reflect.get(record, name);
+    // Spreading leaves out what is inherited, such as the getters of a class.
+    if (Object.getPrototypeOf(record) !== Object.prototype) {
+      const names = new Set(FIELDS.filter((name) => name in record));
+      for (const name in record) names.add(name);
+      for (const name of names) if (!(name in snapshot)) snapshot[name] = Reflect.get(record, name);
     }
     if (snapshot["headers"]) snapshot["headers"] = copyHeaders(snapshot["headers"]);
     return snapshot as unknown as ProducerRecord;
@@ -43,7 +45,12 @@ export function completeSnapshot(
 ): ProducerRecord {
   const record: Properties = { ...snapshot };
   for (const name of ["key", "value"] as const) {
-    if (ArrayBuffer.isView(record[name])) record[name] = copyData((readSent?.() ?? record)[name]);
+    const original = record[name];
+    if (!ArrayBuffer.isView(original)) continue;
+    // Keep the class, so that the `toString` of a Buffer still returns text.
+    record[name] = readSent
+      ? Object.setPrototypeOf(new Uint8Array(readSent()[name]!), Object.getPrototypeOf(original))
+      : copyData(original);
   }
   return record as unknown as ProducerRecord;
 }
@@ -61,5 +68,5 @@ function copyHeaders(headers: object): object {
 
 function copyData(data: unknown): unknown {
   // The `slice` of a Node.js Buffer does not copy.
-  return isBytes(data) ? new Uint8Array(data) : data;
+  return isBytes(data) ? Uint8Array.prototype.slice.call(data) : data;
 }

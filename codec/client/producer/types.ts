@@ -72,7 +72,7 @@ export interface WrittenPartition {
  * @experimental
  */
 export interface SendTrace {
-  /** The caller's record, which has not been validated yet. Do not modify it. */
+  /** The record, or for `sendAll` a copy. It has not been validated yet. Do not modify it. */
   readonly record: ProducerRecord;
   /** The producer's `clientId`. */
   readonly clientId: string | null;

@@ -147,6 +147,21 @@ describe("a failed record of sendAll has its original contents", () => {
       );
     }));
 
+  it("with inherited fields, the class of its bytes, and what a getter has returned", () =>
+    withProducer({}, async (t) => {
+      class Bytes extends Uint8Array {}
+      let count = 0;
+      const get = () => `${count++}`;
+      const defaults = { topic: "orders", key: Bytes.of(1), headers: { a: Bytes.of(2) } };
+      const record = Object.create(defaults, { value: { get, enumerable: true } });
+      deny(t);
+      const failures = await catchFailures(t, [record, record]);
+      expect(failures.map(({ record }) => record))
+        .toStrictEqual(["0", "1"].map((value) => ({ ...defaults, value })));
+      await t.producer.sendAll([record, record]);
+      expect(await t.readLog()).toBe("23");
+    }));
+
   const invalid: [string, unknown][] = [
     ["null", null],
     ["an unknown field", { topic: "orders", value: "a", partitionKey: "b" }],
