@@ -8,7 +8,7 @@ import * as kafka from "kafka-wire";
 import type { StructShape } from "kafka-wire/json";
 import * as messages from "kafka-wire/messages";
 import { startCluster } from "kafka-wire/testing";
-import { MAX_VERSIONS } from "../../docs/examples/gateway/rewrite.ts";
+import { MAX_VERSIONS, rewrite } from "../../docs/examples/gateway/rewrite.ts";
 import { eventually } from "../interop/eventually.ts";
 import { findFreePort } from "../support/ports.ts";
 import { DENO, Program } from "../support/program.ts";
@@ -44,6 +44,15 @@ async function exchange(port: number, ...frames: Uint8Array[]): Promise<Uint8Arr
   return bytes;
 }
 
+/** Opens connections, and resets each at once. Some are gone before the server accepts them. */
+async function resetConnections(port: number): Promise<void> {
+  for (let i = 0; i < 100; i++) {
+    const socket = connect(port, "127.0.0.1").on("error", () => {});
+    await once(socket, "connect");
+    socket.resetAndDestroy();
+  }
+}
+
 async function expectOlderApiVersions(port: number): Promise<void> {
   const software = { clientSoftwareName: "a", clientSoftwareVersion: "1" };
   const frame = kafka.encodeRequestFrame(ApiVersions, { correlationId: 1 }, software, 4);
@@ -64,6 +73,7 @@ it("the guide's server lists its broker, and negotiates with a newer client", as
   const { brokers, topics } = await client.call(kafka.Metadata, { topics: [{ name: "a" }] });
   expect(brokers).toMatchObject([{ nodeId: 1, port, pod: "canary" }]);
   expect(topics).toMatchObject([{ name: "a", errorCode: 3 }]);
+  await resetConnections(port);
   await expectOlderApiVersions(port);
 });
 
@@ -133,6 +143,39 @@ describe("the example gateway", () => {
     );
     const { topics } = kafka.decodeResponseFrame(kafka.Metadata, response!, 9).body;
     expect(topics.map(({ name }) => name)).toEqual(["orders"]);
+  });
+
+  it("outlives connections that are reset", async () => {
+    await resetConnections(acme.port);
+    await expectOlderApiVersions(acme.port);
+  });
+
+  it("adds no pod to a broker that has another field under its tag", async () => {
+    const other = await startCluster({ brokers: 1 });
+    onTestFinished(() => other.close());
+    const unknownTaggedFields = [{ tag: 0, data: Uint8Array.of(0, 0, 0, 5) }];
+    other.broker(1).on(kafka.MetadataServer, (request, { next }) => {
+      const response = next(request)!;
+      return {
+        ...response,
+        brokers: response.brokers.map((it) => ({ ...it, unknownTaggedFields })),
+      };
+    });
+    const client = await connectTo((await startGateway("a", other.bootstrapServers, "1=b")).port);
+    const { brokers } = await client.call(kafka.Metadata, { topics: [] });
+    expect(brokers).toMatchObject([{ pod: null, unknownTaggedFields: [{ tag: 0 }] }]);
+  });
+
+  it("rewrites a subscription of a newer version as the newest known one", () => {
+    const encode = (version: number, topic: string, ...more: number[]) => {
+      const body = messages.encodeConsumerProtocolSubscription({ topics: [topic] }, 3);
+      return { name: "range", metadata: Uint8Array.of(0, version, ...body, ...more) };
+    };
+    const request = { ...join, protocolType: "consumer", protocols: [encode(9, "a", 7)] };
+    const frame = messages.encodeJoinGroupRequest(request, 9);
+    const rename = (name: string) => `x.${name}`;
+    expect(rewrite("JoinGroupRequest", messages.decodeJoinGroupRequest(frame, 9), 9, { rename }))
+      .toMatchObject({ groupId: "x.g", protocols: [encode(3, "x.a")] });
   });
 
   it("advertises only what it allows", async () => {

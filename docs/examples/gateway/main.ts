@@ -21,11 +21,13 @@ const inbound: Rewriter = { rename: (name) => prefix + name };
 const outbound: Rewriter = {
   // A request for all topics or groups also returns those of other tenants.
   rename: (name) => name.startsWith(prefix) ? name.slice(prefix.length) : undefined,
-  advertise(nodeId, host, port) {
+  advertise({ brokerId, nodeId = brokerId, host, port, unknownTaggedFields = [] }) {
     const address = `${host}:${port}`;
     if (!ports.has(address)) ports.set(address, listen(0, { hostname: host, port }));
     const pod = pods.find((it) => it.startsWith(`${nodeId}=`))?.replace(/^\d+=/, "");
-    return { host: HOST, port: ports.get(address), ...pod && { pod } };
+    // Another kind of broker may use the tag of `pod`, which is 0, for a field of its own.
+    const hasPod = pod && !unknownTaggedFields.some(({ tag }) => tag === 0);
+    return { host: HOST, port: ports.get(address), ...hasPod && { pod } };
   },
 };
 
@@ -33,8 +35,12 @@ const outbound: Rewriter = {
 function listen(port: number, broker: Deno.ConnectOptions): number {
   const listener = Deno.listen({ hostname: HOST, port });
   void (async () => {
-    for await (const client of listener) {
-      relay(client, broker).catch((error) => console.warn(`Disconnected: ${error.message}`));
+    const warn = (error: Error) => console.warn(`Disconnected: ${error.message}`);
+    for (;;) {
+      // Accepting fails if the client has gone already, or while no file descriptor is free.
+      const client = await listener.accept().catch(warn);
+      if (client) relay(client, broker).catch(warn);
+      else await new Promise((resolve) => setTimeout(resolve, 10));
     }
   })();
   return listener.addr.port;

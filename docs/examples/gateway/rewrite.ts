@@ -1,9 +1,12 @@
 // What a tenant may send, and how its names and the brokers' addresses are rewritten.
 
+import type { TaggedField } from "kafka-wire";
 import type { FieldShape, StructShape } from "kafka-wire/json";
 import { findMessage, findShape } from "kafka-wire/messages";
 
 type Struct = { [field: string]: unknown };
+type Ids = { nodeId?: number; brokerId?: number };
+type Broker = Ids & { host: string; port: number; unknownTaggedFields?: readonly TaggedField[] };
 
 /** The allowed APIs. None of these versions selects a topic by ID or by a regular expression. */
 // deno-fmt-ignore
@@ -32,7 +35,7 @@ export interface Rewriter {
   /** Returns the new name, or `undefined` to leave out the array element that has this name. */
   rename(name: string): string | undefined;
   /** Returns the fields that replace those of a broker. */
-  advertise?(nodeId: number, host: string, port: number): Struct;
+  advertise?(broker: Broker): Struct;
 }
 
 /** Returns a copy of a message, such as a `"MetadataResponse"`, with other names and addresses. */
@@ -53,9 +56,8 @@ export function rewrite(
         : rewriteValue(field, value);
       if (struct[name] === undefined) return undefined;
     }
-    const { nodeId = struct["brokerId"], host, port } = struct;
-    if (typeof host !== "string" || host === "") return struct; // An error has an empty host.
-    return { ...struct, ...rewriter.advertise?.(Number(nodeId), host, Number(port)) };
+    // Only brokers have a host. It is empty in an error.
+    return struct["host"] ? { ...struct, ...rewriter.advertise?.(struct as Broker) } : struct;
   }
 
   function rewriteValue({ name, struct, entityType = "" }: FieldShape, value: unknown): unknown {
@@ -65,10 +67,11 @@ export function rewrite(
     const codec = value instanceof Uint8Array && value.length > 0 &&
       findMessage(EMBEDDED[name] ?? "");
     if (!codec) return value;
-    const version = value[0]! << 8 | value[1]!;
+    // Like Kafka, read a newer version as the newest one that is known.
+    const version = Math.min(value[0]! << 8 | value[1]!, codec.maxVersion);
     const embedded = codec.decode(value.subarray(2), version, { allowTrailingBytes: true });
     const bytes = codec.encode(rewrite(codec.name, embedded, version, rewriter), version);
-    return Uint8Array.from([...value.subarray(0, 2), ...bytes]);
+    return Uint8Array.from([0, version, ...bytes]);
   }
 
   return rewriteStruct(findShape(name)!, message)!;
