@@ -19,7 +19,10 @@ import { startGateway } from "./start_gateway.ts";
 const GUIDE = "docs/guide/gateways.md";
 const { ApiKey, ApiVersions, ConfigResourceType, registry } = messages;
 
-const topics = ["acme.orders", "rival.orders", "secret"].map((name) => ({ name, partitions: 2 }));
+const topics = ["acme.orders", "acme-2.refunds", "rival.orders", "secret"].map((name) => ({
+  name,
+  partitions: 2,
+}));
 const cluster = await startCluster({ brokers: 2, topics });
 const upstream = cluster.bootstrapServers.split(",")[0]!;
 const acme = await startGateway("acme", upstream, "2=canary");
@@ -121,6 +124,58 @@ describe("the example gateway", () => {
     }
   });
 
+  it("reads and changes only the configs of the tenant's topics", async () => {
+    const client = await connectTo(acme.port);
+    const names = ["orders", "rival.orders", "secret"]
+      .map((resourceName) => ({ resourceType: ConfigResourceType.TOPIC, resourceName }));
+    const { results } = await client.call(kafka.DescribeConfigs, {
+      resources: names.map((it) => ({ ...it, configurationKeys: null })),
+    });
+    const configs = [{ name: "retention.ms", configOperation: 0, value: "86400000" }];
+    const { responses } = await client.call(messages.IncrementalAlterConfigs, {
+      resources: names.map((it) => ({ ...it, configs })),
+    });
+    const unknown = kafka.ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+    for (const outcomes of [results, responses]) {
+      expect(Object.fromEntries(outcomes.map((it) => [it.resourceName, it.errorCode])))
+        .toEqual({ "orders": 0, "rival.orders": unknown, "secret": unknown });
+    }
+  });
+
+  it("finds the coordinator of the group with the prefix", async () => {
+    cluster.setCoordinator("acme.moved", 1);
+    cluster.setCoordinator("moved", 2);
+    const client = await connectTo(acme.port);
+    const old = await client.call(messages.FindCoordinator, { key: "moved" }, { version: 3 });
+    const found = await client.call(messages.FindCoordinator, { coordinatorKeys: ["moved"] });
+    expect([old, ...found.coordinators]).toMatchObject([{ nodeId: 1 }, {
+      key: "moved",
+      nodeId: 1,
+    }]);
+  });
+
+  it("prefixes the topics in a member's subscription and assignment", async () => {
+    const { bootstrapServers, port } = acme;
+    const options = { bootstrapServers, groupId: "members", topics: ["orders"] };
+    cluster.setCoordinator("acme.members", 1);
+    const consumer = await kafka.connectConsumer(options);
+    onTestFinished(() => consumer.close());
+    consumer.forEach(() => {}).catch(() => {});
+    await eventually(() => expect(consumer.assignment()).toHaveLength(2));
+    const listTopics = async (port: number, group: string) => {
+      const client = await connectTo(port);
+      const { groups } = await client.call(messages.DescribeGroups, { groups: [group] });
+      const { memberMetadata, memberAssignment } = groups[0]!.members[0]!;
+      return [memberMetadata, memberAssignment]
+        .map((bytes) => /[\w.]*orders/.exec(new TextDecoder().decode(bytes))?.[0]);
+    };
+    const { brokers } = await (await connectTo(port)).call(kafka.Metadata, { topics: [] });
+    const relayed = brokers.find(({ nodeId }) => nodeId === 1)!;
+    expect(await listTopics(relayed.port, "members")).toEqual(["orders", "orders"]);
+    expect(await listTopics(cluster.broker(1).port, "acme.members"))
+      .toEqual(["acme.orders", "acme.orders"]);
+  });
+
   it("passes unknown tags in both directions", async () => {
     const unknownTaggedFields = [{ tag: 77, data: Uint8Array.of(1, 2) }];
     for (const broker of cluster.brokers) {
@@ -195,12 +250,16 @@ describe("the example gateway", () => {
     resourceName: "1",
     configurationKeys: null,
   }];
+  const topic = { ...resources[0], resourceType: ConfigResourceType.TOPIC, resourceName: "orders" };
+  const changes = [{ resourceType: ConfigResourceType.GROUP, resourceName: "g", configs: [] }];
   const join = { groupId: "g", sessionTimeoutMs: 1e4, memberId: "", protocols: [] };
   const refused: [string, kafka.Api<never, unknown>, object, number][] = [
     ["a topic ID in Metadata", kafka.Metadata, { topics: [{ topicId, name: null }] }, 12],
     ["a topic ID in DeleteTopics", messages.DeleteTopics, { topics: [{ topicId }] }, 6],
     ["another API", messages.DescribeTopicPartitions, { topics: [] }, 0],
     ["a broker's configs", kafka.DescribeConfigs, { resources }, 4],
+    ["mixed config resources", kafka.DescribeConfigs, { resources: [topic, ...resources] }, 4],
+    ["a change of a group's configs", messages.IncrementalAlterConfigs, { resources: changes }, 1],
     ["a group of another protocol", messages.JoinGroup, { ...join, protocolType: "connect" }, 9],
   ];
   for (const [name, api, body, version] of refused) {

@@ -61,6 +61,18 @@ describe("Diagnosis of packets that the snap length has cut", () => {
     }
   });
 
+  it("assumes that a message whose header is cut can have ended a retriable error", async () => {
+    const scenario = new Scenario().lastUntil(20);
+    const link = scenario.bootstrap();
+    for (const time of every(1, 5, 1)) commit(link, time, ErrorCode.REQUEST_TIMED_OUT);
+    commit(link, 6, ErrorCode.NONE, 100);
+    const headerBytes = 54; // Ethernet, IPv4 and TCP.
+    const packets = selectPackets(readItems(scenario.toFile()))
+      .flatMap((packet) => packet.data.length > 500 ? cut([packet], headerBytes) : packet);
+    const diagnosis = await diagnose(toFile(packets));
+    expect([diagnosis.verdict, listProblems(diagnosis)]).toEqual(["inconclusive", []]);
+  });
+
   for (
     const [name, snapLength, kind] of [
       ["bootstrap-refused", 96, "broker-down"],

@@ -5,7 +5,7 @@ import { describe, expect } from "vitest";
 import type { Consumer, ConsumerOptions } from "kafka-wire";
 import { OffsetCommitServer } from "kafka-wire/messages";
 import { type Deployment, ONE_PARTITION, P0, scenario } from "../../support/kit.ts";
-import { describeGroups, EAGER, MANUAL, RARE_COMMITS } from "./fixtures.ts";
+import { describeGroups, EAGER, LOADING, MANUAL, RARE_COMMITS } from "./fixtures.ts";
 
 const NO_OFFSET = { reason: "NO_OFFSET" };
 const NONE = { autoOffsetReset: "none" } as const;
@@ -100,7 +100,50 @@ describe("a seek that no Fetch has tried", () => {
       });
     }
   }
+
+  scenario("is stored at once by a consumer that has no loop yet", async (t) => {
+    prepare(t);
+    const consumer = await t.connectConsumer({ ...MANUAL, partitions: [P0] });
+    await t.untilEqual(() => consumer.assignment()[0]!.lag, 6n);
+    t.append(10);
+    consumer.seek(P0, 20n);
+    expect(await t.measure(consumer.commit())).toBeLessThan(500);
+    expect(t.committed()).toBe(20);
+  });
+
+  scenario("is stored without the leader if it goes back from the group's offset", async (t) => {
+    prepare(t);
+    t.fail("ListOffsets", "LEADER_NOT_AVAILABLE", { times: Infinity });
+    const consumer = await t.connectConsumer({ ...MANUAL, partitions: [P0] });
+    consumer.seek(P0, 2n);
+    await consumer.commit();
+    expect(t.committed()).toBe(2);
+  });
+
+  // Otherwise, after a crash, the next owner would start at a later end of the log.
+  scenario('is stored as soon as it is confirmed if "latest" has no offset', async (t) => {
+    t.append(10);
+    const options = { ...EAGER, ...RARE_COMMITS, autoOffsetReset: "latest" } as const;
+    const reader = await t.start({ ...options, ...seekWhenAssigned(10n) });
+    await t.untilEqual(() => reader.owned.length, 1);
+    await t.untilEqual(() => t.committed(), 10, 1_500);
+  }, ONE_PARTITION);
 });
+
+scenario('"latest" does not resume at a seek beyond the end after a rebalance', async (t) => {
+  t.append(10);
+  const options = { ...MANUAL, autoOffsetReset: "latest" } as const;
+  const reader = await t.start(options);
+  await t.untilEqual(() => reader.consumer.assignment()[0]?.position, 10n);
+  reader.consumer.pause();
+  reader.consumer.seek(P0, 500n);
+  t.append(3);
+  const other = await t.start(options);
+  await t.sleep(10_000);
+  await other.consumer.close();
+  reader.consumer.resume();
+  await t.untilEqual(() => reader.offsets().join(), "10,11,12");
+}, ONE_PARTITION);
 
 function test(name: string, body: (t: Deployment) => Promise<void>): void {
   scenario(name, body, ONE_PARTITION);
@@ -172,6 +215,21 @@ describe("a rejected position", () => {
     await expect(reader.consumer.commit(reader.records.at(-1))).rejects.toMatchObject(NO_OFFSET);
     await reader.consumer.close();
     expect([...offsets]).toEqual([4n]);
+  });
+
+  test("is left out when a commit from before the truncation is retried", async (t) => {
+    prepare(t);
+    const reader = await t.connect({ ...MANUAL, ...NONE });
+    const reading = reader.read();
+    await t.untilEqual(() => reader.records.length, 6);
+    const recover = t.fail("OffsetCommit", LOADING, { times: Infinity });
+    const committing = reader.consumer.commit().catch(() => {});
+    t.cluster.truncate("orders", 0, 6n);
+    await expect(reading).rejects.toThrow(/lost the records from offset 6/);
+    await t.sleep(100);
+    recover();
+    await committing;
+    expect(t.committed()).toBe(4);
   });
 
   test("is committed once the log has reached it", async (t) => {

@@ -131,6 +131,16 @@ describe("another field under the tag of pod", () => {
     expect(error).toMatchObject({ reason: "truncated", path: ["brokers", 0, "pod"] });
   });
 
+  it("does not exempt a pod from the memory budget", () => {
+    const decode = (pod: string) => {
+      const bytes = MetadataResponseCodec.encode(metadataResponse(pod), 12);
+      return MetadataResponseCodec.decode(bytes, 12, { limits: { budget: 10_000 } });
+    };
+    expect(decode("x").brokers[0]!.pod).toBe("x");
+    expect(catchDecodeError(() => decode("x".repeat(20_000))))
+      .toMatchObject({ reason: "limit-memory", path: ["brokers", 0, "pod"] });
+  });
+
   it("is shown in a capture", async () => {
     const header = { correlationId: 1, clientId: "test" };
     const response = extendBrokers(metadataResponse(null), { unknownTaggedFields });
