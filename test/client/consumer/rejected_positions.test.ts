@@ -251,6 +251,16 @@ describe("a rejected position", () => {
     expect(t.committed()).toBe(7);
   });
 
+  test("is not committed by a transaction of the records from before the seek", async (t) => {
+    prepare(t);
+    const producer = await t.connectProducer({ transactionalId: "copy" });
+    const consumer = await t.connectConsumer({ ...MANUAL, partitions: [P0] });
+    const input = await takeTen(consumer);
+    consumer.seek(P0, 500n);
+    await producer.transaction(() => {}, { input });
+    expect(t.committed()).toBe(10);
+  });
+
   test("is not committed with the records from before the seek", async (t) => {
     const offsets = prepare(t);
     const consumer = await t.connectConsumer({ ...MANUAL, partitions: [P0] });

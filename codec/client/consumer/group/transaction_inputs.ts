@@ -97,7 +97,7 @@ export class TransactionInputs {
     // Unlike `last.offset + 1`, the position is also past any transaction markers that follow the
     // record, so the group shows no lag for them.
     const isNewest = partition.unfinished.takenOffset === last.offset;
-    const nextOffset = isNewest && partition.isCommittable ? partition.position! : last.offset + 1n;
+    const nextOffset = (isNewest ? partition.position : undefined) ?? last.offset + 1n;
     const { seekEpoch } = partition;
     const start = partition.describeOffset(first.offset);
     const offset = partition.describeOffset(nextOffset);
