@@ -147,7 +147,7 @@ describe("The diagnosis of a damaged recording", () => {
 
   it("advises on the snap length only if packets were truncated", async () => {
     expect(await readAdvice(snap(96))).toEqual([
-      "Capture whole packets (tcpdump -s 0). Cut packets can hide a problem, or look like one.",
+      "Capture whole packets (tcpdump -s 0). Cut packets can hide a problem.",
     ]);
   });
 

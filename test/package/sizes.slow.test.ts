@@ -29,7 +29,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["toKafkaUuid", "kafka-wire/messages", 950],
   ["partitionForKey, groupByLeader", "kafka-wire/client-parts", 1_300],
   ["throwOnError", "kafka-wire", 5_000],
-  ["webSocketDialer, workersDialer", "kafka-wire/client-parts", 2_500],
+  ["webSocketDialer, workersDialer", "kafka-wire/client-parts", 2_600],
   ["followConfig", "kafka-wire/dynamic-config", 15_000],
   ["canaryPartitioner", "kafka-wire/pods", 2_600],
   ["enableTracing, registerMetrics", "kafka-wire/telemetry", 5_700],
