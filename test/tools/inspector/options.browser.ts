@@ -22,7 +22,19 @@ browserTest("A truncated gzip file is reported", async () => {
   const bytes = gzipSync(readFileSync(REGISTRATION_CAPTURE)).subarray(0, -100);
   await inspector.drop({ name: "cut.pcap.gz", bytes });
   await inspector.waitForText("#alert", "truncated");
-  expect(await inspector.getText("#alert")).toContain("cut.pcap.gz: The gzip data is truncated");
+  expect(await inspector.getText("#alert")).toContain(
+    "cut.pcap.gz: The rest of the file is unread",
+  );
+});
+
+browserTest("A gzip file with several members gets the advice to use gunzip", async () => {
+  const inspector = await openInspector();
+  const whole = readFileSync(REGISTRATION_CAPTURE);
+  const halves = [whole.subarray(0, whole.length >> 1), whole.subarray(whole.length >> 1)];
+  const bytes = Buffer.concat(halves.map((half) => gzipSync(half)));
+  await inspector.drop({ name: "joined.pcap.gz", bytes });
+  await inspector.waitForText("#alert", "gunzip");
+  expect(await inspector.getText("#alert")).toContain("The rest of the file is unread");
 });
 
 browserTest("A file of which nothing can be read is called damaged", async () => {

@@ -118,8 +118,11 @@ async function decompressGzip(
   } catch {
     // Stopping also ends the stream in the middle of the data.
     if (onRead(bytesRead)) {
-      if (output.toBlob().size === 0) throw new Error(`The file is ${DAMAGED}`);
-      onDamage("The gzip data is truncated or corrupt. Only the part before that is shown.");
+      // `DecompressionStream` fails in the same way at a second member as at damage.
+      const advice = "If it is several gzip files in one, which a browser cannot read, " +
+        "decompress it with gunzip first.";
+      if (output.toBlob().size === 0) throw new Error(`The file is ${DAMAGED} ${advice}`);
+      onDamage(`The rest of the file is unread, and may be truncated or corrupt. ${advice}`);
     }
   }
   return output.toBlob();
