@@ -329,7 +329,8 @@ describe("checkCluster's group steps", () => {
         return check(site, { ...GROUP, groupProtocol: "consumer" });
       };
       expect((await run({})).text).not.toContain("group.protocol");
-      expect((await run({ finalizedFeatures: [] })).text)
+      const other = { name: "metadata.version", minVersionLevel: 25, maxVersionLevel: 25 };
+      expect((await run({ finalizedFeatures: [other] })).text)
         .toMatch(/error .* group.protocol=consumer \| The feature group.version is 0/);
       // The early access releases have the protocol without the feature.
       expect((await run({ finalizedFeatures: [], supportedFeatures: [] })).text)

@@ -54,6 +54,20 @@ describe("The platform's gzip", () => {
     }
   });
 
+  it("reads a second member with any header if other bytes follow", async () => {
+    for (const [name, block, expected] of createGzipCases("some text")) {
+      if (expected === null) continue;
+      expect(await outcome(open, concat(member, block, [7])), name).toBe(`abc${expected}`);
+    }
+  });
+
+  it("limits the number of empty members if other bytes follow [slow]", async () => {
+    const empty = zlib.gzipSync("");
+    const block = new Uint8Array(70_000 * empty.length + 1).fill(7);
+    for (let at = 0; at < block.length - 1; at += empty.length) block.set(empty, at);
+    expect(await outcome(open, block)).toBe("<limit>");
+  });
+
   it("applies maxBytes to all members if other bytes follow", async () => {
     expect(await outcome((block) => open(block, 5), concat(member, member, [7]))).toBe("<limit>");
   });

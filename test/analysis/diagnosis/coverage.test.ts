@@ -61,6 +61,12 @@ async function check(stage: Stage, name: string): Promise<string[]> {
     .map(({ subjects, reason = "passed" }) => `${subjects}: ${reason}`);
 }
 
+async function listKinds(stage: Stage): Promise<string[]> {
+  const scenario = new Scenario();
+  stage(scenario);
+  return (await scenario.findProblems()).map(({ kind }) => kind);
+}
+
 describe("Diagnosis.examined", () => {
   it("counts the traffic, and only addresses with Kafka traffic as brokers", async () => {
     const stage = all(consume(20), (s) => s.connect(0, SECOND_BROKER, { handshake: false }));
@@ -295,6 +301,43 @@ describe("Diagnosis.examined", () => {
       s.connect(0, SECOND_BROKER).ping(2).close(3, "client");
     };
     expect(await check(stage, "availability")).toEqual(["broker 1: passed"]);
+  });
+
+  it("passes the availability of a broker whose replica only lags", async () => {
+    const listState = (isr: number[]) => ({ ...TWO, leaders: [1], replicas: [1, 2], isr });
+    const stage: Stage = (s) => {
+      s.connect(0, BROKER).metadata(1, listState([1, 2])).metadata(30, listState([1]));
+      s.connect(0, SECOND_BROKER).ping(2).ping(30);
+    };
+    expect(await listKinds(stage)).toEqual(["under-replicated"]);
+    expect(await check(stage, "availability")).toEqual(["broker 1,broker 2: passed"]);
+  });
+
+  describe("with a broker that responds on one of its two listeners", () => {
+    const OTHER_LISTENER = "10.0.0.2:9093";
+    const useOtherListener: Stage = (s) =>
+      s.connect(0, OTHER_LISTENER)
+        .metadata(0.5, { brokers: { 1: "10.0.0.1:9093", 2: OTHER_LISTENER }, leaders: [1] })
+        .close(0.6, "client");
+
+    it("does not pass its availability if the other refuses some connections", async () => {
+      const stage = all(useOtherListener, (s) => {
+        s.connect(0, BROKER).metadata(1, TWO);
+        s.connect(0, SECOND_BROKER).ping(1).ping(2).ping(3);
+        for (const time of [1.1, 1.6, 2.2]) s.addRefusedAttempt(time, SECOND_BROKER);
+      });
+      expect(await listKinds(stage)).toEqual(["broker-down"]);
+      expect(await check(stage, "availability")).toEqual(["broker 1: passed"]);
+    });
+
+    it("does not pass its availability if it is then found to be down", async () => {
+      const stage = all(useOtherListener, (s) => {
+        s.connect(0, BROKER).metadata(1, { ...TWO, leaders: [1] }).metadata(6, ONE);
+        s.addRefusedAttempt(2, SECOND_BROKER);
+      });
+      expect(await listKinds(stage)).toEqual(["broker-down"]);
+      expect(await check(stage, "availability")).toEqual(["broker 1: passed"]);
+    });
   });
 
   it("does not pass a subject that has a finding", async () => {

@@ -59,7 +59,7 @@ describe("A gzipped capture", () => {
   });
 
   it("passes on an error of its source", async () => {
-    const error = new Error("The disk has failed");
+    const error = Object.assign(new Error("The disk has failed"), { code: "EIO" });
     async function* fail() {
       yield compressed.subarray(0, 5_000);
       await Promise.reject(error);

@@ -70,6 +70,17 @@ describe("A message that is over a limit", () => {
       expect(event).toMatchObject({ kind: "undecodable", masked: "body", failedAt });
       expect(event).not.toHaveProperty("partial");
     });
+
+    it(`has its raw bytes masked after it has exceeded limits.${name}`, () => {
+      const readRawText = (redact: boolean) => {
+        const tracker = new KafkaTracker(registry, { redact, limits: { [name]: 2_000 } });
+        tracker.push(0, "request", undefined, metadataRequest(1));
+        const [event] = selectFrames(tracker.push(0, "response", undefined, listCluster(1, 40)));
+        return new TextDecoder().decode(event!.rawBytes);
+      };
+      expect(readRawText(true).match(/topic-\d+/g)).toBeNull();
+      expect(readRawText(false).match(/topic-\d+/g)).toHaveLength(40);
+    });
   }
 });
 

@@ -195,6 +195,24 @@ describe("connectCluster when the bootstrap servers fail", () => {
     });
   }
 
+  scenario("rejects silent servers at their first attempt after quick lookups", async (t) => {
+    const network = new Network(t.cluster.brokers, { clock: t.clock });
+    const bootstrapServers = ["silent-1:9092", "silent-2:9092", "silent-3:9092"];
+    for (const address of bootstrapServers) network.listener(address).mode = "blackHole";
+    const resolve: typeof network.dialer.resolve = async (...args) => {
+      await t.sleep(100);
+      return await network.dialer.resolve(...args);
+    };
+    const dialer = { ...network.dialer, resolve };
+    for (const seed of [1, 2, 3, 4]) {
+      const startMs = t.clock.nowMs();
+      const options = { bootstrapServers, connectTimeoutMs: null, dialer, seed };
+      expect(await catchRejection(t.connectCluster(options)))
+        .toMatchObject({ reason: "ALL_NODES_DOWN", lastFailure: "SETUP_TIMEOUT" });
+      expect(t.clock.nowMs() - startMs).toBeLessThan(20_000);
+    }
+  });
+
   scenario("rejects once each lookup has failed, although their retries overlap", async (t) => {
     const { dialer } = new Network(t.cluster.brokers, { clock: t.clock });
     const resolve = async () => {

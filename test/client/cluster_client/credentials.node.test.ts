@@ -78,6 +78,24 @@ describe("an error of the application's code", () => {
     });
   }
 
+  const secrets: Record<string, unknown> = {
+    "a string": `cannot open ${PASSWORD}`,
+    "an object without a stack": { message: PASSWORD, toString: () => PASSWORD },
+    "an error with a code": Object.assign(new Error(PASSWORD), { code: "ECONNREFUSED" }),
+    "an error with the message of its cause in its stack": Object.assign(new Error("no luck"), {
+      stack: `Error: no luck\n    at dial (app.js:1:1)\nCaused by: Error: ${PASSWORD}`,
+    }),
+  };
+  for (const [name, secret] of Object.entries(secrets)) {
+    it(`is not printed if a dialer throws ${name}`, async () => {
+      const dialer = () => Promise.reject(secret);
+      const error = await catchRejection(connectBroker({ host: "localhost", port: 9092, dialer }));
+      expect(error).toMatchObject({ name: "ClientError" });
+      expect([print(error), ((error as Error).cause as Error)?.stack].join())
+        .not.toContain(PASSWORD);
+    });
+  }
+
   it("is kept for a call that times out after connecting", async () => {
     const broker = new FakeBroker();
     let dial = memoryDial(broker);

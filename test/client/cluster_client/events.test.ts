@@ -131,6 +131,8 @@ describe("a failure that repeats", () => {
     expect(listChanges(limited)).toEqual(listChanges(all));
     const summary = limited.find(({ repeats = 0 }) => repeats > 1)!;
     expect(summary.message).toContain(`(Repeated ${summary.repeats} times.)`);
+    expect(JSON.parse(JSON.stringify(summary)))
+      .toMatchObject({ message: summary.message, repeats: summary.repeats });
   });
 
   it("is not reported after the connection that has ended it", async () => {

@@ -3,7 +3,7 @@
 
 import { describe, expect } from "vitest";
 import type { Consumer, ConsumerOptions } from "kafka-wire";
-import { OffsetCommitServer } from "kafka-wire/messages";
+import { FetchServer, OffsetCommitServer } from "kafka-wire/messages";
 import { type Deployment, ONE_PARTITION, P0, scenario } from "../../support/kit.ts";
 import { describeGroups, EAGER, LOADING, MANUAL, RARE_COMMITS } from "./fixtures.ts";
 
@@ -171,6 +171,35 @@ describe("a seek beyond the known end", () => {
       await consumer.commit();
     });
     expect(t.committed()).toBe(15);
+  });
+
+  test("is committed if a Fetch confirms it while commit() is waiting", async (t) => {
+    prepare(t);
+    t.fail("ListOffsets", "LEADER_NOT_AVAILABLE", { times: Infinity });
+    const consumer = await t.connectConsumer({ ...MANUAL, partitions: [P0] });
+    await takeTen(consumer);
+    t.append(10);
+    let committing: Promise<unknown> | undefined;
+    t.on(FetchServer, (request, next) => {
+      const isAtTarget = request.topics[0]?.partitions[0]?.fetchOffset === 15n;
+      if (isAtTarget) committing ??= consumer.commit().catch((error) => error);
+      return next(request);
+    });
+    consumer.seek(P0, 15n);
+    await t.until(() => committing !== undefined);
+    expect([await committing, t.committed()]).toEqual([undefined, 15]);
+  });
+
+  scenario("is checked for each partition, if they are idle at different leaders", async (t) => {
+    prepare(t, [0, 1]);
+    const reader = await t.start(MANUAL);
+    await t.untilEqual(() => reader.records.length, 12);
+    reader.consumer.pause();
+    for (const partition of [0, 1]) reader.consumer.seek({ ...P0, partition }, 15n);
+    await t.sleep(2_000);
+    for (const partition of [0, 1]) t.append(10, partition);
+    expect(await t.measure(reader.consumer.commit())).toBeLessThan(500);
+    expect([t.committed(0), t.committed(1)]).toEqual([15, 15]);
   });
 
   test("does not wait for a long poll to be committed", async (t) => {
