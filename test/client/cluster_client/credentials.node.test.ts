@@ -111,8 +111,10 @@ describe("an error of the application's code", () => {
   });
 
   it("does not replace the reason of an aborted signal", async () => {
-    const signal = AbortSignal.timeout(50);
-    const options = { dialer: fail(thrown), retryConnect: true, signal };
+    const controller = new AbortController();
+    const { signal } = controller;
+    const onEvent = ({ level }: { level: string }) => level === "warn" && controller.abort();
+    const options = { dialer: fail(thrown), retryConnect: true, signal, onEvent };
     const error = await catchRejection(connectCluster({ bootstrapServers: "b:1", ...options }));
     expect((error as Error).cause).toBe(signal.reason);
   });

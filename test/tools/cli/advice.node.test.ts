@@ -69,8 +69,8 @@ describe("a command in a diagnosis", () => {
     expect(await runCommand(scenario.toFile())).toContain("Fetch v11");
   });
 
-  it("measures the lag of a group, whatever its name is", async () => {
-    const [address, group] = [await startKafka(), "it's $(a) group"];
+  it("measures the lag of a group whose name needs quotes", async () => {
+    const [address, group] = [await startKafka(), "team+a@eu:1"];
     await runCli([
       "consume",
       "-b",
@@ -85,7 +85,15 @@ describe("a command in a diagnosis", () => {
     ]);
     const scenario = new Scenario();
     new Consumer(scenario.connect(0, address), { group }).commit(1, 10);
-    expect(await runCommand(scenario.toFile())).toMatch(/it's \$\(a\) group.* 20 /);
+    expect(await runCommand(scenario.toFile())).toMatch(/team\+a@eu:1.* 20 /);
+  });
+
+  it("is left out if a shell could run a name", async () => {
+    const scenario = new Scenario();
+    new Consumer(scenario, { group: "it's $(a) group" }).commit(1, 10);
+    const { out } = await runCli(["diagnose", NAME], { [NAME]: scenario.toFile() });
+    expect(out).toContain("Inconclusive");
+    expect(out).not.toMatch(/^ +(?:Run +)?kafka-wire /m);
   });
 
   it("is left out if a name could control the terminal", async () => {
@@ -120,9 +128,9 @@ describe("a command in a diagnosis", () => {
       port: -1,
     };
     for (const time of every(2, 3, 1)) {
-      link.call(time, "FindCoordinator", 2, { key: "my billing" }, response);
+      link.call(time, "FindCoordinator", 2, { key: "my-billing" }, response);
     }
-    expect(await runCommand(scenario.toFile())).toMatch(/group "my billing"/i);
+    expect(await runCommand(scenario.toFile())).toMatch(/group "my-billing"/i);
   });
 
   it("shows whether a transaction is still open", async () => {
