@@ -12,7 +12,11 @@ export type AsyncCodec = (
   callback: (error: Error | null, result: Uint8Array) => void,
 ) => void;
 
-type GunzipStream = AsyncIterable<Uint8Array> & { read(): Uint8Array | null };
+type GunzipStream = AsyncIterable<Uint8Array> & {
+  /** How much of the input it has used. */
+  readonly bytesWritten: number;
+  read(): Uint8Array | null;
+};
 type Pipeline = (source: unknown, stream: GunzipStream, onEnd: () => void) => GunzipStream;
 
 /** The parts of `node:zlib` that the library uses. Node.js has zstd since version 22.15. */

@@ -8,6 +8,7 @@ import type { CaptureTime } from "../packet.ts";
 import { peekBytes } from "../source.ts";
 import { elapsedMs } from "../time.ts";
 import { detectCaptureFormat } from "./capture_format.ts";
+import { MeasuredInput } from "./measured_input.ts";
 import type { PacketItem } from "./packet_parser.ts";
 import { PacketReader } from "./packet_reader.ts";
 
@@ -142,15 +143,24 @@ class PacketFile {
   async *#decompress(source: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
     const { first, all } = await peekBytes(source, GZIP_MAGIC_BYTES);
     if (detectCaptureFormat(first).format !== "gzip") return yield* all;
-    const stream = pipeToGunzip(all);
+    const input = new MeasuredInput(all);
+    const stream = pipeToGunzip(input.read());
     if (!stream) return yield* gunzip(all, () => this.#gzipProblem = UNREAD_GZIP);
     try {
       yield* stream;
+      // zlib takes a zero after a member for padding, and ends without an error.
+      for await (const _ of input.read());
+      if (input.dataEnd > stream.bytesWritten) {
+        this.#gzipProblem =
+          "The file is damaged. What follows the padding of its gzip data is unread";
+      }
     } catch (error) {
       if (!/^Z_/.test(Object(error).code)) throw error; // It is an error of the source.
       this.#gzipProblem = "The file is damaged. The gzip data is truncated or corrupt";
       // Iterating a stream that has failed omits the output that it has buffered.
       for (let chunk; (chunk = stream.read());) yield chunk;
+    } finally {
+      input.close();
     }
   }
 

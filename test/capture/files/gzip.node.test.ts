@@ -53,6 +53,33 @@ describe("A gzipped capture", () => {
     expect(await listEvents(concat(...members, new Uint8Array(40_000)))).toEqual(expected);
   });
 
+  it("has a warning if a member follows padding, wherever a chunk ends", async () => {
+    const parts = [compressed, new Uint8Array(512), new Uint8Array(512), compressed];
+    async function* inChunks() {
+      yield* parts;
+    }
+    for (const source of [concat(...parts), inChunks()]) {
+      const events = await listEvents(source);
+      expect(events.filter((text) => /padding.* is unread/.test(text))).toHaveLength(1);
+    }
+  });
+
+  it("closes its source when the reader stops early", () =>
+    new Promise<void>((resolve, reject) => {
+      async function* repeat() {
+        try {
+          for (;;) yield compressed;
+        } finally {
+          resolve();
+        }
+      }
+      const events = decodeCapture(repeat(), registry)[Symbol.asyncIterator]();
+      events.next().then((first) => {
+        expect(first.done).toBe(false);
+        return events.return!();
+      }).catch(reject);
+    }));
+
   it("advises gunzip if the web's streams stop before its end", async () => {
     const events = await withoutBuiltins(() => listEvents(concat(compressed, [1, 2, 3])));
     expect(events.join("\n")).toMatch(/The rest of the file is unread.*several members.*gunzip/);
