@@ -73,10 +73,10 @@ export const TLS_CHECKS: Checks<TlsOptions> = /* @__PURE__ */ (() => {
   };
 })();
 
-/** Returns PEM as text, without the trailing spaces that OpenSSL and Java ignore, but Deno rejects. */
+/** Returns PEM as text, without a byte order mark and trailing spaces, which only Deno rejects. */
 export function toText(pem: string | Uint8Array): string {
   const text = typeof pem === "string" ? pem : new TextDecoder().decode(pem);
-  return text.split("\n").map((line) => line.trimEnd()).join("\n");
+  return text.trimStart().split("\n").map((line) => line.trimEnd()).join("\n");
 }
 
 /** Returns the error for a certificate that is expired, untrusted or issued for another name. */

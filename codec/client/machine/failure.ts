@@ -83,7 +83,7 @@ export function concealError(original: unknown): Error {
   const cause = new Error("The error may contain a secret, so it is in the property `original`.");
   try {
     const { message, stack } = Object(original);
-    const frames = stack.replace(message, "").match(/\n +at .*/g) ?? [];
+    const frames = stack.replace(message, "").match(/\n +at .*:\d+:\d+\)?$/gm) ?? [];
     cause.stack = `${cause}${frames.join("")}`;
   } catch {
     cause.stack = `${cause}`;

@@ -48,8 +48,11 @@ describe("an error of the application's code", () => {
       readable: new ReadableStream<Uint8Array>({ pull: fail(thrown) }),
       writable: new WritableStream<Uint8Array>(),
     });
+  const censored = new Error(`cannot open\n  at 12:00 ${PASSWORD}`);
+  censored.message = `a stack of ${censored.stack!.length} characters`;
   const places: Record<string, [Error, object]> = {
     "a dial function": [thrown, { dialer: fail(thrown) }],
+    "a dial function that has replaced its message": [censored, { dialer: fail(censored) }],
     "resolve()": [thrown, { dialer: { open, resolve: reject(thrown) } }],
     "secure()": [thrown, { tls: true, dialer: { open, secure: reject(thrown) } }],
     "a dialer's stream": [thrown, { dialer: openBroken }],

@@ -176,6 +176,7 @@ for (const [id, invalid, valid] of [["ports", "x", "9092"], ["limits", "y", ""]]
 browserTest("A file that is opened with an invalid option says that it was ignored", async () => {
   const inspector = await openInspector();
   await inspector.submit("#ports", "x");
+  for (const key of ["Backspace", "x", "Tab"]) await inspector.page.press("#ports", key);
   await inspector.open(REGISTRATION_CAPTURE);
   await expectText(inspector, "#alert", /^The option Broker ports was ignored: Invalid port "x"/);
 });

@@ -121,6 +121,7 @@ function setUpOptions(actions: Actions): void {
   // Opening a file hides the fields, and so their errors.
   actions.store.subscribe(({ sources }, previous) => {
     if (sources.length <= previous.sources.length) return;
+    readOptions(); // Typing clears an error, even if the value ends up the same.
     for (const { id, labels } of listInvalid()) {
       const problem = byId(`${id}-error`).textContent;
       actions.addError(`The option ${labels![0]!.textContent} was ignored: ${problem}`);
