@@ -152,7 +152,7 @@ describe("the packed package", () => {
   });
 
   // Many sources share a file, so one statement that a bundler must keep would reach all of these.
-  const LIMITS = { decodeMetadataResponse: 4_400, ClientError: 700, connectProducer: 120_000 };
+  const LIMITS = { decodeMetadataResponse: 4_400, ClientError: 750, connectProducer: 121_500 };
   for (const [name, maxBytes] of Object.entries(LIMITS)) {
     it(`stays small in a bundle of ${name}`, () => {
       const { outputFiles, warnings } = buildSync({

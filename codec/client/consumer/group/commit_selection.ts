@@ -28,8 +28,8 @@ export function selectFinished(partition: CommittingPartition): PartitionCommit 
 export function selectRequested(partition: CommittingPartition): PartitionCommit {
   const { commits: { requestedOffset, finishedByPreviousOwner }, unfinished, finishedOffset } =
     partition;
-  if (partition.isCommittable && unfinished.passedOffset < requestedOffset) {
-    return describeCommit(partition, finishedOffset!);
+  if (finishedOffset !== undefined && unfinished.passedOffset < requestedOffset) {
+    return describeCommit(partition, finishedOffset);
   }
   // The application has not asked to commit the records from `requestedOffset` on. So the commit
   // stops there, and its metadata does not list any of them as finished, except for those that
