@@ -115,9 +115,10 @@ browserTest("The arrow keys export nothing until a format is chosen", async () =
   await inspector.open(REGISTRATION_CAPTURE);
   await inspector.selectRow("BrokerRegistration");
   await page.focus("#export");
-  for (const key of ["ArrowDown", "ArrowDown", "Enter", "ArrowDown", "j", "Enter"]) {
-    await page.keyboard.press(key);
-  }
+  for (const key of ["ArrowDown", "ArrowDown"]) await page.keyboard.press(key);
+  for (let i = 0; i < 3; i++) await page.keyboard.down("Enter");
+  await page.keyboard.up("Enter");
+  for (const key of ["ArrowDown", "j", "Enter"]) await page.keyboard.press(key);
   await eventually(() => expect(names).toEqual([expect.stringMatching(/\.c$/)]));
   await page.locator("#export:focus").waitFor();
 });

@@ -57,6 +57,8 @@ export class Menu {
 
   #handleKey(event: KeyboardEvent): void {
     event.stopPropagation(); // A shortcut could select another event than the one that the menu is for.
+    // Holding the key that has opened the menu must not choose its first item.
+    if (event.repeat && event.key === "Enter") return event.preventDefault();
     const items = [...this.#element.children] as HTMLElement[];
     const index = items.indexOf(document.activeElement as HTMLElement);
     const target = { ArrowDown: index + 1, ArrowUp: index - 1, Home: 0, End: -1 }[event.key];
