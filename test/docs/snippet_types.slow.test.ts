@@ -26,6 +26,7 @@ const GLOBALS = `
   declare const bootstrapServers: string, url: string, value: string;
   declare const orders: { id: string }[];
   declare const records: import("kafka-wire").ProducerRecord[];
+  declare const readOrders: (start: number) => Iterable<import("kafka-wire").ProducerRecord>;
   declare const events: ReturnType<typeof import("kafka-wire/capture").decodeCapture>;
   declare const batch: import("kafka-wire/records").Batch;
   type Work = (...args: unknown[]) => Promise<void>;
