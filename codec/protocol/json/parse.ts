@@ -81,18 +81,25 @@ class Parser {
     const isObject = r.peek() === "object";
     const start = r.position;
     if (isObject) {
-      r.readObject((key) => {
-        const i = fields.findIndex((field) => field.name === key);
-        if (i < 0) return r.skipValue();
-        r.path.push(key);
-        values[i] = this.#parseField(fields[i]!);
-        r.path.pop();
-      });
+      for (let next = 0, more = r.enter("}"); more; more = r.hasNextItem("}")) {
+        // Keys are usually in schema order, which saves the search.
+        const likely = fields[next]?.name;
+        const key = r.readKey(likely);
+        const i = key === likely ? next : fields.findIndex((field) => field.name === key);
+        if (i < 0) r.skipValue();
+        else {
+          r.path.push(key);
+          values[i] = this.#parseField(fields[i]!);
+          r.path.pop();
+          next = i + 1;
+        }
+      }
     } else r.skipValue();
     const struct: Record<string, unknown> = {};
-    fields.forEach((field, i) => {
+    for (let i = 0; i < fields.length; i++) {
+      const field = fields[i]!;
       struct[field.name] = values[i] === undefined ? this.#fillMissing(field, start) : values[i];
-    });
+    }
     return struct;
   }
 
@@ -126,17 +133,17 @@ class Parser {
     if (r.peek() !== "array") throw r.unexpected("array");
     const start = r.position;
     const list: unknown[] = [];
-    r.readArray((i) => {
+    for (let more = r.enter("]"); more; more = r.hasNextItem("]")) {
       // Fail before parsing any element. In a version that lacks the array, its structs have no
       // required fields, so every "0" in hostile input would expand to a whole struct.
       if (!isInRange(field.versions, this.#version)) {
         throw r.error(start, { problem: describeAbsentField(field) });
       }
-      r.path.push(i);
+      r.path.push(list.length);
       if (r.peek() === "null") throw r.unexpected(describeType(field.type));
       list.push(this.#parseValue(field));
       r.path.pop();
-    });
+    }
     return list.length > 0 ? list : EMPTY;
   }
 
@@ -190,15 +197,16 @@ class Parser {
   #parseInteger(type: keyof typeof INTEGER_RANGES | "int64"): number | bigint {
     const r = this.#reader;
     const start = r.position;
-    const text = this.#readNumber(type);
-    if (!isIntegerText(text)) throw r.mismatch(start, type, "number with a point or an exponent");
-    if (type === "int64") {
-      const value = text.length > MAX_INT64_LENGTH ? undefined : BigInt(text);
-      if (value !== undefined && BigInt.asIntN(64, value) === value) return value;
-    } else {
+    const short = r.readShortInteger();
+    if (short !== undefined) {
+      if (type === "int64") return BigInt(short);
       const [min, max] = INTEGER_RANGES[type];
-      const value = Number(text) + 0; // Adding 0 turns -0 into 0.
-      if (value >= min && value <= max) return value;
+      if (short >= min && short <= max) return short;
+    } else {
+      const text = this.#readNumber(type);
+      if (!isIntegerText(text)) throw r.mismatch(start, type, "number with a point or an exponent");
+      const value = type === "int64" && text.length <= MAX_INT64_LENGTH ? BigInt(text) : undefined;
+      if (value !== undefined && BigInt.asIntN(64, value) === value) return value;
     }
     throw r.mismatch(start, type, "integer out of range");
   }

@@ -3,6 +3,13 @@ import { DecodeError, type DecodeErrorDetails } from "../wire/errors.ts";
 const MAX_DEPTH = 64;
 const QUOTE = 34;
 const BACKSLASH = 92;
+const MINUS = 45;
+const POINT = 46;
+const ZERO = 48;
+const UPPER_E = 69;
+const LOWER_E = 101;
+/** A double holds every integer of this many digits exactly. */
+const MAX_EXACT_DIGITS = 15;
 
 /** The type of the next JSON value, or a description of what is there instead. */
 export type TokenType =
@@ -39,33 +46,49 @@ export class JsonReader {
 
   /** Skips white space and returns the type of the next token without consuming it. */
   peek(): TokenType {
-    this.#skipWhiteSpace();
-    return classifyToken(this.#text, this.position);
+    return classifyToken(this.#skipWhiteSpace());
   }
 
   /** Reads an object. `member` receives each key with its position, and must read the value. */
   readObject(member: (key: string, position: number) => void): void {
-    this.#enter();
-    if (!this.#acceptToken("}")) {
-      do {
-        if (this.peek() !== "string") throw this.unexpected("key");
-        const { position } = this;
-        const key = this.readString();
-        this.#expectToken(":");
-        member(key, position);
-      } while (this.#hasNextItem("}"));
+    for (let more = this.enter("}"); more; more = this.hasNextItem("}")) {
+      this.#skipWhiteSpace();
+      const { position } = this;
+      member(this.readKey(), position);
     }
-    this.#depth--;
   }
 
   /** Reads an array. `element` is called for each element and must read it. */
   readArray(element: (index: number) => void): void {
-    this.#enter();
-    if (!this.#acceptToken("]")) {
-      let i = 0;
-      do element(i++); while (this.#hasNextItem("]"));
+    for (let i = 0, more = this.enter("]"); more; more = this.hasNextItem("]")) element(i++);
+  }
+
+  /** Starts the object or array that ends with `bracket`, and returns whether it has an item. */
+  enter(bracket: "}" | "]"): boolean {
+    if (++this.#depth > MAX_DEPTH) {
+      const problem = `the JSON is nested more than ${MAX_DEPTH} levels deep`;
+      throw this.error(this.position, { reason: "limit", problem });
     }
+    this.position++;
+    if (!this.#acceptToken(bracket)) return true;
     this.#depth--;
+    return false;
+  }
+
+  /** Reads the comma or the `bracket` after an item, and returns whether another item follows. */
+  hasNextItem(bracket: "}" | "]"): boolean {
+    if (this.#acceptToken(",")) return true;
+    if (!this.#accept(bracket)) throw this.unexpected(`"," or "${bracket}"`);
+    this.#depth--;
+    return false;
+  }
+
+  /** Reads a key and its colon. A key that equals `likely` is read without creating a string. */
+  readKey(likely = ""): string {
+    if (this.#skipWhiteSpace() !== QUOTE) throw this.unexpected("key");
+    const key = this.#acceptString(likely) ? likely : this.readString();
+    if (!this.#acceptToken(":")) throw this.unexpected('":"');
+    return key;
   }
 
   /** Reads a string. */
@@ -74,8 +97,8 @@ export class JsonReader {
     const start = this.position;
     let escaped = false;
     let i = start + 1;
-    for (let c; (c = text.charCodeAt(i)) !== QUOTE;) {
-      if (!(c >= 32)) throw this.mismatch(i, "end of string", classifyToken(text, i));
+    for (let c; (c = getCode(text, i)) !== QUOTE;) {
+      if (c < 32) throw this.mismatch(i, "end of string", classifyToken(c));
       i = c === BACKSLASH ? this.#findEscapeEnd(i + 1) : i + 1;
       escaped ||= c === BACKSLASH;
     }
@@ -95,6 +118,27 @@ export class JsonReader {
       this.#expectDigits();
     }
     return this.#text.slice(start, this.position);
+  }
+
+  /**
+   * Reads an integer of at most 15 digits, without creating a string as `readNumber` does. For
+   * anything else, including invalid text, it consumes nothing and returns `undefined`.
+   */
+  readShortInteger(): number | undefined {
+    const text = this.#text;
+    const start = this.position;
+    const first = getCode(text, start) === MINUS ? start + 1 : start;
+    let value = 0;
+    let end = first;
+    let c;
+    // No digit may follow a leading zero.
+    for (; isDigit(c = getCode(text, end)) && (value > 0 || end === first); end++) {
+      value = value * 10 + (c - ZERO);
+    }
+    const hasMore = c === POINT || c === LOWER_E || c === UPPER_E;
+    if (hasMore || end === first || end - first > MAX_EXACT_DIGITS) return undefined;
+    this.position = end;
+    return first === start ? value : 0 - value; // Unlike `-value`, this is never -0.
   }
 
   /** Reads `true` or `false`. */
@@ -141,7 +185,11 @@ export class JsonReader {
 
   /** Creates the error for the token at the current position. */
   unexpected(expected: string): DecodeError {
-    return this.mismatch(this.position, expected, classifyToken(this.#text, this.position));
+    return this.mismatch(
+      this.position,
+      expected,
+      classifyToken(getCode(this.#text, this.position)),
+    );
   }
 
   /** Creates an "expected …, found …" error at `offset`. */
@@ -161,39 +209,38 @@ export class JsonReader {
     });
   }
 
-  #skipWhiteSpace(): void {
-    const text = this.#text;
-    let i = this.position;
-    for (let c; (c = text.charCodeAt(i)) === 32 || c === 10 || c === 13 || c === 9;) i++;
-    this.position = i;
-  }
-
-  #enter(): void {
-    if (++this.#depth > MAX_DEPTH) {
-      const problem = `the JSON is nested more than ${MAX_DEPTH} levels deep`;
-      throw this.error(this.position, { reason: "limit", problem });
+  /** Returns the code of the character after the white space. */
+  #skipWhiteSpace(): number {
+    let c;
+    while ((c = getCode(this.#text, this.position)) === 32 || c === 10 || c === 13 || c === 9) {
+      this.position++;
     }
+    return c;
+  }
+
+  #acceptToken(mark: string): boolean {
+    if (this.#skipWhiteSpace() !== mark.charCodeAt(0)) return false;
     this.position++;
-  }
-
-  #acceptToken(bracket: string): boolean {
-    this.#skipWhiteSpace();
-    return this.#accept(bracket);
-  }
-
-  #hasNextItem(bracket: string): boolean {
-    if (this.#acceptToken(bracket)) return false;
-    if (this.#accept(",")) return true;
-    throw this.unexpected(`"," or "${bracket}"`);
-  }
-
-  #expectToken(mark: string): void {
-    if (!this.#acceptToken(mark)) throw this.unexpected(`"${mark}"`);
+    return true;
   }
 
   #accept(c: string): boolean {
-    if (this.#text[this.position] !== c) return false;
+    if (getCode(this.#text, this.position) !== c.charCodeAt(0)) return false;
     this.position++;
+    return true;
+  }
+
+  /** Consumes the string at the position if it is `expected`, and has no escapes. */
+  #acceptString(expected: string): boolean {
+    const text = this.#text;
+    const start = this.position + 1;
+    const end = start + expected.length;
+    if (getCode(text, end) !== QUOTE) return false;
+    for (let i = start; i < end; i++) {
+      const c = text.charCodeAt(i);
+      if (c !== expected.charCodeAt(i - start) || c <= QUOTE || c === BACKSLASH) return false;
+    }
+    this.position = end + 1;
     return true;
   }
 
@@ -205,50 +252,49 @@ export class JsonReader {
   }
 
   #expectDigits(): void {
-    if (!isDigit(this.#text[this.position])) throw this.unexpected("digit");
-    while (isDigit(this.#text[this.position])) this.position++;
+    if (!isDigit(getCode(this.#text, this.position))) throw this.unexpected("digit");
+    while (isDigit(getCode(this.#text, this.position))) this.position++;
   }
 
   /** Returns the index after the escape sequence whose letter is at `i`. */
   #findEscapeEnd(i: number): number {
     const letter = this.#text.charAt(i);
     if (letter !== "" && '"\\/bfnrt'.includes(letter)) return i + 1;
-    if (letter !== "u") throw this.mismatch(i, "escape", classifyToken(this.#text, i));
+    if (letter !== "u") throw this.mismatch(i, "escape", classifyToken(getCode(this.#text, i)));
     for (let k = i + 1; k < i + 5; k++) {
       if (!/^[0-9A-Fa-f]$/.test(this.#text.charAt(k))) {
-        throw this.mismatch(k, "hexadecimal digit", classifyToken(this.#text, k));
+        throw this.mismatch(k, "hexadecimal digit", classifyToken(getCode(this.#text, k)));
       }
     }
     return i + 5;
   }
 }
 
-function isDigit(c: string | undefined): boolean {
-  return c !== undefined && c >= "0" && c <= "9";
+/**
+ * Returns the code unit at `i`, or -1 at the end of the text. V8 stops inlining a call of
+ * `charCodeAt` once it has read beyond the end.
+ */
+function getCode(text: string, i: number): number {
+  return i < text.length ? text.charCodeAt(i) : -1;
 }
 
-function classifyToken(text: string, i: number): TokenType {
-  const c = text[i];
-  switch (c) {
-    case undefined:
-      return "end of text";
-    case "{":
-      return "object";
-    case "[":
-      return "array";
-    case '"':
-      return "string";
-    case "t":
-    case "f":
-      return "boolean";
-    case "n":
-      return "null";
-    case "}":
-    case "]":
-    case ",":
-    case ":":
-      return "punctuation";
-  }
-  if (c === "-" || isDigit(c)) return "number";
-  return c < " " ? "control character" : "another character";
+function isDigit(code: number): boolean {
+  return code >= ZERO && code <= ZERO + 9;
 }
+
+function classifyToken(code: number): TokenType {
+  return code < 0 ? "end of text" : ASCII_TOKENS[code] ?? "another character";
+}
+
+/** The token that each ASCII character starts. */
+const ASCII_TOKENS = /* @__PURE__ */ Array.from({ length: 128 }, (_, code): TokenType => {
+  const c = String.fromCharCode(code);
+  if (c === "{") return "object";
+  if (c === "[") return "array";
+  if (c === '"') return "string";
+  if (c === "t" || c === "f") return "boolean";
+  if (c === "n") return "null";
+  if ("}],:".includes(c)) return "punctuation";
+  if (c === "-" || isDigit(code)) return "number";
+  return c < " " ? "control character" : "another character";
+});

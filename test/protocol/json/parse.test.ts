@@ -180,6 +180,61 @@ describe("parseJson() object keys", () => {
   });
 });
 
+describe("parseJson() keys that resemble the next field's name", () => {
+  const parseWith = (name: string, text: string): object => {
+    const fields = [{ name, type: "int8", versions: [0, 0], tagged: [0, 0] }] as const;
+    return parseJson({ name: "One", minVersion: 0, maxVersion: 0, fields }, text, 0);
+  };
+  it("ignores a key that is shorter, longer or differs in one character", () => {
+    for (const key of ["", "ab", "abcd", "xbc", "axc", "abx", 'abc\\"', 'ab\\"']) {
+      expect(parseWith("abc", `{"${key}":1}`)).toEqual({ abc: 0 });
+    }
+    expect(parseWith("abc", '{"":1,"abc" :2,"":3}')).toEqual({ abc: 2 });
+  });
+  it("matches a name with special characters only in its escaped form", () => {
+    for (const name of ['a"b', "a\\", "a\nb"]) {
+      expect(parseWith(name, JSON.stringify({ [name]: 1 }))).toEqual({ [name]: 1 });
+      expect(() => parseWith(name, `{"${name}":1}`)).toThrow(DecodeError);
+    }
+  });
+  it("reports text that ends in or after the key", () => {
+    expect(errorMessage(() => parseWith("abc", '{"abc'))).toContain("5: expected end of string");
+    expect(errorMessage(() => parseWith("abc", '{"abc"'))).toContain('6: expected ":"');
+  });
+});
+
+describe("parseJson() integers", () => {
+  it("keeps an int64 of every length exact", () => {
+    for (let digits = 1n; digits <= 18n; digits++) {
+      for (const value of [10n ** digits - 1n, 10n ** digits, 10n ** digits + 1n]) {
+        expect(kitchenField("i64", `${value}`)).toBe(value);
+        expect(kitchenField("i64", `${-value}`)).toBe(-value);
+      }
+    }
+  });
+  it("reads -0 as 0", () => {
+    expect([kitchenField("i32", "-0"), kitchenField("i64", "-0")]).toEqual([0, 0n]);
+  });
+  it("rejects a long integer for a smaller type", () => {
+    for (const digits of [15, 16, 21]) {
+      expect(getProblem("u32", "1".repeat(digits))).toContain("found integer out of range");
+    }
+  });
+  it("rejects a point or an exponent after any number of digits", () => {
+    for (const digits of ["0", "-0", "7", "1".repeat(15), "1".repeat(16)]) {
+      for (const rest of [".0", "e0", "E0"]) {
+        expect(getProblem("i64", digits + rest)).toContain("number with a point or an exponent");
+      }
+    }
+  });
+  it("ends an integer after a leading zero, and at the characters next to the digits", () => {
+    for (const text of ["00", "01", "-01", "0".repeat(16), "1/", "1:"]) {
+      expect(errorMessage(() => kitchenField("i32", text))).toContain('expected "," or "}"');
+    }
+    expect(getProblem("i32", "-")).toContain("expected digit");
+  });
+});
+
 describe("parseJson() field types", () => {
   const accepted: [row: string, name: string, json: string, value: unknown][] = [
     ["bool", "flag", "true", true],
