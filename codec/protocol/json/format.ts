@@ -58,6 +58,33 @@ export function formatLogJson(shape: Shape, message: object, version: number): s
   return new Formatter(shape, version, "log").formatStruct(shape, message);
 }
 
+/** A field with its key: `{"name":` at the start of an object, and `,"name":` elsewhere. */
+interface Member {
+  readonly field: FieldShape;
+  readonly firstKey: string;
+  readonly laterKey: string;
+}
+
+const membersByShape = /* @__PURE__ */ new WeakMap<StructShape, readonly Member[]>();
+
+/**
+ * Returns the fields of a struct with their keys. The cost of formatting depends mostly on the number
+ * of strings that are concatenated, so each key is built once. `join` makes it a single string,
+ * where `+` would make a tree of its parts that V8 walks each time.
+ */
+function getMembers(shape: StructShape): readonly Member[] {
+  let members = membersByShape.get(shape);
+  if (members === undefined) {
+    members = shape.fields.map((field) => ({
+      field,
+      firstKey: ["{", field.name, ":"].join('"'),
+      laterKey: [",", field.name, ":"].join('"'),
+    }));
+    membersByShape.set(shape, members);
+  }
+  return members;
+}
+
 /** Formats one message, and tracks the path to the current field for errors. */
 class Formatter {
   readonly #name: string;
@@ -77,46 +104,45 @@ class Formatter {
     this.#isLog = mode === "log";
   }
 
-  formatStruct({ fields }: StructShape, value: unknown): string {
+  formatStruct(shape: StructShape, value: unknown): string {
     if (!isStruct(value)) throw this.#createTypeError("struct", value);
     let out = "";
-    for (const field of fields) {
+    for (const { field, firstKey, laterKey } of getMembers(shape)) {
       this.#path.push(field.name);
-      const member = this.#formatMember(field, (value as Struct)[field.name]);
-      if (member !== "") out += out === "" ? member : `,${member}`;
+      const key = out === "" ? firstKey : laterKey;
+      out += this.#formatMember(field, key, (value as Struct)[field.name]);
       this.#path.pop();
     }
-    return `{${out}}`;
+    return out === "" ? "{}" : out + "}";
   }
 
-  /** Returns `"key":value`, or an empty string if the field is omitted. */
-  #formatMember(field: FieldShape, given: unknown): string {
+  /** Returns `key` followed by the value, or an empty string if the field is omitted. */
+  #formatMember(field: FieldShape, key: string, given: unknown): string {
     if (!isInRange(field.versions, this.#version)) {
       if (this.#isLog || field.ignorable || isDefault(field, given)) return "";
       throw new EncodeError(this.#name, [...this.#path], describeAbsentField(field));
     }
     if (isInRange(field.tagged, this.#version) && isDefault(field, given)) return "";
     const value = given === undefined ? createDefault(field) : given;
-    if (value === null && isInRange(field.nullable, this.#version)) return `"${field.name}":null`;
+    if (value === null && isInRange(field.nullable, this.#version)) return key + "null";
     if (field.type === "records") {
       const size = isBytes(value) ? value.length : this.#parseMask(value);
       if (size === undefined) throw this.#createTypeError("Uint8Array", value);
-      return this.#showsRecordSizes ? `"${field.name}SizeInBytes":${size}` : `"${field.name}":""`;
+      return this.#showsRecordSizes ? `${key[0]}"${field.name}SizeInBytes":${size}` : key + '""';
     }
-    const json = field.array ? this.#formatArray(field, value) : this.#formatValue(field, value);
-    return `"${field.name}":${json}`;
+    return key + (field.array ? this.#formatArray(field, value) : this.#formatValue(field, value));
   }
 
   #formatArray(field: FieldShape, value: unknown): string {
     if (!Array.isArray(value)) throw this.#createTypeError("array", value);
-    let out = "";
+    let out = "[";
     for (let i = 0; i < value.length; i++) {
       this.#path.push(i);
       if (i > 0) out += ",";
       out += this.#formatValue(field, value[i]);
       this.#path.pop();
     }
-    return `[${out}]`;
+    return out + "]";
   }
 
   #formatValue({ type, struct }: FieldShape, value: unknown): string {

@@ -114,6 +114,18 @@ describe("formatJson() field types", () => {
         '{"offset":-1,"records":null}]}],"only":false}',
     );
   });
+  it("opens an object at whichever field is written first, or writes an empty object", () => {
+    const fields = [
+      { name: "a", type: "int8", versions: [0, 0] },
+      { name: "b", type: "records", versions: [0, 1] },
+    ] as const;
+    const shape = { name: "Two", minVersion: 0, maxVersion: 2, fields };
+    const b = new Uint8Array(3);
+    expect(formatJson(shape, { b }, 0)).toBe('{"a":0,"b":""}');
+    expect(formatJson(shape, { b }, 1)).toBe('{"b":""}');
+    expect(formatJson(shape, { b }, 1, { records: "size" })).toBe('{"bSizeInBytes":3}');
+    expect(formatJson(shape, {}, 2)).toBe("{}");
+  });
   it("includes an untagged field at its default, and omits the fields of other versions", () => {
     expect(formatJson(FETCH_SHAPE, { topics: [], old: [] }, 2)).toBe('{"topics":[],"old":[]}');
     expect(formatJson(FETCH_SHAPE, { topics: [], old: [] }, 4)).toBe('{"topics":[]}');
