@@ -44,8 +44,11 @@ export class SpanList {
     value?: Span["value"],
   ): SpanEntry {
     const part = this.#part;
-    const span: DraftSpan = { start, end, path, type, role, part, parent: parent?.index ?? -1 };
-    if (value !== undefined) span.value = value;
+    const parentIndex = parent?.index ?? -1;
+    // Adding `value` afterwards would make V8 allocate a second object to hold it.
+    const span: DraftSpan = value === undefined
+      ? { start, end, path, type, role, part, parent: parentIndex }
+      : { start, end, path, type, role, part, parent: parentIndex, value };
     if (this.isFull) this.omitted++;
     else if (this.#onSpan) this.#onSpan(span);
     else this.spans.push(span);

@@ -9,7 +9,7 @@ import {
   type Path,
   Reader,
 } from "../wire/mod.ts";
-import { createUtf8Decoder } from "../wire/text.ts";
+import { createUtf8Decoder, decodeText } from "../wire/text.ts";
 import type { Span } from "./span.ts";
 import type { SpanEntry, SpanList } from "./span_list.ts";
 
@@ -60,7 +60,8 @@ export class TracingReader extends Reader {
   declare end: number;
   readonly #base: number;
   readonly #available: number;
-  readonly #utf8: TextDecoder;
+  /** Present if invalid UTF-8 is replaced. */
+  readonly #lenientUtf8: TextDecoder | undefined;
   readonly #openFields: OpenField[] = [];
   #tracedEnd = 0; // Every byte before this offset belongs to a leaf span.
   #pendingLength: PendingLength | undefined;
@@ -87,8 +88,7 @@ export class TracingReader extends Reader {
     this.#available = this.end;
     this.end += missing;
     if (this.limits.budget === undefined) this.budget = defaultBudget(this.end);
-    const fatal = options.replaceInvalidUtf8 !== true;
-    this.#utf8 = createUtf8Decoder(fatal);
+    if (options.replaceInvalidUtf8 === true) this.#lenientUtf8 = createUtf8Decoder(false);
     this.#openField([], "struct", 0, "fields");
   }
 
@@ -180,7 +180,7 @@ export class TracingReader extends Reader {
   }
 
   get #current(): OpenField {
-    return this.#openFields.at(-1)!;
+    return this.#openFields[this.#openFields.length - 1]!;
   }
 
   #takeAvailable(n: number, kind: string): number {
@@ -197,7 +197,7 @@ export class TracingReader extends Reader {
   }
 
   #copyPath(): Path {
-    return this.list.isFull ? [] : [...this.path];
+    return this.list.isFull ? [] : this.path.slice();
   }
 
   /** Prepares for the next field or element. A field name ends the array before it. */
@@ -312,11 +312,8 @@ export class TracingReader extends Reader {
 
   /** Returns `undefined` for invalid UTF-8, which the decoder is about to reject. */
   #decodeText(p: number, n: number): string | undefined {
-    try {
-      return this.#utf8.decode(this.bytes.slice(p, p + n)); // Copied in case of shared memory.
-    } catch {
-      return undefined;
-    }
+    // The bytes are copied in case of shared memory.
+    return this.#lenientUtf8?.decode(this.bytes.slice(p, p + n)) ?? decodeText(this, p, n);
   }
 
   #recordInt32s(p: number, n: number): void {
@@ -324,7 +321,7 @@ export class TracingReader extends Reader {
     for (let i = 0; i * 4 < n; i++) {
       const start = p + i * 4;
       const value = this.view.getInt32(start);
-      const elementPath = this.list.isFull ? [] : [...path, i];
+      const elementPath = this.list.isFull ? [] : extendPath(path, i);
       this.#addLeaf(start, start + 4, "int32", "field", value, elementPath);
     }
   }
@@ -338,7 +335,7 @@ export class TracingReader extends Reader {
 
   /** Records an empty tagged section, a single byte that the decoder skips without a call. */
   #recordEmptyTags(): void {
-    const path = this.list.isFull ? [] : [...this.#current.span.path, TAGGED_FIELDS];
+    const path = this.list.isFull ? [] : extendPath(this.#current.span.path, TAGGED_FIELDS);
     this.#openField(path, "tagged fields", this.#tracedEnd, "tags");
     this.#addLeaf(this.#tracedEnd, this.position, "uvarint", "count", 0);
     this.#closeField();
@@ -372,6 +369,14 @@ const FIXED_READERS: Readonly<
   float64: ({ view }, p) => view.getFloat64(p),
   uuid: ({ bytes }, p) => formatUuid(bytes, p),
 };
+
+/** Returns `[...path, key]`, for which V8 would reserve room for 16 more keys in each span. */
+function extendPath(path: Path, key: Key): Path {
+  const extended = new Array<Key>(path.length + 1);
+  for (let i = 0; i < path.length; i++) extended[i] = path[i]!;
+  extended[path.length] = key;
+  return extended;
+}
 
 function getSpanType({ kind, fixed }: PendingLength): Span["type"] {
   const compact = fixed === undefined && kind !== "struct" && kind !== "tagged fields";

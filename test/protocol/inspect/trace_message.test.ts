@@ -287,6 +287,15 @@ describe("traceMessage() options", () => {
     expect(message?.invalidText?.length).toBe(1);
     expect(spans.find(({ type }) => type === "string")?.value).toBe("a\ufffd");
   });
+  it("spans have the same text with and without replaceInvalidUtf8", () => {
+    const names = ["", "a".repeat(64), "a".repeat(65), "\u0080", "\ufeffa"];
+    const body = encodeMetadataRequest({ topics: names.map((name) => ({ name })) }, 1);
+    for (const replaceInvalidUtf8 of [false, true]) {
+      const { spans } = traceMessage(MetadataRequestCodec, body, 1, { replaceInvalidUtf8 });
+      const strings = spans.filter(({ type, role }) => type === "string" && role === "field");
+      expect(strings.map(({ value }) => value)).toEqual(names);
+    }
+  });
   it("allowTrailingBytes leaves the extra bytes without a span", () => {
     const options = { allowTrailingBytes: true };
     const { spans, error } = traceMessage(HeartbeatResponseCodec, new Uint8Array(9), 1, options);
