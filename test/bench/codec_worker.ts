@@ -3,14 +3,16 @@
 import process from "node:process";
 import { createInterface } from "node:readline";
 import { BATCH_CASES } from "./batches.ts";
+import { INSPECTION_CASES } from "./inspection.ts";
 import { MESSAGE_CASES } from "./messages.ts";
 
+const CASES = [...MESSAGE_CASES, ...BATCH_CASES, ...INSPECTION_CASES];
 const library = process.argv[2]!;
 const operations = new Map<string, () => unknown>();
 
 for await (const line of createInterface({ input: process.stdin })) {
   const { name, durationMs } = JSON.parse(line);
-  const { setups, units = 1 } = [...MESSAGE_CASES, ...BATCH_CASES].find((it) => it.name === name)!;
+  const { setups, units = 1 } = CASES.find((it) => it.name === name)!;
   if (!operations.has(name)) operations.set(name, await setups[library]!());
   const startUsage = process.cpuUsage();
   const count = units * await repeat(operations.get(name)!, performance.now() + durationMs);

@@ -4,6 +4,7 @@
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import { BATCH_CASES } from "./batches.ts";
+import { INSPECTION_CASES } from "./inspection.ts";
 import {
   APPLICATION,
   type Row,
@@ -24,10 +25,16 @@ const EFFORT = {
   quick: { firstWarmUpMs: 300, warmUpMs: 100, sampleMs: 20, rounds: 3 },
 };
 
+const SECTIONS = [
+  ["messages", MESSAGE_CASES],
+  ["batches", BATCH_CASES],
+  ["inspection", INSPECTION_CASES],
+] as const;
+
 /** Measures the selected cases on every runtime. */
 export async function measureCodecs(settings: Settings): Promise<void> {
   const { firstWarmUpMs, warmUpMs, sampleMs, rounds } = EFFORT[settings.effort];
-  for (const [section, cases] of [["messages", MESSAGE_CASES], ["batches", BATCH_CASES]] as const) {
+  for (const [section, cases] of SECTIONS) {
     const rows: Row[] = [];
     for (const runtime of settings.runtimes) {
       using stack = new DisposableStack();

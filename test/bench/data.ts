@@ -69,6 +69,7 @@ export function readId(value: Uint8Array | string): number {
 const CLUSTERS = {
   small: { brokers: 3, topics: 1, partitions: 3 },
   medium: { brokers: 30, topics: 200, partitions: 12 },
+  large: { brokers: 30, topics: 300, partitions: 12 },
 };
 export type ClusterSize = keyof typeof CLUSTERS;
 

@@ -74,6 +74,7 @@ export interface Row {
     | "firstRecord"
     | "messages"
     | "batches"
+    | "inspection"
     | "captures";
   readonly name: string;
   readonly runtime: string;

@@ -63,6 +63,7 @@ export function formatPage(template: string, rows: readonly Row[], environment: 
       formatTable(["Comparison", "Ahead", "Within the spread", "Behind", "Weakest case"], [
         ...summarize("Messages", select("messages"), "cpuMicros"),
         ...summarize("Record batches", select("batches"), "cpuMicros"),
+        ...summarize("JSON and tracing", select("inspection"), "cpuMicros"),
         ...summarize("Captures", select("captures"), "cpuMicros"),
         ...ALL_METRICS.flatMap((metric) => summarize("JavaScript clients", clients, metric)),
         ...summarize("JavaScript clients, cold start", select("coldStart"), "startMicros"),
@@ -82,6 +83,7 @@ export function formatPage(template: string, rows: readonly Row[], environment: 
     firstRecord: () => formatByClient(select("firstRecord"), "roundTrips", notes),
     messages: () => formatByRuntime(select("messages"), "cpuMicros", notes),
     batches: () => formatByRuntime(select("batches"), "cpuMicros", notes),
+    inspection: () => formatByRuntime(select("inspection"), "cpuMicros", notes),
     captures: () => formatByRuntime(select("captures"), "cpuMicros", notes),
     realSize: () => formatSize(findRow(rows, "real traffic, JSON").inputBytes!),
     usages: () => notes.format(),
