@@ -97,8 +97,8 @@ export class JsonReader {
     const start = this.position;
     let escaped = false;
     let i = start + 1;
-    for (let c; (c = getCode(text, i)) !== QUOTE;) {
-      if (c < 32) throw this.mismatch(i, "end of string", classifyToken(c));
+    for (let c; (c = text.charCodeAt(i)) !== QUOTE;) {
+      if (!(c >= 32)) throw this.mismatch(i, "end of string", classifyToken(getCode(text, i)));
       i = c === BACKSLASH ? this.#findEscapeEnd(i + 1) : i + 1;
       escaped ||= c === BACKSLASH;
     }
