@@ -7,6 +7,7 @@ const FLUSH_BYTES = 65_536;
 /** A UTF-16 code unit takes at most three bytes in UTF-8. */
 const MAX_BYTES_PER_CHARACTER = 3;
 const LINE_FEED = 0x0a;
+const NO_BYTES = new Uint8Array(0);
 const UTF8 = new TextEncoder();
 const BROKEN_PIPE_CODES = ["EPIPE", "ERR_STREAM_DESTROYED", "ERR_STREAM_WRITE_AFTER_END"];
 
@@ -16,8 +17,11 @@ const ERASE_LINE = "\r\x1b[K";
 const MIN_TEXT_WIDTH = 80;
 const MAX_PROSE_WIDTH = 100;
 
-/** A line without its line feed. One that could be too long for memory is made in parts. */
-export type Line = string | Uint8Array | Iterable<string | Uint8Array>;
+/**
+ * A line without its line feed. An array has bytes that were not worth joining. A line that could be
+ * too long for memory is generated in parts.
+ */
+export type Line = string | Uint8Array | Uint8Array[] | Generator<string | Uint8Array>;
 
 /** Returns whether a line is in one piece. */
 export function isWhole(line: Line): line is string | Uint8Array {
@@ -81,11 +85,16 @@ export class Output {
     for (const line of lines) {
       if (isWhole(line)) this.append(line);
       else {
+        let start = this.#length;
         for (const part of line) {
+          // Only a long line is split between writes, so that stopping rarely leaves half a line.
+          if (this.#length - start >= FLUSH_BYTES) {
+            await this.flush();
+            start = 0;
+          }
           this.#appendPart(part);
-          if (this.#length >= FLUSH_BYTES) await this.flush();
         }
-        this.append("");
+        this.append(NO_BYTES);
       }
       if (this.#length >= FLUSH_BYTES) await this.flush();
     }

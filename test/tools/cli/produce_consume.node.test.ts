@@ -63,6 +63,47 @@ describe("kafka-wire produce", () => {
     expect(await readValues()).toEqual(["1", ""]);
   });
 
+  it("finds the separator at either end of a line, and after a part of it", async () => {
+    const { cluster, produce } = await setUp();
+    const { err } = await produce(
+      "--topic orders --key-separator ==>",
+      "==>a\nb==>\n===>>\nc==\n>",
+    );
+    expect(err).toMatch(/^Line 4: It does not contain/);
+    expect((await cluster.readRecords("orders")).map(({ key, value }) => [key, value]))
+      .toEqual([["", "a"], ["b", ""], ["=", ">"]]);
+  });
+
+  it("numbers the lines in the same way wherever a chunk ends", async () => {
+    const { produce, readValues } = await setUp();
+    const bytes = utf8("a:1\r\n\nb:2\nc\nd:3");
+    for (let end = 0; end <= bytes.length; end++) {
+      const input = async function* () {
+        yield* [bytes.subarray(0, end), bytes.subarray(end)];
+      };
+      expect((await produce("--topic orders --key-separator :", input())).err)
+        .toContain("Stopped after line 4: 2 records written, 1 failed.");
+    }
+    expect((await readValues()).join("")).toBe("12".repeat(bytes.length + 1));
+  });
+
+  it("sends a line before the next has been typed", async () => {
+    const { produce, readValues } = await setUp();
+    const input = async function* () {
+      yield utf8("a\nb");
+      await eventually(async () => expect(await readValues()).toEqual(["a"]));
+    };
+    expect(await produce("--topic orders", input())).toMatchObject({ status: 0, err: "" });
+  });
+
+  it("waits for space within a chunk that is larger than the buffer", async () => {
+    const { produce, readValues } = await setUp();
+    const values = Array.from({ length: 300 }, (_, i) => `${i}`);
+    const args = "--topic orders --command-property buffer.memory=10000";
+    expect(await produce(args, values.join("\n"))).toMatchObject({ status: 0, err: "" });
+    expect(await readValues()).toEqual(values);
+  });
+
   it("reads the same key from files that were concatenated with their marks", async () => {
     const { cluster, produce } = await setUp();
     await produce("--topic orders --key-separator :", "\ufeff42:a\n\ufeff42:\ufeffb\n");
@@ -235,6 +276,21 @@ describe("kafka-wire consume", () => {
     expect(bytes).toEqual([7, 9, 0x1b, 0xff, ...utf8("\nnull\tnull\n")]);
     expect((await consume(args, { isTerminal: { output: true, error: true } })).out)
       .toBe("\\u0007\t\\u001b\ufffd\nnull\tnull\n");
+  });
+
+  it("writes a key and its value together, even if they fill the buffer", async () => {
+    const { cluster, consume } = await setUp();
+    const sizes = [65_531, 0, 65_532, 1, 65_536, 200_000, 0];
+    const records = sizes.map((size) => ({ key: "key", value: "v".repeat(size) }));
+    cluster.appendRecords("orders", records);
+    for (const range of ["--until-end", "--tail 7"]) {
+      const writes: string[] = [];
+      await consume(`--topic orders ${range} --key-separator :`, {
+        writeOutput: (bytes) => Promise.resolve(void writes.push(`${Buffer.from(bytes)}`)),
+      });
+      expect(writes.join("")).toBe(records.map(({ value }) => `key:${value}\n`).join(""));
+      expect(writes.map((text) => text.at(-1))).toEqual(writes.map(() => "\n"));
+    }
   });
 
   it("shows a byte order mark on a terminal", async () => {

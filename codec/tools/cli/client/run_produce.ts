@@ -65,7 +65,7 @@ function createLineParser(args: Arguments): LineParser {
     const [separator] = args.getAll("key-separator").map((text) => new TextEncoder().encode(text));
     return (line) => {
       const record = parsePlainRecord(line, separator);
-      return record && { topic, ...record };
+      return record && { topic, key: record.key, value: record.value };
     };
   }
   // A line's partition would bypass the canary partitioner.
@@ -94,20 +94,24 @@ class LineSender {
     this.#stop = stop;
   }
 
-  async sendAll(lines: AsyncIterable<Uint8Array>, parse: LineParser): Promise<void> {
+  async sendAll(chunks: AsyncIterable<readonly Uint8Array[]>, parse: LineParser): Promise<void> {
     const producer = this.#producer;
     const { signal } = this.#stop;
     try {
-      for await (const line of lines) {
-        await producer.ready();
-        if (signal.aborted) return;
-        const record = parse(line);
-        const lineNumber = ++this.#lineCount;
-        if (!record) continue;
-        producer.send(record).then(
-          () => this.#writtenCount++,
-          (error) => this.#fail(lineNumber, describeError(error)),
-        );
+      for await (const lines of chunks) {
+        for (const line of lines) {
+          // This wait also lets a record that was rejected at once stop the next line. `sendAll`
+          // needs no wait, but reports a failure only after all other records have settled.
+          await producer.ready();
+          if (signal.aborted) return;
+          const record = parse(line);
+          const lineNumber = ++this.#lineCount;
+          if (!record) continue;
+          producer.send(record).then(
+            () => this.#writtenCount++,
+            (error) => this.#fail(lineNumber, describeError(error)),
+          );
+        }
       }
       await producer.flush();
     } catch (error) {

@@ -2,6 +2,7 @@ import type { ConsumerOptions } from "../../../client/consumer/options.ts";
 import type { ConsumerRecord, PartitionProgress } from "../../../client/consumer/types.ts";
 import { formatPartition } from "../../../client/cluster/partitions.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
+import { concatBytes } from "../../../protocol/records/concat_bytes.ts";
 import { receiveRepeats } from "../../../client/cluster_client/repeated_events.ts";
 import { CliError } from "../errors.ts";
 import { isWhole, type Line } from "../output.ts";
@@ -104,7 +105,9 @@ class Tails {
   }
 
   #copy(line: Line): Uint8Array[] {
-    return Array.from(isWhole(line) ? [line] : line, (part) => {
+    // A key, its separator and its value are joined, because each part costs `PART_OVERHEAD`.
+    const parts = Array.isArray(line) ? [concatBytes(line)] : isWhole(line) ? [line] : line;
+    return Array.from(parts, (part) => {
       const bytes = typeof part === "string" ? UTF8.encode(part) : new Uint8Array(part);
       this.#bytes += bytes.length + PART_OVERHEAD;
       if (this.#bytes <= MAX_MEBIBYTES * 2 ** 20) return bytes;
