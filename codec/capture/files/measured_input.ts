@@ -17,8 +17,9 @@ export class MeasuredInput {
   async *read(): AsyncGenerator<Uint8Array> {
     for (let next; !(next = await this.#chunks.next()).done;) {
       const chunk = next.value;
-      const last = chunk.findLastIndex((byte) => byte !== 0);
-      if (last >= 0) this.#dataEnd = this.#size + last + 1;
+      let end = chunk.length;
+      while (chunk[end - 1] === 0) end--;
+      if (end > 0) this.#dataEnd = this.#size + end;
       this.#size += chunk.length;
       yield chunk;
     }
