@@ -96,6 +96,16 @@ describe("checkQueue", () => {
     expect(check([{ ...loop, maxWaiting: 0 }, ACCEPTED])).toEqual(["tooManyWaiting"]);
   });
 
+  it("allows more waiting records than were requested only after a quota has emptied a response", () => {
+    const loop = { type: "loopStarted", client: "a", maxWaiting: 0 } as const;
+    const [request, response] = fetch();
+    const emptied = [request, { ...response, acquired: [], isEmptied: true }] as Step[];
+    const surplus = [{ ...request, maxRecords: 0 } as Step, ...ACCEPTED.flat().slice(1)];
+    expect(check([loop, surplus])).toEqual(["tooManyWaiting"]);
+    expect(check([loop, emptied, surplus])).toEqual([]);
+    expect(check([loop, emptied, ACCEPTED])).toEqual(["tooManyWaiting"]);
+  });
+
   const UNDISTURBED = { isUndisturbed: true, deliveryLimit: 5, hasStopped: true };
   const CLOSING = { type: "closing", client: "a" } as const;
   const releaseAt = (atMs: number): Step => {

@@ -95,6 +95,8 @@ class Client {
   /** The size of its latest batch, and the acquisitions of the records that have followed so far. */
   batch = { size: 0, acquisitions: [] as Acquisition[] };
   maxWaiting = Infinity;
+  /** Whether a quota has emptied a response. It may then lock whole batches. */
+  hasMetQuota = false;
   hasLeftLoop = false;
   closingMs = Infinity;
   isClosed = false;
@@ -309,7 +311,7 @@ class QueueChecker {
   }
 
   #respond(client: Client, event: EventOf<"responded">): void {
-    const { acknowledgements, atMs: requestedMs } = client.requests.get(event.request)!;
+    const { acknowledgements, maxRecords, atMs: requestedMs } = client.requests.get(event.request)!;
     const expiresMs = event.atMs + event.lockMs;
     if (event.lockMs === 0) return;
     if (!event.isEmptied) client.requests.delete(event.request);
@@ -324,6 +326,9 @@ class QueueChecker {
         for (const it of holding.deliveries) it.isResolved ||= it.outcome === type;
       }
     }
+    // The rest of a whole batch is more than the client has requested, and does not count as waiting.
+    let countLeft = client.hasMetQuota ? maxRecords : Infinity;
+    client.hasMetQuota ||= !!event.isEmptied && event.acquired.length === 0;
     for (const { deliveryCount, ...range } of event.acquired) {
       const isAlone = range.firstOffset === range.lastOffset &&
         event.acquired.filter(({ partition }) => partition === range.partition).length === 1;
@@ -341,7 +346,7 @@ class QueueChecker {
           mayBeInLargeBatch: event.withLargeBatch?.includes(range.partition) ?? false,
         });
         item.deliveryCount = Math.max(item.deliveryCount, deliveryCount);
-        if (this.#isVisible(item)) client.waiting.add(holding);
+        if (countLeft-- > 0 && this.#isVisible(item)) client.waiting.add(holding);
       }
     }
     if (client.waiting.size <= client.maxWaiting) return;
