@@ -23,9 +23,25 @@ const CODEC_IDS: Record<Codec, number> = { none: 0, gzip: 1, snappy: 2, lz4: 3 }
 registerCodec("lz4", lz4.compressFrameSync, lz4.decompressFrameSync);
 registerCodec("snappy", snappy.compressSync, (bytes) => snappy.uncompressSync(bytes) as Buffer);
 
-export const BATCH_CASES: CodecCase[] = [createWriteCase, createReadCase].flatMap((createCase) =>
-  BATCH_SHAPES.flatMap((shape) => CODECS.map((codec) => createCase(shape, codec)))
-);
+export const BATCH_CASES: CodecCase[] = [
+  ...BATCH_SHAPES.flatMap((shape) => CODECS.map((codec) => createWriteCase(shape, codec))),
+  ...BATCH_SHAPES.flatMap((shape) => [
+    createReadCase(shape, "none", "none, checksums off", {
+      "kafka-wire": readWithKafkaWire({ crc: "skip" }),
+      ...createUncheckedReaders(),
+    }),
+    createReadCase(shape, "none", "none, checksums on", {
+      "kafka-wire": readWithKafkaWire(),
+      "@kafkats/client": readWithKafkatsClient({ verifyCrc: true }),
+    }),
+    ...CODECS.filter((codec) => codec !== "none").map((codec) =>
+      createReadCase(shape, codec, codec, {
+        "kafka-wire": readWithKafkaWire(),
+        ...createUncheckedReaders(),
+      })
+    ),
+  ]),
+];
 
 /** A record as any of the libraries returns it. */
 interface ReadRecord {
@@ -71,7 +87,12 @@ function createWriteCase(shape: BatchShape, codec: Codec): CodecCase {
   };
 }
 
-function createReadCase(shape: BatchShape, codec: Codec): CodecCase {
+function createReadCase(
+  shape: BatchShape,
+  codec: Codec,
+  title: string,
+  readers: Record<string, Read>,
+): CodecCase {
   const verify = (read: Read) => async () => {
     const records = createRecords(shape);
     const bytes = writeWithPlatformatic(records, codec).buffer;
@@ -79,15 +100,19 @@ function createReadCase(shape: BatchShape, codec: Codec): CodecCase {
     return () => read(bytes);
   };
   return {
-    name: `read ${shape.name}, ${codec}`,
+    name: `read ${shape.name}, ${title}`,
     units: shape.count,
-    setups: {
-      "kafka-wire": verify(readWithKafkaWire),
-      "@platformatic/kafka": verify(readWithPlatformatic),
-      "kafkajs": verify(readWithKafkajs()),
-      "@kafkats/client": verify(readWithKafkatsClient),
-      "kafka-ts": verify(readWithKafkaTs()),
-    },
+    setups: Object.fromEntries(Object.entries(readers).map(([name, read]) => [name, verify(read)])),
+  };
+}
+
+/** Of the peers, only @kafkats/client can verify checksums. */
+function createUncheckedReaders(): Record<string, Read> {
+  return {
+    "@platformatic/kafka": readWithPlatformatic,
+    "kafkajs": readWithKafkajs(),
+    "@kafkats/client": readWithKafkatsClient({ verifyCrc: false }),
+    "kafka-ts": readWithKafkaTs(),
   };
 }
 
@@ -97,9 +122,11 @@ function assertSameRecords(found: readonly ReadRecord[], expected: SampleRecord[
   assert.deepEqual(found.map(format), expected.map(format));
 }
 
-function readWithKafkaWire(bytes: Buffer): ReturnType<Read> {
-  const [batch] = readBatches(bytes);
-  return openBatch(batch!);
+function readWithKafkaWire(options?: { crc: "skip" }): Read {
+  return (bytes) => {
+    const [batch] = readBatches(bytes, options);
+    return openBatch(batch!);
+  };
 }
 
 /** Leaves the batch in several buffers, because the client joins them once for the whole request. */
@@ -179,9 +206,9 @@ function writeWithKafkatsClient(records: SampleRecord[], codec: Codec): Write {
   return () => kafkatsClient.encodeRecordBatch(batch, options);
 }
 
-/** Reads as its consumer does with `checkCrcs: false`. The other peers never verify checksums. */
-async function readWithKafkatsClient(bytes: Buffer): Promise<ReadRecord[]> {
-  const decoder = new kafkatsClient.Decoder(bytes);
-  const options = { assumeSequentialOffsets: true, verifyCrc: false };
-  return (await kafkatsClient.decodeRecordBatchFrom(decoder, options)).records;
+/** Reads as its consumer does, where `verifyCrc` is the option `checkCrcs`. */
+function readWithKafkatsClient({ verifyCrc }: { verifyCrc: boolean }): Read {
+  const options = { assumeSequentialOffsets: true, verifyCrc };
+  return async (bytes) =>
+    (await kafkatsClient.decodeRecordBatchFrom(new kafkatsClient.Decoder(bytes), options)).records;
 }

@@ -1,6 +1,7 @@
 // Measures what a script or a short-lived function waits for: the time from before the import to
 // the first acknowledged record, in a new process.
 
+import * as esbuild from "esbuild";
 import { connectProducer } from "kafka-wire";
 import { Forwarder } from "../interop/cluster/forwarder.ts";
 import { Link } from "../support/link.ts";
@@ -9,6 +10,7 @@ import type { ColdStartJob } from "./cold_start_worker.ts";
 import { createKey, createValue } from "./data.ts";
 import { createUsedTopics, startBroker } from "./kafka.ts";
 import {
+  APPLICATION,
   ClientFailure,
   getMedian,
   type Row,
@@ -16,6 +18,7 @@ import {
   type Sample,
   type Settings,
 } from "./measure.ts";
+import { PRODUCER_BUNDLE } from "./peers/kafka_wire.ts";
 import { COLD_START, describeUsage } from "./usages.ts";
 import { Workers } from "./workers.ts";
 
@@ -28,10 +31,13 @@ const EFFORT = {
 interface Case {
   readonly name: string;
   readonly hasTls: boolean;
+  readonly variables?: Readonly<Record<string, string>>;
 }
 
+const COMPILE_CACHE = { NODE_COMPILE_CACHE: "compile-cache" };
 const LOCAL_CASES = [
   { name: "cold start", hasTls: false },
+  { name: "cold start with a compile cache", hasTls: false, variables: COMPILE_CACHE },
   { name: "cold start with TLS", hasTls: true },
 ];
 /** A serverless function and a hosted cluster. */
@@ -40,8 +46,22 @@ const LINK = { roundTripMs: 10, bitsPerSecond: 1e9 };
 
 /** Measures the selected cases on every runtime, and checks that every record arrives. */
 export async function measureColdStarts(settings: Settings): Promise<void> {
+  await bundleProducer();
   await measureCases(settings, LOCAL_CASES, startBroker);
   await measureCases(settings, [DISTANT_CASE], startDistantBroker);
+}
+
+/** Bundles the installed package with the options of docs/guide/runtimes.md. */
+async function bundleProducer(): Promise<void> {
+  await esbuild.build({
+    stdin: { contents: 'export { connectProducer } from "kafka-wire";', resolveDir: APPLICATION },
+    outfile: `${APPLICATION}/${PRODUCER_BUNDLE}`,
+    bundle: true,
+    minify: true,
+    platform: "node",
+    format: "esm",
+  });
+  await esbuild.stop();
 }
 
 /** Starts a broker whose TLS listener is behind the link. */
@@ -71,7 +91,7 @@ async function measureCases(
   const record = { topic: topic.name, key: createKey(0), value: createValue(0, 100) };
   const usages = COLD_START.filter(({ library }) => settings.clients.includes(library));
 
-  for (const { name, hasTls } of cases) {
+  for (const { name, hasTls, variables } of cases) {
     const bootstrapServers = `127.0.0.1:${hasTls ? ports.ssl : port}`;
     const target = { brokers: [bootstrapServers], clientId: "bench", ...hasTls && { ca } };
     // Only the client is meant to be cold.
@@ -89,7 +109,9 @@ async function measureCases(
           const countBefore = await topic.countRecords();
           const samples: Sample[] = [];
           while (samples.length < processes) {
-            samples.push(await workers.runScript(runtime, "cold_start_worker.js", job));
+            samples.push(
+              await workers.runScript(runtime, "cold_start_worker.js", job, { variables }),
+            );
           }
           const written = await topic.countRecords() - countBefore;
           if (written !== processes) {

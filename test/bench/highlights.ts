@@ -15,7 +15,7 @@ interface Highlight {
 export const HIGHLIGHTS: readonly Highlight[] = [
   { title: "Encode a small request frame", name: "encode a Heartbeat v3 frame" },
   { title: "Decode Metadata, 2,400 partitions", name: "decode Metadata v12, medium" },
-  { title: "Read a batch, 100 B records", name: "read 1,000 × 100 B, none" },
+  { title: "Read a batch, 100 B records", name: "read 1,000 × 100 B, none, checksums on" },
   { title: "Write a batch with lz4, 1 kB records", name: "write 500 × 1 kB, lz4" },
 
   {

@@ -35,7 +35,7 @@ export function describeUsage({ api, calls, client, producer, consumer }: Usage)
 export const DEFAULTS = listUsages({});
 
 export const COLD_START = listUsages({
-  "kafka-wire": [{}, { api: "require" }],
+  "kafka-wire": [{}, { api: "require" }, { api: "bundle" }],
   "@kafkats/client": [{}, { api: "require" }],
 });
 

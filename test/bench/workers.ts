@@ -19,6 +19,12 @@ const RUN_TIMEOUT_MS = 60_000;
 /** With a heap that still has to grow, single rounds take several times as long as the others. */
 const JVM_FLAGS = ["-XX:+UseParallelGC", "-Xms1g", "-XX:+AlwaysPreTouch"];
 
+interface ScriptOptions {
+  readonly timeout?: number;
+  /** Additional environment variables. */
+  readonly variables?: Readonly<Record<string, string>> | undefined;
+}
+
 /**
  * A JavaScript client gets a new process for each job. Java's client runs all jobs in one JVM,
  * because that needs much longer to warm up. Disposal ends all processes.
@@ -31,7 +37,7 @@ export class Workers implements Disposable {
   run(runtime: Runtime, job: Job, timeoutMs = RUN_TIMEOUT_MS): Promise<Outcome> {
     return job.usage.library === "Java"
       ? this.#runJava(job, timeoutMs)
-      : this.runScript(runtime, "client_worker.js", job, timeoutMs);
+      : this.runScript(runtime, "client_worker.js", job, { timeout: timeoutMs });
   }
 
   /** Passes a job to a script as JSON, and returns the JSON in the last line of its output. */
@@ -39,10 +45,10 @@ export class Workers implements Disposable {
     { command: [program, ...args] }: Runtime,
     script: string,
     job: object,
-    timeout = RUN_TIMEOUT_MS,
+    { timeout = RUN_TIMEOUT_MS, variables }: ScriptOptions = {},
   ): Promise<T> {
     const { signal } = this.#abort;
-    const env = { ...process.env, NODE_NO_WARNINGS: "1" };
+    const env = { ...process.env, NODE_NO_WARNINGS: "1", ...variables };
     const { stdout } = await promisify(execFile)(
       program!,
       [...args, script, JSON.stringify(job)],
