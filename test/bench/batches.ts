@@ -200,10 +200,11 @@ function readWithKafkaTs(): Read {
   };
 }
 
+/** Its first step computes the deltas of offsets and timestamps, as `encodeBatch` has to. */
 function writeWithKafkatsClient(records: SampleRecord[], codec: Codec): Write {
-  const batch = kafkatsClient.createRecordBatch(records, 0n, records[0]!.timestamp);
+  const { createRecordBatch, encodeRecordBatch } = kafkatsClient;
   const options = { compression: CODEC_IDS[codec] };
-  return () => kafkatsClient.encodeRecordBatch(batch, options);
+  return () => encodeRecordBatch(createRecordBatch(records, 0n, records[0]!.timestamp), options);
 }
 
 /** Reads as its consumer does, where `verifyCrc` is the option `checkCrcs`. */
