@@ -53,6 +53,13 @@ describe("A gzipped capture", () => {
     expect(await listEvents(concat(...members, new Uint8Array(40_000)))).toEqual(expected);
   });
 
+  it("has no warning if its padding fills several chunks", async () => {
+    async function* inChunks() {
+      yield* [compressed, new Uint8Array(512), new Uint8Array(512), new Uint8Array(0)];
+    }
+    expect(await listEvents(inChunks())).toEqual(await listEvents(pcap));
+  });
+
   it("has a warning if a member follows padding, wherever a chunk ends", async () => {
     const parts = [compressed, new Uint8Array(512), new Uint8Array(512), compressed];
     async function* inChunks() {

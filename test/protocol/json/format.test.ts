@@ -126,6 +126,12 @@ describe("formatJson() field types", () => {
     expect(formatJson(shape, { b }, 1, { records: "size" })).toBe('{"bSizeInBytes":3}');
     expect(formatJson(shape, {}, 2)).toBe("{}");
   });
+  it("writes null in the first field and in a later one", () => {
+    const field = { type: "string", versions: [0, 0], nullable: [0, 0] } as const;
+    const fields = [{ ...field, name: "a" }, { ...field, name: "b" }];
+    const shape = { name: "Two", minVersion: 0, maxVersion: 0, fields };
+    expect(formatJson(shape, { a: null, b: null }, 0)).toBe('{"a":null,"b":null}');
+  });
   it("includes an untagged field at its default, and omits the fields of other versions", () => {
     expect(formatJson(FETCH_SHAPE, { topics: [], old: [] }, 2)).toBe('{"topics":[],"old":[]}');
     expect(formatJson(FETCH_SHAPE, { topics: [], old: [] }, 4)).toBe('{"topics":[]}');

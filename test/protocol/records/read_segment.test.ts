@@ -69,6 +69,28 @@ describe("readSegment()", () => {
   });
 });
 
+describe("readSegment() record events", () => {
+  const log = encodePlainBatch({
+    timestampType: "logAppend",
+    maxTimestamp: 900n,
+    records: [{ timestamp: 0n }, { timestamp: 900n }],
+  });
+
+  it("have the producer's timestamp if it differs from the log append time", async () => {
+    const records = recordsIn(await readEvents(log));
+    expect(records.map(({ time, createTimestamp }) => [time, createTimestamp]))
+      .toEqual([[900n, 0n], [900n, undefined]]);
+  });
+
+  it("have their fields in the order in which JSON shows them", async () => {
+    const records = recordsIn(await readEvents(log));
+    expect(records.map((record) => Object.keys(record).join(" "))).toEqual([
+      "kind id batch offset sequence key value headers createTimestamp time issues",
+      "kind id batch offset sequence key value headers time issues",
+    ]);
+  });
+});
+
 describe("readSegment() with the records option", () => {
   const log = concat(first, second);
   const kinds = async (source: ByteSource, options: ReadSegmentOptions) =>

@@ -41,6 +41,28 @@ describe("CLI standard output", () => {
     expect(text).toBe(`${lines.join("\n")}\n`);
   });
 
+  it("writes a long line in pieces of about 64 KiB while it is generated", async () => {
+    const writes: string[] = [];
+    const output = new Output({
+      open: () => Promise.reject(systemError("ENOENT")),
+      writeOutput: (bytes) => Promise.resolve(void writes.push(new TextDecoder().decode(bytes))),
+      writeError() {},
+      isTerminal: { output: false, error: false },
+      nowMs: () => 0,
+    });
+    const earlierLine = "a".repeat(60_000);
+    const part = "b".repeat(1_000);
+    const generateLine = function* () {
+      for (let i = 0; i < 300; i++) yield part;
+      expect(writes.length).toBeGreaterThan(1);
+    };
+    await output.print([earlierLine, generateLine()]);
+    expect(writes.join("")).toBe(`${earlierLine}\n${part.repeat(300)}\n`);
+    // The first write has the earlier line too.
+    const longest = Math.max(...writes.slice(1).map(({ length }) => length));
+    expect(longest).toBeLessThanOrEqual(65_536 + part.length);
+  });
+
   it("is flushed before the next read from a pipe, but not from a file", async () => {
     const bytes = await readExample();
     for (const size of [undefined, bytes.length]) {

@@ -183,6 +183,14 @@ describe("kafka-wire produce", () => {
     expect((await produce(args, endless())).err).toMatch(/^Line 1: It is much longer/);
   });
 
+  it("sends no later line of the same chunk after a record that is too large", async () => {
+    const { produce, readValues } = await setUp();
+    const args = "--topic orders --command-property max.request.size=200";
+    expect((await produce(args, `a\n${"x".repeat(200)}\nb\nc\n`)).err)
+      .toContain("Stopped after line 2: 1 record written, 1 failed.");
+    expect(await readValues()).toEqual(["a"]);
+  });
+
   it("explains what is wrong with a line of NDJSON", async () => {
     const { produce, readValues } = await setUp();
     for (
