@@ -57,6 +57,11 @@ export function createValue(id: number, size: number): string {
   return `${start.padEnd(size - 2, "ring twice, ")}"}`;
 }
 
+/** Returns `size` bytes that are not UTF-8. */
+export function createBinaryValue(id: number, size: number): Uint8Array {
+  return new Uint8Array(size).map((_, index) => id + 37 * index);
+}
+
 export function readId(value: Uint8Array | string): number {
   let id = 0;
   for (let i = ID_START; i < ID_START + ID_DIGITS; i++) {

@@ -15,6 +15,8 @@ import { CreateTopics, DeleteTopics, ListOffsets, OffsetSpec } from "kafka-wire/
 import { Broker } from "../interop/broker.ts";
 import { createKey, createValue, list } from "./data.ts";
 
+type ValueFactory = (id: number, size: number) => string | Uint8Array;
+
 const timeoutMs = 60_000;
 
 /** By default, broker.sh limits the JIT compiler and the heap to start quickly. */
@@ -120,13 +122,14 @@ export async function createBacklog(
   count: number,
   valueBytes: number,
   partitions = 6,
+  toValue: ValueFactory = createValue,
 ) {
   const topic = await createTopics(bootstrapServers, { partitions });
   // The batches have the Java producer's default size.
   await using producer = await connectProducer({ bootstrapServers, batchSize: 16_384 });
   for (let first = 0; first < count; first += 10_000) {
     await Promise.all(list(Math.min(10_000, count - first), (index) => {
-      return producer.send(createRecord(topic, first + index, valueBytes));
+      return producer.send(createRecord(topic, first + index, valueBytes, toValue));
     }));
   }
   assert.equal(await topic.countRecords(), count);
@@ -165,7 +168,12 @@ export async function startTrickle(bootstrapServers: string, topic: Topics, valu
   };
 }
 
-function createRecord({ name, partitions }: Topics, id: number, valueBytes: number) {
-  const value = createValue(id, valueBytes);
+function createRecord(
+  { name, partitions }: Topics,
+  id: number,
+  valueBytes: number,
+  toValue: ValueFactory = createValue,
+) {
+  const value = toValue(id, valueBytes);
   return { topic: name, partition: id % partitions, key: createKey(id), value };
 }

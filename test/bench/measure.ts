@@ -75,7 +75,8 @@ export interface Row {
     | "messages"
     | "batches"
     | "inspection"
-    | "captures";
+    | "captures"
+    | "tools";
   readonly name: string;
   readonly runtime: string;
   /** The size of a capture. */

@@ -21,6 +21,7 @@ import {
 } from "./measure.ts";
 import { formatPage, formatRow } from "./report.ts";
 import { readResults, writeResults } from "./results.ts";
+import { measureTools } from "./tools.ts";
 import { findConfluentClient, findJavaClient, getKafkaVersion } from "./workers.ts";
 
 const RESULTS = "build/bench.json";
@@ -83,7 +84,8 @@ async function measure(): Promise<void> {
 
   await createApplication();
   // The captures come first, so that the run fails at once if one of their programs is missing.
-  await measureCaptures(settings);
+  await measureCaptures(settings, node);
+  await measureTools(settings);
   await measureColdStarts(settings);
   await measureClients(settings);
   await measureCodecs(settings);
@@ -108,7 +110,8 @@ function describeEnvironment({ runtimes }: Settings, optionalClients: readonly s
     ...runtimes.map(({ name, version }) => `${name} ${version}`),
   ];
   const machine = `${cpus()[0]?.model}, ${availableParallelism()} cores, ${type()} on ${arch()}`;
-  return `Measured with ${versions.join(", ")} and ${broker} (${machine}).`;
+  const { version } = JSON.parse(readFileSync("package.json", "utf8"));
+  return `Measured kafka-wire ${version} with ${versions.join(", ")} and ${broker} (${machine}).`;
 }
 
 function findNode(): Runtime {
@@ -133,7 +136,9 @@ async function createApplication(): Promise<void> {
   writeFileSync(`${APPLICATION}/package.json`, '{ "type": "module" }');
   writeFileSync(`${APPLICATION}/deno.json`, '{ "nodeModulesDir": "manual", "lock": false }');
   await esbuild.build({
-    entryPoints: ["codec", "client", "cold_start"].map((name) => `test/bench/${name}_worker.ts`),
+    entryPoints: ["codec", "client", "cold_start", "plain_relay"].map((name) =>
+      `test/bench/${name}_worker.ts`
+    ),
     outdir: APPLICATION,
     bundle: true,
     packages: "external",

@@ -7,8 +7,33 @@ import { once } from "node:events";
 import process from "node:process";
 import { pipeline } from "node:stream/promises";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { Broker } from "../interop/broker.ts";
+import { timeServer, toCliArgs } from "./commands.ts";
 import { list } from "./data.ts";
 import { createTopics, startBroker, startCoordinator } from "./kafka.ts";
+import { APPLICATION, type Runtime } from "./measure.ts";
+
+/** What to record. */
+export interface TrafficPlan {
+  readonly file: string;
+  /** Multiplies the number of records. 1 makes about 220 MB. */
+  readonly scale: number;
+  readonly isTls?: boolean;
+}
+
+/** A capture in the application's folder. */
+export interface CaptureFile {
+  readonly file: string;
+  /** The broker's port. */
+  readonly port: number;
+  /** The file with the secrets, if the traffic has TLS. */
+  readonly keyLog?: string | undefined;
+}
+
+export interface Recording extends CaptureFile {
+  /** The number of records that the broker has stored. */
+  readonly records: number;
+}
 
 /** The records of one topic, which its producer gets in bursts. */
 interface Load {
@@ -40,39 +65,81 @@ const TIMEOUT_MS = 300_000;
 /** The kernel hands packets to dumpcap in blocks, so the last ones arrive late. */
 const FLUSH_MS = 2_000;
 
-/** Returns the broker's port and the number of records, which `scale` multiplies. */
-export async function recordTraffic(path: string, scale: number) {
+/** Records each plan with the same broker, which has stopped when this returns. */
+export async function recordTraffic(
+  plans: readonly TrafficPlan[],
+  node: Runtime,
+): Promise<Recording[]> {
+  if (plans.length === 0) return [];
   checkPrograms();
   await using stack = new AsyncDisposableStack();
-  const { port } = await startBroker(stack);
-  const servers = `127.0.0.1:${port}`;
-  await startCoordinator(servers);
+  const broker = await startBroker(stack);
+  await startCoordinator(`127.0.0.1:${broker.port}`);
+  const recordings: Recording[] = [];
+  for (const plan of plans) recordings.push(await record(broker, plan, node));
+  return recordings;
+}
+
+async function record(
+  broker: Broker,
+  { file, scale, isTls }: TrafficPlan,
+  node: Runtime,
+): Promise<Recording> {
+  await using stack = new AsyncDisposableStack();
+  const servers = `127.0.0.1:${broker.port}`;
   const topics = stack.use(await createTopics(servers, { topics: PRODUCERS.length }));
-  const startKcat = (properties: string[], ...args: string[]) =>
-    start(stack, "kcat", ["-b", servers, ...properties.flatMap((it) => ["-X", it]), ...args]);
+  const port = isTls ? broker.ports.ssl : broker.port;
+  const keyLog = isTls ? `${file}.keys` : undefined;
 
   const source = ["-i", LOOPBACK, "-f", `tcp port ${port}`, "-B", "256"];
-  const dumpcap = start(stack, "dumpcap", [...source, "-q", "-P", "-w", path]);
+  const dumpcap = start(stack, "dumpcap", [...source, "-q", "-P", "-w", `${APPLICATION}/${file}`]);
   await dumpcap.waitFor("File:");
-  await Promise.all(PRODUCERS.map(async ([load, properties], index) => {
-    const [topic, count] = [topics.names[index]!, load.count * scale];
-    const consumer = startKcat(CONSUMER, "-c", `${count}`, "-G", `group-${index}`, topic);
-    await consumer.waitFor("assigned:");
-    const producer = startKcat(properties, "-P", "-K", "\t", "-t", topic);
-    const written = pipeline(generateLines({ ...load, count }), producer.child.stdin);
-    await Promise.all([written, producer.finish(), consumer.finish()]);
-  }));
+  const runAt = (address: string) => runClients(stack, address, topics.names, scale);
+  if (keyLog) await timeServer(toTlsProxyArgs(broker, keyLog, node), runAt);
+  else await runAt(servers);
   await sleep(FLUSH_MS);
   // After `child.kill`, Deno would report the signal instead of the exit code.
   process.kill(dumpcap.child.pid!);
   const log = await dumpcap.finish();
   assert.match(log, /received\/dropped.*: \d+\/0 /, `dumpcap has dropped packets:\n${log}`);
-  return { port, records: await topics.countRecords() };
+  return { file, port, keyLog, records: await topics.countRecords() };
+}
+
+/**
+ * kcat cannot write a key log, so our proxy adds the TLS on Node, which can. Our own clients would
+ * use versions of Produce and Fetch that tshark 4.0 cannot decode.
+ */
+function toTlsProxyArgs(broker: Broker, keyLog: string, node: Runtime): string[] {
+  const properties = ["security.protocol=SSL", `ssl.ca.location=${broker.directory}/tls/ca.pem`];
+  return toCliArgs(
+    { command: [...node.command, `--tls-keylog=${keyLog}`] },
+    ...["proxy", "-b", `127.0.0.1:${broker.ports.ssl}`, "--port", "0"],
+    ...properties.flatMap((it) => ["--command-property", it]),
+  );
+}
+
+/** Runs a producer and a group for each topic, until every record has been consumed. */
+async function runClients(
+  stack: AsyncDisposableStack,
+  servers: string,
+  topics: readonly string[],
+  scale: number,
+): Promise<void> {
+  const startKcat = (properties: string[], ...args: string[]) =>
+    start(stack, "kcat", ["-b", servers, ...properties.flatMap((it) => ["-X", it]), ...args]);
+  await Promise.all(PRODUCERS.map(async ([load, properties], index) => {
+    const [topic, count] = [topics[index]!, Math.round(load.count * scale)];
+    const consumer = startKcat(CONSUMER, "-c", `${count}`, "-G", `group-${topic}`, topic);
+    await consumer.waitFor("assigned:");
+    const producer = startKcat(properties, "-P", "-K", "\t", "-t", topic);
+    const written = pipeline(generateLines({ ...load, count }), producer.child.stdin);
+    await Promise.all([written, producer.finish(), consumer.finish()]);
+  }));
 }
 
 function checkPrograms(): void {
   const otherwise = "or select other cases with --only.";
-  for (const program of ["kcat", "dumpcap"]) {
+  for (const program of ["kcat", "dumpcap", "tshark"]) {
     if (!spawnSync(program, ["-h"]).error) continue;
     throw new Error(
       `Recording traffic needs ${program} on the PATH, and permission to run it. Install it, ` +

@@ -14,7 +14,7 @@ import { APPLICATION, ClientFailure, type Runtime } from "./measure.ts";
 import { COMMIT_INTERVAL_MS } from "./peers/client.ts";
 import { CONFLUENT_FOLDER, CONFLUENT_PACKAGE } from "./peers/confluent.ts";
 
-const { KAFKA_LIB = "build/kafka-lib" } = process.env;
+export const { KAFKA_LIB = "build/kafka-lib" } = process.env;
 const RUN_TIMEOUT_MS = 60_000;
 /** With a heap that still has to grow, single rounds take several times as long as the others. */
 const JVM_FLAGS = ["-XX:+UseParallelGC", "-Xms1g", "-XX:+AlwaysPreTouch"];
