@@ -191,8 +191,8 @@ export function describeMisroute(address: string, detail: string): Obstacle {
 }
 
 /**
- * Probes a listener with and without TLS to find its security protocol. A listener closes the
- * connection of a client with the wrong protocol without reporting why.
+ * Probes a listener with and without TLS, and without credentials, to find its security protocol. A
+ * listener closes the connection of a client with the wrong protocol without reporting why.
  */
 async function findMismatch(
   session: Session,

@@ -124,7 +124,10 @@ export function readErrorCode(body: Uint8Array): number | undefined {
   return body.length >= 2 ? body[0]! << 8 | body[1]! : undefined;
 }
 
-/** Returns the versions in an ApiVersions response that the client may use. */
+/**
+ * Returns the versions in an ApiVersions response that the client may use. The caps are applied here,
+ * so all other code treats a capped broker like an old one, and needs no special case.
+ */
 export function createVersionTable(
   apiKeys: ApiVersionsResponse["apiKeys"],
   maxApiVersions: ConnectionSettings["maxApiVersions"],

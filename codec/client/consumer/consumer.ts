@@ -16,7 +16,7 @@
 //   shared/               what the share consumer uses too: records, loops, memory and closing
 //
 // Heartbeats, fetching and commits run in the background, so a slow handler delays none of them.
-// docs/design/consumer.md follows a record through these classes.
+// docs/design/clients.md follows a record through these classes.
 
 import { groupBy } from "../../protocol/group_by.ts";
 import { OptionsError } from "../../protocol/options/options_error.ts";

@@ -10,6 +10,10 @@ import type { Tasks } from "./tasks.ts";
  * A client normally connects to a broker only when it needs it. But if it might need at most this
  * many brokers, it connects to all of them in advance, to save round trips later. Three is the most
  * common cluster size. A connection that stays unused closes after `connectionsMaxIdleMs`.
+ *
+ * With more brokers, a group member waits for its assignment and connects to the leaders during
+ * OffsetFetch, which costs one more round trip. A producer uses one broker until it knows which
+ * leaders it needs.
  */
 const MAX_SPECULATIVE_CONNECTIONS = 3;
 

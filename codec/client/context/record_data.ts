@@ -1,4 +1,5 @@
 // Helpers for the bytes and the headers of a record, which the producer and the consumers share.
+// Keys and values are `RecordBytes` and not `Buffer`s, because only some runtimes have that class.
 
 import { formatBase64 } from "../../protocol/wire/base64.ts";
 

@@ -1,5 +1,17 @@
 // Creates a `ClientError` from its cause: a failed connection or call, an exception, or the
 // `ClientError` of one step in a larger action.
+//
+// These types carry a failure until then:
+//
+//   Failure        why a `Connection` must end
+//   FailureDetail  the same with the addresses, from `AddressSelector`; part of `disconnected`
+//   LoggedFailure  a node's last `disconnected`, in `FailureLog`
+//   Cause          why a call fails or waits, from `Cluster`; becomes `callFailed` or `ErrorFields`
+//   ErrorFields    the properties of the `ClientError`
+//
+// The internal types call their text `problem`, and hold a `FailureDetail` in `connectionFailure`.
+// The public ones differ: the text of a `FailureDetail` is its `message`, and `detail` is the text
+// of `callFailed`, but the `FailureDetail` of `disconnected`.
 
 import { DecodeError, EncodeError } from "../../protocol/wire/mod.ts";
 import type { Cause } from "../cluster/effects.ts";

@@ -38,7 +38,11 @@ interface WaitingRecord {
   readonly deadlineMs: number;
 }
 
-/** "Looking up topics" in docs/design/producer.md has a diagram of these states. */
+/**
+ * A topic goes through these states in order. From `inUse`, it returns to `lookingUp` when a record
+ * has to wait, and to `unused` when it has no records and is idle or missing. The lookup starts in a
+ * microtask, so that consecutive calls of `send` share a Metadata request.
+ */
 type TopicState =
   /** The cluster client does not refresh the topic's metadata, and no record is buffered. */
   | "unused"

@@ -1,5 +1,5 @@
 // The share consumer's public methods. They connect the following classes, which do the work.
-// docs/design/share-consumer.md follows a record through them.
+// docs/design/clients.md follows a record through them.
 //
 //   ShareMembership   joins the group, and learns which partitions to fetch
 //   ShareFetcher      keeps a ShareSession with the leader of each of those partitions

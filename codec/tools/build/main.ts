@@ -1,4 +1,11 @@
 // `npm run build`: writes the library, its type declarations, the CLI and the inspector to dist/.
+//
+// The script `prepare` runs this too, and so does `npm ci` in a clone. CI and `deno task setup` pass
+// `--ignore-scripts`, so CI builds a checkout only when it packs it. The test of the git URL builds
+// in npm's own clone.
+//
+// The build needs no install script of a dependency. `allowScripts` in package.json turns them off,
+// but older releases of npm, such as 10, ignore that field.
 
 import * as esbuild from "esbuild";
 import { rmSync } from "node:fs";

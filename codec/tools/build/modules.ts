@@ -35,6 +35,8 @@ const ENTRY_PLUGIN: Plugin = {
 /**
  * Writes the CLI as an executable file for Node, with its licence notices at the top. Next to it,
  * `cli` has the modules that it loads on demand, and `esm` has the library, which it imports.
+ * With its own copy of the library it would start a little sooner, but every installation would be
+ * much larger.
  */
 export async function buildCommand(outfile: string): Promise<void> {
   const command = basename(outfile);

@@ -3,7 +3,8 @@
 // A seek drops the unfinished records of its partition. With Java's consumer, a single thread seeks
 // between two polls, so it knows which records it gives up. Here, other handlers or a transaction
 // may have records that the caller knows nothing about. This file has the error for each such case,
-// and `Delivery.findSeekHazard` detects them.
+// and `Delivery.findSeekHazard` detects them. Guessing which records the caller means to keep would
+// repeat some and lose others.
 //
 // Where possible, a case depends on how the consumer is used, and not on what happens to be in
 // progress. For example, `seek` throws in any loop with the ordering "key", even if no other

@@ -46,7 +46,11 @@ export class Pace {
   #sentMs = -Infinity;
   #idleSinceMs: number | undefined;
   #fetchDurationMs = 0;
-  /** How much time an additional Fetch would cost the application. */
+  /**
+   * How much time an additional Fetch would cost the application, measured anew for each Fetch as the
+   * time for which a handler had nothing to do. The round trip alone would not do: a new process
+   * overestimates it, and a nearby broker can become slow.
+   */
   #delayMs = Infinity;
   #trialEndMs = -Infinity;
 

@@ -4,6 +4,10 @@ import type { ConsumerRecord, ProcessTrace } from "../types.ts";
 /**
  * Wraps a handler, so that each call is published on the tracing channel `kafka-wire:process` while
  * that channel has subscribers. It works for handlers of single records and of batches.
+ *
+ * The message includes the handler, so that a subscriber can wrap it and run it within a span. A
+ * subscriber would normally bind its AsyncLocalStorage to the channel instead, but OpenTelemetry
+ * keeps its storage private. Without subscribers, tracing allocates nothing.
  */
 export function traceHandler<Input extends ConsumerRecord | readonly ConsumerRecord[]>(
   handler: (input: Input) => unknown,
