@@ -1,5 +1,5 @@
 # Publishes a version tag to npm and JSR with provenance, and then deploys the site.
-# docs/contributing/release.md lists what the owner sets up first.
+# "Before the first release" in docs/contributing.md lists what the owner sets up first.
 name: Release
 
 on:

@@ -32,12 +32,20 @@ const NEEDS_NEW_PRODUCER = {
   advice: expect.stringContaining("connect a new one"),
 };
 
-/** Returns the result of each step in a release's column of the compatibility page. */
+/**
+ * Returns the result of each step for a release on the compatibility page. Its first table has all
+ * steps, and the second only those that do not work on every earlier release.
+ */
 function readDocumentedResults(release: string): Record<string, string> {
-  const table = readFileSync("docs/reference/compatibility.md", "utf8").split("\n\n")
-    .find((block) => block.startsWith("| Step |") && block.includes(release))!;
+  const tables = readFileSync("docs/reference/compatibility.md", "utf8").split("\n\n")
+    .filter((block) => block.startsWith("| Step |"));
+  const table = tables.find((block) => block.includes(release))!;
   const [header, , ...rows] = table.split("\n").map((line) => line.split(/`? ?\| ?`?/));
-  return Object.fromEntries(rows.map((row) => [row[1], row[header!.indexOf(release)]]));
+  const steps = tables[0]!.match(/(?<=^\| `)[\w-]+/gm)!;
+  return Object.fromEntries([
+    ...steps.map((step) => [step, "works"]),
+    ...rows.map((row) => [row[1], row[header!.indexOf(release)]]),
+  ]);
 }
 
 /**

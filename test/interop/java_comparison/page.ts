@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import type { ClientKind } from "./properties.ts";
 
-const PAGES = ["java_clients", "java_details", "properties"]
+const PAGES = ["java_clients", "properties"]
   .map((name) => readFileSync(`docs/reference/${name}.md`, "utf8")).join("\n");
 
 function listRows(text: string): string[][] {

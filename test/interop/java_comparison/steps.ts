@@ -166,7 +166,7 @@ export type BrokerStep =
 
 /** A difference that is allowed, with exactly what the step shows on each side. */
 export interface Difference {
-  /** How its row in docs/reference/java_clients.md or java_details.md starts. */
+  /** How its row in docs/reference/java_clients.md starts. */
   readonly row: string;
   readonly java: string;
   readonly ours: string;
