@@ -317,9 +317,7 @@ describeGuide("docs/guide/consuming.md", {
   },
 
   "Test a consumer": runAlone,
-});
 
-describeGuide("docs/guide/what-to-consume.md", {
   async "Read without a group"(section) {
     section.kafka.appendRecords("orders", [{ value: "old", timestamp: Date.now() - 7_200_000 }]);
     section.kafka.appendRecords("orders", [{ value: "new", timestamp: Date.now() }]);
@@ -357,6 +355,25 @@ describeGuide("docs/guide/what-to-consume.md", {
     await section.run({ consumer });
     const listTopics = () => [...new Set(consumer.assignment().map(({ topic }) => topic))];
     await eventually(() => expect(listTopics()).toEqual(["invoices", "orders"]));
+  },
+
+  async "Skip a corrupt batch"(section) {
+    const { kafka } = section;
+    for (const values of [["1"], ["2", "3"], ["4"]]) kafka.appendRecords("orders", values);
+    for (const broker of kafka.brokers) {
+      broker.on(FetchServer, (request, context) => {
+        const response = structuredClone(context.next(request)!);
+        for (const { records } of response.responses.flatMap(({ partitions }) => partitions)) {
+          for (const { baseOffset, bytes } of readBatches(records ?? new Uint8Array())) {
+            if (baseOffset === 1n) bytes[bytes.length - 2]! ^= 1;
+          }
+        }
+        return response;
+      });
+    }
+    const bill = createSpy();
+    await runUntil(section, () => expect(bill.calls).toEqual([1, 4]), { bill });
+    expect(section.lines).toEqual([1, 2].map((offset) => `Skipping offset ${offset} of orders-0`));
   },
 });
 
@@ -666,26 +683,5 @@ describeGuide("docs/guide/client.md", {
     expect(section.lines).toEqual(
       [0, 1].map((i) => `Broker ${section.kafka.findLeader("orders", i)} leads orders-${i}`),
     );
-  },
-});
-
-describeGuide("docs/reference/producer_consumer.md", {
-  async "Skip a corrupt batch"(section) {
-    const { kafka } = section;
-    for (const values of [["1"], ["2", "3"], ["4"]]) kafka.appendRecords("orders", values);
-    for (const broker of kafka.brokers) {
-      broker.on(FetchServer, (request, context) => {
-        const response = structuredClone(context.next(request)!);
-        for (const { records } of response.responses.flatMap(({ partitions }) => partitions)) {
-          for (const { baseOffset, bytes } of readBatches(records ?? new Uint8Array())) {
-            if (baseOffset === 1n) bytes[bytes.length - 2]! ^= 1;
-          }
-        }
-        return response;
-      });
-    }
-    const bill = createSpy();
-    await runUntil(section, () => expect(bill.calls).toEqual([1, 4]), { bill });
-    expect(section.lines).toEqual([1, 2].map((offset) => `Skipping offset ${offset} of orders-0`));
   },
 });

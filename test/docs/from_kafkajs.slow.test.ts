@@ -21,7 +21,9 @@ it("the guide still has each instruction that a comparison follows", () => {
 });
 
 it("each row of the guide about offsets, sizes or concurrency has a comparison", () => {
-  const rows = guide.split("\n").filter((line) => line.startsWith("|")).map(collapseSpaces)
+  // The last section describes other libraries, and has no instructions.
+  const instructions = guide.split("\n## Compare other clients\n")[0]!;
+  const rows = instructions.split("\n").filter((line) => line.startsWith("|")).map(collapseSpaces)
     .filter((row) => /offset|commit|seek|pause|batch|bytes|concurren/i.test(row));
   expect(rows.length).toBeGreaterThan(20);
   expect(rows.filter((row) => !quotations.some((it) => row.includes(it)))).toEqual([]);

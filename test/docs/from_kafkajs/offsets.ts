@@ -416,7 +416,10 @@ export const OFFSETS: Comparison[] = [
   },
   {
     name: "the admin client sets and reads an offset for each partition",
-    covers: ["`resetOffsets(groupId, [{ topic, partition, offset }])`", "`describeGroup`, without"],
+    covers: [
+      "`resetOffsets(groupId, [{ topic, partition, offset }])`",
+      "`describeGroup`, which rejects",
+    ],
     prepare: (side) => side.createTopic(2, 4),
     async kafkajs(side) {
       const { groupId, topic } = side;
