@@ -18,7 +18,7 @@ const NANOSECOND_MAGIC = 0xa1b23c4d;
 const PCAP_HEADER_BYTES = 24;
 const PACKET_HEADER_BYTES = 16;
 
-const guide = readFileSync("docs/guide/sql.md", "utf8");
+const guide = readFileSync("docs/guide/decode.md", "utf8");
 const convertCaptures = guide.match(/^for file in .*/m)![0];
 const [createView, latencyQuery, errorQuery, acksQuery] = Array.from(
   guide.matchAll(/```sql\n(.*?)```/gs),

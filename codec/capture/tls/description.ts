@@ -9,8 +9,8 @@ const FAILURES: Readonly<Record<TlsFailure, { summary: string; advice?: string }
   "no-key-log": {
     summary: "no key log",
     advice: "To decrypt TLS, have the client write a key log (SSLKEYLOGFILE) while you capture. " +
-      "Pass it with --keylog FILE, or drop it on the inspector. docs/guide/tls.md explains how " +
-      "to get one from Java, librdkafka, Go, Python and Node clients.",
+      "Pass it with --keylog FILE, or drop it on the inspector. docs/guide/captures.md explains " +
+      "how to get one from Java, librdkafka, Go, Python and Node clients.",
   },
   "no-crypto": {
     summary: "the cipher is not available",

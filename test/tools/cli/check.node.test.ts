@@ -81,7 +81,7 @@ describe("kafka-wire check", () => {
     const { bootstrapServers, clusterId } = await start({ advertisedHost: "kafka.invalid" });
     const { text } = await check(bootstrapServers, "", "-t", "orders");
     const shown = /## A broker in Docker.*?```text\n(.*?)```/s.exec(
-      readFileSync("docs/guide/check.md", "utf8"),
+      readFileSync("docs/guide/troubleshooting.md", "utf8"),
     )!;
     const normalize = (text: string) =>
       text.replace(/\s+/g, " ").replace(/(127\.0\.0\.1|kafka(\.invalid)?):\d+/g, "HOST")

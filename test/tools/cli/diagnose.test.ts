@@ -11,12 +11,14 @@ describe("kafka-wire diagnose", () => {
   it("prints the diagnosis that the guide shows", async () => {
     const { status, out, err } = await diagnose("offset-out-of-range.pcap.gz");
     expect([status, err]).toEqual([0, ""]);
-    expect(new TextDecoder().decode(await readRepoFile("docs/guide/diagnose.md"))).toContain(out);
+    expect(new TextDecoder().decode(await readRepoFile("docs/guide/troubleshooting.md"))).toContain(
+      out,
+    );
   });
 
   it("says that it is inconclusive if it could not assess a consumer, as the guide shows", async () => {
     const { out } = await diagnose("standing-backlog.pcap.gz");
-    const guide = new TextDecoder().decode(await readRepoFile("docs/guide/diagnose.md"));
+    const guide = new TextDecoder().decode(await readRepoFile("docs/guide/troubleshooting.md"));
     expect(out).toContain('Inconclusive. The progress of group "jindexer" could not be checked:');
     expect(guide).toContain(out.split("Examined")[0]);
   });
@@ -31,7 +33,7 @@ describe("kafka-wire diagnose", () => {
 
   it("states the scope of a healthy verdict, as the guide shows", async () => {
     const { out } = await diagnose("healthy-java.pcap.gz");
-    const guide = new TextDecoder().decode(await readRepoFile("docs/guide/diagnose.md"));
+    const guide = new TextDecoder().decode(await readRepoFile("docs/guide/troubleshooting.md"));
     expect(out).toMatch(/^No problems seen. Group "steady-java" keeps up on the 3 partitions/);
     expect(guide).toContain(out.split("Examined")[0]);
   });
