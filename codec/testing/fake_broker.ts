@@ -116,7 +116,7 @@ const TRANSACTION_V2_VERSIONS = { Produce: 12, TxnOffsetCommit: 5, EndTxn: 5 };
  *
  * It serves the APIs that producers and consumers need, including groups, transactions and SASL,
  * and those that manage topics and configs. {@linkcode FakeBroker.supportedApis} lists them, and
- * docs/reference/fake_differences.md lists the differences from Kafka.
+ * docs/reference/fake_cluster.md lists the differences from Kafka.
  *
  * Add or override APIs with {@linkcode FakeBroker.on}. Like Kafka, the broker closes the connection
  * if a request is unsupported or malformed. {@linkcode FakeBroker.closeReasons} explains why.

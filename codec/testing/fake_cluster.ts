@@ -419,8 +419,12 @@ export class FakeCluster extends ClusterState {
    * Makes a follower lag (KIP-392): it leaves the ISR, and serves consumers only the records that
    * it has now. The lag also ends if the follower is stopped and started, or becomes the leader.
    *
+   * Meanwhile, the leader serves consumers itself. A Fetch beyond the follower's high watermark
+   * fails with `OFFSET_OUT_OF_RANGE`, or with `lastFetchedEpoch` it can get a `divergingEpoch`.
+   *
    * @param options With `inSync: true`, the follower stays in the ISR and keeps copying records.
-   * Only its high watermark stops, so the leader still refers consumers to it.
+   * Only its high watermark stops, so the leader still refers consumers to it. A Fetch beyond that
+   * returns at once, without records or an error.
    * @returns A function that lets the follower catch up and rejoin the ISR.
    * @throws {RangeError} If the broker is not an in-sync follower of the partition.
    * @throws {OptionsError} If an option is unknown or invalid.

@@ -115,7 +115,7 @@ it("every known difference still occurs", () => {
 });
 
 it("the reference lists every known difference", async () => {
-  const text = await readFile("docs/reference/fake_differences.md", "utf8");
+  const text = await readFile("docs/reference/fake_cluster.md", "utf8");
   const page = text.replaceAll(/\s+/g, " ");
   expect(KNOWN_DIFFERENCES.filter(({ guide }) => !page.includes(guide))).toEqual([]);
 });

@@ -6,7 +6,15 @@ export interface TopicNames {
   topicById(topicId: string): { readonly name: string } | undefined;
 }
 
-/** Limits a fault to the requests for a topic, a partition or a group. */
+/**
+ * Limits a fault to the requests for a topic, a partition or a group. `injectFault()` throws if the
+ * fault's `api` cannot have the target.
+ *
+ * | Target | APIs |
+ * | --- | --- |
+ * | `topic`, and optionally `partition` | Produce, Fetch, ShareFetch, ShareAcknowledge, ListOffsets, Metadata, OffsetForLeaderEpoch, DeleteRecords, AddPartitionsToTxn and the offset APIs |
+ * | `groupId` | FindCoordinator, AddOffsetsToTxn, the offset APIs, the group APIs except ListGroups, and the four APIs whose names start with Share |
+ */
 export interface FaultTarget {
   /** A topic name. It also matches requests that use the topic's ID. */
   readonly topic?: string | undefined;

@@ -47,10 +47,19 @@ export type FakeAction =
  * | `wrongCorrelationId` | The response's correlation ID is too high by one. |
  * | `throttle` | The response has this `throttleTimeMs`. As in Kafka, a Fetch or ShareFetch response then has no records. |
  *
+ * On a real port, `refuse` resets the connection and `blackHole` leaves it silent, because the
+ * operating system has already accepted it.
+ *
+ * The code of an `error` appears where clients of that API look for it: for each partition in
+ * Produce and Fetch, for each topic in Metadata, and at the top of a JoinGroup response. The errors
+ * of a fetch session are at the top too, and so are those of ShareFetch and ShareAcknowledge unless
+ * the fault has a `topic`.
+ *
  * The faults from `slow` to `throttle` do not stop the broker from processing the request.
  *
  * Those from `error` to `throttle` can have a {@linkcode FaultTarget}. An `error` then affects only
- * that part of the request, and the broker processes the rest.
+ * that part of the request, and the broker processes the rest. The other faults affect the whole
+ * response.
  */
 export type Fault =
   & (
@@ -59,7 +68,11 @@ export type Fault =
       readonly kind: "error";
       readonly api: string;
       readonly errorCode: number;
-      /** Makes the request take effect before the broker returns the error. Default `false`. */
+      /**
+       * Makes the request take effect before the broker returns the error. Default `false`. Use it
+       * for a leader that appends a batch and then returns `NOT_LEADER_OR_FOLLOWER`, or a commit
+       * that succeeds but times out.
+       */
       readonly applied?: boolean | undefined;
     }
     | (

@@ -7,7 +7,7 @@ export interface KnownDifference {
   readonly scenario?: string;
   /** Limits the entry to this value from the fake. `undefined` is a missing entry of a list. */
   readonly fake?: unknown;
-  /** The words that describe the difference in docs/reference/fake_differences.md. */
+  /** The words that describe the difference in docs/reference/fake_cluster.md. */
   readonly guide: string;
 }
 
