@@ -25,7 +25,7 @@ describe("Connection", () => {
     expect(arrows.filter((arrow) => !stateChanges.has(arrow))).toEqual([]);
   });
   it("has each of its invariants listed on the reference page", () => {
-    const page = readFileSync("docs/reference/invariants.md", "utf8").replace(/\s+/g, " ");
+    const page = readFileSync("docs/reference/state_connection.md", "utf8").replace(/\s+/g, " ");
     const names = Object.keys({ ...INVARIANTS, ...SAMPLED_INVARIANTS });
     expect(names.filter((name) => !page.includes(name))).toEqual([]);
   });

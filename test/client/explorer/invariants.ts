@@ -1,4 +1,5 @@
-// The properties that are checked on every transition. docs/reference/invariants.md lists them.
+// The properties that are checked on every transition. docs/reference/state_connection.md lists
+// them.
 
 import {
   type CommandResult,
