@@ -14,8 +14,8 @@ import {
   type ErrorRow,
 } from "./emit_catalog.ts";
 import { emitDenoJson } from "./emit_exports.ts";
-import { type ApiKeyRow, emitMessageFile, groupIntoFiles } from "./emit_message.ts";
-import { emitCodesPage, emitErrorCodesPage, emitMessagesPage, type Row } from "./emit_reference.ts";
+import { emitMessageFile, groupIntoFiles } from "./emit_message.ts";
+import { type ApiKeyDetails, emitCodesPage, emitMessagesPage, type Row } from "./emit_reference.ts";
 import { parseTable } from "./json.ts";
 import { type Overlay, parseOverlays, secretPaths } from "./overlay.ts";
 import { parseMessage } from "./parse.ts";
@@ -36,7 +36,7 @@ export type Files = ReadonlyMap<string, string>;
 export function generate(sources: Files): Files {
   const overlays = readOverlays(sources);
   const specs = parseMessages(sources, overlays);
-  const codes = parseTable<{ apiKeys: (ApiKeyRow & Row)[] }>(CODES, sources.get(CODES)!);
+  const codes = parseTable<{ apiKeys: (ApiKeyDetails & Row)[] }>(CODES, sources.get(CODES)!);
   const errors = parseTable<ErrorRow[]>(ERROR_CODES, sources.get(ERROR_CODES)!);
   const outline = overlays.flatMap((overlay) => overlay.outline);
   const files = groupIntoFiles(specs, codes.apiKeys);
@@ -53,9 +53,8 @@ export function generate(sources: Files): Files {
     ["codec/protocol/catalog/secrets.ts", emitSecrets(secretPaths(specs, overlays))],
     ["codec/protocol/catalog/shapes.ts", emitShapeIndex(files)],
     ["codec/protocol/frame/apis.ts", emitApis(specs, codes.apiKeys)],
-    ["docs/reference/messages.md", emitMessagesPage(files)],
-    ["docs/reference/error_codes.md", emitErrorCodesPage(errors)],
-    ["docs/reference/codes.md", emitCodesPage(codes)],
+    ["docs/reference/messages.md", emitMessagesPage(files, codes.apiKeys)],
+    ["docs/reference/codes.md", emitCodesPage(errors, codes)],
     ["deno.json", emitDenoJson(sources.get("deno.json")!, files)],
   ]);
 }
