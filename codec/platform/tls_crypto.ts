@@ -2,7 +2,7 @@ import { tryBuiltin } from "./builtins.ts";
 
 /**
  * The two primitives that decrypting TLS needs. By default they come from `node:crypto`. They must
- * be synchronous, which rules out Web Crypto. See docs/reference/captures.md for an implementation
+ * be synchronous, which rules out Web Crypto. See docs/guide/captures.md for an implementation
  * for browsers.
  */
 export interface TlsCrypto {

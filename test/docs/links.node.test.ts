@@ -56,7 +56,7 @@ describe("the Markdown pages", () => {
 
   it("include an index that lists every page and example", () => {
     const index = readFileSync("docs/README.md", "utf8");
-    const files = ["guide", "examples", "reference", "design", "contributing"].flatMap((folder) =>
+    const files = ["guide", "examples", "reference", "design"].flatMap((folder) =>
       readdirSync(`docs/${folder}`, { recursive: true, encoding: "utf8" })
         .filter((name) => /\.(md|ts)$/.test(name)).map((name) => `${folder}/${name}`)
     );

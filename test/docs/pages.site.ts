@@ -87,16 +87,16 @@ describe("the site's search", () => {
       SASL: "security",
       rebalance: "consuming",
       commit: "consuming",
-      redirect: "redirect",
-      timeout: "timeouts",
-      pods: "pods",
+      redirect: "connecting",
+      timeout: "connecting",
+      pods: "proposals",
       proxy: "proxy",
       compression: "producing",
       test: "testing",
       "dead letter": "service",
-      "advertised.listeners": "redirect",
+      "advertised.listeners": "connecting",
       "KIP-932": "work-queue",
-      "KIP-1095": "pods",
+      "KIP-1095": "proposals",
       "how to commit": "consuming",
       "state machine": "state-machines",
       encode: "messages",
@@ -143,7 +143,7 @@ describe("the site's search", () => {
 
   it("finds the table of names for a class of a proposal", async () => {
     const names = ["PodReplicaPlacer", "DynamicProducerConfig", "CanarySpec"];
-    expect(await search(names)).toEqual(names.map(() => readTitle("docs/reference/proposals.md")));
+    expect(await search(names)).toEqual(names.map(() => readTitle("docs/guide/proposals.md")));
   });
 
   it("finds the type that explains an error's reason", async () => {

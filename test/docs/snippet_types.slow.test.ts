@@ -11,8 +11,7 @@ const PAGES = [
   "README.md",
   ...["producing", "consuming", "transactions", "from-kafkajs", "client", "testing", "admin"]
     .map((name) => `docs/guide/${name}.md`),
-  ...["what-to-consume", "captures", "records"].map((name) => `docs/guide/${name}.md`),
-  "docs/reference/producer_consumer.md",
+  ...["captures", "records"].map((name) => `docs/guide/${name}.md`),
 ];
 
 /** What the examples use without declaring it. The application's own functions take anything. */

@@ -1,4 +1,4 @@
-// Mutation testing of codec/client. docs/contributing/tests.md describes its use.
+// Mutation testing of codec/client. docs/contributing.md describes its use.
 //
 // Each test first runs without a mutant, and records the mutants that would have made a difference
 // to it. Each mutant then runs against only those tests, the most promising first, until one fails.

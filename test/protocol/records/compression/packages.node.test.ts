@@ -25,7 +25,7 @@ const inputs = [
   createMatches(4_300_000, 300, 300), // Larger than the scratch memory.
 ];
 
-// The first is the recipe in docs/reference/codecs.md.
+// The first is the recipe in docs/guide/records.md.
 describeCodec("lz4 written by lz4-napi", "lz4", (bytes) => compressFrame(bytes), decompressLz4);
 describeCodec("snappy written by snappyjs", "snappy", compressRaw, decompressSnappy);
 
