@@ -351,7 +351,7 @@ describe("a page of the site", () => {
     await open("index.html");
     const readColors = async (colorScheme: "light" | "dark") => {
       await page.emulateMedia({ colorScheme });
-      const example = page.locator("pre", { hasText: "import" }).first();
+      const example = page.locator("pre", { hasText: "import {" }).first();
       return await Promise.all(
         ["import", '"kafka-wire"', "decodeMetadataResponse"].map((text) =>
           example.getByText(text, { exact: true }).last().evaluate((token) =>
