@@ -49,9 +49,13 @@ export class JsonReader {
     return classifyToken(this.#skipWhiteSpace());
   }
 
-  /** Reads an object. `member` receives each key, and must read the value. */
-  readObject(member: (key: string) => void): void {
-    for (let more = this.enter("}"); more; more = this.hasNextItem("}")) member(this.readKey());
+  /** Reads an object. `member` receives each key with its position, and must read the value. */
+  readObject(member: (key: string, position: number) => void): void {
+    for (let more = this.enter("}"); more; more = this.hasNextItem("}")) {
+      this.#skipWhiteSpace();
+      const { position } = this;
+      member(this.readKey(), position);
+    }
   }
 
   /** Reads an array. `element` is called for each element and must read it. */
