@@ -72,7 +72,9 @@ export async function recordVectors(name: string): Promise<Vector[]> {
 /** Returns a function that decodes frames of the same API, direction and version as `line`. */
 export function createFrameDecoder(line: FrameLine): (frame: Uint8Array) => unknown {
   const { api, direction, version } = line;
-  if (direction === "request") return (frame) => decodeRequestFrame(getServerApi(api), frame);
+  if (direction === "request") {
+    return (frame) => decodeRequestFrame(getServerApi(api), frame, { allowTrailingBytes: false });
+  }
   return (frame) => decodeResponseFrame(getClientApi(api), frame, version);
 }
 

@@ -82,10 +82,10 @@ export function traceResponseFrame<Res extends object>(
 /**
  * Decodes a request frame and records which bytes became which field.
  *
- * It accepts the same input as `decodeRequestFrame`, but returns errors instead of throwing them. A
- * truncated frame is decoded as far as possible. If only the size prefix is wrong, the result may
- * have both an `error` and a complete `message`. For an unsupported version, only the header is
- * traced, and for another API only its key, version and correlation ID.
+ * Unlike `decodeRequestFrame`, it returns errors instead of throwing them, and reports trailing bytes
+ * by default. A truncated frame is decoded as far as possible. If only the size prefix is wrong, the
+ * result may have both an `error` and a complete `message`. For an unsupported version, only the
+ * header is traced, and for another API only its key, version and correlation ID.
  *
  * @param frame One frame including its size prefix. Spans and errors are relative to it.
  * @throws {TypeError} If `frame` is not a `Uint8Array`.
@@ -125,7 +125,8 @@ export function traceRequestFrame<Req extends object>(
 ): Trace<Req, RequestHeader> {
   const anyVersion = { minVersion: -32_768, maxVersion: 32_767 };
   const headerOnly = { ...api, ...anyVersion, decodeRequest: (body: Uint8Array) => body };
-  const trace = traceFrame(frame, options, {
+  const allowTrailingBytes = options?.allowTrailingBytes ?? false;
+  const trace = traceFrame(frame, { ...options, allowTrailingBytes }, {
     apiName: api.name,
     direction: "Request",
     decodeHeader: (bytes, options) => decodeRequestFrame(headerOnly, bytes, options).header,

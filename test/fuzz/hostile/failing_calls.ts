@@ -165,7 +165,7 @@ export function createSecretFrames(name: string): SecretFrame[] {
     {
       name: `${name} request`,
       frame: encodeRequestFrame(client, header, request!, version),
-      decode: (frame) => decodeRequestFrame(server, frame),
+      decode: (frame) => decodeRequestFrame(server, frame, { allowTrailingBytes: false }),
     },
     {
       name: `${name} response`,

@@ -258,15 +258,32 @@ describe("frame decode errors", () => {
     expect(describeError(() => decodeRequestFrame(DescribeClusterServer, cut))[1]).toBe(cut.length);
   });
 
-  it("report trailing bytes in the body unless allowTrailingBytes is set", () => {
+  it("ignore the bytes after a request's body, as a broker does", () => {
     const long = concat(createPrefix(18), REQUEST.subarray(4), Uint8Array.of(1, 2));
-    expect(describeError(() => decodeRequestFrame(DescribeClusterServer, long))).toEqual([
+    const expected = decodeRequestFrame(DescribeClusterServer, REQUEST);
+    const others = [{}, { limits: { elements: 9 } }, { allowTrailingBytes: undefined }];
+    for (const options of [undefined, { allowTrailingBytes: true }, ...others]) {
+      expect(decodeRequestFrame(DescribeClusterServer, long, options)).toEqual(expected);
+    }
+  });
+
+  it("report the bytes after a response's body, or after a request body without its frame", () => {
+    const long = concat(createPrefix(RESPONSE.length - 3), RESPONSE.subarray(4), Uint8Array.of(1));
+    expect(describeError(() => decodeResponseFrame(DescribeCluster, long, 1))[0])
+      .toBe("trailing-bytes");
+    const body = concat(splitRequestFrame(REQUEST).body, Uint8Array.of(1));
+    expect(describeError(() => DescribeClusterServer.decodeRequest(body, 1))[0])
+      .toBe("trailing-bytes");
+  });
+
+  it("report the bytes after a request's body if allowTrailingBytes is false", () => {
+    const long = concat(createPrefix(18), REQUEST.subarray(4), Uint8Array.of(1, 2));
+    const strict = { allowTrailingBytes: false };
+    expect(describeError(() => decodeRequestFrame(DescribeClusterServer, long, strict))).toEqual([
       "trailing-bytes",
       20,
       "Cannot decode DescribeClusterRequest at byte 20: expected end of message, found 2 bytes",
     ]);
-    const options = { allowTrailingBytes: true };
-    expect(decodeRequestFrame(DescribeClusterServer, long, options).header.clientId).toBe("cd");
   });
 
   it("report an unexpected or unknown API key", () => {

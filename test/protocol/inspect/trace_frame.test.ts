@@ -28,7 +28,7 @@ function traced({ api, direction, version }: FrameLine, frame: Uint8Array): Trac
 
 function decoded({ api, direction, version }: FrameLine, frame: Uint8Array) {
   return direction === "request"
-    ? decodeRequestFrame(getServerApi(api), frame)
+    ? decodeRequestFrame(getServerApi(api), frame, { allowTrailingBytes: false })
     : decodeResponseFrame(getClientApi(api), frame, version);
 }
 
@@ -220,6 +220,13 @@ describe("tracing an invalid frame", () => {
       "Cannot decode RequestHeader.clientId at byte 14: expected string (2 bytes), found 1 byte",
     );
     expect(version).toBe(1);
+  });
+  it("reports bytes after a request's body, unless allowTrailingBytes is set", () => {
+    const frame = Uint8Array.of(0, 0, 0, 17, ...REQUEST.subarray(4), 0);
+    const reasons = [undefined, false, true].map((allowTrailingBytes) =>
+      traceRequestFrame(DescribeClusterServer, frame, { allowTrailingBytes }).error?.reason
+    );
+    expect(reasons).toEqual(["trailing-bytes", "trailing-bytes", undefined]);
   });
   it("returns both the message and an error if bytes follow the frame", () => {
     const frame = Uint8Array.of(...RESPONSE, 0, 0);
