@@ -134,6 +134,10 @@ const FUNCTIONS: Record<string, Row<Uint8Array>> = {
     (it) => Array.from(records.readBatches(it), (batch) => [batch, records.readRecords(batch)]),
   ],
   readFetchedRecords: [BATCH, (it) => collect(records.readFetchedRecords({ records: it }, 0n))],
+  "readFetchedBatches and rewriteBatch": [BATCH, (it) => {
+    const batches = records.readFetchedBatches({ records: it }, 0n);
+    return Array.from(batches, (batch) => records.rewriteBatch(batch, { producerId: 7n }));
+  }],
   decodeMetadataRecord: [TOPIC_RECORD, (it) => records.decodeMetadataRecord(it, registry)],
   "validateZstdBlock and createZstdDecompressor": [storedZstd(WORD), (it) => {
     records.validateZstdBlock(it);

@@ -3,6 +3,12 @@
 import { toDataView } from "../wire/bytes.ts";
 import type { Batch } from "./batch.ts";
 import {
+  ATTRIBUTES_OFFSET,
+  LAST_OFFSET_DELTA_OFFSET,
+  LENGTH_OFFSET,
+  RECORDS_COUNT_OFFSET,
+} from "./header_offsets.ts";
+import {
   computeChecksum,
   LOG_OVERHEAD,
   MAGIC_OFFSET,
@@ -70,7 +76,7 @@ export class BatchFinder {
     if (min === undefined || magic < (this.#minMagic ?? 2) || left < LOG_OVERHEAD + min) {
       return false;
     }
-    const length = view.getInt32(at + 8);
+    const length = view.getInt32(at + LENGTH_OFFSET);
     if (length < min || length + LOG_OVERHEAD > this.#maxBytes) return false;
     if (view.getBigInt64(at) < this.#minOffset) return false;
     return magic === 2 ? isPlausibleV2(view, at) : view.getUint8(at + 17) < 16;
@@ -78,7 +84,7 @@ export class BatchFinder {
 
   /** Verifies the checksum of the batch at `at`, whose header must be plausible. */
   hasValidChecksum(bytes: Uint8Array, at = 0): boolean {
-    const size = LOG_OVERHEAD + toDataView(bytes).getInt32(at + 8);
+    const size = LOG_OVERHEAD + toDataView(bytes).getInt32(at + LENGTH_OFFSET);
     const batch = bytes.subarray(at, at + size);
     const isValid = computeChecksum(batch) === readChecksum(toDataView(batch));
     if (!isValid) this.#wastedBytes += size;
@@ -103,7 +109,7 @@ export class BatchFinder {
     for (let at = from; at < end && !this.isExhausted; at++) {
       at = this.findHeader(bytes, at, end);
       if (at === end) break;
-      const size = LOG_OVERHEAD + toDataView(bytes).getInt32(at + 8);
+      const size = LOG_OVERHEAD + toDataView(bytes).getInt32(at + LENGTH_OFFSET);
       if (size <= bytes.length - at && this.hasValidChecksum(bytes, at)) return at;
     }
     return -1;
@@ -112,8 +118,8 @@ export class BatchFinder {
 
 /** Returns whether the attributes and the record count of a header with magic 2 are possible. */
 export function isPlausibleV2(view: DataView, at: number): boolean {
-  const lastOffsetDelta = view.getInt32(at + 23);
-  const count = view.getInt32(at + 57);
-  return view.getUint16(at + 21) < 128 && lastOffsetDelta >= 0 && count >= 0 &&
+  const lastOffsetDelta = view.getInt32(at + LAST_OFFSET_DELTA_OFFSET);
+  const count = view.getInt32(at + RECORDS_COUNT_OFFSET);
+  return view.getUint16(at + ATTRIBUTES_OFFSET) < 128 && lastOffsetDelta >= 0 && count >= 0 &&
     count - 1 <= lastOffsetDelta;
 }

@@ -5,6 +5,9 @@ import { reduceCrc32cInput } from "../../platform/crc32c.ts";
 
 /** A `DataView` loads words faster, but creating it takes as long as a few hundred bytes do. */
 const MIN_VIEW_SIZE = 512;
+/** The polynomial of CRC-32C. As in a checksum, the highest bit is the coefficient of x⁰. */
+const CASTAGNOLI = 0x82f63b78;
+const X_TO_THE_8 = 0x0080_0000;
 
 let crc32Table: Int32Array | undefined;
 let crc32cTable: Int32Array | undefined;
@@ -30,13 +33,45 @@ export function crc32c(
   end: number = bytes.length,
   previous = 0,
 ): number {
-  return update(crc32cTable ??= buildTable(0x82f63b78), previous, bytes, start, end);
+  return update(crc32cTable ??= buildTable(CASTAGNOLI), previous, bytes, start, end);
 }
 
 /** Like {@linkcode crc32c}, but WebAssembly does most of the work where the runtime allows it. */
 export function fastCrc32c(bytes: Uint8Array): number {
   const reduced = reduceCrc32cInput(bytes);
   return reduced ? crc32c(reduced, 0, reduced.length, 0xffff_ffff) : crc32c(bytes);
+}
+
+/**
+ * Returns what the CRC-32C `crc` becomes if the start of its data changes from `before` to `after`,
+ * which have the same length. It does not need the `restLength` bytes that follow, and a checksum
+ * that was wrong stays wrong.
+ *
+ * A CRC is linear, so the checksums of the whole data differ by the difference between those of the
+ * two starts, multiplied by x⁸ for each byte that follows. zlib's `crc32_combine` relies on the same.
+ */
+export function patchCrc32c(
+  crc: number,
+  before: Uint8Array,
+  after: Uint8Array,
+  restLength: number,
+): number {
+  let difference = crc32c(before) ^ crc32c(after);
+  for (let n = restLength, power = X_TO_THE_8; n > 0; n >>>= 1) {
+    if (n & 1) difference = multiply(difference, power);
+    power = multiply(power, power);
+  }
+  return (crc ^ difference) >>> 0;
+}
+
+/** Multiplies two polynomials modulo that of CRC-32C. */
+function multiply(a: number, b: number): number {
+  let product = 0;
+  for (; a !== 0; a <<= 1) {
+    product ^= b & a >> 31;
+    b = b >>> 1 ^ CASTAGNOLI & -(b & 1);
+  }
+  return product;
 }
 
 /** Builds 16 tables. Entry `256 * k + b` is the CRC of byte `b` followed by `k` zero bytes. */

@@ -8,7 +8,7 @@ import { checkBatchOptions, type OpenBatchOptions } from "./options.ts";
 import { BatchReader } from "./read_batches.ts";
 import { readRecords } from "./read_records.ts";
 
-/** The fields of a partition in a Fetch response that `readFetchedRecords` uses. */
+/** The fields of a partition in a Fetch response that are needed to read its records. */
 export interface FetchedPartition {
   /** The record batches. */
   readonly records: Uint8Array | null;
@@ -63,9 +63,7 @@ export function readFetchedRecords(
   fetchOffset: bigint,
   options?: OpenBatchOptions,
 ): FetchedRecords {
-  if (typeof fetchOffset !== "bigint") {
-    throw new TypeError(`Invalid fetchOffset: expected a bigint, found ${typeof fetchOffset}`);
-  }
+  checkFetchOffset(fetchOffset);
   const checked = checkBatchOptions(options);
   const fetched = {
     nextOffset: fetchOffset,
@@ -75,20 +73,80 @@ export function readFetchedRecords(
   return fetched;
 }
 
+/**
+ * Returns the batches whose records `readFetchedRecords` would return, without decompressing them.
+ * It verifies their checksums, and skips batches that end before `fetchOffset`, transaction markers
+ * and, if the request had the isolation level `READ_COMMITTED`, aborted transactions.
+ *
+ * Batches are returned whole. So the first may start before `fetchOffset`, and after compaction a
+ * batch may have fewer records than offsets, or none.
+ *
+ * Continue at `nextOffset`. It moves past each batch as that is returned or skipped, so it is also
+ * correct after a `break` or a `DecodeError`. A new iteration continues from it. Check the
+ * partition's `errorCode` first, because a failed partition has no batches.
+ *
+ * @param fetchOffset The `fetchOffset` of this partition in the request.
+ * @throws {DecodeError} During iteration, as `readBatches` does, or `truncated` if even the first
+ *   batch is incomplete.
+ * @throws {TypeError} If `fetchOffset` is not a bigint.
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { encodeBatch, readFetchedBatches } from "kafka-wire/records";
+ *
+ * const records = await encodeBatch({ codec: "lz4", baseOffset: 7n, records: [{ timestamp: 0n }] });
+ * const fetched = readFetchedBatches({ records }, 7n);
+ * for (const batch of fetched) assert.equal(batch.codec, "lz4");
+ * assert.equal(fetched.nextOffset, 8n);
+ * ```
+ */
+export function readFetchedBatches(
+  partition: FetchedPartition,
+  fetchOffset: bigint,
+): Iterable<Batch> & { readonly nextOffset: bigint } {
+  checkFetchOffset(fetchOffset);
+  const fetched = {
+    nextOffset: fetchOffset,
+    *[Symbol.iterator](): Generator<Batch, undefined> {
+      for (const batch of selectBatches(partition, fetched, {})) {
+        fetched.nextOffset = batch.lastOffset + 1n;
+        yield batch;
+      }
+    },
+  };
+  return fetched;
+}
+
+function checkFetchOffset(fetchOffset: bigint): void {
+  if (typeof fetchOffset !== "bigint") {
+    throw new TypeError(`Invalid fetchOffset: expected a bigint, found ${typeof fetchOffset}`);
+  }
+}
+
 /** The offset of the next record to return, which all iterations of a partition share. */
 interface Position {
   nextOffset: bigint;
 }
 
-/** Yields the records of each batch that is not skipped, and then moves `position` past it. */
 async function* openBatches(
   partition: FetchedPartition,
   position: Position,
   options: OpenBatchOptions,
 ): AsyncGenerator<readonly LogRecord[], undefined> {
+  for (const batch of selectBatches(partition, position, options)) {
+    yield decompressAndRead(batch, options);
+  }
+}
+
+/** Yields each batch that is not skipped, and then moves `position` past it. */
+function* selectBatches(
+  partition: FetchedPartition,
+  position: Position,
+  options: OpenBatchOptions,
+): Generator<Batch, undefined> {
   for (const { batch, isVisible } of scanBatches(partition, options)) {
     if (batch.lastOffset < position.nextOffset) continue;
-    if (isVisible) yield decompressAndRead(batch, options);
+    if (isVisible) yield batch;
     if (batch.lastOffset >= position.nextOffset) position.nextOffset = batch.lastOffset + 1n;
   }
 }

@@ -3,6 +3,7 @@
 
 import type { CompressionCodec } from "./batch.ts";
 import { crc32, fastCrc32c } from "./crc32.ts";
+import { ATTRIBUTES_OFFSET, CRC_OFFSET } from "./header_offsets.ts";
 
 /** The size of the offset and length fields, which the length does not include. */
 export const LOG_OVERHEAD = 12;
@@ -34,10 +35,12 @@ export function getLegacyKeyOffset(magic: number): number {
 
 /** Returns the checksum stored in a batch. */
 export function readChecksum(batch: DataView): number {
-  return batch.getUint32(batch.getInt8(MAGIC_OFFSET) === 2 ? 17 : 12);
+  return batch.getUint32(batch.getInt8(MAGIC_OFFSET) === 2 ? CRC_OFFSET : 12);
 }
 
 /** Computes the checksum of a batch, which covers everything after the checksum field. */
 export function computeChecksum(batch: Uint8Array): number {
-  return batch[MAGIC_OFFSET] === 2 ? fastCrc32c(batch.subarray(21)) : crc32(batch, 16);
+  return batch[MAGIC_OFFSET] === 2
+    ? fastCrc32c(batch.subarray(ATTRIBUTES_OFFSET))
+    : crc32(batch, 16);
 }

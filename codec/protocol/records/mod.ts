@@ -8,6 +8,7 @@
 export {
   type FetchedPartition,
   type FetchedRecords,
+  readFetchedBatches,
   readFetchedRecords,
 } from "./fetched_records.ts";
 export { readBatches } from "./read_batches.ts";
@@ -18,6 +19,7 @@ export type { Batch, CompressionCodec, LogRecord, RecordHeader } from "./batch.t
 
 // Write record batches
 export { encodeBatch, encodePlainBatch } from "./encode_batch.ts";
+export { rewriteBatch } from "./rewrite_batch.ts";
 export type { BatchInit, RecordInit } from "./batch.ts";
 
 // Provide compression

@@ -4,6 +4,19 @@ import { toDataView } from "../wire/bytes.ts";
 import type { Batch } from "./batch.ts";
 import { checksumError, headerError, rangeError } from "./batch_error.ts";
 import {
+  ATTRIBUTES_OFFSET,
+  BASE_OFFSET_OFFSET,
+  BASE_SEQUENCE_OFFSET,
+  BASE_TIMESTAMP_OFFSET,
+  LAST_OFFSET_DELTA_OFFSET,
+  LENGTH_OFFSET,
+  MAX_TIMESTAMP_OFFSET,
+  PARTITION_LEADER_EPOCH_OFFSET,
+  PRODUCER_EPOCH_OFFSET,
+  PRODUCER_ID_OFFSET,
+  RECORDS_COUNT_OFFSET,
+} from "./header_offsets.ts";
+import {
   CODEC_MASK,
   CODECS,
   computeChecksum,
@@ -89,7 +102,7 @@ export class BatchReader implements Iterable<Batch> {
 export function readBatchSize(view: DataView, offset: number, viewOffset = 0): number {
   const remaining = view.byteLength - offset;
   if (remaining < LOG_OVERHEAD) return Infinity;
-  const length = view.getInt32(offset + 8);
+  const length = view.getInt32(offset + LENGTH_OFFSET);
   if (length === 0 && isAllZeros(view, offset)) return 0;
   const hasMagic = remaining >= MAGIC_END && length >= MIN_LENGTHS[0]!;
   const magic = hasMagic ? view.getInt8(offset + MAGIC_OFFSET) : 0;
@@ -129,16 +142,16 @@ function parseV2Header(
   offset: number,
   crcValid: boolean | null,
 ): Batch {
-  const baseOffset = view.getBigInt64(0);
-  const attributes = view.getInt16(21);
-  const baseTimestamp = view.getBigInt64(27);
+  const baseOffset = view.getBigInt64(BASE_OFFSET_OFFSET);
+  const attributes = view.getInt16(ATTRIBUTES_OFFSET);
+  const baseTimestamp = view.getBigInt64(BASE_TIMESTAMP_OFFSET);
   return {
     offset,
     bytes,
     magic: 2,
     baseOffset,
-    lastOffset: baseOffset + BigInt(view.getInt32(23)),
-    partitionLeaderEpoch: view.getInt32(12),
+    lastOffset: baseOffset + BigInt(view.getInt32(LAST_OFFSET_DELTA_OFFSET)),
+    partitionLeaderEpoch: view.getInt32(PARTITION_LEADER_EPOCH_OFFSET),
     crc: readChecksum(view),
     crcValid,
     attributes,
@@ -148,11 +161,11 @@ function parseV2Header(
     isControl: (attributes & CONTROL) > 0,
     deleteHorizonMs: attributes & DELETE_HORIZON ? baseTimestamp : null,
     baseTimestamp,
-    maxTimestamp: view.getBigInt64(35),
-    producerId: view.getBigInt64(43),
-    producerEpoch: view.getInt16(51),
-    baseSequence: view.getInt32(53),
-    count: view.getInt32(57),
+    maxTimestamp: view.getBigInt64(MAX_TIMESTAMP_OFFSET),
+    producerId: view.getBigInt64(PRODUCER_ID_OFFSET),
+    producerEpoch: view.getInt16(PRODUCER_EPOCH_OFFSET),
+    baseSequence: view.getInt32(BASE_SEQUENCE_OFFSET),
+    count: view.getInt32(RECORDS_COUNT_OFFSET),
     block: bytes.subarray(V2_HEADER_SIZE),
   };
 }
@@ -173,7 +186,7 @@ function parseLegacyHeader(
   crcValid: boolean | null,
 ): Batch {
   const magic = bytes[MAGIC_OFFSET] as 0 | 1;
-  const baseOffset = view.getBigInt64(0);
+  const baseOffset = view.getBigInt64(BASE_OFFSET_OFFSET);
   const attributes = view.getInt8(17);
   const codec = CODECS[attributes & CODEC_MASK]!;
   const timestamp = magic === 1 ? view.getBigInt64(18) : -1n;

@@ -6,6 +6,7 @@ import type { Batch } from "./batch.ts";
 import { checksumError, headerError } from "./batch_error.ts";
 import { BatchFinder } from "./batch_finder.ts";
 import type { ByteWindow } from "./byte_source.ts";
+import { LENGTH_OFFSET } from "./header_offsets.ts";
 import { LOG_OVERHEAD, MAGIC_END, MIN_LENGTHS, V2_HEADER_SIZE } from "./layout.ts";
 import { parseBatch, readBatchSize } from "./read_batches.ts";
 import type { SegmentWarningEvent } from "./segment_event.ts";
@@ -48,7 +49,7 @@ export class SegmentScanner {
     const { bytes, offset } = this.#window;
     const view = toDataView(bytes.subarray(0, MAGIC_END));
     if (view.byteLength === MAGIC_END) this.#finder.observeMagic(view.getInt8(MAGIC_END - 1));
-    if (bytes.length >= LOG_OVERHEAD && view.getInt32(8) === 0) return 0;
+    if (bytes.length >= LOG_OVERHEAD && view.getInt32(LENGTH_OFFSET) === 0) return 0;
     return readBatchSize(view, 0, offset);
   }
 
@@ -179,7 +180,9 @@ export class SegmentScanner {
       window.consume(at);
       if (at === bytes.length || window.offset === limit) return;
       if (at === end) continue;
-      const isComplete = await window.fill(LOG_OVERHEAD + toDataView(bytes).getInt32(at + 8));
+      const isComplete = await window.fill(
+        LOG_OVERHEAD + toDataView(bytes).getInt32(at + LENGTH_OFFSET),
+      );
       if (isComplete && this.#finder.hasValidChecksum(window.bytes)) return;
       window.consume(this.#finder.isExhausted ? await this.#drain() : 1);
     }

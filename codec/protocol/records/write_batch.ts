@@ -15,6 +15,7 @@ import {
   type Writer,
 } from "../wire/mod.ts";
 import type { BatchInit, RecordHeader, RecordInit } from "./batch.ts";
+import { CRC_OFFSET, LENGTH_OFFSET } from "./header_offsets.ts";
 import {
   CODECS,
   computeChecksum,
@@ -60,8 +61,8 @@ export function writeBatch(w: Writer, init: BatchInit): void {
 /** Fills in the length and checksum of an otherwise complete batch. */
 export function finishBatch<T extends Uint8Array>(batch: T): T {
   const view = toDataView(batch);
-  view.setInt32(8, batch.length - LOG_OVERHEAD);
-  view.setUint32(17, computeChecksum(batch));
+  view.setInt32(LENGTH_OFFSET, batch.length - LOG_OVERHEAD);
+  view.setUint32(CRC_OFFSET, computeChecksum(batch));
   return batch;
 }
 
@@ -75,7 +76,8 @@ function encodeAttributes(w: Writer, init: BatchInit, resolved: readonly Resolve
     (deleteHorizonMs === null ? 0 : DELETE_HORIZON);
 }
 
-function encodeFlag(w: Writer, key: string, x: boolean, value: number): number {
+/** Returns `value`, an attribute bit, if `x` is true. */
+export function encodeFlag(w: Writer, key: string, x: boolean, value: number): number {
   w.at(key);
   if (typeof x !== "boolean") throw w.typeError("bool", x);
   return x ? value : 0;
@@ -244,7 +246,7 @@ function checkLength(w: Writer, key: Key, x: Uint8Array): number {
 }
 
 /** Throws unless `x` is a bigint in the int64 range. */
-function checkInt64(w: Writer, key: Key, x: unknown): void {
+export function checkInt64(w: Writer, key: Key, x: unknown): void {
   w.at(key);
   if (typeof x !== "bigint" || BigInt.asIntN(64, x) !== x) throw w.typeError("int64 (bigint)", x);
 }
@@ -258,7 +260,10 @@ function encodeCodec(w: Writer, { codec = "none" }: BatchInit): number {
 }
 
 /** Returns the attribute bit of the timestamp type. */
-function encodeTimestampType(w: Writer, { timestampType = "create" }: BatchInit): number {
+export function encodeTimestampType(
+  w: Writer,
+  { timestampType = "create" }: Pick<BatchInit, "timestampType">,
+): number {
   w.at("timestampType");
   if (timestampType === "logAppend") return LOG_APPEND_TIME;
   if (timestampType === "create") return 0;

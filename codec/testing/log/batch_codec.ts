@@ -9,14 +9,15 @@ import {
 } from "../../protocol/records/compression/native.ts";
 import { compressSnappy, decompressSnappy } from "../../protocol/records/compression/snappy.ts";
 import { concatBytes } from "../../protocol/records/concat_bytes.ts";
+import { ATTRIBUTES_OFFSET } from "../../protocol/records/header_offsets.ts";
 import { CODEC_MASK, CODECS, V2_HEADER_SIZE } from "../../protocol/records/layout.ts";
 import { decodeRecords } from "../../protocol/records/read_records.ts";
 import { finishBatch } from "../../protocol/records/write_batch.ts";
+import { toDataView } from "../../protocol/wire/bytes.ts";
 import { FakeBrokerError } from "../fake_broker_error.ts";
 
 const DECOMPRESSORS = { snappy: decompressSnappy, lz4: decompressLz4 };
 const COMPRESSORS = { snappy: compressSnappy, lz4: compressLz4 };
-const CODEC_POSITION = 22;
 
 /** The limits of one batch. `elements` counts records and headers. */
 const LIMITS = { decompressedBytes: 32 << 20, elements: 250_000 };
@@ -81,7 +82,9 @@ export function compressBatch(
     ? findZlibCodec(codec)!.compressSync(payload, {})
     : COMPRESSORS[codec](payload);
   const bytes = concatBytes([batchBytes.subarray(0, V2_HEADER_SIZE), block]);
-  bytes[CODEC_POSITION] = bytes[CODEC_POSITION]! & ~CODEC_MASK | CODECS.indexOf(codec);
+  const view = toDataView(bytes);
+  const others = view.getInt16(ATTRIBUTES_OFFSET) & ~CODEC_MASK;
+  view.setInt16(ATTRIBUTES_OFFSET, others | CODECS.indexOf(codec));
   return finishBatch(bytes);
 }
 

@@ -2,11 +2,9 @@
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import type { Batch, CompressionCodec, LogRecord } from "../../protocol/records/batch.ts";
-import { LOG_APPEND_TIME } from "../../protocol/records/layout.ts";
 import { parseBatch } from "../../protocol/records/read_batches.ts";
+import { rewriteBatch } from "../../protocol/records/rewrite_batch.ts";
 import { readVarint } from "../../protocol/records/varint.ts";
-import { finishBatch } from "../../protocol/records/write_batch.ts";
-import { toDataView } from "../../protocol/wire/bytes.ts";
 import { DecodeError, type Reader, runDecode } from "../../protocol/wire/mod.ts";
 import {
   BATCH_LIMITS_MESSAGE,
@@ -17,8 +15,6 @@ import {
 } from "./batch_codec.ts";
 import type { FakeConfigValues } from "../configs/config_store.ts";
 
-const ATTRIBUTES_POSITION = 21;
-const MAX_TIMESTAMP_POSITION = 35;
 const NO_TIMESTAMP = -1n;
 /** Kafka lists every invalid record, which can make a response much larger than its request. */
 const MAX_RECORD_ERRORS = 1000;
@@ -77,12 +73,11 @@ export function validateBatch(
 
   const isAppendTime = configs.getString("message.timestamp.type") === "LogAppendTime";
   if (bytes === batch.bytes && !isAppendTime && maxTimestamp === batch.maxTimestamp) return batch;
-  const copy = new Uint8Array(bytes);
-  const view = toDataView(copy);
-  const attributes = view.getInt16(ATTRIBUTES_POSITION) & ~LOG_APPEND_TIME;
-  view.setInt16(ATTRIBUTES_POSITION, attributes | (isAppendTime ? LOG_APPEND_TIME : 0));
-  view.setBigInt64(MAX_TIMESTAMP_POSITION, isAppendTime ? nowMs : maxTimestamp);
-  return parseBatch(finishBatch(copy), 0, { crc: "skip" });
+  const rewritten = rewriteBatch(bytes === batch.bytes ? batch : parseBatch(bytes, 0, {}), {
+    timestampType: isAppendTime ? "logAppend" : "create",
+    maxTimestamp: isAppendTime ? nowMs : maxTimestamp,
+  });
+  return parseBatch(rewritten, 0, { crc: "skip" });
 }
 
 function readBatch(

@@ -1,5 +1,9 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import type { Batch } from "../../protocol/records/batch.ts";
+import {
+  BASE_OFFSET_OFFSET,
+  PARTITION_LEADER_EPOCH_OFFSET,
+} from "../../protocol/records/header_offsets.ts";
 import { readBatches } from "../../protocol/records/read_batches.ts";
 import { DecodeError } from "../../protocol/wire/errors.ts";
 import { bisect } from "../bisect.ts";
@@ -7,8 +11,6 @@ import { BatchDecoder } from "./batch_codec.ts";
 import { FakeBrokerError } from "../fake_broker_error.ts";
 import { ProducerState } from "./producer_state.ts";
 
-/** The position of `partitionLeaderEpoch` in a batch. The CRC covers neither it nor `baseOffset`. */
-const LEADER_EPOCH_POSITION = 12;
 /** An estimate of the heap that a stored batch uses besides its bytes. */
 const BATCH_OVERHEAD_BYTES = 400;
 
@@ -135,8 +137,9 @@ export class PartitionLog {
     const lastOffset = baseOffset + batch.lastOffset - batch.baseOffset;
     const bytes = new Uint8Array(batch.bytes);
     const view = new DataView(bytes.buffer);
-    view.setBigInt64(0, baseOffset);
-    view.setInt32(LEADER_EPOCH_POSITION, leaderEpoch);
+    // The checksum covers neither field.
+    view.setBigInt64(BASE_OFFSET_OFFSET, baseOffset);
+    view.setInt32(PARTITION_LEADER_EPOCH_OFFSET, leaderEpoch);
     this.producers.update(batch, baseOffset);
     this.#batches.push({ bytes, baseOffset, lastOffset, maxTimestamp: batch.maxTimestamp });
     this.#endOffset = lastOffset + 1n;

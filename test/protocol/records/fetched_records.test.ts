@@ -3,6 +3,7 @@ import {
   type BatchInit,
   encodeBatch,
   encodePlainBatch,
+  readFetchedBatches,
   readFetchedRecords,
 } from "kafka-wire/records";
 import type { FetchedPartition } from "../../../codec/protocol/records/fetched_records.ts";
@@ -36,6 +37,25 @@ async function read(partition: FetchedPartition, fetchOffset: number) {
   return { offsets, next: Number(fetched.nextOffset) };
 }
 
+const log = concat(
+  transactional(1n, [0, 1]),
+  transactional(2n, [2]),
+  batch([3]),
+  marker(1n, 4, "abort"),
+  transactional(1n, [5]),
+  marker(2n, 6, "commit"),
+  marker(1n, 7, "commit"),
+  transactional(2n, [8]),
+  transactional(1n, [9]),
+  marker(2n, 10, "abort"),
+  marker(1n, 11, "abort"),
+);
+const abortedTransactions = [
+  { producerId: 2n, firstOffset: 8n },
+  { producerId: 1n, firstOffset: 0n },
+  { producerId: 1n, firstOffset: 9n },
+];
+
 describe("readFetchedRecords", () => {
   it("skips the start of a compressed batch", async () => {
     const init = { codec: "lz4", baseOffset: 5n, records: toRecords([5, 6, 7]) } as const;
@@ -67,25 +87,6 @@ describe("readFetchedRecords", () => {
       .toEqual({ offsets: [0, 1], next: 2 });
     await expect(read({ records: partial }, 2)).rejects.toThrow("Increase partitionMaxBytes");
   });
-
-  const log = concat(
-    transactional(1n, [0, 1]),
-    transactional(2n, [2]),
-    batch([3]),
-    marker(1n, 4, "abort"),
-    transactional(1n, [5]),
-    marker(2n, 6, "commit"),
-    marker(1n, 7, "commit"),
-    transactional(2n, [8]),
-    transactional(1n, [9]),
-    marker(2n, 10, "abort"),
-    marker(1n, 11, "abort"),
-  );
-  const abortedTransactions = [
-    { producerId: 2n, firstOffset: 8n },
-    { producerId: 1n, firstOffset: 0n },
-    { producerId: 1n, firstOffset: 9n },
-  ];
 
   it("skips only the markers under read_uncommitted", async () => {
     expect(await read({ records: log, abortedTransactions: null }, 0))
@@ -128,5 +129,54 @@ describe("readFetchedRecords", () => {
 
   it("rejects a fetch offset that is not a bigint", () => {
     expect(() => readFetchedRecords({ records: null }, 0 as never)).toThrow("expected a bigint");
+  });
+});
+
+describe("readFetchedBatches", () => {
+  function readBaseOffsets(partition: FetchedPartition, fetchOffset: number) {
+    const fetched = readFetchedBatches(partition, BigInt(fetchOffset));
+    const offsets = Array.from(fetched, ({ baseOffset }) => Number(baseOffset));
+    return { offsets, next: Number(fetched.nextOffset) };
+  }
+
+  it("skips markers and aborted transactions from every fetch offset", () => {
+    for (let start = 0; start <= 13; start++) {
+      expect(readBaseOffsets({ records: log, abortedTransactions }, start)).toEqual({
+        offsets: [2, 3, 5].filter((offset) => offset >= start),
+        next: Math.max(start, 12),
+      });
+    }
+    expect(readBaseOffsets({ records: log }, 0).offsets).toEqual([0, 2, 3, 5, 8, 9]);
+  });
+
+  it("returns a batch whole and unopened if the fetch offset is inside it", async () => {
+    const init = { codec: "gzip", baseOffset: 5n, records: toRecords([5, 6, 7]) } as const;
+    const records = await encodeBatch(init, { compressors: { gzip: () => Uint8Array.of(1) } });
+    expect(Array.from(readFetchedBatches({ records }, 7n), (it) => it.bytes)).toEqual([records]);
+  });
+
+  it("returns old formats and what compaction has left, but not an incomplete batch", () => {
+    const empty = batch([110], { records: [], lastOffset: 112n });
+    const partial = batch([113]).subarray(0, -1);
+    const records = concat(V1_GZIP, batch([104], { lastOffset: 106n }), empty, partial);
+    expect(readBaseOffsets({ records }, 101)).toEqual({ offsets: [102, 104, 110], next: 113 });
+    expect(() => readBaseOffsets({ records: partial }, 113)).toThrow("Increase partitionMaxBytes");
+  });
+
+  it("continues after a break, and stops in front of a corrupt batch", () => {
+    const corrupt = batch([3]);
+    corrupt[corrupt.length - 1]! ^= 1;
+    const fetched = readFetchedBatches({ records: concat(batch([0, 1]), batch([2]), corrupt) }, 0n);
+    for (const _ of fetched) break;
+    expect(fetched.nextOffset).toBe(2n);
+    const offsets: bigint[] = [];
+    expect(() => {
+      for (const { baseOffset } of fetched) offsets.push(baseOffset);
+    }).toThrow("checksum");
+    expect([offsets, fetched.nextOffset]).toEqual([[2n], 3n]);
+  });
+
+  it("rejects a fetch offset that is not a bigint", () => {
+    expect(() => readFetchedBatches({ records: null }, 0 as never)).toThrow("expected a bigint");
   });
 });
