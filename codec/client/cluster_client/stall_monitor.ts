@@ -87,7 +87,8 @@ export class StallMonitor {
     let reportedMs = this.#stall?.reportedMs ?? -Infinity;
     if (error && nowMs >= reportedMs + REMINDER_MS) {
       reportedMs = nowMs;
-      this.#emit({ type: "stalled", level: "warn", error });
+      const cause = error.cause !== undefined && { cause: error.cause };
+      this.#emit({ type: "stalled", level: "warn", error, ...cause });
     } else if (!error && this.#stall) {
       const message = `No longer waiting to ${this.#stall.error.action}.`;
       this.#emit({ type: "recovered", level: "info", message });

@@ -1,6 +1,6 @@
 import { escapeControls } from "../../protocol/wire/escape.ts";
 import { formatAddress } from "../machine/address.ts";
-import { concealError, getMessage } from "../machine/failure.ts";
+import { concealError, describeCallbackError } from "../machine/callback_errors.ts";
 import { type Candidate, type ResolvedDecision, resolveDecision } from "../redirect/candidates.ts";
 import {
   type AnyRedirector,
@@ -165,7 +165,7 @@ export class AddressSelector {
       return {
         type: "invalid",
         code: "THREW",
-        detail: getMessage(error),
+        detail: `the redirector failed: ${describeCallbackError(error)}`,
         cause: concealError(error),
       };
     }

@@ -248,7 +248,7 @@ export interface FailureDetail {
   readonly dialled?: Endpoint;
   /** @internal Set if the redirector has replaced the advertised address. */
   readonly isRedirected?: boolean;
-  /** @internal The `cause` for a `ClientError`. It is safe to log. */
+  /** If a callback has thrown, `cause.original` is its error. `cause` itself is safe to log. */
   readonly cause?: unknown;
 }
 

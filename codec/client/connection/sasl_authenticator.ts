@@ -18,10 +18,10 @@ export interface SaslExchange {
   /**
    * Returns the next token to send.
    *
-   * If the promise rejects, the connection fails with an error that includes the rejection's
-   * message. In the first round, the error's reason is `TOKEN_UNAVAILABLE`, and the client tries
-   * again. In later rounds it is `AUTH_FAILED`. To get `AUTH_FAILED` in the first round too, reject
-   * with a `ClientError` that has this reason.
+   * If the promise rejects, the connection fails with an error that quotes only a `ClientError`. Any
+   * other rejection is in `cause.original`. In the first round, the reason is `TOKEN_UNAVAILABLE`,
+   * and the client tries again. In later rounds it is `AUTH_FAILED`. To get `AUTH_FAILED` in the
+   * first round too, reject with a `ClientError` that has this reason.
    *
    * Return `done: true` once the broker's last token has been verified. The `token` of that result
    * is not sent.

@@ -187,7 +187,7 @@ export class Context<Settings extends ContextSettings> {
     const advice = cause.advice ?? (isKnown ? undefined : failure.advice) ??
       findAdvice({ ...cause, reason: "STALLED" });
     const problem = `${failure.problem}: ${cause.problem}`;
-    return new ClientError(problem, { ...cause, cause: error, ...failure, advice });
+    return new ClientError(problem, { cause: error, ...cause, ...failure, advice });
   }
 
   /**

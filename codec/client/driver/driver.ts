@@ -1,6 +1,6 @@
 import type { ClientError } from "../errors/client_error.ts";
 import type { ConnectionAction, ConnectionState } from "../connection/effects.ts";
-import { concealError, getMessage } from "../machine/failure.ts";
+import { concealError, describeCallbackError } from "../machine/callback_errors.ts";
 import type { CommandResult, Machine } from "../machine/machine.ts";
 import type { SaslOptions } from "../connection/sasl_options.ts";
 import type { Dialer } from "../dialers/dialer.ts";
@@ -196,7 +196,8 @@ export class Driver<Input, Event extends MachineEvent> {
     try {
       report = { type: "redirected", decision: await action.decision };
     } catch (error) {
-      report = { type: "redirectFailed", message: getMessage(error), cause: concealError(error) };
+      const message = describeCallbackError(error);
+      report = { type: "redirectFailed", message, cause: concealError(error) };
     }
     this.#report(action, report);
   }

@@ -14,7 +14,7 @@ import { DEFAULT_SETUP_TIMEOUT_MS } from "../connection/options.ts";
 import type { SaslExchange } from "../connection/sasl_authenticator.ts";
 import { type SaslOptions, validateSasl } from "../connection/sasl_options.ts";
 import { ClientError } from "../errors/client_error.ts";
-import { concealError, getMessage } from "../machine/failure.ts";
+import { concealError, describeCallbackError } from "../machine/callback_errors.ts";
 import { findScramConflicts, type SaslLogin, startExchange } from "../sasl/mechanisms.ts";
 import { aClock, type Clock, systemClock } from "./clock.ts";
 import { shareToken, TokenCache } from "./token_cache.ts";
@@ -138,11 +138,8 @@ async function evaluateChallenge(
     // an account.
     const isFinal = error instanceof ClientError && error.reason === "AUTH_FAILED";
     const retriable = round === 0 && !isFinal;
-    // The text is embedded in the connection's error. So prefer a `ClientError`'s `problem`, which
-    // is a clause, to its message, which is a whole sentence.
-    const message = error instanceof ClientError && !error.action
-      ? error.problem
-      : getMessage(error);
+    const subject = error instanceof ClientError ? "" : `the mechanism ${mechanism} failed: `;
+    const message = subject + describeCallbackError(error);
     const original = error instanceof ClientError ? error.cause : error;
     const details = original !== undefined && { cause: concealError(original) };
     return { type: "saslFailed", round, message, retriable, ...details };

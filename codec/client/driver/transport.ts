@@ -4,7 +4,7 @@ import type { ConnectionReport } from "../connection/inputs.ts";
 import type { Dialer, Duplex } from "../dialers/dialer.ts";
 import { type DirectWrite, findDirectWrite, readDirectly } from "../dialers/push_duplex.ts";
 import { ignoreErrors, release } from "../dialers/release.ts";
-import { concealError } from "../machine/failure.ts";
+import { concealError, identifyError } from "../machine/callback_errors.ts";
 
 /** A report without its `attempt` field, which the driver adds. */
 export type Report = ConnectionReport extends infer R
@@ -232,16 +232,17 @@ interface ErrorInfo {
  * `DIALER_UNSUPPORTED`.
  */
 function inspectError(error: unknown): ErrorInfo {
+  const code = identifyError(error);
   try {
-    const { code, name, reason, message, tunnel } = Object(error);
+    const { code: ownCode, reason, message, tunnel } = Object(error);
     return {
-      code: [code, name].find((text) => text && typeof text === "string") ?? "UNKNOWN",
+      code,
       isUntrusted: reason === "TLS_IDENTITY",
       unsupported: reason === "DIALER_UNSUPPORTED" ? String(message) : undefined,
       tunnel: typeof tunnel === "string" ? tunnel : undefined,
-      cause: code && typeof code === "string" ? undefined : concealError(error),
+      cause: code === ownCode ? undefined : concealError(error),
     };
   } catch {
-    return { code: "UNKNOWN", isUntrusted: false, cause: concealError(error) };
+    return { code, isUntrusted: false, cause: concealError(error) };
   }
 }

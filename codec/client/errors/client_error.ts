@@ -108,8 +108,8 @@ export type ClientErrorReason =
  * which can repeat a value from the request.
  *
  * If a redirector, `sasl.token` or a SASL mechanism throws, or a dialer throws an error without a
- * code, `cause.original` is that error. It could contain a secret, so `cause` itself shows a logger
- * only where it was thrown.
+ * code, `cause.original` is that error. It could contain a secret, so the message has only its code
+ * or name, and `cause` itself shows a logger only where it was thrown.
  *
  * `client.call` does not throw for the error codes inside a response. Use `throwOnError` for that.
  *

@@ -72,21 +72,3 @@ export function getMessage(error: unknown): string {
     return "unknown error";
   }
 }
-
-/**
- * Returns the `cause` for an error that a dialer, a redirector or a source of tokens has thrown.
- * Those handle credentials, so their errors can have a token in the message, or a whole HTTP request
- * in a property. Loggers print a `cause`, so this one has only the stack frames, and keeps the error
- * itself in the getter `original`.
- */
-export function concealError(original: unknown): Error {
-  const cause = new Error("The error may contain a secret, so it is in the property `original`.");
-  try {
-    const { message, stack } = Object(original);
-    const frames = stack.replace(message, "").match(/\n +at .*:\d+:\d+\)?$/gm) ?? [];
-    cause.stack = `${cause}${frames.join("")}`;
-  } catch {
-    cause.stack = `${cause}`;
-  }
-  return Object.defineProperty(cause, "original", { get: () => original });
-}

@@ -2,7 +2,7 @@ import { describeValue } from "../../protocol/options/validate.ts";
 import type { SaslExchange } from "../connection/sasl_authenticator.ts";
 import type { OAuthBearerOptions } from "../connection/sasl_options.ts";
 import { ClientError } from "../errors/client_error.ts";
-import { getMessage } from "../machine/failure.ts";
+import { describeCallbackError } from "../machine/callback_errors.ts";
 
 /**
  * Starts an OAUTHBEARER exchange, which sends the token in a single message (RFC 7628, section
@@ -40,7 +40,7 @@ export async function callTokenFunction(
   try {
     token = await options.token(signal);
   } catch (cause) {
-    const problem = `sasl.token() failed: ${getMessage(cause)}`;
+    const problem = `sasl.token() failed: ${describeCallbackError(cause)}`;
     throw new ClientError(problem, { reason: "TOKEN_UNAVAILABLE", cause });
   }
   if (isBearerToken(token)) return token;

@@ -1,6 +1,6 @@
 import { inspect } from "node:util";
 import { describe, expect, it } from "vitest";
-import { connectBroker, connectCluster } from "kafka-wire";
+import { ClientError, connectBroker, connectCluster } from "kafka-wire";
 import { ListGroups } from "kafka-wire/messages/list-groups";
 import { SaslHandshakeServer } from "kafka-wire/messages/sasl-handshake";
 import { FakeBroker, memoryDial } from "kafka-wire/testing";
@@ -34,8 +34,6 @@ function print(value: unknown): string {
 
 describe("an error of the application's code", () => {
   const thrown = Object.assign(new TypeError(`cannot open\n  at ${PASSWORD}`), { url: PASSWORD });
-  // The client quotes the message of a redirector or a mechanism, but no other property.
-  const quoted = Object.assign(new Error("no luck"), { request: PASSWORD, cause: thrown });
   const saslBroker = new FakeBroker({ sasl: { users: { alice: PASSWORD } } });
   saslBroker.on(SaslHandshakeServer, () => ({ errorCode: 0, mechanisms: [] }));
   const open = memoryDial(saslBroker);
@@ -56,10 +54,13 @@ describe("an error of the application's code", () => {
     "resolve()": [thrown, { dialer: { open, resolve: reject(thrown) } }],
     "secure()": [thrown, { tls: true, dialer: { open, secure: reject(thrown) } }],
     "a dialer's stream": [thrown, { dialer: openBroken }],
-    "a redirector": [quoted, { redirector: fail(quoted) }],
-    "an asynchronous redirector": [quoted, { redirector: reject(quoted) }],
-    "sasl.token()": [quoted, { sasl: { mechanism: "OAUTHBEARER", token: reject(quoted) } }],
-    "a SASL mechanism": [quoted, { sasl: { mechanism: "PLAIN", start: fail(quoted) } }],
+    "a redirector": [thrown, { redirector: fail(thrown) }],
+    "an asynchronous redirector": [thrown, { redirector: reject(thrown) }],
+    "sasl.token()": [thrown, { sasl: { mechanism: "OAUTHBEARER", token: reject(thrown) } }],
+    "a SASL mechanism": [thrown, { sasl: { mechanism: "PLAIN", start: fail(thrown) } }],
+    "a SASL exchange": [thrown, {
+      sasl: { mechanism: "PLAIN", start: () => ({ respond: reject(thrown) }) },
+    }],
   };
   for (const [place, [original, options]] of Object.entries(places)) {
     it(`in ${place} is kept, but a logger prints only where it was thrown`, async () => {
@@ -78,6 +79,41 @@ describe("an error of the application's code", () => {
         expect([print(error), cause.message, cause.stack, cause.cause].join())
           .not.toContain(PASSWORD);
       }
+    });
+  }
+
+  const callbacks: Record<string, (error: Error) => object> = {
+    "a dialer": (error) => ({ dialer: reject(error) }),
+    "a redirector": (error) => ({ redirector: fail(error) }),
+    "an asynchronous redirector": (error) => ({ redirector: reject(error) }),
+    "sasl.token()": (error) => ({ sasl: { mechanism: "OAUTHBEARER", token: reject(error) } }),
+    "a SASL mechanism": (error) => ({ sasl: { mechanism: "PLAIN", start: fail(error) } }),
+  };
+  for (const [place, toOptions] of Object.entries(callbacks)) {
+    const getMessage = async (error: Error) => {
+      const options = { dialer: open, host: "localhost", port: 9092, tls: false };
+      return (await catchRejection(connectBroker({ ...options, ...toOptions(error) })) as Error)
+        .message;
+    };
+
+    it(`in ${place} is named by its code if that is an identifier, or else by its name`, async () => {
+      const cases = [
+        [{ code: "ENOENT" }, "ENOENT"],
+        [{ code: 127 }, "RangeError"],
+        [{ code: `get-token ${PASSWORD}` }, "RangeError"],
+        [{ name: `get-token ${PASSWORD}` }, "UNKNOWN"],
+      ] as const;
+      for (const [fields, expected] of cases) {
+        const message = await getMessage(Object.assign(new RangeError(PASSWORD), fields));
+        expect(message).toContain(`: ${expected}`);
+        expect(message).not.toContain(PASSWORD);
+        if (place !== "a dialer") expect(message).toContain("see cause.original");
+      }
+    });
+
+    it(`in ${place} is quoted if it is a ClientError`, async () => {
+      const error = new ClientError("the vault is sealed", { reason: "DIALER_UNSUPPORTED" });
+      expect(await getMessage(error)).toMatch(/the vault is sealed/i);
     });
   }
 

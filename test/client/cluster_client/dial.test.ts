@@ -219,12 +219,13 @@ describe("an asynchronous redirector", () => {
   it("can reject with any value", async () => {
     for (
       const [error, text] of [
-        [new Error("no table"), "no table"],
-        ["text", "text"],
-        [undefined, "undefined"],
-        [Object.create(null), "unknown error"],
-        [{ toString: fail }, "unknown error"],
-        [Object.defineProperty(new Error(), "message", { get: fail }), "unknown error"],
+        [new Error("no table"), "failed: Error"],
+        ["text", "failed: UNKNOWN"],
+        [undefined, "failed: UNKNOWN"],
+        [Object.create(null), "failed: UNKNOWN"],
+        [{ toString: fail }, "failed: UNKNOWN"],
+        [Object.defineProperty(new Error(), "message", { get: fail }), "failed: Error"],
+        [Object.defineProperty(new Error(), "code", { get: fail }), "failed: UNKNOWN"],
       ]
     ) {
       const attempt = await connecting({ redirector: () => Promise.reject(error) });

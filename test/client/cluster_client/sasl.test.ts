@@ -98,12 +98,12 @@ describe("BrokerClient SASL", () => {
       throw new TypeError("at once");
     };
     const cases: [(challenge: unknown) => unknown, reason: string, text: string][] = [
-      [() => Promise.reject(new Error("no ticket")), "TOKEN_UNAVAILABLE", "no ticket"],
-      [fail, "TOKEN_UNAVAILABLE", "at once"],
-      [() => Promise.reject(Object.create(null)), "TOKEN_UNAVAILABLE", "unknown error"],
-      [() => undefined, "TOKEN_UNAVAILABLE", "undefined"],
-      [() => Object.defineProperty({}, "token", { get: fail }), "TOKEN_UNAVAILABLE", "at once"],
-      [(challenge) => challenge ? fail() : { token: Uint8Array.of(1) }, "AUTH_FAILED", "at once"],
+      [() => Promise.reject(new Error("no ticket")), "TOKEN_UNAVAILABLE", "TEST failed: Error"],
+      [fail, "TOKEN_UNAVAILABLE", "TypeError"],
+      [() => Promise.reject(Object.create(null)), "TOKEN_UNAVAILABLE", "UNKNOWN"],
+      [() => undefined, "TOKEN_UNAVAILABLE", "TypeError"],
+      [() => Object.defineProperty({}, "token", { get: fail }), "TOKEN_UNAVAILABLE", "TypeError"],
+      [(challenge) => challenge ? fail() : { token: Uint8Array.of(1) }, "AUTH_FAILED", "TypeError"],
       [() => ({ token: "text" }), "AUTH_FAILED", "Uint8Array"],
       [() => ({ token: [1], done: true }), "AUTH_FAILED", "Uint8Array"],
     ];

@@ -293,15 +293,20 @@ describe("Connection with a redirector", () => {
     conn.report("redirectFailed", { message: "down" });
     expect(conn.last("disconnected").detail.message).toMatch(/the redirector failed: down$/);
   });
-  it("fails with REDIRECT_INVALID and the error's message if the redirector throws", () => {
+  it("fails with REDIRECT_INVALID and the error's name if the redirector throws", () => {
+    const original = new Error("no route");
     const redirector = () => {
-      throw new Error("no route");
+      throw original;
     };
     const conn = dial(new ConnectionHarness({ redirector }));
 
     expect(conn.last("disconnected")).toMatchObject({
       reason: "REDIRECT_INVALID",
-      detail: { code: "THREW", message: expect.stringContaining("no route") },
+      detail: {
+        code: "THREW",
+        message: expect.stringContaining("failed: Error"),
+        cause: { original },
+      },
     });
   });
   it("neither resolves nor opens anything if a rule rejects the address", () => {
