@@ -1,5 +1,6 @@
 import type { Caller } from "../client/admin/operation.ts";
 import type { ConfigEntry } from "../client/admin/types.ts";
+import { COORDINATOR_LOOKUP, type LookupResponse } from "../client/cluster/coordinator_lookup.ts";
 import type { Route } from "../client/cluster/inputs.ts";
 import {
   type BrokerClient,
@@ -16,14 +17,11 @@ import {
   type ClientErrorReason,
   hasErrorCode,
 } from "../client/errors/client_error.ts";
+import { requireEntry } from "../client/errors/response_errors.ts";
 import { pickOptions } from "../client/machine/options.ts";
 import { ErrorCode } from "../protocol/catalog/constants.ts";
 import { CoordinatorType } from "../protocol/enums.ts";
 import { formatErrorCode } from "../protocol/format_error_code.ts";
-import {
-  FindCoordinator,
-  type FindCoordinatorResponse,
-} from "../protocol/messages/find-coordinator.ts";
 import { escapeControls } from "../protocol/wire/escape.ts";
 import { type Api, EncodeError } from "../protocol/wire/mod.ts";
 import type { CheckSettings } from "./options.ts";
@@ -120,12 +118,11 @@ export class Session implements Caller {
   }
 
   /** Looks up a coordinator. A group's coordinator receives the group's requests from then on. */
-  async findCoordinator(keyType: number, key: string): Promise<FindCoordinatorResponse> {
-    const response = await this.call(FindCoordinator, { keyType, key });
-    if (keyType === CoordinatorType.GROUP && !response.errorCode) {
-      this.#coordinatorId = response.nodeId;
-    }
-    return response;
+  async findCoordinator(keyType: number, key: string): Promise<LookupResponse["coordinators"][0]> {
+    const { coordinators } = await this.call(COORDINATOR_LOOKUP, { keyType, key });
+    const found = requireEntry(coordinators[0], "the coordinator");
+    if (keyType === CoordinatorType.GROUP && !found.errorCode) this.#coordinatorId = found.nodeId;
+    return found;
   }
 
   /**

@@ -1,17 +1,20 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { CoordinatorType, IsolationLevel } from "../../protocol/enums.ts";
 import { groupBy } from "../../protocol/group_by.ts";
-import { FindCoordinator } from "../../protocol/messages/find-coordinator.ts";
 import { Metadata } from "../../protocol/messages/metadata.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
-import { BATCHED_LOOKUP_VERSION } from "../cluster/dispatcher.ts";
+import { COORDINATOR_LOOKUP } from "../cluster/coordinator_lookup.ts";
 import type { Route } from "../cluster/inputs.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import type { Context } from "../context/context.ts";
 import type { ContextSettings } from "../context/options.ts";
 import { addContext, toClientError } from "../errors/causes.ts";
 import { ClientError } from "../errors/client_error.ts";
-import { createOmissionError, createResponseError } from "../errors/response_errors.ts";
+import {
+  createOmissionError,
+  createResponseError,
+  requireEntry,
+} from "../errors/response_errors.ts";
 import { formatAddress } from "../machine/address.ts";
 import { fetchMetadata, toDescription } from "./metadata.ts";
 import { findOffsetsOrErrors, type FoundOffsets, type LedPartition } from "./offsets.ts";
@@ -140,9 +143,8 @@ export class BestEffortReader implements Caller {
       // Find the coordinator here, instead of leaving that to the cluster client. Its lookup could
       // wait for a frozen broker, whereas `call` also asks other brokers.
       const request = { keyType: CoordinatorType.GROUP, key: groupId };
-      // An empty `key` is the default, so it would not select a version that has that field.
-      const api = { ...FindCoordinator, maxVersion: BATCHED_LOOKUP_VERSION - 1 };
-      const { errorCode, nodeId } = await this.call(api, request);
+      const { coordinators } = await this.call(COORDINATOR_LOOKUP, request);
+      const { errorCode, nodeId } = requireEntry(coordinators[0], "the coordinator");
       if (errorCode) throw addContext("find its coordinator", createResponseError(errorCode));
       return await steps({
         remainingMs: this.waitMs,

@@ -35,7 +35,7 @@ export type ClusterConnectionEvent =
        * Which of the node's connections this is. Most requests use `main`. Requests to a
        * coordinator use `coordinator`, so that a Fetch cannot delay them. `spare` takes those
        * requests while a JoinGroup or SyncGroup blocks `coordinator`, and takes FindCoordinator
-       * while a Fetch blocks `main`.
+       * while a Fetch blocks `main`. A share consumer also reads its group's settings on `spare`.
        */
       readonly kind: "main" | "coordinator" | "spare";
     }
@@ -88,7 +88,7 @@ export interface CallFailedEvent {
     | FatalReason
     /** Another cluster has taken over the addresses. See the `clusterReplaced` event. */
     | "CLUSTER_MISMATCH"
-    /** The node supports none of the API's versions. */
+    /** The node supports no version of the API, or of the lookup that the call waited for. */
     | "UNSUPPORTED_VERSION"
     /** The request cannot be encoded. See `error`. */
     | "ENCODE"
@@ -116,7 +116,10 @@ export interface CallFailedEvent {
   readonly detail: string;
   /** What to do about a cause that is easy to misread, such as a wrong advertised listener. */
   readonly advice?: string;
-  /** For `ENCODE` and `DECODE`, what the API's encoder or decoder threw. */
+  /**
+   * For `ENCODE` and `DECODE`, what the API's encoder or decoder threw. For `UNSUPPORTED_VERSION`,
+   * an `EncodeError`, unless the unsupported API is FindCoordinator, which the route needs.
+   */
   readonly error?: unknown;
 }
 

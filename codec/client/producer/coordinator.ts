@@ -168,8 +168,8 @@ export class TransactionCoordinator {
     });
     if (!this.#canFenceMembers) {
       const problem =
-        "the input option requires Kafka 2.5 or later. An older broker would accept " +
-        "the offsets of a consumer that has lost its partitions (KIP-447)";
+        "the input option requires the TxnOffsetCommit of Kafka 2.5 or later. An older broker " +
+        "would accept the offsets of a consumer that has lost its partitions (KIP-447)";
       throw new ClientError(problem, { reason: "UNSUPPORTED_VERSION" });
     }
     if (this.#version === 1) {

@@ -2,6 +2,7 @@ import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { MemberEpoch } from "../../protocol/enums.ts";
 import { ShareGroupHeartbeat } from "../../protocol/messages/share-group-heartbeat.ts";
 import { randomUuid } from "../../protocol/uuids.ts";
+import type { TopicPartition } from "../cluster/partitions.ts";
 import { checkVersionCaps } from "../cluster_client/version_caps.ts";
 import type { Subscription } from "../consumer/shared/subscription.ts";
 import type { BrokerTask } from "../context/status.ts";
@@ -66,6 +67,14 @@ export class ShareMembership {
     });
   }
 
+  /** Returns the partitions of `assignment` whose topics are in the metadata. */
+  listAssigned(): TopicPartition[] {
+    return this.assignment.flatMap(({ topicId, partitions }) => {
+      const topic = this.#context.cluster.view.topicNameOf(topicId);
+      return topic === undefined ? [] : partitions.map((partition) => ({ topic, partition }));
+    });
+  }
+
   /**
    * Whether the member has been assigned partitions, or its topics have no partitions to assign.
    */
@@ -87,7 +96,8 @@ export class ShareMembership {
     const { versions } = await context.reachBroker();
     if ((versions[ApiKey.ShareFetch]?.max ?? 0) >= MIN_FETCH_VERSION) return;
     const details = { action, advice: NEEDS_KAFKA };
-    throw new ClientError("the broker is too old", { reason: "UNSUPPORTED_VERSION", ...details });
+    const problem = `the broker is too old for ShareFetch version ${MIN_FETCH_VERSION}`;
+    throw new ClientError(problem, { reason: "UNSUPPORTED_VERSION", ...details });
   }
 
   /**

@@ -63,6 +63,7 @@ describe("Cluster call results", () => {
           type: "callFailed",
           id: 1,
           reason: "UNSUPPORTED_VERSION",
+          error: expect.objectContaining({ name: "EncodeError", problem: detail }),
           sent: "no",
           nodeId: 1,
           detail,

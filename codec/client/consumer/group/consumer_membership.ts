@@ -198,7 +198,7 @@ export class ConsumerMembership extends Membership {
 }
 
 function createUnsupportedError(errorCode?: number): ClientError {
-  return new ClientError("the broker does not support it (KIP-848)", {
+  return new ClientError("the broker does not support ConsumerGroupHeartbeat (KIP-848)", {
     reason: "UNSUPPORTED_VERSION",
     action: 'use the group protocol "consumer"',
     advice: ADVICE.useClassicProtocol,
