@@ -33,9 +33,9 @@ const CLIENT_FOLDERS = [
   "dynamic_config",
   "context",
   "consumer",
+  "admin",
   "share_consumer",
   "producer",
-  "admin",
   "properties",
   "mod.ts",
 ];

@@ -37,6 +37,7 @@ import { Lock } from "./lock.ts";
 import { ShareMembership } from "./membership.ts";
 import { SHARE_CONSUMER_OPTIONS, type ShareConsumerOptions, type ShareContext } from "./options.ts";
 import { Queue, type Work } from "./queue.ts";
+import { warnOfSkippedRecords } from "./start_offsets.ts";
 import type { ShareConsumer, ShareConsumerMetrics } from "./types.ts";
 
 /**
@@ -135,6 +136,7 @@ class ShareConsumerImpl {
       queue.releaseWaiting();
     });
     context.tasks.spawn(() => membership.run(queue));
+    context.tasks.spawn(() => warnOfSkippedRecords(context, membership));
     if (queue.isExplicit) context.tasks.spawn(() => this.#enforceAcknowledgements());
   }
 
