@@ -574,6 +574,7 @@ describe("FakeController Fetch of the metadata log", () => {
     ["a future leader epoch", 75, { currentLeaderEpoch: 3 }],
     ["a negative offset", 42, { fetchOffset: -1n }],
     ["a missing last fetched epoch", 42, { lastFetchedEpoch: -1 }],
+    ["a last fetched epoch after the leader epoch", 42, { lastFetchedEpoch: 7 }],
   ];
   for (const [name, code, fields] of rows) {
     it(`returns partition error ${code} and no records for ${name}`, () => {
@@ -587,6 +588,14 @@ describe("FakeController Fetch of the metadata log", () => {
       });
     });
   }
+  it("checks the leader epoch on a standby too, before it reports that it is not the leader", () => {
+    const standby = new FakeController({ nodeId: 101, peer: createController() });
+    const codes = [-1, 1, 2, 3].map((currentLeaderEpoch) =>
+      call(standby, Fetch, request({}, { currentLeaderEpoch })).responses[0]!.partitions[0]!
+        .errorCode
+    );
+    expect(codes).toEqual([42, 74, 6, 75]);
+  });
   const requestErrors: readonly Row[] = [
     ["another cluster ID", 104, { clusterId: ZERO_UUID }],
     ["another topic", 42, { topics: [{ topicId: ZERO_UUID, partitions: [partition] }] }],
@@ -635,7 +644,6 @@ describe("FakeController Fetch of the metadata log", () => {
     };
     expect(found({ fetchOffset: end + 1n, lastFetchedEpoch: 2 })).toEqual([2, end, 0]);
     expect(found({ fetchOffset: 5n, lastFetchedEpoch: 1 })).toEqual([0, 0n, 0]);
-    expect(found({ fetchOffset: 5n, lastFetchedEpoch: 7 })).toEqual([2, end, 0]);
     expect(found({ fetchOffset: end, lastFetchedEpoch: 2 })).toEqual([-1, -1n, 0]);
   });
   it("returns a snapshot ID for an offset before the log start", () => {

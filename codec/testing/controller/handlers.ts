@@ -219,9 +219,7 @@ function fetch(
 
   const { log, leaderEpoch } = quorum;
   const { nodeId, host, port, rack } = quorum.leader;
-  const errorCode = quorum.isLeader(context.node)
-    ? validateFetch(request, requested, leaderEpoch)
-    : ErrorCode.NOT_LEADER_OR_FOLLOWER;
+  const errorCode = validateFetch(quorum, request, requested, context);
   const result = errorCode === ErrorCode.NONE ? readLog(quorum, request, requested) : undefined;
   if (result?.records?.length === 0 && context.nowMs < deadlineMs) {
     return context.wait(() => fetch(quorum, request, context, deadlineMs), deadlineMs);
@@ -243,16 +241,18 @@ function fetch(
   };
 }
 
+/** As in Kafka, a standby checks the request and its epoch too. */
 function validateFetch(
+  quorum: Quorum,
   { maxWaitMs }: FetchRequest,
   { currentLeaderEpoch, fetchOffset, lastFetchedEpoch }: FetchPartition,
-  leaderEpoch: number,
+  { node }: RequestContext,
 ): number {
-  if (maxWaitMs < 0 || fetchOffset < 0n || lastFetchedEpoch < 0 || currentLeaderEpoch < 0) {
-    return ErrorCode.INVALID_REQUEST;
-  }
-  if (currentLeaderEpoch < leaderEpoch) return ErrorCode.FENCED_LEADER_EPOCH;
-  return currentLeaderEpoch > leaderEpoch ? ErrorCode.UNKNOWN_LEADER_EPOCH : ErrorCode.NONE;
+  const hasValidEpochs = lastFetchedEpoch >= 0 && lastFetchedEpoch <= currentLeaderEpoch;
+  if (maxWaitMs < 0 || fetchOffset < 0n || !hasValidEpochs) return ErrorCode.INVALID_REQUEST;
+  if (currentLeaderEpoch < quorum.leaderEpoch) return ErrorCode.FENCED_LEADER_EPOCH;
+  if (currentLeaderEpoch > quorum.leaderEpoch) return ErrorCode.UNKNOWN_LEADER_EPOCH;
+  return quorum.isLeader(node) ? ErrorCode.NONE : ErrorCode.NOT_LEADER_OR_FOLLOWER;
 }
 
 /** Returns records, a snapshot ID if they were deleted, or the epoch at which the reader diverged. */
