@@ -257,6 +257,44 @@ describe("a properties file as people save it", () => {
     expectRejection(() => read(SSL, "SSL.cipher.suites=a"), "not supported");
   });
 
+  for (
+    const [name, known] of [
+      ["enable.autocommit", "enable.auto.commit"],
+      ["security_protocol", "security.protocol"],
+      ["securityProtocol", "security.protocol"],
+      ["SECURITY_PROTOCOL", "security.protocol"],
+      ['"security.protocol"', "security.protocol"],
+      ["group-id", "group.id"],
+      ["group\u2013id", "group.id"],
+      ["group..id", "group.id"],
+      ["request_required_acks", "request.required.acks"],
+      ["sasl.user.name", "sasl.username"],
+      ["ssl.trust-store.location", "ssl.truststore.location"],
+    ]
+  ) {
+    it(`is rejected if it has ${name}, which differs from ${known} only in punctuation`, () => {
+      const message = `${name}: its name has the wrong punctuation. Write ${known}`;
+      const protocol = "security.protocol=SASL_SSL";
+      expectRejection(() => read(SASL, USER, protocol, `${name}=secret`), message);
+    });
+  }
+
+  it("is rejected if a security setting with other punctuation would be ignored", () => {
+    for (const name of ["sasl_password", "ssl-ca-location", "sslTruststoreLocation"]) {
+      expectRejection(() => read(`${name}=secret`), `required because ${name} is set`);
+    }
+    expectRejection(() => read(SSL, "ssl_cipher_suites=a"), "not supported");
+  });
+
+  it("may have lines that are disabled with // or ;", () => {
+    expect(read("//group.id=a", ";security.protocol=SSL", "\u00a0#acks=1")).toEqual({});
+  });
+
+  it("may have librdkafka's names with underscores, and an application's own names", () => {
+    const names = ["ssl_ca", "ssl_key", "log_level", "app.group.id", "security_group", "sslmode"];
+    expect(read(...names.map((name) => `${name}=a`))).toEqual({});
+  });
+
   it("may have unknown names in any case", () => {
     expect(read("Schema.Registry.URL=a")).toEqual({});
   });

@@ -72,6 +72,14 @@ export function normalizeName(name: string): string {
 }
 
 /**
+ * Returns what all spellings of a name share, such as `group.id`, `group_id` and `groupId`. It keeps
+ * a comment mark at the start, because people disable a line with `//` or `;` too.
+ */
+function removePunctuation(name: string): string {
+  return normalizeName(name).replace(/(?!^[#!/;])\p{P}/gu, "");
+}
+
+/**
  * Returns the trimmed text of a property. It ignores the object's prototype.
  *
  * @throws {OptionsError} If the text contains something like `password=`, a sign that the next line
@@ -80,11 +88,15 @@ export function normalizeName(name: string): string {
  *   name only looks like this one, and would be ignored as unknown.
  */
 export function getProperty(properties: Properties, name: string): string | undefined {
-  const similar = Object.keys(properties).find((it) => it !== name && normalizeName(it) === name);
+  const letters = removePunctuation(name);
+  const similar = Object.keys(properties)
+    .find((it) => it !== name && removePunctuation(it) === letters);
   if (similar !== undefined) {
-    const cause = similar.toLowerCase() === name
-      ? "names are case-sensitive"
-      : "its name has an invisible character, such as a no-break space";
+    let cause = "its name has the wrong punctuation";
+    if (similar.toLowerCase() === name) cause = "names are case-sensitive";
+    else if (normalizeName(similar) === name) {
+      cause = "its name has an invisible character, such as a no-break space";
+    }
     throwOnErrors([settingError("SYNTAX", escapeControls(similar), `${cause}. Write ${name}`)]);
   }
   const value = Object.hasOwn(properties, name) ? properties[name] : undefined;

@@ -41,6 +41,9 @@ const WITHOUT_EFFECT = [
   /^sasl\.oauthbearer\.(jwks|expected|allow\.unverified|clock\.skew|(scope|sub)\.claim)\./,
 ];
 
+/** Matches `ssl_ca_location` and `saslUsername` too, but not librdkafka's names for C pointers. */
+const TLS_OR_SASL = /^(?:sasl|ssl(?!_(?:ca|certificate|key|engine_callback_data)$))/i;
+
 /**
  * Reads the security properties, and remembers which have been read ("taken"). Afterwards,
  * `rejectUnused` reports the rest, so that no security setting is silently ignored.
@@ -116,9 +119,12 @@ export class SecurityProperties {
   /** Lists the matching properties that are set, have an effect and have not been read. */
   listUnused(pattern: RegExp): string[] {
     return Object.keys(this.#properties).filter((name) => {
-      const normalized = normalizeName(name);
+      const normalized = normalizeName(
+        TLS_OR_SASL.test(name) ? name.replace(/[_-]|(?<=[a-z])(?=[A-Z])/g, ".") : name,
+      );
       return pattern.test(normalized) && !this.#used.has(name) &&
-        !WITHOUT_EFFECT.some((it) => it.test(normalized)) && getProperty(this.#properties, name);
+        !WITHOUT_EFFECT.some((it) => it.test(normalized)) &&
+        `${this.#properties[name] ?? ""}`.trim();
     });
   }
 
