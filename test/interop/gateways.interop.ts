@@ -103,6 +103,19 @@ describe("through the example gateway", () => {
     });
     expect(await runKcat(rival, "-C -e -t kcat")).toEqual(["own"]);
   });
+
+  // Its request for all topics has three trailing bytes. kcat's librdkafka is too old to send them.
+  it("librdkafka 2.16 subscribes to a pattern, as it does without the gateway", async () => {
+    const topics = ["logs-a", "logs-b"];
+    await admin.createTopics(topics.map((topic) => ({ name: `rival.${topic}` })));
+    for (const topic of topics) await runKcat(rival, `-P -t ${topic}`, ["v"]);
+    const consume = async (servers: string, pattern: string) => {
+      const args = ["test/interop/pattern_consumer.py", servers, pattern, `${topics.length}`];
+      return (await new Program("build/librdkafka/bin/python", args).finish()).sort();
+    };
+    expect(await consume(direct, "^rival.logs-.*")).toEqual(["rival.logs-a v", "rival.logs-b v"]);
+    expect(await consume(rival.bootstrapServers, "^logs-.*")).toEqual(["logs-a v", "logs-b v"]);
+  });
 });
 
 it("the example broker joins a real quorum, which drops its pod, and leaves again", async () => {
