@@ -399,12 +399,12 @@ describe("the properties of producers and consumers", () => {
     await consumer.close();
   });
 
-  it("let a group's consumer iterate with enable.auto.commit=false, but not with a share mode", async () => {
+  it("do not choose the mode in which a group's consumer iterates", async () => {
     const connect = (line: string) =>
       connectConsumer({ ...load(servers, "group.id=g", line), dialer, topics: ["orders"] });
     const manual = await connect("enable.auto.commit=false");
     const automatic = await connect("share.acknowledgement.mode=implicit");
-    expect(() => manual.batches()).not.toThrow();
+    expect(() => manual.batches()).toThrow("Invalid acknowledgementMode: set it to iterate");
     expect(() => automatic.batches()).toThrow("Invalid acknowledgementMode: set it to iterate");
     await Promise.all([manual.close(), automatic.close()]);
   });

@@ -249,6 +249,7 @@ describe("dynamic configuration", () => {
           partitionAssignmentStrategy: [strategy],
           heartbeatIntervalMs: 14_000,
           enableAutoCommit: false,
+          acknowledgementMode: "implicit",
           onPartitionsLost: (partitions) => void lost.push(partitions),
         });
         collect(consumer);

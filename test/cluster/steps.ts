@@ -124,7 +124,10 @@ async function abortAndCommit(session: Session): Promise<void> {
 
 async function copyOnce(session: Session): Promise<void> {
   const producer = await session.connectTransactionalProducer();
-  const consumer = await session.connectMember({ enableAutoCommit: false });
+  const consumer = await session.connectMember({
+    enableAutoCommit: false,
+    acknowledgementMode: "implicit",
+  });
   const output = session.createRecord("output", 0);
   await producer.transaction((transaction) => transaction.send(session.createRecord("input", 0)));
   for await (const input of consumer.batches()) {

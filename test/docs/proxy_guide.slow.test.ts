@@ -32,6 +32,7 @@ describeGuide("docs/guide/proxy.md", {
           bootstrapServers,
           groupId: "billing",
           enableAutoCommit: false,
+          acknowledgementMode: "implicit",
         });
         for await (const record of consumer) {
           await consumer.commit(record);

@@ -475,16 +475,19 @@ class ConsumerImpl {
     const committer = this.#context.settings.enableAutoCommit && this.#group?.committer;
     if (!committer || !committer.exists(partition)) return;
     // The loop or a `commitFailed` event has reported a position that is not in the log.
-    if (partition.isRejected || partition.validity === "beyondEnd") return;
-    const { buffer, isSeeking } = partition;
+    const { buffer, isSeeking, awaitsLeader, validity } = partition;
+    if (validity.isRejected || validity.isBeyondEnd) return;
     if (buffer ? !needsCommit(partition, selectFinished(partition)) : !isSeeking) return;
     const { topic, partition: index, key } = partition;
     const [what, outcome] = partition.hasEverSought
       ? ["position", "The next owner starts at the last committed offset."]
       : ["finished records", "They will be delivered again."];
+    const cause = awaitsLeader
+      ? committer.explainLeaderWait(partition, this.#context.clock.nowMs())
+      : isSeeking && partition.error || committer.lastError;
     const error = addContext(
       `commit the ${what} of ${key} before closing`,
-      committer.lastError ?? reason,
+      cause ?? reason,
       { topic, partition: index, outcome },
     );
     this.#shutdown.addFailure(error);

@@ -202,7 +202,7 @@ export interface PartitionProgress extends TopicPartition {
  * Reads records from Kafka. Create one with `connectConsumer`, and call `forEach`. Only finished
  * records are committed, and a record is finished when its handler resolves.
  *
- * You can also iterate over a consumer. If it commits automatically, that throws an `OptionsError`
+ * You can also iterate over a consumer. If it has a `groupId`, that throws an `OptionsError`
  * unless you have chosen an `acknowledgementMode`. With `"explicit"`, which a stream needs, only
  * `acknowledge` finishes a record. Otherwise a record is finished when the loop requests the next
  * one. After `break` or an exception, the current record is unfinished and will be delivered again.
@@ -216,7 +216,7 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    * partitions, and has the records of each partition in order. It is finished when the loop
    * requests the next batch, or in explicit mode when it is acknowledged.
    *
-   * @throws {OptionsError} If the consumer commits automatically, and has no `acknowledgementMode`.
+   * @throws {OptionsError} If the consumer has a `groupId`, and no `acknowledgementMode`.
    */
   batches(options?: BatchOptions): AsyncIterable<ConsumerRecord[]>;
   /**
@@ -282,8 +282,9 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    * position, and waits if the leader has to look that up or confirm it. Concurrent calls share a
    * request.
    *
-   * It never commits a position that the leader has rejected, or a seek beyond the end of the log.
+   * It never commits a position beyond the end of the log, or a seek that the leader has rejected.
    * It fails with `NO_OFFSET` then, or leaves the partition out if the loop reports that error.
+   * Records that retention has deleted since their delivery can be committed.
    *
    * @throws {ClientError} If the broker rejects the commit or does not respond within
    *   `defaultApiTimeoutMs`, or if a partition is no longer assigned. The other partitions are

@@ -75,6 +75,13 @@ export interface TransactionInput {
    */
   confirmTopics(offsets: readonly PartitionOffset[]): Promise<void>;
   /**
+   * If the partition's position is out of range, waits until the leader has said whether the log has
+   * lost the records, so that `checkCurrent` knows.
+   *
+   * @throws {ClientError} At the deadline.
+   */
+  checkPosition(deadlineMs: number): Promise<void>;
+  /**
    * Checks that the transaction may still commit these records.
    *
    * @throws {ClientError} If the partition is no longer assigned, if the records will be delivered

@@ -531,6 +531,10 @@ class OpenTransaction implements SendPolicy {
 
   async #commitOffsets(inputs: readonly TransactionInput[]): Promise<void> {
     await Promise.all(inputs.map((input) => input.beginCommit(this.#deadlineMs)));
+    const checkInputs = async () => {
+      await Promise.all(inputs.map((input) => input.checkPosition(this.#deadlineMs)));
+      for (const input of inputs) input.checkCurrent();
+    };
     const byGroup = groupBy(inputs, ({ group }) => group);
     for (const [input] of byGroup.values()) {
       await input!.checkNotReplaced(this.#components.coordinator, this.#deadlineMs);
@@ -542,12 +546,12 @@ class OpenTransaction implements SendPolicy {
       );
       await group.commitAsMember(async (member, timeoutMs) => {
         await ofGroup[0]!.confirmTopics(offsets);
-        for (const input of inputs) input.checkCurrent();
+        await checkInputs();
         this.#hasStarted = true;
         return this.#components.coordinator.commitOffsets(member, offsets, timeoutMs);
       }, this.#deadlineMs);
     }
-    for (const input of inputs) input.checkCurrent();
+    await checkInputs();
   }
 
   #createAbortError(): ClientError {

@@ -141,8 +141,11 @@ describe("a copier that takes over again", () => {
     });
   }, TWO_TOPICS);
 
-  scenario('loses no records if "latest" has reset its position meanwhile', async (t) => {
-    const consumer = await t.connectConsumer({ ...CHOSEN, autoOffsetReset: "latest" });
+  scenario("loses no records if it has skipped to the end at an offset reset", async (t) => {
+    const consumer: Consumer = await t.connectConsumer({
+      ...CHOSEN,
+      onEvent: (event) => event.type === "offsetReset" && consumer.seek(event, "end"),
+    });
     t.append(3);
     await lead(t, consumer);
     consumer.pause();

@@ -449,16 +449,24 @@ describe("fetching", () => {
 });
 
 describe("a position that is no longer in the log", () => {
-  const resets = [["earliest", 8], ["latest", 10]] as const;
-  for (const [autoOffsetReset, to] of resets) {
-    scenario(`moves to the ${autoOffsetReset} offset, with an event`, async (t) => {
+  const resets = [["earliest", 3, 8], ["earliest", 11, 8], ["latest", 7, 8], [
+    "latest",
+    11,
+    10,
+  ]] as const;
+  for (const [autoOffsetReset, from, to] of resets) {
+    scenario(`moves from ${from} to ${to} with "${autoOffsetReset}", with an event`, async (t) => {
       t.append(10);
-      t.setCommitted(3);
+      t.setCommitted(from);
       t.log().deleteBefore(8n);
       const reader = await t.start({ ...EAGER, autoOffsetReset });
       await t.untilEqual(() => t.committed(), 10);
       expect(reader.offsets()).toEqual(range(to, 10));
-      expect(reader.events("offsetReset")).toMatchObject([{ ...P0, from: 3n, to: BigInt(to) }]);
+      expect(reader.events("offsetReset")).toMatchObject([{
+        ...P0,
+        from: BigInt(from),
+        to: BigInt(to),
+      }]);
     });
   }
 
@@ -776,7 +784,7 @@ describe("the lag", () => {
   scenario("of a group is 0 once a transaction has committed the last input", async (t) => {
     const producer = await t.connectProducer({ transactionalId: "copy" });
     await producer.transaction((transaction) => transaction.send({ ...P0, value: "paid" }));
-    const { consumer } = await t.connect({ groupId: "g", enableAutoCommit: false });
+    const { consumer } = await t.connect({ ...EAGER, enableAutoCommit: false });
     for await (const input of consumer.batches()) {
       await producer.transaction(() => {}, { input });
       break;

@@ -8,14 +8,14 @@ import { V2_HEADER_SIZE } from "../../../codec/protocol/records/layout.ts";
 import type { Deployment } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 
-/** It has a mode, so that a test can iterate. The other groups here leave the mode unset. */
+/** It has a mode, so that a test can iterate. The next two groups leave the mode unset. */
 export const EAGER = { groupId: "g", acknowledgementMode: "implicit" } as const;
 export const COOPERATIVE: Partial<ConsumerOptions> = {
   groupId: "g",
   partitionAssignmentStrategy: ["cooperative-sticky"],
 };
 export const KIP_848 = { groupId: "g", groupProtocol: "consumer" } as const;
-export const MANUAL = { groupId: "g", enableAutoCommit: false };
+export const MANUAL = { ...EAGER, enableAutoCommit: false } as const;
 export const RARE_COMMITS = { autoCommitIntervalMs: 100_000 };
 export const LOADING = ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
 

@@ -136,11 +136,32 @@ describe("a consumer that commits automatically, and has no acknowledgementMode,
   }
 });
 
+describe("a consumer that commits manually", () => {
+  const options = { ...GROUP, enableAutoCommit: false };
+
+  for (const [name, read] of Object.entries({ ...LOOPS, ...STREAMS })) {
+    test(`refuses ${name} without a mode`, async (t) => {
+      const consumer = await t.connectConsumer(options);
+      expectRefusal(await read(consumer, () => consumer.commit()).catch((error) => error));
+      expect([consumer.metrics().recordsConsumed, t.committed()]).toEqual([0, undefined]);
+    });
+  }
+
+  for (const [name, read] of Object.entries(HANDLERS)) {
+    test(`needs no mode for ${name}`, async (t) => {
+      const consumer = await t.connectConsumer(options);
+      await expect(read(consumer, createStore(t))).rejects.toThrow("The store is full.");
+      await consumer.commit();
+      expect(t.committed()).toBe(CAPACITY);
+    });
+  }
+});
+
 describe("a consumer", () => {
   const cases: [string, Partial<ConsumerOptions>, committed: number | undefined][] = [
     ["in implicit mode", { ...GROUP, acknowledgementMode: "implicit" }, CAPACITY],
     ["without a group or a mode", {}, undefined],
-    ["without automatic commits or a mode", MANUAL, undefined],
+    ["in implicit mode without automatic commits", MANUAL, undefined],
   ];
   for (const [name, read] of Object.entries(LOOPS)) {
     for (const [kind, options, committed] of cases) {

@@ -336,21 +336,25 @@ describe("a position that has been deleted", () => {
     expect(reader.offsets().filter((it) => it < 3 || it > 5)).toEqual([0, 1, 2, 6, 7]);
   }, ONE_PARTITION);
 
-  for (const [autoOffsetReset, rest] of [["earliest", [6, 7]], ["latest", []]] as const) {
-    scenario(`moves to the ${autoOffsetReset} offset long after a seek`, async (t) => {
-      t.append(3);
-      const reader = await t.start({ ...LATEST, autoOffsetReset, onPartitionsAssigned: seekTo1 });
-      await t.untilEqual(() => reader.records.length, 2, 1_000);
-      reader.consumer.pause();
-      await t.sleep(1_000);
-      t.append(5);
-      t.log().deleteBefore(6n);
-      reader.consumer.resume();
-      await t.sleep(1_000);
-      expect([reader.offsets(), reader.events("retrying")]).toEqual([[1, 2, ...rest], []]);
-      await reader.consumer.commit(reader.records[1]);
-      expect(t.committed()).toBe(3);
-    }, ONE_PARTITION);
+  for (const autoOffsetReset of ["earliest", "latest"] as const) {
+    scenario(
+      `moves to the oldest record with "${autoOffsetReset}" long after a seek`,
+      async (t) => {
+        t.append(3);
+        const reader = await t.start({ ...LATEST, autoOffsetReset, onPartitionsAssigned: seekTo1 });
+        await t.untilEqual(() => reader.records.length, 2, 1_000);
+        reader.consumer.pause();
+        await t.sleep(1_000);
+        t.append(5);
+        t.log().deleteBefore(6n);
+        reader.consumer.resume();
+        await t.sleep(1_000);
+        expect([reader.offsets(), reader.events("retrying")]).toEqual([[1, 2, 6, 7], []]);
+        await reader.consumer.commit(reader.records[1]);
+        expect(t.committed()).toBe(3);
+      },
+      ONE_PARTITION,
+    );
   }
 
   function seekTo1(_: unknown, consumer: Reader["consumer"]): void {

@@ -7,7 +7,7 @@ import { type Deployment, P0, P1, scenario } from "../../support/kit.ts";
 import { hang } from "../../support/promises.ts";
 
 const CHOSEN = { groupId: "g", partitions: [P0] };
-const MANUAL = { ...CHOSEN, enableAutoCommit: false };
+const MANUAL = { ...CHOSEN, enableAutoCommit: false, acknowledgementMode: "implicit" } as const;
 
 /** Connects a standby, and notes the committed offset that each call of its listener has found. */
 async function connectStandby(t: Deployment, options: Partial<ConsumerOptions> = {}, loadMs = 1) {

@@ -116,6 +116,7 @@ describe("a cap that would remove a guarantee", () => {
     const consumer = await site.connectConsumer({
       groupId: "g",
       enableAutoCommit: false,
+      acknowledgementMode: "implicit",
       maxApiVersions,
     });
     const record = { topic: "orders", value: "v" };

@@ -56,7 +56,12 @@ async function openInput(
   options: Partial<ConsumerOptions> = {},
 ): Promise<{ consumer: Consumer; read(): Promise<ConsumerRecord> }> {
   t.cluster.appendRecords("input", range(partitions).map((partition) => ({ partition })));
-  const defaults = { groupId: "g", topics: ["input"], enableAutoCommit: false };
+  const defaults = {
+    groupId: "g",
+    topics: ["input"],
+    enableAutoCommit: false,
+    acknowledgementMode: "implicit",
+  } as const;
   const consumer = await t.connectConsumer({ ...defaults, ...options });
   const records = consumer[Symbol.asyncIterator]();
   return { consumer, read: async () => (await records.next()).value };

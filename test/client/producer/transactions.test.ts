@@ -50,7 +50,12 @@ async function readInput(
   partitions = 1,
 ): Promise<() => Promise<ConsumerRecord>> {
   t.cluster.appendRecords("input", range(partitions).map((partition) => ({ partition })));
-  const options = { groupId: "g", topics: ["input"], enableAutoCommit: false };
+  const options = {
+    groupId: "g",
+    topics: ["input"],
+    enableAutoCommit: false,
+    acknowledgementMode: "implicit",
+  } as const;
   const records = (await t.connectConsumer(options))[Symbol.asyncIterator]();
   return async () => (await records.next()).value;
 }

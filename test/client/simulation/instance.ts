@@ -112,7 +112,7 @@ export class Instance implements Application {
       groupId: GROUP,
       autoOffsetReset,
       enableAutoCommit: loop === "autoCommit",
-      ...loop === "autoCommit" && { acknowledgementMode: "implicit" as const },
+      acknowledgementMode: "implicit",
       fetchMaxWaitMs: 5_000,
       onPartitionsAssigned: (added, consumer) => this.#handleAssigned(added, consumer, seeks),
     };

@@ -172,7 +172,10 @@ export const OFFSETS: Comparison[] = [
       return { committed: (await side.readCommitted()).sort() };
     },
     async kafkaWire(side) {
-      const consumer = await side.connectConsumer({ enableAutoCommit: false });
+      const consumer = await side.connectConsumer({
+        enableAutoCommit: false,
+        acknowledgementMode: "implicit",
+      });
       for await (const records of consumer.batches({ maxRecords: 12, maxWaitMs: 60_000 })) {
         await consumer.commit(records.at(-1));
         break;

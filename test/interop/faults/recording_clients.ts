@@ -72,6 +72,7 @@ export async function consume(
     topics,
     enableAutoCommit: copiesTo === undefined,
     autoCommitIntervalMs: 1_000,
+    acknowledgementMode: "implicit",
     ...options,
     onPartitionsAssigned: listen("assigned"),
     onPartitionsRevoked: listen("revoked"),

@@ -66,7 +66,11 @@ export class Lookups {
       { topic, partition, leaderEpoch, timestamp: positions.getTimestamp(lookup!) }
     ));
     const sending = listOffsets(context, { node: nodeId }, queries);
-    return this.#apply(partitions, sending, (it, found) => positions.handleLookupResult(it, found));
+    return this.#apply(partitions, sending, (partition, found) => {
+      positions.handleLookupResult(partition, found);
+      // Let the other partitions fetch between the two lookups of an offset reset.
+      if (partition.lookup?.type === "end") this.#responses.backOff(partition);
+    });
   }
 
   /**
@@ -78,7 +82,16 @@ export class Lookups {
     const [queries, level] = [partitions.map(toEndQuery), IsolationLevel.READ_UNCOMMITTED];
     const sending = listOffsets(context, { node: nodeId }, queries, undefined, level);
     return this.#apply(partitions, sending, (partition, end) => {
-      partition.setValidity(partition.position! > end.offset ? "beyondEnd" : "confirmed");
+      partition.validity.handleLogEnd(partition.position!, end.offset);
+    });
+  }
+
+  /** Finds out whether retention has passed each position that is out of range. */
+  checkStarts(nodeId: number, partitions: Partitions): Promise<void> {
+    const queries = partitions.map((it) => ({ ...toEndQuery(it), timestamp: OffsetSpec.EARLIEST }));
+    const sending = listOffsets(this.#components.context, { node: nodeId }, queries);
+    return this.#apply(partitions, sending, (partition, start) => {
+      partition.validity.handleLogStart(partition.position!, start.offset);
     });
   }
 

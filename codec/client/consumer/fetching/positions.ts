@@ -283,9 +283,12 @@ export class Positions {
     const { type, end, invalidOffset } = lookup;
     const found = { offset: result.offset, leaderEpoch: result.leaderEpoch };
     if (type === "time" && !end) return partition.continueWith({ ...lookup, end: found });
-    if (lookup.isSeek && (invalidOffset ?? -1n) > found.offset) {
+    // An offset that is out of range, and not below the start, is beyond the end.
+    const isBeyondEnd = (invalidOffset ?? -1n) > found.offset;
+    if (lookup.orEnd && isBeyondEnd) return partition.continueWith({ type: "end", invalidOffset });
+    if (lookup.isSeek && isBeyondEnd) {
       const problem = "that offset is beyond the end of the log";
-      partition.setValidity("rejected");
+      partition.validity.reject();
       return this.#fail(partition, problem, ADVICE.seek, invalidOffset);
     }
     const target = found.offset < 0n && end ? end : found;
@@ -341,20 +344,23 @@ export class Positions {
 
   /**
    * Applies `autoOffsetReset` to a position that is not in the log, for example because retention
-   * has deleted it, or because the topic was recreated.
+   * has deleted it, or because the topic was recreated. Below the start of the log, even `"latest"`
+   * continues at the oldest record. Otherwise one expired record would cost all that remain.
    */
   handleOutOfRange(partition: FetchingPartition, isNewTopic: boolean = false): void {
-    const { autoOffsetReset } = this.#context.settings;
-    const { position: invalidOffset, isSought } = partition;
+    const { autoOffsetReset, groupId, enableAutoCommit } = this.#context.settings;
+    const { position: invalidOffset, validity, commits } = partition;
     if (autoOffsetReset === "none") {
+      const isCommitDue = groupId !== undefined && enableAutoCommit &&
+        invalidOffset !== commits.committed;
       if (isNewTopic) partition.restart({ type: "committed" });
-      else partition.setValidity("rejected");
+      else validity.handleOutOfRange(isCommitDue);
       const problem = isNewTopic ? "the topic was created again" : "that offset is not in the log";
       return this.#fail(partition, problem, ADVICE.seekOrReset, invalidOffset);
     }
-    const type = autoOffsetReset === "latest" && !isSought && !isNewTopic ? "end" : "start";
-    const isSeek = isSought && !isNewTopic;
-    partition.restart({ type, invalidOffset, isSeek }, invalidOffset);
+    const isSeek = validity.isSought && !isNewTopic;
+    const orEnd = autoOffsetReset === "latest" && !isSeek && !isNewTopic;
+    partition.restart({ type: "start", invalidOffset, isSeek, orEnd }, invalidOffset);
   }
 
   /**
@@ -372,7 +378,7 @@ export class Positions {
         const problem = `a new leader has lost the records from offset ${offset} on`;
         partition.refetch(position);
         partition.epochs.handleTruncationError();
-        partition.setValidity("rejected");
+        partition.validity.reject();
         return this.#fail(partition, problem, ADVICE.seekOrReset, position);
       }
       this.#emit("truncated", partition, position, offset);

@@ -23,9 +23,8 @@ export function getOwner(
     throw createCommitError(record, "NOT_ASSIGNED", problem, record.signal.reason);
   }
   // If the rejected position is the target of a seek, the earlier records are still in the log.
-  if (partition.isRejected && partition.buffer && !partition.isSought) {
-    throw createRejectedError(partition);
-  }
+  const { isRejected, isSought } = partition.validity;
+  if (isRejected && partition.buffer && !isSought) throw createRejectedError(partition);
   if (FetchedRecord.findOwner(record)) return partition;
   const problem =
     "the consumer has moved back and will deliver it again, or has sought a time or the end";

@@ -123,6 +123,8 @@ export class TransactionInputs {
       checkNotReplaced: (producer, deadlineMs) =>
         this.#checkNotReplaced(open!.inputs, producer, deadlineMs),
       confirmTopics: (offsets) => this.#committer.confirmTopics(offsets),
+      checkPosition: (deadlineMs) =>
+        this.#committer.checkStart(partition, deadlineMs - this.#context.clock.nowMs()),
       checkCurrent: () => {
         if (this.#context.settings.enableAutoCommit) throw createAutoCommitError();
         checkTransactionInputCaps(this.#context.settings);
@@ -233,8 +235,8 @@ export class TransactionInputs {
 
 /** Returns whether the group's offset is past records that this consumer has yet to commit. */
 function isOvertaken({ commits, resetFrom }: CommittingPartition, groupOffset: bigint): boolean {
-  // Retention may have deleted our position while another instance was active. `"latest"` has then
-  // moved us past the group's offset, and a commit would lose the records in between.
+  // Retention may have deleted our position while another instance was active. If the application
+  // has skipped ahead at the reset, a commit would lose the records after the group's offset.
   const hasUncommittedReset = resetFrom !== undefined && resetFrom >= (commits.committed ?? -1n);
   return hasUncommittedReset && resetFrom < groupOffset ||
     [...commits.openInputs].some(({ first }) => first.offset < groupOffset);

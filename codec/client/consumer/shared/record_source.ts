@@ -103,8 +103,6 @@ export abstract class RecordSource<Work> {
 
   /** Whether no iterator or handler has a record at the moment. */
   abstract get isIdle(): boolean;
-  /** Whether a finished record is committed or accepted without a call by the application. */
-  protected abstract get commitsAutomatically(): boolean;
   /** Returns the record that an iterator or a handler has been processing for longest. */
   abstract findBusiest(): Progress | undefined;
   /** In explicit mode, returns the record that has waited longest for its acknowledgement. */
@@ -186,11 +184,12 @@ export abstract class RecordSource<Work> {
    * Throws if an iterator could lose records because the application has not chosen when they are
    * finished. A plain loop requests the next record when it has processed the previous one, but a
    * stream does so to fill its buffer, whose records would then be committed. An iterator cannot
-   * tell the two apart, so neither mode is a safe default.
+   * tell the two apart, so neither mode is a safe default. Manual commits are no exception, because
+   * they too pass every record that counts as finished.
    */
   checkMayIterate(): void {
-    const { acknowledgementMode } = this.#context.settings;
-    if (acknowledgementMode !== undefined || !this.commitsAutomatically) return;
+    const { acknowledgementMode, groupId } = this.#context.settings;
+    if (acknowledgementMode !== undefined || groupId === undefined) return;
     const message = "set it to iterate over this consumer, because an iterator cannot tell when " +
       'a record has been processed. Choose "implicit" for a loop that awaits all its work on ' +
       'each record. For a stream or other code that reads ahead, choose "explicit" and call ' +

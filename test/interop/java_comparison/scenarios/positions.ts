@@ -287,6 +287,13 @@ const PAUSES: readonly Scenario[] = [
 ];
 
 const NO_RESET = "`autoOffsetReset` does not choose where to continue after a seek";
+const EXPIRED: { readonly [policy: string]: Difference } = {
+  latest: {
+    row: 'With `"latest"`, an offset below the start',
+    java: "nothing",
+    ours: "orders-0: 3 4",
+  },
+};
 const BEFORE_START: { readonly [policy: string]: Difference } = {
   latest: { row: NO_RESET, java: "nothing", ours: "orders-0: 3 4" },
 };
@@ -497,7 +504,7 @@ const RESETS: readonly Scenario[] = [
           ...commit(1),
           { do: "deleteRecords", before: 3 },
           { do: "openConsumer", properties },
-          { do: "read", mayFail: true },
+          { do: "read", mayFail: true, differs: EXPIRED[policy] },
         ],
       },
       {
