@@ -316,6 +316,23 @@ describeGuide("docs/guide/consuming.md", {
     expect(lines.join("\n")).toMatch(/\ninfo Assigned .*\ninfo Revoked /s);
   },
 
+  async "When retention passes the consumer"(section) {
+    const { kafka } = section;
+    kafka.appendRecords(
+      "orders",
+      ["created", "paid", "shipped"].map((value) => ({ partition: 0, value })),
+    );
+    const committed = { topic: "orders", partition: 0, offset: 0n, leaderEpoch: -1, metadata: "" };
+    kafka.offsets.commit("billing", committed);
+    kafka.topic("orders")!.partitions[0]!.log.deleteBefore(1n);
+    await section.run({ bootstrapServers: kafka.bootstrapServers });
+    const [consumer, bill] = [section.consumers[0]!, createSpy()];
+    const running = consumer.forEach(bill);
+    await eventually(() => expect(consumer.assignment()[0]?.position).toBe(3n));
+    await Promise.all([consumer.close(), running]);
+    expect(bill.calls).toEqual([]);
+  },
+
   "Test a consumer": runAlone,
 
   async "Read without a group"(section) {
