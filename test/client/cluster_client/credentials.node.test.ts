@@ -1,10 +1,11 @@
 import { inspect } from "node:util";
 import { describe, expect, it } from "vitest";
-import { ClientError, connectBroker, connectCluster } from "kafka-wire";
+import { ClientError, type ClientEvent, connectBroker, connectCluster } from "kafka-wire";
 import { ListGroups } from "kafka-wire/messages/list-groups";
 import { SaslHandshakeServer } from "kafka-wire/messages/sasl-handshake";
 import { FakeBroker, memoryDial } from "kafka-wire/testing";
 import * as node from "../../../mod.ts";
+import { type Deployment, P0, scenario } from "../../support/kit.ts";
 import { catchRejection } from "../../support/promises.ts";
 
 const PASSWORD = "correct-horse";
@@ -157,6 +158,62 @@ describe("an error of the application's code", () => {
     const error = await catchRejection(connectCluster({ bootstrapServers: "b:1", ...options }));
     expect((error as Error).cause).toBe(signal.reason);
   });
+});
+
+describe("the disconnected and stalled events", () => {
+  const thrown = new Error(`Command failed: get-token --client-secret ${PASSWORD}`);
+  const cluster = { sasl: { users: { alice: PASSWORD } } };
+  const { sasl: working } = CREDENTIALS["a field of the authenticator"];
+
+  function expectOriginal(events: readonly ClientEvent[]) {
+    for (const type of ["disconnected", "stalled"]) {
+      const event = events.findLast((it) => it.type === type)!;
+      expect(event.message).toContain("see cause.original");
+      expect(event).toHaveProperty("cause.original", thrown);
+      if (type === "stalled") expect(event).toHaveProperty("error.cause.original", thrown);
+    }
+    expect(print(events)).not.toContain(PASSWORD);
+  }
+
+  scenario("have the error of a login while the client connects", async (t) => {
+    const events: ClientEvent[] = [];
+    const sasl = { mechanism: "PLAIN", start: () => ({ respond: () => Promise.reject(thrown) }) };
+    const controller = new AbortController();
+    const { signal } = controller;
+    const onEvent = (event: ClientEvent) => events.push(event);
+    const options = { sasl, tls: false, retryConnect: true, signal, onEvent };
+    const connecting = catchRejection(t.connectCluster(options));
+    await t.sleep(15_000);
+    expectOriginal(events);
+    controller.abort();
+    await connecting;
+  }, cluster);
+
+  const clients = {
+    "a producer": async (t: Deployment, options: object) => {
+      const producer = await t.connectProducer(options);
+      void t.sleep(2_000).then(() => producer.send({ ...P0, value: "v" })).catch(() => {});
+      return producer;
+    },
+    "a consumer": async (t: Deployment, options: object) =>
+      (await t.start({ ...options, groupId: "g" })).consumer,
+    "a share consumer": async (t: Deployment, options: object) => {
+      const consumer = await t.connectShareConsumer(options);
+      void consumer.forEach(() => {}).catch(() => {});
+      return consumer;
+    },
+  };
+  for (const [name, start] of Object.entries(clients)) {
+    scenario(`have the error of a login after ${name} has connected`, async (t) => {
+      const sasl = { ...working };
+      const client = await start(t, { sasl, tls: false });
+      await t.sleep(1_000);
+      sasl.start = () => ({ respond: () => Promise.reject(thrown) });
+      for (const id of [1, 2, 3]) t.cluster.broker(id).disconnect("close");
+      await t.sleep(25_000);
+      expectOriginal(t.events.get(client)!);
+    }, cluster);
+  }
 });
 
 describe("a password", () => {
