@@ -189,6 +189,24 @@ describe("the lookup of the start of the log", () => {
     expect(requests.join()).toMatch(/Fetch,ListOffsets,(Fetch,)+ListOffsets,Fetch/);
   }, ONE_BROKER);
 
+  scenario("delays no Fetch for longer than one slow response", async (t) => {
+    t.append(10);
+    t.setCommitted(50);
+    t.setCommitted(0, 1);
+    const reader = await t.connect(LATEST);
+    reader.consumer.pause(P0);
+    reader.read();
+    await t.sleep(5_000);
+    const fetchedMs = [t.clock.nowMs()];
+    t.on(FetchServer, (request, next) => (fetchedMs.push(t.clock.nowMs()), next(request)));
+    t.cluster.injectFault({ kind: "slow", api: "ListOffsets", delayMs: 3_000, ...ALWAYS });
+    reader.consumer.resume(P0);
+    await t.untilEqual(() => t.committed(), 10);
+    await t.sleep(10_000);
+    const gaps = [...fetchedMs.slice(1), t.clock.nowMs()].map((it, i) => it - fetchedMs[i]!);
+    expect(Math.max(...gaps)).toBeLessThan(4_000);
+  }, ONE_BROKER);
+
   scenario('holds up no other partition if it fails for "latest"', async (t) => {
     t.append(10);
     expire(t);
