@@ -7,6 +7,7 @@ import type { LedPartition } from "../client/admin/offsets.ts";
 import { formatPartition } from "../client/cluster/partitions.ts";
 import { toClientError } from "../client/errors/causes.ts";
 import { ClientError, isTransient } from "../client/errors/client_error.ts";
+import { hasDefaultReset, RESET_ADVICE } from "../client/share_consumer/start_offsets.ts";
 import { CoordinatorType, IsolationLevel, OffsetSpec } from "../protocol/enums.ts";
 import { formatList } from "../protocol/format_list.ts";
 import { escapeControls } from "../protocol/wire/escape.ts";
@@ -67,16 +68,21 @@ export async function checkProgress(
     samples.push(sample);
     return group.members.length === 0 || isStable(group) && listBacklogs([sample]).length === 0;
   };
-  // Wait for no commits after an error, such as a broker that is down: report it at once.
-  const listNeeded = () =>
-    session.hasError || samples.at(-1)!.members.length === 0 || isRebalancing(samples)
-      ? []
-      : listAwaited(settings, samples.filter(isStable));
 
   // Extend the deadline, so that slow earlier steps do not shorten the watch.
   session.extendDeadline(WATCH_MS);
   await session.watch(WATCH_MS, addSample);
   checkOffsets(session, samples[0]!);
+  const isSkipping = await session.attempt(
+    `Where group ${quoteName(groupId)} starts`,
+    () => checkStartOffsets(session, samples[0]!),
+  );
+  // Wait for no commits after an error, such as a broker that is down: report it at once. Nor will
+  // a share group commit the records that it has skipped.
+  const listNeeded = () =>
+    session.hasError || isSkipping || samples.at(-1)!.members.length === 0 || isRebalancing(samples)
+      ? []
+      : listAwaited(settings, samples.filter(isStable));
   const awaited = listNeeded();
   const maxWaitMs = getMaxWaitMs(settings);
   if (awaited.length > 0) session.extendDeadline(maxWaitMs);
@@ -141,6 +147,24 @@ function checkOffsets(session: Session, { groupId, partitions }: Sample): void {
       advice: "Stop the consumers, and reset the group's offsets. Otherwise it can skip records.",
     });
   }
+}
+
+/** Returns whether a share group skips records that nobody has chosen to skip. */
+async function checkStartOffsets(session: Session, sample: Sample): Promise<boolean> {
+  const { groupId, type, members, partitions } = sample;
+  const assigned = findAssigned(members);
+  const unstarted = partitions.filter((it) => assigned.has(it.name) && it.committed === undefined);
+  if (type !== "share" || unstarted.length === 0) return false;
+  if (!await hasDefaultReset(session, groupId)) return false;
+  session.report({
+    kind: "skipped-records",
+    severity: "warning",
+    title: `Share group ${quoteName(groupId)} has no start offset in ${listNames(unstarted)}`,
+    detail: "It skips the records that were sent before its first fetch. Until it has finished a " +
+      "record there, it also skips those that are sent while no consumer is running.",
+    advice: RESET_ADVICE,
+  });
+  return true;
 }
 
 /** Returns whether the group has members that could have made progress. */

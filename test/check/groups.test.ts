@@ -179,6 +179,37 @@ describe("checkCluster's group steps", () => {
     expect((await check(site, GROUP)).text).toContain('Group "g" has no members, and a lag of 5');
   }, ONE_PARTITION);
 
+  for (const count of [0, 5]) {
+    scenario(
+      `warn of a share group without a start offset, and ${count} skipped jobs`,
+      async (site) => {
+        const { read } = await connect(site);
+        site.append(count);
+        read();
+        await site.sleep(3_000);
+        site.append(1, 1);
+        await site.sleep(1_000);
+        const { text, kinds, waits } = await check(site, GROUP);
+        expect([kinds, waits]).toEqual([["warning skipped-records"], []]);
+        expect(text).toMatch(/"g" has no start offset in orders-0 \|.*share\.auto\.offset\.reset/);
+      },
+    );
+  }
+
+  scenario(
+    "accept a share group that has chosen latest, or say that they cannot tell",
+    async (site) => {
+      await configure(site, { "share.auto.offset.reset": "latest" });
+      (await connect(site)).read();
+      await site.sleep(3_000);
+      expect((await check(site, GROUP)).kinds).toEqual([]);
+      site.fail("DescribeConfigs", "GROUP_AUTHORIZATION_FAILED", { times: Infinity });
+      const { text, kinds } = await check(site, GROUP);
+      expect(kinds).toEqual([]);
+      expect(text).toMatch(/not checked Where group "g" starts: this user lacks the permission/);
+    },
+  );
+
   scenario("give a share group no advice that is for consumer groups", async (site) => {
     await configure(site);
     const { read } = await connect(site, { topics: ["orders"] });

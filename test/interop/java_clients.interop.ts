@@ -3,12 +3,14 @@
 import { existsSync } from "node:fs";
 import { expect, it } from "vitest";
 import {
+  type ClientEvent,
   connectAdmin,
   connectCluster,
   connectConsumer,
   connectProducer,
   connectShareConsumer,
 } from "../../mod.ts";
+import { checkCluster } from "../../codec/check/mod.ts";
 import {
   CreateTopics,
   DeleteRecords,
@@ -203,6 +205,28 @@ it("the share consumer accepts, releases and rejects committed records, and leav
   expect(deliveries.sort()).toEqual(["accept 1", "accept 1", "reject 1", "release 1", "release 2"]);
   expect(consumer.metrics())
     .toMatchObject({ recordsAccepted: 3, recordsReleased: 1, recordsRejected: 1, locksLost: 0 });
+});
+
+it("the share consumer and the check warn of a group that skips jobs, until it has chosen", async () => {
+  const [groupId, topic] = ["new-workers", "new-jobs"];
+  await createTopics(1, topic);
+  await produce(topic, ["key:skipped"]);
+  const options = { bootstrapServers: address, groupId, topics: [topic] };
+  const listFindings = async () => (await checkCluster(options)).findings.map((it) => it.title);
+  const warnings: string[] = [];
+  const onEvent = ({ level, type }: ClientEvent) => level === "warn" && warnings.push(type);
+  await using consumer = await connectShareConsumer({ ...options, onEvent });
+  const running = consumer.forEach(() => {});
+  await eventually(() => expect(warnings).toEqual(["noStartOffset"]), 60_000);
+  const title = `Share group "${groupId}" has no start offset in ${topic}-0`;
+  expect(await listFindings()).toContain(title);
+
+  await using admin = await connectAdmin({ bootstrapServers: address });
+  await admin.alterConfigs({ group: groupId }, { "share.auto.offset.reset": "latest" });
+  expect(await listFindings()).not.toContain(title);
+  await consumer.close();
+  await running;
+  expect(consumer.metrics().recordsConsumed).toBe(0);
 });
 
 it("npm run test:cluster passes, and leaves no topic or group", async () => {

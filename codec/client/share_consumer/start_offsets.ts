@@ -10,9 +10,9 @@ import { toClientError } from "../errors/causes.ts";
 import type { ShareMembership } from "./membership.ts";
 import type { ShareContext } from "./options.ts";
 
-export const RESET_CONFIG = "share.auto.offset.reset";
-export const RESET_ADVICE: string = `Set the group's config ${RESET_CONFIG} to earliest before ` +
-  "its first consumer starts, or to latest if it should skip them.";
+const RESET_CONFIG = "share.auto.offset.reset";
+export const RESET_ADVICE: string = `To read them, stop the consumers, set the group's config ` +
+  `${RESET_CONFIG} to earliest, and reset its offsets. To skip them, set that config to latest.`;
 
 /** Returns whether nobody has chosen where a share group starts. */
 export async function hasDefaultReset(caller: Caller, groupId: string): Promise<boolean> {
