@@ -146,7 +146,7 @@ function getExpected(client: string, api: string): RegExp {
 
 describe("on a broker that lacks an API", () => {
   for (const [name, [work, options = {}]] of Object.entries(CLIENTS)) {
-    it.concurrent(`${name} fails with its name, or works without it`, async () => {
+    it(`${name} fails with its name, or works without it`, async () => {
       const { result, used } = await run(work, options);
       expect(result).toBe("done");
       await Promise.all(used.map(async (api) => {
