@@ -462,6 +462,7 @@ describe("the arguments of produce and consume", () => {
       ["consume", "Missing --topic."],
       ["consume --topic a --command-property acks=1", "Unknown property acks."],
       ["consume --topic a --group g --until-end", "--until-end cannot be used with --group"],
+      ["consume --topic a --command-property group.id=g --tail 1", "--tail cannot be used with"],
       ["consume --topic a --group g --tail 1", "--tail cannot be used with --group"],
       ["consume --topic a --tail 1 --from-beginning", "cannot be used with --from-beginning"],
       ["consume --topic a --since 10", "Invalid --since: expected a duration such as"],
@@ -474,6 +475,53 @@ describe("the arguments of produce and consume", () => {
     it(`are rejected in terms of flags and properties: ${line}`, async () => {
       const { status, err } = await runCli([...line.split(" "), "--bootstrap-server", "b:1"]);
       expect([status, err]).toEqual([2, expect.stringContaining(problem)]);
+    });
+  }
+});
+
+describe("kafka-wire consume with an application's properties file", () => {
+  async function consumeWithFile(line: string) {
+    const { cluster, consume, getCommitted, listRequests } = await setUp();
+    cluster.appendRecords("orders", ["a", "b"]);
+    mkdirSync("build/properties", { recursive: true });
+    const file = "build/properties/application.properties";
+    writeFileSync(file, "group.id=billing\ngroup.instance.id=b-1\nenable.auto.commit=true\n");
+    const result = await consume(`--topic orders --command-config ${file} ${line}`);
+    return {
+      ...result,
+      committed: getCommitted(),
+      hasJoined: listRequests("JoinGroup").length > 0,
+    };
+  }
+  const READ_ALL = "--from-beginning --max-messages 2";
+
+  it("refuses to join the file's group, and names both choices", async () => {
+    expect(await consumeWithFile(READ_ALL)).toMatchObject({
+      status: 2,
+      err: expect.stringMatching(/"billing".*--group.*--command-property group\.id= /),
+      hasJoined: false,
+    });
+  });
+
+  for (const line of ["--group billing", "--command-property group.id=billing"]) {
+    it(`commits with ${line}`, async () => {
+      expect(await consumeWithFile(`${line} ${READ_ALL}`))
+        .toMatchObject({ status: 0, out: "a\nb\n", committed: 2n });
+    });
+  }
+
+  for (
+    const line of [
+      `--command-property group.id= ${READ_ALL}`,
+      `--partition 0 ${READ_ALL}`,
+      "--since 1h --max-messages 2",
+      "--tail 2",
+      "--until-end",
+    ]
+  ) {
+    it(`reads without a group with ${line}`, async () => {
+      expect(await consumeWithFile(line))
+        .toMatchObject({ status: 0, out: "a\nb\n", committed: undefined, hasJoined: false });
     });
   }
 });

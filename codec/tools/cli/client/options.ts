@@ -38,6 +38,9 @@ const IDENTITY_PROPERTIES = ["group.id", "group.instance.id", "transactional.id"
 /** The properties that say which cluster a file is for. */
 const BOOTSTRAP_PROPERTIES = ["bootstrap.servers", "bootstrap.controllers"].flatMap(listNames);
 
+/** Returns which of `all` properties apply. `typed` has those of `--command-property`. */
+type PropertySelector = (args: Arguments, all: Properties, typed: Properties) => Properties;
+
 /**
  * Returns the client's options. Other arguments override `--command-property`, which overrides the
  * `--command-config` file. Whatever the arguments name overrides the environment.
@@ -47,10 +50,11 @@ const BOOTSTRAP_PROPERTIES = ["bootstrap.servers", "bootstrap.controllers"].flat
 export function readClientOptions(
   args: Arguments,
   table: AnyTable = CLIENT_OPTIONS,
+  select?: PropertySelector,
 ): ClientProperties {
   const entries = Object.entries(readConfigVariable(args))
     .filter(([name]) => !IDENTITY_PROPERTIES.includes(name));
-  return readClusterOptions(args, table, Object.fromEntries(entries));
+  return readClusterOptions(args, table, Object.fromEntries(entries), select);
 }
 
 /** Like {@linkcode readClientOptions}, for `check`, which only examines an application's settings. */
@@ -65,8 +69,9 @@ function readClusterOptions(
   args: Arguments,
   table: AnyTable,
   defaults: Properties,
+  select?: PropertySelector,
 ): ClientProperties {
-  const options = readOptions(args, { ...CLUSTER_OPTIONS, ...table }, defaults);
+  const options = readOptions(args, { ...CLUSTER_OPTIONS, ...table }, defaults, select);
   const list = options.bootstrapServers ?? options.bootstrapControllers;
   if (list === undefined) throw createMissingServersError(args);
   const setting = options.bootstrapServers ? "bootstrapServers" : "bootstrapControllers";
@@ -143,13 +148,19 @@ export function readLinkOptions(
 }
 
 /** @param defaults The properties that no argument names. */
-function readOptions(args: Arguments, table: AnyTable, defaults: Properties): ClientProperties {
+function readOptions(
+  args: Arguments,
+  table: AnyTable,
+  defaults: Properties,
+  select?: PropertySelector,
+): ClientProperties {
   args.rejectCombination("bootstrap-server", "bootstrap-controller");
   const known = Object.values(table).flatMap(({ property }) => property ? listNames(property) : []);
   const overrides = parseCommandProperties(args, known);
   const path = args.get("command-config");
   const named = overrideProperties(path === undefined ? {} : readPropertiesFile(path), overrides);
-  const properties = toClientOptions(overrideProperties(defaults, named), { convertStore });
+  const all = overrideProperties(defaults, named);
+  const properties = toClientOptions(select?.(args, all, overrides) ?? all, { convertStore });
   const { bootstrapServers, bootstrapControllers, ...settings } = properties;
   const isGiven = args.has("bootstrap-server") || args.has("bootstrap-controller");
   const needsDefault = args.accepts("bootstrap-server") && !isGiven &&

@@ -1,6 +1,7 @@
 import { connectConsumer } from "../../../client/consumer/consumer.ts";
 import { CONSUMER_OPTIONS, type ConsumerOptions } from "../../../client/consumer/options.ts";
 import type { Consumer, ConsumerRecord } from "../../../client/consumer/types.ts";
+import { getProperty, type Properties } from "../../../client/properties/properties.ts";
 import { canaryAssignor } from "../../../proposals/pods/assignor.ts";
 import { quote } from "../../../protocol/wire/escape.ts";
 import { type Arguments, MAX_INT32 } from "../arguments.ts";
@@ -20,6 +21,9 @@ const MIN_START_TIMEOUT_MS = 15_000;
 /** A consumer that has never joined has nothing to commit, and may have no coordinator to tell. */
 const LEAVE_TIMEOUT_MS = 2_000;
 const UNIT_MS = { s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+const OPTIONS_WITHOUT_GROUP = ["partition", "until-end", "tail", "since"];
+/** An application's file may have these, and a consumer without a group would reject them. */
+const MEMBER_PROPERTIES = ["group.instance.id", "enable.auto.commit"];
 
 /** Handles a batch, and returns `true` if the command needs no more. */
 type BatchHandler = (batch: readonly ConsumerRecord[], consumer: Consumer) => unknown;
@@ -175,12 +179,8 @@ function readConsumerOptions(args: Arguments): ConsumerOptions {
   args.rejectCombination("offset", "from-beginning");
   args.rejectCombination("tail", "from-beginning", "offset", "max-messages");
   args.rejectCombination("since", "from-beginning", "offset", "tail");
-  const options = readClientOptions(args, CONSUMER_OPTIONS);
+  const options = readClientOptions(args, CONSUMER_OPTIONS, selectGroupProperties);
   const groupId = args.get("group") ?? options.groupId;
-  for (const name of ["partition", "until-end", "tail", "since"]) {
-    if (groupId === undefined || !args.has(name)) continue;
-    throw args.usageError(`--${name} cannot be used with --group or group.id.`);
-  }
   const canary = parseCanaryOptions(args);
   if (canary && (groupId === undefined || options.groupProtocol === "consumer")) {
     throw args.usageError("--canary-interval requires --group, with the classic group.protocol.");
@@ -205,6 +205,28 @@ function readConsumerOptions(args: Arguments): ConsumerOptions {
     ...(groupId !== undefined && { groupId }),
     ...(canary && { partitionAssignmentStrategy: [canaryAssignor(canary)] }),
   };
+}
+
+/**
+ * Leaves out the group unless the command line names it. A file is often an application's, and
+ * joining its group would take its partitions and commit records that it has never seen.
+ */
+function selectGroupProperties(args: Arguments, all: Properties, typed: Properties): Properties {
+  const option = OPTIONS_WITHOUT_GROUP.find((name) => args.has(name));
+  if (args.has("group") || getProperty(typed, "group.id")) {
+    if (option) throw args.usageError(`--${option} cannot be used with --group or group.id.`);
+    return all;
+  }
+  const groupId = option ? undefined : getProperty(all, "group.id");
+  if (groupId) {
+    throw args.usageError(
+      `The file of --command-config has the group.id ${quote(groupId)}. To join that group and ` +
+        "move its offsets, name it with --group. To read without a group, add " +
+        "--command-property group.id= (with no value).",
+    );
+  }
+  const isKept = (name: string) => name in typed || !MEMBER_PROPERTIES.includes(name);
+  return Object.fromEntries(Object.entries(all).filter(([it]) => it !== "group.id" && isKept(it)));
 }
 
 /** Returns the time that `--since` names. */

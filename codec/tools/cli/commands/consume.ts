@@ -8,7 +8,8 @@ Prints the value of each new record on a line, until it is interrupted. Records 
 transactions are hidden. On a terminal, control characters are escaped.
 
 With --group, it continues at the group's offsets, and commits a record only after standard output
-has accepted it. Without one, it commits nothing.
+has accepted it. Without one, it commits nothing. A group.id in a properties file is not enough to
+join: name the group with --group, or read without it by adding --command-property group.id=
 
 Examples:
   kafka-wire consume -b b1:9092 -t orders --tail 10
