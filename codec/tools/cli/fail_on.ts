@@ -22,15 +22,17 @@ export function parseFailOn(args: Arguments): FailOn | undefined {
   throw args.invalidValue("fail-on", failOn, "error or warning");
 }
 
-/** Returns the exit status for a result. Without `failOn`, every result is a success. */
+/**
+ * Returns the exit status for a result. Without `failOn`, every result is a success.
+ *
+ * @param overlooked The highest severity that a problem could have without being among `findings`.
+ */
 export function getExitStatus(
   failOn: FailOn | undefined,
   findings: readonly Pick<Finding, "severity">[],
-  isInconclusive: boolean,
+  overlooked: FailOn | undefined,
 ): number {
-  if (failOn && findings.some(({ severity }) => severity === "error" || severity === failOn)) {
-    return ExitStatus.FAILURE;
-  }
-  // An inconclusive result fails only with `--fail-on warning`, since a stuck group is a warning.
-  return failOn === "warning" && isInconclusive ? ExitStatus.UNDECIDED : ExitStatus.SUCCESS;
+  const fails = (severity?: string) => failOn && (severity === "error" || severity === failOn);
+  if (findings.some(({ severity }) => fails(severity))) return ExitStatus.FAILURE;
+  return fails(overlooked) ? ExitStatus.UNDECIDED : ExitStatus.SUCCESS;
 }

@@ -50,7 +50,8 @@ export async function runCheck(args: Arguments, output: Output): Promise<number>
       : ["", ...wrap(verdict, "", "", output.proseWidth)],
   );
   await printing;
-  return getExitStatus(failOn, findings, reasons.has("undecided"));
+  // A stuck group is a warning.
+  return getExitStatus(failOn, findings, reasons.has("undecided") ? "warning" : undefined);
 }
 
 function formatStep({ result, title, finding }: CheckStep, width: number): string[] {

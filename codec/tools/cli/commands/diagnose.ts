@@ -32,7 +32,8 @@ Examples:
   0  The capture was diagnosed, and no finding is as severe as --fail-on.
   1  A finding is, or the input cannot be read.
   2  The arguments are invalid.
-  4  With --fail-on warning, no finding is, but the result is inconclusive.`,
+  4  With --fail-on, no finding is, but no response could be read, or packets are cut. With
+     --fail-on warning, also if the result is inconclusive for any other reason.`,
 
   async run(args, io, output) {
     const [time, failOn] = [parseTimeFormat(args), parseFailOn(args)];
@@ -50,7 +51,9 @@ Examples:
         ? [formatJsonLine({ verdict, findings, examined })]
         : formatDiagnosis(findings, examined, output.proseWidth),
     );
-    return getExitStatus(failOn, findings, verdict === "inconclusive");
+    if (examined.responses === 0 || examined.flaw) return getExitStatus(failOn, findings, "error");
+    // What a short capture cannot rule out, such as a stuck group, is a warning.
+    return getExitStatus(failOn, findings, verdict === "inconclusive" ? "warning" : undefined);
   },
 };
 
