@@ -19,4 +19,8 @@ const { offsets } = await admin.describeGroup(groupId).catch((error) => {
 console.log("TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG");
 for (const { topic, partition, committed = "-", end, lag = "-" } of offsets) {
   console.log(`${topic} ${partition} ${committed} ${end} ${lag}`);
+  if (lag === "-") console.error(`The lag of ${topic}-${partition} is unknown: it has no offset.`);
+}
+if (offsets.length === 0 && !process.exitCode) {
+  console.error("The group has no offsets that you may see.");
 }

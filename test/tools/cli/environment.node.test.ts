@@ -162,7 +162,7 @@ describe("KAFKA_BOOTSTRAP_SERVERS and KAFKA_COMMAND_CONFIG", () => {
     expect(await run("produce -t orders")).toMatchObject({ status: 0 });
     expect(await run("consume -t orders --from-beginning --max-messages 1"))
       .toMatchObject({ status: 0, out: "a\n" });
-    expect((await run("groups")).out).toBe("There are no groups.\n");
+    expect((await run("groups")).out).toBe("There are no groups that you may see.\n");
     expect(await run("consume -t orders --tail 1")).toMatchObject({ status: 0, out: "a\n" });
     expect((await run("check")).out).toContain('Group "billing" does not exist');
   });

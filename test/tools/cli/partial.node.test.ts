@@ -275,6 +275,18 @@ describe("the list of groups", () => {
     ]]);
   }, { ...UNREPLICATED, ...OPEN_BY_DEFAULT });
 
+  scenario("has no total for a group whose member reads a denied topic", async (site) => {
+    await fill(site);
+    await site.start({ groupId: "g" });
+    await site.sleep(10_000);
+    allowOnly(site.cluster, "TOPIC", "orders");
+    const { status, lines } = await run(site, "groups");
+    expect([status, lines[1]]).toEqual([
+      0,
+      expect.stringMatching(/ \? +\d partitions unavailable$/),
+    ]);
+  }, { ...UNREPLICATED, ...OPEN_BY_DEFAULT });
+
   scenario("names a frozen coordinator, and does not claim that there are none", async (site) => {
     site.cluster.freeze(3);
     expect(await run(site, "groups"))

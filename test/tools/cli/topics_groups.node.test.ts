@@ -111,7 +111,7 @@ describe("kafka-wire topics", () => {
 describe("kafka-wire groups", () => {
   it("lists the groups, with control characters escaped", async () => {
     const { run, print, commit } = await setUp();
-    expect(await print("groups")).toEqual(["There are no groups."]);
+    expect(await print("groups")).toEqual(["There are no groups that you may see."]);
     expect(await print("groups --json")).toEqual(["[]"]);
     await commit("billing");
     await commit("\x1b");
@@ -154,6 +154,28 @@ describe("kafka-wire groups", () => {
       .toEqual({ topic: "orders", partition: 0, committed: 1, metadata: "", end: 3, lag: 2 });
   });
 
+  for (const groupProtocol of ["classic", "consumer"] as const) {
+    it(`has no total if a ${groupProtocol} group has records, but no offset, in a partition`, async () => {
+      const { cluster, run, print, commit } = await setUp();
+      await commit("billing");
+      const consumer = await connectConsumer({
+        bootstrapServers: cluster.bootstrapServers,
+        groupId: "billing",
+        groupProtocol,
+        topics: ["orders", "logs"],
+        enableAutoCommit: false,
+      });
+      onTestFinished(() => consumer.close());
+      await cluster.waitForStableGroup("billing", { members: 1 });
+      expect(JSON.parse((await run("groups --json")).out)).toMatchObject([{ lag: 2 }]);
+
+      cluster.appendRecords("logs", ["unread"]);
+      expect((await print("groups billing"))[0])
+        .toMatch(/total lag unknown \(at least 2, with no offset for 1 partition\)$/);
+      expect((await print("groups"))[1]).toMatch(/ \? +no offset for 1 partition$/);
+    });
+  }
+
   it("tells an unreadable assignment from the empty one of a rebalance", async () => {
     const { cluster, print, commit } = await setUp();
     await commit("billing");
@@ -174,7 +196,9 @@ describe("kafka-wire groups", () => {
     for (const broker of cluster.brokers) {
       broker.on(DescribeGroupsServer, () => ({ groups: [group] }));
     }
-    expect((await print("groups billing")).slice(-3)).toEqual([
+    const lines = await print("groups billing");
+    expect(lines[0]).toContain("total lag unknown (at least 2, with unknown assignments)");
+    expect(lines.slice(-3)).toEqual([
       "Without partitions: b on h",
       "",
       "With an unreadable subscription or assignment: a on h",

@@ -4,7 +4,12 @@ import { escapeControls } from "../../../analysis/text/strings.ts";
 import { formatTable } from "../../../analysis/text/table.ts";
 import { formatCount } from "../../../capture/format.ts";
 import { connectBestEffortAdmin } from "../../../client/admin/admin.ts";
-import { comparePartitions, findCoordinators, listGroupsOf } from "../../../client/admin/groups.ts";
+import {
+  comparePartitions,
+  findCoordinators,
+  listGroupsOf,
+  listUnique,
+} from "../../../client/admin/groups.ts";
 import { describeGroup, listGroupsWithLag } from "../../../client/admin/lag.ts";
 import { fetchMetadata, toDescription } from "../../../client/admin/metadata.ts";
 import { selectPartitions } from "../../../client/admin/offsets.ts";
@@ -31,6 +36,7 @@ import { CliError, ExitStatus } from "../errors.ts";
 import type { CliIo } from "../io.ts";
 import { formatJsonLine } from "../json_line.ts";
 import type { Output } from "../output.ts";
+import { findAssignments } from "./assignments.ts";
 import { describeFailures, describeUnavailable } from "./partial.ts";
 import { readClientOptions } from "./options.ts";
 import { Session } from "./session.ts";
@@ -101,7 +107,10 @@ async function listTopics(admin: Admin, reader: BestEffortReader): Promise<Repor
     return [escapeControls(name), `${partitions.length}`, `${replicas}`, problems.join(", ")];
   });
   const table = formatTable(rows, "lrrl", ["Topic", "Partitions", "Replicas", "Problems"]);
-  return { json: topics, lines: rows.length > 0 ? table : ["There are no topics."] };
+  return {
+    json: topics,
+    lines: rows.length > 0 ? table : ["There are no topics that you may see."],
+  };
 }
 
 async function showTopic(
@@ -201,9 +210,15 @@ function findProblem(partition: ClusterPartition, minimum: number | undefined): 
 }
 
 async function listGroups(_: Admin, reader: BestEffortReader): Promise<Report> {
-  const { groups, unlisted } = await listGroupsWithLag(reader).catch((error) => {
+  const fail = (error: unknown) => {
     throw addContext("list the groups", toClientError(error));
-  });
+  };
+  const { groups, unlisted } = await listGroupsWithLag(reader).catch(fail);
+  const assignments = await findAssignments(reader).catch(fail);
+  const ends = await reader.findOffsets(
+    listUnique([...assignments.values()].flat()),
+    OffsetSpec.LATEST,
+  ).catch(fail);
   // A missing ACL is no outage, and would make the list fail for this user every time.
   const isDenied = (lag: unknown) => hasErrorCode(lag, ErrorCode.GROUP_AUTHORIZATION_FAILED);
   const listed = groups.map(({ lag, ...group }) => {
@@ -211,10 +226,14 @@ async function listGroups(_: Admin, reader: BestEffortReader): Promise<Report> {
       const problem = isDenied(lag) ? "not authorized" : "offsets unavailable";
       return { ...group, lag: "unknown", problem };
     }
-    const { length } = lag.unavailable;
-    const problem = `${formatCount(length, "partition")} unavailable`;
-    if (length > 0) return { ...group, lag: "unknown", problem };
-    return { ...group, lag: sumLags(lag.offsets) ?? null, problem: undefined };
+    const assigned = assignments.get(group.groupId);
+    const rows = (assigned ?? []).map((it) => ({ ...it, end: ends.get(formatPartition(it)) }));
+    const { sum = null, problem } = sumLags(
+      listUnique([...rows, ...lag.offsets]),
+      lag.unavailable,
+      assigned !== undefined,
+    );
+    return { ...group, lag: problem ? "unknown" : sum, problem };
   });
   const rows = listed.map(({ groupId, type, state = "", lag, problem }) =>
     [groupId, type, state, problem ? UNKNOWN : `${lag ?? "-"}`, problem ?? ""].map(escapeControls)
@@ -233,7 +252,7 @@ async function listGroups(_: Admin, reader: BestEffortReader): Promise<Report> {
       ? [...rows.length > 0 ? [...table, ""] : [], missing]
       : rows.length > 0
       ? table
-      : ["There are no groups."],
+      : ["There are no groups that you may see."],
     errors: [
       ...describeFailures("list the groups of", unlisted),
       ...describeFailures("find the offsets of", failed),
@@ -290,13 +309,9 @@ function formatGroup(
   const headings = ["Topic", "Partition", "Committed", "End", "Lag", "Member"];
   const idle = members.filter((it) => it.partitions.length === 0 && !it.isUnreadable);
   const unreadable = members.filter((it) => it.isUnreadable).map(formatMember).join(", ");
-  const sum = sumLags(offsets);
-  let total = sum === undefined ? "no committed offsets" : `total lag ${sum}`;
-  if (unknown.length > 0) {
-    total = `total lag unknown (at least ${sum ?? 0}, with ${
-      formatCount(unknown.length, "partition")
-    } unavailable)`;
-  }
+  const { sum, problem } = sumLags(offsets, unavailable, !unreadable);
+  let total = sum === undefined ? "no committed offsets that you may see" : `total lag ${sum}`;
+  if (problem) total = `total lag unknown (at least ${sum ?? 0}, with ${problem})`;
   return [
     `${type === "share" ? "Share group" : "Group"} ${groupId}: ${state}, ${
       formatCount(members.length, "member")
@@ -307,8 +322,27 @@ function formatGroup(
   ].map(escapeControls);
 }
 
-/** Returns `undefined` if no partition has a committed offset. */
-function sumLags(offsets: GroupDescription["offsets"]): bigint | undefined {
-  const lags = offsets.flatMap(({ lag }) => lag ?? []);
-  return lags.length > 0 ? lags.reduce((a, b) => a + b) : undefined;
+/**
+ * Returns the sum of the known lags, if there are any, and why the total may be higher.
+ *
+ * @param partitions Those that are assigned or have an offset. `end` is an error if it is unknown.
+ */
+function sumLags(
+  partitions: readonly { end: bigint | ClientError | undefined; lag?: bigint | undefined }[],
+  unavailable: PartialGroupError["unavailable"],
+  isAssignmentKnown: boolean,
+): { sum: bigint | undefined; problem: string | undefined } {
+  const lags = partitions.flatMap(({ lag }) => lag ?? []);
+  const sum = lags.length > 0 ? lags.reduce((a, b) => a + b) : undefined;
+  const failed = unavailable.length ||
+    partitions.filter(({ end }) => end instanceof ClientError).length;
+  if (failed > 0) return { sum, problem: `${formatCount(failed, "partition")} unavailable` };
+  if (!isAssignmentKnown) return { sum, problem: "unknown assignments" };
+  // A partition that has never had a record has no lag, wherever the group will start.
+  const { length } = partitions.filter(({ end, lag }) => lag === undefined && end);
+  const isPartial = sum !== undefined && length > 0;
+  return {
+    sum,
+    problem: isPartial ? `no offset for ${formatCount(length, "partition")}` : undefined,
+  };
 }
