@@ -37,7 +37,13 @@ export function formatSkipped({ skipped, skippedLinkTypes }: CaptureSummary): st
 }
 
 /** The warnings about a capture file or a log segment that is truncated or corrupt. */
-const DAMAGE_CODES = ["capture-truncated", "capture-corrupt", "partial", "corrupt", "scan-limit"];
+export const DAMAGE_CODES: readonly string[] = [
+  "capture-truncated",
+  "capture-corrupt",
+  "partial",
+  "corrupt",
+  "scan-limit",
+];
 
 /** Completes "The file is" if {@linkcode isDamagedBeyondReading}. */
 export const DAMAGED: string =

@@ -6,7 +6,7 @@ import { escapeControls as escapeAllControls } from "../../protocol/wire/escape.
 import type { RecordCount } from "../event_fields.ts";
 
 const PLAIN_WORD = /^[\w.:/@+*-]+$/;
-const REDACTION_PLACEHOLDER = /^«\d{1,15} bytes»$/;
+export const REDACTION_PLACEHOLDER: RegExp = /^«\d{1,15} bytes»$/;
 const MAX_STRING_LENGTH = 40;
 /** Long enough for any topic name or host name. */
 const MAX_NAME_LENGTH = 255;

@@ -1,3 +1,4 @@
+import { wrap } from "../../analysis/diagnosis/format_diagnosis.ts";
 import { escapeControls } from "../../analysis/text/strings.ts";
 import { formatCount } from "../../capture/format.ts";
 import { BrokenPipeError, CliError } from "./errors.ts";
@@ -127,6 +128,18 @@ export class Output {
   printError(line: string): void {
     this.clearProgress();
     this.#io.writeError(`${escapeControls(line)}\n`);
+  }
+
+  /**
+   * Prints what a result lacks. The notes are part of a report in text, so that they are saved with
+   * it. Any other output may be read by a program, and they go to standard error.
+   */
+  async printNotes(notes: readonly string[], isReport: boolean): Promise<void> {
+    if (isReport) {
+      await this.print(
+        notes.flatMap((note) => ["", ...wrap(escapeControls(note), "", "", this.proseWidth)]),
+      );
+    } else for (const note of notes) this.printError(note);
   }
 
   /** Updates the progress line. It is shown only on a terminal, and only after the first second. */

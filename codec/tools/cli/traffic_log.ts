@@ -1,6 +1,6 @@
 // Prints live traffic as `kafka-wire decode` prints a capture.
 
-import { UnnamedTopics } from "../../analysis/filter/unnamed_topics.ts";
+import { FilterHints } from "../../analysis/filter/hints.ts";
 import { EventFormatter, parseFilter } from "../../analysis/mod.ts";
 import {
   type CaptureEvent,
@@ -42,7 +42,7 @@ export class TrafficLog {
     const { statistics } = this.tracker;
     const filter = args.get("filter") ?? "";
     const matchesFilter = parseFilter(filter, { statistics });
-    const unnamedTopics = new UnnamedTopics(filter);
+    const hints = new FilterHints(filter);
     let hint: readonly string[] = [];
     const formatter = new EventFormatter({
       ...output.textOptions,
@@ -57,8 +57,8 @@ export class TrafficLog {
         await output.print(format(event, matchesFilter(event)));
         // A live log may never end, so its hint is printed as soon as there is one.
         if (hint.length > 0) continue;
-        unnamedTopics.add(event);
-        hint = unnamedTopics.explain();
+        hints.add(event);
+        hint = hints.explain();
         for (const line of hint) output.printError(line);
       }
     };

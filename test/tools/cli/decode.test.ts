@@ -194,6 +194,8 @@ describe("kafka-wire decode --summary", () => {
       "",
       "Warnings",
       "  92  link-type",
+      "",
+      "The result may be incomplete. 92 packets could not be read.",
     ]);
   });
   it("prints one JSON object with --ndjson", async () => {

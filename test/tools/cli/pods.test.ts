@@ -296,7 +296,8 @@ describe("kafka-wire pods with a capture", () => {
     );
     expect([status, out]).toEqual([
       0,
-      "f: no Metadata or DescribeCluster response lists any brokers\n",
+      "f: no Metadata or DescribeCluster response lists any brokers\n\n" +
+      "The result may be incomplete. 2 responses could not be decoded for lack of a request.\n",
     ]);
   });
   it("takes fenced brokers from DescribeCluster and ignores controller endpoints", async () => {

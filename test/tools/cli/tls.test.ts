@@ -36,7 +36,7 @@ describe("kafka-wire decode --keylog", () => {
     const run = (...args: string[]) => runCli(["decode", "--keylog", "keys", ...args, "a"], files);
     expect((await run()).out).toContain("gap of 1,455 bytes: TLS records could not be decrypted");
     expect((await run("--summary")).out).toMatch(/^5 gaps, [\d,]+ bytes in total$/m);
-    expect((await run("--request-log")).err).toContain("The request log is incomplete");
+    expect((await run("--request-log")).err).toContain("The result may be incomplete. 5 places");
   });
 
   it("prints neither keys nor passwords in any format", async () => {

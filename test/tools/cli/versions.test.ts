@@ -103,7 +103,11 @@ describe("kafka-wire versions", () => {
   });
   it("lists the protocols that it found when there is no Kafka client", async () => {
     const { status, out } = await runCli(["versions", "a"], { a: await readRecording("tls.pcap") });
-    expect([status, out]).toEqual([0, "a: no Kafka clients found on 4 connections (4 tls)\n"]);
+    expect([status, out]).toEqual([
+      0,
+      "a: no Kafka clients found on 4 connections (4 tls)\n\n" +
+      "The result may be incomplete. 4 TLS connections could not be decrypted.\n",
+    ]);
   });
   it("shares the broker's version ranges with decode --summary --ndjson", async () => {
     const files = { q: requests, s: responses };

@@ -49,10 +49,10 @@ browserTest("With only headers, the list says that error codes were not read", a
   await inspector.page.selectOption("#decode", "headers");
   await inspector.open(`${INCIDENTS}/too-large.pcap.gz`);
   await inspector.page.check("#errors-only");
-  await expectText(inspector, "#empty-notice", /^Error codes and other fields were not read/);
+  await expectText(inspector, "#empty-notice", /^The result may be .*no error codes/);
   await inspector.page.uncheck("#errors-only");
   await inspector.applyFilter("error");
-  await expectText(inspector, "#empty-notice", /matched none.*Error codes and other fields/);
+  await expectText(inspector, "#empty-notice", /matched none.*no error codes/);
 });
 
 browserTest("A word that is read as an expression and matches nothing gets a hint", async () => {

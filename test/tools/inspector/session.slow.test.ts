@@ -68,6 +68,24 @@ function listRows(session: Session, query: Partial<Query> = {}): EventRow[] {
   return session.getRows(0, 10_000);
 }
 
+describe("A capture with connections that cannot be decrypted", () => {
+  const NOTE = "The result may be incomplete. 4 TLS connections could not be decrypted.";
+
+  it("has a note in its reports, and above a list that hides those connections", async () => {
+    const encrypted = readCapture("broker-4.4/tls.pcap").subarray(24); // Without the file's header.
+    let notice: readonly string[] | undefined;
+    const session = new Session(OPTIONS, (progress) => notice = progress.emptyNotice);
+    await session.read(new Blob([concat(readCapture("broker-4.4/describe.pcap"), encrypted)]));
+    expect(notice).toEqual([]);
+    for (const query of [{ filter: "Produce" }, { filter: "payroll" }, { isErrorsOnly: true }]) {
+      listRows(session, query);
+      expect(notice).toContain(NOTE);
+    }
+    expect(session.getSummary()).toContain(NOTE);
+    expect(await session.getPods()).toContain(NOTE);
+  });
+});
+
 describe("A topic that messages identify by its ID", () => {
   const topicId = "be2iomf1TyiKH1V2TFv_UA";
 

@@ -3,7 +3,7 @@ import {
   filterFields,
   filterKeywords,
 } from "../../../analysis/filter/fields.ts";
-import { UnnamedTopics } from "../../../analysis/filter/unnamed_topics.ts";
+import { FilterHints } from "../../../analysis/filter/hints.ts";
 import {
   EventFormatter,
   type EventFormatterOptions,
@@ -13,6 +13,7 @@ import {
 import { formatSummary } from "../../../analysis/summary/format_summary.ts";
 import { NdjsonFormatter } from "../../../analysis/ndjson.ts";
 import { explainEmptyFilter } from "../../../analysis/summary/skipped.ts";
+import { Unread } from "../../../analysis/traffic/unread.ts";
 import type { CaptureReading } from "../../../capture/decode_capture.ts";
 import type { CaptureEvent } from "../../../capture/event.ts";
 import { decodeInput } from "../../../capture/identify/decode_input.ts";
@@ -158,29 +159,27 @@ async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<nu
   );
   const { statistics } = reading;
   const matchesFilter = parseFilter(filter, { statistics });
-  const unnamedTopics = new UnnamedTopics(filter);
+  const hints = new FilterHints(filter);
   const textOptions = { ...output.textOptions, details, time, statistics };
   const outputFormat = createOutputFormat(args, reading, textOptions);
   let events = 0;
   let matchingEvents = 0;
-  let hasUnreadable = false;
+  const unread = new Unread();
+  reading.observe((event) => unread.add(event));
   await input.print(reading, (event) => {
     const matches = matchesFilter(event);
-    unnamedTopics.add(event);
+    hints.add(event);
     events++;
     if (matches) matchingEvents++;
-    hasUnreadable ||= isUnreadable(event);
     if (event.kind === "warning" && !(sharesTerminal && matches)) input.warn(event);
     return outputFormat.format(event, matches);
   });
   await output.print(outputFormat.flush());
   if (events > 0 && matchingEvents === 0) output.printError(explainEmptyFilter(events));
-  for (const line of unnamedTopics.explain()) output.printError(line);
-  if (hasUnreadable && args.has("request-log")) {
-    output.printError(
-      "The request log is incomplete, because some traffic could not be decoded. To see why, run " +
-        "without --request-log and with --filter 'gap || undecodable || tls'.",
-    );
+  for (const line of hints.explain()) output.printError(line);
+  // A list of all events shows by itself what could not be read.
+  if (filter || args.has("summary") || args.has("request-log")) {
+    await output.printNotes(unread.explain(statistics), args.has("summary") && !args.has("ndjson"));
   }
   return ExitStatus.SUCCESS;
 }
@@ -196,11 +195,6 @@ function parseAs(args: Arguments): string | undefined {
     throw error instanceof OptionsError ? args.usageError(error.message) : error;
   }
   return as;
-}
-
-function isUnreadable(event: CaptureEvent): boolean {
-  if (event.kind === "connection") return event.tls?.decrypted === false;
-  return event.kind === "gap" || event.kind === "undecodable";
 }
 
 /**
@@ -246,7 +240,8 @@ function selectRecord(event: CaptureEvent, offset: number | undefined): CaptureE
     ...set,
     batches: set.batches.flatMap((batch) => {
       const records = batch.records?.filter((record) => Number(record.offset) === offset) ?? [];
-      return records.length > 0 ? { ...batch, records } : [];
+      // A batch that cannot be read may have the record.
+      return records.length > 0 || batch.issues.length > 0 ? { ...batch, records } : [];
     }),
   }));
   return { ...event, records };

@@ -33,6 +33,8 @@ import { readClusterFromLog } from "../pods/metadata_log.ts";
 interface Source {
   readonly name: string;
   readonly clusters: KnownCluster[];
+  /** What the clusters may lack. */
+  readonly notes: readonly string[];
 }
 
 const DEFAULT_CANARY_POD = "canary-broker";
@@ -91,7 +93,7 @@ async function runPods(args: Arguments, io: CliIo, output: Output): Promise<numb
   const canaries = { interval, pod };
 
   const read = args.files.length > 0 ? readFromFiles : readFromBrokers;
-  const { name, clusters } = await read(args, io, output);
+  const { name, clusters, notes } = await read(args, io, output);
   try {
     if (args.has("plan")) await printPlan(clusters, canaries, output);
     else if (args.has("ndjson")) await output.print(formatAsJson(clusters, canaries));
@@ -100,6 +102,7 @@ async function runPods(args: Arguments, io: CliIo, output: Output): Promise<numb
     // The pods functions reject a cluster that exceeds their limits.
     throw error instanceof RangeError ? new CliError(error.message) : error;
   }
+  await output.printNotes(notes, !args.has("plan") && !args.has("ndjson"));
   return ExitStatus.SUCCESS;
 }
 
@@ -111,7 +114,10 @@ async function readFromBrokers(args: Arguments, io: CliIo, output: Output): Prom
   if (unused) throw args.usageError(`--${unused.name} requires an input file.`);
   const { readLiveCluster } = await import("../pods/live_cluster.ts");
   const cluster = await readLiveCluster(args, io, output);
-  return { name: `Cluster ${formatString(cluster.clusterId ?? "unknown")}`, clusters: [cluster] };
+  const name = `Cluster ${formatString(cluster.clusterId ?? "unknown")}`;
+  // Brokers leave out the topics that they deny, without saying whether there are any.
+  const notes = args.has("canary-interval") ? ["This covers the topics that you may see."] : [];
+  return { name, clusters: [cluster], notes };
 }
 
 async function readFromFiles(args: Arguments, io: CliIo, output: Output): Promise<Source> {
@@ -122,20 +128,19 @@ async function readFromFiles(args: Arguments, io: CliIo, output: Output): Promis
   const [paths = [], other] = groupMetadataLogs(await expandLogFiles(args.files, io, output, true));
   if (other) throw args.usageError("Pass one file, or the files of one metadata log.");
   const input = await Input.open(paths, io, output);
-  const clusters = await readClusters(input, paths, hints);
-  return { name: input.name, clusters };
+  return { name: input.name, ...await readClusters(input, paths, hints) };
 }
 
 function readClusters(
   input: Input,
   paths: readonly string[],
   hints: CaptureOptions,
-): Promise<KnownCluster[]> {
+): Promise<Omit<Source, "name">> {
   return input.read(async (firstFile, isLog) => {
     if (isLog) {
       const events = readMetadataLog(input, paths, firstFile);
       const cluster = await readClusterFromLog(events, (code, text) => input.warn({ code, text }));
-      return [{ clusterId: null, ...cluster }];
+      return { clusters: [{ clusterId: null, ...cluster }], notes: [] };
     }
     const collector = new ClusterCollector();
     const options = { decode: describesCluster, records: "batches", keepRaw: "never" } as const;
@@ -146,7 +151,7 @@ function readClusters(
       collector.addEvent(event);
     }
     checkResult();
-    return collector.read();
+    return { clusters: collector.read(), notes: collector.explain(reading.statistics) };
   });
 }
 

@@ -11,6 +11,7 @@ import type {
 } from "../../../analysis/summary/types.ts";
 import { escapeControls, formatFirst } from "../../../analysis/text/strings.ts";
 import { formatTable } from "../../../analysis/text/table.ts";
+import { Unread } from "../../../analysis/traffic/unread.ts";
 import { formatCount, formatNumber } from "../../../capture/format.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { CAPTURE_OPTIONS, openCapture } from "../capture_input.ts";
@@ -37,24 +38,30 @@ FILE is any capture that "kafka-wire decode" accepts.`,
   readsFiles: true,
 
   async run(args, io, output) {
+    // Only ApiVersions needs its body, for the client software and the broker's versions.
+    const needsBody = ({ apiKey }: { apiKey?: number }) => apiKey === ApiKey.ApiVersions;
     const { input, reading } = await openCapture(args, io, output, {
-      // Only ApiVersions needs its body, for the client software and the broker's versions.
-      decode: ({ apiKey }) => apiKey === ApiKey.ApiVersions,
+      decode: needsBody,
       orphans: "header",
       records: "batches",
     });
     const summary = new Summary(reading);
+    const unread = new Unread(needsBody);
+    reading.observe((event) => unread.add(event));
     await input.print(reading, (event) => {
       if (event.kind === "warning") input.warn(event);
       return [];
     });
     const { clients, otherClients, connections } = summary.read();
     const all: Client[] = [...clients, ...otherClients ? [otherClients] : []];
+    const notes = unread.explain(reading.statistics);
     await output.print(
-      args.has("ndjson")
-        ? all.map(formatJsonLine)
-        : [`${input.name}: ${formatHeadline(all, connections)}`, ...all.flatMap(formatClient)],
+      args.has("ndjson") ? all.map(formatJsonLine) : [
+        `${input.name}: ${formatHeadline(all, connections, notes.length > 0)}`,
+        ...all.flatMap(formatClient),
+      ],
     );
+    await output.printNotes(notes, !args.has("ndjson"));
     return ExitStatus.SUCCESS;
   },
 };
@@ -62,6 +69,7 @@ FILE is any capture that "kafka-wire decode" accepts.`,
 function formatHeadline(
   clients: readonly Client[],
   connections: CaptureSummary["connections"],
+  isPartial: boolean,
 ): string {
   if (clients.length === 0) {
     const others = connections.notKafka.map(({ protocol, connections }) =>
@@ -73,11 +81,12 @@ function formatHeadline(
   const countClients = (listVersions: (api: ClientApiUsage) => readonly number[]) =>
     clients.filter(({ apis }) => apis.some((api) => listVersions(api).length > 0)).length;
   const removed = countClients((api) => api.removed);
+  const none = isPartial ? "none that could be read" : "none";
   const restored = countClients(listRestored);
   const unsupported = countClients((api) => api.outside);
   return [
     formatCount(clients.length, "client"),
-    `${removed === 0 ? "none" : formatNumber(removed)} using versions removed in Kafka 4`,
+    `${removed === 0 ? none : formatNumber(removed)} using versions removed in Kafka 4`,
     ...restored > 0 ? [`${formatNumber(restored)} using versions that 4.0.0 rejects`] : [],
     ...unsupported > 0
       ? [`${formatNumber(unsupported)} using versions unsupported by the broker`]

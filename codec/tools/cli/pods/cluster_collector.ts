@@ -1,5 +1,7 @@
 import { ConnectionTable } from "../../../analysis/connection_table.ts";
-import type { CaptureEvent } from "../../../capture/event.ts";
+import { Unread } from "../../../analysis/traffic/unread.ts";
+import { formatCount } from "../../../capture/format.ts";
+import type { CaptureEvent, CaptureStatistics } from "../../../capture/event.ts";
 import {
   applyPodObservations,
   brokersFromDescribeCluster,
@@ -27,6 +29,8 @@ interface ResponseOrigin {
 interface ClusterState {
   readonly brokers: Map<number, PodBroker>;
   readonly topics: Map<string, PodTopic>;
+  /** The topics for which responses have had only errors, and no partitions. */
+  readonly failedTopics: Set<string>;
   observations: ReturnType<typeof observePods>;
 }
 
@@ -44,9 +48,11 @@ export class ClusterCollector {
   readonly #connections = new ConnectionTable();
   /** The latest cluster ID on each connection of the table. */
   readonly #clusterIds = new WeakMap<object, string>();
+  readonly #unread = new Unread(describesCluster);
 
   /** Adds the next event of a capture. */
   addEvent(event: CaptureEvent): void {
+    this.#unread.add(event);
     const connection = this.#connections.update(event);
     if (event.kind !== "message" || event.direction !== "response" || !event.message) return;
     const { seconds = 0, nanoseconds = 0 } = event.time ?? {};
@@ -74,8 +80,11 @@ export class ClusterCollector {
     if (brokers.length === 0) return;
     const cluster = this.#updateBrokers(response.clusterId, brokers, origin);
     for (const { name, errorCode } of response.topics) {
+      if (name === null) continue;
       const isDeleted = errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
-      if (isDeleted && name !== null) cluster.topics.delete(name);
+      if (isDeleted) cluster.topics.delete(name);
+      if (errorCode && !isDeleted && !cluster.topics.has(name)) cluster.failedTopics.add(name);
+      else cluster.failedTopics.delete(name);
     }
     for (const topic of topics) cluster.topics.set(topic.name, topic);
   }
@@ -99,6 +108,15 @@ export class ClusterCollector {
     }));
   }
 
+  /** Returns what the clusters may lack. */
+  explain(statistics: CaptureStatistics): string[] {
+    const count = [...this.#clusters.values()].reduce((sum, it) => sum + it.failedTopics.size, 0);
+    const failed = `The result lacks ${
+      formatCount(count, "topic")
+    } that brokers denied or could not describe.`;
+    return [...this.#unread.explain(statistics), ...count > 0 ? [failed] : []];
+  }
+
   /** A broker that was listed earlier but is missing now is treated as fenced. */
   #updateBrokers(
     clusterId: string | null,
@@ -106,7 +124,7 @@ export class ClusterCollector {
     origin: ResponseOrigin,
   ): ClusterState {
     const cluster: ClusterState = this.#clusters.get(clusterId) ??
-      { brokers: new Map(), topics: new Map(), observations: [] };
+      { brokers: new Map(), topics: new Map(), failedTopics: new Set(), observations: [] };
     this.#clusters.set(clusterId, cluster);
     const byId = new Map(listed.filter(({ id }) => id >= 0).map((broker) => [broker.id, broker]));
     for (const [id, broker] of cluster.brokers) {

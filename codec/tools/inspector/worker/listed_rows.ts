@@ -5,9 +5,6 @@ import { suggestSearch } from "./filter.ts";
 import { formatRow, isError } from "./rows.ts";
 import { isInPeriod } from "./timeline.ts";
 
-const BODIES_NOT_READ =
-  "Error codes and other fields were not read, because only headers were decoded.";
-
 /** Shared by all lists, so that reopening a source also invalidates the page's cached rows. */
 let lastGeneration = 0;
 
@@ -35,6 +32,11 @@ export class ListedRows {
   /** Changes whenever rows that were returned earlier may be out of date. */
   get generation(): number {
     return this.#generation;
+  }
+
+  /** Whether the query can hide rows, including those that show what could not be read. */
+  get isFiltered(): boolean {
+    return this.#filteredRows !== undefined;
   }
 
   get length(): number {
@@ -90,15 +92,13 @@ export class ListedRows {
   explainEmpty(matches: readonly number[] | undefined, hasSkippedBodies: boolean): string[] {
     const events = this.#index.length;
     const { filter, period, isErrorsOnly } = this.#query;
-    const unread = hasSkippedBodies ? [BODIES_NOT_READ] : [];
-    // Without error codes, a list of errors is incomplete even if it has rows.
-    if (this.#filteredRows?.length !== 0 || events === 0) return isErrorsOnly ? unread : [];
+    if (this.#filteredRows?.length !== 0 || events === 0) return [];
     if (matches?.length === 0) {
-      return [explainEmptyFilter(events), ...suggestSearch(this.#index, filter), ...unread];
+      return [explainEmptyFilter(events), ...suggestSearch(this.#index, filter)];
     }
     const [matching, when] = [matches ? "matching " : "", period ? " in this period" : ""];
     if (!isErrorsOnly) return [`There are no ${matching}events${when}.`];
-    if (hasSkippedBodies) return unread;
+    if (hasSkippedBodies) return []; // Without error codes, it is unknown.
     // The diagnosis may have found an error all the same, such as a consumer that is stuck.
     const what = this.#index.startTime ? "request or connection failed" : "event shows a failure";
     return [`No ${matching}${what}${when}.`];

@@ -1,5 +1,6 @@
 // The Pods tab, which shows the report of `kafka-wire pods`.
 
+import { formatOmitted } from "../../../analysis/text/strings.ts";
 import type { CaptureEvent } from "../../../capture/event.ts";
 import { METADATA_TOPIC } from "../../../capture/kafka/topic_names.ts";
 import { describePods } from "../../../proposals/pods/describe.ts";
@@ -21,6 +22,8 @@ import {
   type Source,
 } from "./source.ts";
 
+const MAX_NOTES = 10;
+
 interface Broker {
   readonly pod?: unknown;
 }
@@ -35,30 +38,39 @@ export function hasPod(event: CaptureEvent): boolean {
   return brokers.some(({ pod }) => pod);
 }
 
-/** Reads a capture or a metadata log again, and returns the last known state of each cluster. */
-export async function readClusters(
+/** Reads a capture or a metadata log again, and returns the report on its last known state. */
+export async function readPodsReport(
   source: Source,
   isMetadataLog: boolean,
   options: ReadOptions,
   onRead: ReadListener,
-): Promise<KnownCluster[]> {
+): Promise<string[]> {
   if (isMetadataLog) {
     const chunks = readChunks(new Blob([source]), onRead);
     const events = readSegment(chunks, { decompressors, registry, topic: METADATA_TOPIC });
-    return [{ clusterId: null, ...await readClusterFromLog(events) }];
+    const notes: string[] = [];
+    const cluster = await readClusterFromLog(events, (_code, text) => notes.push(`${text}.`));
+    return formatClusters([{ clusterId: null, ...cluster }], [
+      ...notes.slice(0, MAX_NOTES),
+      ...formatOmitted(notes.length - MAX_NOTES, "warning"),
+    ]);
   }
   const collector = new ClusterCollector();
   const scanOptions = { ...options, decode: describesCluster, keepRaw: "never" } as const;
-  for await (const event of decodeSource(source, scanOptions, onRead)) collector.addEvent(event);
-  return collector.read();
+  const events = decodeSource(source, scanOptions, onRead);
+  for await (const event of events) collector.addEvent(event);
+  return formatClusters(collector.read(), collector.explain(events.statistics));
 }
 
-/** Returns the lines of the report. */
-export function formatClusters(clusters: readonly KnownCluster[]): string[] {
+function formatClusters(clusters: readonly KnownCluster[], notes: readonly string[]): string[] {
   const lines = clusters.flatMap((cluster) => {
     const pods = describePods(cluster);
     const heading = formatClusterHeading(cluster, pods, clusters.length > 1);
     return [heading, "", ...formatPodTable(pods), ""];
   });
-  return [...lines, "To audit canary placement, run kafka-wire pods --canary-interval N FILE."];
+  return [
+    ...lines,
+    ...notes.flatMap((note) => [note, ""]),
+    "To audit canary placement, run kafka-wire pods --canary-interval N FILE.",
+  ];
 }

@@ -1,10 +1,10 @@
 import { Diagnosis } from "../../../analysis/diagnosis/diagnosis.ts";
-import { summarize } from "../../../analysis/diagnosis/format_diagnosis.ts";
+import { summarize, wrap } from "../../../analysis/diagnosis/format_diagnosis.ts";
 import type { Finding } from "../../../analysis/diagnosis/types.ts";
 import { joinSentences } from "../../../analysis/diagnosis/wording.ts";
 import { chooseFilterDepth } from "../../../analysis/filter/fields.ts";
 import { parseFilter } from "../../../analysis/filter/filter.ts";
-import { explainUnnamedTopics, UnnamedTopics } from "../../../analysis/filter/unnamed_topics.ts";
+import { explainUnnamedTopics, FilterHints } from "../../../analysis/filter/hints.ts";
 import { formatSummary } from "../../../analysis/summary/format_summary.ts";
 import {
   DAMAGED,
@@ -13,6 +13,7 @@ import {
 } from "../../../analysis/summary/skipped.ts";
 import { Summary } from "../../../analysis/summary/summary.ts";
 import { Traffic } from "../../../analysis/traffic/traffic.ts";
+import { Unread } from "../../../analysis/traffic/unread.ts";
 import { formatCount } from "../../../capture/format.ts";
 import { isIdentified } from "../../../capture/identify/decode_input.ts";
 import { parseMessageName } from "../../../capture/identify/identify_bytes.ts";
@@ -50,7 +51,7 @@ import { describeError } from "./format.ts";
 import { LagHistory } from "./lag_history.ts";
 import { buildMemberLines } from "./members.ts";
 import { ListedRows } from "./listed_rows.ts";
-import { formatClusters, hasPod, readClusters } from "./pods.ts";
+import { hasPod, readPodsReport } from "./pods.ts";
 import { describeRecord } from "./records.ts";
 import { formatRow } from "./rows.ts";
 import {
@@ -71,6 +72,7 @@ const EVENTS_PER_PROGRESS_CHECK = 4_096;
 /** Bounds the index, because a small log segment can hold millions of compressed records. */
 const MAX_RECORD_ROWS = 1_000_000;
 const MAX_FINDINGS = 100;
+const REPORT_WIDTH = 100;
 const HEADERS_ONLY_NOTICE =
   "Only headers were decoded, so error codes, groups, topics and most findings are missing. " +
   'To see them, click Open…, set Decode to "Full messages" and apply the options.';
@@ -100,6 +102,7 @@ export class Session implements SessionApi {
   #index = new EventIndex(false);
   #traffic = Traffic.of();
   #summary: Summary | undefined;
+  #unread = new Unread();
   #hasSkippedBodies = false;
   #isIdentified = false;
   #isPastedBytes = false;
@@ -281,9 +284,8 @@ export class Session implements SessionApi {
     });
     if (this.#hasSkippedBodies) return { headline: HEADERS_ONLY_NOTICE, findings };
     const conclusion = summarize(this.#findings, this.#diagnosis.examined);
-    const isPartial = this.#state === "stopped" || this.#error !== undefined;
     const headline = joinSentences(
-      isPartial && "Only a part of the file was read.",
+      ...this.#explainStop(),
       findings.length < this.#findings.length && `Only ${MAX_FINDINGS} findings are shown.`,
       conclusion.headline,
     );
@@ -293,6 +295,9 @@ export class Session implements SessionApi {
   getSummary(): string[] {
     const summary = this.#summary?.read();
     const lines = summary ? formatSummary(this.#index.topics.labelSummary(summary)) : [];
+    lines.push(
+      ...this.#explainUnread().flatMap((note) => ["", ...wrap(note, "", "", REPORT_WIDTH)]),
+    );
     return this.#hasSkippedBodies ? [HEADERS_ONLY_NOTICE, "", ...lines] : lines;
   }
 
@@ -300,12 +305,23 @@ export class Session implements SessionApi {
     const end = this.#state === "stopped" ? this.#bytesRead : this.#totalBytes;
     const onRead = (bytesRead: number) => this.#state !== "closed" && bytesRead < end;
     if (this.#phase === "reading") return Promise.resolve(["The file is still being read."]);
-    return this.#podsReport ??= readClusters(
+    return this.#podsReport ??= readPodsReport(
       this.#source,
       this.#index.isMetadataLog,
       this.#options,
       onRead,
-    ).then(formatClusters);
+    ).then((lines) => [...lines, ...this.#explainStop()]);
+  }
+
+  #explainStop(): string[] {
+    const isPartial = this.#state === "stopped" || this.#error !== undefined;
+    return isPartial ? ["Only a part of the file was read."] : [];
+  }
+
+  /** Returns what the summary or a filtered list cannot show. */
+  #explainUnread(): string[] {
+    if (this.#phase === "reading" || this.#emptyReasons.length > 0) return [];
+    return [...this.#explainStop(), ...this.#unread.explain(this.#traffic.statistics)];
   }
 
   get #tabs(): Tab[] {
@@ -377,6 +393,8 @@ export class Session implements SessionApi {
     this.#index = new EventIndex(isText, new Topics(this.#traffic.topicIds));
     this.#list.setIndex(this.#index);
     this.#summary = new Summary(events);
+    this.#unread = new Unread();
+    events.observe((event) => this.#unread.add(event));
     this.#diagnosis = new Diagnosis(events, { input: [fileName] });
     this.#lags = new LagHistory(this.#traffic);
     let recordCount = 0;
@@ -430,20 +448,20 @@ export class Session implements SessionApi {
       const filter = parseFilter(expression, { statistics: { start: this.#index.startTime } });
       const records = chooseFilterDepth(expression);
       const options = { ...this.#options, keepRaw: "on-error", records } as const;
-      const unnamedTopics = new UnnamedTopics(expression);
+      const hints = new FilterHints(expression);
       let row = 0;
       for await (const event of decodeSource(this.#source, options, onRead)) {
         if (run.state !== "running" || row >= this.#index.length) break;
         if (event.id !== this.#index.columns.id.get(row)) continue; // A record that is not listed.
         const named = event.kind === "message" ? this.#index.topics.addNamesTo(event) : event;
-        unnamedTopics.add(named);
+        hints.add(named);
         if (filter(named)) {
           run.matches.push(row);
           this.#list.addMatch(row);
         }
         row++;
       }
-      run.hint = unnamedTopics.explain();
+      run.hint = hints.explain();
     } catch (error) {
       this.#error = describeError(error);
     }
@@ -484,6 +502,7 @@ export class Session implements SessionApi {
           ? this.#list.explainEmpty(this.#filter?.matches, this.#hasSkippedBodies)
           : [],
         ...this.#filter?.hint ?? [],
+        ...this.#list.isFiltered ? this.#explainUnread() : [],
       ],
     });
   }

@@ -1,0 +1,106 @@
+import { describe, expect, it } from "vitest";
+import { ApiKey, ErrorCode } from "kafka-wire/messages";
+import { concat } from "../../support/bytes.ts";
+import { conversation, pcapFile } from "../../support/capture_writer.ts";
+import { readRepoFile } from "../../support/read_file.ts";
+import { request, response } from "./frames.ts";
+import { readExample, readRecording, runCli } from "./run_cli.ts";
+
+const PCAP_HEADER_BYTES = 24;
+const INCOMPLETE = "The result may be incomplete.";
+
+const run = (line: string, file: Uint8Array) => runCli([...line.split(" "), "f"], { f: file });
+
+/** Returns a capture in which a client asks for the versions and the topics. */
+function createCapture(topics: object[], cutBytes = 0): Uint8Array {
+  const brokers = [{ nodeId: 1, host: "a-broker-with-a-long-name".repeat(9), port: 9092 }];
+  const packets = conversation({
+    requests: [request(ApiKey.ApiVersions, 3, 1, {}), request(ApiKey.Metadata, 12, 2, {})],
+    responses: [
+      response(ApiKey.ApiVersions, 3, 1, {}),
+      response(ApiKey.Metadata, 12, 2, { brokers, topics }),
+    ],
+  });
+  return pcapFile(packets.map(({ data, ...packet }) => ({
+    ...packet,
+    data: data.length > 250 ? data.subarray(0, data.length - cutBytes) : data,
+    origLen: data.length,
+  })));
+}
+
+const plain = await readExample();
+const encrypted = await readRecording("tls.pcap");
+const mixed = concat(plain, encrypted.subarray(PCAP_HEADER_BYTES));
+const cut = createCapture([], 50);
+
+describe("a report on a capture", () => {
+  for (
+    const [line, stream] of [
+      ["versions", "out"],
+      ["versions --ndjson", "err"],
+      ["pods", "out"],
+      ["pods --canary-interval 2 --plan", "err"],
+      ["decode --summary --filter topic==other", "out"],
+      ["decode --summary --ndjson", "err"],
+      ["decode --filter Fetch", "err"],
+      ["decode --request-log", "err"],
+    ] as const
+  ) {
+    it(`counts the connections that it cannot decrypt: ${line}`, async () => {
+      expect((await run(line, mixed))[stream])
+        .toContain(`${INCOMPLETE} 4 TLS connections could not be decrypted.\n`);
+      const { out, err } = await run(line, plain);
+      expect(out + err).not.toContain(INCOMPLETE);
+    });
+  }
+
+  it("limits the all-clear of versions to what was read", async () => {
+    expect((await run("versions", mixed)).out)
+      .toContain("3 clients, none that could be read using versions removed");
+  });
+
+  it("counts a cut message only if it needs the body", async () => {
+    const note = `${INCOMPLETE} 1 place lacked data because of the snap length.`;
+    expect((await run("pods", cut)).out).toContain(note);
+    expect((await run("decode --filter error", cut)).err).toContain(note);
+    expect((await run("versions", cut)).out).not.toContain(INCOMPLETE);
+  });
+
+  it("counts the bodies that --headers has skipped", async () => {
+    expect((await run("decode --headers --filter error", plain)).err)
+      .toContain(`${INCOMPLETE} 52 messages had only the header decoded`);
+  });
+
+  it("counts the topics that were denied, in the pods", async () => {
+    const topics = [{ name: "payroll", errorCode: ErrorCode.TOPIC_AUTHORIZATION_FAILED }];
+    expect((await run("pods", createCapture(topics))).out).toContain("The result lacks 1 topic");
+  });
+
+  it("names a masked field that the filter compares", async () => {
+    const login = await readRecording("sasl.pcap");
+    expect((await run("decode --filter message.authBytes~alice", login)).err)
+      .toContain("The filter cannot compare message.authBytes");
+    expect((await run("decode --filter message.mechanism~plain", login)).err).toBe("");
+  });
+
+  it("shows a corrupt batch that may have the record of --offset", async () => {
+    const file = await readRepoFile("test/fixtures/captures/incidents/corrupt-batch.pcap.gz");
+    expect((await run("decode --filter malformed --details all --offset 999999", file)).out)
+      .toContain("✗ CRC mismatch");
+  });
+});
+
+describe("kafka-wire diagnose --fail-on error", () => {
+  for (
+    const [name, file, status] of [
+      ["has no readable response", encrypted, 4],
+      ["has cut packets", cut, 4],
+      ["is only short", createCapture([]), 0],
+    ] as const
+  ) {
+    it(`exits with ${status} if the capture ${name}`, async () => {
+      expect((await run("diagnose --fail-on error", file)).status).toBe(status);
+      expect((await run("diagnose", file)).status).toBe(0);
+    });
+  }
+});
