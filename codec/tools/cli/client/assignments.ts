@@ -24,8 +24,11 @@ export async function findAssignments(
       if (state !== "Empty" && (type === "classic" || type === "consumer")) ids[type].push(groupId);
       else found.set(groupId, []);
     }
-    const { groups } = await reader.call(DescribeGroups, { groups: ids.classic }, { node });
-    for (const { groupId, errorCode, protocolType, members } of groups) {
+    const request = { groups: ids.classic };
+    const classic = ids.classic.length === 0
+      ? undefined
+      : await reader.call(DescribeGroups, request, { node });
+    for (const { groupId, errorCode, protocolType, members } of classic?.groups ?? []) {
       const lists = (protocolType === "consumer" ? members : [])
         .map(({ memberAssignment }) => listAssigned(memberAssignment));
       if (!errorCode && lists.every((it) => it !== undefined)) found.set(groupId, lists.flat());
