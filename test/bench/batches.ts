@@ -1,8 +1,16 @@
-// Writes and reads record batches.
+// Writes and reads record batches, and passes them on.
 
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
-import { encodeBatch, openBatch, readBatches } from "kafka-wire/records";
+import {
+  type Batch,
+  encodeBatch,
+  openBatch,
+  readBatches,
+  readFetchedBatches,
+  readFetchedRecords,
+  rewriteBatch,
+} from "kafka-wire/records";
 import {
   BASE_TIMESTAMP,
   BATCH_SHAPES,
@@ -23,6 +31,10 @@ const CODEC_IDS: Record<Codec, number> = { none: 0, gzip: 1, snappy: 2, lz4: 3 }
 registerCodec("lz4", lz4.compressFrameSync, lz4.decompressFrameSync);
 registerCodec("snappy", snappy.compressSync, (bytes) => snappy.uncompressSync(bytes) as Buffer);
 
+const SMALL = { name: "10 × 100 B", count: 10, valueBytes: 100 };
+const LARGE = { name: "1,000 × 1 kB", count: 1_000, valueBytes: 1_000 };
+const PRODUCER = { producerId: 7n, producerEpoch: 0, baseSequence: 0 };
+
 export const BATCH_CASES: CodecCase[] = [
   ...BATCH_SHAPES.flatMap((shape) => CODECS.map((codec) => createWriteCase(shape, codec))),
   ...BATCH_SHAPES.flatMap((shape) => [
@@ -41,6 +53,29 @@ export const BATCH_CASES: CodecCase[] = [
       })
     ),
   ]),
+  // No peer passes a batch on unopened, so these compare kafka-wire's own ways to do it. Each way
+  // includes verifying the checksum.
+  ...[SMALL, LARGE].flatMap((shape) => [
+    createPassOnCase("rewriteBatch", shape, "lz4", {
+      "kafka-wire": rewrite,
+      "opening and encoding": async (bytes) => {
+        const batch = readBatch(bytes);
+        return encodeBatch({ ...batch, ...PRODUCER, records: await openBatch(batch) });
+      },
+    }),
+    createPassOnCase("readFetchedBatches", shape, "lz4", {
+      "kafka-wire": (records) => [...readFetchedBatches({ records }, 0n)][0]!.bytes,
+      "opening and encoding": async (bytes) => {
+        const records = [];
+        for await (const record of readFetchedRecords({ records: bytes }, 0n)) records.push(record);
+        return encodeBatch({ codec: "lz4", records });
+      },
+    }),
+  ]),
+  createPassOnCase("rewriteBatch", LARGE, "none", {
+    "kafka-wire": rewrite,
+    "a copy and a checksum": (bytes) => readBatch(new Uint8Array(bytes)).bytes,
+  }),
 ];
 
 /** A record as any of the libraries returns it. */
@@ -51,6 +86,7 @@ interface ReadRecord {
 
 type Write = () => platformatic.Writer | Uint8Array | Promise<Uint8Array>;
 type Read = (bytes: Buffer) => readonly ReadRecord[] | Promise<readonly ReadRecord[]>;
+type PassOn = (bytes: Uint8Array) => Uint8Array | Promise<Uint8Array>;
 type Transform = (bytes: Buffer) => Buffer;
 
 function registerCodec(codec: Codec, compress: Transform, decompress: Transform): void {
@@ -104,6 +140,34 @@ function createReadCase(
     units: shape.count,
     setups: Object.fromEntries(Object.entries(readers).map(([name, read]) => [name, verify(read)])),
   };
+}
+
+function createPassOnCase(
+  title: string,
+  shape: BatchShape,
+  codec: Codec,
+  ways: Record<string, PassOn>,
+): CodecCase {
+  const verify = (passOn: PassOn) => async () => {
+    const records = createRecords(shape);
+    const bytes = await encodeBatch({ codec, records });
+    assertSameRecords(await openBatch(readBatch(await passOn(bytes))), records);
+    return () => passOn(bytes);
+  };
+  return {
+    name: `pass on ${shape.name}, ${codec}, ${title}`,
+    units: shape.count,
+    setups: Object.fromEntries(Object.entries(ways).map(([name, way]) => [name, verify(way)])),
+  };
+}
+
+function readBatch(bytes: Uint8Array): Batch {
+  const [batch] = readBatches(bytes);
+  return batch!;
+}
+
+function rewrite(bytes: Uint8Array): Uint8Array {
+  return rewriteBatch(readBatch(bytes), PRODUCER);
 }
 
 /** Of the peers, only @kafkats/client can verify checksums. */

@@ -19,7 +19,12 @@ export const BATCH_SHAPES = [
   { name: "1,000 × 100 B", count: 1_000, valueBytes: 100 },
   { name: "500 × 1 kB", count: 500, valueBytes: 1_000 },
 ] as const;
-export type BatchShape = typeof BATCH_SHAPES[number];
+
+export interface BatchShape {
+  readonly name: string;
+  readonly count: number;
+  readonly valueBytes: number;
+}
 
 export interface SampleRecord {
   readonly key: Buffer;

@@ -1,0 +1,115 @@
+// Copies the committed records of a topic to another cluster, once each and in order, even if a
+// cluster restarts. The target needs the same topic and partitions, and no other producer for them.
+//
+//   deno run --allow-net --allow-sys mirror.ts source:9092 target:9092 orders [OFFSET…]
+//
+// The mirror stores nothing, but prints each partition's next offset after every batch. To start it
+// again, pass the last line as the offsets. That may repeat one batch of each partition. Without
+// offsets, it starts at the beginning, and refuses a target that has had records.
+
+import { setTimeout as sleep } from "node:timers/promises";
+import { ClientError, connectCluster, ErrorCode, throwOnError } from "kafka-wire";
+import * as api from "kafka-wire/messages";
+import { type Batch, encodeBatch, type LogRecord, openBatch } from "kafka-wire/records";
+import { readBatches, readFetchedBatches, rewriteBatch } from "kafka-wire/records";
+
+const [from = "", to = "", topic = "", ...given] = Deno.args;
+if (!topic) throw new Error("Usage: mirror.ts SOURCE TARGET TOPIC [OFFSET…]");
+const source = await connectCluster({ bootstrapServers: from });
+const target = await connectCluster({ bootstrapServers: to });
+const init = { transactionalId: null, transactionTimeoutMs: 0 };
+const { producerId, producerEpoch } = await retry(() => target.call(api.InitProducerId, init));
+const lookup = { topics: [{ name: topic }], allowAutoTopicCreation: false };
+const { topicId, partitions } = (await retry(() => source.call(api.Metadata, lookup))).topics[0]!;
+const offsets = await Promise.all(partitions.map(async (_, partition) => {
+  if (given[partition]) return BigInt(given[partition]);
+  const isUnused = await findOffset(target, partition, "LATEST") === 0n;
+  if (isUnused) return findOffset(source, partition, "EARLIEST");
+  throw new Error(`Partition ${partition} of the target has had records. Pass offsets to go on.`);
+}));
+console.log(offsets.join(" "));
+await Promise.all(offsets.map((_, partition) => copyPartition(partition)));
+
+async function copyPartition(partition: number): Promise<never> {
+  const route = { leader: topic, partition };
+  const targetStart = await findOffset(target, partition, "LATEST");
+  let targetEnd = targetStart;
+  for (;;) {
+    const fetchOffset = offsets[partition]!;
+    const partitions = [{ partition, fetchOffset, partitionMaxBytes: 1 << 20 }];
+    const topics = [{ topic, topicId, partitions }];
+    const isolationLevel = api.IsolationLevel.READ_COMMITTED;
+    // A Fetch that waited for records would hold up the other partitions on its connection.
+    const request = { maxWaitMs: 0, minBytes: 1, isolationLevel, topics };
+    const { responses } = await retry(() => source.call(api.Fetch, request, { route }));
+    const data = responses[0]?.partitions[0] ?? { records: null }; // A quota can empty a response.
+    const fetched = readFetchedBatches(data, fetchOffset);
+    for (const batch of fetched) {
+      const { baseOffset, lastOffset, count, deleteHorizonMs, magic, timestampType } = batch;
+      const isCompacted = count !== Number(lastOffset - baseOffset) + 1 || deleteHorizonMs !== null;
+      if (baseOffset < fetchOffset || isCompacted || timestampType !== "create" || magic < 2) {
+        await sendRecords(batch, (await openBatch(batch)).filter((it) => it.offset >= fetchOffset));
+      } else await sendBatch(batch);
+    }
+    offsets[partition] = fetched.nextOffset;
+    if (fetched.nextOffset === fetchOffset) await sleep(100);
+  }
+
+  async function sendRecords({ codec }: Batch, opened: readonly LogRecord[]): Promise<void> {
+    const records = opened.map((record) => ({ ...record, offset: undefined }));
+    const [batch] = readBatches(await encodeBatch({ codec, records }));
+    if (records.length > 0) await sendBatch(batch!, opened);
+  }
+
+  /** Writes a batch, in halves if it is too large. `opened` has the records it was encoded from. */
+  async function sendBatch(batch: Batch, opened?: readonly LogRecord[]): Promise<void> {
+    const baseSequence = Number((targetEnd - targetStart) % 2n ** 31n);
+    const producer = { producerId, producerEpoch, baseSequence, isTransactional: false };
+    const records = rewriteBatch(batch, { ...producer, baseOffset: 0n, partitionLeaderEpoch: -1 });
+    const topicData = [{ name: topic, partitionData: [{ index: partition, records }] }];
+    const nextEnd = targetEnd + BigInt(batch.count!);
+    try {
+      await retry(async (isRetry) => {
+        // Sequence numbers alone do not prevent a duplicate. A broker forgets a producer whose last
+        // timestamp is older than producer.id.expiration.ms, and copies keep their timestamps.
+        if (isRetry && await findOffset(target, partition, "LATEST") === nextEnd) return {};
+        const request = { acks: -1, timeoutMs: 10_000, topicData };
+        const response = throwOnError(await target.call(api.Produce, request, { route }));
+        if (response.responses[0]!.partitionResponses[0]!.baseOffset === targetEnd) return response;
+        throw new Error(`Partition ${partition} of the target has gained or lost records.`);
+      });
+    } catch (error) {
+      const code = error instanceof ClientError && error.errorCode;
+      if (code !== ErrorCode.MESSAGE_TOO_LARGE || batch.count === 1) throw error;
+      const all = opened ?? await openBatch(batch);
+      await sendRecords(batch, all.slice(0, all.length >> 1));
+      return sendRecords(batch, all.slice(all.length >> 1));
+    }
+    targetEnd = nextEnd;
+    offsets[partition] = (opened?.at(-1)?.offset ?? batch.lastOffset) + 1n;
+    console.log(offsets.join(" "));
+  }
+}
+
+async function findOffset(client: typeof source, partition: number, spec: "EARLIEST" | "LATEST") {
+  const partitions = [{ partitionIndex: partition, timestamp: api.OffsetSpec[spec] }];
+  const request = { topics: [{ name: topic, partitions }] };
+  const route = { leader: topic, partition };
+  const { topics } = await retry(() => client.call(api.ListOffsets, request, { route }));
+  return topics[0]!.partitions[0]!.offset;
+}
+
+/** Repeats a call until it succeeds, or fails with an error code that is not retriable. */
+async function retry<T extends object>(call: (isRetry: boolean) => Promise<T>): Promise<T> {
+  for (let isRetry = false;; isRetry = true) {
+    try {
+      return throwOnError(await call(isRetry));
+    } catch (error) {
+      if (!(error instanceof ClientError)) throw error;
+      const isRetriable = error.errors?.every(({ retriable }) => retriable);
+      if (error.reason === "ERROR_RESPONSE" && !isRetriable) throw error;
+      console.warn(error.message);
+      await sleep(250);
+    }
+  }
+}

@@ -1,0 +1,171 @@
+// Runs docs/examples/mirror.ts between two fake clusters on real sockets.
+
+import { describe, expect, it, onTestFinished } from "vitest";
+import { ErrorCode } from "kafka-wire";
+import { type BatchInit, encodeBatch, readBatches } from "kafka-wire/records";
+import { type FakeCluster, type FakeTopicInit, startCluster } from "kafka-wire/testing";
+import { eventually } from "../interop/eventually.ts";
+import { readSingleBatch, V1_GZIP } from "../protocol/records/reference_batches.ts";
+import { utf8 } from "../support/bytes.ts";
+import { Program } from "../support/program.ts";
+
+type Configs = NonNullable<FakeTopicInit["configs"]>;
+
+const getLog = (kafka: FakeCluster, partition = 0) =>
+  kafka.topic("orders")!.partitions[partition]!.log;
+const listBatches = (kafka: FakeCluster) => [...readBatches(getLog(kafka).read(0n))];
+
+async function start(configs: Configs = {}) {
+  const topics = [{ name: "orders", partitions: 2, configs }];
+  const kafka = await startCluster({ brokers: 1, topics });
+  onTestFinished(() => kafka.close());
+  return kafka;
+}
+
+function startMirror(source: FakeCluster, target: FakeCluster, ...offsets: string[]): Program {
+  const args = [source.bootstrapServers, target.bootstrapServers, "orders", ...offsets];
+  const mirror = Program.startExample("mirror.ts", ...args);
+  onTestFinished(() => mirror.kill("SIGKILL"));
+  return mirror;
+}
+
+/** Appends one batch to partition 0, with a record for each key. */
+async function append(kafka: FakeCluster, keys: string, init: Partial<BatchInit> = {}) {
+  const records = [...keys].map((key, i) => ({
+    timestamp: BigInt(1_000 + i),
+    key: utf8(key),
+    value: utf8(key.repeat(100)),
+    headers: [{ key: "trace", value: utf8(key) }],
+  }));
+  getLog(kafka).append(await encodeBatch({ codec: "lz4", records, ...init }));
+}
+
+async function readContent(kafka: FakeCluster) {
+  const records = await kafka.readRecords("orders");
+  return records.map(({ offset: _, raw, ...content }) => ({ ...content, time: raw.timestamp }));
+}
+
+const readKeys = async (kafka: FakeCluster) =>
+  (await kafka.readRecords("orders")).map(({ key }) => key).join("");
+
+function waitForLine(mirror: Program, line: string): Promise<void> {
+  return eventually(() => expect(mirror.lines, mirror.stderr).toContain(line));
+}
+
+describe("mirror.ts", () => {
+  it("opens only the batches that it cannot pass on, and numbers all without gaps", async () => {
+    const [source, target] = [await start(), await start()];
+    const log = getLog(source);
+    const transaction = {
+      producerId: 9n,
+      producerEpoch: 0,
+      baseSequence: 0,
+      isTransactional: true,
+    };
+    const appendMarker = (producerId: bigint, type: number) => {
+      const records = [{
+        timestamp: 0n,
+        key: Uint8Array.of(0, 0, 0, type),
+        value: new Uint8Array(6),
+      }];
+      return append(source, "", {
+        ...transaction,
+        producerId,
+        codec: "none",
+        isControl: true,
+        records,
+      });
+    };
+    await append(source, "abc");
+    log.deleteBefore(1n);
+    await append(source, "de", transaction);
+    await append(source, "xx", { ...transaction, producerId: 8n });
+    await appendMarker(8n, 0);
+    await appendMarker(9n, 1);
+    await append(source, "fg", { timestampType: "logAppend", maxTimestamp: 5_000n });
+    await append(source, "hi", { deleteHorizonMs: 6_000n });
+    await append(source, "jkl");
+    await append(source, "mn");
+    const thinned = [{ offset: 14n, timestamp: 1n, key: utf8("k") }];
+    log.replaceBatches(
+      new Map([
+        [13n, await encodeBatch({ baseOffset: 13n, lastOffset: 15n, records: thinned })],
+        [16n, await encodeBatch({ baseOffset: 16n, lastOffset: 17n, records: [] })],
+      ]),
+    );
+    await append(source, "-".repeat(85));
+    log.replaceBatches(new Map([[18n, V1_GZIP]])); // It has the offsets 100 to 102.
+    // Encoding again would choose another base timestamp.
+    await append(source, "op", { baseTimestamp: 1n });
+    source.appendRecords("orders", [{ partition: 1, key: "q", value: null }]);
+
+    await waitForLine(startMirror(source, target), "105 1");
+    expect(await readContent(target)).toEqual(await readContent(source));
+    const copies = listBatches(target);
+    expect(copies.map(({ baseSequence }) => baseSequence)).toEqual([0, 2, 4, 6, 8, 9, 12]);
+    expect(new Set(copies.map(({ producerId }) => producerId)).size).toBe(1);
+    expect(copies[0]!.producerId).toBeGreaterThanOrEqual(0n);
+    expect(copies.map(({ deleteHorizonMs }) => deleteHorizonMs)).toEqual(Array(7).fill(null));
+    expect(copies.at(-1)).toMatchObject({
+      baseTimestamp: 1n,
+      block: readSingleBatch(log.read(103n)).block,
+    });
+  });
+
+  it("writes each record once when responses are lost and clusters restart", async () => {
+    const [source, target] = [await start(), await start()];
+    const mirror = startMirror(source, target);
+    const produce = { api: "Produce", kind: "error" } as const;
+    const faults = [
+      () => target.injectFault({ api: "Produce", kind: "reset" }),
+      () => target.injectFault({ ...produce, errorCode: ErrorCode.NOT_ENOUGH_REPLICAS }),
+      () =>
+        target.injectFault({ ...produce, errorCode: ErrorCode.REQUEST_TIMED_OUT, applied: true }),
+      () => source.injectFault({ api: "Fetch", kind: "truncate" }),
+      () => source.start(1),
+    ];
+    for (const [i, injectFault] of faults.entries()) {
+      injectFault();
+      await append(source, `${i}${i}`);
+      await waitForLine(mirror, `${2 * i + 2} 0`);
+    }
+    // The target writes a batch, and restarts without a response and without the producer's state.
+    target.injectFault({ api: "Produce", kind: "silence" });
+    await append(source, "ab");
+    await eventually(() => expect(getLog(target).endOffset).toBe(12n));
+    target.expireProducers("orders", 0);
+    target.start(1);
+    await append(source, "c");
+    await waitForLine(mirror, "13 0");
+    expect(await readKeys(target)).toBe("0011223344abc");
+  });
+
+  it("splits a batch that is too large, and stops at a record that is", async () => {
+    const [source, target] = [await start(), await start({ "max.message.bytes": "350" })];
+    await append(source, "abcdefg", { codec: "none" });
+    const records = [1, 400, 1].map((size) => ({
+      timestamp: 0n,
+      key: utf8("h"),
+      value: new Uint8Array(size),
+    }));
+    await append(source, "", { codec: "none", records });
+    const mirror = startMirror(source, target);
+    await expect(mirror.finish()).rejects.toThrow("MESSAGE_TOO_LARGE");
+    expect([await readKeys(target), mirror.lines.at(-1)]).toEqual(["abcdefgh", "8 0"]);
+  });
+
+  it("continues at given offsets, but stops where it would repeat or lose records", async () => {
+    const [source, target] = [await start(), await start()];
+    await append(source, "abcd");
+    await append(target, "ab");
+    await expect(startMirror(source, target).finish()).rejects.toThrow("has had records");
+    await expect(startMirror(source, target, "9", "0").finish()).rejects.toThrow("OUT_OF_RANGE");
+    const mirror = startMirror(source, target, "2", "0");
+    await waitForLine(mirror, "4 0");
+    expect(await readKeys(target)).toBe("abcd");
+
+    target.truncate("orders", 0, 0n);
+    await append(source, "e");
+    await expect(mirror.finish()).rejects.toThrow("gained or lost records");
+  });
+});
