@@ -67,6 +67,14 @@ describe("Produce on a fake broker", () => {
         .toBe(ErrorCode.INVALID_TIMESTAMP);
       expect(produce(cluster, await encode([{ key }], { codec })).baseOffset).toBe(0n);
     });
+    it(`ignores an append time that a producer has set, with compression ${codec}`, async () => {
+      const cluster = createCluster();
+      const header = { codec, timestampType: "logAppend", maxTimestamp: 5_000n } as const;
+      produce(cluster, await encode([{ timestamp: 1n }], header));
+      expect([...readBatches(getLog(cluster).read(0n))])
+        .toMatchObject([{ timestampType: "create", maxTimestamp: 5_000n }]);
+      expect(await cluster.readRecords("t")).toMatchObject([{ raw: { timestamp: 1n } }]);
+    });
     it(`converts batches to compression ${codec} and to log append time`, async () => {
       const cluster = createCluster({
         "compression.type": codec === "none" ? "uncompressed" : codec,

@@ -72,7 +72,9 @@ export function validateBatch(
   }
 
   const isAppendTime = configs.getString("message.timestamp.type") === "LogAppendTime";
-  if (bytes === batch.bytes && !isAppendTime && maxTimestamp === batch.maxTimestamp) return batch;
+  const keepsTimes = !isAppendTime && batch.timestampType === "create" &&
+    maxTimestamp === batch.maxTimestamp;
+  if (bytes === batch.bytes && keepsTimes) return batch;
   const rewritten = rewriteBatch(bytes === batch.bytes ? batch : parseBatch(bytes, 0, {}), {
     timestampType: isAppendTime ? "logAppend" : "create",
     maxTimestamp: isAppendTime ? nowMs : maxTimestamp,
