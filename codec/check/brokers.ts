@@ -9,8 +9,8 @@ import { toClientError } from "../client/errors/causes.ts";
 import { formatAddress } from "../client/machine/address.ts";
 import type { Endpoint } from "../client/redirect/decision.ts";
 import { parseHost } from "../client/redirect/host.ts";
+import { isShellSafe, toArgument } from "../platform/shell.ts";
 import { ApiKey, ErrorCode } from "../protocol/catalog/constants.ts";
-import { isShellSafe, toArgument } from "../protocol/shell.ts";
 import {
   type Contact,
   contact,

@@ -22,3 +22,9 @@ export function readFileStart(path: string | URL, maxBytes: number): Uint8Array 
     fs.closeSync(file);
   }
 }
+
+/** Returns the encoding of a text file: UTF-8, unless it has a byte order mark of UTF-16. */
+export function findEncoding(bytes: Uint8Array): "utf-8" | "utf-16le" | "utf-16be" {
+  if (bytes[0] === 0xff && bytes[1] === 0xfe) return "utf-16le";
+  return bytes[0] === 0xfe && bytes[1] === 0xff ? "utf-16be" : "utf-8";
+}

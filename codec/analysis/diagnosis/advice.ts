@@ -1,7 +1,7 @@
 // Makes advice fit its reader: settings have the names of the client's library, and commands can be
 // pasted into any shell.
 
-import { type ShellArgument, toArgument } from "../../protocol/shell.ts";
+import { type ShellArgument, toArgument } from "../../platform/shell.ts";
 import type { Connection, Evidence } from "../traffic/evidence.ts";
 
 /** Neutral words for the client settings that Java and librdkafka name alike. */

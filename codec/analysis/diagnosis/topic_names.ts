@@ -1,7 +1,7 @@
 // Puts the names of topics into findings. A rule keeps a topic as the messages had it at the time,
 // which can be an ID whose name the capture reveals only later, or never.
 
-import { toArgument } from "../../protocol/shell.ts";
+import { toArgument } from "../../platform/shell.ts";
 import { formatName, quoteName } from "../text/strings.ts";
 import { Names } from "../traffic/evidence.ts";
 import type { TopicIds } from "../traffic/topic_ids.ts";

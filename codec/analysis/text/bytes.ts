@@ -4,6 +4,7 @@ import { formatNumber } from "../../capture/format.ts";
 import { isMasked } from "../../capture/kafka/redaction.ts";
 import { recognizePayload } from "../payload.ts";
 import { escapeControls, formatString } from "./strings.ts";
+import { tryDecodeUtf8 } from "./utf8.ts";
 
 /** The number of bytes in one row of a hex dump. */
 export const ROW_BYTES = 16;
@@ -60,11 +61,8 @@ export function formatPayload(payload: Uint8Array | string | null): string {
 /** Formats a SASL token. Those of PLAIN and OAUTHBEARER are text with control characters. */
 export function formatToken(token: Uint8Array | string): string {
   if (typeof token === "string") return formatString(token);
-  try {
-    return formatString(new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(token));
-  } catch {
-    return formatBytes(token);
-  }
+  const text = tryDecodeUtf8(token);
+  return text === undefined ? formatBytes(token) : formatString(text);
 }
 
 /** Returns a hex dump of `bytes`. */

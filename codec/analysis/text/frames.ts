@@ -4,6 +4,7 @@ import { findDefects } from "../../capture/defects.ts";
 import type { UndecodableEvent } from "../../capture/event.ts";
 import { formatCount, formatNumber } from "../../capture/format.ts";
 import { NO_HEADER } from "../../capture/kafka/header.ts";
+import { isOverLimit } from "../../capture/kafka/body.ts";
 import { formatPath } from "../../protocol/wire/mod.ts";
 import type { KnownConnection } from "../connection_table.ts";
 import type { FrameEvent } from "../event_fields.ts";
@@ -179,6 +180,6 @@ function describeReason({ reason, version, apiKey, failedAt }: UndecodableEvent)
   if (reason === "unsupported-version") return `${text} ${version}`;
   if (reason === "unknown-api") return `${text} ${apiKey}`;
   if (reason !== "malformed" || !failedAt) return text;
-  if (failedAt.reason.startsWith("limit")) return "over a limit";
+  if (isOverLimit(failedAt.reason)) return "over a limit";
   return `${text} at ${formatPath(failedAt.path) || "the end"}`;
 }

@@ -14,7 +14,7 @@ import {
   Reader,
   type TaggedField,
 } from "../../protocol/wire/mod.ts";
-import { isBinaryUtf8 } from "../kafka/body.ts";
+import { isBinaryUtf8, isOverLimit } from "../kafka/body.ts";
 import { visitFieldsAt } from "../kafka/fields.ts";
 import { MAX_ERROR_CODE } from "../kafka/inference.ts";
 import { findSecrets } from "../kafka/redaction.ts";
@@ -215,7 +215,7 @@ class ProbingReader extends Reader {
   }
 
   override error(reason: DecodeReason): never {
-    if (reason.startsWith("limit") && this.#secretPaths.length > 0) {
+    if (isOverLimit(reason) && this.#secretPaths.length > 0) {
       // What a limit has kept the probe from reading may have a secret anywhere.
       this.#seen.isLimited = true;
       this.#seen.secrets.push([this.#offset + this.position, Infinity]);

@@ -1,6 +1,11 @@
 // Decodes the body of a frame, and notes on the way whether redaction has to search it.
 
-import { DecodeError, type MessageCodec, Reader } from "../../protocol/wire/mod.ts";
+import {
+  DecodeError,
+  type DecodeReason,
+  type MessageCodec,
+  Reader,
+} from "../../protocol/wire/mod.ts";
 import type { DecoderLimits } from "../options.ts";
 import type { Struct } from "./fields.ts";
 
@@ -16,6 +21,10 @@ export interface Body {
    * from the decoded fields takes about as long as decoding them.
    */
   readonly isPlain: boolean;
+}
+
+export function isOverLimit(reason: DecodeReason | undefined): boolean {
+  return reason === "limit" || reason === "limit-memory";
 }
 
 /** Returns the decoded body, or the error if it is malformed. */
@@ -53,7 +62,7 @@ class BodyReader extends Reader {
   /** After a `DecodeError`, the decoder would read up to the limit again, only to find the path. */
   override error(...details: Parameters<Reader["error"]>): DecodeError {
     const error = super.error(...details);
-    if (!error.reason.startsWith("limit")) return error;
+    if (!isOverLimit(error.reason)) return error;
     this.limitError = error;
     throw new Error(error.message);
   }

@@ -9,7 +9,7 @@ import type { DecoderLimits } from "../options.ts";
 import type { Side } from "../packet.ts";
 import { HandshakeType } from "../tls/handshake.ts";
 import { ContentType, readRecordLength, RECORD_HEADER_BYTES } from "../tls/record.ts";
-import { decodeBody } from "./body.ts";
+import { decodeBody, isOverLimit } from "./body.ts";
 import { type Chunk, skipBytes } from "./chunk.ts";
 import {
   classifyRequest,
@@ -408,7 +408,7 @@ export class ProtocolDetector {
     if (bodyStart === undefined) return "malformed";
     const body = decodeBody(codec, frame.subarray(bodyStart), version, this.#limits);
     if (body instanceof DecodeError) {
-      return body.reason.startsWith("limit") ? "unchecked" : "malformed";
+      return isOverLimit(body.reason) ? "unchecked" : "malformed";
     }
     return body.trailingBytes === 0 ? "exact" : "trailing-bytes";
   }

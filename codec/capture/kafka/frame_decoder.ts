@@ -15,7 +15,7 @@ import type {
 } from "../event.ts";
 import { captureLimits, type CaptureOptions, type DecoderLimits } from "../options.ts";
 import type { CaptureTime, Mutable } from "../packet.ts";
-import { type Body, decodeBody } from "./body.ts";
+import { type Body, decodeBody, isOverLimit } from "./body.ts";
 import type { Draft, EventQueue, FrameDraft } from "./event_queue.ts";
 import type { Struct } from "./fields.ts";
 import {
@@ -206,7 +206,7 @@ export class FrameDecoder {
       limits: this.#limits,
       onSpan: (span) => end = Math.max(end, span.end),
     });
-    if (error?.reason.startsWith("limit")) return undefined;
+    if (isOverLimit(error?.reason)) return undefined;
     if (error) return missing > 0 && error.reason === "truncated";
     return length - bodyStart - end <= (request ? 0 : MAX_TRAILING_BYTES);
   }
@@ -306,7 +306,7 @@ export class FrameDecoder {
     const wording = hasOwnWording && { problem };
     const failedAt = { reason, path, offset, expected, found, ...wording };
     // Tracing a body that is over a limit would take several times what the limit is meant to allow.
-    if (reason.startsWith("limit")) {
+    if (isOverLimit(reason)) {
       const event = this.#createUndecodable(frame, info, frame.holeCause ?? "malformed");
       if (!frame.holeCause) event.failedAt = failedAt;
       if (this.#redact) redactEvent(event, undefined, "body");

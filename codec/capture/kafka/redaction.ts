@@ -79,11 +79,9 @@ export const ASTERISK = 0x2a;
 /** This many printable bytes in a row are treated as text, even if they were read as numbers. */
 const MIN_TEXT_BYTES = 4;
 
-/** Control characters other than white space. The length prefixes of most fields contain them. */
-const BINARY_CHARACTER = /[^\P{Cc}\t\n\r]/u;
-
+/** Looks for control characters other than white space, as most length prefixes contain. */
 export function isBinary(text: string): boolean {
-  return BINARY_CHARACTER.test(text);
+  return /[^\P{Cc}\t\n\r]/u.test(text);
 }
 
 /**

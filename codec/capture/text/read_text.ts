@@ -1,5 +1,6 @@
 // Detects the format of pasted text, and extracts the bytes that it describes.
 
+import { findEncoding } from "../../platform/files.ts";
 import { DecodeError } from "../../protocol/wire/mod.ts";
 import { containsSecret } from "../tls/key_log.ts";
 import { readBase64 } from "./base64.ts";
@@ -130,11 +131,8 @@ function toDecodeError(text: string, mismatch: FormatMismatch, hint: string): De
 
 /** Returns the text of a file. It is UTF-8, unless it starts with the byte order mark of UTF-16. */
 export function decodeTextFile(bytes: Uint8Array): string {
-  let encoding = "utf-8";
-  if (bytes[0] === 0xff && bytes[1] === 0xfe) encoding = "utf-16le";
-  if (bytes[0] === 0xfe && bytes[1] === 0xff) encoding = "utf-16be";
   // Browsers cannot decode a view of a SharedArrayBuffer, so decode a copy.
-  return new TextDecoder(encoding).decode(new Uint8Array(bytes));
+  return new TextDecoder(findEncoding(bytes)).decode(new Uint8Array(bytes));
 }
 
 const SAMPLE_BYTES = 4_096;

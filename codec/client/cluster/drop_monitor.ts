@@ -57,9 +57,6 @@ const REMINDER_MS = 60_000;
 export const CHECK_REQUEST_SIZE =
   "The broker (socket.request.max.bytes) or a proxy may limit the size of requests. Raise that limit, or send less at a time. For a producer, lower maxRequestSize.";
 
-export const USE_NEWER_PRODUCE =
-  "Use version 3 or later, whose records are batches of message format 2.";
-
 /** The lowest version of Produce that Kafka 4 implements, and the highest that Kafka 4.0 has. */
 const KAFKA_4_PRODUCE = { min: 3, max: 12 };
 
@@ -181,12 +178,13 @@ export class DropMonitor {
     if (version < findLowestVersion(connection, api.key)) {
       const problem = `${cause.problem}, probably because Kafka 4 advertises ${api.name} ` +
         `version ${version} but does not implement it`;
-      return { ...cause, problem, advice: USE_NEWER_PRODUCE };
+      const advice = "Use version 3 or later, whose records are batches of message format 2.";
+      return { ...cause, problem, advice, blamesRequest: true };
     }
     const { count = 0, size } = this.#largeDrops.get(connection.nodeId) ?? {};
     if (count < 2) return cause;
     const problem = `${cause.problem}, as it keeps doing at requests of ${size} bytes or more`;
-    return { ...cause, problem, advice: CHECK_REQUEST_SIZE };
+    return { ...cause, problem, advice: CHECK_REQUEST_SIZE, blamesRequest: true };
   }
 }
 

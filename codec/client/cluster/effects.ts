@@ -130,6 +130,7 @@ export interface Cause {
   readonly nodeId?: number | undefined;
   readonly errorCode?: number | undefined;
   readonly code?: "THROTTLED" | undefined;
+  readonly blamesRequest?: boolean | undefined;
   readonly lastFailure?: RequestFailureReason | undefined;
   readonly connectionFailure?:
     | { readonly [Field in keyof FailureDetail]?: FailureDetail[Field] | undefined }

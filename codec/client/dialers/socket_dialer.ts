@@ -8,7 +8,7 @@ import {
 } from "../../platform/sockets.ts";
 import { getReadBuffer } from "./read_buffer.ts";
 import { throwOnErrors } from "../../protocol/options/validate.ts";
-import { isShellSafe } from "../../protocol/shell.ts";
+import { isShellSafe } from "../../platform/shell.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { formatAddress } from "../machine/address.ts";
 import { settingError } from "../machine/options.ts";

@@ -67,11 +67,12 @@ export function describeCause({ action, problem }: ClientError): string {
 
 /** Converts a cause that the `Cluster` machine has found to the fields of an error. */
 export function toErrorFields(cause: Cause): Omit<ErrorFields, "reason"> {
-  const { problem, lastFailure, errorCode, advice, connectionFailure: failure } = cause;
+  const { problem, lastFailure, errorCode, advice, blamesRequest, connectionFailure: failure } =
+    cause;
   const nodeId = cause.nodeId! >= 0 ? cause.nodeId : undefined;
   const { code = cause.code, tlsProblem, advertised, dialled, isRedirected } = failure ?? {};
-  const address = { advertised, dialled, isRedirected };
-  const fields = { problem, lastFailure, errorCode, nodeId, advice, code, tlsProblem, ...address };
+  const details = { code, tlsProblem, advertised, dialled, isRedirected };
+  const fields = { problem, lastFailure, errorCode, nodeId, advice, blamesRequest, ...details };
   return failure?.cause === undefined ? fields : { ...fields, cause: failure.cause };
 }
 
@@ -80,8 +81,9 @@ export function toErrorFields(cause: Cause): Omit<ErrorFields, "reason"> {
  * unless it has an error code: it has only described the connections as they were at that time.
  */
 export function toCause(error: ClientError): Cause | undefined {
-  const { reason, route, problem, lastFailure, errorCode, advice } = error;
+  const { reason, route, problem, lastFailure, errorCode, advice, blamesRequest } = error;
   if (reason === "CALL_TIMEOUT" && route && errorCode === undefined) return undefined;
   const code = reason === "THROTTLED" ? reason : undefined;
-  return { problem, lastFailure, errorCode, advice, code, connectionFailure: lastFailure && error };
+  const connectionFailure = lastFailure && error;
+  return { problem, lastFailure, errorCode, advice, blamesRequest, code, connectionFailure };
 }

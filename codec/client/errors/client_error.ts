@@ -168,6 +168,8 @@ export class ClientError extends Error {
   declare readonly dialled?: Endpoint | undefined;
   /** @internal Set if the redirector has replaced the advertised address. */
   declare readonly isRedirected?: boolean | undefined;
+  /** @internal Set if the broker has closed the connection at the request's size or version. */
+  declare readonly blamesRequest?: boolean | undefined;
   /** The last connection failure, if that is not the `reason` itself. */
   declare readonly lastFailure?: RequestFailureReason | undefined;
   /** For a cluster client, the route of the call. */

@@ -1,5 +1,6 @@
+import { findEncoding } from "../../platform/files.ts";
+import { isShellSafe } from "../../platform/shell.ts";
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
-import { isShellSafe } from "../../protocol/shell.ts";
 import { escapeControls, quote } from "../../protocol/wire/escape.ts";
 import type { SaslOptions } from "../connection/sasl_options.ts";
 import { settingError } from "../machine/options.ts";
@@ -30,8 +31,6 @@ export interface SecurityContext {
 }
 
 export const JKS_MAGIC = "\xFE\xED\xFE\xED";
-/** `-BEGIN` in UTF-16 of either byte order, as `keytool … > ca.pem` writes it in Windows PowerShell. */
-const UTF16_PEM = "-\0B\0E\0G\0I\0N";
 
 /** Properties that have no effect on PEM stores or on the built-in mechanisms. */
 const WITHOUT_EFFECT = [
@@ -99,12 +98,13 @@ export class SecurityProperties {
     const path = this.take(name)!;
     const kind = name.split(".")[1];
     try {
-      // A store may be binary. `TextDecoder` would alter it, as its "latin1" is Windows-1252.
-      const contents = Array.from(readFile(path), (byte) => String.fromCharCode(byte)).join("");
-      if (!contents.includes("\0")) return contents;
-      if (contents.includes(UTF16_PEM)) {
+      const bytes = readFile(path);
+      if (findEncoding(bytes) !== "utf-8") {
         return this.reject(name, `${quote(path, 300)} is UTF-16; save it as UTF-8`);
       }
+      // A store may be binary. `TextDecoder` would alter it, as its "latin1" is Windows-1252.
+      const contents = Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
+      if (!contents.includes("\0")) return contents;
       const isStore = kind === "keystore" || kind === "truststore";
       if (!convertStore || !isStore) {
         return this.reject(name, explainConversion(name, path, contents));

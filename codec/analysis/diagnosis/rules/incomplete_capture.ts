@@ -2,7 +2,7 @@
 // These are properties of the capture, and never a fault of a client or broker.
 
 import type { CaptureEvent } from "../../../capture/event.ts";
-import { toArgument } from "../../../protocol/shell.ts";
+import { toArgument } from "../../../platform/shell.ts";
 import { increment } from "../../summary/counting.ts";
 import type { Closure } from "../../traffic/connections.ts";
 import { type Connection, Evidence } from "../../traffic/evidence.ts";

@@ -5,7 +5,7 @@
 
 import { type Defect, findDefects } from "../../../capture/defects.ts";
 import type { Direction } from "../../../capture/event.ts";
-import { toArgument } from "../../../protocol/shell.ts";
+import { toArgument } from "../../../platform/shell.ts";
 import type { FrameEvent } from "../../event_fields.ts";
 import { nameCorruptBatch } from "../../text/records.ts";
 import { quoteName } from "../../text/strings.ts";

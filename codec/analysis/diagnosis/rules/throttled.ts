@@ -2,7 +2,7 @@
 // request with `acks=0` has no response, so nothing reports it there.
 
 import { formatCount } from "../../../capture/format.ts";
-import { toArgument } from "../../../protocol/shell.ts";
+import { toArgument } from "../../../platform/shell.ts";
 import { getThrottleTimeMs } from "../../event_fields.ts";
 import type { Response } from "../../traffic/connections.ts";
 import { type Connection, Evidence, Names } from "../../traffic/evidence.ts";

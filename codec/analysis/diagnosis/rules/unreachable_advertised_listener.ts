@@ -6,7 +6,7 @@
 // gets no further looks like a tool that lists metadata. `kafka-wire check` tries the name itself.
 
 import { groupBy } from "../../../protocol/group_by.ts";
-import { toArgument } from "../../../protocol/shell.ts";
+import { toArgument } from "../../../platform/shell.ts";
 import { isAt, type Listener } from "../../traffic/cluster.ts";
 import { Evidence, Names, type Server } from "../../traffic/evidence.ts";
 import { formatClientCommand } from "../advice.ts";

@@ -12,7 +12,7 @@ import type { Output } from "../output.ts";
 import { runInterruptibly, waitForAbort } from "../signals.ts";
 import { Coverage } from "./coverage.ts";
 import { parseCanaryOptions, readClientOptions, validateRecordArguments } from "./options.ts";
-import { formatJsonRecord, formatPlainRecord } from "./record_lines.ts";
+import { formatJsonRecord, formatPlainRecord } from "./format_records.ts";
 import { CLOSE_TIMEOUT_MS, Session } from "./session.ts";
 import { readTail } from "./tail.ts";
 

@@ -11,7 +11,7 @@ import type { Output } from "../output.ts";
 import { runInterruptibly, waitForAbort } from "../signals.ts";
 import { describeError } from "./errors.ts";
 import { parseCanaryOptions, readClientOptions, validateRecordArguments } from "./options.ts";
-import { parseJsonRecord, parsePlainRecord, readLines } from "./record_lines.ts";
+import { parseJsonRecord, parsePlainRecord, readLines } from "./parse_records.ts";
 import { CLOSE_TIMEOUT_MS, Session } from "./session.ts";
 
 /** A line of JSON can be this many times as long as its record, if that has many empty headers. */

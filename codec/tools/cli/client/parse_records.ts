@@ -1,22 +1,17 @@
-// The two formats of `produce` and `consume`. Plain lines have a value and optionally a key. NDJSON
-// has the whole record, with bytes as text if they are UTF-8, and otherwise in a `…Base64` field.
+// Reads the input of `produce`, in the formats of format_records.ts.
 
-import { convertInt64 } from "../../../analysis/json_numbers.ts";
-import { escapeControls } from "../../../analysis/text/strings.ts";
 import { tryDecodeUtf8 } from "../../../analysis/text/utf8.ts";
-import type { ConsumerRecord } from "../../../client/consumer/types.ts";
 import type { ProducerRecord, RecordData } from "../../../client/producer/types.ts";
+import { findEncoding } from "../../../platform/files.ts";
 import { concatBytes } from "../../../protocol/records/concat_bytes.ts";
-import { formatBase64, parseBase64 } from "../../../protocol/wire/base64.ts";
+import { parseBase64 } from "../../../protocol/wire/base64.ts";
 import { describeUnknown } from "../arguments.ts";
 import { CliError } from "../errors.ts";
-import type { Line } from "../output.ts";
 
 /** A record from standard input. The command may supply its topic. */
 type InputRecord = Omit<ProducerRecord, "topic"> & { readonly topic?: string | undefined };
 
 type JsonObject = { readonly [field: string]: unknown };
-type MutableJson = { [field: string]: unknown };
 
 const LINE_FEED = 0x0a;
 const CARRIAGE_RETURN = 0x0d;
@@ -27,44 +22,6 @@ const RECORD_FIELDS = [
   ...["topic", "partition", "offset", "timestamp", "keyBase64", "headers"],
   ...HEADER_FIELDS,
 ];
-
-/** Escaping makes text up to six times as long, so a larger record is formatted in parts. */
-const MAX_WHOLE_BYTES = 1 << 20;
-/** Matches a part of a text. It does not split a surrogate pair. */
-const TEXT_PART = /[^]{1,16384}/gu;
-
-const strictUtf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
-const lenientUtf8 = new TextDecoder("utf-8", { ignoreBOM: true });
-/** Kafka's console consumer prints a missing key or value like this. */
-const NULL = new TextEncoder().encode("null");
-
-/** Returns a record's value, after its key if there is a separator. */
-export function formatPlainRecord(
-  { key, value }: ConsumerRecord,
-  separator: Uint8Array | undefined,
-  isTerminal: boolean,
-): Line {
-  if (isTerminal) return formatForTerminal(key, separator, value);
-  // `Output` copies the parts anyway. Joining them here would allocate a buffer for each record.
-  return separator ? [key ?? NULL, separator, value ?? NULL] : value ?? NULL;
-}
-
-function* formatForTerminal(
-  key: Uint8Array | null,
-  separator: Uint8Array | undefined,
-  value: Uint8Array | null,
-): Generator<string> {
-  if (separator) {
-    yield* escapeInParts(key);
-    yield lenientUtf8.decode(separator);
-  }
-  yield* escapeInParts(value);
-}
-
-function* escapeInParts(bytes: Uint8Array | null): Generator<string> {
-  const text = lenientUtf8.decode(bytes ?? NULL);
-  for (const [part] of text.matchAll(TEXT_PART)) yield escapeControls(part);
-}
 
 /**
  * Returns the record of a line, or `undefined` for a blank line that should have had a key.
@@ -99,65 +56,18 @@ function findSeparator(text: Uint8Array, separator: Uint8Array): number {
   return -1;
 }
 
-/** Returns a record as one line of JSON. */
-export function formatJsonRecord(record: ConsumerRecord): Line {
-  const { topic, partition, offset, timestamp, key, value, headers } = record;
-  const json: MutableJson = { topic, partition, offset: convertInt64(offset), timestamp };
-  addData(json, "key", key);
-  addData(json, "value", value);
-  json["headers"] = headers.map(({ key, value }) => addData({ key }, "value", value));
-  let size = (key?.length ?? 0) + (value?.length ?? 0);
-  for (const header of headers) size += header.key.length + (header.value?.length ?? 0);
-  return size > MAX_WHOLE_BYTES ? stringifyInParts(json) : stringify(json);
-}
-
-function stringify(json: unknown): string {
-  return escapeControls(JSON.stringify(json));
-}
-
-/** Yields the same text as `stringify` returns. */
-function* stringifyInParts(json: unknown): Generator<string> {
-  if (typeof json === "string") {
-    yield '"';
-    for (const [part] of json.matchAll(TEXT_PART)) yield stringify(part).slice(1, -1);
-    yield '"';
-  } else if (Array.isArray(json)) {
-    yield "[";
-    for (const [i, element] of json.entries()) {
-      if (i > 0) yield ",";
-      yield* stringifyInParts(element);
-    }
-    yield "]";
-  } else if (typeof json === "object" && json !== null) {
-    yield "{";
-    for (const [i, [field, value]] of Object.entries(json).entries()) {
-      yield `${i > 0 ? "," : ""}"${field}":`;
-      yield* stringifyInParts(value);
-    }
-    yield "}";
-  } else yield stringify(json);
-}
-
-/** Adds a field and returns `json`. Spreading an object with a computed name would be slower. */
-function addData(json: MutableJson, field: "key" | "value", bytes: Uint8Array | null): JsonObject {
-  const text = bytes && tryDecodeUtf8(bytes);
-  if (text !== undefined) json[field] = text;
-  else json[field === "key" ? "keyBase64" : "valueBase64"] = formatBase64(bytes!);
-  return json;
-}
-
 /**
- * Parses a line of {@linkcode formatJsonRecord}, or returns `undefined` for a blank one. The offset
+ * Parses a line of `formatJsonRecord`, or returns `undefined` for a blank one. The offset
  * is ignored, and the producer validates the partition and the timestamp.
  *
  * @throws {CliError} If the line is invalid. The message does not quote its values.
  */
 export function parseJsonRecord(line: Uint8Array): InputRecord | undefined {
+  const text = tryDecodeUtf8(line)?.trim();
+  if (text === "") return undefined;
   let json: unknown;
   try {
-    const text = strictUtf8.decode(line).trim();
-    if (text === "") return undefined;
-    json = JSON.parse(text);
+    json = JSON.parse(text ?? "");
   } catch {
     throw new CliError("It is not valid JSON in UTF-8.");
   }
@@ -243,13 +153,13 @@ export async function* readLines(
 
 /** A binary value may contain a CR too, but then has other control characters or is not UTF-8. */
 function isTextWithCarriageReturns(bytes: Uint8Array): boolean {
-  const text = lenientUtf8.decode(bytes);
+  const text = tryDecodeUtf8(bytes) ?? "";
   return /\r[^\r]/.test(text) && !/(?![\t\r])[\p{Cc}\uFFFD]/u.test(text);
 }
 
 /** @throws {CliError} If the line starts with the byte order mark of UTF-16. */
 function readFirstLine(line: Uint8Array): Uint8Array {
-  if (line[0] === 0xff && line[1] === 0xfe || line[0] === 0xfe && line[1] === 0xff) {
+  if (findEncoding(line) !== "utf-8") {
     throw new CliError(
       "The input starts with the byte order mark of UTF-16, which Windows PowerShell's > writes. " +
         "Save it as UTF-8. If it is binary, use --ndjson with valueBase64.",
