@@ -137,10 +137,6 @@ async function run(work: Work, clusterOptions: ClusterOptions) {
 function getExpected(client: string, api: string): RegExp {
   const isForWarning = client === "a share consumer" && api === "DescribeConfigs";
   if (OPTIONAL_APIS.includes(api) || isForWarning) return /^done$/;
-  // A client sends these two whatever the broker offers. The broker then closes the connection.
-  if (api === "ApiVersions" || api === "SaslHandshake") {
-    return /^ClientError: Cannot connect .* closed the connection/;
-  }
   return new RegExp(`^(Client|Encode)Error: .*\\b${api}(Request)?\\b`);
 }
 

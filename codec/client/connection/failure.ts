@@ -171,11 +171,20 @@ export function tlsAlertFailure(code: string | undefined): Failure | undefined {
   return { reason: "AUTH_FAILED", code, problem, tlsProblem: "rejected" };
 }
 
-/** The broker closed or reset the socket. */
-export function closeFailure(code: string | undefined, isTlsHandshake: boolean): Failure {
+/**
+ * The broker closed or reset the socket.
+ *
+ * @param request The connection's own request that was in flight. No other error would name it.
+ */
+export function closeFailure(
+  code: string | undefined,
+  isTlsHandshake: boolean,
+  request?: string,
+): Failure {
   const isReset = code !== undefined && (RESET_CODES.includes(code) || code === "EPIPE");
   const reason = isReset ? "PEER_RESET" : "PEER_CLOSED";
   const problem = `the broker ${isReset ? "reset" : "closed"} the connection`;
+  if (request) return { reason, code, problem: `${problem} after the ${request} request` };
   if (!isTlsHandshake) return { reason, code, problem };
   const hint = "during the TLS handshake; check that the listener uses TLS";
   return { reason, code: "PEER_NOT_TLS", problem: `${problem} ${hint}` };

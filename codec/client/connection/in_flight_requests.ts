@@ -87,6 +87,7 @@ export class InFlightRequests {
   nextCorrelationId = 0;
   private queue: InFlightRequest[] = [];
   private reader: FrameReader | undefined = undefined;
+  private internalApiName: string | undefined = undefined;
   private nextWriteSeq = 0;
   private flushedWriteSeq = -1;
   /** The correlation ID of this socket's latest request that expects no response. */
@@ -121,6 +122,11 @@ export class InFlightRequests {
    */
   get count(): number {
     return this.queue[0]?.id === null ? 0 : this.queue.length;
+  }
+
+  /** The name of the ApiVersions or SASL request in flight, if there is one. */
+  get internalRequest(): string | undefined {
+    return this.queue[0]?.id === null ? this.internalApiName : undefined;
   }
 
   /** As in the Java client, a request can only be written once the previous one is flushed. */
@@ -209,6 +215,7 @@ export class InFlightRequests {
   ): void {
     const flexible = api.flexibleFrom !== null && apiVersion >= api.flexibleFrom;
     const body = api.encodeRequest(message, apiVersion);
+    this.internalApiName = api.name;
     this.send({ id: null, apiKey: api.key, apiVersion, flexible, body, timeoutMs });
   }
 

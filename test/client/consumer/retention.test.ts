@@ -14,7 +14,7 @@ const LATEST = { ...EAGER, autoOffsetReset: "latest" } as const;
 const NO_EPOCHS = { ...ONE_PARTITION, versions: { OffsetForLeaderEpoch: null } };
 const ALWAYS = { times: Infinity };
 
-type Commit = (t: Deployment, consumer: Consumer, input: ConsumerRecord[]) => Promise<unknown>;
+type Commit = (t: Deployment, consumer: Consumer, input: ConsumerRecord[]) => Promise<void>;
 
 const COMMITS = {
   "commit()": (_, consumer) => consumer.commit(),
