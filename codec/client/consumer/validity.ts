@@ -107,10 +107,10 @@ export class Validity {
     if (this.isOutOfRange) this.#state = position < start ? "expired" : "rejected";
   }
 
-  /** Is called when a request for the partition has failed. */
+  /** Is called when a request has failed for another reason. A later commit can check again. */
   handleFailure(isTransient: boolean): void {
-    if (this.isCheckingStart && !isTransient) this.reject();
-    else if (this.#state === "checkingStartOnce") this.#state = "outOfRange";
+    const isRetried = this.#state === "checkingStart" && isTransient;
+    if (this.isCheckingStart && !isRetried) this.#state = "outOfRange";
   }
 
   #isIn(...states: State[]): boolean {

@@ -67,6 +67,29 @@ describe('with "none", the records that retention has deleted since their delive
       expect(t.committed()).toBe(10);
     });
 
+    test(`are committed by ${name} while a new loop's Fetch is in flight`, async (t) => {
+      const { reader, consumer, failAfter } = await readTen(t, MANUAL);
+      await failAfter(expire);
+      await t.sleep(2_000);
+      t.cluster.injectFault({ kind: "slow", api: "Fetch", delayMs: 3_000 });
+      const reading = reader.read().catch(() => {});
+      await t.sleep(100);
+      await commit(t, consumer, reader.records);
+      expect(t.committed()).toBe(10);
+      await reading;
+    });
+
+    test(`are withheld by ${name} only while the lookup is denied`, async (t) => {
+      const { reader, consumer, failAfter } = await readTen(t, MANUAL);
+      await failAfter(expire);
+      t.fail("ListOffsets", "TOPIC_AUTHORIZATION_FAILED");
+      const { message } = await catchClientError(commit(t, consumer, reader.records));
+      expect([t.committed(), message]).toEqual([0, expect.stringContaining("TOPIC_AUTHORIZ")]);
+      if (name === "a transaction") return; // Its abort has moved the consumer back.
+      await commit(t, consumer, reader.records);
+      expect(t.committed()).toBe(10);
+    });
+
     test(`are not committed by ${name} while the leader gives no answer`, async (t) => {
       const { reader, consumer, failAfter } = await readTen(t, MANUAL);
       await failAfter(expire);
@@ -109,15 +132,6 @@ describe('with "none", the records that retention has deleted since their delive
     for (const _ of [1, 2, 3]) await expect(reader.read()).rejects.toMatchObject(NO_OFFSET);
     expect(t.count("ListOffsets") - before).toBe(1);
   });
-
-  test("are withheld if the lookup is denied", async (t) => {
-    const { reader, consumer, failAfter } = await readTen(t, MANUAL);
-    await failAfter(expire);
-    const before = t.count("ListOffsets");
-    t.fail("ListOffsets", "TOPIC_AUTHORIZATION_FAILED", ALWAYS);
-    await expect(consumer.commit(reader.records)).rejects.toMatchObject(NO_OFFSET);
-    expect([t.committed(), t.count("ListOffsets") - before]).toEqual([0, 1]);
-  });
 });
 
 describe('with "none", the records that a broker without epochs has lost', () => {
@@ -140,6 +154,14 @@ describe('with "none", the records that a broker without epochs has lost', () =>
       expect([(await committing)?.reason, t.committed()]).toEqual([expected, 0]);
     });
   }
+
+  test("are not committed after a seek to the end that the log once had", async (t) => {
+    const { consumer, failAfter } = await readTen(t, MANUAL);
+    await failAfter(truncate);
+    consumer.seek(P0, 10n);
+    await expect(consumer.commit()).rejects.toMatchObject(NO_OFFSET);
+    expect(t.committed()).toBe(0);
+  });
 
   for (const times of [1, Infinity]) {
     test(`are not committed automatically or by close after ${times} failed lookups`, async (t) => {
@@ -218,6 +240,18 @@ describe("the lookup of the start of the log", () => {
     t.append(1, P1.partition);
     await t.untilEqual(() => reader.offsets(1).length, 1, 600);
   }, ONE_BROKER);
+});
+
+test('"latest" skips no record if the log grows past the offset during the reset', async (t) => {
+  t.append(10);
+  t.setCommitted(12);
+  const reader = await t.connect(LATEST);
+  const recover = t.fail("ListOffsets", "LEADER_NOT_AVAILABLE", ALWAYS);
+  reader.read();
+  await t.sleep(8_000);
+  t.append(5);
+  recover();
+  await t.untilEqual(() => reader.offsets().join(), "12,13,14");
 });
 
 test("an application can skip to the end at the offsetReset event", async (t) => {

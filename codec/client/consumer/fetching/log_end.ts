@@ -10,6 +10,8 @@ const MAX_AGE_MS = 5_000;
  */
 export class LogEnd {
   #offset: bigint | undefined;
+  /** Whether the log may have been truncated since the leader last reported the end. */
+  #isDoubtful = false;
   /** When the leader last reported the end. */
   #reportedMs = -Infinity;
   /**
@@ -20,6 +22,11 @@ export class LogEnd {
 
   get offset(): bigint | undefined {
     return this.#offset;
+  }
+
+  /** An offset that the log is known to reach. */
+  get lowerBound(): bigint {
+    return this.#isDoubtful ? 0n : this.#offset ?? 0n;
   }
 
   /**
@@ -34,6 +41,12 @@ export class LogEnd {
   update(offset: bigint, nowMs: number): void {
     this.#offset = offset;
     this.#reportedMs = nowMs;
+    this.#isDoubtful = false;
+  }
+
+  /** Is called when the leader lacks the position, so the log may end earlier than it did. */
+  doubt(): void {
+    this.#isDoubtful = true;
   }
 
   /** Stores the end that a follower has reported, unless it is lower, because followers can lag. */

@@ -281,7 +281,10 @@ export class Positions {
   handleLookupResult(partition: FetchingPartition, result: EpochOffset): void {
     const lookup = partition.lookup as LeaderLookup;
     const { type, end, invalidOffset } = lookup;
-    const found = { offset: result.offset, leaderEpoch: result.leaderEpoch };
+    // The log may have grown past the offset meanwhile. Going to its end would then skip records.
+    const found = type === "end" && (invalidOffset ?? result.offset) < result.offset
+      ? { offset: invalidOffset!, leaderEpoch: -1 }
+      : { offset: result.offset, leaderEpoch: result.leaderEpoch };
     if (type === "time" && !end) return partition.continueWith({ ...lookup, end: found });
     // An offset that is out of range, and not below the start, is beyond the end.
     const isBeyondEnd = (invalidOffset ?? -1n) > found.offset;
@@ -350,6 +353,7 @@ export class Positions {
   handleOutOfRange(partition: FetchingPartition, isNewTopic: boolean = false): void {
     const { autoOffsetReset, groupId, enableAutoCommit } = this.#context.settings;
     const { position: invalidOffset, validity, commits } = partition;
+    partition.end.doubt();
     if (autoOffsetReset === "none") {
       const isCommitDue = groupId !== undefined && enableAutoCommit &&
         invalidOffset !== commits.committed;
@@ -374,6 +378,7 @@ export class Positions {
     // If the leader does not know the epoch, the next Fetch shows whether it has the offset.
     const offset = end.offset < 0n ? fetchOffset : partition.epochs.findDivergence(end);
     if (offset < position) {
+      partition.end.doubt();
       if (this.#context.settings.autoOffsetReset === "none") {
         const problem = `a new leader has lost the records from offset ${offset} on`;
         partition.refetch(position);
