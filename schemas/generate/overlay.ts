@@ -85,7 +85,7 @@ export interface OutlineMark {
 /**
  * Parses overlay files, each of which has one of five forms:
  *
- * - `{ "message", "struct", "fields" }` appends fields.
+ * - `{ "message", "struct", "fields" }` appends fields, without `struct` to the message itself.
  * - `{ "secrets": [{ "path", "when" }] }` marks fields whose values must be masked.
  * - `{ "repeating": ["Message.Field"] }` marks strings whose values recur.
  * - `{ "optional": [{ "path", "default" }] }` lets callers omit fields. `default` is written as in
@@ -205,7 +205,8 @@ function getTargetFields(message: RawMessage, { source, struct }: Addition): Raw
     : message.commonStructs.find((common) => common.name === struct)?.fields ??
       findInlineFields(message.fields, struct);
   if (fields) return fields;
-  throw source.error("struct", `${message.name} has no struct ${quote(struct!)}`);
+  const hint = "omit struct to add fields to the message itself";
+  throw source.error("struct", `${message.name} has no struct ${quote(struct!)}; ${hint}`);
 }
 
 function findInlineFields(fields: readonly RawField[], struct: string): RawField[] | null {

@@ -94,7 +94,8 @@ describe("an overlay with fields", () => {
 
   it("is rejected if its struct does not exist", () => {
     expect(errorFor(() => struct("Column"))).toBe(
-      'kip-1/M.json:1: Invalid overlay: M has no struct "Column"',
+      'kip-1/M.json:1: Invalid overlay: M has no struct "Column"; ' +
+        "omit struct to add fields to the message itself",
     );
   });
 
