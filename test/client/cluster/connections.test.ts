@@ -89,6 +89,13 @@ describe("When a node changes its address", () => {
       .toEqual(["n:1/main.2 two.test:9092", "n:1/main.3 three.test:9092"]);
   });
 
+  it("a new port alone is a move, even if the old port still answers", () => {
+    const h = startCluster().connect(1, 2).moveNode(1, "b1.test", 9093).refresh();
+    expect(h.events("nodesChanged").at(-1)).toMatchObject({ moved: [1] });
+    expect(h.servedBy(h.call({ node: 1 }))).toBe(1);
+    expect(h.dials.slice(2)).toEqual(["n:1/main.2 b1.test:9093"]);
+  });
+
   it("requests on the old connection fail after requestTimeoutMs, even if they have more time", () => {
     const h = startCluster({ requestTimeoutMs: 700 }).connect(1, 2).hold("ListGroups", 1);
     const id = h.call({ node: 1 }, { timeoutMs: 5_000 });

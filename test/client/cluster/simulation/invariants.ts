@@ -95,6 +95,8 @@ export class InvariantChecker {
   readonly #frozenNodeIds = new Set<number>();
   /** The IDs of the pending `refreshMetadata` commands. */
   readonly #refreshIds = new Set<number>();
+  /** By generation, the nodes with a new address in the view that no event has reported yet. */
+  readonly #unreportedMoves = new Map<number, number[]>();
   #previousView: ClusterView | undefined;
   #view: ClusterView | undefined;
   #epochView: ClusterView | undefined;
@@ -147,6 +149,8 @@ export class InvariantChecker {
     );
     this.#previousView = this.#view;
     this.#view = machine.view();
+    const moved = findMovedNodes(this.#previousView, this.#view);
+    if (moved.length > 0) this.#unreportedMoves.set(this.#view.generation, moved);
     if ("connection" in input) this.#recordReport(input);
     else if (input.type === "call" && result.ok) this.#recordCall(input);
     else if (input.type === "refreshMetadata" && input.id !== undefined && result.ok) {
@@ -241,15 +245,7 @@ export class InvariantChecker {
           : this.#checkResponse(call, effect);
       }
       case "nodesChanged":
-        for (const connection of this.#connections.values()) {
-          const hasMoved = effect.moved.includes(connection.nodeId);
-          if (hasMoved) connection.throttledUntilMs = -Infinity;
-          // A redirector may map the old and the new address to the same target.
-          if (hasMoved && !this.#wasRedirected || effect.removed.includes(connection.nodeId)) {
-            connection.obsoleteAttempt = connection.attempt;
-          }
-        }
-        return;
+        return this.#checkNodeChanges(effect);
       case "rebootstrapped":
         return this.#checkRebootstrap(effect);
       case "allNodesDown":
@@ -267,6 +263,24 @@ export class InvariantChecker {
           this.#pending.size + this.#refreshIds.size === 0,
           () => "pending after closed",
         );
+    }
+  }
+
+  #checkNodeChanges(effect: Effect<"nodesChanged">): void {
+    const moved = this.#unreportedMoves.get(effect.generation) ?? [];
+    this.#unreportedMoves.delete(effect.generation);
+    this.#check(
+      "a node is reported as moved exactly if its host or port has changed",
+      effect.moved.toSorted().join() === moved.toSorted().join(),
+      () => `[${effect.moved}] instead of [${moved}]`,
+    );
+    for (const connection of this.#connections.values()) {
+      const hasMoved = moved.includes(connection.nodeId);
+      if (hasMoved) connection.throttledUntilMs = -Infinity;
+      // A redirector may map the old and the new address to the same target.
+      if (hasMoved && !this.#wasRedirected || effect.removed.includes(connection.nodeId)) {
+        connection.obsoleteAttempt = connection.attempt;
+      }
     }
   }
 
@@ -527,6 +541,14 @@ export class InvariantChecker {
   checkState(): void {
     this.isCaughtUp = true;
     if (this.isClosed) return;
+    for (const moved of this.#unreportedMoves.values()) {
+      this.#check(
+        "a node is reported as moved exactly if its host or port has changed",
+        false,
+        () => `no event for [${moved}]`,
+      );
+    }
+    this.#unreportedMoves.clear();
     for (
       const { token, deadlineMs } of this.#nowMs < this.graceEndMs ? [] : this.#pending.values()
     ) {
@@ -655,4 +677,11 @@ function readFrames(reader: FrameReader, bytes: Uint8Array): Uint8Array[] {
     // A broker has sent garbage, and the client is about to close the socket.
   }
   return frames;
+}
+
+/** Returns the IDs of the nodes that are in both views, at different addresses. */
+function findMovedNodes(before: ClusterView | undefined, after: ClusterView): number[] {
+  return after.nodes.filter(({ nodeId, host, port }) =>
+    before?.nodes.some((old) => old.nodeId === nodeId && (old.host !== host || old.port !== port))
+  ).map(({ nodeId }) => nodeId);
 }

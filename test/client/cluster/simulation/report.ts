@@ -9,6 +9,7 @@ export const INVARIANTS = {
   "calls to one node without retries are written in order": 100,
   "nothing is written to a throttled connection": 2_000,
   "requests go to the advertised address of their node": 500,
+  "a node is reported as moved exactly if its host or port has changed": 100,
   "nothing is sent to an address that its node has left": 5_000,
   "connections from before a rebootstrap are no longer used": 5_000,
   "every socket is opened once and closed once": 2_000,
