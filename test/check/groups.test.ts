@@ -5,7 +5,7 @@ import { ShareGroupDescribeServer } from "kafka-wire/messages/share-group-descri
 import { allowOnly, OPEN_BY_DEFAULT } from "../client/admin/grants.ts";
 import { describeGroups, EAGER } from "../client/consumer/fixtures.ts";
 import { runRelease } from "../client/producer/fixtures.ts";
-import { configure, connect } from "../client/share_consumer/fixtures.ts";
+import { configure, connect, reportShareOffset } from "../client/share_consumer/fixtures.ts";
 import { type Deployment, ONE_PARTITION, scenario, TWO_TOPICS } from "../support/kit.ts";
 import { hang } from "../support/promises.ts";
 import { slowUnless } from "../support/slow.ts";
@@ -177,6 +177,16 @@ describe("checkCluster's group steps", () => {
     await consumer.close({ timeoutMs: 2_000 });
     site.append(4);
     expect((await check(site, GROUP)).text).toContain('Group "g" has no members, and a lag of 5');
+  }, ONE_PARTITION);
+
+  scenario("believe a share group's lag of 0, wherever its start offset is", async (site) => {
+    await configure(site);
+    site.append(9);
+    (await connect(site)).read();
+    await site.sleep(3_000);
+    reportShareOffset(site, 2n, 0n);
+    const { text, kinds } = await check(site, GROUP);
+    expect([kinds, text]).toEqual([[], expect.stringContaining("a lag of 0")]);
   }, ONE_PARTITION);
 
   for (const count of [0, 5]) {

@@ -5,7 +5,7 @@ import { type Deployment, P0, P1, scenario } from "../../support/kit.ts";
 import { catchClientError, hang } from "../../support/promises.ts";
 import { describeGroups } from "../consumer/fixtures.ts";
 import { runRelease } from "../producer/fixtures.ts";
-import { configure, connect, readRest } from "../share_consumer/fixtures.ts";
+import { configure, connect, readRest, reportShareOffset } from "../share_consumer/fixtures.ts";
 import { allowOnly, OPEN_BY_DEFAULT } from "./grants.ts";
 
 const NINE = Array.from({ length: 9 }, (_, i) => `group-${i}`);
@@ -167,6 +167,38 @@ describe("describeGroup", () => {
       offsets: [{ ...P0, committed: 1n, end: 5n, lag: 1n }, { ...P1, lag: undefined }],
     });
   });
+
+  for (
+    const [startOffset, lag, expected] of [
+      [2n, 0n, { committed: 2n, lag: 0n }],
+      [0n, 0n, { committed: 0n, lag: 0n }],
+      [0n, 2n ** 63n - 1n, { committed: 0n, lag: 2n ** 63n - 1n }],
+      // Without the coordinator's lag, the distance to the end is the best estimate.
+      [0n, -1n, { committed: 0n, lag: 5n }],
+      [5n, -1n, { committed: 5n, lag: 0n }],
+      [-1n, -1n, { committed: undefined, lag: undefined }],
+    ] as const
+  ) {
+    const name =
+      `has the lag ${expected.lag} for a share group at ${startOffset} that reports ${lag}`;
+    scenario(name, async (site) => {
+      const admin = await configure(site);
+      site.append(5);
+      (await connect(site)).read();
+      await site.sleep(3_000);
+      reportShareOffset(site, startOffset, lag);
+      expect((await admin.describeGroup("g")).offsets[0]).toMatchObject({ ...expected, end: 5n });
+    });
+  }
+
+  for (const [to, lag] of [[0n, 5n], [5n, 0n]] as const) {
+    scenario(`has the lag ${lag} for a consumer group at offset ${to}`, async (site) => {
+      site.append(5);
+      await commit(site, to);
+      const admin = await site.connectAdmin();
+      expect((await admin.describeGroup("g")).offsets).toMatchObject([{ committed: to, lag }]);
+    });
+  }
 
   scenario("follows the coordinator and the leaders", async (site) => {
     site.append(2);

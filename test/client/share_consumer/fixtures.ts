@@ -1,5 +1,5 @@
 import type { ConsumerRecord, ShareConsumer, ShareConsumerOptions } from "kafka-wire";
-import { ShareFetchServer } from "kafka-wire/messages";
+import { DescribeShareGroupOffsetsServer, ShareFetchServer } from "kafka-wire/messages";
 import type { Limits } from "../../../codec/client/consumer/shared/memory_budget.ts";
 import { type Deployment, Reader } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
@@ -62,4 +62,16 @@ export function countUnseen(site: Deployment, seen: readonly ConsumerRecord[]): 
   return site.cluster.listDeliveries("g", "orders").filter(({ partition, offset, state }) =>
     state === "exhausted" && !seen.some((it) => it.partition === partition && it.offset === offset)
   ).length;
+}
+
+/** Makes the coordinator report this start offset and lag for each partition that has an offset. */
+export function reportShareOffset(site: Deployment, startOffset: bigint, lag: bigint): void {
+  site.on(DescribeShareGroupOffsetsServer, (request, next) => {
+    const response = next(request)!;
+    const topics = response.groups.flatMap(({ topics }) => topics);
+    for (const partition of topics.flatMap(({ partitions }) => partitions)) {
+      Object.assign(partition, { startOffset, lag });
+    }
+    return response;
+  });
 }
