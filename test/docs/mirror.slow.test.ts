@@ -11,6 +11,8 @@ import { Program } from "../support/program.ts";
 
 type Configs = NonNullable<FakeTopicInit["configs"]>;
 
+const TRANSACTION = { producerId: 9n, producerEpoch: 0, baseSequence: 0, isTransactional: true };
+
 const getLog = (kafka: FakeCluster, partition = 0) =>
   kafka.topic("orders")!.partitions[partition]!.log;
 const listBatches = (kafka: FakeCluster) => [...readBatches(getLog(kafka).read(0n))];
@@ -40,6 +42,12 @@ async function append(kafka: FakeCluster, keys: string, init: Partial<BatchInit>
   getLog(kafka).append(await encodeBatch({ codec: "lz4", records, ...init }));
 }
 
+function appendMarker(kafka: FakeCluster, producerId: bigint, type: number): Promise<void> {
+  const records = [{ timestamp: 0n, key: Uint8Array.of(0, 0, 0, type), value: new Uint8Array(6) }];
+  const marker = { ...TRANSACTION, producerId, baseSequence: -1, isControl: true };
+  return append(kafka, "", { ...marker, codec: "none", records });
+}
+
 async function readContent(kafka: FakeCluster) {
   const records = await kafka.readRecords("orders");
   return records.map(({ offset: _, raw, ...content }) => ({ ...content, time: raw.timestamp }));
@@ -56,32 +64,12 @@ describe("mirror.ts", () => {
   it("opens only the batches that it cannot pass on, and numbers all without gaps", async () => {
     const [source, target] = [await start(), await start()];
     const log = getLog(source);
-    const transaction = {
-      producerId: 9n,
-      producerEpoch: 0,
-      baseSequence: 0,
-      isTransactional: true,
-    };
-    const appendMarker = (producerId: bigint, type: number) => {
-      const records = [{
-        timestamp: 0n,
-        key: Uint8Array.of(0, 0, 0, type),
-        value: new Uint8Array(6),
-      }];
-      return append(source, "", {
-        ...transaction,
-        producerId,
-        codec: "none",
-        isControl: true,
-        records,
-      });
-    };
     await append(source, "abc");
     log.deleteBefore(1n);
-    await append(source, "de", transaction);
-    await append(source, "xx", { ...transaction, producerId: 8n });
-    await appendMarker(8n, 0);
-    await appendMarker(9n, 1);
+    await append(source, "de", TRANSACTION);
+    await append(source, "xx", { ...TRANSACTION, producerId: 8n });
+    await appendMarker(source, 8n, 0);
+    await appendMarker(source, 9n, 1);
     await append(source, "fg", { timestampType: "logAppend", maxTimestamp: 5_000n });
     await append(source, "hi", { deleteHorizonMs: 6_000n });
     await append(source, "jkl");
@@ -138,6 +126,30 @@ describe("mirror.ts", () => {
     await append(source, "c");
     await waitForLine(mirror, "13 0");
     expect(await readKeys(target)).toBe("0011223344abc");
+  });
+
+  it("gets past an aborted transaction that fills a whole Fetch", async () => {
+    const [source, target] = [await start(), await start()];
+    const records = [{ timestamp: 0n, value: new Uint8Array(600_000) }];
+    for (const baseSequence of [0, 1]) {
+      await append(source, "", { ...TRANSACTION, baseSequence, codec: "none", records });
+    }
+    await appendMarker(source, TRANSACTION.producerId, 0);
+    await append(source, "a");
+    await waitForLine(startMirror(source, target), "4 0");
+    expect(await readKeys(target)).toBe("a");
+  });
+
+  it("does not take another producer's records for a batch that has failed", async () => {
+    const [source, target] = [await start(), await start()];
+    await append(source, "a");
+    const mirror = startMirror(source, target);
+    await waitForLine(mirror, "1 0");
+    await append(target, "xyz");
+    target.injectFault({ api: "Produce", kind: "error", errorCode: ErrorCode.NOT_ENOUGH_REPLICAS });
+    await append(source, "b");
+    await eventually(() => expect(mirror.stderr).toContain("gained or lost records"));
+    expect(mirror.lines.at(-1)).toBe("1 0");
   });
 
   it("splits a batch that is too large, and stops at a record that is", async () => {

@@ -102,6 +102,11 @@ describe("an error of the application's code", () => {
         [{ code: "ENOENT" }, "ENOENT"],
         [{ code: 127 }, "RangeError"],
         [{ code: `get-token ${PASSWORD}` }, "RangeError"],
+        [{ code: `ENOENT\n${PASSWORD}` }, "RangeError"],
+        [{ code: "eyJhbGciOiJIUzI1NiJ9".repeat(5) }, "RangeError"],
+        // Neither field alone makes it a ClientError.
+        [{ problem: PASSWORD }, "RangeError"],
+        [{ sent: "no", action: "log in" }, "RangeError"],
         [{ name: `get-token ${PASSWORD}` }, "UNKNOWN"],
       ] as const;
       for (const [fields, expected] of cases) {
@@ -122,6 +127,9 @@ describe("an error of the application's code", () => {
     "a string": `cannot open ${PASSWORD}`,
     "an object without a stack": { message: PASSWORD, toString: () => PASSWORD },
     "an error with a code": Object.assign(new Error(PASSWORD), { code: "ECONNREFUSED" }),
+    "an error whose message has a line like a stack frame": new Error(
+      `Command failed: get-token\n    at https://alice:${PASSWORD}@vault/login.js:1:1`,
+    ),
     "an error with the message of its cause in its stack": Object.assign(new Error("no luck"), {
       stack: `Error: no luck\n    at dial (app.js:1:1)\nCaused by: Error: ${PASSWORD}`,
     }),

@@ -223,6 +223,16 @@ describe("a rejected position", () => {
     expect([...offsets]).toEqual([4n]);
   });
 
+  test("of a seek does not keep the earlier records from being committed", async (t) => {
+    prepare(t);
+    const consumer = await t.connectConsumer({ ...MANUAL, ...NONE, partitions: [P0] });
+    const records = await takeTen(consumer);
+    consumer.seek(P0, 50n);
+    await expect(consumer.forEach(() => {})).rejects.toMatchObject({ ...NO_OFFSET, offset: 50n });
+    await consumer.commit(records);
+    expect(t.committed()).toBe(10);
+  });
+
   test("is replaced by the start of the log before commit() resolves", async (t) => {
     t.append(10);
     t.log().deleteBefore(3n);

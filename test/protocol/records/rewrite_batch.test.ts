@@ -45,6 +45,24 @@ describe("rewriteBatch", () => {
     expect(batch.bytes).toEqual(await encodeBatch(init));
   });
 
+  it("writes zero, -1 and the limits of each number in place of another value", () => {
+    const init = { ...createInit(), ...CHANGES, baseOffset: 40n };
+    const batch = readSingleBatch(encodePlainBatch(init));
+    const limits = {
+      baseOffset: [0n, 2n ** 63n - 2n],
+      partitionLeaderEpoch: [-1, 0, 2 ** 31 - 1],
+      producerId: [-1n, 0n, 2n ** 63n - 1n],
+      producerEpoch: [-1, 0, 2 ** 15 - 1],
+      baseSequence: [-1, 0, 2 ** 31 - 1],
+      maxTimestamp: [-1n, 0n, 2n ** 63n - 1n],
+    };
+    for (const [name, values] of Object.entries(limits)) {
+      for (const fields of values.map((value) => ({ [name]: value }))) {
+        expect(readSingleBatch(rewriteBatch(batch, fields))).toMatchObject(fields);
+      }
+    }
+  });
+
   it("keeps a field that is undefined, and attribute bits that Kafka does not use yet", () => {
     const bytes = withChecksum(patch(referenceBatches.twoRecords, 21, "8180"));
     const copy = rewriteBatch(readSingleBatch(bytes), { producerId: undefined });
