@@ -1,6 +1,8 @@
 // Reads a partition of a Fetch response by the rules of the Java consumer's `CompletedFetch`.
 
-import { DecodeError, formatByteCount } from "../wire/mod.ts";
+import { isRecord } from "../options/validate.ts";
+import { checkUsage } from "../wire/errors.ts";
+import { DecodeError, formatByteCount, isBytes } from "../wire/mod.ts";
 import type { Batch, LogRecord } from "./batch.ts";
 import { ABORT_TYPE, readControlType } from "./control_record.ts";
 import { decompressAndRead } from "./open_batch.ts";
@@ -46,7 +48,7 @@ export interface FetchedRecords extends AsyncIterable<LogRecord> {
  * @throws {DecodeError} During iteration, as `readBatches` and `openBatch` do, or `truncated` if
  *   even the first batch is incomplete.
  * @throws {OptionsError} If an option is unknown or invalid.
- * @throws {TypeError} If `fetchOffset` is not a bigint.
+ * @throws {TypeError} If `partition` is not a partition, or `fetchOffset` is not a bigint.
  * @example
  * ```ts
  * import assert from "node:assert/strict";
@@ -63,7 +65,7 @@ export function readFetchedRecords(
   fetchOffset: bigint,
   options?: OpenBatchOptions,
 ): FetchedRecords {
-  checkFetchOffset(fetchOffset);
+  checkArguments(partition, fetchOffset);
   const checked = checkBatchOptions(options);
   const fetched = {
     nextOffset: fetchOffset,
@@ -88,7 +90,7 @@ export function readFetchedRecords(
  * @param fetchOffset The `fetchOffset` of this partition in the request.
  * @throws {DecodeError} During iteration, as `readBatches` does, or `truncated` if even the first
  *   batch is incomplete.
- * @throws {TypeError} If `fetchOffset` is not a bigint.
+ * @throws {TypeError} If `partition` is not a partition, or `fetchOffset` is not a bigint.
  * @example
  * ```ts
  * import assert from "node:assert/strict";
@@ -104,7 +106,7 @@ export function readFetchedBatches(
   partition: FetchedPartition,
   fetchOffset: bigint,
 ): Iterable<Batch> & { readonly nextOffset: bigint } {
-  checkFetchOffset(fetchOffset);
+  checkArguments(partition, fetchOffset);
   const fetched = {
     nextOffset: fetchOffset,
     *[Symbol.iterator](): Generator<Batch, undefined> {
@@ -117,7 +119,14 @@ export function readFetchedBatches(
   return fetched;
 }
 
-function checkFetchOffset(fetchOffset: bigint): void {
+function checkArguments(partition: unknown, fetchOffset: bigint): void {
+  // Bytes, a topic or a whole response would otherwise look like a partition without records.
+  const isPartition = isRecord(partition) &&
+    ("records" in partition || "partitionIndex" in partition);
+  checkUsage(
+    isPartition && isBytes(partition["records"] ?? new Uint8Array(0)),
+    "a partition of a Fetch response, such as responses[0].partitions[0] or { records: Uint8Array }",
+  );
   if (typeof fetchOffset !== "bigint") {
     throw new TypeError(`Invalid fetchOffset: expected a bigint, found ${typeof fetchOffset}`);
   }

@@ -1,6 +1,7 @@
 // Changes the header of a batch without reading its records.
 
 import { checkFieldNames } from "../options/field_names.ts";
+import { isRecord } from "../options/validate.ts";
 import { checkUsage } from "../wire/errors.ts";
 import {
   type Bytes,
@@ -52,7 +53,7 @@ const FIELDS: Record<keyof HeaderFields, true> = {
  * @param batch A batch of magic 2, from `readBatches` or `readFetchedBatches`.
  * @throws {EncodeError} If a field is unknown or its value does not fit, or the magic is 0 or 1.
  * @throws {DecodeError} `corrupt` if the checksum of `batch` is wrong.
- * @throws {TypeError} If `batch` is not a batch.
+ * @throws {TypeError} If `batch` is not a batch, or `fields` is not an object.
  * @example
  * ```ts
  * import assert from "node:assert/strict";
@@ -86,6 +87,7 @@ export function rewriteBatch(batch: Batch, fields: {
   readonly maxTimestamp?: bigint | undefined;
 }): Bytes {
   checkUsage(isBytes(batch?.bytes), "rewriteBatch(batch, fields), with a batch from readBatches()");
+  checkUsage(isRecord(fields), "rewriteBatch(batch, fields), with an object of header fields");
   const { bytes, magic, crc, crcValid } = batch;
   if (magic !== 2) {
     const problem = `a message of magic ${magic} has no batch header to rewrite. ` +

@@ -180,3 +180,27 @@ describe("readFetchedBatches", () => {
     expect(() => readFetchedBatches({ records: null }, 0 as never)).toThrow("expected a bigint");
   });
 });
+
+describe("the partition of readFetchedRecords and readFetchedBatches", () => {
+  it("causes a TypeError at once if it is something else", () => {
+    const topic = { partitions: [{ records: log }] };
+    const response = { errorCode: 0, responses: [topic] };
+    const withoutBytes = ["abc", [...log], log.buffer].map((records) => ({ records }));
+    for (
+      const value of [undefined, null, log, response, topic, topic.partitions, ...withoutBytes]
+    ) {
+      for (const readFetched of [readFetchedRecords, readFetchedBatches]) {
+        expect(() => readFetched(value as never, 0n)).toThrow(TypeError);
+        expect(() => readFetched(value as never, 0n)).toThrow("a partition of a Fetch response");
+      }
+    }
+  });
+
+  it("may have no records", async () => {
+    const empty = [null, undefined, new Uint8Array(0)].map((records) => ({ records }));
+    for (const partition of [...empty, { partitionIndex: 0, errorCode: 1 }]) {
+      expect(await read(partition as never, 3)).toEqual({ offsets: [], next: 3 });
+      expect([...readFetchedBatches(partition as never, 3n)]).toEqual([]);
+    }
+  });
+});

@@ -120,7 +120,6 @@ describe("rewriteBatch", () => {
     [{ isTransactional: 0 }, "Batch.isTransactional: expected bool"],
     [{ timestampType: "none" }, "Batch.timestampType: the timestamp type must be"],
     [{ maxTimestamp: null }, "Batch.maxTimestamp: expected int64"],
-    [undefined, "found undefined"],
   ];
   for (const [fields, message] of INVALID) {
     it(`throws an EncodeError with ${message}`, () => {
@@ -129,6 +128,20 @@ describe("rewriteBatch", () => {
       expect(() => rewriteBatch(batch, fields as never)).toThrow(message);
     });
   }
+
+  it("throws a TypeError if the fields are missing or not an object", () => {
+    const batch = readSingleBatch(encodePlainBatch(createInit()));
+    for (const fields of [undefined, null, 5, [], new Map(), Promise.resolve({})]) {
+      expect(() => rewriteBatch(batch, fields as never)).toThrow(TypeError);
+      expect(() => rewriteBatch(batch, fields as never)).toThrow("an object of header fields");
+    }
+  });
+
+  it("writes a negative offset and sequence number, as encodeBatch does", async () => {
+    const fields = { baseOffset: -5n, baseSequence: -7 };
+    const batch = readSingleBatch(encodePlainBatch(createInit()));
+    expect(rewriteBatch(batch, fields)).toEqual(await encodeBatch({ ...createInit(), ...fields }));
+  });
 
   it("rejects an old format, and bytes in place of a batch", () => {
     expect(() => rewriteBatch(readSingleBatch(V1_GZIP), {})).toThrow("magic 1");
