@@ -6,6 +6,9 @@
 // The mirror stores nothing, but prints each partition's next offset after every batch. To start it
 // again, pass the last line as the offsets. That may repeat one batch of each partition. Without
 // offsets, it starts at the beginning, and refuses a target that has had records.
+//
+// It stops if the source topic is recreated, gains partitions or loses records that were copied. It
+// cannot notice such a loss in a partition from which it has fetched nothing since it started.
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { ClientError, connectCluster, ErrorCode, throwOnError } from "kafka-wire";
@@ -20,20 +23,38 @@ const target = await connectCluster({ bootstrapServers: to });
 const init = { transactionalId: null, transactionTimeoutMs: 0 };
 const { producerId, producerEpoch } = await retry(() => target.call(api.InitProducerId, init));
 const lookup = { topics: [{ name: topic }], allowAutoTopicCreation: false };
-const { topicId, partitions } = (await retry(() => source.call(api.Metadata, lookup))).topics[0]!;
+const describeSource = async () =>
+  (await retry(() => source.call(api.Metadata, lookup))).topics[0]!;
+const { topicId, partitions } = await describeSource();
+if ((await target.call(api.Metadata, lookup)).topics[0]!.partitions.length < partitions.length) {
+  throw new Error(
+    `The target must have "${topic}" with ${partitions.length} partitions, and allow access.`,
+  );
+}
 const offsets = await Promise.all(partitions.map(async (_, partition) => {
   if (given[partition]) return BigInt(given[partition]);
-  const isUnused = await findOffset(target, partition, "LATEST") === 0n;
-  if (isUnused) return findOffset(source, partition, "EARLIEST");
+  const isUnused = await findTargetEnd(partition) === 0n;
+  if (isUnused) return (await findOffset(source, partition, "EARLIEST")).offset;
   throw new Error(`Partition ${partition} of the target has had records. Pass offsets to go on.`);
 }));
 console.log(offsets.join(" "));
-await Promise.all(offsets.map((_, partition) => copyPartition(partition)));
+await Promise.all([watchSource(), ...offsets.map((_, partition) => copyPartition(partition))]);
+
+async function watchSource(): Promise<never> {
+  for (;; await sleep(1_000)) {
+    const current = await describeSource();
+    if (current.topicId !== topicId) throw new Error("The source topic has been recreated.");
+    if (current.partitions.length > partitions.length) {
+      throw new Error("The source topic has gained partitions. Start again with the last offsets.");
+    }
+  }
+}
 
 async function copyPartition(partition: number): Promise<never> {
   const route = { leader: topic, partition };
-  const targetStart = await findOffset(target, partition, "LATEST");
+  const targetStart = await findTargetEnd(partition);
   let targetEnd = targetStart;
+  let lastEpoch = -1; // The leader epoch of the last batch fetched, even if that was skipped.
   for (;;) {
     const fetchOffset = offsets[partition]!;
     const partitions = [{ partition, fetchOffset, partitionMaxBytes: 1 << 20 }];
@@ -43,6 +64,16 @@ async function copyPartition(partition: number): Promise<never> {
     const request = { maxWaitMs: 0, minBytes: 1, isolationLevel, topics };
     const { responses } = await retry(() => source.call(api.Fetch, request, { route }));
     const data = responses[0]?.partitions[0] ?? { records: null }; // A quota can empty a response.
+    if (lastEpoch >= 0) {
+      // After an unclean election, other records can have the offsets that were copied (KIP-320).
+      const { leaderEpoch, endOffset } = await findEpochEnd(source, partition, lastEpoch);
+      if (leaderEpoch !== lastEpoch || endOffset < fetchOffset) {
+        throw new Error(`Partition ${partition} of the source was truncated below ${fetchOffset}.`);
+      }
+    }
+    for (const batch of readBatches(data.records, { crc: "skip" })) {
+      lastEpoch = batch.partitionLeaderEpoch;
+    }
     const fetched = readFetchedBatches(data, fetchOffset);
     for (const batch of fetched) {
       const { baseOffset, lastOffset, count, deleteHorizonMs, magic, timestampType } = batch;
@@ -72,7 +103,7 @@ async function copyPartition(partition: number): Promise<never> {
       await retry(async (isRetry) => {
         // Sequence numbers alone do not prevent a duplicate. A broker forgets a producer whose last
         // timestamp is older than producer.id.expiration.ms, and copies keep their timestamps.
-        if (isRetry && await findOffset(target, partition, "LATEST") === nextEnd) return {};
+        if (isRetry && await findTargetEnd(partition) === nextEnd) return {};
         const request = { acks: -1, timeoutMs: 10_000, topicData };
         const response = throwOnError(await target.call(api.Produce, request, { route }));
         if (response.responses[0]!.partitionResponses[0]!.baseOffset === targetEnd) return response;
@@ -91,12 +122,30 @@ async function copyPartition(partition: number): Promise<never> {
   }
 }
 
+/** Returns the end offset of a partition of the target, once all its records are replicated. */
+async function findTargetEnd(partition: number): Promise<bigint> {
+  for (;; await sleep(250)) {
+    // "LATEST" is the high watermark. A batch beyond that may yet be either replicated or lost.
+    const { offset, leaderEpoch } = await findOffset(target, partition, "LATEST");
+    if ((await findEpochEnd(target, partition, leaderEpoch)).endOffset === offset) return offset;
+    console.warn(`Waiting for the target to replicate partition ${partition}.`);
+  }
+}
+
+/** Returns where a leader epoch ends. The current epoch ends where the leader's log does. */
+async function findEpochEnd(client: typeof source, partition: number, leaderEpoch: number) {
+  const request = { topics: [{ topic, partitions: [{ partition, leaderEpoch }] }] };
+  const route = { leader: topic, partition };
+  const { topics } = await retry(() => client.call(api.OffsetForLeaderEpoch, request, { route }));
+  return topics[0]!.partitions[0]!;
+}
+
 async function findOffset(client: typeof source, partition: number, spec: "EARLIEST" | "LATEST") {
   const partitions = [{ partitionIndex: partition, timestamp: api.OffsetSpec[spec] }];
   const request = { topics: [{ name: topic, partitions }] };
   const route = { leader: topic, partition };
   const { topics } = await retry(() => client.call(api.ListOffsets, request, { route }));
-  return topics[0]!.partitions[0]!.offset;
+  return topics[0]!.partitions[0]!;
 }
 
 /** Repeats a call until it succeeds, or fails with an error code that is not retriable. */

@@ -1,7 +1,8 @@
 // Runs docs/examples/mirror.ts between two fake clusters on real sockets.
 
 import { describe, expect, it, onTestFinished } from "vitest";
-import { ErrorCode } from "kafka-wire";
+import { connectAdmin, ErrorCode } from "kafka-wire";
+import { ListOffsetsServer } from "kafka-wire/messages";
 import { type BatchInit, encodeBatch, readBatches } from "kafka-wire/records";
 import { type FakeCluster, type FakeTopicInit, startCluster } from "kafka-wire/testing";
 import { eventually } from "../interop/eventually.ts";
@@ -17,8 +18,8 @@ const getLog = (kafka: FakeCluster, partition = 0) =>
   kafka.topic("orders")!.partitions[partition]!.log;
 const listBatches = (kafka: FakeCluster) => [...readBatches(getLog(kafka).read(0n))];
 
-async function start(configs: Configs = {}) {
-  const topics = [{ name: "orders", partitions: 2, configs }];
+async function start(configs: Configs = {}, topic: Partial<FakeTopicInit> = {}) {
+  const topics = [{ name: "orders", partitions: 2, configs, ...topic }];
   const kafka = await startCluster({ brokers: 1, topics });
   onTestFinished(() => kafka.close());
   return kafka;
@@ -39,7 +40,8 @@ async function append(kafka: FakeCluster, keys: string, init: Partial<BatchInit>
     value: utf8(key.repeat(100)),
     headers: [{ key: "trace", value: utf8(key) }],
   }));
-  getLog(kafka).append(await encodeBatch({ codec: "lz4", records, ...init }));
+  const batch = await encodeBatch({ codec: "lz4", records, ...init });
+  getLog(kafka).append(batch, kafka.topic("orders")!.partitions[0]!.leaderEpoch);
 }
 
 function appendMarker(kafka: FakeCluster, producerId: bigint, type: number): Promise<void> {
@@ -58,6 +60,21 @@ const readKeys = async (kafka: FakeCluster) =>
 
 function waitForLine(mirror: Program, line: string): Promise<void> {
   return eventually(() => expect(mirror.lines, mirror.stderr).toContain(line));
+}
+
+/** Starts two clusters and a mirror, and waits until it has copied the keys "ab". */
+async function startCopying() {
+  const [source, target] = [await start(), await start()];
+  await append(source, "ab");
+  const mirror = startMirror(source, target);
+  await waitForLine(mirror, "2 0");
+  return { source, target, mirror };
+}
+
+async function connect({ bootstrapServers }: FakeCluster) {
+  const admin = await connectAdmin({ bootstrapServers });
+  onTestFinished(() => admin.close());
+  return admin;
 }
 
 describe("mirror.ts", () => {
@@ -180,4 +197,83 @@ describe("mirror.ts", () => {
     await append(source, "e");
     await expect(mirror.finish()).rejects.toThrow("gained or lost records");
   });
+
+  for (const keys of ["WX", "WXYZ"]) {
+    it(`stops if the source is truncated and grows by ${keys}`, async () => {
+      const { source, target, mirror } = await startCopying();
+      source.truncate("orders", 0, 0n);
+      source.appendRecords("orders", [...keys].map((key) => ({ partition: 0, key, value: null })));
+      await expect(mirror.finish()).rejects.toThrow("0 of the source was truncated below 2");
+      expect(await readKeys(target)).toBe("ab");
+    });
+  }
+
+  it("continues after an election that loses nothing, even if a marker is all that follows", async () => {
+    const { source, target, mirror } = await startCopying();
+    source.truncate("orders", 0, 2n);
+    const records = [{ timestamp: 0n, key: Uint8Array.of(0, 0, 0, 1), value: new Uint8Array(6) }];
+    const producer = { producerId: 9n, producerEpoch: 0, isTransactional: true };
+    await append(source, "", { ...producer, codec: "none", isControl: true, records });
+    source.appendRecords("orders", [{ partition: 1, key: "q", value: null }]);
+    await eventually(() => expect(getLog(target, 1).endOffset).toBe(1n));
+    source.appendRecords("orders", [{ partition: 1, key: "r", value: null }]);
+    await waitForLine(mirror, "3 2");
+    await append(source, "c");
+    await waitForLine(mirror, "4 2");
+    expect(await readKeys(target)).toBe("abcqr");
+  });
+
+  for (const fate of ["replicated", "lost"]) {
+    it(`waits until a batch beyond the high watermark is ${fate}`, async () => {
+      const { source, target, mirror } = await startCopying();
+      let isLagging = true;
+      target.brokers[0]!.on(ListOffsetsServer, (request, { next }) => {
+        if (!isLagging) return next(request);
+        target.expireProducers("orders", 0);
+        const partitions = [{ partitionIndex: 0, errorCode: 0, offset: 2n, leaderEpoch: 0 }];
+        return { topics: [{ name: "orders", partitions }] };
+      });
+      const errorCode = ErrorCode.REQUEST_TIMED_OUT;
+      target.injectFault({ api: "Produce", kind: "error", errorCode, applied: true });
+      await append(source, "cd");
+      await eventually(() =>
+        expect(mirror.stderr).toContain("Waiting for the target to replicate")
+      );
+      expect([await readKeys(target), mirror.lines.at(-1)]).toEqual(["abcd", "2 0"]);
+
+      if (fate === "lost") target.truncate("orders", 0, 2n);
+      isLagging = false;
+      await waitForLine(mirror, "4 0");
+      expect(await readKeys(target)).toBe("abcd");
+    });
+  }
+
+  it("stops if the source gains a partition, and copies that when started again", async () => {
+    const [source, target] = [await start({}, { partitions: 1 }), await start()];
+    await append(source, "ab");
+    const mirror = startMirror(source, target);
+    await waitForLine(mirror, "2");
+    await (await connect(source)).createPartitions([{ name: "orders", partitions: 2 }]);
+    source.appendRecords("orders", [{ partition: 1, key: "q", value: null }]);
+    await expect(mirror.finish()).rejects.toThrow("has gained partitions");
+    await waitForLine(startMirror(source, target, "2"), "2 1");
+    expect(await readKeys(target)).toBe("abq");
+  });
+
+  it("stops if the source topic is recreated", async () => {
+    const { source, target, mirror } = await startCopying();
+    const admin = await connect(source);
+    await admin.deleteTopics(["orders"]);
+    await admin.createTopics([{ name: "orders", partitions: 2 }]);
+    await append(source, "WXYZ");
+    await expect(mirror.finish()).rejects.toThrow("has been recreated");
+    expect(await readKeys(target)).toBe("ab");
+  });
+
+  for (const topic of [{ name: "other" }, { partitions: 1 }]) {
+    it(`refuses a target whose topic has ${JSON.stringify(topic)}`, async () => {
+      const mirror = startMirror(await start(), await start({}, topic));
+      await expect(mirror.finish()).rejects.toThrow('must have "orders" with 2 partitions');
+    });
+  }
 });
