@@ -32,7 +32,8 @@ async function fill(site: Deployment): Promise<void> {
 /** Creates groups with a lag of 3, on all brokers. */
 async function createGroups(site: Deployment, count: number): Promise<void> {
   const admin = await site.connectAdmin();
-  const topics = [{ name: "orders", partitions: [{ partitionIndex: 0, committedOffset: 0n }] }];
+  const partitions = [0, 1, 2].map((partitionIndex) => ({ partitionIndex, committedOffset: 2n }));
+  const topics = [{ name: "orders", partitions }];
   await Promise.all(Array.from({ length: count }, (_, i) => {
     const [groupId, node] = [`group-${i}`, i % 3 + 1];
     site.cluster.setCoordinator(groupId, node);

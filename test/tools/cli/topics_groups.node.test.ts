@@ -176,6 +176,44 @@ describe("kafka-wire groups", () => {
     });
   }
 
+  it("has no total if a group without members lacks an offset in one of its topics", async () => {
+    const { cluster, print, commit } = await setUp();
+    await commit("billing");
+    cluster.appendRecords("orders", [{ partition: 1, value: "unread" }]);
+    expect(await print("groups billing")).toEqual([
+      "Group billing: Empty, 0 members, total lag unknown (at least 2, with no offset for 1 partition)",
+      "",
+      "Topic   Partition  Committed  End  Lag",
+      "orders          0          1    3    2",
+      "orders          1          -    1    -",
+    ]);
+    expect((await print("groups"))[1]).toMatch(/ \? +no offset for 1 partition$/);
+  });
+
+  it("does not subtract an offset beyond the end from the total", async () => {
+    const { cluster, print, commit } = await setUp();
+    await commit("billing");
+    const ahead = { topic: "orders", partition: 1, offset: 2n, leaderEpoch: -1, metadata: "" };
+    cluster.offsets.commit("billing", ahead);
+    const problem = "an offset beyond the end of 1 partition";
+    expect((await print("groups billing"))[0]).toContain(`unknown (at least 2, with ${problem})`);
+    expect((await print("groups"))[1]).toContain(`?  ${problem}`);
+  });
+
+  it("has no total if a group with records has never committed", async () => {
+    const { cluster, print } = await setUp();
+    const consumer = await connectConsumer({
+      bootstrapServers: cluster.bootstrapServers,
+      groupId: "billing",
+      topics: ["orders"],
+      enableAutoCommit: false,
+    });
+    onTestFinished(() => consumer.close());
+    await cluster.waitForStableGroup("billing", { members: 1 });
+    expect((await print("groups billing"))[0]).toMatch(/lag unknown .* no offset for 1 partition/);
+    expect((await print("groups"))[1]).toMatch(/ \? +no offset for 1 partition$/);
+  });
+
   it("tells an unreadable assignment from the empty one of a rebalance", async () => {
     const { cluster, print, commit } = await setUp();
     await commit("billing");

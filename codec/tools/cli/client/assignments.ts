@@ -1,12 +1,26 @@
-// A member can be far behind in a partition for which its group has committed nothing. Only the
-// assignments reveal such partitions, so the list of groups needs them for its totals.
+// A group can be far behind in a partition for which it has committed nothing. Its total lag must
+// allow for those that are assigned, and for those of the topics in which it has other offsets.
 
 import type { BestEffortReader } from "../../../client/admin/best_effort_reader.ts";
 import { findCoordinators, listGroupsOf } from "../../../client/admin/groups.ts";
+import { fetchMetadata } from "../../../client/admin/metadata.ts";
 import type { TopicPartition } from "../../../client/cluster/partitions.ts";
 import { listAssigned } from "../../../client/consumer/group/group_leader.ts";
 import { ConsumerGroupDescribe } from "../../../protocol/messages/consumer-group-describe.ts";
 import { DescribeGroups } from "../../../protocol/messages/describe-groups.ts";
+
+/** Returns all partitions of the topics that `some` partitions belong to, by topic. */
+export async function findTopicPartitions(
+  reader: BestEffortReader,
+  some: readonly TopicPartition[],
+): Promise<Map<string, TopicPartition[]>> {
+  if (some.length === 0) return new Map();
+  const { topics } = await fetchMetadata(reader, some.map(({ topic }) => topic));
+  return new Map(topics.map(({ name, partitions }) => [
+    name!,
+    partitions.map((it) => ({ topic: name!, partition: it.partitionIndex })),
+  ]));
+}
 
 /**
  * Returns the assigned partitions by group ID, with a few requests to each broker. A group is
