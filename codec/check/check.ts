@@ -102,7 +102,7 @@ async function runSteps(session: Session, clientId: string | undefined): Promise
   if (groupId === undefined) session.skip("Members and lag", "unknown", "no group was named");
   else if (!hasCoordinator) session.skip("Members and lag", "failed", "they need the coordinator");
   else if (group && read.length === 0) {
-    session.skip(progress, "unknown", "none of its partitions is known");
+    session.skip(progress, "undecided", "none of its partitions is known");
   }
   await Promise.all([
     session.attempt("Open transactions", () => checkTransactions(session, partitions)),

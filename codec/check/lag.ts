@@ -9,7 +9,7 @@ import { quoteName } from "../analysis/text/strings.ts";
 import { formatCount, formatNumber } from "../capture/format.ts";
 import type { Member } from "../client/admin/groups.ts";
 import { formatPartition } from "../client/cluster/partitions.ts";
-import { START_ADVICE } from "./groups.ts";
+import { adviseOnStart } from "./groups.ts";
 import type { OffsetReader } from "./offsets.ts";
 import type { CheckSettings } from "./options.ts";
 import {
@@ -155,7 +155,7 @@ function reportStuck(session: Session, last: Sample, stuck: readonly Backlog[]):
     detail: `${name} ends at ${end}, and the group has had ${state} there for ` +
       `${formatSeconds(stillMs)}. It is assigned to ${describeMember(owner)}.`,
     advice: committed === undefined
-      ? `Check that the consumer commits, and is not blocked. ${START_ADVICE}`
+      ? `Check that the consumer commits, and is not blocked. ${adviseOnStart(last)}`
       : "Check the consumer's log. It may fail on the record at that offset, or be blocked or " +
         "paused. If it commits even less often, set auto.commit.interval.ms for this check.",
   });

@@ -11,7 +11,7 @@ import { hasDefaultReset, RESET_ADVICE } from "../client/share_consumer/start_of
 import { CoordinatorType, IsolationLevel, OffsetSpec } from "../protocol/enums.ts";
 import { formatList } from "../protocol/format_list.ts";
 import { escapeControls } from "../protocol/wire/escape.ts";
-import { START_ADVICE } from "./groups.ts";
+import { adviseOnStart } from "./groups.ts";
 import { checkLag, getCommitLimitMs, getMaxWaitMs, listAwaited, listBacklogs } from "./lag.ts";
 import { describeClients } from "./members.ts";
 import { OffsetReader } from "./offsets.ts";
@@ -186,7 +186,9 @@ function checkMembers(session: Session, samples: readonly Sample[]): boolean {
         detail: isNew
           ? `It has committed no offset in ${listNames(partitions)}.`
           : "No consumer is running, unless it assigns partitions to itself.",
-        advice: isNew ? START_ADVICE : "Start the consumers. Their log shows why they stopped.",
+        advice: isNew
+          ? adviseOnStart(last)
+          : "Start the consumers. Their log shows why they stopped.",
       });
     }
     return false;
@@ -208,7 +210,7 @@ function checkMembers(session: Session, samples: readonly Sample[]): boolean {
   const unreadable = members.filter((it) => it.isUnreadable).map(describeMember);
   if (unreadable.length > 0) {
     const problem = `the subscription or assignment of ${formatList(unreadable)} is unreadable`;
-    session.skip(`The progress of group ${quoteName(groupId)}`, "unknown", problem);
+    session.skip(`The progress of group ${quoteName(groupId)}`, "undecided", problem);
     return false;
   }
   const assigned = findAssigned(members);

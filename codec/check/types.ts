@@ -43,7 +43,7 @@ export interface CheckStep {
    *
    * - `failed`: a broker or a partition is down, or a request has failed. One of the findings is
    *   then an error.
-   * - `undecided`: the group has a lag, and the check cannot tell whether it is working on it.
+   * - `undecided`: the check cannot tell whether the group has a lag, or is working on it.
    * - `denied`: the user lacks a permission.
    * - `unsupported`: the broker lacks an API, the step would disturb a running client, or the check
    *   does not cover this kind of group.

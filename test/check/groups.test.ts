@@ -220,6 +220,19 @@ describe("checkCluster's group steps", () => {
     },
   );
 
+  scenario("do not pass a stopped share group that has skipped its jobs", async (site) => {
+    site.append(2);
+    const { consumer, read } = await connect(site);
+    read();
+    await site.sleep(3_000);
+    await consumer.close();
+    expect((await check(site, { ...GROUP, topics: [] })).reasons).toContain("undecided");
+    const { text, kinds } = await check(site, { ...GROUP, topics: ["orders"] });
+    expect(kinds).toEqual(["warning stuck-consumer"]);
+    expect(text).toContain("share.auto.offset.reset to earliest");
+    expect(text).not.toContain(" auto.offset.reset");
+  }, ONE_PARTITION);
+
   scenario("give a share group no advice that is for consumer groups", async (site) => {
     await configure(site);
     const { read } = await connect(site, { topics: ["orders"] });
@@ -282,9 +295,13 @@ describe("checkCluster's group steps", () => {
         }));
         return { groups };
       });
-      const { text, kinds } = await check(site, { ...GROUP, topics: ["orders", "refunds"] });
+      const { text, kinds, reasons } = await check(site, {
+        ...GROUP,
+        topics: ["orders", "refunds"],
+      });
       expect(text).toMatch(/not checked The progress of group "g": .* of client .* is unreadable/);
       expect([kinds, text.includes("keep up")]).toEqual([[], false]);
+      expect(reasons).toContain("undecided");
     }, TWO_TOPICS);
   }
 
