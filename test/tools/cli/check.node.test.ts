@@ -42,6 +42,15 @@ describe("kafka-wire check", () => {
     });
   }
 
+  for (const properties of ["security.protocl=SSL", TRUST, LOGIN]) {
+    it(`rejects ${properties.split("=")[0]} without security.protocol`, async () => {
+      const { bootstrapServers } = await start();
+      const { status, out, err } = await check(bootstrapServers, properties);
+      expect([status, out]).toEqual([2, ""]);
+      expect(err).toContain("security.protocol: it is required because");
+    });
+  }
+
   const SSL = `security.protocol=SSL\n${TRUST}`;
   const CASES: [string, Parameters<typeof startCluster>[0], string][] = [
     ["expects SSL, but the client uses PLAINTEXT", { tls: TLS }, ""],
@@ -50,7 +59,7 @@ describe("kafka-wire check", () => {
     [
       "expects SASL_PLAINTEXT, but the client uses PLAINTEXT",
       { sasl: { users: { a: "b" } } },
-      LOGIN,
+      `security.protocol=PLAINTEXT\n${LOGIN}`,
     ],
     ["is not trusted", { tls: TLS }, "security.protocol=SSL"],
     ["has expired", { tls: { ...TLS, cert: readPem("expired") } }, SSL],

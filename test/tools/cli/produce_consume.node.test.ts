@@ -463,6 +463,7 @@ describe("the arguments of produce and consume", () => {
       ["consume --topic a --command-property acks=1", "Unknown property acks."],
       ["consume --topic a --group g --until-end", "--until-end cannot be used with --group"],
       ["consume --topic a --command-property group.id=g --tail 1", "--tail cannot be used with"],
+      ["consume --topic a --group g --command-property group.id=", "with an empty group.id"],
       ["consume --topic a --group g --tail 1", "--tail cannot be used with --group"],
       ["consume --topic a --tail 1 --from-beginning", "cannot be used with --from-beginning"],
       ["consume --topic a --since 10", "Invalid --since: expected a duration such as"],
@@ -500,6 +501,17 @@ describe("kafka-wire consume with an application's properties file", () => {
       status: 2,
       err: expect.stringMatching(/"billing".*--group.*--command-property group\.id= /),
       hasJoined: false,
+    });
+  });
+
+  it("names a misspelled property as it is in the file", async () => {
+    const { consume } = await setUp();
+    mkdirSync("build/properties", { recursive: true });
+    const file = "build/properties/misspelled.properties";
+    writeFileSync(file, "groupId=billing\n");
+    expect(await consume(`--topic orders --command-config ${file}`)).toMatchObject({
+      status: 2,
+      err: expect.stringMatching(/^Invalid groupId: .* Write group\.id/),
     });
   });
 

@@ -16,11 +16,12 @@ import {
 } from "../../../client/properties/read.ts";
 import type { CanaryOptions } from "../../../proposals/pods/canary.ts";
 import { formatList } from "../../../protocol/format_list.ts";
+import { OptionsError } from "../../../protocol/options/options_error.ts";
 import { throwOnErrors } from "../../../protocol/options/validate.ts";
 import { LINK_OPTIONS, type LinkSettings, PROXY_OPTIONS } from "../../../proxy/options.ts";
 import { type Arguments, describeUnknown, MAX_INT32 } from "../arguments.ts";
 import { CONFIG_VARIABLE, SERVERS_VARIABLE } from "../environment.ts";
-import type { CliError } from "../errors.ts";
+import { CliError, ExitStatus } from "../errors.ts";
 import type { Output } from "../output.ts";
 import { convertStore } from "./stores/convert.ts";
 
@@ -59,9 +60,7 @@ export function readClientOptions(
 
 /** Like {@linkcode readClientOptions}, for `check`, which only examines an application's settings. */
 export function readApplicationOptions(args: Arguments, table: AnyTable): ClientProperties {
-  // Other commands reject a file without the protocol. This one shows what Java's client does.
-  const defaults = { "security.protocol": "PLAINTEXT", ...readConfigVariable(args) };
-  return readClusterOptions(args, table, defaults);
+  return readClusterOptions(args, table, readConfigVariable(args));
 }
 
 /** @param defaults The properties of the variable's file, if it is used. */
@@ -160,7 +159,15 @@ function readOptions(
   const path = args.get("command-config");
   const named = overrideProperties(path === undefined ? {} : readPropertiesFile(path), overrides);
   const all = overrideProperties(defaults, named);
-  const properties = toClientOptions(select?.(args, all, overrides) ?? all, { convertStore });
+  let properties: ClientProperties;
+  try {
+    properties = toClientOptions(select?.(args, all, overrides) ?? all, { convertStore });
+  } catch (error) {
+    // `explainError` would take a misspelled property, such as `groupId`, for the option of a flag.
+    const isMisspelled = error instanceof OptionsError &&
+      error.issues.every(({ code, setting }) => code === "SYNTAX" && setting in all);
+    throw isMisspelled ? new CliError(error.message, ExitStatus.USAGE) : error;
+  }
   const { bootstrapServers, bootstrapControllers, ...settings } = properties;
   const isGiven = args.has("bootstrap-server") || args.has("bootstrap-controller");
   const needsDefault = args.accepts("bootstrap-server") && !isGiven &&

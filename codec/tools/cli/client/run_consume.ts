@@ -213,7 +213,11 @@ function readConsumerOptions(args: Arguments): ConsumerOptions {
  */
 function selectGroupProperties(args: Arguments, all: Properties, typed: Properties): Properties {
   const option = OPTIONS_WITHOUT_GROUP.find((name) => args.has(name));
-  if (args.has("group") || getProperty(typed, "group.id")) {
+  const typedId = getProperty(typed, "group.id");
+  if (args.has("group") && typedId === "") {
+    throw args.usageError("--group cannot be used with an empty group.id, which means no group.");
+  }
+  if (args.has("group") || typedId) {
     if (option) throw args.usageError(`--${option} cannot be used with --group or group.id.`);
     return all;
   }
