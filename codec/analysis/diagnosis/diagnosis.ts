@@ -181,10 +181,12 @@ export class Diagnosis {
     const undecided = verdicts.filter(({ reason }) => reason);
     const open = new SubjectsByCheck();
     for (const { name, subject } of undecided) open.add(name, subject);
+    const encryptedBrokers = this.#traffic.connections.listEncryptedBrokers().length;
     return {
       seconds: Math.round(this.#traffic.now * 1_000) / 1_000,
       ...this.#counts,
       brokers: this.#traffic.connections.listBrokers().length,
+      ...encryptedBrokers > 0 && { encryptedBrokers },
       scope: verdicts.flatMap(({ scope, reason }) => scope && !reason ? scope : []),
       ...flaw && { flaw },
       checked: listChecks(verdicts.filter(({ name, subject }) => !open.has(name, subject))),

@@ -101,6 +101,8 @@ export interface ExaminedTraffic {
   readonly connections: number;
   /** The number of broker addresses that those connections went to. */
   readonly brokers: number;
+  /** The number of probable broker addresses with TLS that could not be decrypted, if any. */
+  readonly encryptedBrokers?: number;
   /** For each consumer that keeps up, a sentence on what it was seen to do. */
   readonly scope: readonly string[];
   /**

@@ -36,6 +36,7 @@ import {
   type Silence,
   Table,
 } from "./evidence.ts";
+import { isEncrypted } from "./unread.ts";
 
 const MAX_CONNECTIONS = 50_000;
 const MAX_SERVERS = 2_000;
@@ -132,6 +133,13 @@ export class Connections {
     return [...this.servers.values()].filter(({ hasKafka }) => hasKafka);
   }
 
+  /** Returns the probable brokers with a connection that could not be decrypted. */
+  listEncryptedBrokers(): Server[] {
+    const open = new Set(this.listOpen().flatMap((it) => isEncrypted(it.tls) ? it.server : []));
+    return [...this.servers.values()]
+      .filter((it) => (it.wasEncrypted || open.has(it)) && this.mayBeBroker(it));
+  }
+
   /** Returns whether a server is probably a broker, even if none of its traffic is readable. */
   mayBeBroker({ hasKafka, endpoint }: Pick<Server, "hasKafka" | "endpoint">): boolean {
     if (hasKafka || endpoint === undefined || isCommonBrokerPort(endpoint.port)) return true;
@@ -219,6 +227,7 @@ export class Connections {
   remove(connection: Connection): void {
     this.dropPending(connection);
     this.#connections.delete(connection.id);
+    if (isEncrypted(connection.tls)) connection.server.wasEncrypted = true;
   }
 
   /** Notes that responses are missing. They may be for any earlier request, and may throttle. */

@@ -23,6 +23,8 @@ export interface Server {
   /** Whether the server had a readable Kafka message, and whether it has used TLS. */
   hasKafka?: boolean;
   hasTls?: boolean;
+  /** Whether a connection that has ended could not be decrypted. */
+  wasEncrypted?: boolean;
   /** Whether the server has served a client that did not log in. */
   servesWithoutSasl?: boolean;
   /** The versions in its latest ApiVersions response, by API key. */

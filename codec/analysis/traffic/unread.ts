@@ -122,6 +122,7 @@ function hasUnreadBatches(event: MessageEvent): boolean {
     event.apiKey !== ApiKey.FetchSnapshot && findDefects(event).length === 0;
 }
 
-function isEncrypted(tls: TlsInfo | undefined): boolean {
+/** Returns whether a connection may have application data that was not decrypted. */
+export function isEncrypted(tls: TlsInfo | undefined): boolean {
   return tls !== undefined && !tls.decrypted && !EMPTY_TLS_REASONS.includes(tls.reason!);
 }

@@ -1,7 +1,7 @@
 /**
  * The exit statuses of the CLI. Undecodable traffic in a readable file is still a success.
  * `ERROR_RESPONSE` means that `call` received a response with error codes. `UNDECIDED` means
- * that `--fail-on warning` found no warning, but the result is inconclusive.
+ * that no finding is as severe as `--fail-on`, but such a problem may have been overlooked.
  */
 export const ExitStatus = {
   SUCCESS: 0,

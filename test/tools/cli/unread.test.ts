@@ -28,6 +28,25 @@ function createCapture(topics: object[], cutBytes = 0): Uint8Array {
   })));
 }
 
+/** Returns a healthy capture with a TLS connection to this port, which is still open at the end. */
+function addTls(port: number): Uint8Array {
+  const clientHello = concat([22, 3, 1, 0, 45, 1, 0, 0, 41, 3, 3], new Uint8Array(33), [
+    0,
+    2,
+    19,
+    1,
+    1,
+    0,
+  ]);
+  const packets = conversation({
+    client: { address: "10.0.0.1", port: 40_001 },
+    server: { address: "10.0.0.2", port },
+    requests: [clientHello, Uint8Array.of(23, 3, 3, 0, 3, 1, 2, 3)],
+    fin: false,
+  });
+  return concat(createCapture([]), pcapFile(packets).subarray(PCAP_HEADER_BYTES));
+}
+
 const plain = await readExample();
 const encrypted = await readRecording("tls.pcap");
 const mixed = concat(plain, encrypted.subarray(PCAP_HEADER_BYTES));
@@ -95,6 +114,9 @@ describe("kafka-wire diagnose --fail-on error", () => {
     const [name, file, status] of [
       ["has no readable response", encrypted, 4],
       ["has cut packets", cut, 4],
+      ["also has a broker's TLS connection", mixed, 4],
+      ["also has a web server's TLS connection", addTls(443), 0],
+      ["also has an unfinished TLS connection to a broker", addTls(9093), 4],
       ["is only short", createCapture([]), 0],
     ] as const
   ) {
@@ -103,4 +125,9 @@ describe("kafka-wire diagnose --fail-on error", () => {
       expect((await run("diagnose", file)).status).toBe(0);
     });
   }
+
+  it("passes a file whose end is missing, and says so", async () => {
+    const { status, out } = await run("diagnose --fail-on error", createCapture([]).slice(0, -5));
+    expect([status, out]).toEqual([0, expect.stringContaining("1 file had truncated")]);
+  });
 });

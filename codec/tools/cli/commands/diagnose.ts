@@ -32,8 +32,9 @@ Examples:
   0  The capture was diagnosed, and no finding is as severe as --fail-on.
   1  A finding is, or the input cannot be read.
   2  The arguments are invalid.
-  4  With --fail-on, no finding is, but no response could be read, or packets are cut. With
-     --fail-on warning, also if the result is inconclusive for any other reason.`,
+  4  With --fail-on, no finding is, but no response could be read, a TLS connection to a broker
+     could not be decrypted, or the snap length has cut packets. With --fail-on warning, also if
+     the result is inconclusive for any other reason.`,
 
   async run(args, io, output) {
     const [time, failOn] = [parseTimeFormat(args), parseFailOn(args)];
@@ -51,7 +52,8 @@ Examples:
         ? [formatJsonLine({ verdict, findings, examined })]
         : formatDiagnosis(findings, examined, output.proseWidth),
     );
-    if (examined.responses === 0 || examined.flaw) return getExitStatus(failOn, findings, "error");
+    const mayHideError = examined.responses === 0 || examined.encryptedBrokers || examined.flaw;
+    if (mayHideError) return getExitStatus(failOn, findings, "error");
     // What a short capture cannot rule out, such as a stuck group, is a warning.
     return getExitStatus(failOn, findings, verdict === "inconclusive" ? "warning" : undefined);
   },
