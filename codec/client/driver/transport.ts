@@ -4,7 +4,7 @@ import type { ConnectionReport } from "../connection/inputs.ts";
 import type { Dialer, Duplex } from "../dialers/dialer.ts";
 import { type DirectWrite, findDirectWrite, readDirectly } from "../dialers/push_duplex.ts";
 import { ignoreErrors, release } from "../dialers/release.ts";
-import { concealError, identifyError } from "../machine/callback_errors.ts";
+import { concealError, identifyError, isClientError } from "../machine/callback_errors.ts";
 
 /** A report without its `attempt` field, which the driver adds. */
 export type Report = ConnectionReport extends infer R
@@ -239,7 +239,7 @@ function inspectError(error: unknown): ErrorInfo {
       code,
       isUntrusted: reason === "TLS_IDENTITY",
       unsupported: reason === "DIALER_UNSUPPORTED" ? String(message) : undefined,
-      tunnel: typeof tunnel === "string" ? tunnel : undefined,
+      tunnel: isClientError(error) && typeof tunnel === "string" ? tunnel : undefined,
       cause: code === ownCode ? undefined : concealError(error),
     };
   } catch {

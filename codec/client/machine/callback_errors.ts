@@ -17,13 +17,18 @@ export function identifyError(error: unknown): string {
   }
 }
 
+/** The class is in a higher layer, so it is recognised by its fields. A getter may throw. */
+export function isClientError(error: unknown): boolean {
+  const { name, problem, sent } = Object(error);
+  return name === "ClientError" && typeof problem === "string" &&
+    (sent === "no" || sent === "maybe");
+}
+
 /** Returns a clause about the error. Only a `ClientError` is quoted, as it is meant to be logged. */
 export function describeCallbackError(error: unknown): string {
   try {
-    // The class is in a higher layer, so it is recognised by its fields.
-    const { action, problem, sent } = Object(error);
-    const isClientError = typeof problem === "string" && (sent === "no" || sent === "maybe");
-    if (isClientError) return action ? getMessage(error) : problem;
+    const { action, problem } = Object(error);
+    if (isClientError(error)) return action ? getMessage(error) : problem;
   } catch {
     // A getter has thrown.
   }
@@ -35,7 +40,9 @@ export function concealError(original: unknown): Error {
   const cause = new Error("The error may contain a secret, so it is in the property `original`.");
   try {
     const { message, stack } = Object(original);
-    const frames = stack.replace(message, "").match(/\n +at .*:\d+:\d+\)?$/gm) ?? [];
+    // A message can have lines that look like frames, such as the output of a child process.
+    const lines: string[] = stack.match(/\n +at .*:\d+:\d+\)?$/gm) ?? [];
+    const frames = lines.filter((line) => !String(message).includes(line));
     cause.stack = `${cause}${frames.join("")}`;
   } catch {
     cause.stack = `${cause}`;

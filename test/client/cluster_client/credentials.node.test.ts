@@ -123,7 +123,18 @@ describe("an error of the application's code", () => {
     });
   }
 
+  it("is not quoted if it only has the fields of a ClientError", async () => {
+    const token = () => Promise.reject({ problem: PASSWORD, sent: "no" });
+    const sasl = { mechanism: "OAUTHBEARER", token } as const;
+    const options = { dialer: open, host: "localhost", port: 9092, tls: false, sasl };
+    expect(print(await catchRejection(connectBroker(options)))).not.toContain(PASSWORD);
+  });
+
+  const prefixed = new Error(`no luck\n    at login (${PASSWORD}:1:2)`);
+  prefixed.message = `${prefixed.stack!.length} characters: ${prefixed.message}`;
   const secrets: Record<string, unknown> = {
+    "an error with a stack frame in a message that was extended": prefixed,
+    "an error with a tunnel": Object.assign(new Error("no luck"), { tunnel: `u:${PASSWORD}@p` }),
     "a string": `cannot open ${PASSWORD}`,
     "an object without a stack": { message: PASSWORD, toString: () => PASSWORD },
     "an error with a code": Object.assign(new Error(PASSWORD), { code: "ECONNREFUSED" }),
