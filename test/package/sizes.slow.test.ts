@@ -3,36 +3,36 @@
 
 import { build } from "esbuild";
 import { readFileSync } from "node:fs";
-import { gzipSync } from "node:zlib";
 import * as library from "kafka-wire";
 import { describe, expect, it } from "vitest";
 import { ENTRY_POINTS } from "../support/alias.ts";
+import { measureGzipped } from "./gzipped_size.ts";
 
 /** The imported names, their entry point, and the limit in bytes after minifying and gzip. */
 const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["", "kafka-wire", 20],
-  ["decodeMetadataResponse", "kafka-wire", 4_400],
-  ["encodeMetadataRequest", "kafka-wire/messages", 3_800],
-  ["readBatches, readRecords", "kafka-wire/records", 9_000],
-  ["parseRedirector", "kafka-wire", 8_500],
-  ["Connection", "kafka-wire", 35_000],
-  ["Cluster", "kafka-wire/client-parts", 65_000],
-  ["connectBroker", "kafka-wire", 86_000],
-  ["connectCluster", "kafka-wire", 86_500],
-  ["connectProducer", "kafka-wire", 122_500],
-  ["connectConsumer", "kafka-wire", 161_000],
-  ["connectProducer, connectConsumer", "kafka-wire", 185_000],
-  ["connectShareConsumer", "kafka-wire", 123_000],
-  ["connectAdmin", "kafka-wire", 104_500],
-  ["readClientProperties", "kafka-wire/client-parts", 78_000],
+  ["decodeMetadataResponse", "kafka-wire", 4_600],
+  ["encodeMetadataRequest", "kafka-wire/messages", 3_900],
+  ["readBatches, readRecords", "kafka-wire/records", 9_400],
+  ["parseRedirector", "kafka-wire", 8_600],
+  ["Connection", "kafka-wire", 36_500],
+  ["Cluster", "kafka-wire/client-parts", 67_500],
+  ["connectBroker", "kafka-wire", 89_500],
+  ["connectCluster", "kafka-wire", 90_000],
+  ["connectProducer", "kafka-wire", 129_000],
+  ["connectConsumer", "kafka-wire", 168_000],
+  ["connectProducer, connectConsumer", "kafka-wire", 193_000],
+  ["connectShareConsumer", "kafka-wire", 128_000],
+  ["connectAdmin", "kafka-wire", 110_500],
+  ["readClientProperties", "kafka-wire/client-parts", 30_000],
   ["IsolationLevel", "kafka-wire/messages", 120],
   ["toKafkaUuid", "kafka-wire/messages", 950],
-  ["partitionForKey, groupByLeader", "kafka-wire/client-parts", 1_300],
+  ["partitionForKey, groupByLeader", "kafka-wire/client-parts", 820],
   ["throwOnError", "kafka-wire", 5_000],
-  ["webSocketDialer, workersDialer", "kafka-wire/client-parts", 2_600],
-  ["followConfig", "kafka-wire/dynamic-config", 15_000],
-  ["canaryPartitioner", "kafka-wire/pods", 2_600],
-  ["enableTracing, registerMetrics", "kafka-wire/telemetry", 5_700],
+  ["webSocketDialer, workersDialer", "kafka-wire/client-parts", 2_700],
+  ["followConfig", "kafka-wire/dynamic-config", 15_600],
+  ["canaryPartitioner", "kafka-wire/pods", 2_700],
+  ["enableTracing, registerMetrics", "kafka-wire/telemetry", 5_900],
 ];
 
 /** Returns the code of a bundle, and the source files that contribute to it. */
@@ -60,7 +60,7 @@ describe("a bundle", () => {
       expect(text).not.toMatch(
         /from"node:|\brequire\(|(?<![A-Za-z])Buffer\.|\bprocess\.\w|\bDeno\.\w/,
       );
-      expect(gzipSync(text, { level: 9 }).length).toBeLessThanOrEqual(maxBytes);
+      expect(measureGzipped(text)).toBeLessThanOrEqual(maxBytes);
     });
   }
 
@@ -68,7 +68,9 @@ describe("a bundle", () => {
     const names = Object.keys(library).filter((name) => /^(en|de)code(?!.*Frame$)/.test(name));
     const { text } = await bundle(names.join(), "kafka-wire");
     const stated = /five take\s(\d+)\skB/.exec(readFileSync("README.md", "utf8"))![1];
-    expect(Math.round(gzipSync(text, { level: 9 }).length / 1000)).toBe(Number(stated));
+    // Compressors differ by half a kB here, so another one may round to the next number.
+    const kilobytes = Math.round(measureGzipped(text) / 1000);
+    expect(Math.abs(kilobytes - Number(stated))).toBeLessThanOrEqual(1);
   });
 
   it("of all clients contains no code of kafka-wire/telemetry", async () => {

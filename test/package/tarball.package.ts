@@ -4,8 +4,8 @@ import { buildSync } from "esbuild";
 import { cpSync, existsSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
+import { measureGzipped } from "./gzipped_size.ts";
 import { TARBALL } from "./pack.ts";
 import { BUN, Project, TOOLCHAINS } from "./project.ts";
 
@@ -152,7 +152,7 @@ describe("the packed package", () => {
   });
 
   // Many sources share a file, so one statement that a bundler must keep would reach all of these.
-  const LIMITS = { decodeMetadataResponse: 4_400, ClientError: 750, connectProducer: 121_500 };
+  const LIMITS = { decodeMetadataResponse: 4_600, ClientError: 750, connectProducer: 128_000 };
   for (const [name, maxBytes] of Object.entries(LIMITS)) {
     it(`stays small in a bundle of ${name}`, () => {
       const { outputFiles, warnings } = buildSync({
@@ -163,7 +163,7 @@ describe("the packed package", () => {
         write: false,
       });
       expect(warnings).toEqual([]);
-      expect(gzipSync(outputFiles[0]!.contents).length).toBeLessThan(maxBytes);
+      expect(measureGzipped(outputFiles[0]!.text)).toBeLessThan(maxBytes);
     });
   }
 
