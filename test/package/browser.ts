@@ -71,6 +71,9 @@ export async function openPage(
       const headers = {
         "content-type": CONTENT_TYPES[extname(pathname)] ?? "text/plain",
         "content-security-policy": POLICY,
+        // Only an isolated page has `SharedArrayBuffer`.
+        "cross-origin-opener-policy": "same-origin",
+        "cross-origin-embedder-policy": "require-corp",
       };
       response.writeHead(file ? 200 : 404, headers).end(file);
     });

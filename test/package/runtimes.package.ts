@@ -167,6 +167,17 @@ describe("the installed package", () => {
       project.write("plain.html", createPage(scripts));
       expect(await openPage(browser, folder, "plain.html")).toEqual(EXPECTED);
     });
+
+    it(`decodes strings in shared and resizable buffers in ${browser}`, async () => {
+      const texts = ["fixed", "resizable", "shared", "growable"].map((kind) =>
+        [kind, [kind, `${kind} in Zürich`, kind.padEnd(65, "."), kind.padEnd(300, ".")]] as const
+      );
+      project.write("texts.json", JSON.stringify(Object.fromEntries(texts)));
+      const { page } = await BUNDLERS["esbuild"]!("buffers_page.js");
+      expect(await openPage(browser, folder, page)).toEqual(
+        Object.fromEntries(texts.map(([kind, list]) => [kind, { hosts: list, headerKeys: list }])),
+      );
+    });
   }
 
   it("produces and consumes in Chromium through its tunnel", async () => {

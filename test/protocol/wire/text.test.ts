@@ -153,7 +153,7 @@ describe("the string cache", () => {
   }
 
   it("distinguishes names that differ in one byte, at every position and length", () => {
-    for (let length = 1; length <= 70; length++) {
+    for (let length = 1; length <= 130; length++) {
       const list: string[] = [];
       for (let at = 0; at < length; at++) {
         for (const letter of "abz") {
@@ -195,6 +195,13 @@ describe("the string cache", () => {
       "aaaaaaaa",
     ];
     for (let i = 0; i < 4; i++) expect(names(list)).toEqual(list);
+  });
+  it("distinguishes names that repeat one letter, at every length", () => {
+    for (const letter of ["\0", "a", "é"]) {
+      const list = Array.from({ length: 130 }, (_, length) => letter.repeat(length))
+        .flatMap((name) => [name, name, name]);
+      for (let i = 0; i < 2; i++) expect(names(list)).toEqual(list);
+    }
   });
   it("is not affected when the input buffer is overwritten", () => {
     const body = encodeMetadataRequest({ topics: [{ name: "overwritten-1" }] }, 9);
