@@ -58,7 +58,8 @@ export function writeTagsBefore(w: Writer, sorted: Tags, next?: number): Tags {
 function writeSortedTags(w: Writer, sorted: readonly TaggedField[], next = MAX_TAG + 1): Tags {
   let i = 0;
   for (; i < sorted.length && sorted[i]!.tag < next; i++) writeUnknownTag(w, sorted[i]!);
-  if (sorted[i]?.tag !== next) return sorted.slice(i);
+  if (i === sorted.length) return undefined;
+  if (sorted[i]!.tag !== next) return sorted.slice(i);
   w.at("unknownTaggedFields");
   throw w.error(`tag ${next} belongs to a known field in this version; set that field instead`);
 }
@@ -113,8 +114,14 @@ export function endTag(w: Writer, start: number): void {
 function sortTags(w: Writer, unknown: readonly TaggedField[]): readonly TaggedField[] {
   w.at("unknownTaggedFields");
   if (!Array.isArray(unknown)) throw w.typeError("array", unknown);
-  // This also visits the holes of a sparse array.
-  const list = Array.from(unknown, (field, i) => checkTag(w, field, i));
+  // Decoded fields are in order, and `Array.from` and `sort` would take longer than writing them.
+  const list: TaggedField[] = [];
+  let isSorted = true;
+  for (let i = 0; i < unknown.length; i++) {
+    list[i] = checkTag(w, unknown[i], i);
+    isSorted &&= i === 0 || list[i - 1]!.tag < list[i]!.tag;
+  }
+  if (isSorted) return list;
   list.sort((a, b) => a.tag - b.tag);
   for (let i = 1; i < list.length; i++) {
     const { tag } = list[i]!;

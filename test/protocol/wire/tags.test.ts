@@ -94,6 +94,9 @@ describe("encoding unknownTaggedFields", () => {
     expect(writeToHex(list)).toBe("03 02 01 01 09 00 ac02 01 03".replaceAll(" ", ""));
     expect(list.map(({ tag }) => tag)).toEqual([300, 2, 9]);
   });
+  it("sorts a list in which only the first two fields are out of order", () => {
+    expect(writeToHex([field(2), field(1), field(3)])).toBe("03010002000300");
+  });
   it("handles sizes on both sides of each varint boundary", () => {
     for (const size of [0, 127, 128, 16_383, 16_384, 131_072, 2_097_152]) {
       const data = new Uint8Array(size).fill(3);
