@@ -144,13 +144,20 @@ function writeHeader(w: Writer, i: number, header: RecordHeader): void {
   if (typeof key !== "string") throw w.typeError("string", key);
   if (!tryWriteAscii(w, key)) {
     if (!isWellFormed(key)) throw w.typeError("string", key);
-    writeVarBytes(w, "key", (utf8 ??= new TextEncoder()).encode(key));
+    writeVarBytes(w, "key", toUtf8(w, key));
   }
   writeVarBytes(w, "value", value);
   w.up();
 }
 
 let utf8: TextEncoder | undefined;
+
+/** Encodes in the scratch space if the text fits, because a new buffer would take most of the time. */
+function toUtf8({ scratch }: Writer, text: string): Uint8Array {
+  utf8 ??= new TextEncoder();
+  const { read, written } = utf8.encodeInto(text, scratch);
+  return read === text.length ? scratch.subarray(0, written) : utf8.encode(text);
+}
 
 /** Writes a string and its length if it is ASCII, which is many times faster than `TextEncoder`. */
 function tryWriteAscii(w: Writer, text: string): boolean {

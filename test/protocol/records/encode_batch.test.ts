@@ -122,6 +122,7 @@ describe("encodePlainBatch()", () => {
     const headers = [
       { key: "é".repeat(100), value: new Uint8Array(9_000) },
       { key: "\u{1f600}", value: null },
+      { key: "中".repeat(32_769), value: null }, // Longer than the writer's scratch space.
       { key: "", value: new Uint8Array(0) },
     ];
     const bytes = encodePlainBatch({ records: [{ timestamp: T, headers }, ...one] });
