@@ -385,6 +385,7 @@ export const AddOffsetsToTxn: Api<AddOffsetsToTxnRequestInit, AddOffsetsToTxnRes
   encodeRequest: encodeAddOffsetsToTxnRequest,
   decodeResponse: decodeAddOffsetsToTxnResponse,
   requestWriter: [encodeAddOffsetsToTxnRequest, 0, 4, writeAddOffsetsToTxnRequest],
+  responseReader: [decodeAddOffsetsToTxnResponse, 0, 4, readAddOffsetsToTxnResponse],
 };
 
 /** The AddOffsetsToTxn API for servers: decodes requests and encodes responses. */
@@ -400,6 +401,7 @@ export const AddOffsetsToTxnServer: ServerApi<
   decodeRequest: decodeAddOffsetsToTxnRequest,
   encodeResponse: encodeAddOffsetsToTxnResponse,
   responseWriter: [encodeAddOffsetsToTxnResponse, 0, 4, writeAddOffsetsToTxnResponse],
+  requestReader: [decodeAddOffsetsToTxnRequest, 0, 4, readAddOffsetsToTxnRequest],
 };
 
 /** Describes AddOffsetsToTxnRequest for `formatJson` and `parseJson`. */

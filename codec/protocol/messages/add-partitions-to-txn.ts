@@ -1055,6 +1055,7 @@ export const AddPartitionsToTxn: Api<AddPartitionsToTxnRequestInit, AddPartition
   encodeRequest: encodeAddPartitionsToTxnRequest,
   decodeResponse: decodeAddPartitionsToTxnResponse,
   requestWriter: [encodeAddPartitionsToTxnRequest, 0, 5, writeAddPartitionsToTxnRequest],
+  responseReader: [decodeAddPartitionsToTxnResponse, 0, 5, readAddPartitionsToTxnResponse],
 };
 
 /** The AddPartitionsToTxn API for servers: decodes requests and encodes responses. */
@@ -1070,6 +1071,7 @@ export const AddPartitionsToTxnServer: ServerApi<
   decodeRequest: decodeAddPartitionsToTxnRequest,
   encodeResponse: encodeAddPartitionsToTxnResponse,
   responseWriter: [encodeAddPartitionsToTxnResponse, 0, 5, writeAddPartitionsToTxnResponse],
+  requestReader: [decodeAddPartitionsToTxnRequest, 0, 5, readAddPartitionsToTxnRequest],
 };
 
 const addPartitionsToTxnRequestTopicShape: StructShape = {

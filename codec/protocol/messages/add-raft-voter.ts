@@ -537,6 +537,7 @@ export const AddRaftVoter: Api<AddRaftVoterRequestInit, AddRaftVoterResponse> = 
   encodeRequest: encodeAddRaftVoterRequest,
   decodeResponse: decodeAddRaftVoterResponse,
   requestWriter: [encodeAddRaftVoterRequest, 0, 1, writeAddRaftVoterRequest],
+  responseReader: [decodeAddRaftVoterResponse, 0, 1, readAddRaftVoterResponse],
 };
 
 /** The AddRaftVoter API for servers: decodes requests and encodes responses. */
@@ -549,6 +550,7 @@ export const AddRaftVoterServer: ServerApi<AddRaftVoterRequest, AddRaftVoterResp
   decodeRequest: decodeAddRaftVoterRequest,
   encodeResponse: encodeAddRaftVoterResponse,
   responseWriter: [encodeAddRaftVoterResponse, 0, 1, writeAddRaftVoterResponse],
+  requestReader: [decodeAddRaftVoterRequest, 0, 1, readAddRaftVoterRequest],
 };
 
 const addRaftVoterRequestListenerShape: StructShape = {

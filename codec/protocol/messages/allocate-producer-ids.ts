@@ -385,6 +385,7 @@ export const AllocateProducerIds: Api<
   encodeRequest: encodeAllocateProducerIdsRequest,
   decodeResponse: decodeAllocateProducerIdsResponse,
   requestWriter: [encodeAllocateProducerIdsRequest, 0, 0, writeAllocateProducerIdsRequest],
+  responseReader: [decodeAllocateProducerIdsResponse, 0, 0, readAllocateProducerIdsResponse],
 };
 
 /** The AllocateProducerIds API for servers: decodes requests and encodes responses. */
@@ -400,6 +401,7 @@ export const AllocateProducerIdsServer: ServerApi<
   decodeRequest: decodeAllocateProducerIdsRequest,
   encodeResponse: encodeAllocateProducerIdsResponse,
   responseWriter: [encodeAllocateProducerIdsResponse, 0, 0, writeAllocateProducerIdsResponse],
+  requestReader: [decodeAllocateProducerIdsRequest, 0, 0, readAllocateProducerIdsRequest],
 };
 
 /** Describes AllocateProducerIdsRequest for `formatJson` and `parseJson`. */

@@ -863,6 +863,7 @@ export const AlterClientQuotas: Api<AlterClientQuotasRequestInit, AlterClientQuo
   encodeRequest: encodeAlterClientQuotasRequest,
   decodeResponse: decodeAlterClientQuotasResponse,
   requestWriter: [encodeAlterClientQuotasRequest, 0, 1, writeAlterClientQuotasRequest],
+  responseReader: [decodeAlterClientQuotasResponse, 0, 1, readAlterClientQuotasResponse],
 };
 
 /** The AlterClientQuotas API for servers: decodes requests and encodes responses. */
@@ -878,6 +879,7 @@ export const AlterClientQuotasServer: ServerApi<
   decodeRequest: decodeAlterClientQuotasRequest,
   encodeResponse: encodeAlterClientQuotasResponse,
   responseWriter: [encodeAlterClientQuotasResponse, 0, 1, writeAlterClientQuotasResponse],
+  requestReader: [decodeAlterClientQuotasRequest, 0, 1, readAlterClientQuotasRequest],
 };
 
 const alterClientQuotasRequestEntityDataShape: StructShape = {

@@ -672,6 +672,7 @@ export const AlterConfigs: Api<AlterConfigsRequestInit, AlterConfigsResponse> = 
   encodeRequest: encodeAlterConfigsRequest,
   decodeResponse: decodeAlterConfigsResponse,
   requestWriter: [encodeAlterConfigsRequest, 0, 2, writeAlterConfigsRequest],
+  responseReader: [decodeAlterConfigsResponse, 0, 2, readAlterConfigsResponse],
 };
 
 /** The AlterConfigs API for servers: decodes requests and encodes responses. */
@@ -684,6 +685,7 @@ export const AlterConfigsServer: ServerApi<AlterConfigsRequest, AlterConfigsResp
   decodeRequest: decodeAlterConfigsRequest,
   encodeResponse: encodeAlterConfigsResponse,
   responseWriter: [encodeAlterConfigsResponse, 0, 2, writeAlterConfigsResponse],
+  requestReader: [decodeAlterConfigsRequest, 0, 2, readAlterConfigsRequest],
 };
 
 const alterConfigsRequestAlterableConfigShape: StructShape = {

@@ -836,6 +836,12 @@ export const AlterPartitionReassignments: Api<
     1,
     writeAlterPartitionReassignmentsRequest,
   ],
+  responseReader: [
+    decodeAlterPartitionReassignmentsResponse,
+    0,
+    1,
+    readAlterPartitionReassignmentsResponse,
+  ],
 };
 
 /**
@@ -857,6 +863,12 @@ export const AlterPartitionReassignmentsServer: ServerApi<
     0,
     1,
     writeAlterPartitionReassignmentsResponse,
+  ],
+  requestReader: [
+    decodeAlterPartitionReassignmentsRequest,
+    0,
+    1,
+    readAlterPartitionReassignmentsRequest,
   ],
 };
 

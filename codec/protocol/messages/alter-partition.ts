@@ -1075,6 +1075,7 @@ export const AlterPartition: Api<AlterPartitionRequestInit, AlterPartitionRespon
   encodeRequest: encodeAlterPartitionRequest,
   decodeResponse: decodeAlterPartitionResponse,
   requestWriter: [encodeAlterPartitionRequest, 0, 3, writeAlterPartitionRequest],
+  responseReader: [decodeAlterPartitionResponse, 0, 3, readAlterPartitionResponse],
 };
 
 /** The AlterPartition API for servers: decodes requests and encodes responses. */
@@ -1087,6 +1088,7 @@ export const AlterPartitionServer: ServerApi<AlterPartitionRequest, AlterPartiti
   decodeRequest: decodeAlterPartitionRequest,
   encodeResponse: encodeAlterPartitionResponse,
   responseWriter: [encodeAlterPartitionResponse, 0, 3, writeAlterPartitionResponse],
+  requestReader: [decodeAlterPartitionRequest, 0, 3, readAlterPartitionRequest],
 };
 
 const alterPartitionRequestBrokerStateShape: StructShape = {

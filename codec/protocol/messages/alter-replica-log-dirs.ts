@@ -719,6 +719,7 @@ export const AlterReplicaLogDirs: Api<
   encodeRequest: encodeAlterReplicaLogDirsRequest,
   decodeResponse: decodeAlterReplicaLogDirsResponse,
   requestWriter: [encodeAlterReplicaLogDirsRequest, 0, 2, writeAlterReplicaLogDirsRequest],
+  responseReader: [decodeAlterReplicaLogDirsResponse, 0, 2, readAlterReplicaLogDirsResponse],
 };
 
 /** The AlterReplicaLogDirs API for servers: decodes requests and encodes responses. */
@@ -734,6 +735,7 @@ export const AlterReplicaLogDirsServer: ServerApi<
   decodeRequest: decodeAlterReplicaLogDirsRequest,
   encodeResponse: encodeAlterReplicaLogDirsResponse,
   responseWriter: [encodeAlterReplicaLogDirsResponse, 0, 2, writeAlterReplicaLogDirsResponse],
+  requestReader: [decodeAlterReplicaLogDirsRequest, 0, 2, readAlterReplicaLogDirsRequest],
 };
 
 const alterReplicaLogDirsRequestAlterReplicaLogDirTopicShape: StructShape = {

@@ -777,6 +777,7 @@ export const AlterShareGroupOffsets: Api<
   encodeRequest: encodeAlterShareGroupOffsetsRequest,
   decodeResponse: decodeAlterShareGroupOffsetsResponse,
   requestWriter: [encodeAlterShareGroupOffsetsRequest, 0, 0, writeAlterShareGroupOffsetsRequest],
+  responseReader: [decodeAlterShareGroupOffsetsResponse, 0, 0, readAlterShareGroupOffsetsResponse],
 };
 
 /** The AlterShareGroupOffsets API for servers: decodes requests and encodes responses. */
@@ -792,6 +793,7 @@ export const AlterShareGroupOffsetsServer: ServerApi<
   decodeRequest: decodeAlterShareGroupOffsetsRequest,
   encodeResponse: encodeAlterShareGroupOffsetsResponse,
   responseWriter: [encodeAlterShareGroupOffsetsResponse, 0, 0, writeAlterShareGroupOffsetsResponse],
+  requestReader: [decodeAlterShareGroupOffsetsRequest, 0, 0, readAlterShareGroupOffsetsRequest],
 };
 
 const alterShareGroupOffsetsRequestPartitionShape: StructShape = {

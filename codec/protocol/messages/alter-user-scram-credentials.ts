@@ -708,6 +708,12 @@ export const AlterUserScramCredentials: Api<
     0,
     writeAlterUserScramCredentialsRequest,
   ],
+  responseReader: [
+    decodeAlterUserScramCredentialsResponse,
+    0,
+    0,
+    readAlterUserScramCredentialsResponse,
+  ],
 };
 
 /** The AlterUserScramCredentials API for servers: decodes requests and encodes responses. */
@@ -727,6 +733,12 @@ export const AlterUserScramCredentialsServer: ServerApi<
     0,
     0,
     writeAlterUserScramCredentialsResponse,
+  ],
+  requestReader: [
+    decodeAlterUserScramCredentialsRequest,
+    0,
+    0,
+    readAlterUserScramCredentialsRequest,
   ],
 };
 

@@ -860,6 +860,7 @@ export const ApiVersions: Api<ApiVersionsRequestInit, ApiVersionsResponse> = {
   encodeRequest: encodeApiVersionsRequest,
   decodeResponse: decodeApiVersionsResponse,
   requestWriter: [encodeApiVersionsRequest, 0, 5, writeApiVersionsRequest],
+  responseReader: [decodeApiVersionsResponse, 0, 5, readApiVersionsResponse],
 };
 
 /** The ApiVersions API for servers: decodes requests and encodes responses. */
@@ -872,6 +873,7 @@ export const ApiVersionsServer: ServerApi<ApiVersionsRequest, ApiVersionsRespons
   decodeRequest: decodeApiVersionsRequest,
   encodeResponse: encodeApiVersionsResponse,
   responseWriter: [encodeApiVersionsResponse, 0, 5, writeApiVersionsResponse],
+  requestReader: [decodeApiVersionsRequest, 0, 5, readApiVersionsRequest],
 };
 
 /** Describes ApiVersionsRequest for `formatJson` and `parseJson`. */

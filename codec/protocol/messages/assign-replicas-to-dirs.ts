@@ -886,6 +886,7 @@ export const AssignReplicasToDirs: Api<
   encodeRequest: encodeAssignReplicasToDirsRequest,
   decodeResponse: decodeAssignReplicasToDirsResponse,
   requestWriter: [encodeAssignReplicasToDirsRequest, 0, 0, writeAssignReplicasToDirsRequest],
+  responseReader: [decodeAssignReplicasToDirsResponse, 0, 0, readAssignReplicasToDirsResponse],
 };
 
 /** The AssignReplicasToDirs API for servers: decodes requests and encodes responses. */
@@ -901,6 +902,7 @@ export const AssignReplicasToDirsServer: ServerApi<
   decodeRequest: decodeAssignReplicasToDirsRequest,
   encodeResponse: encodeAssignReplicasToDirsResponse,
   responseWriter: [encodeAssignReplicasToDirsResponse, 0, 0, writeAssignReplicasToDirsResponse],
+  requestReader: [decodeAssignReplicasToDirsRequest, 0, 0, readAssignReplicasToDirsRequest],
 };
 
 const assignReplicasToDirsRequestPartitionDataShape: StructShape = {

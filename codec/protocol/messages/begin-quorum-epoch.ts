@@ -1105,6 +1105,7 @@ export const BeginQuorumEpoch: Api<BeginQuorumEpochRequestInit, BeginQuorumEpoch
   encodeRequest: encodeBeginQuorumEpochRequest,
   decodeResponse: decodeBeginQuorumEpochResponse,
   requestWriter: [encodeBeginQuorumEpochRequest, 0, 1, writeBeginQuorumEpochRequest],
+  responseReader: [decodeBeginQuorumEpochResponse, 0, 1, readBeginQuorumEpochResponse],
 };
 
 /** The BeginQuorumEpoch API for servers: decodes requests and encodes responses. */
@@ -1120,6 +1121,7 @@ export const BeginQuorumEpochServer: ServerApi<
   decodeRequest: decodeBeginQuorumEpochRequest,
   encodeResponse: encodeBeginQuorumEpochResponse,
   responseWriter: [encodeBeginQuorumEpochResponse, 0, 1, writeBeginQuorumEpochResponse],
+  requestReader: [decodeBeginQuorumEpochRequest, 0, 1, readBeginQuorumEpochRequest],
 };
 
 const beginQuorumEpochRequestPartitionDataShape: StructShape = {

@@ -567,6 +567,7 @@ export const BrokerHeartbeat: Api<BrokerHeartbeatRequestInit, BrokerHeartbeatRes
   encodeRequest: encodeBrokerHeartbeatRequest,
   decodeResponse: decodeBrokerHeartbeatResponse,
   requestWriter: [encodeBrokerHeartbeatRequest, 0, 2, writeBrokerHeartbeatRequest],
+  responseReader: [decodeBrokerHeartbeatResponse, 0, 2, readBrokerHeartbeatResponse],
 };
 
 /** The BrokerHeartbeat API for servers: decodes requests and encodes responses. */
@@ -582,6 +583,7 @@ export const BrokerHeartbeatServer: ServerApi<
   decodeRequest: decodeBrokerHeartbeatRequest,
   encodeResponse: encodeBrokerHeartbeatResponse,
   responseWriter: [encodeBrokerHeartbeatResponse, 0, 2, writeBrokerHeartbeatResponse],
+  requestReader: [decodeBrokerHeartbeatRequest, 0, 2, readBrokerHeartbeatRequest],
 };
 
 /** Describes BrokerHeartbeatRequest for `formatJson` and `parseJson`. */

@@ -824,6 +824,7 @@ export const BrokerRegistration: Api<BrokerRegistrationRequestInit, BrokerRegist
   encodeRequest: encodeBrokerRegistrationRequest,
   decodeResponse: decodeBrokerRegistrationResponse,
   requestWriter: [encodeBrokerRegistrationRequest, 0, 4, writeBrokerRegistrationRequest],
+  responseReader: [decodeBrokerRegistrationResponse, 0, 4, readBrokerRegistrationResponse],
 };
 
 /** The BrokerRegistration API for servers: decodes requests and encodes responses. */
@@ -839,6 +840,7 @@ export const BrokerRegistrationServer: ServerApi<
   decodeRequest: decodeBrokerRegistrationRequest,
   encodeResponse: encodeBrokerRegistrationResponse,
   responseWriter: [encodeBrokerRegistrationResponse, 0, 4, writeBrokerRegistrationResponse],
+  requestReader: [decodeBrokerRegistrationRequest, 0, 4, readBrokerRegistrationRequest],
 };
 
 const brokerRegistrationRequestListenerShape: StructShape = {

@@ -1033,6 +1033,7 @@ export const ConsumerGroupDescribe: Api<
   encodeRequest: encodeConsumerGroupDescribeRequest,
   decodeResponse: decodeConsumerGroupDescribeResponse,
   requestWriter: [encodeConsumerGroupDescribeRequest, 0, 1, writeConsumerGroupDescribeRequest],
+  responseReader: [decodeConsumerGroupDescribeResponse, 0, 1, readConsumerGroupDescribeResponse],
 };
 
 /** The ConsumerGroupDescribe API for servers: decodes requests and encodes responses. */
@@ -1048,6 +1049,7 @@ export const ConsumerGroupDescribeServer: ServerApi<
   decodeRequest: decodeConsumerGroupDescribeRequest,
   encodeResponse: encodeConsumerGroupDescribeResponse,
   responseWriter: [encodeConsumerGroupDescribeResponse, 0, 1, writeConsumerGroupDescribeResponse],
+  requestReader: [decodeConsumerGroupDescribeRequest, 0, 1, readConsumerGroupDescribeRequest],
 };
 
 /** Describes ConsumerGroupDescribeRequest for `formatJson` and `parseJson`. */

@@ -912,6 +912,7 @@ export const ConsumerGroupHeartbeat: Api<
   encodeRequest: encodeConsumerGroupHeartbeatRequest,
   decodeResponse: decodeConsumerGroupHeartbeatResponse,
   requestWriter: [encodeConsumerGroupHeartbeatRequest, 0, 1, writeConsumerGroupHeartbeatRequest],
+  responseReader: [decodeConsumerGroupHeartbeatResponse, 0, 1, readConsumerGroupHeartbeatResponse],
 };
 
 /** The ConsumerGroupHeartbeat API for servers: decodes requests and encodes responses. */
@@ -927,6 +928,7 @@ export const ConsumerGroupHeartbeatServer: ServerApi<
   decodeRequest: decodeConsumerGroupHeartbeatRequest,
   encodeResponse: encodeConsumerGroupHeartbeatResponse,
   responseWriter: [encodeConsumerGroupHeartbeatResponse, 0, 1, writeConsumerGroupHeartbeatResponse],
+  requestReader: [decodeConsumerGroupHeartbeatRequest, 0, 1, readConsumerGroupHeartbeatRequest],
 };
 
 const consumerGroupHeartbeatRequestTopicPartitionsShape: StructShape = {

@@ -452,6 +452,7 @@ export const ControlledShutdown: Api<ControlledShutdownRequestInit, ControlledSh
   encodeRequest: encodeControlledShutdownRequest,
   decodeResponse: decodeControlledShutdownResponse,
   requestWriter: [encodeControlledShutdownRequest, 0, 3, writeControlledShutdownRequest],
+  responseReader: [decodeControlledShutdownResponse, 0, 3, readControlledShutdownResponse],
 };
 
 /** The ControlledShutdown API for servers: decodes requests and encodes responses. */
@@ -467,6 +468,7 @@ export const ControlledShutdownServer: ServerApi<
   decodeRequest: decodeControlledShutdownRequest,
   encodeResponse: encodeControlledShutdownResponse,
   responseWriter: [encodeControlledShutdownResponse, 0, 3, writeControlledShutdownResponse],
+  requestReader: [decodeControlledShutdownRequest, 0, 3, readControlledShutdownRequest],
 };
 
 /** Describes ControlledShutdownRequest for `formatJson` and `parseJson`. */

@@ -672,6 +672,7 @@ export const ControllerRegistration: Api<
   encodeRequest: encodeControllerRegistrationRequest,
   decodeResponse: decodeControllerRegistrationResponse,
   requestWriter: [encodeControllerRegistrationRequest, 0, 0, writeControllerRegistrationRequest],
+  responseReader: [decodeControllerRegistrationResponse, 0, 0, readControllerRegistrationResponse],
 };
 
 /** The ControllerRegistration API for servers: decodes requests and encodes responses. */
@@ -687,6 +688,7 @@ export const ControllerRegistrationServer: ServerApi<
   decodeRequest: decodeControllerRegistrationRequest,
   encodeResponse: encodeControllerRegistrationResponse,
   responseWriter: [encodeControllerRegistrationResponse, 0, 0, writeControllerRegistrationResponse],
+  requestReader: [decodeControllerRegistrationRequest, 0, 0, readControllerRegistrationRequest],
 };
 
 const controllerRegistrationRequestListenerShape: StructShape = {

@@ -595,6 +595,7 @@ export const CreateAcls: Api<CreateAclsRequestInit, CreateAclsResponse> = {
   encodeRequest: encodeCreateAclsRequest,
   decodeResponse: decodeCreateAclsResponse,
   requestWriter: [encodeCreateAclsRequest, 0, 3, writeCreateAclsRequest],
+  responseReader: [decodeCreateAclsResponse, 0, 3, readCreateAclsResponse],
 };
 
 /** The CreateAcls API for servers: decodes requests and encodes responses. */
@@ -607,6 +608,7 @@ export const CreateAclsServer: ServerApi<CreateAclsRequest, CreateAclsResponseIn
   decodeRequest: decodeCreateAclsRequest,
   encodeResponse: encodeCreateAclsResponse,
   responseWriter: [encodeCreateAclsResponse, 0, 3, writeCreateAclsResponse],
+  requestReader: [decodeCreateAclsRequest, 0, 3, readCreateAclsRequest],
 };
 
 const createAclsRequestAclCreationShape: StructShape = {

@@ -712,6 +712,7 @@ export const CreateDelegationToken: Api<
   encodeRequest: encodeCreateDelegationTokenRequest,
   decodeResponse: decodeCreateDelegationTokenResponse,
   requestWriter: [encodeCreateDelegationTokenRequest, 0, 3, writeCreateDelegationTokenRequest],
+  responseReader: [decodeCreateDelegationTokenResponse, 0, 3, readCreateDelegationTokenResponse],
 };
 
 /** The CreateDelegationToken API for servers: decodes requests and encodes responses. */
@@ -727,6 +728,7 @@ export const CreateDelegationTokenServer: ServerApi<
   decodeRequest: decodeCreateDelegationTokenRequest,
   encodeResponse: encodeCreateDelegationTokenResponse,
   responseWriter: [encodeCreateDelegationTokenResponse, 0, 3, writeCreateDelegationTokenResponse],
+  requestReader: [decodeCreateDelegationTokenRequest, 0, 3, readCreateDelegationTokenRequest],
 };
 
 const createDelegationTokenRequestCreatableRenewersShape: StructShape = {

@@ -689,6 +689,7 @@ export const CreatePartitions: Api<CreatePartitionsRequestInit, CreatePartitions
   encodeRequest: encodeCreatePartitionsRequest,
   decodeResponse: decodeCreatePartitionsResponse,
   requestWriter: [encodeCreatePartitionsRequest, 0, 3, writeCreatePartitionsRequest],
+  responseReader: [decodeCreatePartitionsResponse, 0, 3, readCreatePartitionsResponse],
 };
 
 /** The CreatePartitions API for servers: decodes requests and encodes responses. */
@@ -704,6 +705,7 @@ export const CreatePartitionsServer: ServerApi<
   decodeRequest: decodeCreatePartitionsRequest,
   encodeResponse: encodeCreatePartitionsResponse,
   responseWriter: [encodeCreatePartitionsResponse, 0, 3, writeCreatePartitionsResponse],
+  requestReader: [decodeCreatePartitionsRequest, 0, 3, readCreatePartitionsRequest],
 };
 
 const createPartitionsRequestAssignmentShape: StructShape = {

@@ -1105,6 +1105,7 @@ export const CreateTopics: Api<CreateTopicsRequestInit, CreateTopicsResponse> = 
   encodeRequest: encodeCreateTopicsRequest,
   decodeResponse: decodeCreateTopicsResponse,
   requestWriter: [encodeCreateTopicsRequest, 0, 7, writeCreateTopicsRequest],
+  responseReader: [decodeCreateTopicsResponse, 0, 7, readCreateTopicsResponse],
 };
 
 /** The CreateTopics API for servers: decodes requests and encodes responses. */
@@ -1117,6 +1118,7 @@ export const CreateTopicsServer: ServerApi<CreateTopicsRequest, CreateTopicsResp
   decodeRequest: decodeCreateTopicsRequest,
   encodeResponse: encodeCreateTopicsResponse,
   responseWriter: [encodeCreateTopicsResponse, 0, 7, writeCreateTopicsResponse],
+  requestReader: [decodeCreateTopicsRequest, 0, 7, readCreateTopicsRequest],
 };
 
 const createTopicsRequestCreatableReplicaAssignmentShape: StructShape = {

@@ -839,6 +839,7 @@ export const DeleteAcls: Api<DeleteAclsRequestInit, DeleteAclsResponse> = {
   encodeRequest: encodeDeleteAclsRequest,
   decodeResponse: decodeDeleteAclsResponse,
   requestWriter: [encodeDeleteAclsRequest, 0, 3, writeDeleteAclsRequest],
+  responseReader: [decodeDeleteAclsResponse, 0, 3, readDeleteAclsResponse],
 };
 
 /** The DeleteAcls API for servers: decodes requests and encodes responses. */
@@ -851,6 +852,7 @@ export const DeleteAclsServer: ServerApi<DeleteAclsRequest, DeleteAclsResponseIn
   decodeRequest: decodeDeleteAclsRequest,
   encodeResponse: encodeDeleteAclsResponse,
   responseWriter: [encodeDeleteAclsResponse, 0, 3, writeDeleteAclsResponse],
+  requestReader: [decodeDeleteAclsRequest, 0, 3, readDeleteAclsRequest],
 };
 
 const deleteAclsRequestFilterShape: StructShape = {

@@ -418,6 +418,7 @@ export const DeleteGroups: Api<DeleteGroupsRequestInit, DeleteGroupsResponse> = 
   encodeRequest: encodeDeleteGroupsRequest,
   decodeResponse: decodeDeleteGroupsResponse,
   requestWriter: [encodeDeleteGroupsRequest, 0, 3, writeDeleteGroupsRequest],
+  responseReader: [decodeDeleteGroupsResponse, 0, 3, readDeleteGroupsResponse],
 };
 
 /** The DeleteGroups API for servers: decodes requests and encodes responses. */
@@ -430,6 +431,7 @@ export const DeleteGroupsServer: ServerApi<DeleteGroupsRequest, DeleteGroupsResp
   decodeRequest: decodeDeleteGroupsRequest,
   encodeResponse: encodeDeleteGroupsResponse,
   responseWriter: [encodeDeleteGroupsResponse, 0, 3, writeDeleteGroupsResponse],
+  requestReader: [decodeDeleteGroupsRequest, 0, 3, readDeleteGroupsRequest],
 };
 
 /** Describes DeleteGroupsRequest for `formatJson` and `parseJson`. */

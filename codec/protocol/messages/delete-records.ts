@@ -727,6 +727,7 @@ export const DeleteRecords: Api<DeleteRecordsRequestInit, DeleteRecordsResponse>
   encodeRequest: encodeDeleteRecordsRequest,
   decodeResponse: decodeDeleteRecordsResponse,
   requestWriter: [encodeDeleteRecordsRequest, 0, 2, writeDeleteRecordsRequest],
+  responseReader: [decodeDeleteRecordsResponse, 0, 2, readDeleteRecordsResponse],
 };
 
 /** The DeleteRecords API for servers: decodes requests and encodes responses. */
@@ -739,6 +740,7 @@ export const DeleteRecordsServer: ServerApi<DeleteRecordsRequest, DeleteRecordsR
   decodeRequest: decodeDeleteRecordsRequest,
   encodeResponse: encodeDeleteRecordsResponse,
   responseWriter: [encodeDeleteRecordsResponse, 0, 2, writeDeleteRecordsResponse],
+  requestReader: [decodeDeleteRecordsRequest, 0, 2, readDeleteRecordsRequest],
 };
 
 const deleteRecordsRequestPartitionShape: StructShape = {

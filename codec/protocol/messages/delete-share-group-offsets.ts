@@ -592,6 +592,12 @@ export const DeleteShareGroupOffsets: Api<
   encodeRequest: encodeDeleteShareGroupOffsetsRequest,
   decodeResponse: decodeDeleteShareGroupOffsetsResponse,
   requestWriter: [encodeDeleteShareGroupOffsetsRequest, 0, 0, writeDeleteShareGroupOffsetsRequest],
+  responseReader: [
+    decodeDeleteShareGroupOffsetsResponse,
+    0,
+    0,
+    readDeleteShareGroupOffsetsResponse,
+  ],
 };
 
 /** The DeleteShareGroupOffsets API for servers: decodes requests and encodes responses. */
@@ -612,6 +618,7 @@ export const DeleteShareGroupOffsetsServer: ServerApi<
     0,
     writeDeleteShareGroupOffsetsResponse,
   ],
+  requestReader: [decodeDeleteShareGroupOffsetsRequest, 0, 0, readDeleteShareGroupOffsetsRequest],
 };
 
 const deleteShareGroupOffsetsRequestTopicShape: StructShape = {

@@ -680,6 +680,7 @@ export const DeleteShareGroupState: Api<
   encodeRequest: encodeDeleteShareGroupStateRequest,
   decodeResponse: decodeDeleteShareGroupStateResponse,
   requestWriter: [encodeDeleteShareGroupStateRequest, 0, 0, writeDeleteShareGroupStateRequest],
+  responseReader: [decodeDeleteShareGroupStateResponse, 0, 0, readDeleteShareGroupStateResponse],
 };
 
 /** The DeleteShareGroupState API for servers: decodes requests and encodes responses. */
@@ -695,6 +696,7 @@ export const DeleteShareGroupStateServer: ServerApi<
   decodeRequest: decodeDeleteShareGroupStateRequest,
   encodeResponse: encodeDeleteShareGroupStateResponse,
   responseWriter: [encodeDeleteShareGroupStateResponse, 0, 0, writeDeleteShareGroupStateResponse],
+  requestReader: [decodeDeleteShareGroupStateRequest, 0, 0, readDeleteShareGroupStateRequest],
 };
 
 const deleteShareGroupStateRequestPartitionDataShape: StructShape = {

@@ -596,6 +596,7 @@ export const DeleteTopics: Api<DeleteTopicsRequestInit, DeleteTopicsResponse> = 
   encodeRequest: encodeDeleteTopicsRequest,
   decodeResponse: decodeDeleteTopicsResponse,
   requestWriter: [encodeDeleteTopicsRequest, 0, 6, writeDeleteTopicsRequest],
+  responseReader: [decodeDeleteTopicsResponse, 0, 6, readDeleteTopicsResponse],
 };
 
 /** The DeleteTopics API for servers: decodes requests and encodes responses. */
@@ -608,6 +609,7 @@ export const DeleteTopicsServer: ServerApi<DeleteTopicsRequest, DeleteTopicsResp
   decodeRequest: decodeDeleteTopicsRequest,
   encodeResponse: encodeDeleteTopicsResponse,
   responseWriter: [encodeDeleteTopicsResponse, 0, 6, writeDeleteTopicsResponse],
+  requestReader: [decodeDeleteTopicsRequest, 0, 6, readDeleteTopicsRequest],
 };
 
 const deleteTopicsRequestDeleteTopicStateShape: StructShape = {

@@ -735,6 +735,7 @@ export const DescribeAcls: Api<DescribeAclsRequestInit, DescribeAclsResponse> = 
   encodeRequest: encodeDescribeAclsRequest,
   decodeResponse: decodeDescribeAclsResponse,
   requestWriter: [encodeDescribeAclsRequest, 0, 3, writeDescribeAclsRequest],
+  responseReader: [decodeDescribeAclsResponse, 0, 3, readDescribeAclsResponse],
 };
 
 /** The DescribeAcls API for servers: decodes requests and encodes responses. */
@@ -747,6 +748,7 @@ export const DescribeAclsServer: ServerApi<DescribeAclsRequest, DescribeAclsResp
   decodeRequest: decodeDescribeAclsRequest,
   encodeResponse: encodeDescribeAclsResponse,
   responseWriter: [encodeDescribeAclsResponse, 0, 3, writeDescribeAclsResponse],
+  requestReader: [decodeDescribeAclsRequest, 0, 3, readDescribeAclsRequest],
 };
 
 /** Describes DescribeAclsRequest for `formatJson` and `parseJson`. */

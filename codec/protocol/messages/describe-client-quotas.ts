@@ -804,6 +804,7 @@ export const DescribeClientQuotas: Api<
   encodeRequest: encodeDescribeClientQuotasRequest,
   decodeResponse: decodeDescribeClientQuotasResponse,
   requestWriter: [encodeDescribeClientQuotasRequest, 0, 1, writeDescribeClientQuotasRequest],
+  responseReader: [decodeDescribeClientQuotasResponse, 0, 1, readDescribeClientQuotasResponse],
 };
 
 /** The DescribeClientQuotas API for servers: decodes requests and encodes responses. */
@@ -819,6 +820,7 @@ export const DescribeClientQuotasServer: ServerApi<
   decodeRequest: decodeDescribeClientQuotasRequest,
   encodeResponse: encodeDescribeClientQuotasResponse,
   responseWriter: [encodeDescribeClientQuotasResponse, 0, 1, writeDescribeClientQuotasResponse],
+  requestReader: [decodeDescribeClientQuotasRequest, 0, 1, readDescribeClientQuotasRequest],
 };
 
 const describeClientQuotasRequestComponentDataShape: StructShape = {

@@ -697,6 +697,7 @@ export const DescribeCluster: Api<DescribeClusterRequestInit, DescribeClusterRes
   encodeRequest: encodeDescribeClusterRequest,
   decodeResponse: decodeDescribeClusterResponse,
   requestWriter: [encodeDescribeClusterRequest, 0, 2, writeDescribeClusterRequest],
+  responseReader: [decodeDescribeClusterResponse, 0, 2, readDescribeClusterResponse],
 };
 
 /** The DescribeCluster API for servers: decodes requests and encodes responses. */
@@ -712,6 +713,7 @@ export const DescribeClusterServer: ServerApi<
   decodeRequest: decodeDescribeClusterRequest,
   encodeResponse: encodeDescribeClusterResponse,
   responseWriter: [encodeDescribeClusterResponse, 0, 2, writeDescribeClusterResponse],
+  requestReader: [decodeDescribeClusterRequest, 0, 2, readDescribeClusterRequest],
 };
 
 /** Describes DescribeClusterRequest for `formatJson` and `parseJson`. */

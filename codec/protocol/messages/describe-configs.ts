@@ -999,6 +999,7 @@ export const DescribeConfigs: Api<DescribeConfigsRequestInit, DescribeConfigsRes
   encodeRequest: encodeDescribeConfigsRequest,
   decodeResponse: decodeDescribeConfigsResponse,
   requestWriter: [encodeDescribeConfigsRequest, 0, 4, writeDescribeConfigsRequest],
+  responseReader: [decodeDescribeConfigsResponse, 0, 4, readDescribeConfigsResponse],
 };
 
 /** The DescribeConfigs API for servers: decodes requests and encodes responses. */
@@ -1014,6 +1015,7 @@ export const DescribeConfigsServer: ServerApi<
   decodeRequest: decodeDescribeConfigsRequest,
   encodeResponse: encodeDescribeConfigsResponse,
   responseWriter: [encodeDescribeConfigsResponse, 0, 4, writeDescribeConfigsResponse],
+  requestReader: [decodeDescribeConfigsRequest, 0, 4, readDescribeConfigsRequest],
 };
 
 const describeConfigsRequestResourceShape: StructShape = {

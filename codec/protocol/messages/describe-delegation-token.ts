@@ -819,6 +819,12 @@ export const DescribeDelegationToken: Api<
   encodeRequest: encodeDescribeDelegationTokenRequest,
   decodeResponse: decodeDescribeDelegationTokenResponse,
   requestWriter: [encodeDescribeDelegationTokenRequest, 0, 3, writeDescribeDelegationTokenRequest],
+  responseReader: [
+    decodeDescribeDelegationTokenResponse,
+    0,
+    3,
+    readDescribeDelegationTokenResponse,
+  ],
 };
 
 /** The DescribeDelegationToken API for servers: decodes requests and encodes responses. */
@@ -839,6 +845,7 @@ export const DescribeDelegationTokenServer: ServerApi<
     3,
     writeDescribeDelegationTokenResponse,
   ],
+  requestReader: [decodeDescribeDelegationTokenRequest, 0, 3, readDescribeDelegationTokenRequest],
 };
 
 const describeDelegationTokenRequestOwnerShape: StructShape = {

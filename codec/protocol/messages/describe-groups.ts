@@ -753,6 +753,7 @@ export const DescribeGroups: Api<DescribeGroupsRequestInit, DescribeGroupsRespon
   encodeRequest: encodeDescribeGroupsRequest,
   decodeResponse: decodeDescribeGroupsResponse,
   requestWriter: [encodeDescribeGroupsRequest, 0, 6, writeDescribeGroupsRequest],
+  responseReader: [decodeDescribeGroupsResponse, 0, 6, readDescribeGroupsResponse],
 };
 
 /** The DescribeGroups API for servers: decodes requests and encodes responses. */
@@ -765,6 +766,7 @@ export const DescribeGroupsServer: ServerApi<DescribeGroupsRequest, DescribeGrou
   decodeRequest: decodeDescribeGroupsRequest,
   encodeResponse: encodeDescribeGroupsResponse,
   responseWriter: [encodeDescribeGroupsResponse, 0, 6, writeDescribeGroupsResponse],
+  requestReader: [decodeDescribeGroupsRequest, 0, 6, readDescribeGroupsRequest],
 };
 
 /** Describes DescribeGroupsRequest for `formatJson` and `parseJson`. */

@@ -849,6 +849,7 @@ export const DescribeLogDirs: Api<DescribeLogDirsRequestInit, DescribeLogDirsRes
   encodeRequest: encodeDescribeLogDirsRequest,
   decodeResponse: decodeDescribeLogDirsResponse,
   requestWriter: [encodeDescribeLogDirsRequest, 0, 5, writeDescribeLogDirsRequest],
+  responseReader: [decodeDescribeLogDirsResponse, 0, 5, readDescribeLogDirsResponse],
 };
 
 /** The DescribeLogDirs API for servers: decodes requests and encodes responses. */
@@ -864,6 +865,7 @@ export const DescribeLogDirsServer: ServerApi<
   decodeRequest: decodeDescribeLogDirsRequest,
   encodeResponse: encodeDescribeLogDirsResponse,
   responseWriter: [encodeDescribeLogDirsResponse, 0, 5, writeDescribeLogDirsResponse],
+  requestReader: [decodeDescribeLogDirsRequest, 0, 5, readDescribeLogDirsRequest],
 };
 
 const describeLogDirsRequestDescribableLogDirTopicShape: StructShape = {

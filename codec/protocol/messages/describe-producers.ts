@@ -788,6 +788,7 @@ export const DescribeProducers: Api<DescribeProducersRequestInit, DescribeProduc
   encodeRequest: encodeDescribeProducersRequest,
   decodeResponse: decodeDescribeProducersResponse,
   requestWriter: [encodeDescribeProducersRequest, 0, 0, writeDescribeProducersRequest],
+  responseReader: [decodeDescribeProducersResponse, 0, 0, readDescribeProducersResponse],
 };
 
 /** The DescribeProducers API for servers: decodes requests and encodes responses. */
@@ -803,6 +804,7 @@ export const DescribeProducersServer: ServerApi<
   decodeRequest: decodeDescribeProducersRequest,
   encodeResponse: encodeDescribeProducersResponse,
   responseWriter: [encodeDescribeProducersResponse, 0, 0, writeDescribeProducersResponse],
+  requestReader: [decodeDescribeProducersRequest, 0, 0, readDescribeProducersRequest],
 };
 
 const describeProducersRequestTopicRequestShape: StructShape = {

@@ -1134,6 +1134,7 @@ export const DescribeQuorum: Api<DescribeQuorumRequestInit, DescribeQuorumRespon
   encodeRequest: encodeDescribeQuorumRequest,
   decodeResponse: decodeDescribeQuorumResponse,
   requestWriter: [encodeDescribeQuorumRequest, 0, 2, writeDescribeQuorumRequest],
+  responseReader: [decodeDescribeQuorumResponse, 0, 2, readDescribeQuorumResponse],
 };
 
 /** The DescribeQuorum API for servers: decodes requests and encodes responses. */
@@ -1146,6 +1147,7 @@ export const DescribeQuorumServer: ServerApi<DescribeQuorumRequest, DescribeQuor
   decodeRequest: decodeDescribeQuorumRequest,
   encodeResponse: encodeDescribeQuorumResponse,
   responseWriter: [encodeDescribeQuorumResponse, 0, 2, writeDescribeQuorumResponse],
+  requestReader: [decodeDescribeQuorumRequest, 0, 2, readDescribeQuorumRequest],
 };
 
 const describeQuorumRequestPartitionDataShape: StructShape = {

@@ -940,6 +940,12 @@ export const DescribeShareGroupOffsets: Api<
     1,
     writeDescribeShareGroupOffsetsRequest,
   ],
+  responseReader: [
+    decodeDescribeShareGroupOffsetsResponse,
+    0,
+    1,
+    readDescribeShareGroupOffsetsResponse,
+  ],
 };
 
 /** The DescribeShareGroupOffsets API for servers: decodes requests and encodes responses. */
@@ -959,6 +965,12 @@ export const DescribeShareGroupOffsetsServer: ServerApi<
     0,
     1,
     writeDescribeShareGroupOffsetsResponse,
+  ],
+  requestReader: [
+    decodeDescribeShareGroupOffsetsRequest,
+    0,
+    1,
+    readDescribeShareGroupOffsetsRequest,
   ],
 };
 

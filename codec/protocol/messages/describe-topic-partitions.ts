@@ -1034,6 +1034,12 @@ export const DescribeTopicPartitions: Api<
   encodeRequest: encodeDescribeTopicPartitionsRequest,
   decodeResponse: decodeDescribeTopicPartitionsResponse,
   requestWriter: [encodeDescribeTopicPartitionsRequest, 0, 0, writeDescribeTopicPartitionsRequest],
+  responseReader: [
+    decodeDescribeTopicPartitionsResponse,
+    0,
+    0,
+    readDescribeTopicPartitionsResponse,
+  ],
 };
 
 /** The DescribeTopicPartitions API for servers: decodes requests and encodes responses. */
@@ -1054,6 +1060,7 @@ export const DescribeTopicPartitionsServer: ServerApi<
     0,
     writeDescribeTopicPartitionsResponse,
   ],
+  requestReader: [decodeDescribeTopicPartitionsRequest, 0, 0, readDescribeTopicPartitionsRequest],
 };
 
 const describeTopicPartitionsRequestTopicRequestShape: StructShape = {

@@ -634,6 +634,7 @@ export const DescribeTransactions: Api<
   encodeRequest: encodeDescribeTransactionsRequest,
   decodeResponse: decodeDescribeTransactionsResponse,
   requestWriter: [encodeDescribeTransactionsRequest, 0, 0, writeDescribeTransactionsRequest],
+  responseReader: [decodeDescribeTransactionsResponse, 0, 0, readDescribeTransactionsResponse],
 };
 
 /** The DescribeTransactions API for servers: decodes requests and encodes responses. */
@@ -649,6 +650,7 @@ export const DescribeTransactionsServer: ServerApi<
   decodeRequest: decodeDescribeTransactionsRequest,
   encodeResponse: encodeDescribeTransactionsResponse,
   responseWriter: [encodeDescribeTransactionsResponse, 0, 0, writeDescribeTransactionsResponse],
+  requestReader: [decodeDescribeTransactionsRequest, 0, 0, readDescribeTransactionsRequest],
 };
 
 /** Describes DescribeTransactionsRequest for `formatJson` and `parseJson`. */

@@ -653,6 +653,12 @@ export const DescribeUserScramCredentials: Api<
     0,
     writeDescribeUserScramCredentialsRequest,
   ],
+  responseReader: [
+    decodeDescribeUserScramCredentialsResponse,
+    0,
+    0,
+    readDescribeUserScramCredentialsResponse,
+  ],
 };
 
 /**
@@ -674,6 +680,12 @@ export const DescribeUserScramCredentialsServer: ServerApi<
     0,
     0,
     writeDescribeUserScramCredentialsResponse,
+  ],
+  requestReader: [
+    decodeDescribeUserScramCredentialsRequest,
+    0,
+    0,
+    readDescribeUserScramCredentialsRequest,
   ],
 };
 

@@ -669,6 +669,7 @@ export const ElectLeaders: Api<ElectLeadersRequestInit, ElectLeadersResponse> = 
   encodeRequest: encodeElectLeadersRequest,
   decodeResponse: decodeElectLeadersResponse,
   requestWriter: [encodeElectLeadersRequest, 0, 2, writeElectLeadersRequest],
+  responseReader: [decodeElectLeadersResponse, 0, 2, readElectLeadersResponse],
 };
 
 /** The ElectLeaders API for servers: decodes requests and encodes responses. */
@@ -681,6 +682,7 @@ export const ElectLeadersServer: ServerApi<ElectLeadersRequest, ElectLeadersResp
   decodeRequest: decodeElectLeadersRequest,
   encodeResponse: encodeElectLeadersResponse,
   responseWriter: [encodeElectLeadersResponse, 0, 2, writeElectLeadersResponse],
+  requestReader: [decodeElectLeadersRequest, 0, 2, readElectLeadersRequest],
 };
 
 const electLeadersRequestTopicPartitionsShape: StructShape = {

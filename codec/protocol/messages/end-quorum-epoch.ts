@@ -1188,6 +1188,7 @@ export const EndQuorumEpoch: Api<EndQuorumEpochRequestInit, EndQuorumEpochRespon
   encodeRequest: encodeEndQuorumEpochRequest,
   decodeResponse: decodeEndQuorumEpochResponse,
   requestWriter: [encodeEndQuorumEpochRequest, 0, 1, writeEndQuorumEpochRequest],
+  responseReader: [decodeEndQuorumEpochResponse, 0, 1, readEndQuorumEpochResponse],
 };
 
 /** The EndQuorumEpoch API for servers: decodes requests and encodes responses. */
@@ -1200,6 +1201,7 @@ export const EndQuorumEpochServer: ServerApi<EndQuorumEpochRequest, EndQuorumEpo
   decodeRequest: decodeEndQuorumEpochRequest,
   encodeResponse: encodeEndQuorumEpochResponse,
   responseWriter: [encodeEndQuorumEpochResponse, 0, 1, writeEndQuorumEpochResponse],
+  requestReader: [decodeEndQuorumEpochRequest, 0, 1, readEndQuorumEpochRequest],
 };
 
 const endQuorumEpochRequestReplicaInfoShape: StructShape = {

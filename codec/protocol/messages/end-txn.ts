@@ -402,6 +402,7 @@ export const EndTxn: Api<EndTxnRequestInit, EndTxnResponse> = {
   encodeRequest: encodeEndTxnRequest,
   decodeResponse: decodeEndTxnResponse,
   requestWriter: [encodeEndTxnRequest, 0, 5, writeEndTxnRequest],
+  responseReader: [decodeEndTxnResponse, 0, 5, readEndTxnResponse],
 };
 
 /** The EndTxn API for servers: decodes requests and encodes responses. */
@@ -414,6 +415,7 @@ export const EndTxnServer: ServerApi<EndTxnRequest, EndTxnResponseInit> = {
   decodeRequest: decodeEndTxnRequest,
   encodeResponse: encodeEndTxnResponse,
   responseWriter: [encodeEndTxnResponse, 0, 5, writeEndTxnResponse],
+  requestReader: [decodeEndTxnRequest, 0, 5, readEndTxnRequest],
 };
 
 /** Describes EndTxnRequest for `formatJson` and `parseJson`. */

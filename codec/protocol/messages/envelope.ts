@@ -316,6 +316,7 @@ export const Envelope: Api<EnvelopeRequestInit, EnvelopeResponse> = {
   encodeRequest: encodeEnvelopeRequest,
   decodeResponse: decodeEnvelopeResponse,
   requestWriter: [encodeEnvelopeRequest, 0, 0, writeEnvelopeRequest],
+  responseReader: [decodeEnvelopeResponse, 0, 0, readEnvelopeResponse],
 };
 
 /** The Envelope API for servers: decodes requests and encodes responses. */
@@ -328,6 +329,7 @@ export const EnvelopeServer: ServerApi<EnvelopeRequest, EnvelopeResponseInit> = 
   decodeRequest: decodeEnvelopeRequest,
   encodeResponse: encodeEnvelopeResponse,
   responseWriter: [encodeEnvelopeResponse, 0, 0, writeEnvelopeResponse],
+  requestReader: [decodeEnvelopeRequest, 0, 0, readEnvelopeRequest],
 };
 
 /** Describes EnvelopeRequest for `formatJson` and `parseJson`. */

@@ -380,6 +380,7 @@ export const ExpireDelegationToken: Api<
   encodeRequest: encodeExpireDelegationTokenRequest,
   decodeResponse: decodeExpireDelegationTokenResponse,
   requestWriter: [encodeExpireDelegationTokenRequest, 0, 2, writeExpireDelegationTokenRequest],
+  responseReader: [decodeExpireDelegationTokenResponse, 0, 2, readExpireDelegationTokenResponse],
 };
 
 /** The ExpireDelegationToken API for servers: decodes requests and encodes responses. */
@@ -395,6 +396,7 @@ export const ExpireDelegationTokenServer: ServerApi<
   decodeRequest: decodeExpireDelegationTokenRequest,
   encodeResponse: encodeExpireDelegationTokenResponse,
   responseWriter: [encodeExpireDelegationTokenResponse, 0, 2, writeExpireDelegationTokenResponse],
+  requestReader: [decodeExpireDelegationTokenRequest, 0, 2, readExpireDelegationTokenRequest],
 };
 
 /** Describes ExpireDelegationTokenRequest for `formatJson` and `parseJson`. */

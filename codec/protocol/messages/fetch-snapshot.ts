@@ -1355,6 +1355,7 @@ export const FetchSnapshot: Api<FetchSnapshotRequestInit, FetchSnapshotResponse>
   encodeRequest: encodeFetchSnapshotRequest,
   decodeResponse: decodeFetchSnapshotResponse,
   requestWriter: [encodeFetchSnapshotRequest, 0, 1, writeFetchSnapshotRequest],
+  responseReader: [decodeFetchSnapshotResponse, 0, 1, readFetchSnapshotResponse],
 };
 
 /** The FetchSnapshot API for servers: decodes requests and encodes responses. */
@@ -1367,6 +1368,7 @@ export const FetchSnapshotServer: ServerApi<FetchSnapshotRequest, FetchSnapshotR
   decodeRequest: decodeFetchSnapshotRequest,
   encodeResponse: encodeFetchSnapshotResponse,
   responseWriter: [encodeFetchSnapshotResponse, 0, 1, writeFetchSnapshotResponse],
+  requestReader: [decodeFetchSnapshotRequest, 0, 1, readFetchSnapshotRequest],
 };
 
 const fetchSnapshotRequestSnapshotIdShape: StructShape = {

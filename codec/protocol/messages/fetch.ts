@@ -2192,6 +2192,7 @@ export const Fetch: Api<FetchRequestInit, FetchResponse> = {
   encodeRequest: encodeFetchRequest,
   decodeResponse: decodeFetchResponse,
   requestWriter: [encodeFetchRequest, 0, 18, writeFetchRequest],
+  responseReader: [decodeFetchResponse, 0, 18, readFetchResponse],
 };
 
 /** The Fetch API for servers: decodes requests and encodes responses. */
@@ -2204,6 +2205,7 @@ export const FetchServer: ServerApi<FetchRequest, FetchResponseInit> = {
   decodeRequest: decodeFetchRequest,
   encodeResponse: encodeFetchResponse,
   responseWriter: [encodeFetchResponse, 0, 18, writeFetchResponse],
+  requestReader: [decodeFetchRequest, 0, 18, readFetchRequest],
 };
 
 const fetchRequestReplicaStateShape: StructShape = {

@@ -669,6 +669,7 @@ export const FindCoordinator: Api<FindCoordinatorRequestInit, FindCoordinatorRes
   encodeRequest: encodeFindCoordinatorRequest,
   decodeResponse: decodeFindCoordinatorResponse,
   requestWriter: [encodeFindCoordinatorRequest, 0, 6, writeFindCoordinatorRequest],
+  responseReader: [decodeFindCoordinatorResponse, 0, 6, readFindCoordinatorResponse],
 };
 
 /** The FindCoordinator API for servers: decodes requests and encodes responses. */
@@ -684,6 +685,7 @@ export const FindCoordinatorServer: ServerApi<
   decodeRequest: decodeFindCoordinatorRequest,
   encodeResponse: encodeFindCoordinatorResponse,
   responseWriter: [encodeFindCoordinatorResponse, 0, 6, writeFindCoordinatorResponse],
+  requestReader: [decodeFindCoordinatorRequest, 0, 6, readFindCoordinatorRequest],
 };
 
 /** Describes FindCoordinatorRequest for `formatJson` and `parseJson`. */

@@ -501,6 +501,12 @@ export const GetTelemetrySubscriptions: Api<
     0,
     writeGetTelemetrySubscriptionsRequest,
   ],
+  responseReader: [
+    decodeGetTelemetrySubscriptionsResponse,
+    0,
+    0,
+    readGetTelemetrySubscriptionsResponse,
+  ],
 };
 
 /** The GetTelemetrySubscriptions API for servers: decodes requests and encodes responses. */
@@ -520,6 +526,12 @@ export const GetTelemetrySubscriptionsServer: ServerApi<
     0,
     0,
     writeGetTelemetrySubscriptionsResponse,
+  ],
+  requestReader: [
+    decodeGetTelemetrySubscriptionsRequest,
+    0,
+    0,
+    readGetTelemetrySubscriptionsRequest,
   ],
 };
 

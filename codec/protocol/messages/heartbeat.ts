@@ -347,6 +347,7 @@ export const Heartbeat: Api<HeartbeatRequestInit, HeartbeatResponse> = {
   encodeRequest: encodeHeartbeatRequest,
   decodeResponse: decodeHeartbeatResponse,
   requestWriter: [encodeHeartbeatRequest, 0, 4, writeHeartbeatRequest],
+  responseReader: [decodeHeartbeatResponse, 0, 4, readHeartbeatResponse],
 };
 
 /** The Heartbeat API for servers: decodes requests and encodes responses. */
@@ -359,6 +360,7 @@ export const HeartbeatServer: ServerApi<HeartbeatRequest, HeartbeatResponseInit>
   decodeRequest: decodeHeartbeatRequest,
   encodeResponse: encodeHeartbeatResponse,
   responseWriter: [encodeHeartbeatResponse, 0, 4, writeHeartbeatResponse],
+  requestReader: [decodeHeartbeatRequest, 0, 4, readHeartbeatRequest],
 };
 
 /** Describes HeartbeatRequest for `formatJson` and `parseJson`. */

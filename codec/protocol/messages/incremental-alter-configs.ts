@@ -738,6 +738,12 @@ export const IncrementalAlterConfigs: Api<
   encodeRequest: encodeIncrementalAlterConfigsRequest,
   decodeResponse: decodeIncrementalAlterConfigsResponse,
   requestWriter: [encodeIncrementalAlterConfigsRequest, 0, 1, writeIncrementalAlterConfigsRequest],
+  responseReader: [
+    decodeIncrementalAlterConfigsResponse,
+    0,
+    1,
+    readIncrementalAlterConfigsResponse,
+  ],
 };
 
 /** The IncrementalAlterConfigs API for servers: decodes requests and encodes responses. */
@@ -758,6 +764,7 @@ export const IncrementalAlterConfigsServer: ServerApi<
     1,
     writeIncrementalAlterConfigsResponse,
   ],
+  requestReader: [decodeIncrementalAlterConfigsRequest, 0, 1, readIncrementalAlterConfigsRequest],
 };
 
 const incrementalAlterConfigsRequestAlterableConfigShape: StructShape = {

@@ -533,6 +533,7 @@ export const InitProducerId: Api<InitProducerIdRequestInit, InitProducerIdRespon
   encodeRequest: encodeInitProducerIdRequest,
   decodeResponse: decodeInitProducerIdResponse,
   requestWriter: [encodeInitProducerIdRequest, 0, 6, writeInitProducerIdRequest],
+  responseReader: [decodeInitProducerIdResponse, 0, 6, readInitProducerIdResponse],
 };
 
 /** The InitProducerId API for servers: decodes requests and encodes responses. */
@@ -545,6 +546,7 @@ export const InitProducerIdServer: ServerApi<InitProducerIdRequest, InitProducer
   decodeRequest: decodeInitProducerIdRequest,
   encodeResponse: encodeInitProducerIdResponse,
   responseWriter: [encodeInitProducerIdResponse, 0, 6, writeInitProducerIdResponse],
+  requestReader: [decodeInitProducerIdRequest, 0, 6, readInitProducerIdRequest],
 };
 
 /** Describes InitProducerIdRequest for `formatJson` and `parseJson`. */

@@ -731,6 +731,12 @@ export const InitializeShareGroupState: Api<
     0,
     writeInitializeShareGroupStateRequest,
   ],
+  responseReader: [
+    decodeInitializeShareGroupStateResponse,
+    0,
+    0,
+    readInitializeShareGroupStateResponse,
+  ],
 };
 
 /** The InitializeShareGroupState API for servers: decodes requests and encodes responses. */
@@ -750,6 +756,12 @@ export const InitializeShareGroupStateServer: ServerApi<
     0,
     0,
     writeInitializeShareGroupStateResponse,
+  ],
+  requestReader: [
+    decodeInitializeShareGroupStateRequest,
+    0,
+    0,
+    readInitializeShareGroupStateRequest,
   ],
 };
 

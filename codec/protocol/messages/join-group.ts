@@ -802,6 +802,7 @@ export const JoinGroup: Api<JoinGroupRequestInit, JoinGroupResponse> = {
   encodeRequest: encodeJoinGroupRequest,
   decodeResponse: decodeJoinGroupResponse,
   requestWriter: [encodeJoinGroupRequest, 0, 9, writeJoinGroupRequest],
+  responseReader: [decodeJoinGroupResponse, 0, 9, readJoinGroupResponse],
 };
 
 /** The JoinGroup API for servers: decodes requests and encodes responses. */
@@ -814,6 +815,7 @@ export const JoinGroupServer: ServerApi<JoinGroupRequest, JoinGroupResponseInit>
   decodeRequest: decodeJoinGroupRequest,
   encodeResponse: encodeJoinGroupResponse,
   responseWriter: [encodeJoinGroupResponse, 0, 9, writeJoinGroupResponse],
+  requestReader: [decodeJoinGroupRequest, 0, 9, readJoinGroupRequest],
 };
 
 const joinGroupRequestProtocolShape: StructShape = {

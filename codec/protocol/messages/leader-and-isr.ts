@@ -1263,6 +1263,7 @@ export const LeaderAndIsr: Api<LeaderAndIsrRequestInit, LeaderAndIsrResponse> = 
   encodeRequest: encodeLeaderAndIsrRequest,
   decodeResponse: decodeLeaderAndIsrResponse,
   requestWriter: [encodeLeaderAndIsrRequest, 0, 7, writeLeaderAndIsrRequest],
+  responseReader: [decodeLeaderAndIsrResponse, 0, 7, readLeaderAndIsrResponse],
 };
 
 /** The LeaderAndIsr API for servers: decodes requests and encodes responses. */
@@ -1275,6 +1276,7 @@ export const LeaderAndIsrServer: ServerApi<LeaderAndIsrRequest, LeaderAndIsrResp
   decodeRequest: decodeLeaderAndIsrRequest,
   encodeResponse: encodeLeaderAndIsrResponse,
   responseWriter: [encodeLeaderAndIsrResponse, 0, 7, writeLeaderAndIsrResponse],
+  requestReader: [decodeLeaderAndIsrRequest, 0, 7, readLeaderAndIsrRequest],
 };
 
 const leaderAndIsrRequestPartitionStateShape: StructShape = {

@@ -583,6 +583,7 @@ export const LeaveGroup: Api<LeaveGroupRequestInit, LeaveGroupResponse> = {
   encodeRequest: encodeLeaveGroupRequest,
   decodeResponse: decodeLeaveGroupResponse,
   requestWriter: [encodeLeaveGroupRequest, 0, 5, writeLeaveGroupRequest],
+  responseReader: [decodeLeaveGroupResponse, 0, 5, readLeaveGroupResponse],
 };
 
 /** The LeaveGroup API for servers: decodes requests and encodes responses. */
@@ -595,6 +596,7 @@ export const LeaveGroupServer: ServerApi<LeaveGroupRequest, LeaveGroupResponseIn
   decodeRequest: decodeLeaveGroupRequest,
   encodeResponse: encodeLeaveGroupResponse,
   responseWriter: [encodeLeaveGroupResponse, 0, 5, writeLeaveGroupResponse],
+  requestReader: [decodeLeaveGroupRequest, 0, 5, readLeaveGroupRequest],
 };
 
 const leaveGroupRequestMemberIdentityShape: StructShape = {

@@ -459,6 +459,7 @@ export const ListConfigResources: Api<
   encodeRequest: encodeListConfigResourcesRequest,
   decodeResponse: decodeListConfigResourcesResponse,
   requestWriter: [encodeListConfigResourcesRequest, 0, 1, writeListConfigResourcesRequest],
+  responseReader: [decodeListConfigResourcesResponse, 0, 1, readListConfigResourcesResponse],
 };
 
 /** The ListConfigResources API for servers: decodes requests and encodes responses. */
@@ -474,6 +475,7 @@ export const ListConfigResourcesServer: ServerApi<
   decodeRequest: decodeListConfigResourcesRequest,
   encodeResponse: encodeListConfigResourcesResponse,
   responseWriter: [encodeListConfigResourcesResponse, 0, 1, writeListConfigResourcesResponse],
+  requestReader: [decodeListConfigResourcesRequest, 0, 1, readListConfigResourcesRequest],
 };
 
 /** Describes ListConfigResourcesRequest for `formatJson` and `parseJson`. */

@@ -487,6 +487,7 @@ export const ListGroups: Api<ListGroupsRequestInit, ListGroupsResponse> = {
   encodeRequest: encodeListGroupsRequest,
   decodeResponse: decodeListGroupsResponse,
   requestWriter: [encodeListGroupsRequest, 0, 5, writeListGroupsRequest],
+  responseReader: [decodeListGroupsResponse, 0, 5, readListGroupsResponse],
 };
 
 /** The ListGroups API for servers: decodes requests and encodes responses. */
@@ -499,6 +500,7 @@ export const ListGroupsServer: ServerApi<ListGroupsRequest, ListGroupsResponseIn
   decodeRequest: decodeListGroupsRequest,
   encodeResponse: encodeListGroupsResponse,
   responseWriter: [encodeListGroupsResponse, 0, 5, writeListGroupsResponse],
+  requestReader: [decodeListGroupsRequest, 0, 5, readListGroupsRequest],
 };
 
 /** Describes ListGroupsRequest for `formatJson` and `parseJson`. */

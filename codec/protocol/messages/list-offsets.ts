@@ -892,6 +892,7 @@ export const ListOffsets: Api<ListOffsetsRequestInit, ListOffsetsResponse> = {
   encodeRequest: encodeListOffsetsRequest,
   decodeResponse: decodeListOffsetsResponse,
   requestWriter: [encodeListOffsetsRequest, 0, 11, writeListOffsetsRequest],
+  responseReader: [decodeListOffsetsResponse, 0, 11, readListOffsetsResponse],
 };
 
 /** The ListOffsets API for servers: decodes requests and encodes responses. */
@@ -904,6 +905,7 @@ export const ListOffsetsServer: ServerApi<ListOffsetsRequest, ListOffsetsRespons
   decodeRequest: decodeListOffsetsRequest,
   encodeResponse: encodeListOffsetsResponse,
   responseWriter: [encodeListOffsetsResponse, 0, 11, writeListOffsetsResponse],
+  requestReader: [decodeListOffsetsRequest, 0, 11, readListOffsetsRequest],
 };
 
 const listOffsetsRequestPartitionShape: StructShape = {

@@ -690,6 +690,12 @@ export const ListPartitionReassignments: Api<
     0,
     writeListPartitionReassignmentsRequest,
   ],
+  responseReader: [
+    decodeListPartitionReassignmentsResponse,
+    0,
+    0,
+    readListPartitionReassignmentsResponse,
+  ],
 };
 
 /** The ListPartitionReassignments API for servers: decodes requests and encodes responses. */
@@ -709,6 +715,12 @@ export const ListPartitionReassignmentsServer: ServerApi<
     0,
     0,
     writeListPartitionReassignmentsResponse,
+  ],
+  requestReader: [
+    decodeListPartitionReassignmentsRequest,
+    0,
+    0,
+    readListPartitionReassignmentsRequest,
   ],
 };
 

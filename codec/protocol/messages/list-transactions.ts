@@ -572,6 +572,7 @@ export const ListTransactions: Api<ListTransactionsRequestInit, ListTransactions
   encodeRequest: encodeListTransactionsRequest,
   decodeResponse: decodeListTransactionsResponse,
   requestWriter: [encodeListTransactionsRequest, 0, 2, writeListTransactionsRequest],
+  responseReader: [decodeListTransactionsResponse, 0, 2, readListTransactionsResponse],
 };
 
 /** The ListTransactions API for servers: decodes requests and encodes responses. */
@@ -587,6 +588,7 @@ export const ListTransactionsServer: ServerApi<
   decodeRequest: decodeListTransactionsRequest,
   encodeResponse: encodeListTransactionsResponse,
   responseWriter: [encodeListTransactionsResponse, 0, 2, writeListTransactionsResponse],
+  requestReader: [decodeListTransactionsRequest, 0, 2, readListTransactionsRequest],
 };
 
 /** Describes ListTransactionsRequest for `formatJson` and `parseJson`. */

@@ -1171,6 +1171,7 @@ export const Metadata: Api<MetadataRequestInit, MetadataResponse> = {
   encodeRequest: encodeMetadataRequest,
   decodeResponse: decodeMetadataResponse,
   requestWriter: [encodeMetadataRequest, 0, 13, writeMetadataRequest],
+  responseReader: [decodeMetadataResponse, 0, 13, readMetadataResponse],
 };
 
 /** The Metadata API for servers: decodes requests and encodes responses. */
@@ -1183,6 +1184,7 @@ export const MetadataServer: ServerApi<MetadataRequest, MetadataResponseInit> = 
   decodeRequest: decodeMetadataRequest,
   encodeResponse: encodeMetadataResponse,
   responseWriter: [encodeMetadataResponse, 0, 13, writeMetadataResponse],
+  requestReader: [decodeMetadataRequest, 0, 13, readMetadataRequest],
 };
 
 const metadataRequestTopicShape: StructShape = {

@@ -911,6 +911,7 @@ export const OffsetCommit: Api<OffsetCommitRequestInit, OffsetCommitResponse> = 
   encodeRequest: encodeOffsetCommitRequest,
   decodeResponse: decodeOffsetCommitResponse,
   requestWriter: [encodeOffsetCommitRequest, 0, 10, writeOffsetCommitRequest],
+  responseReader: [decodeOffsetCommitResponse, 0, 10, readOffsetCommitResponse],
 };
 
 /** The OffsetCommit API for servers: decodes requests and encodes responses. */
@@ -923,6 +924,7 @@ export const OffsetCommitServer: ServerApi<OffsetCommitRequest, OffsetCommitResp
   decodeRequest: decodeOffsetCommitRequest,
   encodeResponse: encodeOffsetCommitResponse,
   responseWriter: [encodeOffsetCommitResponse, 0, 10, writeOffsetCommitResponse],
+  requestReader: [decodeOffsetCommitRequest, 0, 10, readOffsetCommitRequest],
 };
 
 const offsetCommitRequestPartitionShape: StructShape = {

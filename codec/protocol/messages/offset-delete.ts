@@ -621,6 +621,7 @@ export const OffsetDelete: Api<OffsetDeleteRequestInit, OffsetDeleteResponse> = 
   encodeRequest: encodeOffsetDeleteRequest,
   decodeResponse: decodeOffsetDeleteResponse,
   requestWriter: [encodeOffsetDeleteRequest, 0, 0, writeOffsetDeleteRequest],
+  responseReader: [decodeOffsetDeleteResponse, 0, 0, readOffsetDeleteResponse],
 };
 
 /** The OffsetDelete API for servers: decodes requests and encodes responses. */
@@ -633,6 +634,7 @@ export const OffsetDeleteServer: ServerApi<OffsetDeleteRequest, OffsetDeleteResp
   decodeRequest: decodeOffsetDeleteRequest,
   encodeResponse: encodeOffsetDeleteResponse,
   responseWriter: [encodeOffsetDeleteResponse, 0, 0, writeOffsetDeleteResponse],
+  requestReader: [decodeOffsetDeleteRequest, 0, 0, readOffsetDeleteRequest],
 };
 
 const offsetDeleteRequestPartitionShape: StructShape = {

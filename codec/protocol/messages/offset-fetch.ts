@@ -1389,6 +1389,7 @@ export const OffsetFetch: Api<OffsetFetchRequestInit, OffsetFetchResponse> = {
   encodeRequest: encodeOffsetFetchRequest,
   decodeResponse: decodeOffsetFetchResponse,
   requestWriter: [encodeOffsetFetchRequest, 0, 10, writeOffsetFetchRequest],
+  responseReader: [decodeOffsetFetchResponse, 0, 10, readOffsetFetchResponse],
 };
 
 /** The OffsetFetch API for servers: decodes requests and encodes responses. */
@@ -1401,6 +1402,7 @@ export const OffsetFetchServer: ServerApi<OffsetFetchRequest, OffsetFetchRespons
   decodeRequest: decodeOffsetFetchRequest,
   encodeResponse: encodeOffsetFetchResponse,
   responseWriter: [encodeOffsetFetchResponse, 0, 10, writeOffsetFetchResponse],
+  requestReader: [decodeOffsetFetchRequest, 0, 10, readOffsetFetchRequest],
 };
 
 const offsetFetchRequestTopicShape: StructShape = {

@@ -814,6 +814,7 @@ export const OffsetForLeaderEpoch: Api<
   encodeRequest: encodeOffsetForLeaderEpochRequest,
   decodeResponse: decodeOffsetForLeaderEpochResponse,
   requestWriter: [encodeOffsetForLeaderEpochRequest, 0, 4, writeOffsetForLeaderEpochRequest],
+  responseReader: [decodeOffsetForLeaderEpochResponse, 0, 4, readOffsetForLeaderEpochResponse],
 };
 
 /** The OffsetForLeaderEpoch API for servers: decodes requests and encodes responses. */
@@ -829,6 +830,7 @@ export const OffsetForLeaderEpochServer: ServerApi<
   decodeRequest: decodeOffsetForLeaderEpochRequest,
   encodeResponse: encodeOffsetForLeaderEpochResponse,
   responseWriter: [encodeOffsetForLeaderEpochResponse, 0, 4, writeOffsetForLeaderEpochResponse],
+  requestReader: [decodeOffsetForLeaderEpochRequest, 0, 4, readOffsetForLeaderEpochRequest],
 };
 
 const offsetForLeaderEpochRequestOffsetForLeaderPartitionShape: StructShape = {

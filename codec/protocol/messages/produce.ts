@@ -1301,6 +1301,7 @@ export const Produce: Api<ProduceRequestInit, ProduceResponse> = {
   encodeRequest: encodeProduceRequest,
   decodeResponse: decodeProduceResponse,
   requestWriter: [encodeProduceRequest, 0, 13, writeProduceRequest],
+  responseReader: [decodeProduceResponse, 0, 13, readProduceResponse],
 };
 
 /** The Produce API for servers: decodes requests and encodes responses. */
@@ -1313,6 +1314,7 @@ export const ProduceServer: ServerApi<ProduceRequest, ProduceResponseInit> = {
   decodeRequest: decodeProduceRequest,
   encodeResponse: encodeProduceResponse,
   responseWriter: [encodeProduceResponse, 0, 13, writeProduceResponse],
+  requestReader: [decodeProduceRequest, 0, 13, readProduceRequest],
 };
 
 const produceRequestPartitionProduceDataShape: StructShape = {

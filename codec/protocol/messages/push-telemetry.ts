@@ -388,6 +388,7 @@ export const PushTelemetry: Api<PushTelemetryRequestInit, PushTelemetryResponse>
   encodeRequest: encodePushTelemetryRequest,
   decodeResponse: decodePushTelemetryResponse,
   requestWriter: [encodePushTelemetryRequest, 0, 0, writePushTelemetryRequest],
+  responseReader: [decodePushTelemetryResponse, 0, 0, readPushTelemetryResponse],
 };
 
 /** The PushTelemetry API for servers: decodes requests and encodes responses. */
@@ -400,6 +401,7 @@ export const PushTelemetryServer: ServerApi<PushTelemetryRequest, PushTelemetryR
   decodeRequest: decodePushTelemetryRequest,
   encodeResponse: encodePushTelemetryResponse,
   responseWriter: [encodePushTelemetryResponse, 0, 0, writePushTelemetryResponse],
+  requestReader: [decodePushTelemetryRequest, 0, 0, readPushTelemetryRequest],
 };
 
 /** Describes PushTelemetryRequest for `formatJson` and `parseJson`. */

@@ -806,6 +806,12 @@ export const ReadShareGroupStateSummary: Api<
     1,
     writeReadShareGroupStateSummaryRequest,
   ],
+  responseReader: [
+    decodeReadShareGroupStateSummaryResponse,
+    0,
+    1,
+    readReadShareGroupStateSummaryResponse,
+  ],
 };
 
 /** The ReadShareGroupStateSummary API for servers: decodes requests and encodes responses. */
@@ -825,6 +831,12 @@ export const ReadShareGroupStateSummaryServer: ServerApi<
     0,
     1,
     writeReadShareGroupStateSummaryResponse,
+  ],
+  requestReader: [
+    decodeReadShareGroupStateSummaryRequest,
+    0,
+    1,
+    readReadShareGroupStateSummaryRequest,
   ],
 };
 

@@ -883,6 +883,7 @@ export const ReadShareGroupState: Api<
   encodeRequest: encodeReadShareGroupStateRequest,
   decodeResponse: decodeReadShareGroupStateResponse,
   requestWriter: [encodeReadShareGroupStateRequest, 0, 0, writeReadShareGroupStateRequest],
+  responseReader: [decodeReadShareGroupStateResponse, 0, 0, readReadShareGroupStateResponse],
 };
 
 /** The ReadShareGroupState API for servers: decodes requests and encodes responses. */
@@ -898,6 +899,7 @@ export const ReadShareGroupStateServer: ServerApi<
   decodeRequest: decodeReadShareGroupStateRequest,
   encodeResponse: encodeReadShareGroupStateResponse,
   responseWriter: [encodeReadShareGroupStateResponse, 0, 0, writeReadShareGroupStateResponse],
+  requestReader: [decodeReadShareGroupStateRequest, 0, 0, readReadShareGroupStateRequest],
 };
 
 const readShareGroupStateRequestPartitionDataShape: StructShape = {

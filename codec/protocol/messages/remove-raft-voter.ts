@@ -370,6 +370,7 @@ export const RemoveRaftVoter: Api<RemoveRaftVoterRequestInit, RemoveRaftVoterRes
   encodeRequest: encodeRemoveRaftVoterRequest,
   decodeResponse: decodeRemoveRaftVoterResponse,
   requestWriter: [encodeRemoveRaftVoterRequest, 0, 0, writeRemoveRaftVoterRequest],
+  responseReader: [decodeRemoveRaftVoterResponse, 0, 0, readRemoveRaftVoterResponse],
 };
 
 /** The RemoveRaftVoter API for servers: decodes requests and encodes responses. */
@@ -385,6 +386,7 @@ export const RemoveRaftVoterServer: ServerApi<
   decodeRequest: decodeRemoveRaftVoterRequest,
   encodeResponse: encodeRemoveRaftVoterResponse,
   responseWriter: [encodeRemoveRaftVoterResponse, 0, 0, writeRemoveRaftVoterResponse],
+  requestReader: [decodeRemoveRaftVoterRequest, 0, 0, readRemoveRaftVoterRequest],
 };
 
 /** Describes RemoveRaftVoterRequest for `formatJson` and `parseJson`. */

@@ -380,6 +380,7 @@ export const RenewDelegationToken: Api<
   encodeRequest: encodeRenewDelegationTokenRequest,
   decodeResponse: decodeRenewDelegationTokenResponse,
   requestWriter: [encodeRenewDelegationTokenRequest, 0, 2, writeRenewDelegationTokenRequest],
+  responseReader: [decodeRenewDelegationTokenResponse, 0, 2, readRenewDelegationTokenResponse],
 };
 
 /** The RenewDelegationToken API for servers: decodes requests and encodes responses. */
@@ -395,6 +396,7 @@ export const RenewDelegationTokenServer: ServerApi<
   decodeRequest: decodeRenewDelegationTokenRequest,
   encodeResponse: encodeRenewDelegationTokenResponse,
   responseWriter: [encodeRenewDelegationTokenResponse, 0, 2, writeRenewDelegationTokenResponse],
+  requestReader: [decodeRenewDelegationTokenRequest, 0, 2, readRenewDelegationTokenRequest],
 };
 
 /** Describes RenewDelegationTokenRequest for `formatJson` and `parseJson`. */

@@ -74,6 +74,7 @@ export const RequestHeaderCodec: MessageCodec<RequestHeader, RequestHeaderInit> 
   decode: decodeRequestHeader,
   encode: encodeRequestHeader,
   write: writeRequestHeader,
+  read: readRequestHeader,
 };
 
 /**

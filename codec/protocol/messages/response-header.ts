@@ -70,6 +70,7 @@ export const ResponseHeaderCodec: MessageCodec<ResponseHeader, ResponseHeaderIni
   decode: decodeResponseHeader,
   encode: encodeResponseHeader,
   write: writeResponseHeader,
+  read: readResponseHeader,
 };
 
 /**

@@ -369,6 +369,7 @@ export const SaslAuthenticate: Api<SaslAuthenticateRequestInit, SaslAuthenticate
   encodeRequest: encodeSaslAuthenticateRequest,
   decodeResponse: decodeSaslAuthenticateResponse,
   requestWriter: [encodeSaslAuthenticateRequest, 0, 2, writeSaslAuthenticateRequest],
+  responseReader: [decodeSaslAuthenticateResponse, 0, 2, readSaslAuthenticateResponse],
 };
 
 /** The SaslAuthenticate API for servers: decodes requests and encodes responses. */
@@ -384,6 +385,7 @@ export const SaslAuthenticateServer: ServerApi<
   decodeRequest: decodeSaslAuthenticateRequest,
   encodeResponse: encodeSaslAuthenticateResponse,
   responseWriter: [encodeSaslAuthenticateResponse, 0, 2, writeSaslAuthenticateResponse],
+  requestReader: [decodeSaslAuthenticateRequest, 0, 2, readSaslAuthenticateRequest],
 };
 
 /** Describes SaslAuthenticateRequest for `formatJson` and `parseJson`. */

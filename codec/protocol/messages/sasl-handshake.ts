@@ -304,6 +304,7 @@ export const SaslHandshake: Api<SaslHandshakeRequestInit, SaslHandshakeResponse>
   encodeRequest: encodeSaslHandshakeRequest,
   decodeResponse: decodeSaslHandshakeResponse,
   requestWriter: [encodeSaslHandshakeRequest, 0, 1, writeSaslHandshakeRequest],
+  responseReader: [decodeSaslHandshakeResponse, 0, 1, readSaslHandshakeResponse],
 };
 
 /** The SaslHandshake API for servers: decodes requests and encodes responses. */
@@ -316,6 +317,7 @@ export const SaslHandshakeServer: ServerApi<SaslHandshakeRequest, SaslHandshakeR
   decodeRequest: decodeSaslHandshakeRequest,
   encodeResponse: encodeSaslHandshakeResponse,
   responseWriter: [encodeSaslHandshakeResponse, 0, 1, writeSaslHandshakeResponse],
+  requestReader: [decodeSaslHandshakeRequest, 0, 1, readSaslHandshakeRequest],
 };
 
 /** Describes SaslHandshakeRequest for `formatJson` and `parseJson`. */

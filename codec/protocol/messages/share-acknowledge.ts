@@ -1205,6 +1205,7 @@ export const ShareAcknowledge: Api<ShareAcknowledgeRequestInit, ShareAcknowledge
   encodeRequest: encodeShareAcknowledgeRequest,
   decodeResponse: decodeShareAcknowledgeResponse,
   requestWriter: [encodeShareAcknowledgeRequest, 0, 2, writeShareAcknowledgeRequest],
+  responseReader: [decodeShareAcknowledgeResponse, 0, 2, readShareAcknowledgeResponse],
 };
 
 /** The ShareAcknowledge API for servers: decodes requests and encodes responses. */
@@ -1220,6 +1221,7 @@ export const ShareAcknowledgeServer: ServerApi<
   decodeRequest: decodeShareAcknowledgeRequest,
   encodeResponse: encodeShareAcknowledgeResponse,
   responseWriter: [encodeShareAcknowledgeResponse, 0, 2, writeShareAcknowledgeResponse],
+  requestReader: [decodeShareAcknowledgeRequest, 0, 2, readShareAcknowledgeRequest],
 };
 
 const shareAcknowledgeRequestAcknowledgementBatchShape: StructShape = {

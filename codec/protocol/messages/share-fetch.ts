@@ -1639,6 +1639,7 @@ export const ShareFetch: Api<ShareFetchRequestInit, ShareFetchResponse> = {
   encodeRequest: encodeShareFetchRequest,
   decodeResponse: decodeShareFetchResponse,
   requestWriter: [encodeShareFetchRequest, 0, 2, writeShareFetchRequest],
+  responseReader: [decodeShareFetchResponse, 0, 2, readShareFetchResponse],
 };
 
 /** The ShareFetch API for servers: decodes requests and encodes responses. */
@@ -1651,6 +1652,7 @@ export const ShareFetchServer: ServerApi<ShareFetchRequest, ShareFetchResponseIn
   decodeRequest: decodeShareFetchRequest,
   encodeResponse: encodeShareFetchResponse,
   responseWriter: [encodeShareFetchResponse, 0, 2, writeShareFetchResponse],
+  requestReader: [decodeShareFetchRequest, 0, 2, readShareFetchRequest],
 };
 
 const shareFetchRequestAcknowledgementBatchShape: StructShape = {

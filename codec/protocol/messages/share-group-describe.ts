@@ -932,6 +932,7 @@ export const ShareGroupDescribe: Api<ShareGroupDescribeRequestInit, ShareGroupDe
   encodeRequest: encodeShareGroupDescribeRequest,
   decodeResponse: decodeShareGroupDescribeResponse,
   requestWriter: [encodeShareGroupDescribeRequest, 0, 1, writeShareGroupDescribeRequest],
+  responseReader: [decodeShareGroupDescribeResponse, 0, 1, readShareGroupDescribeResponse],
 };
 
 /** The ShareGroupDescribe API for servers: decodes requests and encodes responses. */
@@ -947,6 +948,7 @@ export const ShareGroupDescribeServer: ServerApi<
   decodeRequest: decodeShareGroupDescribeRequest,
   encodeResponse: encodeShareGroupDescribeResponse,
   responseWriter: [encodeShareGroupDescribeResponse, 0, 1, writeShareGroupDescribeResponse],
+  requestReader: [decodeShareGroupDescribeRequest, 0, 1, readShareGroupDescribeRequest],
 };
 
 /** Describes ShareGroupDescribeRequest for `formatJson` and `parseJson`. */

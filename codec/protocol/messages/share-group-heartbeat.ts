@@ -685,6 +685,7 @@ export const ShareGroupHeartbeat: Api<
   encodeRequest: encodeShareGroupHeartbeatRequest,
   decodeResponse: decodeShareGroupHeartbeatResponse,
   requestWriter: [encodeShareGroupHeartbeatRequest, 0, 1, writeShareGroupHeartbeatRequest],
+  responseReader: [decodeShareGroupHeartbeatResponse, 0, 1, readShareGroupHeartbeatResponse],
 };
 
 /** The ShareGroupHeartbeat API for servers: decodes requests and encodes responses. */
@@ -700,6 +701,7 @@ export const ShareGroupHeartbeatServer: ServerApi<
   decodeRequest: decodeShareGroupHeartbeatRequest,
   encodeResponse: encodeShareGroupHeartbeatResponse,
   responseWriter: [encodeShareGroupHeartbeatResponse, 0, 1, writeShareGroupHeartbeatResponse],
+  requestReader: [decodeShareGroupHeartbeatRequest, 0, 1, readShareGroupHeartbeatRequest],
 };
 
 /** Describes ShareGroupHeartbeatRequest for `formatJson` and `parseJson`. */

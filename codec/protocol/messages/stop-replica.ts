@@ -945,6 +945,7 @@ export const StopReplica: Api<StopReplicaRequestInit, StopReplicaResponse> = {
   encodeRequest: encodeStopReplicaRequest,
   decodeResponse: decodeStopReplicaResponse,
   requestWriter: [encodeStopReplicaRequest, 0, 4, writeStopReplicaRequest],
+  responseReader: [decodeStopReplicaResponse, 0, 4, readStopReplicaResponse],
 };
 
 /** The StopReplica API for servers: decodes requests and encodes responses. */
@@ -957,6 +958,7 @@ export const StopReplicaServer: ServerApi<StopReplicaRequest, StopReplicaRespons
   decodeRequest: decodeStopReplicaRequest,
   encodeResponse: encodeStopReplicaResponse,
   responseWriter: [encodeStopReplicaResponse, 0, 4, writeStopReplicaResponse],
+  requestReader: [decodeStopReplicaRequest, 0, 4, readStopReplicaRequest],
 };
 
 const stopReplicaRequestPartitionV0Shape: StructShape = {

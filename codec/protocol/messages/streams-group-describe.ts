@@ -2411,6 +2411,7 @@ export const StreamsGroupDescribe: Api<
   encodeRequest: encodeStreamsGroupDescribeRequest,
   decodeResponse: decodeStreamsGroupDescribeResponse,
   requestWriter: [encodeStreamsGroupDescribeRequest, 0, 1, writeStreamsGroupDescribeRequest],
+  responseReader: [decodeStreamsGroupDescribeResponse, 0, 1, readStreamsGroupDescribeResponse],
 };
 
 /** The StreamsGroupDescribe API for servers: decodes requests and encodes responses. */
@@ -2426,6 +2427,7 @@ export const StreamsGroupDescribeServer: ServerApi<
   decodeRequest: decodeStreamsGroupDescribeRequest,
   encodeResponse: encodeStreamsGroupDescribeResponse,
   responseWriter: [encodeStreamsGroupDescribeResponse, 0, 1, writeStreamsGroupDescribeResponse],
+  requestReader: [decodeStreamsGroupDescribeRequest, 0, 1, readStreamsGroupDescribeRequest],
 };
 
 /** Describes StreamsGroupDescribeRequest for `formatJson` and `parseJson`. */

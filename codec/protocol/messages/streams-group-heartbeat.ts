@@ -2424,6 +2424,7 @@ export const StreamsGroupHeartbeat: Api<
   encodeRequest: encodeStreamsGroupHeartbeatRequest,
   decodeResponse: decodeStreamsGroupHeartbeatResponse,
   requestWriter: [encodeStreamsGroupHeartbeatRequest, 0, 1, writeStreamsGroupHeartbeatRequest],
+  responseReader: [decodeStreamsGroupHeartbeatResponse, 0, 1, readStreamsGroupHeartbeatResponse],
 };
 
 /** The StreamsGroupHeartbeat API for servers: decodes requests and encodes responses. */
@@ -2439,6 +2440,7 @@ export const StreamsGroupHeartbeatServer: ServerApi<
   decodeRequest: decodeStreamsGroupHeartbeatRequest,
   encodeResponse: encodeStreamsGroupHeartbeatResponse,
   responseWriter: [encodeStreamsGroupHeartbeatResponse, 0, 1, writeStreamsGroupHeartbeatResponse],
+  requestReader: [decodeStreamsGroupHeartbeatRequest, 0, 1, readStreamsGroupHeartbeatRequest],
 };
 
 const streamsGroupHeartbeatRequestKeyValueShape: StructShape = {

@@ -988,6 +988,12 @@ export const StreamsGroupTopologyDescriptionUpdate: Api<
     0,
     writeStreamsGroupTopologyDescriptionUpdateRequest,
   ],
+  responseReader: [
+    decodeStreamsGroupTopologyDescriptionUpdateResponse,
+    0,
+    0,
+    readStreamsGroupTopologyDescriptionUpdateResponse,
+  ],
 };
 
 /**
@@ -1009,6 +1015,12 @@ export const StreamsGroupTopologyDescriptionUpdateServer: ServerApi<
     0,
     0,
     writeStreamsGroupTopologyDescriptionUpdateResponse,
+  ],
+  requestReader: [
+    decodeStreamsGroupTopologyDescriptionUpdateRequest,
+    0,
+    0,
+    readStreamsGroupTopologyDescriptionUpdateRequest,
   ],
 };
 

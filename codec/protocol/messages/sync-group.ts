@@ -580,6 +580,7 @@ export const SyncGroup: Api<SyncGroupRequestInit, SyncGroupResponse> = {
   encodeRequest: encodeSyncGroupRequest,
   decodeResponse: decodeSyncGroupResponse,
   requestWriter: [encodeSyncGroupRequest, 0, 5, writeSyncGroupRequest],
+  responseReader: [decodeSyncGroupResponse, 0, 5, readSyncGroupResponse],
 };
 
 /** The SyncGroup API for servers: decodes requests and encodes responses. */
@@ -592,6 +593,7 @@ export const SyncGroupServer: ServerApi<SyncGroupRequest, SyncGroupResponseInit>
   decodeRequest: decodeSyncGroupRequest,
   encodeResponse: encodeSyncGroupResponse,
   responseWriter: [encodeSyncGroupResponse, 0, 5, writeSyncGroupResponse],
+  requestReader: [decodeSyncGroupRequest, 0, 5, readSyncGroupRequest],
 };
 
 const syncGroupRequestAssignmentShape: StructShape = {

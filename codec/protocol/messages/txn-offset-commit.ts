@@ -964,6 +964,7 @@ export const TxnOffsetCommit: Api<TxnOffsetCommitRequestInit, TxnOffsetCommitRes
   encodeRequest: encodeTxnOffsetCommitRequest,
   decodeResponse: decodeTxnOffsetCommitResponse,
   requestWriter: [encodeTxnOffsetCommitRequest, 0, 6, writeTxnOffsetCommitRequest],
+  responseReader: [decodeTxnOffsetCommitResponse, 0, 6, readTxnOffsetCommitResponse],
 };
 
 /** The TxnOffsetCommit API for servers: decodes requests and encodes responses. */
@@ -979,6 +980,7 @@ export const TxnOffsetCommitServer: ServerApi<
   decodeRequest: decodeTxnOffsetCommitRequest,
   encodeResponse: encodeTxnOffsetCommitResponse,
   responseWriter: [encodeTxnOffsetCommitResponse, 0, 6, writeTxnOffsetCommitResponse],
+  requestReader: [decodeTxnOffsetCommitRequest, 0, 6, readTxnOffsetCommitRequest],
 };
 
 const txnOffsetCommitRequestPartitionShape: StructShape = {

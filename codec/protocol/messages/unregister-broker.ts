@@ -333,6 +333,7 @@ export const UnregisterBroker: Api<UnregisterBrokerRequestInit, UnregisterBroker
   encodeRequest: encodeUnregisterBrokerRequest,
   decodeResponse: decodeUnregisterBrokerResponse,
   requestWriter: [encodeUnregisterBrokerRequest, 0, 0, writeUnregisterBrokerRequest],
+  responseReader: [decodeUnregisterBrokerResponse, 0, 0, readUnregisterBrokerResponse],
 };
 
 /** The UnregisterBroker API for servers: decodes requests and encodes responses. */
@@ -348,6 +349,7 @@ export const UnregisterBrokerServer: ServerApi<
   decodeRequest: decodeUnregisterBrokerRequest,
   encodeResponse: encodeUnregisterBrokerResponse,
   responseWriter: [encodeUnregisterBrokerResponse, 0, 0, writeUnregisterBrokerResponse],
+  requestReader: [decodeUnregisterBrokerRequest, 0, 0, readUnregisterBrokerRequest],
 };
 
 /** Describes UnregisterBrokerRequest for `formatJson` and `parseJson`. */

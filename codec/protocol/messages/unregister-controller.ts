@@ -345,6 +345,7 @@ export const UnregisterController: Api<
   encodeRequest: encodeUnregisterControllerRequest,
   decodeResponse: decodeUnregisterControllerResponse,
   requestWriter: [encodeUnregisterControllerRequest, 0, 0, writeUnregisterControllerRequest],
+  responseReader: [decodeUnregisterControllerResponse, 0, 0, readUnregisterControllerResponse],
 };
 
 /** The UnregisterController API for servers: decodes requests and encodes responses. */
@@ -360,6 +361,7 @@ export const UnregisterControllerServer: ServerApi<
   decodeRequest: decodeUnregisterControllerRequest,
   encodeResponse: encodeUnregisterControllerResponse,
   responseWriter: [encodeUnregisterControllerResponse, 0, 0, writeUnregisterControllerResponse],
+  requestReader: [decodeUnregisterControllerRequest, 0, 0, readUnregisterControllerRequest],
 };
 
 /** Describes UnregisterControllerRequest for `formatJson` and `parseJson`. */

@@ -663,6 +663,7 @@ export const UpdateFeatures: Api<UpdateFeaturesRequestInit, UpdateFeaturesRespon
   encodeRequest: encodeUpdateFeaturesRequest,
   decodeResponse: decodeUpdateFeaturesResponse,
   requestWriter: [encodeUpdateFeaturesRequest, 0, 2, writeUpdateFeaturesRequest],
+  responseReader: [decodeUpdateFeaturesResponse, 0, 2, readUpdateFeaturesResponse],
 };
 
 /** The UpdateFeatures API for servers: decodes requests and encodes responses. */
@@ -675,6 +676,7 @@ export const UpdateFeaturesServer: ServerApi<UpdateFeaturesRequest, UpdateFeatur
   decodeRequest: decodeUpdateFeaturesRequest,
   encodeResponse: encodeUpdateFeaturesResponse,
   responseWriter: [encodeUpdateFeaturesResponse, 0, 2, writeUpdateFeaturesResponse],
+  requestReader: [decodeUpdateFeaturesRequest, 0, 2, readUpdateFeaturesRequest],
 };
 
 const updateFeaturesRequestFeatureUpdateKeyShape: StructShape = {

@@ -1160,6 +1160,7 @@ export const UpdateMetadata: Api<UpdateMetadataRequestInit, UpdateMetadataRespon
   encodeRequest: encodeUpdateMetadataRequest,
   decodeResponse: decodeUpdateMetadataResponse,
   requestWriter: [encodeUpdateMetadataRequest, 0, 8, writeUpdateMetadataRequest],
+  responseReader: [decodeUpdateMetadataResponse, 0, 8, readUpdateMetadataResponse],
 };
 
 /** The UpdateMetadata API for servers: decodes requests and encodes responses. */
@@ -1172,6 +1173,7 @@ export const UpdateMetadataServer: ServerApi<UpdateMetadataRequest, UpdateMetada
   decodeRequest: decodeUpdateMetadataRequest,
   encodeResponse: encodeUpdateMetadataResponse,
   responseWriter: [encodeUpdateMetadataResponse, 0, 8, writeUpdateMetadataResponse],
+  requestReader: [decodeUpdateMetadataRequest, 0, 8, readUpdateMetadataRequest],
 };
 
 const updateMetadataRequestPartitionStateShape: StructShape = {

@@ -774,6 +774,7 @@ export const UpdateRaftVoter: Api<UpdateRaftVoterRequestInit, UpdateRaftVoterRes
   encodeRequest: encodeUpdateRaftVoterRequest,
   decodeResponse: decodeUpdateRaftVoterResponse,
   requestWriter: [encodeUpdateRaftVoterRequest, 0, 0, writeUpdateRaftVoterRequest],
+  responseReader: [decodeUpdateRaftVoterResponse, 0, 0, readUpdateRaftVoterResponse],
 };
 
 /** The UpdateRaftVoter API for servers: decodes requests and encodes responses. */
@@ -789,6 +790,7 @@ export const UpdateRaftVoterServer: ServerApi<
   decodeRequest: decodeUpdateRaftVoterRequest,
   encodeResponse: encodeUpdateRaftVoterResponse,
   responseWriter: [encodeUpdateRaftVoterResponse, 0, 0, writeUpdateRaftVoterResponse],
+  requestReader: [decodeUpdateRaftVoterRequest, 0, 0, readUpdateRaftVoterRequest],
 };
 
 const updateRaftVoterRequestListenerShape: StructShape = {

@@ -995,6 +995,7 @@ export const Vote: Api<VoteRequestInit, VoteResponse> = {
   encodeRequest: encodeVoteRequest,
   decodeResponse: decodeVoteResponse,
   requestWriter: [encodeVoteRequest, 0, 2, writeVoteRequest],
+  responseReader: [decodeVoteResponse, 0, 2, readVoteResponse],
 };
 
 /** The Vote API for servers: decodes requests and encodes responses. */
@@ -1007,6 +1008,7 @@ export const VoteServer: ServerApi<VoteRequest, VoteResponseInit> = {
   decodeRequest: decodeVoteRequest,
   encodeResponse: encodeVoteResponse,
   responseWriter: [encodeVoteResponse, 0, 2, writeVoteResponse],
+  requestReader: [decodeVoteRequest, 0, 2, readVoteRequest],
 };
 
 const voteRequestPartitionDataShape: StructShape = {

@@ -932,6 +932,7 @@ export const WriteShareGroupState: Api<
   encodeRequest: encodeWriteShareGroupStateRequest,
   decodeResponse: decodeWriteShareGroupStateResponse,
   requestWriter: [encodeWriteShareGroupStateRequest, 0, 1, writeWriteShareGroupStateRequest],
+  responseReader: [decodeWriteShareGroupStateResponse, 0, 1, readWriteShareGroupStateResponse],
 };
 
 /** The WriteShareGroupState API for servers: decodes requests and encodes responses. */
@@ -947,6 +948,7 @@ export const WriteShareGroupStateServer: ServerApi<
   decodeRequest: decodeWriteShareGroupStateRequest,
   encodeResponse: encodeWriteShareGroupStateResponse,
   responseWriter: [encodeWriteShareGroupStateResponse, 0, 1, writeWriteShareGroupStateResponse],
+  requestReader: [decodeWriteShareGroupStateRequest, 0, 1, readWriteShareGroupStateRequest],
 };
 
 const writeShareGroupStateRequestStateBatchShape: StructShape = {

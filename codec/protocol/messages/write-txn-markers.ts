@@ -878,6 +878,7 @@ export const WriteTxnMarkers: Api<WriteTxnMarkersRequestInit, WriteTxnMarkersRes
   encodeRequest: encodeWriteTxnMarkersRequest,
   decodeResponse: decodeWriteTxnMarkersResponse,
   requestWriter: [encodeWriteTxnMarkersRequest, 0, 2, writeWriteTxnMarkersRequest],
+  responseReader: [decodeWriteTxnMarkersResponse, 0, 2, readWriteTxnMarkersResponse],
 };
 
 /** The WriteTxnMarkers API for servers: decodes requests and encodes responses. */
@@ -893,6 +894,7 @@ export const WriteTxnMarkersServer: ServerApi<
   decodeRequest: decodeWriteTxnMarkersRequest,
   encodeResponse: encodeWriteTxnMarkersResponse,
   responseWriter: [encodeWriteTxnMarkersResponse, 0, 2, writeWriteTxnMarkersResponse],
+  requestReader: [decodeWriteTxnMarkersRequest, 0, 2, readWriteTxnMarkersRequest],
 };
 
 const writeTxnMarkersRequestWritableTxnMarkerTopicShape: StructShape = {

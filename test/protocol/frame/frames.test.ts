@@ -430,6 +430,44 @@ describe("frame decode options", () => {
     expect([error.reason, error.path, error.offset]).toEqual(["limit", ["taggedFields"], 17]);
     expect(catchDecodeError(decode({ budget: 1 })).reason).toBe("limit-memory");
   });
+
+  it("apply limits to the header and the body separately", () => {
+    const unknownTaggedFields = [{ tag: 5, data: Uint8Array.of(1) }];
+    const header = { correlationId: 7, unknownTaggedFields };
+    const options = { limits: { elements: 1 } };
+    const decode = (topics: { name: string }[]) =>
+      decodeRequestFrame(
+        MetadataServer,
+        encodeRequestFrame(Metadata, header, { topics }, 9),
+        options,
+      );
+    expect(decode([{ name: "a" }]).body.topics).toHaveLength(1);
+    expect(catchDecodeError(() => decode([{ name: "a" }, { name: "b" }])).reason).toBe("limit");
+  });
+});
+
+describe("frame decoders", () => {
+  it("pass only the body to the decoder that a copy of an API has replaced", () => {
+    const server = { ...MetadataServer, decodeRequest: toHex };
+    const client = { ...ApiVersions, decodeResponse: toHex };
+    expect(decodeRequestFrame(server, METADATA).body).toBe("ffffffff");
+    expect(decodeResponseFrame(client, UNSUPPORTED, 0).body).toBe("002300000001001200000004");
+  });
+
+  it("give a custom decoder the results and errors of a built-in one", () => {
+    const decodeRequest: typeof MetadataServer.decodeRequest = (body, version, options) =>
+      MetadataServer.decodeRequest(body, version, options);
+    const custom = { ...MetadataServer, decodeRequest };
+    const frame = fromHex("0000000f 0003 0001 00000007 ffff ffffffff aa");
+    expect(decodeRequestFrame(custom, frame, {})).toEqual(
+      decodeRequestFrame(MetadataServer, frame),
+    );
+    for (const api of [custom, MetadataServer]) {
+      const decode = () => decodeRequestFrame(api, frame, { allowTrailingBytes: false });
+      expect(catchDecodeError(decode).message)
+        .toBe("Cannot decode MetadataRequest at byte 18: expected end of message, found 1 byte");
+    }
+  });
 });
 
 describe("frame encoders", () => {
