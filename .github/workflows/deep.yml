@@ -26,4 +26,5 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/install-programs
+      - run: npm ci --prefix test/package/toolchains
       - run: npm run test:deep -- --shard=${{ matrix.shard }}/4

@@ -16,6 +16,11 @@ describe("package.json and deno.json", () => {
     expect(readme).toContain(`"${npm.name}": "jsr:${deno.name}@^${VERSION}"`);
   });
 
+  it("have the name and the version of every tarball in the README", () => {
+    const tarballs = new Set(readme.match(/[^/\s]+\.tgz/g));
+    expect([...tarballs]).toEqual([`${npm.name}-${VERSION}.tgz`]);
+  });
+
   it("publish the files that the README links to on JSR", () => {
     const links = [...readme.matchAll(/\]\((?!https?:|#)([^)#]+)/g)].map(([, path]) => path!);
     const isPublished = (path: string) =>
