@@ -1,7 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type ConnectionChunk, exportConnection } from "../../codec/analysis/export/pcapng.ts";
+import { ConnectionWriter, encodeFileHeader } from "../../codec/analysis/export/pcapng.ts";
 import { exportFrame } from "../../codec/analysis/export/frame.ts";
+import type { Direction } from "../../codec/capture/event.ts";
+import { concat } from "../support/bytes.ts";
 import { fromHex, toHex } from "../support/hex.ts";
 import { timeAt } from "./events.ts";
 
@@ -27,14 +29,32 @@ describe("exportFrame", () => {
   });
 });
 
-describe("exportConnection", () => {
+interface ConnectionChunk {
+  readonly direction: Direction;
+  readonly bytes: Uint8Array;
+  readonly missing?: number;
+}
+
+/** Returns a pcapng file with a handshake and the chunks. */
+function writeConnection(chunks: readonly ConnectionChunk[], {
+  client = { address: "10.0.0.1", port: 40_000 },
+  server = { address: "10.0.0.2", port: 9_092 },
+  segmentBytes = 1_460,
+} = {}): Uint8Array {
+  const time = timeAt(1_700_000_000, 123_456.789);
+  const blocks = [encodeFileHeader("Exported from a decoded connection.")];
+  const connection = { number: 0, ends: [client, server] } as const;
+  const writer = new ConnectionWriter(connection, segmentBytes, (block) => blocks.push(block));
+  writer.connect(time);
+  writer.accept(time);
+  for (const { direction, bytes, missing } of chunks) writer.send(direction, time, bytes, missing);
+  return concat(...blocks);
+}
+
+describe("ConnectionWriter", () => {
   it("writes the file that tshark 4.0.17 verified", () => {
-    const file = exportConnection([
-      {
-        direction: "request",
-        bytes: fromHex("00000004 deadbeef"),
-        time: timeAt(1_700_000_000, 123_456.789),
-      },
+    const file = writeConnection([
+      { direction: "request", bytes: fromHex("00000004 deadbeef") },
       { direction: "response", bytes: fromHex("00000001 07") },
     ]);
     expect(toHex(file)).toBe(VERIFIED_FILE);
@@ -57,7 +77,7 @@ describe("exportConnection", () => {
         ends,
         fc.integer({ min: 1, max: 60 }),
         (chunks, ends, segmentBytes) => {
-          const packets = parsePackets(exportConnection(chunks, { ...ends, segmentBytes }));
+          const packets = parsePackets(writeConnection(chunks, { ...ends, segmentBytes }));
           expect(packets.slice(0, 3).map(({ flags }) => flags)).toEqual([2, 18, 16]);
           expect(
             packets.filter(({ checksumError, payload }) =>
@@ -77,7 +97,7 @@ describe("exportConnection", () => {
   });
 
   it("acknowledges the bytes that the other side has sent", () => {
-    const packets = parsePackets(exportConnection([
+    const packets = parsePackets(writeConnection([
       { direction: "request", bytes: new Uint8Array(10), missing: 5 },
       { direction: "response", bytes: new Uint8Array(3) },
       { direction: "request", bytes: new Uint8Array(1) },
@@ -97,21 +117,21 @@ describe("exportConnection", () => {
       { direction: "request", bytes: new Uint8Array(1), missing: 4_294_967_290 },
       { direction: "request", bytes: new Uint8Array(2) },
     ] as const;
-    expect(parsePackets(exportConnection(chunks)).slice(3).map(({ seq }) => seq)).toEqual([
+    expect(parsePackets(writeConnection(chunks)).slice(3).map(({ seq }) => seq)).toEqual([
       1_001,
       996,
     ]);
   });
 
   it("writes only the handshake for a connection without bytes", () => {
-    expect(parsePackets(exportConnection([])).length).toBe(3);
+    expect(parsePackets(writeConnection([])).length).toBe(3);
   });
 
   it("accepts every notation of an IPv6 address", () => {
     const texts = ["::", "1::", "::1", "1:2:3:4:5:6:7:8", "1:2::7:8", "::1.2.3.4", "ABCD::ef"];
     const read = texts.map((address) => {
       const [packet] = parsePackets(
-        exportConnection([], { client: { address, port: 1 }, server: { address: "::", port: 2 } }),
+        writeConnection([], { client: { address, port: 1 }, server: { address: "::", port: 2 } }),
       );
       return packet!.source;
     });

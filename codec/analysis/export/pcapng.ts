@@ -1,22 +1,9 @@
+import { PREFIX } from "../../protocol/frame/frame_size.ts";
 import { concatBytes } from "../../protocol/records/concat_bytes.ts";
-import type { Direction } from "../../capture/event.ts";
+import type { Direction, SaslEvent, TcpConnectionEvent } from "../../capture/event.ts";
+import { ASTERISK } from "../../capture/kafka/redaction.ts";
 import type { CaptureTime, TcpConnection, TcpEndpoint } from "../../capture/packet.ts";
 import { buildPacket, parseIpAddress, TcpFlag, type TcpPeer } from "./packet.ts";
-
-/** Bytes that one side of a connection sent, for {@linkcode exportConnection}. */
-export interface ConnectionChunk {
-  /** `"request"` if the client sent the bytes, or `"response"` if the broker did. */
-  readonly direction: Direction;
-  /** When they were sent. Defaults to the time of the previous chunk. */
-  readonly time?: CaptureTime;
-  /** The TCP payload. */
-  readonly bytes: Uint8Array;
-  /** The number of following bytes that were not captured, as in an event's `range.missing`. */
-  readonly missing?: number;
-}
-
-/** Options for {@linkcode exportConnection}. */
-export type ExportConnectionOptions = NonNullable<Parameters<typeof exportConnection>[1]>;
 
 const BlockType = { SECTION_HEADER: 0x0a0d0d0a, INTERFACE: 1, ENHANCED_PACKET: 6 } as const;
 const OptionCode = { END: 0, COMMENT: 1, APPLICATION: 4, TIMESTAMP_RESOLUTION: 9 } as const;
@@ -24,48 +11,6 @@ const BYTE_ORDER_MAGIC = 0x1a2b3c4d;
 const LINK_TYPE_ETHERNET = 1;
 const NANOSECOND_RESOLUTION = 9;
 const NO_BYTES = new Uint8Array(0);
-
-/**
- * Returns a pcapng file that contains one TCP connection, for Wireshark or `decodeCapture`.
- *
- * The handshake and the Ethernet, IP and TCP headers are synthetic, with valid checksums. The
- * connection is left open at the end of the file.
- *
- * @param chunks The bytes of both directions, in the order in which they were sent.
- */
-export function exportConnection(
-  chunks: Iterable<ConnectionChunk>,
-  options: {
-    /** The client's IP address and port. Defaults to 10.0.0.1:40000. */
-    readonly client?: TcpEndpoint;
-    /** The broker's IP address and port. Defaults to 10.0.0.2:9092. */
-    readonly server?: TcpEndpoint;
-    /** The maximum TCP payload of a packet, from 1 to 65,000 bytes. Defaults to 1,460. */
-    readonly segmentBytes?: number;
-  } = {},
-): Uint8Array {
-  const {
-    client = { address: "10.0.0.1", port: 40_000 },
-    server = { address: "10.0.0.2", port: 9_092 },
-    segmentBytes = 1_460,
-  } = options;
-  const blocks = [encodeFileHeader("Exported from a decoded connection.")];
-  const ends = [client, server] as const;
-  const connection = new ConnectionWriter(
-    { number: 0, ends },
-    segmentBytes,
-    (it) => blocks.push(it),
-  );
-  const allChunks = [...chunks];
-  let time = allChunks[0]?.time ?? { seconds: 0, nanoseconds: 0 };
-  connection.connect(time);
-  connection.accept(time);
-  for (const chunk of allChunks) {
-    time = chunk.time ?? time;
-    connection.send(chunk.direction, time, chunk.bytes, chunk.missing);
-  }
-  return concatBytes(blocks);
-}
 
 /** Writes one TCP connection as pcapng blocks with synthetic packet headers. */
 export class ConnectionWriter {
@@ -96,11 +41,6 @@ export class ConnectionWriter {
   /** Writes the rest of the handshake. */
   accept(time: CaptureTime): void {
     this.#writePacket("response", time, TcpFlag.SYN | TcpFlag.ACK);
-    this.acknowledge(time);
-  }
-
-  /** Writes an ACK from the client. */
-  acknowledge(time: CaptureTime): void {
     this.#writePacket("request", time, TcpFlag.ACK);
   }
 
@@ -113,17 +53,26 @@ export class ConnectionWriter {
     advance(direction === "request" ? this.#client : this.#server, missing);
   }
 
-  /** Writes a FIN from each side, first in `direction`. */
-  close(direction: Direction, time: CaptureTime): void {
-    const opposite = direction === "request" ? "response" : "request";
-    this.#writePacket(direction, time, TcpFlag.FIN | TcpFlag.ACK);
-    this.#writePacket(opposite, time, TcpFlag.FIN | TcpFlag.ACK);
-    this.#writePacket(direction, time, TcpFlag.ACK);
+  /** Writes a raw SASL token. A masked one keeps its size prefix, which leads to the next frame. */
+  sendToken({ direction, bytes, range: { length } }: SaslEvent, time: CaptureTime): void {
+    const frame = new Uint8Array(length).fill(ASTERISK);
+    new DataView(frame.buffer).setInt32(0, length - PREFIX);
+    if (typeof bytes !== "string") frame.set(bytes, PREFIX);
+    this.send(direction, time, frame);
   }
 
-  /** Writes the RST with which the server refuses or resets the connection. */
-  reset(time: CaptureTime): void {
-    this.#writePacket("response", time, TcpFlag.RST | TcpFlag.ACK);
+  /** Writes the ending. If nobody closed the connection, an ACK shows when the capture ended. */
+  end(
+    { state, closedBy }: Pick<TcpConnectionEvent, "state" | "closedBy">,
+    time: CaptureTime,
+  ): void {
+    const first = closedBy === "client" ? "request" : "response";
+    const second = closedBy === "client" ? "response" : "request";
+    if (state !== "closed") return this.#writePacket(first, time, TcpFlag.RST | TcpFlag.ACK);
+    if (!closedBy) return this.#writePacket("request", time, TcpFlag.ACK);
+    this.#writePacket(first, time, TcpFlag.FIN | TcpFlag.ACK);
+    this.#writePacket(second, time, TcpFlag.FIN | TcpFlag.ACK);
+    this.#writePacket(first, time, TcpFlag.ACK);
   }
 
   #writePacket(

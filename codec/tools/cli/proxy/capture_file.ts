@@ -1,10 +1,9 @@
 import { closeSync, writeFileSync } from "node:fs";
 import { ConnectionWriter, encodeFileHeader } from "../../../analysis/export/pcapng.ts";
-import type { CaptureEvent, SaslEvent } from "../../../capture/event.ts";
-import { ASTERISK, redactCredentials } from "../../../capture/kafka/redaction.ts";
+import type { CaptureEvent } from "../../../capture/event.ts";
+import { redactCredentials } from "../../../capture/kafka/redaction.ts";
 import type { CaptureTime, TcpConnection } from "../../../capture/packet.ts";
 import { registry } from "../../../protocol/catalog/mod.ts";
-import { PREFIX } from "../../../protocol/frame/frame_size.ts";
 import { CliError } from "../errors.ts";
 import { createOutputFile } from "../output_file.ts";
 
@@ -42,7 +41,7 @@ export class CaptureFile {
   /** Writes an attempt that failed. A second SYN shows how long it went unanswered. */
   fail(connection: TcpConnection, start: CaptureTime, end: CaptureTime, isRefused: boolean): void {
     const writer = this.#connect(connection, start);
-    if (isRefused) writer.reset(end);
+    if (isRefused) writer.end({ state: "refused" }, end);
     else writer.connect(end);
   }
 
@@ -63,14 +62,12 @@ export class CaptureFile {
       const frame = this.#masksCredentials ? redactCredentials(event, registry) : event.rawBytes!;
       writer.send(event.direction, time, frame, event.range.missing);
     } else if (event.kind === "sasl") {
-      writer.send(event.direction, time, toFrame(event));
+      writer.sendToken(event, time);
     } else if (event.kind === "gap") {
       if (event.cause === "other-protocol" && greeting) writer.send("response", time, greeting);
     } else if (event.kind === "connection" && event.state !== "open") {
       this.#connections.delete(event.connection);
-      if (event.state === "reset") writer.reset(time);
-      else if (!event.closedBy) writer.acknowledge(time); // This shows when the recording ended.
-      else writer.close(event.closedBy === "client" ? "request" : "response", time);
+      writer.end(event, time);
     }
   }
 
@@ -95,12 +92,4 @@ export class CaptureFile {
       throw new CliError(`Cannot write ${this.#path}: ${(error as Error).message}`);
     }
   }
-}
-
-/** Returns a raw SASL token with its size prefix. The event has text in place of a masked token. */
-function toFrame({ bytes, range: { length } }: SaslEvent): Uint8Array {
-  const frame = new Uint8Array(length).fill(ASTERISK);
-  new DataView(frame.buffer).setInt32(0, length - PREFIX);
-  if (typeof bytes !== "string") frame.set(bytes, PREFIX);
-  return frame;
 }

@@ -1,19 +1,23 @@
 // Exports frames and connections as files. They are redacted if the reader redacts.
 
+import { isFinalState } from "../../../analysis/connection_table.ts";
 import { exportFrame } from "../../../analysis/export/frame.ts";
-import {
-  type ConnectionChunk,
-  exportConnection,
-  type ExportConnectionOptions,
-} from "../../../analysis/export/pcapng.ts";
+import { ConnectionWriter, encodeFileHeader } from "../../../analysis/export/pcapng.ts";
+import { ASTERISK, isMasked } from "../../../capture/kafka/redaction.ts";
+import { concatBytes } from "../../../protocol/records/concat_bytes.ts";
 import type { ExportedFile } from "../protocol.ts";
 import type { EventIndex } from "./event_index.ts";
-import type { EventReader } from "./event_reader.ts";
+import type { DecodedFrame, EventReader } from "./event_reader.ts";
 import { formatFrameTitle } from "./rows.ts";
 
 const FILE_EXTENSIONS = { hex: "hex.txt", c: "c", typescript: "ts" } as const;
 /** The limit on an exported connection, because the pcapng file is built in memory. */
 const MAX_CONNECTION_MIB = 64;
+/** The TCP payload of a full Ethernet packet. */
+const SEGMENT_BYTES = 1_460;
+/** The endpoints of a source without packets, such as pasted bytes. */
+const DEFAULT_CLIENT = { address: "10.0.0.1", port: 40_000 };
+const DEFAULT_SERVER = { address: "10.0.0.2", port: 9_092 };
 
 /** Exports the frame of a row as text. */
 export async function exportFrameFile(
@@ -39,36 +43,58 @@ export async function exportConnectionFile(
   selectedRow: number,
 ): Promise<ExportedFile> {
   const connection = index.columns.connection.get(selectedRow);
-  const chunks: ConnectionChunk[] = [];
-  let endpoints: ExportConnectionOptions = {};
-  let totalBytes = 0;
-  for (let row = 0; row < index.length; row++) {
-    if (index.columns.connection.get(row) !== connection || index.isNested(row)) continue;
-    if (index.readings.has(row) && row !== selectedRow) continue; // They repeat the same bytes.
+  const rows = [...Array(index.length).keys()].filter((row) =>
+    index.columns.connection.get(row) === connection && !index.isNested(row) &&
+    (row === selectedRow || !index.readings.has(row)) // Readings repeat the same bytes.
+  );
+  if (rows.reduce((sum, row) => sum + index.columns.size.get(row), 0) > MAX_CONNECTION_MIB << 20) {
+    throw new Error(
+      `Cannot export a connection larger than ${MAX_CONNECTION_MIB} MiB. Use tshark instead.`,
+    );
+  }
+  const start = rows.map((row) => index.storedEvents.get(row))
+    .find((event) => event?.kind === "connection");
+  const ends = [start?.client ?? DEFAULT_CLIENT, start?.server ?? DEFAULT_SERVER] as const;
+  const blocks = [encodeFileHeader("Exported from a decoded connection.")];
+  const writer = new ConnectionWriter({ number: 0, ends }, SEGMENT_BYTES, (it) => blocks.push(it));
+  let time = start?.time ?? { seconds: 0, nanoseconds: 0 };
+  if (start?.state !== "midstream") {
+    writer.connect(time);
+    writer.accept(time);
+  }
+  for (const row of rows) {
     const event = index.storedEvents.get(row);
-    if (event?.kind === "connection" && event.client && event.server) {
-      endpoints = { client: event.client, server: event.server };
+    time = index.getTime(row) ?? time;
+    if (event?.kind === "sasl") writer.sendToken(event, time);
+    else if (event?.kind === "connection" && isFinalState(event.state)) writer.end(event, time);
+    else if (index.isFrame(row) || event?.kind === "gap") {
+      // A gap cannot be redacted field by field, so it is exported as missing.
+      const frame = index.isFrame(row) && await reader.readFrame(row);
+      let bytes = frame ? repairHeader(frame) : new Uint8Array(0);
+      if (event && !reader.redact) bytes = await reader.readRawBytes(row);
+      const missing = Math.max(0, index.columns.size.get(row) - bytes.length);
+      writer.send(index.columns.direction.get(row)!, time, bytes, missing);
     }
-    if (event?.kind === "connection" || event?.kind === "warning") continue;
-    const size = index.columns.size.get(row);
-    totalBytes += size;
-    if (totalBytes > MAX_CONNECTION_MIB * 1024 * 1024) {
-      throw new Error(
-        `Cannot export a connection larger than ${MAX_CONNECTION_MIB} MiB. Use tshark instead.`,
-      );
-    }
-    // Gaps and SASL tokens cannot be redacted field by field, so they are exported as missing.
-    let bytes: Uint8Array = new Uint8Array(0);
-    if (index.isFrame(row)) bytes = (await reader.readFrame(row))?.bytes ?? bytes;
-    else if (!reader.redact) bytes = await reader.readRawBytes(row);
-    const time = index.getTime(row);
-    const missing = Math.max(0, size - bytes.length);
-    const direction = index.columns.direction.get(row)!;
-    chunks.push({ direction, bytes, missing, ...time && { time } });
   }
   return {
     name: `connection-${connection}.pcapng`,
     mediaType: "application/octet-stream",
-    data: exportConnection(chunks, endpoints),
+    data: concatBytes(blocks),
   };
+}
+
+/**
+ * A header's tagged fields are masked along with their count and sizes, so no reader would find the
+ * body. Returns the frame with one masked field of the same length in their place.
+ */
+function repairHeader({ event: { kind, bodyStart }, bytes }: DecodedFrame): Uint8Array {
+  let start = bodyStart;
+  while (isMasked(bytes, start - 1)) start--;
+  const size = bodyStart - start - 3; // The count, the tag and the size take a byte each.
+  if (kind !== "message" || size < 0 || size > 127) return bytes;
+  return concatBytes([
+    bytes.subarray(0, start),
+    Uint8Array.of(1, ASTERISK, size),
+    bytes.subarray(start + 3),
+  ]);
 }

@@ -1,0 +1,88 @@
+// Exports every connection of every recording from the inspector's worker, and opens the export.
+
+import { Buffer } from "node:buffer";
+import { readdirSync, readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { type CaptureEvent, type CaptureOptions, decodeCapture } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
+import { Session } from "../../../codec/tools/inspector/worker/session.ts";
+
+const FOLDER = "test/fixtures/captures";
+const FILES = readdirSync(FOLDER, { recursive: true, encoding: "utf8" }).sort();
+const OPTIONS = { redact: true, showRecords: false, ports: [], decode: "all" } as const;
+
+/** Returns the events of each connection. */
+async function readConnections(
+  file: Uint8Array,
+  options: CaptureOptions,
+): Promise<CaptureEvent[][]> {
+  const connections: CaptureEvent[][] = [];
+  const events = decodeCapture(file, registry, {
+    records: "batches",
+    keepRaw: "always",
+    ...options,
+  });
+  for await (const event of events) {
+    if (event.kind !== "warning" && "connection" in event) {
+      (connections[event.connection] ??= []).push(event);
+    }
+  }
+  return connections.filter(Boolean);
+}
+
+/** Returns a line for what an export must keep: a frame with all its bytes, a token or an ending. */
+function describeEvent(event: CaptureEvent): string[] {
+  if (event.kind === "connection") {
+    const { state, closedBy, time, client, server } = event;
+    const isEnding = state === "closed" || state === "reset";
+    return isEnding ? [JSON.stringify({ state, closedBy, time, client, server })] : [];
+  }
+  if (event.kind === "sasl") {
+    const { direction, bytes, range } = event;
+    const token = typeof bytes === "string" ? "*".repeat(range.length - 4) : Buffer.from(bytes);
+    return [`${direction} token ${token}`];
+  }
+  // The frames in an Envelope are masked with the rest of its data.
+  if (!("header" in event) || event.enclosedBy !== undefined) return [];
+  const { direction, apiName, version, range, time, rawBytes, bodyStart } = event;
+  // Without its request, the API of a response is inferred from the other connections.
+  const api = direction === "request" || event.pairedWith
+    ? `${event.kind} ${apiName} v${version}`
+    : "";
+  // An incomplete frame gets the time at which its rest is given up.
+  const when = range.missing > 0 ? "" : `${time?.seconds}.${time?.nanoseconds}`;
+  const bytes = Buffer.from(rawBytes!).toString("latin1");
+  // The export puts one masked field in place of a header's masked tagged fields.
+  const header = bytes.slice(0, bodyStart).replace(/\cA\*.(\**)$/s, "***$1");
+  return [`${when} ${direction} ${api} ${range.length} ${header}${bytes.slice(bodyStart)}`];
+}
+
+describe("An exported connection has the same messages and ending, and nothing that was masked", () => {
+  for (const name of FILES.filter((name) => /\.pcap(ng)?(\.gz)?$/.test(name))) {
+    it(name, async () => {
+      const file = new Uint8Array(readFileSync(`${FOLDER}/${name}`));
+      const keyFile = FILES.find((other) => other === name.replace(/\.pcap.*/, ".keylog"));
+      const keyLog = keyFile && readFileSync(`${FOLDER}/${keyFile}`, "utf8");
+      const session = new Session(OPTIONS, () => {});
+      await session.read(new Blob([file]), keyLog ? [new Blob([keyLog])] : []);
+
+      for (const events of await readConnections(file, keyLog ? { keyLog } : {})) {
+        const frame = events.find((event) => "header" in event);
+        if (!frame) continue; // Only a frame has the Export button.
+        const { data } = await session.exportEvent(frame.id, "pcapng");
+        // If no frame is valid, only the other connections have shown that the server is a broker.
+        const isEvident = events.some(({ kind }) => kind === "message");
+        const ports = isEvident
+          ? []
+          : [events.find((it) => it.kind === "connection")!.server!.port];
+        // The original is masked and the export is not, so a secret in it would be a difference.
+        const [exported = []] = await readConnections(data as Uint8Array, { redact: false, ports });
+        expect(exported.flatMap(describeEvent), `event ${frame.id}`)
+          .toEqual(events.flatMap(describeEvent));
+        expect(exported.filter((it) => it.kind === "gap" && it.range.missing < it.bytes)).toEqual(
+          [],
+        );
+      }
+    });
+  }
+});
