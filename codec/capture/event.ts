@@ -177,6 +177,8 @@ export interface FrameEventBase extends ConnectionEventBase {
     readonly headerStart: number;
     /** What the sender has done wrong, if this reading is right and its body decodes. */
     readonly mistakes: readonly string[];
+    /** The offset at which a malformed header fails. The last of `mistakes` describes it. */
+    readonly headerFailure?: number;
   };
 }
 

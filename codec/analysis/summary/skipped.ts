@@ -113,7 +113,8 @@ export function explainEmptyCapture(
   return lines;
 }
 
-/** Returns the sentence for a filter that matched none of the events. */
-export function explainEmptyFilter(events: number): string {
-  return `The filter matched none of the ${formatCount(events, "event")}.`;
+/** Returns the note for a filter that matched none of the events. */
+export function explainEmptyFilter(events: number, showsRecords: boolean): string {
+  const limit = showsRecords ? " It does not search the keys, values or headers of records." : "";
+  return `The filter matched none of the ${formatCount(events, "event")}.${limit}`;
 }

@@ -2,7 +2,7 @@
 
 import { DecodeError } from "../../protocol/wire/errors.ts";
 
-/** A capture file format, or a compression format that may contain one. */
+/** A capture file format, or an archive or compression format that may contain one. */
 type CaptureFormat =
   | "pcap"
   | "modified-pcap"
@@ -11,6 +11,8 @@ type CaptureFormat =
   | "gzip"
   | "zstd"
   | "lz4"
+  | "zip"
+  | "tar"
   | "snoop"
   | "netmon";
 
@@ -26,6 +28,7 @@ export interface DetectedFormat {
 
 interface Magic extends DetectedFormat {
   readonly bytes: readonly number[];
+  readonly offset?: number;
 }
 
 const MAGICS: readonly Magic[] = [
@@ -44,16 +47,23 @@ const MAGICS: readonly Magic[] = [
   { bytes: [0x04, 0x22, 0x4d, 0x18], format: "lz4" },
   { bytes: [0x73, 0x6e, 0x6f, 0x6f, 0x70, 0, 0, 0], format: "snoop" },
   { bytes: [0x47, 0x4d, 0x42, 0x55], format: "netmon" },
+  { bytes: [0x50, 0x4b, 0x03, 0x04], format: "zip" },
+  { bytes: [0x75, 0x73, 0x74, 0x61, 0x72, 0, 0x30, 0x30], offset: 257, format: "tar" },
+  { bytes: [0x75, 0x73, 0x74, 0x61, 0x72, 0x20, 0x20, 0], offset: 257, format: "tar" },
 ];
 
 /** The length of the longest magic number. */
 export const MAGIC_BYTES = 8;
+/** The end of tar's magic number, which follows the name and attributes of its first file. */
+export const TAR_MAGIC_END = 265;
 
-/** Detects the format from the first {@linkcode MAGIC_BYTES} bytes, or fewer for a short file. */
+/** Detects the format from the first bytes. {@linkcode MAGIC_BYTES} suffice, except for tar. */
 export function detectCaptureFormat(first: Uint8Array): DetectedFormat {
-  const magic = MAGICS.find(({ bytes }) => bytes.every((byte, i) => byte === first[i]));
+  const magic = MAGICS.find(({ bytes, offset = 0 }) =>
+    bytes.every((byte, i) => byte === first[offset + i])
+  );
   if (magic === undefined) return { format: undefined };
-  const { bytes: _, ...found } = magic;
+  const { bytes: _, offset: __, ...found } = magic;
   return found;
 }
 
@@ -69,6 +79,8 @@ const ADVICE: Readonly<Partial<Record<CaptureFormat, string>>> = {
   gzip: "a gzip file. Decompress it with gunzip first.",
   zstd: "a zstd file. Decompress it with unzstd first.",
   lz4: "an LZ4 file. Decompress it with unlz4 first.",
+  zip: "a ZIP archive. Unpack it with unzip first.",
+  tar: "a tar archive. Unpack it with tar -xf first.",
   "modified-pcap": "a modified pcap file. Convert it with editcap -F pcapng first.",
   snoop: "a snoop file. Convert it with editcap -F pcapng first.",
   netmon: "a NetMon file. Convert it with editcap -F pcapng first.",

@@ -5,6 +5,7 @@ import {
   detectCaptureFormat,
   MAGIC_BYTES,
   mayBeCapture,
+  TAR_MAGIC_END,
   unknownFormatError,
 } from "./capture_format.ts";
 import {
@@ -71,5 +72,8 @@ function* parseFile(input: FileInput, limits: DecoderLimits): PacketParser {
   else if (found.format === "converted-pcapng") {
     yield corruptionProblem("the header", 0, "its line endings have been converted");
   } else if (mayBeCapture(first)) yield truncationProblem("its header", 0, first.length);
-  else throw unknownFormatError(first);
+  else {
+    if (!(yield* input.waitFor(TAR_MAGIC_END))) input.has(input.length);
+    throw unknownFormatError(input.bytes.subarray(input.at, input.at + TAR_MAGIC_END));
+  }
 }

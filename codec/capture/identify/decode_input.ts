@@ -19,6 +19,7 @@ import {
   readTextFile,
   SNIFF_BYTES,
 } from "../source.ts";
+import type { ParsedText } from "../text/parser.ts";
 import { describeText, isOneDirection, readText } from "../text/read_text.ts";
 import {
   identifyBytes,
@@ -91,14 +92,14 @@ export function decodeInput(
     const parsed = readText(text);
     const parts = parsed.chunks.map(({ bytes }) => bytes);
     const bytes = isOneDirection(parsed) ? concatBytes(parts) : undefined;
-    yield* decodeBytes(bytes, () => decoder.decodeText(text), describeText(parsed));
+    yield* decodeBytes(bytes, () => decoder.decodeText(text), parsed);
   }
 
   /** @param bytes Absent if the input is not the bytes of one sender. */
   async function* decodeBytes(
     bytes: Uint8Array | undefined,
     decodeStream: () => EventBatches,
-    note?: string,
+    text?: ParsedText,
   ): EventBatches {
     if (!bytes || isTooLong(bytes)) {
       if (as === undefined) return yield* decodeStream();
@@ -112,7 +113,7 @@ export function decodeInput(
     const readings: (readonly Reading[])[] = [];
     for (const piece of pieces) readings.push(await identify(piece, pieces.length));
 
-    const notes = note ? [createNote("text", note)] : [];
+    const notes = text ? [createNote("text", describeText(text))] : [];
     if (readings[0]![0]?.name === RECORD_BATCH) {
       const events = numberEvents([
         ...notes,
@@ -135,8 +136,10 @@ export function decodeInput(
       if (isStream) return yield* decodeStream();
     }
     if (isUnknown) {
-      if (!note) detectSourceKind(bytes, registry); // It names the formats that a file can have.
-      throw createError([note, describeUnknown(bytes, asLabel)].filter(Boolean).join(". "));
+      // This throws an error that names the formats that a file can have.
+      if (!text) detectSourceKind(bytes.subarray(0, SNIFF_BYTES), registry);
+      const remarks = text ? [`The text was read as ${text.format}`, ...text.notes] : [];
+      throw createError([describeUnknown(bytes, asLabel), ...remarks].join(". "));
     }
     yield numberEvents([
       ...notes,

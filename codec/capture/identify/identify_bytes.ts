@@ -253,7 +253,7 @@ function decodeMatch(
     name: codec?.name ?? `${event.apiName ?? "Unknown"}Request`,
     versions,
     headerStart: headerVersion === NO_HEADER ? event.bodyStart : SIZE_BYTES - added,
-    mistakes: bodyStart === undefined ? [...probe.mistakes, explainHeader(probe)] : probe.mistakes,
+    ...bodyStart === undefined ? explainHeader(probe) : { mistakes: probe.mistakes },
   };
   if (source === "guess" && event.masked === "body") maskLargeNumbers(event);
   return event;
@@ -271,15 +271,17 @@ function readHeader({ framing: { frame }, codec, version, headerVersion }: Probe
   return { ...header, correlationId, ...(clientId !== undefined && { clientId }) };
 }
 
-/** Returns where a malformed header fails. */
-function explainHeader({ framing: { frame, added }, codec, headerVersion }: Probe): string {
+/** Returns where a malformed header fails, and the mistakes including that one. */
+function explainHeader({ framing: { frame, added }, codec, headerVersion, mistakes }: Probe) {
   const decode = codec?.type === "response" ? decodeResponseHeader : decodeRequestHeader;
   const options = { allowTrailingBytes: true, replaceInvalidUtf8: true };
   const { error } = tryDecode(() =>
     decode(frame.subarray(SIZE_BYTES, MAX_HEADER_BYTES), headerVersion, options)
   );
   const { path, offset, problem } = error!;
-  return `the header's ${formatPath(path)} at offset ${SIZE_BYTES - added + offset}: ${problem}`;
+  const headerFailure = SIZE_BYTES - added + offset;
+  const mistake = `the header's ${formatPath(path)} at offset ${headerFailure}: ${problem}`;
+  return { mistakes: [...mistakes, mistake], headerFailure };
 }
 
 async function createReading(

@@ -180,7 +180,7 @@ export interface Notice {
   readonly severity: Severity;
   readonly text: string;
   /** The byte that the notice refers to. */
-  readonly offset?: number;
+  readonly offset?: number | undefined;
 }
 
 /** The contents of the details pane. */
@@ -204,6 +204,9 @@ export interface EventDetails {
   readonly initialField?: FieldMatch | undefined;
   /** The number of decoded records in the frame or batch. */
   readonly recordCount: number;
+  /** In a log segment, the event numbers of the records on either side of the batch. */
+  readonly previousRecord?: number | undefined;
+  readonly nextRecord?: number | undefined;
   /** Whether the event is a frame, which can be exported. */
   readonly isFrame: boolean;
 }

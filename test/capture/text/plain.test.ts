@@ -142,10 +142,19 @@ describe("readText with prose", () => {
       "Well... that went wrong.",
       "name,age\nbob,3",
       '{\n  "name": "kafka-wire",\n  "type": "module"\n}',
+      "2026-10-01 12:00:01,123 INFO Kafka version: 4.1.0\n2026-10-01 12:00:01,223 WARN Node 1 left",
+      "[2026-10-01 12:00:01,123] INFO [Consumer clientId=c, groupId=g] Discovered coordinator " +
+      "b:9092 (id: 2147483646 rack: null) (org.apache.kafka.clients.AbstractCoordinatorOfGroups)",
+      "%3|1700000000.123|FAIL|rdkafka#producer-1| [thrd:b:9092/bootstrap]: Connection refused",
     ];
     for (const text of texts) {
-      expect(getProblem(text)).toMatch(/^it is not a capture, a log segment or bytes\. Supported/);
+      expect(getProblem(text)).toMatch(
+        /^it is text, not a capture, a log segment or bytes\. Supported/,
+      );
     }
+  });
+  it("still points at a mistake in bytes that a log has", () => {
+    expect(getProblem("12:00:01 DEBUG Sending [0, 0, 0, 14, 300]")).toMatch(/from -128 to 255/);
   });
   it("still points at a mistake in bytes that follow many words", () => {
     expect(getProblem("The broker has received this request from the client: 00 00 00 0g"))

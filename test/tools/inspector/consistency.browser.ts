@@ -4,8 +4,9 @@
 
 import { readFileSync } from "node:fs";
 import { expect } from "vitest";
+import { encodeBatch } from "../../../codec/protocol/records/mod.ts";
 import { eventually } from "../../interop/eventually.ts";
-import { utf8 } from "../../support/bytes.ts";
+import { concat, utf8 } from "../../support/bytes.ts";
 import {
   browserTest,
   type InspectorPage,
@@ -123,12 +124,61 @@ browserTest("The arrow keys export nothing until a format is chosen", async () =
   await page.locator("#export:focus").waitFor();
 });
 
+browserTest("The details belong to the highlighted row after Up and at once Down", async () => {
+  const inspector = await openInspector();
+  const { page } = inspector;
+  await inspector.open(REGISTRATION_CAPTURE);
+  await inspector.selectRow("BrokerRegistration");
+  const shown = await page.getAttribute("#details-title", "data-event");
+  // Down is pressed at the moment when the page asks for the details of the row above.
+  await page.evaluate(() =>
+    new Promise<void>((resolve) => {
+      const press = (key: string) =>
+        document.querySelector("#events")!.dispatchEvent(new KeyboardEvent("keydown", { key }));
+      const { postMessage } = Worker.prototype;
+      Worker.prototype.postMessage = function (message) {
+        postMessage.call(this, message);
+        if (message.method !== "selectEvent") return;
+        Worker.prototype.postMessage = postMessage;
+        press("ArrowDown");
+        resolve();
+      };
+      press("ArrowUp");
+    })
+  );
+  await page.waitForTimeout(500); // The details of the row above would arrive in this time.
+  await inspector.waitForDetails();
+  expect(await page.getAttribute("#details-title", "data-event")).toBe(shown);
+});
+
+browserTest("Next and Previous cross the batches of a segment, and stop at its ends", async () => {
+  const inspector = await openInspector();
+  const { page } = inspector;
+  const batches = [[0n, 1n], [2n]].map((offsets) =>
+    encodeBatch({
+      baseOffset: offsets[0]!,
+      records: offsets.map(() => ({ key: null, value: utf8("a"), timestamp: 0n })),
+    })
+  );
+  await inspector.drop({ name: "0.log", bytes: concat(...await Promise.all(batches)) });
+  await page.click("text=View records…");
+  for (
+    const [button, offsets] of [["#record-next", [1, 2]], ["#record-previous", [1, 0]]] as const
+  ) {
+    for (const offset of offsets) {
+      await page.click(button);
+      await inspector.waitForText("#record-description", `offset ${offset}`);
+    }
+    expect(await page.isDisabled(button)).toBe(true);
+  }
+});
+
 browserTest("Each of several wrong files is named", async () => {
   const inspector = await openInspector();
   const prose = { name: "<b>notes.txt", bytes: utf8("Hello, this is my note to you.") };
   await inspector.drop(prose, JUNK_FILE, REGISTRATION_CAPTURE);
   await expectText(inspector, "#alert", /<b>notes\.txt: .*not a capture, a log segment or bytes/);
-  await expectText(inspector, "#alert", /junk\.bin: Cannot decode/);
+  await expectText(inspector, "#alert", /junk\.bin: expected a packet capture/);
   await expectText(inspector, "#progress-text", /^62 events$/);
 });
 

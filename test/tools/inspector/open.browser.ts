@@ -74,14 +74,14 @@ browserTest(
     await inspector.drop({ name: "picture.bin", bytes: junk });
     await inspector.waitForText("#alert", /./);
     expect(await inspector.getText("#alert")).toMatch(
-      /^picture\.bin: Cannot decode capture .+: expected .+/,
+      /^picture\.bin: expected a packet capture.+/,
     );
     await inspector.drop({ name: "nothing.pcap", bytes: new Uint8Array(0) });
     await inspector.waitForText("#alert", /nothing/);
     expect(await inspector.getText("#alert")).toBe("nothing.pcap: The file is empty.");
     await inspector.paste("what is this?");
     await inspector.waitForText("#alert", /pasted/);
-    expect(await inspector.getText("#alert")).toMatch(/^pasted text: Cannot decode text/);
+    expect(await inspector.getText("#alert")).toMatch(/^pasted text: (line 1|it is text)/);
   },
 );
 
@@ -181,7 +181,7 @@ browserTest("An unreadable file does not affect files that are dropped with it",
   );
   await inspector.waitForText("#alert", /./);
   await inspector.waitUntilRead();
-  expect(await inspector.getText("#alert")).toMatch(/^junk\.bin: Cannot decode capture/);
+  expect(await inspector.getText("#alert")).toMatch(/^junk\.bin: expected a packet capture/);
   expect(await inspector.getText("#progress-text")).toBe("62 events");
   expect(await inspector.page.locator("#source option").allInnerTexts()).toEqual([
     "pod-registration.pcap",
@@ -286,7 +286,7 @@ browserTest("Pasted bytes are listed by their readings, and a click shows one", 
   await inspector.paste("[0, 3, 0, 4, 0, 0, 0, 7, 0, 1, 97, 0, 0, 0, 1, 0, 2, 111, 107]");
   await inspector.waitForText("#details-title", "Metadata v4 request");
   expect(await inspector.getText("#notices"))
-    .toMatch(/allowAutoTopicCreation at byte 19.*the size prefix is missing/s);
+    .toMatch(/the size prefix is missing.*allowAutoTopicCreation at byte 19/s);
   await inspector.selectRow("Metadata v0-3");
   expect(await inspector.getText("#notices")).toContain("the header's API version is 4");
   expect(await inspector.getText("#details-title")).toContain("Metadata v0-3 request");

@@ -1,7 +1,7 @@
 // Tests the inspector's worker without a browser.
 
 import { readFileSync } from "node:fs";
-import { gunzipSync } from "node:zlib";
+import { gunzipSync, gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import type { CaptureSummary } from "kafka-wire/analysis";
 import { ApiKey, ErrorCode } from "kafka-wire/messages";
@@ -14,6 +14,7 @@ import {
   type MemberLine,
   type MemberMark,
   type Period,
+  type Progress,
   type Query,
   type ReadOptions,
   type Timeline,
@@ -26,7 +27,12 @@ import { concat, utf8 } from "../../support/bytes.ts";
 import { conversation, pcapFile } from "../../support/capture_writer.ts";
 import { request, response } from "../cli/frames.ts";
 import { runCli, splitLines } from "../cli/run_cli.ts";
-import { createProduceRequest, createRecordCapture, ORDER_JSON } from "./record_capture.ts";
+import {
+  createErrorCapture,
+  createProduceRequest,
+  createRecordCapture,
+  ORDER_JSON,
+} from "./record_capture.ts";
 
 // The build defines this constant.
 Object.assign(globalThis, { FIELD_DOCS: {} });
@@ -83,6 +89,98 @@ describe("A capture with connections that cannot be decrypted", () => {
     }
     expect(session.getSummary()).toContain(NOTE);
     expect(await session.getPods()).toContain(NOTE);
+  });
+});
+
+/** Opens a file or a text, applies a query, and returns what the page is told. */
+async function show(
+  source: Uint8Array | string,
+  query: Partial<Query> = {},
+  options: Partial<ReadOptions> = {},
+) {
+  let progress: Progress | undefined;
+  const session = new Session({ ...OPTIONS, ...options }, (latest) => progress = latest);
+  await session.read(typeof source === "string" ? source : new Blob([new Uint8Array(source)]));
+  const rows = listRows(session, query);
+  return { session, rows, error: progress!.error, notice: progress!.emptyNotice!.join(" ") };
+}
+
+const SEGMENT = readCapture("logs/orders-none-0/00000000000000000000.log");
+
+describe("A file of the wrong kind", () => {
+  const capture = readCapture("broker-4.4/codecs.pcap");
+  const createTar = (magic: string) => {
+    const header = new Uint8Array(512);
+    header.set(utf8("kafka.pcap"));
+    header.set(utf8(magic), 257);
+    return concat(header, capture);
+  };
+  const log = utf8("2026-10-01 12:00:01,123 WARN Connection to node 1 failed, retrying\n");
+  const CASES = [
+    ["a POSIX tar", createTar("ustar\x0000"), "a tar archive. Unpack it"],
+    ["a gzipped GNU tar", gzipSync(createTar("ustar  \0")), "a tar archive. Unpack it"],
+    ["a ZIP", concat(utf8("PK\x03\x04"), capture), "a ZIP archive. Unpack it"],
+    ["a client's log", log, "it is text, not a capture"],
+  ] as const;
+  for (const [kind, bytes, description] of CASES) {
+    it(`is named if it is ${kind}, also by the CLI`, async () => {
+      expect((await show(bytes)).error).toContain(description);
+      for (const command of ["decode", "diagnose"]) {
+        expect((await runCli([command, "in"], { in: bytes })).err).toContain(description);
+      }
+    });
+  }
+});
+
+describe("Pasted bytes with a mistake", () => {
+  it("get an error that starts with the problem, and blames no byte, if nothing fits", async () => {
+    const { error } = await show("fe dc ba 98 76 54 32 10 fe dc ba 98");
+    expect(error).toMatch(/^No Kafka message fits .* The text was read as hexadecimal$/);
+  });
+
+  it("have each error once, and that of a header at its byte", async () => {
+    const { session } = await show("0000000f 0003 000c 00000007 0004 73686f70");
+    const { notices, initialField } = await session.selectEvent(2);
+    expect(notices.filter(({ severity }) => severity === "error")).toMatchObject([
+      { text: expect.stringContaining("the size prefix is 15"), offset: undefined },
+      { text: expect.stringContaining("the header's taggedFields"), offset: 18 },
+    ]);
+    expect(initialField?.range.start).toBe(18);
+  });
+});
+
+describe("A list that hides events", () => {
+  it("says that a filter does not search record contents, as the CLI does", async () => {
+    const hint = "It does not search the keys, values or headers of records.";
+    const { notice } = await show(SEGMENT, { filter: "order-1" }, { showRecords: true });
+    expect(notice).toContain(hint);
+    const args = ["decode", "in", "--show-records", "--filter", "key==7"];
+    expect((await runCli(args, { in: SEGMENT })).err).toContain(hint);
+  });
+
+  it("counts the routine error codes that Errors only leaves out", async () => {
+    const { rows, notice } = await show(createErrorCapture(), { isErrorsOnly: true });
+    expect(rows).toHaveLength(2);
+    expect(notice).toContain("This list leaves out 1 response with error codes");
+    expect((await show(createErrorCapture(), { filter: "error" })).notice).toBe("");
+  });
+
+  it("has the cut of a segment as a failure, but not that of a capture", async () => {
+    const { rows } = await show(SEGMENT.subarray(0, -20), { isErrorsOnly: true });
+    expect(rows).toMatchObject([{ notes: expect.stringContaining("incomplete batch") }]);
+    const capture = await show((await createRecordCapture()).subarray(0, -20), {
+      isErrorsOnly: true,
+    });
+    expect(capture.rows.filter(({ kind }) => kind === "warning")).toEqual([]);
+    expect(capture.notice).toContain("truncated or corrupt");
+  });
+});
+
+describe("The selected event", () => {
+  it("is the last one chosen, even if an earlier one takes longer to decode", async () => {
+    const session = await openSession(await createRecordCapture());
+    await Promise.all([session.selectEvent(2), session.selectEvent(1)]);
+    expect(session.getBytes(0, 1)).toEqual([]); // Event 1 opens the connection, and has no bytes.
   });
 });
 

@@ -3,7 +3,7 @@
 import { expect } from "vitest";
 import { eventually } from "../../interop/eventually.ts";
 import { captureResponses, node } from "../cli/pod_fixtures.ts";
-import { browserTest, openInspector, REGISTRATION_CAPTURE } from "./inspector_page.ts";
+import { browserTest, openInspector, ORDERS_LOG, REGISTRATION_CAPTURE } from "./inspector_page.ts";
 
 const LAPTOP = { viewport: { width: 1366, height: 768 } };
 
@@ -23,6 +23,17 @@ browserTest("A narrow window has no empty timeline above pasted bytes", async ()
   await inspector.waitForText("#events", "Heartbeat");
   expect(await inspector.page.isVisible("#timeline")).toBe(false);
 });
+
+for (const path of ["test/fixtures/captures/incidents/slow-handler.pcapng.gz", ORDERS_LOG]) {
+  browserTest(`In a narrow window, the focus is visible after opening ${path}`, async () => {
+    const inspector = await openInspector({ viewport: { width: 420, height: 700 } });
+    await inspector.open(path);
+    await inspector.waitUntilFiltered();
+    const { y, height } = (await inspector.page.locator(":focus").boundingBox())!;
+    expect(y).toBeGreaterThanOrEqual(0);
+    expect(y + height).toBeLessThanOrEqual(700);
+  });
+}
 
 browserTest("A pod is shown without expanding the tagged fields", async () => {
   const inspector = await openInspector(LAPTOP);

@@ -175,7 +175,10 @@ async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<nu
     return outputFormat.format(event, matches);
   });
   await output.print(outputFormat.flush());
-  if (events > 0 && matchingEvents === 0) output.printError(explainEmptyFilter(events));
+  const showsRecords = options.showRecords || !options.redact;
+  if (events > 0 && matchingEvents === 0) {
+    output.printError(explainEmptyFilter(events, showsRecords));
+  }
   for (const line of hints.explain()) output.printError(line);
   // A list of all events shows by itself what could not be read.
   if (filter || args.has("summary") || args.has("request-log")) {

@@ -38,8 +38,6 @@ export class Actions {
   readonly store = new Store();
   readonly #worker: WorkerClient;
   #lastSourceId = 0;
-  /** Identifies the latest `selectEvent` call, so that the results of earlier ones are dropped. */
-  #lastSelection = 0;
 
   constructor(workerCode: string) {
     const error = "The decoder crashed, possibly because it ran out of memory. Reload the page.";
@@ -236,30 +234,32 @@ export class Actions {
     this.store.update({ position });
     const [row] = await this.call("getRows", position, 1);
     if (!row || this.state.position !== position) return;
-    if (row.id !== this.state.details?.id) await this.loadDetails(row.id);
+    if (row.id !== this.state.details?.id || this.state.loading) await this.loadDetails(row.id);
   }
 
   /** Shows the details of an event, and selects its row unless the query hides it. */
-  async selectEvent(id: number): Promise<void> {
+  async selectEvent(id: number, viewedRecord?: number): Promise<void> {
     const position = await this.call("findPosition", id);
     const [nearest] = position < 0 ? [] : await this.call("getRows", position, 1);
     if (nearest?.id === id) this.store.update({ position });
-    await this.loadDetails(id);
+    await this.loadDetails(id, viewedRecord);
   }
 
-  /** Shows the fields and bytes of an event. */
-  async loadDetails(id: number): Promise<void> {
-    const selection = ++this.#lastSelection;
+  /** Shows the fields and bytes of an event. A `record` beyond its last one means the last one. */
+  async loadDetails(id: number, record?: number): Promise<void> {
+    const loading = Symbol();
+    this.store.update({ loading });
     await this.reportErrors(async () => {
       const details = await this.call("selectEvent", id);
       const children = new Map<number, readonly FieldNode[]>();
       for (const nodeId of details.expanded) {
         children.set(nodeId, await this.call("getChildren", nodeId));
       }
-      if (selection !== this.#lastSelection) return;
+      if (loading !== this.state.loading) return;
       const tree = { children, expanded: new Set(details.expanded), selected: null };
       const { position } = this.state;
-      const viewedRecord = id === this.state.details?.id ? this.state.viewedRecord : null;
+      const kept = id === this.state.details?.id ? this.state.viewedRecord : null;
+      const viewedRecord = record === undefined ? kept : Math.min(record, details.recordCount - 1);
       this.store.update({ ...NO_SELECTION, position, viewedRecord, details, tree });
       const { initialField } = details;
       if (initialField) this.#selectField(initialField.range.start, initialField);

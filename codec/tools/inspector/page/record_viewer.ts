@@ -18,9 +18,8 @@ export class RecordViewer {
   constructor(actions: Actions) {
     this.#actions = actions;
     const { store } = actions;
-    const move = (step: number) => this.#goTo((store.state.viewedRecord ?? 0) + step);
-    byId("record-previous").addEventListener("click", () => move(-1));
-    byId("record-next").addEventListener("click", () => move(1));
+    byId("record-previous").addEventListener("click", () => this.#move(-1));
+    byId("record-next").addEventListener("click", () => this.#move(1));
     this.#number.addEventListener("change", () => this.#goTo(this.#number.valueAsNumber - 1));
     this.#indentsJson.addEventListener("change", () => this.#render());
     byId("record-reveal").addEventListener("click", async () => {
@@ -37,6 +36,17 @@ export class RecordViewer {
     store.subscribe(({ viewedRecord, details }, previous) => {
       if (viewedRecord !== previous.viewedRecord || details !== previous.details) this.#render();
     });
+  }
+
+  /** In a log segment, this continues with the neighbouring batch. */
+  #move(step: 1 | -1): void {
+    const { viewedRecord, details } = this.#actions.state;
+    if (viewedRecord === null || !details) return;
+    const position = viewedRecord + step;
+    const beside = step > 0 ? details.nextRecord : details.previousRecord;
+    if (beside === undefined || position >= 0 && position < details.recordCount) {
+      this.#goTo(position);
+    } else void this.#actions.selectEvent(beside, step > 0 ? 0 : Infinity);
   }
 
   #goTo(position: number): void {
@@ -59,6 +69,9 @@ export class RecordViewer {
       this.#number.max = `${details.recordCount}`;
       this.#number.valueAsNumber = viewedRecord + 1;
       setText(byId("record-count"), `of ${formatNumber(details.recordCount)}`);
+      const isLast = viewedRecord === details.recordCount - 1 && !details.nextRecord;
+      byId("record-previous").ariaDisabled = `${viewedRecord === 0 && !details.previousRecord}`;
+      byId("record-next").ariaDisabled = `${isLast}`;
       setText(byId("record-description"), description);
       byId("record-hidden").hidden = maskedAs !== "contents";
       byId("record-secret").hidden = maskedAs !== "secret";

@@ -50,7 +50,10 @@ function render(state: PageState, previous: PageState): void {
   }
   setText(byId("key-log-status"), length === 0 ? "" : `${formatCount(length, "key log")} loaded`);
   if (!previous.isStartScreenVisible || isStartScreenVisible) return;
-  byId(isListVisible(state) ? "events" : `tab-${tab}`).focus();
+  // In a small window the panes are stacked, and the findings will push the list off the screen.
+  const isStacked = getComputedStyle(byId("panes")).display === "block";
+  const id = isListVisible(state) && !isStacked ? "events" : `tab-${tab}`;
+  queueMicrotask(() => byId(id).focus()); // After the tabs have been rendered.
 }
 
 function setUpFilePicker(buttonId: string, inputId: string, open: (files: File[]) => void): void {

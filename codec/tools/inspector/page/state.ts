@@ -40,6 +40,8 @@ interface SelectionState {
   /** The selected position in the event list, or -1. */
   readonly position: number;
   readonly details: EventDetails | null;
+  /** Identifies the details that are loading. Those of any other call are dropped on arrival. */
+  readonly loading: symbol | null;
   readonly tree: TreeState;
   readonly selectedBytes: OffsetRange | null;
   readonly hoveredBytes: OffsetRange | null;
@@ -76,6 +78,7 @@ export interface PageState extends SelectionState {
 export const NO_SELECTION: SelectionState = {
   position: -1,
   details: null,
+  loading: null,
   tree: { children: new Map(), expanded: new Set(), selected: null },
   selectedBytes: null,
   hoveredBytes: null,

@@ -17,9 +17,7 @@ export function setUpToolbar(actions: Actions): void {
     if (step === undefined) return;
     event.preventDefault();
     const tabs = TABS.filter((tab) => !byId(`tab-${tab}`).hidden);
-    const tab = tabs.at((tabs.indexOf(store.state.tab) + step) % tabs.length)!;
-    store.update({ tab });
-    byId(`tab-${tab}`).focus();
+    store.update({ tab: tabs.at((tabs.indexOf(store.state.tab) + step) % tabs.length)! });
   });
 
   store.subscribe((state, previous) => {
@@ -47,6 +45,7 @@ function renderProgress(progress: Progress): void {
 }
 
 function renderTabs(selected: Tab, available: readonly Tab[]): void {
+  const hasFocus = byId("tabs").contains(document.activeElement);
   const panelId = byId(`tab-${selected}`).getAttribute("aria-controls")!;
   for (const panel of document.querySelectorAll<HTMLElement>(".panel")) {
     panel.hidden = panel.id !== panelId;
@@ -60,4 +59,5 @@ function renderTabs(selected: Tab, available: readonly Tab[]): void {
       tabindex: isSelected ? 0 : -1,
     });
   }
+  if (hasFocus) byId(`tab-${selected}`).focus({ preventScroll: true });
 }

@@ -4,7 +4,7 @@ import type { Finding } from "../../../analysis/diagnosis/types.ts";
 import type { FrameEvent } from "../../../analysis/event_fields.ts";
 import { describeMasking, isGuess } from "../../../analysis/text/frames.ts";
 import { formatWallClock } from "../../../analysis/text/time.ts";
-import type { FrameFlag, UndecodableEvent } from "../../../capture/event.ts";
+import type { DecodeFailure, FrameFlag } from "../../../capture/event.ts";
 import { formatCount } from "../../../capture/format.ts";
 import { NO_HEADER } from "../../../capture/kafka/header.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
@@ -83,8 +83,14 @@ function describeFrame(
   const { correlationId, clientId, headerVersion } = event.header;
   const { id, title, size, notes } = formatRow(index, row);
   const { spanTree, notices } = buildSpanTree(frame, index.topics);
+  const { mistakes = [], headerFailure } = event.reading ?? {};
+  for (const mistake of mistakes) {
+    const offset = mistake === mistakes.at(-1) ? headerFailure : undefined;
+    notices.push({ severity: "error", text: `Read in this way, ${mistake}.`, offset });
+  }
   if (event.kind === "undecodable") {
-    notices.push(describeFailure(event) ?? { severity: "error", text: notes });
+    if (event.failedAt) notices.push(describeFailure(event.failedAt, event.bodyStart));
+    else if (headerFailure === undefined) notices.push({ severity: "error", text: notes });
   } else if (event.reading && event.trailingBytes) {
     const offset = bytes.length - event.trailingBytes;
     notices.push({
@@ -208,8 +214,7 @@ function describeHeaderVersion({ header, direction, apiKey }: FrameEvent): strin
   return `${version} (flexible from v${api.flexibleFrom})`;
 }
 
-function describeFailure({ failedAt, bodyStart }: UndecodableEvent): Notice | undefined {
-  if (!failedAt) return undefined;
+function describeFailure(failedAt: DecodeFailure, bodyStart: number): Notice {
   const { path, expected, found, problem = `expected ${expected}, found ${found}` } = failedAt;
   const offset = bodyStart + failedAt.offset;
   const text = `Cannot decode ${formatPath(path) || "the body"} at byte ${offset}: ${problem}`;
@@ -228,12 +233,7 @@ function listFrameNotices(index: EventIndex, row: number, event: FrameEvent): No
       : 'To see it, click Open…, select "Show everything, including secrets" and apply the options.';
     warnings.push(`${describeMasking(event.masked)} ${advice}`);
   }
-  const notices = [
-    ...(event.reading?.mistakes ?? []).map((mistake): Notice => (
-      { severity: "error", text: `Read in this way, ${mistake}.` }
-    )),
-    ...warnings.map((text): Notice => ({ severity: "warning", text })),
-  ];
+  const notices = warnings.map((text): Notice => ({ severity: "warning", text }));
   if (event.kind !== "message") return notices;
   const batches = (event.records ?? []).flatMap(({ batches }) => batches);
   return [...notices, ...listIssues([event, ...batches])];
@@ -287,9 +287,19 @@ function describeLogEvent(
     roots: tree.roots,
     expanded: [tree.roots[0]!.id],
     recordCount: records.length,
+    previousRecord: findRecordBeside(index, batchRow, -1),
+    nextRecord: findRecordBeside(index, batchRow, 1),
     isFrame: false,
   };
   return { details, tree, bytes, annotations, records: records.map((record) => ({ record })) };
+}
+
+/** Returns the event number of the nearest record before or after a batch. */
+function findRecordBeside(index: EventIndex, batchRow: number, step: 1 | -1): number | undefined {
+  const { id, parentRow } = index.columns;
+  for (let row = batchRow; row >= 0 && row < index.length; row += step) {
+    if (index.isNested(row) && parentRow.get(row) !== batchRow) return id.get(row);
+  }
 }
 
 function describeWithoutBytes(index: EventIndex, row: number, notice: Notice): DecodedEvent {

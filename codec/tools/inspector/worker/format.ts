@@ -9,7 +9,7 @@ import { formatCount } from "../../../capture/format.ts";
 import { findErrorCode } from "../../../protocol/catalog/error_codes.ts";
 import { findApi } from "../../../protocol/frame/headers.ts";
 import type { ResponseError } from "../../../protocol/response/find_errors.ts";
-import type { Path } from "../../../protocol/wire/errors.ts";
+import { DecodeError, type Path } from "../../../protocol/wire/errors.ts";
 import type { Severity } from "../protocol.ts";
 
 /** The result of `buildFieldDocs`. The build substitutes it for this name. */
@@ -84,5 +84,7 @@ export function describeError(error: unknown): string {
     return "Cannot read the file. Check that it is not a folder, that you have permission to " +
       "read it, and that it has not been moved or changed.";
   }
-  return error.message;
+  // No particular byte is at fault if the format is unknown. A text's problem has its line.
+  const isUnknown = error instanceof DecodeError && error.reason === "unknown-format";
+  return isUnknown && error.problem || error.message;
 }

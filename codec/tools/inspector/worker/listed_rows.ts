@@ -1,4 +1,5 @@
 import { explainEmptyFilter } from "../../../analysis/summary/skipped.ts";
+import { formatCount } from "../../../capture/format.ts";
 import { ALL_EVENTS, type EventRow, type Query } from "../protocol.ts";
 import type { EventIndex } from "./event_index.ts";
 import { suggestSearch } from "./filter.ts";
@@ -14,6 +15,8 @@ export class ListedRows {
   #query = ALL_EVENTS;
   /** The rows that match the whole query, unless it matches all. */
   #filteredRows: number[] | undefined;
+  /** The number of rows that "Errors only" hides although they have an error code. */
+  #routineErrors = 0;
   /** Created on demand, and discarded when the rows change. */
   #sortedRows: number[] | undefined;
   #generation = ++lastGeneration;
@@ -74,6 +77,7 @@ export class ListedRows {
   /** @param matches The rows that match the query's filter so far, if it has one. */
   setQuery(query: Query, matches: readonly number[] | undefined): void {
     this.#query = query;
+    this.#routineErrors = 0;
     const isFiltered = matches || query.period || query.isErrorsOnly;
     this.#filteredRows = isFiltered ? [] : undefined;
     const count = isFiltered ? (matches ?? this.#index).length : 0;
@@ -86,15 +90,30 @@ export class ListedRows {
     const { period, isErrorsOnly } = this.#query;
     if (period && !isInPeriod(this.#index, row, period)) return;
     if (!isErrorsOnly || isError(this.#index, row)) this.#filteredRows!.push(row);
+    else if (this.#index.columns.errorCode.get(row) !== 0) this.#routineErrors++;
+  }
+
+  /** Returns a note if "Errors only" hides error codes. */
+  explainRoutineErrors(): string[] {
+    return this.#routineErrors === 0 ? [] : [
+      `This list leaves out ${
+        formatCount(this.#routineErrors, "response")
+      } with error codes that ` +
+      'also occur in normal operation. To see all codes, clear "Errors only" and filter by error.',
+    ];
   }
 
   /** Returns the reasons if the query hides every event. `matches` is as for `setQuery`. */
-  explainEmpty(matches: readonly number[] | undefined, hasSkippedBodies: boolean): string[] {
+  explainEmpty(
+    matches: readonly number[] | undefined,
+    hasSkippedBodies: boolean,
+    showsRecords: boolean,
+  ): string[] {
     const events = this.#index.length;
     const { filter, period, isErrorsOnly } = this.#query;
     if (this.#filteredRows?.length !== 0 || events === 0) return [];
     if (matches?.length === 0) {
-      return [explainEmptyFilter(events), ...suggestSearch(this.#index, filter)];
+      return [explainEmptyFilter(events, showsRecords), ...suggestSearch(this.#index, filter)];
     }
     const [matching, when] = [matches ? "matching " : "", period ? " in this period" : ""];
     if (!isErrorsOnly) return [`There are no ${matching}events${when}.`];

@@ -1,6 +1,7 @@
 // Formats the rows of the event list. It uses only the index and never reads the file.
 
 import { isLongPoll } from "../../../analysis/event_fields.ts";
+import { DAMAGE_CODES } from "../../../analysis/summary/skipped.ts";
 import {
   CONNECTION_STATES,
   describeGap,
@@ -78,6 +79,9 @@ function getSeverity(index: EventIndex, row: number): Severity {
   if (!index.isFrame(row)) {
     const event = index.storedEvents.get(row);
     if (event?.kind === "connection") return getConnectionSeverity(event);
+    // A damaged log is a failure. A damaged capture, which has times, says nothing about the traffic.
+    const isDamage = event?.kind === "warning" && DAMAGE_CODES.includes(event.code);
+    if (isDamage && !index.startTime) return "error";
     return hasIssues ? "error" : event && event.kind !== "sasl" ? "warning" : "normal";
   }
   const reason = columns.reason.get(row);

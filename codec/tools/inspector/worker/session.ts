@@ -119,6 +119,8 @@ export class Session implements SessionApi {
   /** Absent without a filter. It is kept while only the rest of the query changes. */
   #filter: FilterRun | undefined;
   #selected: DecodedEvent | undefined;
+  /** A large event can finish decoding after a small one that was selected later. */
+  #lastDecoding: Promise<DecodedEvent> | undefined;
   #state: State = "reading";
   #bytesRead = 0;
   #totalBytes = 0;
@@ -209,8 +211,11 @@ export class Session implements SessionApi {
 
   async selectEvent(id: number): Promise<EventDetails> {
     const named = this.#findings.find(({ record }) => record?.event === id)?.record;
-    this.#selected = await decodeEvent(this.#index, this.#createReader(), this.#getRow(id), named);
-    return this.#selected.details;
+    const decoding = decodeEvent(this.#index, this.#createReader(), this.#getRow(id), named);
+    this.#lastDecoding = decoding;
+    const decoded = await decoding;
+    if (decoding === this.#lastDecoding) this.#selected = decoded;
+    return decoded.details;
   }
 
   getChildren(nodeId: number): readonly FieldNode[] {
@@ -482,6 +487,7 @@ export class Session implements SessionApi {
 
   #report(): void {
     const phase = this.#phase;
+    const { showRecords, redact } = this.#options;
     this.#lastReportTime = performance.now();
     this.#reportedEvents = this.#index.length;
     this.#onProgress({
@@ -499,9 +505,14 @@ export class Session implements SessionApi {
       emptyNotice: [
         ...this.#emptyReasons,
         ...phase === "done"
-          ? this.#list.explainEmpty(this.#filter?.matches, this.#hasSkippedBodies)
+          ? this.#list.explainEmpty(
+            this.#filter?.matches,
+            this.#hasSkippedBodies,
+            showRecords || !redact,
+          )
           : [],
         ...this.#filter?.hint ?? [],
+        ...this.#list.explainRoutineErrors(),
         ...this.#list.isFiltered ? this.#explainUnread() : [],
       ],
     });
