@@ -602,7 +602,7 @@ describeGuide("docs/guide/admin.md", {
 
   async "Measure a group's lag"(section) {
     await runWithAdmin(section);
-    expect(section.lines).toEqual(["billing is Empty, with 0 members and a lag of 3"]);
+    expect(section.lines).toEqual(["billing is Empty, with 0 members and a lag of at least 3"]);
   },
 
   async "Measure lag during an outage"(section) {
