@@ -1,6 +1,8 @@
 import { Buffer } from "node:buffer";
+import { createPrivateKey, X509Certificate } from "node:crypto";
 import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import process from "node:process";
 import { inspect } from "node:util";
 import { describe, expect, it } from "vitest";
 import {
@@ -33,6 +35,7 @@ const read = (...lines: string[]): Partial<ReturnType<typeof load>> =>
 
 const [ca, cert, key] = ["ca", "client", "key"].map(readPem) as [string, string, string];
 const inline = (pem: string) => pem.trim().replaceAll("\n", " \\\n  ");
+const MISSING_MODE = "Missing acknowledgementMode: pass it to connectConsumer()";
 const SSL = "security.protocol=SSL";
 const SASL = "security.protocol=SASL_SSL\nsasl.mechanism=SCRAM-SHA-512";
 const JAAS = "sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required";
@@ -141,12 +144,17 @@ describe("readClientProperties", () => {
   });
 
   const jks = write("a.jks", Uint8Array.of(0xfe, 0xed, 0xfe, 0xed, 0, 0, 0, 2));
-  const pkcs12 = write("a.p12", Uint8Array.of(0x30, 0x82, 0x04, 0x00));
+  const pkcs12 = write("a.p12", Uint8Array.of(0x30, 0x82, 0x04, 0x00, 2, 1, 3));
   const utf16 = write("utf16.pem", Buffer.from("\ufeff-----BEGIN CERTIFICATE-----", "utf16le"));
-  const misnamed = write("store-ca.pem", Uint8Array.of(0x30, 0x82, 0x04, 0x00));
+  const der = write("ca.der", new X509Certificate(ca).raw);
+  const derKey = write("key.der", createPrivateKey(key).export({ type: "pkcs8", format: "der" }));
+  const unknown = write("a.zip", "PK\x03\x04\0\0");
   const ERRORS: [lines: string[], setting: string, text: string][] = [
     [[SSL, `ssl.truststore.location=${utf16}`], "ssl.truststore.location", "is UTF-16; save it"],
-    [[SSL, `ssl.ca.location=${misnamed}`], "ssl.ca.location", "> ca-converted.pem`"],
+    [[SSL, `ssl.ca.location=${der}`], "ssl.ca.location", "Run `openssl x509 -inform DER -in"],
+    [[SSL, `ssl.key.location=${derKey}`], "ssl.key.location", "Run `openssl pkey -inform DER -in"],
+    [[SSL, `ssl.key.location=${pkcs12}`], "ssl.key.location", "Run `openssl pkcs12"],
+    [[SSL, `ssl.ca.location=${unknown}`], "ssl.ca.location", "is not a PEM file. Convert it"],
     [["securty.protocol=SASL_SSL", USER], "security.protocol", "because sasl.jaas.config is set"],
     [["security.protocol=TLS"], "security.protocol", 'found "TLS"'],
     [["security.protocol="], "security.protocol", 'found ""'],
@@ -184,6 +192,19 @@ describe("readClientProperties", () => {
     expect(() => read(SSL, `ssl.truststore.location=${odd}`)).toThrow("-keystore FILE > ca.pem");
   });
 
+  it("proposes no command that writes to a file that exists", () => {
+    for (const name of ["ca.pem", "ca-2.pem", "client.pem", "client.p12"]) write(name, "");
+    write("c.properties", `${SSL}\nssl.truststore.location=a.jks\nssl.keystore.location=a.jks`);
+    const root = process.cwd();
+    process.chdir(directory);
+    try {
+      expect(() => readClientProperties("c.properties"))
+        .toThrow(/> ca-3\.pem`.*-destkeystore client-2\.p12 .*client-2\.p12 -out client-2\.pem`/s);
+    } finally {
+      process.chdir(root);
+    }
+  });
+
   for (const [lines, setting, text] of ERRORS) {
     it(`rejects ${setting} with "${text}" and shows no credential`, async () => {
       const error = await Promise.resolve().then(() => read(...lines)).catch((error) => error);
@@ -212,6 +233,23 @@ describe("a properties file as people save it", () => {
 
   it("may be several files that each start with a byte order mark", () => {
     expect(read("\ufeffclient.id=a", "\ufeffgroup.id=b")).toEqual({ clientId: "a", groupId: "b" });
+  });
+
+  it("is rejected if a redirect rule has a line of its own, without a backslash before it", () => {
+    const first = "broker.redirector=b1:9092 => localhost:1;";
+    for (const rule of ["b2:9092 => localhost:2", "  b2=>localhost", "* => keep"]) {
+      expectRejection(() => read(first, rule), "line 2 seems to continue");
+      expectRejection(() => read(`${first}\\ `, "# Next", rule), "line 3 seems to continue");
+      expect(read(`${first}\\`, rule).redirector).toHaveProperty("rules.length", 2);
+    }
+    expect(() => read(first, "client.id=a=>b")).not.toThrow();
+    expect(() => read(first, "ssl.key.password=>secret", SSL)).not.toThrow();
+  });
+
+  it("is rejected if a list of addresses continues without a backslash", () => {
+    expectRejection(() => read("bootstrap.servers=a:9092,", " b:9092"), "line 2 seems to continue");
+    expect(read("bootstrap.servers=a:9092", "linger.ms:5").lingerMs).toBe(5);
+    expect(read("bootstrap.servers=a:9092,", "linger.ms=5").lingerMs).toBe(5);
   });
 
   it("may have ISO 8859-1 in comments and in properties that are not used", () => {
@@ -404,8 +442,8 @@ describe("the properties of producers and consumers", () => {
       connectConsumer({ ...load(servers, "group.id=g", line), dialer, topics: ["orders"] });
     const manual = await connect("enable.auto.commit=false");
     const automatic = await connect("share.acknowledgement.mode=implicit");
-    expect(() => manual.batches()).toThrow("Invalid acknowledgementMode: set it to iterate");
-    expect(() => automatic.batches()).toThrow("Invalid acknowledgementMode: set it to iterate");
+    expect(() => manual.batches()).toThrow(MISSING_MODE);
+    expect(() => automatic.batches()).toThrow(MISSING_MODE);
     await Promise.all([manual.close(), automatic.close()]);
   });
 

@@ -149,8 +149,8 @@ export function findBootstrapConflicts(
   { bootstrapServers, bootstrapControllers }: BootstrapLists,
 ): OptionIssue[] {
   if ((bootstrapServers === undefined) !== (bootstrapControllers === undefined)) return [];
-  const message = bootstrapServers === undefined
-    ? "set either bootstrapServers or bootstrapControllers"
-    : "bootstrap servers and bootstrap controllers cannot be combined; set only one";
-  return [settingError("REQUIRED", "bootstrapServers", message)];
+  const [code, message] = bootstrapServers === undefined
+    ? ["REQUIRED", "set either bootstrapServers or bootstrapControllers"]
+    : ["CONFLICT", "bootstrap servers and bootstrap controllers cannot be combined; set only one"];
+  return [settingError(code, "bootstrapServers", message)];
 }

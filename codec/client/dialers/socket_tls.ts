@@ -17,7 +17,7 @@ import { checkChain, checkHost, hideUnreadableChain, isSignedBy } from "./deno_c
 import type { Dialer } from "./dialer.ts";
 import { release } from "./release.ts";
 import { findSocket, linkBackpressure, toSocket, waitUntilOpen } from "./socket_streams.ts";
-import { TLS_CHECKS, type TlsOptions, toText, untrustedCertificate } from "./tls.ts";
+import { findPemBlocks, TLS_CHECKS, type TlsOptions, untrustedCertificate } from "./tls.ts";
 
 /**
  * The oldest releases whose `node:tls` passes our tests. Most earlier ones trust other authorities
@@ -37,7 +37,7 @@ export function createTlsStarter(tls: TlsOptions): Required<Dialer>["secure"] {
   if (minVersion > maxVersion) throw tlsError("minVersion", "it is newer than tls.maxVersion");
   const outdated = findOutdatedRuntime();
   if (outdated) return () => Promise.reject(outdated);
-  const ca = tls.ca ? [tls.ca].flat().map(toText) : undefined;
+  const ca = tls.ca ? [tls.ca].flat().flatMap((it) => findPemBlocks(it, "CERTIFICATE")) : undefined;
   const trusted = ca && parseTrustStore(ca);
   const trustedOnDeno = findDeno() && trusted;
   const settings = {
@@ -100,19 +100,10 @@ function findOutdatedRuntime(): ClientError | undefined {
   return undefined;
 }
 
-/**
- * Returns the blocks of one kind. A file can hold a key, several certificates and comments, as
- * `openssl pkcs12` writes it, but Deno's `node:crypto` expects a single block.
- */
-function findPemBlocks(file: string | Uint8Array, kind: "CERTIFICATE" | "PRIVATE KEY"): string[] {
-  return toText(file).match(new RegExp(`-----BEGIN (\\w* ?${kind}-----).*?-----END \\1`, "gs")) ??
-    [];
-}
-
-function parseTrustStore(files: readonly string[]): Certificate[] {
+function parseTrustStore(blocks: readonly string[]): Certificate[] {
   const { X509Certificate } = getSocketModule("node:crypto");
   try {
-    return findPemBlocks(files.join("\n"), "CERTIFICATE").map((pem) => new X509Certificate(pem));
+    return blocks.map((pem) => new X509Certificate(pem));
   } catch {
     throw tlsError("ca", "one of its certificates is damaged");
   }
@@ -143,7 +134,7 @@ function loadClientCertificate(
   if (key === undefined) throw tlsError("key", "it is required with a certificate or a passphrase");
   if (cert === undefined) throw tlsError("cert", "it is required with a private key");
   const [keyPem = ""] = findPemBlocks(key, "PRIVATE KEY");
-  const [certificatePem = ""] = findPemBlocks(cert, "CERTIFICATE");
+  const chain = findPemBlocks(cert, "CERTIFICATE");
   const isEncrypted = /-----BEGIN ENCRYPTED|,ENCRYPTED/.test(keyPem);
   if (isEncrypted && passphrase === undefined) {
     throw tlsError("passphrase", "it is required because the key is encrypted (ssl.key.password)");
@@ -157,19 +148,19 @@ function loadClientCertificate(
     throw tlsError(
       "passphrase",
       "it does not decrypt the key. If it is correct, this runtime lacks the key's cipher: " +
-        "run `openssl pkcs8 -topk8 -v2 aes-256-cbc -in key.pem -out new-key.pem`",
+        "run `openssl pkcs8 -topk8 -v2 aes-256-cbc -in FILE -out NEW_FILE`",
     );
   }
   let certificate: Certificate;
   try {
-    certificate = new X509Certificate(certificatePem);
+    certificate = new X509Certificate(chain[0]!);
   } catch {
     throw tlsError("cert", "the certificate is damaged");
   }
   if (!certificate.checkPrivateKey(privateKey)) {
     throw tlsError("key", "it does not belong to the first certificate of the chain");
   }
-  return { cert: toText(cert), key: privateKey.export({ type: "pkcs8", format: "pem" }) };
+  return { cert: chain.join(""), key: privateKey.export({ type: "pkcs8", format: "pem" }) };
 }
 
 function tlsError(option: keyof TlsOptions, message: string): OptionsError {

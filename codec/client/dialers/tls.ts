@@ -45,7 +45,7 @@ export const TLS_CHECKS: Checks<TlsOptions> = /* @__PURE__ */ (() => {
   const aPem = (label: string): Check => ({
     expected: `the contents of a PEM file with a ${label.toLowerCase()}, in UTF-8`,
     test: (value) =>
-      (typeof value === "string" || isBytes(value)) && toText(value).includes(`${label}-----`),
+      (typeof value === "string" || isBytes(value)) && findPemBlocks(value, label).length > 0,
     secret: true,
   });
   const aCertificate = aPem("CERTIFICATE");
@@ -73,10 +73,22 @@ export const TLS_CHECKS: Checks<TlsOptions> = /* @__PURE__ */ (() => {
   };
 })();
 
-/** Returns PEM as text, without a byte order mark and trailing spaces, which only Deno rejects. */
-export function toText(pem: string | Uint8Array): string {
+/**
+ * Returns the blocks with this label, in the one layout that all runtimes read. PEM from YAML is
+ * indented, and PEM from a property has lost its line breaks. A file can hold a key, certificates
+ * and comments, as `openssl pkcs12` writes it, but Deno's `node:crypto` expects a single block.
+ */
+export function findPemBlocks(pem: string | Uint8Array, label: string): string[] {
   const text = typeof pem === "string" ? pem : new TextDecoder().decode(pem);
-  return text.trimStart().split("\n").map((line) => line.trimEnd()).join("\n");
+  const block = new RegExp(`-----BEGIN ([\\w ]*${label})-----(.*?)-----END`, "gs");
+  return Array.from(text.matchAll(block), ([, type, body = ""]) => {
+    // An encrypted key in OpenSSL's traditional format starts with headers such as "Proc-Type: …".
+    // Wrapping would destroy them, so such a key has to come with its line breaks.
+    const lines = body.includes(":")
+      ? body.trim().split("\n").map((line) => line.trim())
+      : body.replace(/\s/g, "").match(/.{1,64}/g) ?? [];
+    return `-----BEGIN ${type}-----\n${lines.join("\n")}\n-----END ${type}-----\n`;
+  });
 }
 
 /** Returns the error for a certificate that is expired, untrusted or issued for another name. */

@@ -7,11 +7,14 @@ const MAX_FILE_BYTES = 4 << 20;
 const ESCAPES: { readonly [letter: string]: string } = { t: "\t", n: "\n", r: "\r", f: "\f" };
 /** A name ends at the first `=`, `:` or blank that is not escaped. */
 const NAME_AND_SEPARATOR = /^((?:\\.|[^\\=: \t\f])*)[ \t\f]*[=:]?[ \t\f]*/s;
+/** The first `=` of a redirect rule is that of its arrow. But a password may start with `>`. */
+const REDIRECT_RULE = /^[^=]*(?<!password|secret)=>/;
+const ADDRESS = /^[^\s=]+:\d+\s*(,|$)/;
 
 /**
  * Parses the text of a file in the format of `java.util.Properties`.
  *
- * @throws {OptionsError} If the text is binary or has an invalid `\u` escape.
+ * @throws {OptionsError} If the text is binary, or has an invalid `\u` escape or lacks a backslash.
  */
 export function parsePropertiesFile(text: string): Properties {
   if (text.includes("\0")) throw fileError("the file is binary or UTF-16; save it as UTF-8");
@@ -19,14 +22,23 @@ export function parsePropertiesFile(text: string): Properties {
   // as part of the property's name, and so silently ignore that property.
   const lines = text.split(/\r\n?|\n/).map((line) => line.replace(/^[ \t\f\uFEFF]+/, ""));
   const properties = new Map<string, string>();
+  let lastName = "";
   for (let i = 0; i < lines.length; i++) {
     if (/^([#!]|$)/.test(lines[i]!)) continue;
     const lineNumber = i + 1;
     let entry = "";
     while (isContinued(lines[i] ?? "")) entry += lines[i++]!.slice(0, -1);
     entry += lines[i] ?? "";
+    const isStray = lastName === "broker.redirector"
+      ? REDIRECT_RULE.test(entry)
+      : ADDRESS.test(entry) && properties.get(lastName)?.trimEnd().endsWith(",");
+    if (isStray) {
+      const advice = "End the line before it with the separator and a backslash";
+      throw fileError(`line ${lineNumber} seems to continue the previous property. ${advice}`);
+    }
     const [prefix, name] = NAME_AND_SEPARATOR.exec(entry)!;
-    properties.set(unescape(name!, lineNumber), unescape(entry.slice(prefix.length), lineNumber));
+    lastName = unescape(name!, lineNumber);
+    properties.set(lastName, unescape(entry.slice(prefix.length), lineNumber));
   }
   return Object.fromEntries(properties);
 }

@@ -1,8 +1,9 @@
-import { findEncoding } from "../../platform/files.ts";
+import { findEncoding, hasFile } from "../../platform/files.ts";
 import { isShellSafe } from "../../platform/shell.ts";
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
 import { escapeControls, quote } from "../../protocol/wire/escape.ts";
 import type { SaslOptions } from "../connection/sasl_options.ts";
+import { findPemBlocks } from "../dialers/tls.ts";
 import { settingError } from "../machine/options.ts";
 import { readFile } from "./file.ts";
 import {
@@ -30,7 +31,10 @@ export interface SecurityContext {
   readonly sasl?: SaslOptions | undefined;
 }
 
-export const JKS_MAGIC = "\xFE\xED\xFE\xED";
+// How these files start, in hex: an ASN.1 sequence, its length, and a version or another sequence.
+const PKCS12 = /^30(80|82.{4}|83.{6})020103/;
+const DER_KEY = /^30([0-7].|81..|82.{4})02010[01]/;
+const DER_CERTIFICATE = /^3082.{4}308[12]/;
 
 /** Properties that have no effect on PEM stores or on the built-in mechanisms. */
 const WITHOUT_EFFECT = [
@@ -89,7 +93,7 @@ export class SecurityProperties {
     if (isFile && !this.#files.has(name)) this.#files.set(name, this.#readPem(name));
     const text = isFile ? this.#files.get(name) : this.take(name);
     if (text === undefined) return undefined;
-    return extractPem(text, label) ||
+    return findPemBlocks(text, label).join("") ||
       this.reject(name, `it contains no ${label.toLowerCase()} in PEM format`);
   }
 
@@ -107,7 +111,7 @@ export class SecurityProperties {
       if (!contents.includes("\0")) return contents;
       const isStore = kind === "keystore" || kind === "truststore";
       if (!convertStore || !isStore) {
-        return this.reject(name, explainConversion(name, path, contents));
+        return this.reject(name, explainConversion(name, path, bytes));
       }
       const password = this.take(`ssl.${kind}.password`);
       return convertStore({ kind, contents, password, keyPassword: this.take("ssl.key.password") });
@@ -145,41 +149,32 @@ export class SecurityProperties {
   }
 }
 
-/**
- * Returns the PEM blocks with this label. PEM that is written inline in a properties file loses its
- * line breaks, so this puts them back.
- */
-function extractPem(text: string, label: string): string {
-  const block = new RegExp(
-    `-----BEGIN ([A-Z ]*${label})-----([^-]*|\\s*Proc-Type[^]*?)-----END`,
-    "g",
-  );
-  return [...text.matchAll(block)].map(([, type, body]) => {
-    // An encrypted key in OpenSSL's traditional format starts with header lines such as "Proc-Type:
-    // …". Wrapping the text at 64 columns would destroy them, so such a key is left as it is, and
-    // has to come with its line breaks.
-    const lines = body!.includes(":") ? [body!.trim()] : body!.replace(/\s/g, "").match(/.{1,64}/g);
-    return [`-----BEGIN ${type}-----`, ...lines ?? [], `-----END ${type}-----\n`].join("\n");
-  }).join("");
+/** Returns the commands that convert a binary file to PEM. */
+function explainConversion(name: string, path: string, bytes: Uint8Array): string {
+  const problem = `${quote(path, 300)} is not a PEM file.`;
+  const file = isShellSafe(path) ? `"${path}"` : "FILE";
+  const kind = name.split(".")[1]!;
+  const isTrusted = kind === "truststore" || kind === "ca";
+  const out = findFreeName(isTrusted ? "ca" : kind === "keystore" ? "client" : kind, "pem");
+  const then = `then set ${name}=${out}${kind.endsWith("store") ? `, ssl.${kind}.type=PEM` : ""}`;
+  const start = Array.from(bytes.slice(0, 8), (it) => it.toString(16).padStart(2, "0")).join("");
+  const isJks = start.startsWith("feedfeed");
+  if (!isJks && !PKCS12.test(start)) {
+    const tool = DER_CERTIFICATE.test(start) ? "x509" : DER_KEY.test(start) && "pkey";
+    if (!tool) return `${problem} Convert it to PEM`;
+    return `${problem} Run \`openssl ${tool} -inform DER -in ${file} -out ${out}\`, ${then}`;
+  }
+  if (isTrusted) return `${problem} Run \`keytool -list -rfc -keystore ${file} > ${out}\`, ${then}`;
+  const pkcs12 = isJks ? findFreeName("client", "p12") : file;
+  const toPkcs12 = `\`keytool -importkeystore -srckeystore ${file} -destkeystore ${pkcs12} ` +
+    "-deststoretype PKCS12` and ";
+  return `${problem} Run ${isJks ? toPkcs12 : ""}\`openssl pkcs12 -in ${pkcs12} -out ${out}\`, ` +
+    `${then} and ssl.key.password to the PEM pass phrase`;
 }
 
-/** Returns the commands that convert a JKS or PKCS12 store to PEM. */
-function explainConversion(name: string, path: string, contents: string): string {
-  const isJks = contents.startsWith(JKS_MAGIC);
-  const file = isShellSafe(path) ? `"${path}"` : "FILE";
-  const problem = `${quote(path, 300)} is not a PEM file, and ${
-    isJks ? "JKS" : "a binary format such as PKCS12"
-  } is not supported.`;
-  const stem = name === "ssl.keystore.location" ? "client" : "ca";
-  // The commands must not overwrite the store, whatever its name.
-  const out = path.toLowerCase().includes(`${stem}.pem`) ? `${stem}-converted.pem` : `${stem}.pem`;
-  if (name !== "ssl.keystore.location") {
-    return `${problem} Run \`keytool -list -rfc -keystore ${file} > ${out}\`, ` +
-      `then set ${name}=${out} and ssl.truststore.type=PEM`;
-  }
-  const toPkcs12 = `\`keytool -importkeystore -srckeystore ${file} -destkeystore client.p12 ` +
-    "-deststoretype PKCS12` and ";
-  return `${problem} Run ${isJks ? toPkcs12 : ""}` +
-    `\`openssl pkcs12 -in ${isJks ? "client.p12" : file} -out ${out}\`, then set ` +
-    `${name}=${out}, ssl.keystore.type=PEM and ssl.key.password to the PEM pass phrase`;
+/** Returns a name for a command to write to, without destroying a file in the working directory. */
+function findFreeName(stem: string, extension: string): string {
+  let name = `${stem}.${extension}`;
+  for (let i = 2; hasFile(name); i++) name = `${stem}-${i}.${extension}`;
+  return name;
 }

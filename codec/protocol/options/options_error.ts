@@ -50,7 +50,7 @@ function formatIssue(issue: OptionIssue): string {
   if (code === "UNKNOWN") return message;
   const inRule = rule === undefined ? "" : ` rule ${rule}`;
   const atColumn = column === undefined ? "" : `, column ${column}`;
-  return `Invalid ${setting}${inRule}${atColumn}: ${message}${
-    alternative ? `, or ${alternative}` : ""
-  }`;
+  const verdict = code === "REQUIRED" ? "Missing" : "Invalid";
+  const remedy = alternative ? `, or ${alternative}` : "";
+  return `${verdict} ${setting}${inRule}${atColumn}: ${message}${remedy}`;
 }

@@ -54,7 +54,7 @@ for (
       }
       for (const inherited of [new Options(), Object.create({ sasl: plain })]) {
         await expect(connect(Object.assign(inherited, address))).rejects.toThrow(
-          "Invalid tls: it is required",
+          "Missing tls: it is required",
         );
       }
     });

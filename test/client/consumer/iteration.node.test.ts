@@ -76,7 +76,9 @@ function expectRefusal(error: unknown): void {
   expect(error).toBeInstanceOf(OptionsError);
   expect(error).toMatchObject({
     issues: [{ code: "REQUIRED", setting: "acknowledgementMode" }],
-    message: expect.stringMatching(/"implicit".*"explicit".*acknowledge\(\).*forEach\(\)/),
+    message: expect.stringMatching(
+      /^Missing .*connectConsumer.*"implicit".*"explicit".*acknowledge\(\).*forEach\(\)/,
+    ),
   });
 }
 

@@ -295,6 +295,17 @@ describe("the tls option", () => {
     }
   });
 
+  for (const [form, lineBreak] of [["indented", "\n    "], ["on one line", " "]] as const) {
+    it(`reads PEM that is ${form}`, async () => {
+      const format = (pem: string) => pem.replaceAll("\n", lineBreak);
+      const tls = { ca: format(readPem("ca")), cert: format(cert), key: format(key) };
+      await expect(connect(tls)).rejects.toMatchObject({ reason: "CONNECT_REFUSED" });
+      expect(await new Probe(socketDialer(tls), ports).echoOverTls(LOCALHOST)).toMatchObject({
+        text: "secret",
+      });
+    });
+  }
+
   it("explains TLS settings that cannot work, without showing them", async () => {
     const cases: [tls: unknown, message: string][] = [
       [null, "tls: expected true or false, or an object"],
@@ -306,6 +317,7 @@ describe("the tls option", () => {
       [{ servername: "broker:9093" }, "tls.servername: expected a host name"],
       [{ ca: [] }, "tls.ca: expected"],
       [{ ca: key }, "tls.ca: expected"],
+      [{ ca: cert.slice(0, 100) }, "tls.ca: expected"],
       [{ ca: [cert, cert.replace("MI", "AA")] }, "tls.ca: one of its certificates is damaged"],
       [{ cert }, "tls.key: it is required"],
       [{ key }, "tls.cert: it is required"],

@@ -190,10 +190,10 @@ export abstract class RecordSource<Work> {
   checkMayIterate(): void {
     const { acknowledgementMode, groupId } = this.#context.settings;
     if (acknowledgementMode !== undefined || groupId === undefined) return;
-    const message = "set it to iterate over this consumer, because an iterator cannot tell when " +
-      'a record has been processed. Choose "implicit" for a loop that awaits all its work on ' +
-      'each record. For a stream or other code that reads ahead, choose "explicit" and call ' +
-      "acknowledge(). Or use forEach() or forEachBatch(), which need no mode";
+    const message = "pass it to connectConsumer() or connectShareConsumer(), because an iterator " +
+      'cannot tell when a record has been processed. Choose "implicit" for a loop that awaits ' +
+      'all its work on each record. For a stream or other code that reads ahead, choose "explicit" ' +
+      "and call acknowledge(). Or use forEach() or forEachBatch(), which need no mode";
     throw new OptionsError([settingError("REQUIRED", "acknowledgementMode", message)]);
   }
 

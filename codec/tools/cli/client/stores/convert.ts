@@ -3,7 +3,7 @@
 // does this.
 
 import type { X509Certificate } from "node:crypto";
-import { type BinaryStore, JKS_MAGIC } from "../../../../client/properties/security_properties.ts";
+import type { BinaryStore } from "../../../../client/properties/security_properties.ts";
 import { describeMissingPackage } from "../../errors.ts";
 import { readJks } from "./jks.ts";
 import { passwordError, Pkcs12Store, type Store, StoreError } from "./pkcs12.ts";
@@ -17,7 +17,7 @@ import { passwordError, Pkcs12Store, type Store, StoreError } from "./pkcs12.ts"
 export function convertStore({ kind, contents, password, keyPassword }: BinaryStore): string {
   try {
     const secret = { property: `ssl.${kind}.password`, text: password };
-    const isJks = contents.startsWith(JKS_MAGIC);
+    const isJks = contents.startsWith("\xFE\xED\xFE\xED");
     const store = isJks ? readJks(contents, secret) : new Pkcs12Store(contents, secret);
     if (kind === "truststore") return exportTrusted(store);
     return exportKeyAndChain(store, password, keyPassword);
@@ -56,7 +56,7 @@ function exportKeyAndChain(
     const aliases = keys.map(({ alias }) => JSON.stringify(alias)).join(", ");
     throw new StoreError(
       `it contains several private keys (${aliases}). Copy one to a new store with \`keytool ` +
-        "-importkeystore -srckeystore FILE -srcalias ALIAS -destkeystore client.p12`",
+        "-importkeystore -srckeystore FILE -srcalias ALIAS -destkeystore NEW_FILE`",
     );
   }
   const key = keys[0]!.decrypt(keyPassword ?? password);
