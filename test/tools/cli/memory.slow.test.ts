@@ -1,4 +1,4 @@
-// Runs `consume` with a small heap, on batches that are tiny until they are decoded.
+// Runs `consume` and `produce` with a small heap, on input that is small until it is decoded.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -22,10 +22,16 @@ async function consume(record: Partial<RecordInit>, count: number, options: stri
   const { cluster, address } = await startCluster(1);
   const batch = await encodeBatch({ codec: "gzip", records: [{ timestamp: 0n, ...record }] });
   for (let i = 0; i < count; i++) cluster.topic("orders")!.partitions[0]!.log.append(batch);
+  return await run(`consume -b ${address} -t orders ${options}`);
+}
+
+async function run(command: string, input = "") {
   const child = spawn(process.execPath, [
-    ...["--max-old-space-size=256", BUNDLE],
-    ...`consume -b ${address} -t orders ${options}`.split(" "),
+    "--max-old-space-size=256",
+    BUNDLE,
+    ...command.split(" "),
   ]);
+  child.stdin.end(input);
   let bytes = 0;
   let err = "";
   child.stdout.on("data", (chunk) => bytes += chunk.length);
@@ -56,5 +62,27 @@ describe("kafka-wire consume, with a heap of 256 MB", () => {
     const { status, bytes } = await consume(ZEROS, 1, "--until-end --ndjson");
     expect(status).toBe(0);
     expect(bytes).toBeGreaterThan(6 * ZEROS.value.length);
+  });
+});
+
+describe("kafka-wire produce --ndjson, with a heap of 256 MB", () => {
+  async function produce(header: string, count: number) {
+    const { address } = await startCluster(1);
+    const line = `{"value":"a","headers":[${Array(count).fill(header).join()}]}\n`;
+    return await run(`produce -b ${address} -t orders --ndjson`, line);
+  }
+
+  for (const header of ['{"key":"","value":""}', "{}", "[[]]"]) {
+    it(`refuses a line of 15 MB in which each header is ${header}`, async () => {
+      expect(await produce(header, Math.floor(15e6 / (header.length + 1))))
+        .toMatchObject({
+          status: 1,
+          err: expect.stringMatching(/^Line 1: It has too many headers/),
+        });
+    });
+  }
+
+  it("sends nearly 100,000 headers, and counts nothing inside a string", async () => {
+    expect(await produce('{"key":"\\",{","value":"["}', 99_000)).toMatchObject({ status: 0 });
   });
 });

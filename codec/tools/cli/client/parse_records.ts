@@ -17,6 +17,11 @@ const LINE_FEED = 0x0a;
 const CARRIAGE_RETURN = 0x0d;
 const SPACE = 0x20;
 const TAB = 0x09;
+const QUOTE = 0x22;
+const BACKSLASH = 0x5c;
+const VALUE_STARTS = new TextEncoder().encode("{[,");
+/** A header is three JSON values, and takes about 500 bytes of memory until it is in a batch. */
+const MAX_VALUES = 300_000;
 const HEADER_FIELDS = ["key", "value", "valueBase64"];
 const RECORD_FIELDS = [
   ...["topic", "partition", "offset", "timestamp", "keyBase64", "headers"],
@@ -63,6 +68,11 @@ function findSeparator(text: Uint8Array, separator: Uint8Array): number {
  * @throws {CliError} If the line is invalid. The message does not quote its values.
  */
 export function parseJsonRecord(line: Uint8Array): InputRecord | undefined {
+  if (line.length > MAX_VALUES && hasTooManyValues(line)) {
+    throw new CliError(
+      "It has too many headers or other JSON values. The limit is 300,000 values.",
+    );
+  }
   const text = tryDecodeUtf8(line)?.trim();
   if (text === "") return undefined;
   let json: unknown;
@@ -85,6 +95,17 @@ export function parseJsonRecord(line: Uint8Array): InputRecord | undefined {
       return { key: header["key"] as string, value: parseData(header, "value") };
     }),
   };
+}
+
+function hasTooManyValues(json: Uint8Array): boolean {
+  let count = 0;
+  let isInString = false;
+  for (let i = 0; i < json.length && count <= MAX_VALUES; i++) {
+    if (json[i] === BACKSLASH) i++;
+    else if (json[i] === QUOTE) isInString = !isInString;
+    else if (!isInString && VALUE_STARTS.includes(json[i]!)) count++;
+  }
+  return count > MAX_VALUES;
 }
 
 function toObject(json: unknown, kind: string, fields: readonly string[]): JsonObject {
