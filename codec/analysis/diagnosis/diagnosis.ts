@@ -1,11 +1,10 @@
 import type { CaptureReading } from "../../capture/decode_capture.ts";
 import type { CaptureEvent } from "../../capture/event.ts";
 import { addMs } from "../../capture/time.ts";
-import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { anArrayOf, aString, oneOf, validateOptions } from "../../protocol/options/validate.ts";
 import { formatWallClock } from "../text/time.ts";
-import { type Connection, Evidence, type Request, Table } from "../traffic/evidence.ts";
+import { type Connection, Evidence, isFromBroker, Table } from "../traffic/evidence.ts";
 import { Traffic, type TrafficObserver } from "../traffic/traffic.ts";
 import { mergeCauses, type MergedReports } from "./causes.ts";
 import { findVerdict } from "./format_diagnosis.ts";
@@ -285,12 +284,6 @@ class SubjectsByCheck {
   has(check: string, subject: string): boolean {
     return this.#subjects.get(check)?.has(subject) ?? false;
   }
-}
-
-/** Returns whether a broker sent a request. Only brokers send AddPartitionsToTxn v4+ (KIP-890). */
-function isFromBroker({ connection, apiKey, version }: Request): boolean {
-  return connection.isFollower || apiKey === ApiKey.WriteTxnMarkers ||
-    apiKey === ApiKey.AddPartitionsToTxn && version >= 4;
 }
 
 /** Combines the verdicts that differ only in their subject. */

@@ -21,6 +21,7 @@ export class ClientStatistics extends TrafficStatistics {
   readonly #addresses = new Set<string>();
   readonly #software = new Map<string, ClientSummary["software"][number]>();
   readonly #apis = new Map<number, ApiUsage>();
+  #isBroker = false;
 
   constructor(budget: MemoryBudget, trafficBudget: MemoryBudget) {
     super(trafficBudget);
@@ -58,6 +59,10 @@ export class ClientStatistics extends TrafficStatistics {
     for (const [apiKey, usage] of this.#apis) this.#addRange(usage, brokerVersions.get(apiKey));
   }
 
+  markAsBroker(): void {
+    this.#isBroker = true;
+  }
+
   #addRange(usage: ApiUsage, range: VersionRange | undefined): void {
     if (range === undefined) return;
     const key = range[0] * 65_536 + range[1];
@@ -68,6 +73,7 @@ export class ClientStatistics extends TrafficStatistics {
     const apis = [...this.#apis].sort(([a], [b]) => a - b);
     return {
       ...super.read(),
+      ...(this.#isBroker && { isBroker: true }),
       addresses: [...this.#addresses],
       software: [...this.#software.values()],
       apis: apis.map(([apiKey, usage]) => summarizeUsage(apiKey, usage)),

@@ -24,7 +24,7 @@ import {
 import { parseFilter } from "../filter/filter.ts";
 import type { Response } from "../traffic/connections.ts";
 import { getLag } from "../traffic/consumers.ts";
-import type { Connection, Request } from "../traffic/evidence.ts";
+import { type Connection, isFromBroker, type Request } from "../traffic/evidence.ts";
 import { Traffic } from "../traffic/traffic.ts";
 import { ClientStatistics } from "./client_statistics.ts";
 import { ConnectionStatistics } from "./connection_statistics.ts";
@@ -217,9 +217,11 @@ export class Summary {
     const all = body ? errors : findErrors(event);
     this.#addFrame(event, connection, all);
     if (request) this.#topics.completeProduce(request, all);
+    const client = this.#clients.get(event.header.clientId!);
+    // Any program can send a broker's request, so it counts only if it has been answered.
+    if (request && isFromBroker(request)) client?.markAsBroker();
     const { versions } = connection.server;
-    if (event.apiKey !== ApiKey.ApiVersions || !versions) return;
-    this.#clients.get(event.header.clientId!)?.addBrokerVersions(versions);
+    if (event.apiKey === ApiKey.ApiVersions && versions) client?.addBrokerVersions(versions);
   }
 
   /**

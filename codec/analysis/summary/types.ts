@@ -186,6 +186,8 @@ export type TopicSummary = CaptureSummary["topics"][number];
 export interface ClientSummary extends TrafficSummary {
   /** The client ID in the request headers. */
   readonly clientId: string | null;
+  /** Set if it got a response to a request that only a broker or a controller sends. */
+  readonly isBroker?: true;
   /** The first 20 IP addresses that used this client ID. */
   readonly addresses: readonly string[];
   /** The first 10 software names and versions in its ApiVersions requests (KIP-511). */

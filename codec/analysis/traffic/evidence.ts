@@ -4,6 +4,7 @@
 import type { TcpConnectionEvent, TlsInfo } from "../../capture/event.ts";
 import { formatCount } from "../../capture/format.ts";
 import type { TcpEndpoint } from "../../capture/packet.ts";
+import { ApiKey } from "../../protocol/catalog/constants.ts";
 import type { MemoryBudget } from "../summary/counting.ts";
 
 const MAX_EVENTS = 20;
@@ -106,6 +107,23 @@ export interface Connection {
   unreadable: number;
   /** The requests that wait for a response, oldest first. A broker responds in this order. */
   readonly pending: Request[];
+}
+
+const BROKER_APIS: readonly (number | undefined)[] = [
+  ApiKey.LeaderAndIsr,
+  ApiKey.StopReplica,
+  ApiKey.UpdateMetadata,
+  ApiKey.ControlledShutdown,
+  ApiKey.AlterPartition,
+  ApiKey.BrokerRegistration,
+  ApiKey.BrokerHeartbeat,
+  ApiKey.WriteTxnMarkers,
+];
+
+/** Returns whether a broker sent a request. Only brokers send AddPartitionsToTxn v4+ (KIP-890). */
+export function isFromBroker({ connection, apiKey, version }: Request): boolean {
+  return connection.isFollower || BROKER_APIS.includes(apiKey) ||
+    apiKey === ApiKey.AddPartitionsToTxn && version >= 4;
 }
 
 /** What is kept of a request until its response arrives. */

@@ -75,7 +75,7 @@ describe("a report on a capture", () => {
 
   it("limits the all-clear of versions to what was read", async () => {
     expect((await run("versions", mixed)).out)
-      .toContain("3 clients, none that could be read using versions removed");
+      .toContain("1 client, none that could be read using versions removed");
   });
 
   it("counts a cut message only if it needs the body", async () => {

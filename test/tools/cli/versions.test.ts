@@ -1,9 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { encodeRequestFrame, encodeResponseFrame } from "kafka-wire";
 import { ApiVersions, ApiVersionsServer } from "kafka-wire/messages/api-versions";
-import { Fetch } from "kafka-wire/messages/fetch";
+import { Fetch, FetchServer } from "kafka-wire/messages/fetch";
 import { Metadata } from "kafka-wire/messages/metadata";
 import { Produce } from "kafka-wire/messages/produce";
+import { UpdateMetadata, UpdateMetadataServer } from "kafka-wire/messages/update-metadata";
 import { ApiKey } from "kafka-wire/messages";
 import { concat } from "../../support/bytes.ts";
 import { request } from "./frames.ts";
@@ -57,6 +58,28 @@ describe("kafka-wire versions", () => {
       "  ApiVersions   18  3",
     ]);
   });
+
+  it("lists a controller and a follower as brokers, which need no upgrade of their own", async () => {
+    const header = (clientId: string, correlationId: number) => ({ clientId, correlationId });
+    const update = { controllerId: 1, controllerEpoch: 1, liveBrokers: [] };
+    const fetch = { replicaId: 2, maxWaitMs: 1, minBytes: 1, maxBytes: 1, topics: [] };
+    const q = concat(
+      requests,
+      encodeRequestFrame(UpdateMetadata, header("1", 5), update, 7),
+      encodeRequestFrame(Fetch, header("broker-2-fetcher-0", 6), fetch, 3),
+    );
+    const s = concat(
+      encodeResponseFrame(UpdateMetadataServer, { correlationId: 5 }, { errorCode: 0 }, 7),
+      encodeResponseFrame(FetchServer, { correlationId: 6 }, { responses: [] }, 3),
+    );
+    const lines = splitLines((await runCli(["versions", "q", "s"], { q, s })).out);
+    expect(lines[0]).toContain(
+      ": 1 client, 1 using versions removed in Kafka 4, 2 brokers not counted",
+    );
+    expect(lines.flatMap((line) => line.match(/^(Client|Broker) [^:]+/g) ?? []).sort())
+      .toEqual(["Broker 1", "Broker broker-2-fetcher-0", "Client etl"]);
+  });
+
   it("notes the versions of JoinGroup that only Kafka 4.0.0 rejects", async () => {
     const join = (version: number) => request(ApiKey.JoinGroup, version, version, {});
     const { out } = await runCli(["versions", "q"], { q: concat(join(0), join(1), join(2)) });
@@ -69,7 +92,7 @@ describe("kafka-wire versions", () => {
     const { out } = await runCli(["versions", "a"], { a: await readRecording("errors.pcap") });
     const lines = splitLines(out);
     expect(lines[0]).toBe(
-      "a: 3 clients, 1 using versions removed in Kafka 4, 1 using versions unsupported by the broker",
+      "a: 2 clients, 1 using versions removed in Kafka 4, 1 using versions unsupported by the broker, 1 broker not counted",
     );
     const row = lines.find((line) => line.startsWith("  Produce "));
     expect(row).toMatch(
@@ -83,7 +106,7 @@ describe("kafka-wire versions", () => {
     const { out, err } = await runCli(["versions", "a"], { a: await readExample() });
     expect(err).toBe("");
     expect(splitLines(out).slice(0, 5)).toEqual([
-      "a: 3 clients, none using versions removed in Kafka 4",
+      "a: 1 client, none using versions removed in Kafka 4, 2 brokers not counted",
       "",
       "Client admin-describe: apache-kafka-java 4.4.0, 127.0.0.1, 13 requests",
       "  API                   key  used  broker supports",

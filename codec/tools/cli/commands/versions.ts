@@ -38,10 +38,11 @@ FILE is any capture that "kafka-wire decode" accepts.`,
   readsFiles: true,
 
   async run(args, io, output) {
-    // Only ApiVersions needs its body, for the client software and the broker's versions.
+    // ApiVersions needs its body, for the client software and the broker's versions.
     const needsBody = ({ apiKey }: { apiKey?: number }) => apiKey === ApiKey.ApiVersions;
     const { input, reading } = await openCapture(args, io, output, {
-      decode: needsBody,
+      // A follower's Fetch shows that it is a broker.
+      decode: (header) => needsBody(header) || header.apiKey === ApiKey.Fetch,
       orphans: "header",
       records: "batches",
     });
@@ -67,17 +68,19 @@ FILE is any capture that "kafka-wire decode" accepts.`,
 };
 
 function formatHeadline(
-  clients: readonly Client[],
+  all: readonly Client[],
   connections: CaptureSummary["connections"],
   isPartial: boolean,
 ): string {
-  if (clients.length === 0) {
+  if (all.length === 0) {
     const others = connections.notKafka.map(({ protocol, connections }) =>
       `${formatNumber(connections)} ${escapeControls(protocol)}`
     );
     const protocols = others.length === 0 ? "" : ` (${others.join(", ")})`;
     return `no Kafka clients found on ${formatCount(connections.total, "connection")}${protocols}`;
   }
+  const clients = all.filter(({ isBroker }) => !isBroker);
+  const brokers = all.length - clients.length;
   const countClients = (listVersions: (api: ClientApiUsage) => readonly number[]) =>
     clients.filter(({ apis }) => apis.some((api) => listVersions(api).length > 0)).length;
   const removed = countClients((api) => api.removed);
@@ -91,6 +94,7 @@ function formatHeadline(
     ...unsupported > 0
       ? [`${formatNumber(unsupported)} using versions unsupported by the broker`]
       : [],
+    ...brokers > 0 ? [`${formatCount(brokers, "broker")} not counted`] : [],
   ].join(", ");
 }
 
@@ -121,7 +125,7 @@ function formatClient(client: Client): string[] {
   const table = formatTable(rows, "lrlll", ["API", "key", "used", "broker supports", "notes"]);
   return [
     "",
-    `Client ${formatClientName(client)}: ${description}`,
+    `${client.isBroker ? "Broker" : "Client"} ${formatClientName(client)}: ${description}`,
     ...table.map((row) => `  ${row}`),
   ];
 }
