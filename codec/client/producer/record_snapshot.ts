@@ -19,11 +19,11 @@ export function takeSnapshot(record: ProducerRecord): ProducerRecord | undefined
   if (typeof record !== "object" || record === null) return undefined;
   try {
     const snapshot: Properties = { ...record };
-    // Spreading leaves out what is inherited, such as the getters of a class.
-    if (Object.getPrototypeOf(record) !== Object.prototype) {
-      const names = new Set(FIELDS.filter((name) => name in record));
-      for (const name in record) names.add(name);
-      for (const name of names) if (!(name in snapshot)) snapshot[name] = Reflect.get(record, name);
+    // Spreading leaves out what `send` would read from a prototype, a getter or a Proxy.
+    for (const name in record) if (!(name in snapshot)) snapshot[name] = Reflect.get(record, name);
+    for (const name of FIELDS) {
+      const value = name in snapshot ? undefined : Reflect.get(record, name);
+      if (value !== undefined) snapshot[name] = value;
     }
     if (snapshot["headers"]) snapshot["headers"] = copyHeaders(snapshot["headers"]);
     return snapshot as unknown as ProducerRecord;

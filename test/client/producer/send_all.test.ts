@@ -226,6 +226,18 @@ describe("sendAll beside other callers", () => {
       expect(await loop).toBe(true);
     }));
 
+  it("writes a key that is not enumerable or comes from a Proxy, as send does", () =>
+    withProducer(SMALL, async (t) => {
+      const record = { topic: "orders", value: "x" };
+      const hidden = Object.defineProperty({ ...record }, "key", { value: "1" });
+      const proxy = new Proxy(record, {
+        get: (target, name) => name === "key" ? "2" : Reflect.get(target, name),
+      });
+      for (const it of [hidden, proxy]) await t.producer.send(it);
+      await t.producer.sendAll([hidden, proxy]);
+      expect(await readKeys(t)).toEqual([1, 2, 1, 2]);
+    }));
+
   it("is flushed only as far as it has come", () =>
     withProducer(SMALL, async (t) => {
       const sending = t.producer.sendAll(delayEach(t, new Source().generate(3), 1_000));
