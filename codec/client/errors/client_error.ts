@@ -214,13 +214,31 @@ export class ClientError extends Error {
    * leaves out `stack`, and `cause`, which can be any value of the application.
    */
   toJSON(): object {
-    return toJsonObject({ ...this, message: this.message });
+    return toJsonObject(this, { message: this.message });
   }
 }
 
-/** Returns a deep copy in which each bigint is a string, because JSON has no bigints. */
-export function toJsonObject(fields: object): object {
-  return JSON.parse(JSON.stringify(fields, (_, it) => typeof it === "bigint" ? `${it}` : it));
+/** The objects that `toJsonObject` is copying. A property can lead back to their `toJSON`. */
+const copying = /* @__PURE__ */ new WeakSet<object>();
+
+/**
+ * Returns a deep copy in which each bigint is a string, because JSON has no bigints. The application
+ * may have added a property that is circular, which must not keep the rest from being logged.
+ */
+export function toJsonObject(source: object, overrides: object): object {
+  if (copying.has(source)) throw new TypeError("The object contains itself.");
+  const fields = Object.entries({ ...source, ...overrides });
+  copying.add(source);
+  const copies = fields.map(([name, value]) => {
+    try {
+      const text = JSON.stringify(value, (_, it) => typeof it === "bigint" ? `${it}` : it);
+      return text ? { [name]: JSON.parse(text) } : {};
+    } catch {
+      return { [name]: "[no JSON]" };
+    }
+  });
+  copying.delete(source);
+  return Object.assign({}, ...copies);
 }
 
 /** The second argument of the {@linkcode ClientError} constructor. */

@@ -26,6 +26,15 @@ describe("ClientError", () => {
       });
   });
 
+  it("has JSON whatever the application has added to it", () => {
+    const error = new ClientError("closed", { reason: "CLOSED" });
+    const request = { itself: {} };
+    request.itself = request;
+    Object.assign(error, { request, context: { error }, orderId: 7 });
+    const json = { reason: "CLOSED", request: "[no JSON]", context: "[no JSON]", orderId: 7 };
+    expect(JSON.parse(JSON.stringify([error, error]))).toMatchObject([json, json]);
+  });
+
   it("has only the properties that are known", () => {
     const error = new ClientError("closed", { reason: "CLOSED", nodeId: undefined });
     expect({ ...error }).toEqual({

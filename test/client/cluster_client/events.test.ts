@@ -29,6 +29,8 @@ describe("the JSON of an event", () => {
     const fields = { type: "handlerFailed", level: "warn", message: event.message, ...P0 };
     expect(event).toStrictEqual({ ...fields, offset: 0n, cause: thrown });
     expect(JSON.parse(JSON.stringify(event))).toEqual({ ...fields, offset: "0" });
+    Object.assign(event, { itself: event });
+    expect(JSON.parse(JSON.stringify(event))).toMatchObject({ itself: "[no JSON]", offset: "0" });
   });
 });
 
