@@ -18,7 +18,7 @@ import { aTopicName } from "../cluster/validate_input.ts";
 import type { AsyncDisposal } from "../cluster_client/client.ts";
 import { resolveClientOptions } from "../cluster_client/options.ts";
 import { checkVersionCaps } from "../cluster_client/version_caps.ts";
-import { aPosition } from "../consumer/options.ts";
+import { anOffset, aPosition } from "../consumer/options.ts";
 import { Context } from "../context/context.ts";
 import { CONTEXT_OPTIONS, type ContextSettings } from "../context/options.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
@@ -156,11 +156,11 @@ function createAdmin(context: Context<ContextSettings>): Omit<Admin, symbol> {
     async resetOffsets(groupId, target) {
       validateOptions({ groupId }, { groupId: aGroupId });
       if (Array.isArray(target)) {
-        const fields = {
-          topic: aName,
-          partition: required(anInteger(0)),
-          offset: required(anOffset),
-        };
+        // Other clients take -1 for the end, and -2 for the start.
+        const expected =
+          'an offset as a bigint from 0 on (for "start" or "end", pass { topic, to })';
+        const offset = required({ ...anOffset, expected });
+        const fields = { topic: aName, partition: required(anInteger(0)), offset };
         validateOptions({ offsets: target }, {
           offsets: aListOf(anObject(fields), formatPartition),
         });
@@ -197,11 +197,6 @@ function createAdmin(context: Context<ContextSettings>): Omit<Admin, symbol> {
     close: () => context.close(),
   };
 }
-
-const anOffset: Check = {
-  expected: "an offset as a bigint",
-  test: (value) => typeof value === "bigint" && value >= 0n,
-};
 
 /**
  * Returns a check for an array in which no name occurs twice. If a request names a topic twice, for

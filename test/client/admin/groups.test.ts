@@ -329,6 +329,11 @@ describe("resetOffsets", () => {
       const admin = await site.connectAdmin();
       await expect(admin.resetOffsets("g", [{ ...P0, offset: 0n }, { ...P0, offset: 1n }]))
         .rejects.toThrow("without duplicates");
+      for (const offset of [-1n, -2n]) {
+        for (const target of [[{ ...P0, offset }], { topic: "orders", to: offset }]) {
+          await expect(admin.resetOffsets("g", target)).rejects.toThrow(/"start".*"end"/);
+        }
+      }
       await expect(admin.resetOffsets("g", [{ ...P0, offset: 0 as never }])).rejects.toThrow(
         "bigint",
       );
