@@ -57,6 +57,7 @@ export function parseJson(shape: Shape, text: string, version: number): object {
     throw reader.error(0, { reason: "unsupported-version", expected, found });
   }
   if (typeof text !== "string") throw reader.mismatch(0, "string", describeKind(text));
+  if (text.startsWith("\ufeff")) reader.position++; // A byte order mark (RFC 8259, section 8.1).
   const message = new Parser(reader, shape, version).parseStruct(shape);
   reader.expectEnd();
   return message;

@@ -25,6 +25,10 @@ describe("the JSON syntax of parseJson()", () => {
     '"\\"\\\\\\/\\b\\f\\n\\r\\t\\uAbCd"',
     '[1,"a",{"b":null}]',
   ];
+  it("ignores a byte order mark, as RFC 8259 allows", () => {
+    expect(read("\ufeff{}")).toEqual({});
+  });
+
   for (const text of good) {
     it(`accepts ${JSON.stringify(text)}`, () => {
       JSON.parse(text); // Confirms that the text is valid JSON.
@@ -35,7 +39,7 @@ describe("the JSON syntax of parseJson()", () => {
   const bad: [text: string, expectedMessage: string][] = [
     ["", " at character 0: expected value, found end of text"],
     ["  ", " at character 2: expected value, found end of text"],
-    ["\ufeff{}", " at character 0: expected value, found another character"],
+    ["\ufeff\ufeff{}", " at character 1: expected value, found another character"],
     ["\u00a0{}", " at character 0: expected value, found another character"],
     ["{} {}", " at character 3: expected end of text, found object"],
     ["{}/**/", " at character 2: expected end of text, found another character"],
