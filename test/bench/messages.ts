@@ -2,13 +2,21 @@
 
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
-import { encodeRequestFrame } from "kafka-wire";
+import {
+  decodeDescribeClusterResponse,
+  decodeDescribeConfigsResponse,
+  decodeResponseFrame,
+  encodeDescribeClusterResponse,
+  encodeDescribeConfigsResponse,
+  encodeRequestFrame,
+  encodeResponseFrame,
+} from "kafka-wire";
 import {
   decodeFetchResponse,
   encodeFetchRequest,
   encodeFetchResponse,
 } from "kafka-wire/messages/fetch";
-import { Heartbeat } from "kafka-wire/messages/heartbeat";
+import { Heartbeat, HeartbeatServer } from "kafka-wire/messages/heartbeat";
 import { decodeMetadataResponse, encodeMetadataResponse } from "kafka-wire/messages/metadata";
 import { type ClusterSize, type CodecCase, createMetadata, getTopicName, list } from "./data.ts";
 import { kafkajs, kafkaTs, kafkatsClient, platformatic } from "./peers/mod.ts";
@@ -20,12 +28,15 @@ const MAX_BYTES = 1 << 20;
 /** The versions are the newest that kafkajs implements, and v12 represents the flexible ones. */
 export const MESSAGE_CASES: CodecCase[] = [
   encodeHeartbeatFrame(),
+  decodeHeartbeatFrame(),
   encodeFetch(),
   decodeFetch(),
   decodeMetadata("small", 6),
   decodeMetadata("medium", 6),
   decodeMetadata("small", 12),
   decodeMetadata("medium", 12),
+  decodeDescribeCluster(),
+  decodeDescribeConfigs(),
 ];
 
 /** Most peers frame a request inside their connection, so this does it with their encoders. */
@@ -69,6 +80,48 @@ function encodeHeartbeatFrame(): CodecCase {
     }),
   };
   return { name: "encode a Heartbeat v3 frame", setups };
+}
+
+/** The peers read the size and the header inside their connection, so this uses their decoders. */
+function decodeHeartbeatFrame(): CodecCase {
+  const [apiKey, version, correlationId] = [Heartbeat.key, 3, 7] as const;
+  const message = { throttleTimeMs: 25, errorCode: 0 };
+  const frame = encodeResponseFrame(HeartbeatServer, { correlationId }, message, version);
+  const verify = createVerifier({ correlationId, message }, frame);
+  const KafkajsDecoder = kafkajs("protocol/decoder");
+  const { decode } = kafkajs("protocol/requests/heartbeat/v3/response");
+  const { Decoder } = kafkaTs("utils/decoder");
+  const { HEARTBEAT_V3 } = kafkaTs("api/heartbeat/v3");
+  const setups = {
+    "kafka-wire": verify((bytes) => decodeResponseFrame(Heartbeat, bytes, version)),
+    "@platformatic/kafka": verify((bytes) => {
+      const reader = platformatic.Reader.from(bytes);
+      const [size, id] = [reader.readInt32(), reader.readInt32()];
+      return {
+        size,
+        id,
+        body: platformatic.heartbeatV3.parseResponse(id, apiKey, version, reader),
+      };
+    }),
+    "kafkajs": verify(async (bytes) => {
+      const decoder = new KafkajsDecoder(bytes);
+      const [size, id] = [decoder.readInt32(), decoder.readInt32()];
+      return { size, id, body: await decode(decoder.readAll()) };
+    }),
+    "kafka-ts": verify((bytes) => {
+      const decoder = new Decoder(bytes);
+      const [size, id] = [decoder.readInt32(), decoder.readInt32()];
+      return { size, id, body: HEARTBEAT_V3.response(decoder) };
+    }),
+    "@kafkats/client": verify((bytes) => {
+      const decoder = new kafkatsClient.Decoder(bytes);
+      const size = decoder.readInt32();
+      const header = kafkatsClient.decodeResponseHeader(decoder, apiKey, version);
+      const body = kafkatsClient.responses.decodeHeartbeatResponse(decoder, version);
+      return { size, header, body };
+    }),
+  };
+  return { name: "decode a Heartbeat v3 frame", setups };
 }
 
 function encodeFetch(): CodecCase {
@@ -158,6 +211,52 @@ function decodeMetadata(size: ClusterSize, version: 6 | 12): CodecCase {
   return { name: `decode Metadata v${version}, ${size}`, setups };
 }
 
+/** kafkajs and @kafkats/client lack this API. */
+function decodeDescribeCluster(): CodecCase {
+  const brokers = list(30, (i) => ({
+    brokerId: 10 + i,
+    host: `orders-kafka-${10 + i}.orders-kafka-brokers.streaming-prod.svc.cluster.local.`,
+    port: 9092,
+    rack: `eu-west-1${"abc"[i % 3]}`,
+  }));
+  const message = { clusterId: "x7Fq3mQzT0a2bC9dE1gH4w", controllerId: 10, brokers };
+  const verify = createVerifier(message, encodeDescribeClusterResponse(message, 1));
+  const { parseResponse } = platformatic.describeClusterV1;
+  const setups = {
+    "kafka-wire": verify((bytes) => decodeDescribeClusterResponse(bytes, 1)),
+    "@platformatic/kafka": verify((bytes) =>
+      parseResponse(0, 60, 1, platformatic.Reader.from(bytes))
+    ),
+    "kafka-ts": verify(decodeWithKafkaTs("describe-cluster", 1)),
+  };
+  return { name: "decode DescribeCluster v1, 30 long hosts", setups };
+}
+
+/** kafkajs lacks the versions that have documentation, and @kafkats/client the API. */
+function decodeDescribeConfigs(): CodecCase {
+  const configs = list(300, (i) => ({
+    name: `log.cleaner.setting.${i}.ms`,
+    value: `${1_000 * i}`,
+    readOnly: false,
+    configSource: 5,
+    isSensitive: false,
+    synonyms: [],
+    configType: 5,
+    documentation: `Setting ${i}. `.padEnd(50 + i * 37 % 500, "The time that the cleaner waits. "),
+  }));
+  const message = { results: [{ errorCode: 0, resourceType: 4, resourceName: "1", configs }] };
+  const verify = createVerifier(message, encodeDescribeConfigsResponse(message, 4));
+  const { parseResponse } = platformatic.describeConfigsV4;
+  const setups = {
+    "kafka-wire": verify((bytes) => decodeDescribeConfigsResponse(bytes, 4)),
+    "@platformatic/kafka": verify((bytes) =>
+      parseResponse(0, 32, 4, platformatic.Reader.from(bytes))
+    ),
+    "kafka-ts": verify(decodeWithKafkaTs("describe-configs", 4)),
+  };
+  return { name: "decode DescribeConfigs v4, 300 with documentation", setups };
+}
+
 function decodeFetch(): CodecCase {
   const partitions = PARTITIONS.map(({ partition, offset }) => ({
     partitionIndex: partition,
@@ -214,6 +313,7 @@ function countValues(value: unknown, counts = new Map<string, number>()): Map<st
 
 function decodeWithKafkaTs(api: string, version: number): Decode {
   const { Decoder } = kafkaTs("utils/decoder");
-  const codec = kafkaTs(`api/${api}/v${version}`)[`${api.toUpperCase()}_V${version}`];
+  const name = `${api.toUpperCase().replaceAll("-", "_")}_V${version}`;
+  const codec = kafkaTs(`api/${api}/v${version}`)[name];
   return (bytes) => codec.response(new Decoder(bytes));
 }
