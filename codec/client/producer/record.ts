@@ -41,14 +41,7 @@ export interface Receipt {
   reject(error: unknown, readSent?: () => KeyAndValue): void;
 }
 
-export const FIELDS: readonly string[] = [
-  "topic",
-  "key",
-  "value",
-  "headers",
-  "partition",
-  "timestamp",
-];
+const FIELDS = ["topic", "key", "value", "headers", "partition", "timestamp"];
 /** The longest name that Kafka accepts. */
 const MAX_TOPIC_LENGTH = 249;
 

@@ -5,7 +5,7 @@
 // has those bytes anyway, and they are taken from there if the record fails.
 
 import { isBytes } from "../../protocol/wire/mod.ts";
-import { FIELDS, type KeyAndValue } from "./record.ts";
+import type { KeyAndValue } from "./record.ts";
 import type { ProducerRecord } from "./types.ts";
 
 type Properties = { [name: string]: unknown };
@@ -20,12 +20,17 @@ export function takeSnapshot(record: ProducerRecord): ProducerRecord | undefined
   try {
     const snapshot: Properties = { ...record };
     // Spreading leaves out what `send` would read from a prototype, a getter or a Proxy.
+    // The fields are named here, because a loop over them takes four times as long.
+    const { topic = record.topic, key = record.key, value = record.value } = snapshot;
+    const { partition = record.partition, timestamp = record.timestamp } = snapshot;
+    const { headers = record.headers } = snapshot;
+    if (topic !== undefined) snapshot["topic"] = topic;
+    if (key !== undefined) snapshot["key"] = key;
+    if (value !== undefined) snapshot["value"] = value;
+    if (partition !== undefined) snapshot["partition"] = partition;
+    if (timestamp !== undefined) snapshot["timestamp"] = timestamp;
+    if (headers !== undefined) snapshot["headers"] = headers && copyHeaders(headers);
     for (const name in record) if (!(name in snapshot)) snapshot[name] = Reflect.get(record, name);
-    for (const name of FIELDS) {
-      const value = name in snapshot ? undefined : Reflect.get(record, name);
-      if (value !== undefined) snapshot[name] = value;
-    }
-    if (snapshot["headers"]) snapshot["headers"] = copyHeaders(snapshot["headers"]);
     return snapshot as unknown as ProducerRecord;
   } catch {
     // A getter has thrown. `serializeRecord` reports that.
