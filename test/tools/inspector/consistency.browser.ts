@@ -39,7 +39,11 @@ browserTest("An empty list of errors does not deny the error of a finding", asyn
   await inspector.waitForText("#verdict", "Found 1 error.");
   await inspector.waitUntilFiltered();
   await inspector.page.check("#errors-only");
-  await expectText(inspector, "#empty-notice", /^No request or connection failed\.$/);
+  await expectText(
+    inspector,
+    "#empty-notice",
+    /^No request or connection failed\. This list leaves/,
+  );
   await inspector.open(ORDERS_LOG);
   await inspector.page.check("#errors-only");
   await expectText(inspector, "#empty-notice", /^No event shows a failure\.$/);
@@ -128,7 +132,7 @@ browserTest("The details belong to the highlighted row after Up and at once Down
   const inspector = await openInspector();
   const { page } = inspector;
   await inspector.open(REGISTRATION_CAPTURE);
-  await inspector.selectRow("BrokerRegistration");
+  await inspector.selectRow(/←.*BrokerRegistration/); // The row above has bytes to read.
   const shown = await page.getAttribute("#details-title", "data-event");
   // Down is pressed at the moment when the page asks for the details of the row above.
   await page.evaluate(() =>
