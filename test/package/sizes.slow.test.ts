@@ -68,9 +68,7 @@ describe("a bundle", () => {
     const names = Object.keys(library).filter((name) => /^(en|de)code(?!.*Frame$)/.test(name));
     const { text } = await bundle(names.join(), "kafka-wire");
     const stated = /five take\s(\d+)\skB/.exec(readFileSync("README.md", "utf8"))![1];
-    // Compressors differ by half a kB here, so another one may round to the next number.
-    const kilobytes = Math.round(measureGzipped(text) / 1000);
-    expect(Math.abs(kilobytes - Number(stated))).toBeLessThanOrEqual(1);
+    expect(Math.round(measureGzipped(text) / 1000)).toBe(Number(stated));
   });
 
   it("of all clients contains no code of kafka-wire/telemetry", async () => {

@@ -4,7 +4,7 @@ import { findDefects } from "../../capture/defects.ts";
 import type { UndecodableEvent } from "../../capture/event.ts";
 import { formatCount, formatNumber } from "../../capture/format.ts";
 import { NO_HEADER } from "../../capture/kafka/header.ts";
-import { isOverLimit } from "../../capture/kafka/body.ts";
+import { isOverLimit } from "../../protocol/wire/errors.ts";
 import { formatPath } from "../../protocol/wire/mod.ts";
 import type { KnownConnection } from "../connection_table.ts";
 import type { FrameEvent } from "../event_fields.ts";

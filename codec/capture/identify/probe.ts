@@ -14,7 +14,8 @@ import {
   Reader,
   type TaggedField,
 } from "../../protocol/wire/mod.ts";
-import { isBinaryUtf8, isOverLimit } from "../kafka/body.ts";
+import { isOverLimit } from "../../protocol/wire/errors.ts";
+import { isBinaryUtf8 } from "../kafka/body.ts";
 import { visitFieldsAt } from "../kafka/fields.ts";
 import { MAX_ERROR_CODE } from "../kafka/inference.ts";
 import { findSecrets } from "../kafka/redaction.ts";

@@ -1,11 +1,7 @@
 // Decodes the body of a frame, and notes on the way whether redaction has to search it.
 
-import {
-  DecodeError,
-  type DecodeReason,
-  type MessageCodec,
-  Reader,
-} from "../../protocol/wire/mod.ts";
+import { isOverLimit } from "../../protocol/wire/errors.ts";
+import { DecodeError, type MessageCodec, Reader } from "../../protocol/wire/mod.ts";
 import type { DecoderLimits } from "../options.ts";
 import type { Struct } from "./fields.ts";
 
@@ -21,10 +17,6 @@ export interface Body {
    * from the decoded fields takes about as long as decoding them.
    */
   readonly isPlain: boolean;
-}
-
-export function isOverLimit(reason: DecodeReason | undefined): boolean {
-  return reason === "limit" || reason === "limit-memory";
 }
 
 /** Returns the decoded body, or the error if it is malformed. */

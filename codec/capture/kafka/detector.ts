@@ -2,6 +2,7 @@
 
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { chooseRequestHeader } from "../../protocol/frame/headers.ts";
+import { isOverLimit } from "../../protocol/wire/errors.ts";
 import { DecodeError, type Registry } from "../../protocol/wire/mod.ts";
 import { concatBytes } from "../../protocol/records/concat_bytes.ts";
 import { getInt32 } from "../bytes.ts";
@@ -9,7 +10,7 @@ import type { DecoderLimits } from "../options.ts";
 import type { Side } from "../packet.ts";
 import { HandshakeType } from "../tls/handshake.ts";
 import { ContentType, readRecordLength, RECORD_HEADER_BYTES } from "../tls/record.ts";
-import { decodeBody, isOverLimit } from "./body.ts";
+import { decodeBody } from "./body.ts";
 import { type Chunk, skipBytes } from "./chunk.ts";
 import {
   classifyRequest,

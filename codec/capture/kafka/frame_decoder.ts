@@ -5,6 +5,7 @@ import { type ApiInfo, isRemoved } from "../../protocol/frame/mod.ts";
 import { traceMessage } from "../../protocol/inspect/mod.ts";
 import { PartialMessage } from "../../protocol/inspect/partial.ts";
 import type { FieldIssue } from "../../protocol/records/segment_event.ts";
+import { isOverLimit } from "../../protocol/wire/errors.ts";
 import { DecodeError, type MessageCodec, type Registry } from "../../protocol/wire/mod.ts";
 import type {
   ByteRange,
@@ -15,7 +16,7 @@ import type {
 } from "../event.ts";
 import { captureLimits, type CaptureOptions, type DecoderLimits } from "../options.ts";
 import type { CaptureTime, Mutable } from "../packet.ts";
-import { type Body, decodeBody, isOverLimit } from "./body.ts";
+import { type Body, decodeBody } from "./body.ts";
 import type { Draft, EventQueue, FrameDraft } from "./event_queue.ts";
 import type { Struct } from "./fields.ts";
 import {

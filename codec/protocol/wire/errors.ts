@@ -36,6 +36,11 @@ export type DecodeReason =
   | "not-kafka"
   | "invalid-json";
 
+/** Returns whether decoding has stopped at a limit, so that the input may well be valid. */
+export function isOverLimit(reason: DecodeReason | undefined): boolean {
+  return reason === "limit" || reason === "limit-memory";
+}
+
 /** The field names and array indexes that lead to a value, such as `["topics", 0, "name"]`. */
 export type Path = readonly (string | number)[];
 

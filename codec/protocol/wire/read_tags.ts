@@ -6,7 +6,7 @@
 
 import { EMPTY_TAG_COST, MAX_STRING, STRING_COST, TAG_COST, TAG_LIST_COST } from "./constants.ts";
 import type { Key } from "./cursor.ts";
-import { DecodeError } from "./errors.ts";
+import { DecodeError, isOverLimit } from "./errors.ts";
 import { createLengthError, emptyBytes, readUvarintBits } from "./read.ts";
 import { formatByteCount, Reader, type TaggedField } from "./reader.ts";
 import { type DecodeText, decodeText } from "./text.ts";
@@ -130,6 +130,6 @@ export function isProposedValue(
     return (read(trial) !== null || acceptsNull) && trial.position === size;
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error;
-    return error.reason.startsWith("limit"); // Reading the value with `r` then reports the limit.
+    return isOverLimit(error.reason); // Reading the value with `r` then reports the limit.
   }
 }
