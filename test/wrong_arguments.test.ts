@@ -93,7 +93,8 @@ async function listUnhelpful(call: Callable, args: readonly Argument[]): Promise
       } catch (error) {
         const { message } = error as Error;
         // Matching our own wording does not depend on how each runtime words its errors.
-        const isOurs = /^(Cannot (decode|encode|find|handle|read frames)|Invalid |Unknown )/;
+        const isOurs =
+          /^(Cannot (decode|encode|find|handle|read frames)|Invalid |Missing |Unknown )/;
         const isQuoted = !isAccepted && /68756e|104,117|54,56/.test(message);
         outcome = isOurs.test(message) && !isQuoted ? "" : message;
       }

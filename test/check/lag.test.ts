@@ -77,7 +77,8 @@ describe("checkCluster with a healthy consumer", () => {
     const { consumer } = await site.start({ ...CALM, ...MANUAL });
     void site.sleep(30_000).then(() => consumer.commit());
     await site.sleep(5_000);
-    expect((await check(site, { ...MANUAL, autoCommitIntervalMs: 5_000 })).kinds).toEqual([]);
+    const options = { ...GROUP, enableAutoCommit: false, autoCommitIntervalMs: 5_000 };
+    expect((await check(site, options)).kinds).toEqual([]);
   }, ONE_BROKER);
 
   scenario("does not warn of a partition that waits for the backlog of another", async (site) => {

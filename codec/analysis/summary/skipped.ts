@@ -2,6 +2,7 @@
 
 import type { SkippedCounts } from "../../capture/event.ts";
 import { formatCount, formatNumber } from "../../capture/format.ts";
+import { DAMAGE_CODES } from "../traffic/unread.ts";
 import type { CaptureSummary } from "./types.ts";
 
 type Reason = Exclude<keyof SkippedCounts, "unsupportedLinkPackets">;
@@ -35,15 +36,6 @@ export function formatSkipped({ skipped, skippedLinkTypes }: CaptureSummary): st
   }
   return lines;
 }
-
-/** The warnings about a capture file or a log segment that is truncated or corrupt. */
-export const DAMAGE_CODES: readonly string[] = [
-  "capture-truncated",
-  "capture-corrupt",
-  "partial",
-  "corrupt",
-  "scan-limit",
-];
 
 /** Completes "The file is" if {@linkcode isDamagedBeyondReading}. */
 export const DAMAGED: string =

@@ -13,7 +13,15 @@ import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { isFinalState } from "../connection_table.ts";
 import type { FrameEvent } from "../event_fields.ts";
 import { increment } from "../summary/counting.ts";
-import { DAMAGE_CODES } from "../summary/skipped.ts";
+
+/** The warnings about a capture file or a log segment that is truncated or corrupt. */
+export const DAMAGE_CODES: readonly string[] = [
+  "capture-truncated",
+  "capture-corrupt",
+  "partial",
+  "corrupt",
+  "scan-limit",
+];
 
 /** TLS connections that ended for these reasons carried no application data. */
 const EMPTY_TLS_REASONS = ["no-server-hello", "other-protocol", "handshake-failed", "no-data"];

@@ -26,7 +26,8 @@ for (const connect of BOTH_CLIENTS) {
       const options = { tls: false, sasl: { mechanism: "OAUTHBEARER", token } } as const;
       const error = await catchClientError(site[connect](options));
       expect(error.lastFailure ?? error.reason).toBe("TOKEN_UNAVAILABLE");
-      expect(error.message).toContain("HTTP 503");
+      expect(error.cause).toHaveProperty("original.message", "HTTP 503");
+      expect(error.message).not.toContain("HTTP 503");
       expect(error.message).not.toContain("credentials");
 
       await site[connect]({ ...options, retryConnect: true });

@@ -1,7 +1,7 @@
 // Formats the rows of the event list. It uses only the index and never reads the file.
 
 import { isLongPoll } from "../../../analysis/event_fields.ts";
-import { DAMAGE_CODES } from "../../../analysis/summary/skipped.ts";
+import { DAMAGE_CODES } from "../../../analysis/traffic/unread.ts";
 import {
   CONNECTION_STATES,
   describeGap,
