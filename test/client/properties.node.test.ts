@@ -242,7 +242,9 @@ describe("a properties file as people save it", () => {
       expectRejection(() => read(`${first}\\ `, "# Next", rule), "line 3 seems to continue");
       expect(read(`${first}\\`, rule).redirector).toHaveProperty("rules.length", 2);
     }
-    expect(() => read(first, "client.id=a=>b")).not.toThrow();
+    for (const line of ["client.id=a=>b", "client.id=>b", "// b2:9092 => localhost:2"]) {
+      expect(() => read(first, line)).not.toThrow();
+    }
     expect(() => read(first, "ssl.key.password=>secret", SSL)).not.toThrow();
   });
 
@@ -250,6 +252,26 @@ describe("a properties file as people save it", () => {
     expectRejection(() => read("bootstrap.servers=a:9092,", " b:9092"), "line 2 seems to continue");
     expect(read("bootstrap.servers=a:9092", "linger.ms:5").lingerMs).toBe(5);
     expect(read("bootstrap.servers=a:9092,", "linger.ms=5").lingerMs).toBe(5);
+    for (const line of [" b:9092", ",b:9092", "\t, b:9092, c:9092"]) {
+      expectRejection(() => read("bootstrap.servers=a:9092", line), "line 2 seems to continue");
+    }
+    for (const line of ["retries:30", "acks:1", " request.timeout.ms:30000"]) {
+      expect(() => read("bootstrap.servers=a:9092,", line)).not.toThrow();
+    }
+  });
+
+  it("trusts no certificate that is commented out, and ignores a marker in a comment", () => {
+    const oneLine = ca.replaceAll("\n", " ");
+    const comments = [
+      `# ${ca}`,
+      `  # old: ${oneLine}`,
+      `// ${ca}`,
+      "; -----BEGIN CERTIFICATE-----",
+    ];
+    for (const comment of comments) {
+      const path = write("commented.pem", `${comment}\n${ca}`);
+      expect(`${read(SSL, `ssl.ca.location=${path}`).tls!.ca}`.trim()).toBe(ca.trim());
+    }
   });
 
   it("may have ISO 8859-1 in comments and in properties that are not used", () => {

@@ -33,7 +33,7 @@ const SUPPORTED_FORMATS = ". Supported formats are hex, base64, lists of numbers
 const BYTE_RUN = /\b(?:(?:0x)?[\da-f]{1,3}[\s,]+){2}(?:0x)?[\da-f]{1,3}\b|[\da-f]{8}|\w{20}/i;
 /** A log has such runs in its IDs and names. It has Kafka's bytes only if it has their zeros too. */
 const LOG_LEVEL = /\b(?:TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR)\b|\blevel"?[=:]|^%\d\|/m;
-const ZERO_BYTES = /\b(?:0x)?00?[\s,]+(?:0x)?00?\b|00:00:00:|\b0000[\da-f]{4}|\\[xu]?0|AAA/i;
+const ZERO_BYTES = /\b(?:0x)?00?[\s,]+(?:0x)?00?\b|(?:00[:-]){3}|\b0000[\da-f]{4}|\\[xu]?0|AAA/i;
 
 /**
  * Returns the bytes in a text, using the first of these formats that matches all of it:

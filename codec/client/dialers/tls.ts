@@ -80,8 +80,10 @@ export const TLS_CHECKS: Checks<TlsOptions> = /* @__PURE__ */ (() => {
  */
 export function findPemBlocks(pem: string | Uint8Array, label: string): string[] {
   const text = typeof pem === "string" ? pem : new TextDecoder().decode(pem);
-  const block = new RegExp(`-----BEGIN ([\\w ]*${label})-----(.*?)-----END`, "gs");
-  return Array.from(text.matchAll(block), ([, type, body = ""]) => {
+  const block = new RegExp(`-----BEGIN ([\\w ]*${label})-----(.*?)(?:-----END|$)`, "gs");
+  // Operators stop trusting a certificate by putting a comment sign before its first line.
+  const active = text.replace(/^[ \t]*(?:[#;]|\/\/.*-----BEGIN).*/gm, "");
+  return Array.from(active.matchAll(block), ([, type, body = ""]) => {
     // An encrypted key in OpenSSL's traditional format starts with headers such as "Proc-Type: …".
     // Wrapping would destroy them, so such a key has to come with its line breaks.
     const lines = body.includes(":")
