@@ -119,6 +119,20 @@ describe("readClientProperties", () => {
     }
   });
 
+  it("reads a key in OpenSSL's traditional format, and keeps its encryption headers", () => {
+    const headers = `Proc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC,${"0F".repeat(16)}\n\n`;
+    for (const label of ["RSA PRIVATE KEY", "EC PRIVATE KEY"]) {
+      for (const start of ["", headers]) {
+        const key = `-----BEGIN ${label}-----\n${start}${"A".repeat(64)}\nAAAA\n` +
+          `-----END ${label}-----\n`;
+        for (const lineBreak of ["\n", "\r\n", "\n  "]) {
+          const path = write("traditional.pem", (key + cert).replaceAll("\n", lineBreak));
+          expect(read(SSL, `ssl.keystore.location=${path}`).tls).toEqual({ cert, key });
+        }
+      }
+    }
+  });
+
   it("reads the host name check and the TLS versions", () => {
     const only = (version: string) => ({ minVersion: version, maxVersion: version });
     expect([

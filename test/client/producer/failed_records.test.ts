@@ -162,6 +162,19 @@ describe("a failed record of sendAll has its original contents", () => {
       expect(await t.readLog()).toBe("23");
     }));
 
+  it("if all of its fields are getters of a class", () =>
+    withProducer({}, async (t) => {
+      const fields = { ...createRecord(0), partition: 0, timestamp: 5 };
+      // Like the getters of a class, these are inherited and not enumerable.
+      const prototype = {};
+      for (const [name, value] of Object.entries(fields)) {
+        Object.defineProperty(prototype, name, { get: () => value });
+      }
+      deny(t);
+      const failures = await catchFailures(t, [Object.create(prototype)]);
+      expect(failures.map(({ record }) => record)).toStrictEqual([fields]);
+    }));
+
   const invalid: [string, unknown][] = [
     ["null", null],
     ["an unknown field", { topic: "orders", value: "a", partitionKey: "b" }],

@@ -421,6 +421,29 @@ describe("frame decode options", () => {
     expect(splitRequestFrame(REQUEST, options).header).not.toHaveProperty("invalidText");
   });
 
+  const decodeRequest: typeof MetadataServer.decodeRequest = (body, version, options) =>
+    MetadataServer.decodeRequest(body, version, options);
+  const servers = { "built-in": MetadataServer, custom: { ...MetadataServer, decodeRequest } };
+  for (const [kind, api] of Object.entries(servers)) {
+    it(`apply replaceInvalidUtf8 to the body, with a ${kind} decoder`, () => {
+      const frame = fromHex("00000012 0003 0001 00000007 ffff 00000001 0002 ff64");
+      const error = catchDecodeError(() => decodeRequestFrame(api, frame));
+      expect([error.reason, error.offset]).toEqual(["invalid-utf8", 20]);
+      const { header, body } = decodeRequestFrame(api, frame, { replaceInvalidUtf8: true });
+      expect(body.topics).toMatchObject([{ name: "\ufffdd" }]);
+      expect(body.invalidText).toEqual([{ path: ["topics", 0, "name"], data: fromHex("ff64") }]);
+      expect(header).not.toHaveProperty("invalidText");
+    });
+
+    it(`apply limits to the body, with a ${kind} decoder`, () => {
+      const frame = fromHex("00000014 0003 0001 00000007 ffff 00000002 0001 61 0001 62");
+      const decode = (elements: number) => decodeRequestFrame(api, frame, { limits: { elements } });
+      expect(decode(2).body.topics).toHaveLength(2);
+      const error = catchDecodeError(() => decode(1));
+      expect([error.reason, error.path]).toEqual(["limit", ["topics"]]);
+    });
+  }
+
   it("apply limits to the header", () => {
     const frame = fromHex("00000012 003c0001 00000007 ffff 01 05 02 aabb 00 01 00");
     const decode = (limits: DecodeOptions["limits"]) => () =>

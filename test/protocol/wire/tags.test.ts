@@ -140,6 +140,11 @@ const INVALID_TAGS: readonly [what: string, list: unknown, expected: string][] =
     [field(5), field(4), field(5)],
     `${U}[2]: tag 5 appears twice`,
   ],
+  [
+    "a tag twice in a list that is in order",
+    [field(4), field(5), field(5)],
+    `${U}[2]: tag 5 appears twice`,
+  ],
 ];
 
 describe("encoding invalid unknownTaggedFields", () => {
