@@ -284,7 +284,8 @@ describe("a properties file as people save it", () => {
     ];
     for (const comment of comments) {
       const path = write("commented.pem", `${comment}\n${ca}`);
-      expect(`${read(SSL, `ssl.ca.location=${path}`).tls!.ca}`.trim()).toBe(ca.trim());
+      const tls = read(SSL, `ssl.ca.location=${path}`).tls as { ca: unknown };
+      expect(`${tls.ca}`.trim()).toBe(ca.trim());
     }
   });
 

@@ -1,5 +1,6 @@
 import { formatCount, formatNumber } from "../../capture/format.ts";
 import { groupBy } from "../../protocol/group_by.ts";
+import { wrap } from "../text/strings.ts";
 import { Names } from "../traffic/evidence.ts";
 import { findBrevity, MIN_TREND_SECONDS } from "./rule.ts";
 import type { DiagnosisCheck, DiagnosisVerdict, ExaminedTraffic, Finding } from "./types.ts";
@@ -175,15 +176,4 @@ function formatSubjects(checks: readonly DiagnosisCheck[]): string {
     const names = all.map((subject) => subject.slice(noun.length + 1));
     return new Names(names).after(noun);
   }).join(" and ");
-}
-
-/** Wraps text at spaces. A number stays with its unit, and a redirect rule stays on one line. */
-export function wrap(text: string, firstIndent: string, indent: string, width: number): string[] {
-  const [first, ...words] = text.split(/(?<!=>) (?!=>|m?s\b|%)/);
-  const lines = [firstIndent + first];
-  for (const word of words) {
-    if (lines.at(-1)!.length + 1 + word.length > width) lines.push(indent + word);
-    else lines[lines.length - 1] += ` ${word}`;
-  }
-  return lines;
 }

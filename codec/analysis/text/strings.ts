@@ -1,4 +1,4 @@
-// Formats counts and untrusted strings for a terminal or a web page.
+// Formats counts, prose and untrusted strings for a terminal or a web page.
 
 import type { RecordBatch } from "../../capture/event.ts";
 import { formatCount, formatNumber } from "../../capture/format.ts";
@@ -105,4 +105,15 @@ export function formatMore(count: number): string {
 export function formatThreeDigits(value: number): string {
   if (value >= 100) return formatNumber(Math.round(value));
   return value.toFixed(value >= 10 ? 1 : value >= 1 ? 2 : 3);
+}
+
+/** Wraps text at spaces. A number stays with its unit, and a redirect rule stays on one line. */
+export function wrap(text: string, firstIndent: string, indent: string, width: number): string[] {
+  const [first, ...words] = text.split(/(?<!=>) (?!=>|m?s\b|%)/);
+  const lines = [firstIndent + first];
+  for (const word of words) {
+    if (lines.at(-1)!.length + 1 + word.length > width) lines.push(indent + word);
+    else lines[lines.length - 1] += ` ${word}`;
+  }
+  return lines;
 }

@@ -1,5 +1,4 @@
-import { wrap } from "../../analysis/diagnosis/format_diagnosis.ts";
-import { escapeControls } from "../../analysis/text/strings.ts";
+import { escapeControls, wrap } from "../../analysis/text/strings.ts";
 import { formatCount } from "../../capture/format.ts";
 import { BrokenPipeError, CliError } from "./errors.ts";
 import type { CliIo } from "./io.ts";

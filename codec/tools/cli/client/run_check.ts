@@ -1,5 +1,6 @@
-import { formatFinding, wrap } from "../../../analysis/diagnosis/format_diagnosis.ts";
+import { formatFinding } from "../../../analysis/diagnosis/format_diagnosis.ts";
 import type { Finding } from "../../../analysis/mod.ts";
+import { wrap } from "../../../analysis/text/strings.ts";
 import { formatCount } from "../../../capture/format.ts";
 import { checkCluster, type CheckStep } from "../../../check/mod.ts";
 import { CHECK_OPTIONS } from "../../../check/options.ts";

@@ -1,5 +1,5 @@
 import { Diagnosis } from "../../../analysis/diagnosis/diagnosis.ts";
-import { summarize, wrap } from "../../../analysis/diagnosis/format_diagnosis.ts";
+import { summarize } from "../../../analysis/diagnosis/format_diagnosis.ts";
 import type { Finding } from "../../../analysis/diagnosis/types.ts";
 import { joinSentences } from "../../../analysis/diagnosis/wording.ts";
 import { chooseFilterDepth } from "../../../analysis/filter/fields.ts";
@@ -12,6 +12,7 @@ import {
   isDamagedBeyondReading,
 } from "../../../analysis/summary/skipped.ts";
 import { Summary } from "../../../analysis/summary/summary.ts";
+import { wrap } from "../../../analysis/text/strings.ts";
 import { Traffic } from "../../../analysis/traffic/traffic.ts";
 import { Unread } from "../../../analysis/traffic/unread.ts";
 import { formatCount } from "../../../capture/format.ts";
