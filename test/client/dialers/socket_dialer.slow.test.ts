@@ -317,7 +317,7 @@ describe("the tls option", () => {
       [{ servername: "broker:9093" }, "tls.servername: expected a host name"],
       [{ ca: [] }, "tls.ca: expected"],
       [{ ca: key }, "tls.ca: expected"],
-      [{ ca: cert.slice(0, 100) }, "tls.ca: expected"],
+      [{ ca: cert.slice(0, 100) }, "tls.ca: one of its certificates is damaged"],
       [{ ca: [cert, cert.replace("MI", "AA")] }, "tls.ca: one of its certificates is damaged"],
       [{ cert }, "tls.key: it is required"],
       [{ key }, "tls.cert: it is required"],
