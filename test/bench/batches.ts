@@ -53,8 +53,10 @@ export const BATCH_CASES: CodecCase[] = [
       })
     ),
   ]),
-  // No peer passes a batch on unopened, so these compare kafka-wire's own ways to do it. Each way
-  // includes verifying the checksum.
+];
+
+/** No peer passes a batch on unopened, so these compare kafka-wire's own ways to do it. */
+export const PASS_ON_CASES: CodecCase[] = [
   ...[SMALL, LARGE].flatMap((shape) => [
     createPassOnCase("rewriteBatch", shape, "lz4", {
       "kafka-wire": rewrite,

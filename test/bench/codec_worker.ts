@@ -2,11 +2,11 @@
 
 import process from "node:process";
 import { createInterface } from "node:readline";
-import { BATCH_CASES } from "./batches.ts";
+import { BATCH_CASES, PASS_ON_CASES } from "./batches.ts";
 import { INSPECTION_CASES } from "./inspection.ts";
 import { MESSAGE_CASES } from "./messages.ts";
 
-const CASES = [...MESSAGE_CASES, ...BATCH_CASES, ...INSPECTION_CASES];
+const CASES = [...MESSAGE_CASES, ...BATCH_CASES, ...PASS_ON_CASES, ...INSPECTION_CASES];
 const library = process.argv[2]!;
 const operations = new Map<string, () => unknown>();
 

@@ -3,7 +3,7 @@
 
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
-import { BATCH_CASES } from "./batches.ts";
+import { BATCH_CASES, PASS_ON_CASES } from "./batches.ts";
 import { INSPECTION_CASES } from "./inspection.ts";
 import {
   APPLICATION,
@@ -28,6 +28,7 @@ const EFFORT = {
 const SECTIONS = [
   ["messages", MESSAGE_CASES],
   ["batches", BATCH_CASES],
+  ["passOn", PASS_ON_CASES],
   ["inspection", INSPECTION_CASES],
 ] as const;
 

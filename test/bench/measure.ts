@@ -74,6 +74,7 @@ export interface Row {
     | "firstRecord"
     | "messages"
     | "batches"
+    | "passOn"
     | "inspection"
     | "captures"
     | "tools";

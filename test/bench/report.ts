@@ -84,6 +84,7 @@ export function formatPage(template: string, rows: readonly Row[], environment: 
     firstRecord: () => formatByClient(select("firstRecord"), "roundTrips", notes),
     messages: () => formatByRuntime(select("messages"), "cpuMicros", notes),
     batches: () => formatByRuntime(select("batches"), "cpuMicros", notes),
+    passOn: () => formatByRuntime(select("passOn"), "cpuMicros", notes),
     inspection: () => formatByRuntime(select("inspection"), "cpuMicros", notes),
     captures: () => formatByRuntime(select("captures"), "cpuMicros", notes),
     realSize: () => formatSize(findRow(rows, "real traffic, JSON").inputBytes!),
