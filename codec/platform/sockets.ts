@@ -63,6 +63,7 @@ interface SocketModules {
   };
   "node:tls": {
     connect(options: object): TlsSocket;
+    createSecureContext(options: object): unknown;
     checkServerIdentity(name: string, certificate: PeerCertificate): Error | undefined;
   };
   "node:stream": {
@@ -122,6 +123,14 @@ export function mayConnectAnywhere(): boolean {
   if (!deno) return true;
   const permission = deno.permissions?.querySync?.({ name: "net" });
   return permission?.state === "granted" && !permission.partial;
+}
+
+/** Returns whether Node runs with `--permission` and without `--allow-net`. */
+export async function isNodeDeniedNetwork(): Promise<boolean> {
+  if (Reflect.get(globalThis, "process")?.permission?.has("net") !== false) return false;
+  // `--permission-audit` gives the same answer, but denies nothing.
+  return await getSocketModule("node:dns/promises").lookup("localhost", {})
+    .then(() => false, ({ code }) => code === "ERR_ACCESS_DENIED");
 }
 
 /** Returns the version of Deno or Bun, or `undefined` if that is not the current runtime. */

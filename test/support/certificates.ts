@@ -18,6 +18,8 @@ export interface Template {
   readonly issuerName?: string;
   readonly keys?: Identity["keys"];
   readonly version?: 1 | 3;
+  /** Needs an issuer with an RSA key. */
+  readonly usesSha1?: boolean;
   /** The first and the last day of validity, counted from today. */
   readonly days?: readonly [number, number];
   readonly extensions?: readonly Buffer[];
@@ -91,7 +93,9 @@ export function issue(issuer: Identity | null, template: Template = {}): Identit
     assemble = (signed, algorithm, signature) => sequence(signed, algorithm, bitString(signature)),
   } = template;
   const { privateKey } = issuer?.keys ?? keys;
-  const [algorithm, hash] = chooseAlgorithm(privateKey);
+  const [algorithm, hash] = template.usesSha1
+    ? [sequence(oid("2a864886f70d010105"), NULL), "sha1"]
+    : chooseAlgorithm(privateKey);
   serialNumber++;
   const fields = [
     integer(serialNumber >> 8, serialNumber & 0xff),

@@ -17,7 +17,7 @@ export default class ReportingRunner extends TestRunner {
   // before it calls a subclass's `onCollected`, so they have to be removed in a wrapper.
   onBeforeCollect() {
     const { onCollected, config: { name } } = this;
-    if (name === "slow") return;
+    if (name !== "quick" && name !== "slow-marked") return;
     this.onCollected = (files) => {
       for (const file of files) {
         // The config finds the files in the same way, so no test can be left out of both suites.

@@ -26,7 +26,7 @@ export function trackGroupHeartbeat(
   const { memberId, memberEpoch, instanceId, subscribedTopicNames } = event.message as Request;
   const { id, time, header: { clientId } } = event;
   const request = { id, ...(time && { time }) };
-  const subscription = subscribedTopicNames && [...subscribedTopicNames].sort().join();
+  const subscription = subscribedTopicNames && subscribedTopicNames.toSorted().join();
   const sender = group.getMember(memberId, clientId, instanceId);
   if (memberEpoch === MemberEpoch.LEAVE_GROUP || memberEpoch === MemberEpoch.LEAVE_GROUP_STATIC) {
     const reason = memberEpoch === MemberEpoch.LEAVE_GROUP

@@ -251,7 +251,7 @@ function formatLags({ lags }: CaptureSummary): string[] {
 
 /** Returns one section for each group, starting with the group that changed most often. */
 function formatGroups({ groups, start }: CaptureSummary): string[][] {
-  const shown = [...groups].sort((a, b) => b.changes.length - a.changes.length).slice(
+  const shown = groups.toSorted((a, b) => b.changes.length - a.changes.length).slice(
     0,
     MAX_GROUPS,
   );

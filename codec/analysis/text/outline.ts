@@ -328,7 +328,7 @@ function formatLeaders(partitions: readonly AnyStruct[]): string {
     Number(a.partitionIndex) - Number(b.partitionIndex);
   const underReplicated = partitions.filter((p) => count(p.isrNodes) < count(p.replicaNodes));
   const isSorted = partitions.every((p, i) => i === 0 || compare(partitions[i - 1]!, p) <= 0);
-  const leaders = (isSorted ? partitions : [...partitions].sort(compare))
+  const leaders = (isSorted ? partitions : partitions.toSorted(compare))
     .slice(0, MAX_LISTED_VALUES).map(({ leaderId }) => leaderId === -1 ? "none" : `${leaderId}`);
   const text = `leaders=${formatList(leaders, partitions.length, ",")}`;
   return underReplicated.length === 0
@@ -389,7 +389,7 @@ export function formatPartitions(topic: string, partitions: readonly number[]): 
   if (partitions.length === 1) return `${formatName(topic)}-${partitions[0]}`;
   const ranges: [first: number, last: number][] = [];
   let shown = 0;
-  for (const partition of [...partitions].sort((a, b) => a - b)) {
+  for (const partition of partitions.toSorted((a, b) => a - b)) {
     const range = ranges.at(-1);
     if (range && partition <= range[1] + 1) range[1] = partition;
     else if (ranges.length === MAX_RANGES) break;

@@ -234,7 +234,7 @@ export class Evidence {
   /** Returns the fields of a finding. Times are rounded to milliseconds. */
   read(): { start: number; end: number; events: number[] } {
     const round = (time: number) => Number.isFinite(time) ? Math.round(time * 1_000) / 1_000 : 0;
-    const events = [...this.#events].sort((a, b) => a - b);
+    const events = this.#events.toSorted((a, b) => a - b);
     return { start: round(this.start), end: round(this.end), events };
   }
 }
@@ -246,7 +246,7 @@ export function mergeEvidence(entries: readonly { readonly evidence: Evidence }[
 
 /** Returns the middle value. The list must not be empty. */
 export function findMedian(values: readonly number[]): number {
-  return [...values].sort((a, b) => a - b)[values.length >> 1]!;
+  return values.toSorted((a, b) => a - b)[values.length >> 1]!;
 }
 
 /** The first few distinct names of something, for use in a sentence. */

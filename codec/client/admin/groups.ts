@@ -126,8 +126,8 @@ export async function describeMembers(caller: Caller, groupId: string): Promise<
     groupInstanceId: member.groupInstanceId,
     clientId: member.clientId,
     host: member.host.replace(/^\//, ""),
-    topics: [...member.topics].sort(),
-    partitions: [...member.partitions].sort(comparePartitions),
+    topics: member.topics.toSorted(),
+    partitions: member.partitions.toSorted(comparePartitions),
     ...(member.isUnreadable && { isUnreadable: member.isUnreadable }),
   }));
   return { ...group, members: members.sort((a, b) => compareText(a.memberId, b.memberId)) };

@@ -2,7 +2,7 @@
 //
 // V8 starts a full garbage collection whenever some 20 MB of buffers have been allocated. With a new
 // chunk for each read, a frame is allocated twice. Reusing the memory instead reduces the CPU time of
-// consuming 1 kB records on Node 24 to 0.8× in a new process, and to 0.6× in a warm one.
+// consuming 1 kB records on Node to 0.8× in a new process, and to 0.6× in a warm one.
 
 const READ_BUFFER_SIZE = 1 << 20;
 

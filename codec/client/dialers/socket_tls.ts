@@ -11,6 +11,7 @@ import {
 } from "../../platform/sockets.ts";
 import { OptionsError } from "../../protocol/options/options_error.ts";
 import { findOptionIssues, throwOnErrors } from "../../protocol/options/validate.ts";
+import { REISSUE } from "../errors/advice.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { settingError } from "../machine/options.ts";
 import { checkChain, checkHost, hideUnreadableChain, isSignedBy } from "./deno_certificates.ts";
@@ -68,7 +69,7 @@ export function createTlsStarter(tls: TlsOptions): Required<Dialer>["secure"] {
     if (findDeno()) hideUnreadableChain(socket);
     else omitIssuers(socket);
     const secured = await waitUntilOpen(socket, "secureConnect", signal).catch((error) => {
-      throw isCertificateError(error?.code) ? untrustedCertificate(error.code, error) : error;
+      throw isCertificateError(error?.code) ? untrustedCertificate(findCode(error), error) : error;
     });
     if (findSocket(duplex)) return secured;
     linkBackpressure(socket, tcpSocket);
@@ -160,7 +161,22 @@ function loadClientCertificate(
   if (!certificate.checkPrivateKey(privateKey)) {
     throw tlsError("key", "it does not belong to the first certificate of the chain");
   }
-  return { cert: chain.join(""), key: privateKey.export({ type: "pkcs8", format: "pem" }) };
+  const pair = { cert: chain.join(""), key: privateKey.export({ type: "pkcs8", format: "pem" }) };
+  try {
+    getSocketModule("node:tls").createSecureContext(pair);
+  } catch (error) {
+    const { code, message } = Object(error);
+    // Any other problem shows when the client connects, and is reported then.
+    if (/_TOO_(SMALL|WEAK)$/.test(code)) {
+      throw tlsError("cert", `it is too weak (${message}). ${REISSUE}`);
+    }
+  }
+  return pair;
+}
+
+/** Node has no code for a weak certificate, so OpenSSL's reason becomes the code. */
+function findCode({ code, message }: Error & { code: string }): string {
+  return message.endsWith(" too weak") ? message.toUpperCase().replaceAll(" ", "_") : code;
 }
 
 function tlsError(option: keyof TlsOptions, message: string): OptionsError {
@@ -173,6 +189,6 @@ function tlsError(option: keyof TlsOptions, message: string): OptionsError {
  */
 function isCertificateError(code: unknown): boolean {
   if (typeof code !== "string") return false;
-  if (code === "UNSPECIFIED") return true; // Node has no code for violated name constraints.
+  if (code === "UNSPECIFIED") return true; // Node has no code for some of OpenSSL's reasons.
   return code.startsWith("ERR_") ? code.startsWith("ERR_TLS_CERT") : /^[A-Z]+_/.test(code);
 }

@@ -111,6 +111,9 @@ const BY_ERROR_CODE: { readonly [code: number]: string } = /* @__PURE__ */ (() =
     "A member with the same instance ID has not left the group. If it has crashed, the ID is free when its session expires, by default after 45 s. If it is still running, give each consumer its own ID.",
 }))();
 
+export const REISSUE =
+  "Issue it again, with an RSA key of at least 2,048 bits or an EC key, and with SHA-256";
+
 const CHECK_DATES =
   "Renew the certificate of the broker or of its authority, or correct the clock of this host.";
 
@@ -133,6 +136,9 @@ const BY_CERTIFICATE_PROBLEM: { readonly [problem: string]: string } = {
 export function findCertificateAdvice(
   { code = "", tlsProblem = "untrusted" }: Pick<ErrorDetails, "code" | "tlsProblem">,
 ): string | undefined {
+  if (code.endsWith("_TOO_WEAK")) {
+    return `The certificate of the broker or of its authority is too weak. ${REISSUE}.`;
+  }
   return BY_CERTIFICATE_PROBLEM[code] ?? BY_CERTIFICATE_PROBLEM[tlsProblem];
 }
 

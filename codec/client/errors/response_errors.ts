@@ -37,7 +37,7 @@ const MAX_QUOTED_LENGTH = 500;
 export function throwOnError<Response extends object>(response: Response): Response {
   const errors = findFailures(response);
   if (errors.length === 0) return response;
-  const sorted = [...errors].sort((a, b) => Number(a.retriable) - Number(b.retriable));
+  const sorted = errors.toSorted((a, b) => Number(a.retriable) - Number(b.retriable));
   const listed = sorted.slice(0, MAX_LISTED_ERRORS).map(describeError);
   if (errors.length > listed.length) listed.push(`and ${errors.length - listed.length} more`);
   const details = { reason: "ERROR_RESPONSE", sent: "maybe", errorCode: sorted[0]!.code } as const;

@@ -78,7 +78,7 @@ export class RuleIssues {
 
   /** Returns the issues, ordered by column. */
   toArray(): OptionIssue[] {
-    return [...this.#issues].sort((a, b) => (a.column ?? 0) - (b.column ?? 0));
+    return this.#issues.toSorted((a, b) => (a.column ?? 0) - (b.column ?? 0));
   }
 
   #add(

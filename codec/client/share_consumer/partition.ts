@@ -93,7 +93,7 @@ export class SharePartition implements LockOwner {
   /** Returns a lock for each acquired offset, in ascending order. */
   acquire({ acquiredRecords }: Fetched, expiresMs: number): Lock[] {
     const nowMs = this.#context.clock.nowMs();
-    const ranges = [...acquiredRecords].sort((a, b) => Number(a.firstOffset - b.firstOffset));
+    const ranges = acquiredRecords.toSorted((a, b) => Number(a.firstOffset - b.firstOffset));
     const locks: Lock[] = [];
     for (const { firstOffset, lastOffset, deliveryCount } of ranges) {
       const previous = locks.at(-1)?.offset ?? -1n;
@@ -296,7 +296,7 @@ function toRanges(
   getType: (lock: Lock) => number,
 ): Range[] {
   const ranges: Range[] = [];
-  for (const lock of [...locks].sort((a, b) => a.offset < b.offset ? -1 : 1)) {
+  for (const lock of locks.toSorted((a, b) => a.offset < b.offset ? -1 : 1)) {
     const { offset } = lock;
     const type = getType(lock);
     const last = ranges.at(-1);

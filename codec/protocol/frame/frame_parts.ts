@@ -67,7 +67,6 @@ export function decodeBody<Body>(
       return readMessageAgain(error, r, read, version, allowTrailingBytes) as Body;
     }
   }
-  // Node 20 needs over 1 µs for a spread that replaces a property.
   const bodyOptions = { allowTrailingBytes, limits, replaceInvalidUtf8, reader: options.reader };
   try {
     return decode.call(api, frame.subarray(bodyStart), version, bodyOptions);

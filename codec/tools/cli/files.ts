@@ -12,6 +12,7 @@ const SYSTEM_ERRORS: Readonly<Record<string, string>> = {
   EISDIR: "it is a directory",
   EACCES: "permission denied",
   EPERM: "permission denied",
+  ERR_ACCESS_DENIED: "permission denied. Run Node with --allow-fs-read.",
   NotCapable: "permission denied. Run Deno with --allow-read.",
 };
 

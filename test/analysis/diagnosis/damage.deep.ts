@@ -7,11 +7,14 @@ import {
   readPackets,
   VALUES,
 } from "./damage.ts";
+import { RECORDINGS, testSnapLengths } from "./snap_length.ts";
 
 describe("A damaged capture of healthy traffic", () => {
   for (const name of HEALTHY) {
     it(`shows nothing that did not happen in ${name}`, async () => {
-      expect((await damageRepeatedly(name, await readPackets(name), 10)).inventions).toEqual([]);
+      const { inventions, framesKept } = await damageRepeatedly(name, await readPackets(name), 10);
+      expect(inventions).toEqual([]);
+      expect(framesKept).toBeGreaterThan(0.8);
     });
   }
 
@@ -31,3 +34,5 @@ describe("A damaged capture of an incident", () => {
     });
   }
 });
+
+describe("A snap length", () => testSnapLengths(RECORDINGS));

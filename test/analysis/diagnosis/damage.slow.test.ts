@@ -8,6 +8,7 @@ import {
   generateTraffic,
   listFalseAllClears,
   readPackets,
+  sample,
   toFile,
   VALUES,
 } from "./damage.ts";
@@ -15,9 +16,9 @@ import { diagnose, listProblems } from "./scenario.ts";
 
 const HEADER_BYTES = 66;
 
-// `damage.deep.ts` checks the same with more seeds.
+// `damage.deep.ts` checks the same with every recording and more seeds.
 describe("A damaged capture of healthy traffic", () => {
-  for (const name of HEALTHY) {
+  for (const name of sample(HEALTHY)) {
     it(`shows nothing that did not happen in ${name}`, async () => {
       const { inventions, framesKept } = await damageRepeatedly(name, await readPackets(name), 1);
       expect(inventions).toEqual([]);
@@ -37,7 +38,7 @@ describe("A damaged capture of healthy traffic", () => {
 });
 
 describe("A damaged capture of an incident", () => {
-  for (const [name] of INCIDENTS) {
+  for (const [name] of sample(INCIDENTS)) {
     it(`is not healthy while it has a trace of ${name}`, async () => {
       const packets = await readPackets(`incidents/${name}`);
       expect(await listFalseAllClears(name, packets, 1)).toEqual([]);

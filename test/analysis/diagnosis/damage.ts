@@ -337,3 +337,8 @@ function claimsEvent({ kind, severity, detail, end }: Finding, seconds: number):
 function listMissing(set: ReadonlySet<string>, wanted: ReadonlySet<string>): string[] {
   return [...wanted].filter((value) => !set.has(value));
 }
+
+/** Returns the recordings of a sweep that the slow suite runs. The deep suite runs them all. */
+export function sample<Recording>(recordings: readonly Recording[]): Recording[] {
+  return recordings.filter((_, i) => i % 5 === 0);
+}

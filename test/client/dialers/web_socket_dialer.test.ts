@@ -122,7 +122,7 @@ describe("webSocketDialer.open", () => {
     }
   });
 
-  it("rejects after an error that no close event follows, as on Node 22", async () => {
+  it("rejects after an error that no close event follows", async () => {
     sockets = [];
     const opening = getFailure(dialer.open(target, signal));
     sockets[0]!.onerror?.({ type: "error" } as never);

@@ -140,7 +140,7 @@ describe("a producer's batches", () => {
         bootstrapServers: cluster.bootstrapServers,
         dialer: memoryDial(cluster.brokers),
         compressionType: codec,
-        compressors: { zstd: storedZstd }, // Not every runtime has zstd.
+        compressors: { zstd: storedZstd },
       });
       const values = range(300).map((i) => `${i ** 5}`);
       await Promise.all(values.map((value) => producer.send({ topic: "orders", value })));

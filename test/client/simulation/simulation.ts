@@ -38,8 +38,8 @@ export interface Run {
   readonly seen: ReadonlySet<string>;
 }
 
-/** The slow suite runs the seeds up to this one, and the deep suite those after it. */
-export const LAST_CI_SEED = 360;
+/** The seeds up to this one reach every situation. The slow suite runs a third of them. */
+export const LAST_COVERAGE_SEED = 360;
 /** The same for the series that judge service. */
 export const LAST_SERVICE_SEEDS = { turns: 15, downloads: 5, memory: 45, idle: 30 };
 

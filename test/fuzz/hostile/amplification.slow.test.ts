@@ -66,7 +66,7 @@ describe("a decoded message", () => {
     expect(costs.at(-1)!.ratio).toBeGreaterThan(0);
   });
 
-  it("is rejected if it consists of tiny JoinGroup members, which exceed that on Node 24", () => {
+  it("is rejected if it consists of tiny JoinGroup members, which exceed that", () => {
     const target = getMessageVersion(getCodec("JoinGroupResponse"), 9);
     const [field] = findArrayFields([target]);
     const body = encodeFilling({ field: field!, outer: 1, inner: 50_000, bytes: 1 });

@@ -414,7 +414,7 @@ export class ClassicMembership extends Membership {
         .map(formatPartition),
     );
     const existing = subscription.listPartitions();
-    return [...previous.topics].sort().join() !== subscription.topics.join() ||
+    return previous.topics.toSorted().join() !== subscription.topics.join() ||
       owned.size > existing.length || existing.some((it) => !owned.has(formatPartition(it)));
   }
 

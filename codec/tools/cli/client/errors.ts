@@ -101,9 +101,10 @@ export function explainError(error: unknown): { lines: string[]; status: number 
   if (missing) {
     return { lines: [`Cannot run the command: ${missing}.`], status: ExitStatus.FAILURE };
   }
-  // Deno's error for a missing permission names the flag that grants it.
-  const { name, message } = Object(error);
-  const isClear = error instanceof DecodeError || name === "NotCapable";
+  // The runtime's error for a missing permission names the flag that grants it.
+  const { name, code, message } = Object(error);
+  const isClear = error instanceof DecodeError || name === "NotCapable" ||
+    code === "ERR_ACCESS_DENIED";
   return { lines: [isClear ? message : describeFailure(error)], status: ExitStatus.FAILURE };
 }
 

@@ -77,7 +77,7 @@ function formatSpread({ min, max }: PodDescription["leaderSpread"]): string {
 /** Returns sorted broker IDs with consecutive ones as ranges, such as `1, 3-7`. */
 function formatBrokerIds(ids: readonly number[]): string {
   const ranges: [first: number, last: number][] = [];
-  for (const id of [...ids].sort((a, b) => a - b)) {
+  for (const id of ids.toSorted((a, b) => a - b)) {
     const range = ranges.at(-1);
     if (range?.[1] === id - 1) range[1] = id;
     else ranges.push([id, id]);

@@ -40,7 +40,7 @@ async function fetchCluster(caller: Caller): Promise<KnownCluster> {
     brokers: [...brokers, ...unlisted].sort((a, b) => a.id - b.id),
     topics: topics.map(({ name, partitions }) => ({
       name,
-      partitions: [...partitions].sort((a, b) => a.partition - b.partition),
+      partitions: partitions.toSorted((a, b) => a.partition - b.partition),
     })).sort((a, b) => compareText(a.name, b.name)),
   };
 }

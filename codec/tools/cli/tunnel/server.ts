@@ -23,6 +23,7 @@ import { formatAddress } from "../../../client/machine/address.ts";
 import type { Endpoint } from "../../../client/redirect/decision.ts";
 import { parseHost, splitHostPort } from "../../../client/redirect/host.ts";
 import { quote } from "../../../protocol/wire/escape.ts";
+import { requireListenPermission } from "../../../platform/tcp_listeners.ts";
 import { BrokerLink, shareLinkSettings } from "../../../proxy/broker_link.ts";
 import type { LinkSettings } from "../../../proxy/options.ts";
 import { LINGER_MS, Relay, type RelayOptions } from "../../../proxy/relay.ts";
@@ -121,6 +122,7 @@ export async function startTunnel(options: TunnelOptions): Promise<Tunnel> {
   server.on("upgrade", (request, socket, head) => {
     webSockets.handleUpgrade(request, socket, head, accept);
   });
+  await requireListenPermission(listen);
   await once(server.listen(listen.port, listen.host), "listening");
   server.on("error", ({ message }) => log(`Cannot accept a connection: ${message}`));
 
