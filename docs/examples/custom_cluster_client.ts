@@ -69,8 +69,13 @@ class Socket {
   readonly #opening = new AbortController();
   #conn: Deno.Conn | undefined;
   #writer: WritableStreamDefaultWriter<Uint8Array> | undefined;
+  readonly id: { connection: string; attempt: number };
+  readonly onClose: () => void;
 
-  constructor(readonly id: { connection: string; attempt: number }, readonly onClose: () => void) {}
+  constructor(id: Socket["id"], onClose: () => void) {
+    this.id = id;
+    this.onClose = onClose;
+  }
 
   async open(hostname: string, port: number): Promise<void> {
     try {

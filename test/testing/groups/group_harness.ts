@@ -48,8 +48,11 @@ export function createProtocols(...names: string[]) {
 
 export class GroupHarness {
   nowMs = 0;
+  broker: FakeBroker;
 
-  constructor(public broker: FakeBroker = new FakeBroker({ topics: [ORDERS] })) {}
+  constructor(broker: FakeBroker = new FakeBroker({ topics: [ORDERS] })) {
+    this.broker = broker;
+  }
 
   /** Sends a request on a new connection. The result returns the response once there is one. */
   start<Req, Res>(api: Api<Req, Res>, request: NoInfer<Req>, version = api.maxVersion) {
