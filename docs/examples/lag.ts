@@ -23,7 +23,7 @@ for (const { topic, partition, committed = "-", end, lag = "-" } of offsets) {
   else if (lag < 0n) console.error(`The offset of ${topic}-${partition} is beyond its end.`);
 }
 if (state !== "Stable") {
-  console.error(`The group is ${state}: partitions without an offset may be missing.`);
+  console.error(`The group is ${state}: topics without an offset may be missing.`);
 }
 if (offsets.length === 0 && !process.exitCode) {
   console.error("The group has no offsets that you may see.");

@@ -53,7 +53,7 @@ export function compare(a: string, b: string): number {
 
 // Keywords, parameters and imports that a field's local variable must not shadow.
 const RESERVED_NAMES = new Set(
-  ("r w m n i p x key list tag version unknown unknownTaggedFields undefined " +
+  ("r w m n i p x raw checkSpelling findMisspelling key list tag version unknown unknownTaggedFields undefined " +
     "flexible emptyBytes endTag hasNoTags requireDefault requireNoTags isEmptyBytes isEmptyList isStruct orNull decodeCachedText runDecode runEncode allocateList startTag " +
     "arguments await break case catch class const continue debugger default delete do else enum " +
     "eval export extends false finally for function if implements import in instanceof interface " +

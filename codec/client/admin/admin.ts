@@ -16,6 +16,11 @@ import { quote } from "../../protocol/wire/escape.ts";
 import { formatPartition } from "../cluster/partitions.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
 import type { AsyncDisposal } from "../cluster_client/client.ts";
+import {
+  guardMethods,
+  rejectExtraObject,
+  type Signatures,
+} from "../cluster_client/extra_arguments.ts";
 import { resolveClientOptions } from "../cluster_client/options.ts";
 import { checkVersionCaps } from "../cluster_client/version_caps.ts";
 import { anOffset, aPosition } from "../consumer/options.ts";
@@ -33,6 +38,24 @@ import { createPartitions, createTopics, deleteTopics } from "./topics.ts";
 import type { Admin, AdminOptions, ConfigResource } from "./types.ts";
 
 type Steps<Result> = (operation: Operation) => Promise<Result>;
+
+const METHODS: Signatures<Admin> = {
+  createTopics: [2, "async"],
+  listTopics: [0, "async"],
+  describeTopics: [1, "async"],
+  createPartitions: [1, "async"],
+  deleteTopics: [1, "async"],
+  listOffsets: [2, "async"],
+  listGroups: [0, "async"],
+  describeGroup: [2, "async"],
+  resetOffsets: [2, "async"],
+  deleteGroups: [1, "async"],
+  describeConfigs: [1, "async"],
+  alterConfigs: [2, "async"],
+  describeCluster: [0, "async"],
+  call: [3, "async"],
+  close: [0, "async"],
+};
 
 /**
  * Connects an admin client.
@@ -52,8 +75,9 @@ type Steps<Result> = (operation: Operation) => Promise<Result>;
  * await admin.close();
  * ```
  */
-export function connectAdmin(options: AdminOptions): Promise<Admin> {
-  return open(options, createAdmin);
+export async function connectAdmin(options: AdminOptions): Promise<Admin> {
+  rejectExtraObject("connectAdmin", arguments, 1);
+  return guardMethods(await open(options, createAdmin), METHODS);
 }
 
 /**

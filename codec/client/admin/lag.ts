@@ -2,11 +2,11 @@
 // of the other partitions, and an error for each partition that is unavailable.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { OffsetSpec } from "../../protocol/enums.ts";
+import { IsolationLevel, OffsetSpec } from "../../protocol/enums.ts";
 import { OffsetFetch } from "../../protocol/messages/offset-fetch.ts";
 import { quote } from "../../protocol/wire/escape.ts";
 import { EncodeError } from "../../protocol/wire/mod.ts";
-import { formatPartition } from "../cluster/partitions.ts";
+import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { addContext, toClientError } from "../errors/causes.ts";
 import { ClientError } from "../errors/client_error.ts";
 import {
@@ -14,6 +14,7 @@ import {
   createOmissionError,
   createResponseError,
 } from "../errors/response_errors.ts";
+import { findAssignments } from "./assignments.ts";
 import {
   comparePartitions,
   describeMembers,
@@ -29,6 +30,7 @@ import {
   OFFSETS_TOPIC,
   type Progress,
 } from "./groups.ts";
+import { fetchMetadata } from "./metadata.ts";
 import { describeOffline, type FoundOffsets } from "./offsets.ts";
 import { shouldRetry } from "./operation.ts";
 import { PartialGroupError } from "./partial_group_error.ts";
@@ -56,13 +58,26 @@ interface Lag {
 /** The result of `listGroupsWithLag`. */
 export interface GroupList {
   /** The groups. If a group's offsets could not be read, its `lag` is that error. */
-  readonly groups: readonly (GroupListing & { readonly lag: Lag | ClientError })[];
+  readonly groups: readonly (GroupListing & {
+    readonly lag: Lag | ClientError;
+    /** Without the assignment, `lag` lacks any topic in which the group has not committed yet. */
+    readonly isAssignmentKnown: boolean;
+  })[];
   /**
    * Why groups may be missing from `groups`. Each entry names a broker that has not listed its
    * groups, such as `node 2`, or a partition of `__consumer_offsets` whose leader is missing or has
    * changed.
    */
   readonly unlisted: readonly { readonly name: string; readonly error: ClientError }[];
+}
+
+/** What is known about the logs of the topics that some groups read. */
+interface Logs {
+  /** All partitions, by topic. */
+  readonly partitions: ReadonlyMap<string, readonly TopicPartition[]>;
+  readonly ends: FoundOffsets;
+  /** Only for the partitions in which a group has no offset, unless they end at 0. */
+  readonly starts: FoundOffsets;
 }
 
 /** A group's offsets as its coordinator has stored them, or why they could not be read. */
@@ -80,9 +95,7 @@ export async function describeGroup(
         : fetchProgress(coordinator, group);
       return { group, progress: await fetching };
     }, ({ progress }) => listErrors(progress));
-    // Read the end offsets after the committed ones. In the other order, the group could meanwhile
-    // commit past the end that we had read, and the lag would be negative.
-    return { group, ...toLag(progress, await reader.findOffsets(progress, OffsetSpec.LATEST)) };
+    return { group, ...toLag(progress, await readLogs(reader, [progress])) };
   };
   const { group, offsets, unavailable } = await read().catch((error) => {
     throw addContext(`describe group ${quote(groupId)}`, toClientError(error));
@@ -122,11 +135,11 @@ export async function listGroupsWithLag(reader: BestEffortReader): Promise<Group
       ...groups.flatMap(({ stored }) => listErrors(stored)),
     ],
   );
-  const all = groups.flatMap(({ stored }) => stored instanceof ClientError ? [] : stored);
-  const ends = await reader.findOffsets(listUnique(all), OffsetSpec.LATEST);
+  const all = groups.flatMap(({ stored }) => stored instanceof ClientError ? [] : [stored]);
+  const logs = await readLogs(reader, all);
   return {
     groups: groups.map(({ stored, ...group }) => (
-      { ...group, lag: stored instanceof ClientError ? stored : toLag(stored, ends) }
+      { ...group, lag: stored instanceof ClientError ? stored : toLag(stored, logs) }
     )),
     unlisted,
   };
@@ -158,12 +171,13 @@ async function listGroupsWithOffsets(reader: BestEffortReader) {
 
 /**
  * Fetches the offsets of the groups that the broker `node` has listed, and adds them as `stored`.
+ * As in `fetchProgress`, that includes the assigned partitions without an offset.
  */
 async function addOffsets(
   reader: BestEffortReader,
   node: number,
   groups: readonly GroupListing[],
-): Promise<(GroupListing & { stored: OffsetsOrError })[]> {
+): Promise<(GroupListing & { stored: OffsetsOrError; isAssignmentKnown: boolean })[]> {
   const found = new Map<string, OffsetsOrError>();
   for (const isShare of [false, true]) {
     const groupIds = groups.filter(({ type }) => isShare === (type === "share"))
@@ -177,7 +191,14 @@ async function addOffsets(
       }
     }
   }
-  return groups.map((group) => ({ ...group, stored: found.get(group.groupId)! }));
+  const assignments = await findAssignments(reader, node, groups);
+  return groups.map((group) => {
+    const [offsets, assigned] = [found.get(group.groupId)!, assignments.get(group.groupId)];
+    const stored = offsets instanceof ClientError
+      ? offsets
+      : listUnique([...assigned ?? [], ...offsets]);
+    return { ...group, stored, isAssignmentKnown: assigned !== undefined };
+  });
 }
 
 /**
@@ -209,17 +230,54 @@ async function fetchBatch(
   return found;
 }
 
-/** Computes the lag of each partition, and leaves out the partitions that have been deleted. */
-function toLag(progress: readonly Progress[], ends: FoundOffsets): Lag {
+/**
+ * Reads the logs of the topics in the progress of these groups. Call it after reading their offsets.
+ * In the other order, a group could commit past the end that we had read, and get a negative lag.
+ */
+async function readLogs(reader: BestEffortReader, groups: readonly Progress[][]): Promise<Logs> {
+  const names = [...new Set(groups.flat().map(({ topic }) => topic))];
+  const topics = names.length > 0
+    ? (await reader.retry(() => fetchMetadata(reader, names))).topics
+    : [];
+  const partitions = new Map(topics.map(({ name, partitions }) => [
+    name!,
+    partitions.map((it) => ({ topic: name!, partition: it.partitionIndex })),
+  ]));
+  const find = (wanted: readonly Progress[], timestamp: bigint) =>
+    reader.findOffsets(listUnique(wanted), timestamp, IsolationLevel.READ_UNCOMMITTED, topics);
+  const all = groups.flatMap((progress) => addOtherPartitions(progress, partitions));
+  const ends = await find(all, OffsetSpec.LATEST);
+  const mayBeEmpty = all.filter((it) => {
+    const end = ends.get(formatPartition(it));
+    return it.committed === undefined && typeof end === "bigint" && end > 0n;
+  });
+  return { partitions, ends, starts: await find(mayBeEmpty, OffsetSpec.EARLIEST) };
+}
+
+/** A group can be far behind in a partition of its topics for which it has committed nothing. */
+function addOtherPartitions(
+  progress: readonly Progress[],
+  partitions: Logs["partitions"],
+): Progress[] {
+  const names = [...new Set(progress.map(({ topic }) => topic))];
+  return listUnique([...names.flatMap((name) => partitions.get(name) ?? []), ...progress]);
+}
+
+/** Computes the lag in each partition of a group's topics, except those that have been deleted. */
+function toLag(progress: readonly Progress[], { partitions, ends, starts }: Logs): Lag {
   const offsets: Lag["offsets"][number][] = [];
   const unavailable: Lag["unavailable"][number][] = [];
-  for (const { topic, partition, committed, metadata, shareLag, error } of progress) {
-    const end = ends.get(formatPartition({ topic, partition }));
+  const all = addOtherPartitions(progress, partitions).sort(comparePartitions);
+  for (const { topic, partition, committed, metadata, shareLag, error } of all) {
+    const key = formatPartition({ topic, partition });
+    const [start = 0n, end] = [starts.get(key), ends.get(key)];
     if (end === undefined) continue;
     if (end instanceof ClientError) unavailable.push({ topic, partition, committed, error: end });
     else if (error) unavailable.push({ topic, partition, committed, error });
     else {
-      const lag = shareLag ?? (committed === undefined ? undefined : end - committed);
+      // In an empty partition, it does not matter where the group will start.
+      const position = committed ?? (start === end ? end : undefined);
+      const lag = shareLag ?? (position === undefined ? undefined : end - position);
       offsets.push({ topic, partition, committed, metadata, end, lag });
     }
   }

@@ -171,7 +171,7 @@ export interface GroupDescription extends GroupListing {
      */
     readonly isUnreadable?: true | undefined;
   }[];
-  /** The partitions that have a committed offset or a member, sorted by topic and index. */
+  /** All partitions of the topics in which the group has an offset or an assignment, sorted. */
   readonly offsets: readonly (TopicPartition & {
     /**
      * The committed offset, or `undefined` if there is none. For a share group it is the stored
@@ -188,9 +188,9 @@ export interface GroupDescription extends GroupListing {
     /** The high watermark. */
     readonly end: bigint;
     /**
-     * `end - committed`, or `undefined` without a committed offset. For a share group, the records
-     * that are already finished are subtracted. The lag counts offsets, so it includes transaction
-     * markers and records that compaction has removed.
+     * `end - committed`. Without a committed offset, it is 0 for an empty partition, and otherwise
+     * `undefined`. For a share group, the records that are already finished are subtracted. The lag
+     * counts offsets, so it includes transaction markers and records that compaction has removed.
      */
     readonly lag: bigint | undefined;
   })[];

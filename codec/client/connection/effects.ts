@@ -78,7 +78,7 @@ export type ConnectionAction =
        * Do not modify or transfer these bytes. A large request takes two writes: header, then body.
        */
       readonly bytes: Uint8Array;
-      /** The bytes contain credentials and must not be logged. */
+      /** The bytes contain credentials. `console.log` and `JSON.stringify` show only their length. */
       readonly secret?: true;
     }
     /** Close the socket after pending writes have been sent. */

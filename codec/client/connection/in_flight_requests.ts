@@ -240,6 +240,7 @@ export class InFlightRequests {
   private emitWrite(bytes: Uint8Array, secret: boolean): number {
     const writeSeq = this.nextWriteSeq++;
     const action = { type: "write", writeSeq, bytes, attempt: this.attempt } as const;
+    if (secret) hideFromLogs(bytes);
     this.engine.emit(secret ? { ...action, secret } : action);
     return writeSeq;
   }
@@ -452,4 +453,16 @@ function frameSizeFailure(
     );
   }
   return protocolFailure("TOO_LARGE", `received a frame larger than the limit of ${maxSize} bytes`);
+}
+
+/**
+ * Makes `console.log` and `JSON.stringify` show only the length. This is set on the bytes and not on
+ * their effect, so that it also applies to a copy of the effect.
+ */
+function hideFromLogs(bytes: Uint8Array): void {
+  const mask = { value: () => `«${bytes.length} bytes»`, configurable: true };
+  Object.defineProperties(bytes, {
+    toJSON: mask,
+    [Symbol.for("nodejs.util.inspect.custom")]: mask,
+  });
 }

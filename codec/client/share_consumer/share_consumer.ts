@@ -13,6 +13,11 @@ import { aFunction, oneOf, required, validateOptions } from "../../protocol/opti
 import { formatPartition } from "../cluster/partitions.ts";
 import { resolveClientOptions } from "../cluster_client/options.ts";
 import type { CloseOptions } from "../cluster_client/client.ts";
+import {
+  guardMethods,
+  rejectExtraObject,
+  type Signatures,
+} from "../cluster_client/extra_arguments.ts";
 import { limitDisconnects } from "../consumer/shared/disconnects.ts";
 import {
   aConcurrency,
@@ -39,6 +44,17 @@ import { SHARE_CONSUMER_OPTIONS, type ShareConsumerOptions, type ShareContext } 
 import { Queue, type Work } from "./queue.ts";
 import { warnOfSkippedRecords } from "./start_offsets.ts";
 import type { ShareConsumer, ShareConsumerMetrics } from "./types.ts";
+
+const METHODS: Signatures<ShareConsumer> = {
+  forEach: [2, "async"],
+  batches: [1, "sync"],
+  forEachBatch: [2, "async"],
+  acknowledge: [2, "sync"],
+  subscribe: [1, "async"],
+  metrics: [0, "sync"],
+  status: [0, "sync"],
+  close: [1, "async"],
+};
 
 /**
  * Connects a share consumer to a cluster, and joins its group in the background. It needs Kafka
@@ -75,8 +91,9 @@ import type { ShareConsumer, ShareConsumerMetrics } from "./types.ts";
  *
  * @experimental
  */
-export function connectShareConsumer(options: ShareConsumerOptions): Promise<ShareConsumer> {
-  return connectWithLimits(options, {});
+export async function connectShareConsumer(options: ShareConsumerOptions): Promise<ShareConsumer> {
+  rejectExtraObject("connectShareConsumer", arguments, 1);
+  return await connectWithLimits(options, {});
 }
 
 /**
@@ -94,7 +111,7 @@ export async function connectWithLimits(
     const subscription = new Subscription(context);
     await context.retryConnect(() => subscription.load());
     const budget = new MemoryBudget(settings.fetchMaxBytes, limits);
-    return new ShareConsumerImpl(context, budget, subscription);
+    return guardMethods(new ShareConsumerImpl(context, budget, subscription), METHODS);
   }, (client) => prepareConsumer(client, settings));
 }
 

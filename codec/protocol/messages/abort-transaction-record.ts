@@ -10,7 +10,9 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   COMPACT,
   type DecodeOptions,
   endTag,
@@ -146,6 +148,8 @@ function readAbortTransactionRecord(r: Reader): AbortTransactionRecord {
 
 function writeAbortTransactionRecord(w: Writer, m: AbortTransactionRecordInit): void {
   const { reason = null, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.Reason !== undefined) checkSpelling(w, m, "reason");
   const hasReason = reason !== null;
   let unknown = writeTagCount(w, unknownTaggedFields, hasReason ? 1 : 0);
   unknown = writeTagsBefore(w, unknown, 0);

@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -468,6 +470,10 @@ function writeAddPartitionsToTxnRequestTransactionList(
       topics,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.VerifyOnly !== undefined || raw.verify_only !== undefined) {
+      checkSpelling(w, m, "verifyOnly");
+    }
     writeString(w, "transactionalId", transactionalId, COMPACT);
     let p = w.reserve(11);
     p = putInt64(w, p, "producerId", producerId);
@@ -498,6 +504,20 @@ function writeAddPartitionsToTxnRequest(
     v3AndBelowTopics = EMPTY,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.Transactions !== undefined) checkSpelling(w, m, "transactions");
+  if (raw.V3AndBelowTransactionalId !== undefined || raw.v3_and_below_transactional_id !== undefined) {
+    checkSpelling(w, m, "v3AndBelowTransactionalId");
+  }
+  if (raw.V3AndBelowProducerId !== undefined || raw.v3_and_below_producer_id !== undefined) {
+    checkSpelling(w, m, "v3AndBelowProducerId");
+  }
+  if (raw.V3AndBelowProducerEpoch !== undefined || raw.v3_and_below_producer_epoch !== undefined) {
+    checkSpelling(w, m, "v3AndBelowProducerEpoch");
+  }
+  if (raw.V3AndBelowTopics !== undefined || raw.v3_and_below_topics !== undefined) {
+    checkSpelling(w, m, "v3AndBelowTopics");
+  }
   if (version >= 4) {
     writeAddPartitionsToTxnRequestTransactionList(
       w,
@@ -986,6 +1006,17 @@ function writeAddPartitionsToTxnResponse(
     resultsByTopicV3AndBelow = EMPTY,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ResultsByTransaction !== undefined || raw.results_by_transaction !== undefined) {
+    checkSpelling(w, m, "resultsByTransaction");
+  }
+  if (raw.ResultsByTopicV3AndBelow !== undefined || raw.results_by_topic_v3_and_below !== undefined) {
+    checkSpelling(w, m, "resultsByTopicV3AndBelow");
+  }
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   if (version >= 4) writeInt16(w, "errorCode", errorCode);
   if (version >= 4) {

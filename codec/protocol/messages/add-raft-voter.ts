@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -340,6 +342,10 @@ function writeAddRaftVoterRequest(w: Writer, m: AddRaftVoterRequestInit, version
     ackWhenCommitted = true,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.AckWhenCommitted !== undefined || raw.ack_when_committed !== undefined) {
+    checkSpelling(w, m, "ackWhenCommitted");
+  }
   writeNullableString(w, "clusterId", clusterId, COMPACT);
   let p = w.reserve(24);
   p = putInt32(w, p, "timeoutMs", timeoutMs);
@@ -494,6 +500,14 @@ function readAddRaftVoterResponse(r: Reader): AddRaftVoterResponse {
 
 function writeAddRaftVoterResponse(w: Writer, m: AddRaftVoterResponseInit): void {
   const { throttleTimeMs = 0, errorCode = 0, errorMessage = "", unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+    checkSpelling(w, m, "errorMessage");
+  }
   let p = w.reserve(6);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   putInt16(w, p, "errorCode", errorCode);

@@ -10,8 +10,10 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -166,6 +168,10 @@ function readAllocateProducerIdsRequest(r: Reader): AllocateProducerIdsRequest {
 
 function writeAllocateProducerIdsRequest(w: Writer, m: AllocateProducerIdsRequestInit): void {
   const { brokerId, brokerEpoch = MINUS_ONE, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.BrokerEpoch !== undefined || raw.broker_epoch !== undefined) {
+    checkSpelling(w, m, "brokerEpoch");
+  }
   let p = w.reserve(12);
   p = putInt32(w, p, "brokerId", brokerId);
   putInt64(w, p, "brokerEpoch", brokerEpoch);
@@ -347,6 +353,11 @@ function writeAllocateProducerIdsResponse(w: Writer, m: AllocateProducerIdsRespo
     producerIdLen,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
   let p = w.reserve(18);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   p = putInt16(w, p, "errorCode", errorCode);

@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   type InvalidText,
@@ -430,6 +432,8 @@ function writeAlterClientQuotasRequestOpDataList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { key: key_, value, remove = false, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.Remove !== undefined) checkSpelling(w, m, "remove");
     writeString(w, "key", key_, flexible);
     let p = w.reserve(9);
     p = putFloat64(w, p, "value", value);
@@ -471,6 +475,10 @@ function writeAlterClientQuotasRequest(
 ): void {
   const flexible = version >= 1;
   const { entries, validateOnly = false, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ValidateOnly !== undefined || raw.validate_only !== undefined) {
+    checkSpelling(w, m, "validateOnly");
+  }
   writeAlterClientQuotasRequestEntryDataList(
     w,
     entries,
@@ -795,6 +803,13 @@ function writeAlterClientQuotasResponseEntryDataList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { errorCode = 0, errorMessage = "", entity, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);
     writeAlterClientQuotasResponseEntityDataList(
@@ -816,6 +831,10 @@ function writeAlterClientQuotasResponse(
 ): void {
   const flexible = version >= 1;
   const { throttleTimeMs = 0, entries, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeAlterClientQuotasResponseEntryDataList(
     w,

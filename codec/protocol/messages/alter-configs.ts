@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   type InvalidText,
@@ -368,6 +370,10 @@ function writeAlterConfigsRequestResourceList(
 function writeAlterConfigsRequest(w: Writer, m: AlterConfigsRequestInit, version: number): void {
   const flexible = version >= 2;
   const { resources, validateOnly = false, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ValidateOnly !== undefined || raw.validate_only !== undefined) {
+    checkSpelling(w, m, "validateOnly");
+  }
   writeAlterConfigsRequestResourceList(
     w,
     resources,
@@ -613,6 +619,13 @@ function writeAlterConfigsResponseResourceResponseList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { errorCode = 0, errorMessage = "", resourceType, resourceName, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);
     writeInt8(w, "resourceType", resourceType);
@@ -626,6 +639,10 @@ function writeAlterConfigsResponseResourceResponseList(
 function writeAlterConfigsResponse(w: Writer, m: AlterConfigsResponseInit, version: number): void {
   const flexible = version >= 2;
   const { throttleTimeMs = 0, responses, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeAlterConfigsResponseResourceResponseList(
     w,

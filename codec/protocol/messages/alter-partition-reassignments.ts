@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -350,6 +352,8 @@ function writeAlterPartitionReassignmentsRequestReassignablePartitionList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, replicas = null, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.Replicas !== undefined) checkSpelling(w, m, "replicas");
     writeInt32(w, "partitionIndex", partitionIndex);
     writeList(w, replicas, writeNullableCount(w, "replicas", replicas, COMPACT), writeInt32);
     writeUnknownTags(w, unknownTaggedFields);
@@ -383,6 +387,11 @@ function writeAlterPartitionReassignmentsRequest(
   version: number,
 ): void {
   const { timeoutMs = 60000, allowReplicationFactorChange = true, topics, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.TimeoutMs !== undefined || raw.timeout_ms !== undefined) checkSpelling(w, m, "timeoutMs");
+  if (raw.AllowReplicationFactorChange !== undefined || raw.allow_replication_factor_change !== undefined) {
+    checkSpelling(w, m, "allowReplicationFactorChange");
+  }
   writeInt32(w, "timeoutMs", timeoutMs);
   if (version >= 1) writeBool(w, "allowReplicationFactorChange", allowReplicationFactorChange);
   else {
@@ -739,6 +748,13 @@ function writeAlterPartitionReassignmentsResponseReassignablePartitionResponseLi
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, errorCode = 0, errorMessage = "", unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
     let p = w.reserve(6);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     putInt16(w, p, "errorCode", errorCode);
@@ -781,6 +797,17 @@ function writeAlterPartitionReassignmentsResponse(
     responses,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.AllowReplicationFactorChange !== undefined || raw.allow_replication_factor_change !== undefined) {
+    checkSpelling(w, m, "allowReplicationFactorChange");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+    checkSpelling(w, m, "errorMessage");
+  }
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   if (version >= 1) writeBool(w, "allowReplicationFactorChange", allowReplicationFactorChange);
   writeInt16(w, "errorCode", errorCode);

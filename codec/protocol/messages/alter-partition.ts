@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -486,6 +488,10 @@ function writeAlterPartitionRequestBrokerStateList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { brokerId, brokerEpoch = MINUS_ONE, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.BrokerEpoch !== undefined || raw.broker_epoch !== undefined) {
+      checkSpelling(w, m, "brokerEpoch");
+    }
     let p = w.reserve(12);
     p = putInt32(w, p, "brokerId", brokerId);
     putInt64(w, p, "brokerEpoch", brokerEpoch);
@@ -512,6 +518,14 @@ function writeAlterPartitionRequestPartitionDataList(
       partitionEpoch,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.NewIsr !== undefined || raw.new_isr !== undefined) checkSpelling(w, m, "newIsr");
+    if (raw.NewIsrWithEpochs !== undefined || raw.new_isr_with_epochs !== undefined) {
+      checkSpelling(w, m, "newIsrWithEpochs");
+    }
+    if (raw.LeaderRecoveryState !== undefined || raw.leader_recovery_state !== undefined) {
+      checkSpelling(w, m, "leaderRecoveryState");
+    }
     let p = w.reserve(8);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     putInt32(w, p, "leaderEpoch", leaderEpoch);
@@ -545,6 +559,11 @@ function writeAlterPartitionRequestTopicDataList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { topicName = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.TopicName !== undefined || raw.topic_name !== undefined) {
+      checkSpelling(w, m, "topicName");
+    }
+    if (raw.TopicId !== undefined || raw.topic_id !== undefined) checkSpelling(w, m, "topicId");
     if (version <= 1) writeString(w, "topicName", topicName, COMPACT);
     if (version >= 2) writeUuid(w, "topicId", topicId);
     writeAlterPartitionRequestPartitionDataList(
@@ -564,6 +583,10 @@ function writeAlterPartitionRequest(
   version: number,
 ): void {
   const { brokerId, brokerEpoch = MINUS_ONE, topics, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.BrokerEpoch !== undefined || raw.broker_epoch !== undefined) {
+    checkSpelling(w, m, "brokerEpoch");
+  }
   let p = w.reserve(12);
   p = putInt32(w, p, "brokerId", brokerId);
   putInt64(w, p, "brokerEpoch", brokerEpoch);
@@ -968,6 +991,13 @@ function writeAlterPartitionResponsePartitionDataList(
       partitionEpoch,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.LeaderRecoveryState !== undefined || raw.leader_recovery_state !== undefined) {
+      checkSpelling(w, m, "leaderRecoveryState");
+    }
     let p = w.reserve(14);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     p = putInt16(w, p, "errorCode", errorCode);
@@ -993,6 +1023,11 @@ function writeAlterPartitionResponseTopicDataList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { topicName = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.TopicName !== undefined || raw.topic_name !== undefined) {
+      checkSpelling(w, m, "topicName");
+    }
+    if (raw.TopicId !== undefined || raw.topic_id !== undefined) checkSpelling(w, m, "topicId");
     if (version <= 1) writeString(w, "topicName", topicName, COMPACT);
     if (version >= 2) writeUuid(w, "topicId", topicId);
     writeAlterPartitionResponsePartitionDataList(
@@ -1012,6 +1047,11 @@ function writeAlterPartitionResponse(
   version: number,
 ): void {
   const { throttleTimeMs = 0, errorCode = 0, topics, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
   let p = w.reserve(6);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   putInt16(w, p, "errorCode", errorCode);

@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -688,6 +690,13 @@ function writeAlterShareGroupOffsetsResponsePartitionList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, errorCode = 0, errorMessage = null, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
     let p = w.reserve(6);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     putInt16(w, p, "errorCode", errorCode);
@@ -729,6 +738,14 @@ function writeAlterShareGroupOffsetsResponse(
     responses,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+    checkSpelling(w, m, "errorMessage");
+  }
   let p = w.reserve(6);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   putInt16(w, p, "errorCode", errorCode);

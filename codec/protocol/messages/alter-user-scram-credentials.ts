@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   type DecodeOptions,
   EMPTY,
@@ -406,6 +408,9 @@ function writeAlterUserScramCredentialsRequest(
   m: AlterUserScramCredentialsRequestInit,
 ): void {
   const { deletions = EMPTY, upsertions = EMPTY, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.Deletions !== undefined) checkSpelling(w, m, "deletions");
+  if (raw.Upsertions !== undefined) checkSpelling(w, m, "upsertions");
   writeAlterUserScramCredentialsRequestScramCredentialDeletionList(
     w,
     deletions,
@@ -641,6 +646,13 @@ function writeAlterUserScramCredentialsResponseResultList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { user, errorCode = 0, errorMessage = "", unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
     writeString(w, "user", user, COMPACT);
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -654,6 +666,10 @@ function writeAlterUserScramCredentialsResponse(
   m: AlterUserScramCredentialsResponseInit,
 ): void {
   const { throttleTimeMs = 0, results, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeAlterUserScramCredentialsResponseResultList(
     w,

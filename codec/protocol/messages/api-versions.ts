@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -226,6 +228,15 @@ function writeApiVersionsRequest(w: Writer, m: ApiVersionsRequestInit, version: 
     nodeId = -1,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ClientSoftwareName !== undefined || raw.client_software_name !== undefined) {
+    checkSpelling(w, m, "clientSoftwareName");
+  }
+  if (raw.ClientSoftwareVersion !== undefined || raw.client_software_version !== undefined) {
+    checkSpelling(w, m, "clientSoftwareVersion");
+  }
+  if (raw.ClusterId !== undefined || raw.cluster_id !== undefined) checkSpelling(w, m, "clusterId");
+  if (raw.NodeId !== undefined || raw.node_id !== undefined) checkSpelling(w, m, "nodeId");
   if (version >= 3) writeString(w, "clientSoftwareName", clientSoftwareName, flexible);
   if (version >= 3) writeString(w, "clientSoftwareVersion", clientSoftwareVersion, flexible);
   if (version >= 5) writeNullableString(w, "clusterId", clusterId, flexible);
@@ -772,6 +783,23 @@ function writeApiVersionsResponse(w: Writer, m: ApiVersionsResponseInit, version
     zkMigrationReady = false,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.SupportedFeatures !== undefined || raw.supported_features !== undefined) {
+    checkSpelling(w, m, "supportedFeatures");
+  }
+  if (raw.FinalizedFeaturesEpoch !== undefined || raw.finalized_features_epoch !== undefined) {
+    checkSpelling(w, m, "finalizedFeaturesEpoch");
+  }
+  if (raw.FinalizedFeatures !== undefined || raw.finalized_features !== undefined) {
+    checkSpelling(w, m, "finalizedFeatures");
+  }
+  if (raw.ZkMigrationReady !== undefined || raw.zk_migration_ready !== undefined) {
+    checkSpelling(w, m, "zkMigrationReady");
+  }
   writeInt16(w, "errorCode", errorCode);
   writeApiVersionsResponseApiVersionList(
     w,

@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   type DecodeOptions,
   type InvalidText,
@@ -424,6 +426,10 @@ function writeAssignReplicasToDirsRequestDirectoryDataList(
 
 function writeAssignReplicasToDirsRequest(w: Writer, m: AssignReplicasToDirsRequestInit): void {
   const { brokerId, brokerEpoch = MINUS_ONE, directories, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.BrokerEpoch !== undefined || raw.broker_epoch !== undefined) {
+    checkSpelling(w, m, "brokerEpoch");
+  }
   let p = w.reserve(12);
   p = putInt32(w, p, "brokerId", brokerId);
   putInt64(w, p, "brokerEpoch", brokerEpoch);
@@ -786,6 +792,10 @@ function writeAssignReplicasToDirsResponsePartitionDataList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, errorCode = 0, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
     let p = w.reserve(6);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     putInt16(w, p, "errorCode", errorCode);
@@ -836,6 +846,11 @@ function writeAssignReplicasToDirsResponseDirectoryDataList(
 
 function writeAssignReplicasToDirsResponse(w: Writer, m: AssignReplicasToDirsResponseInit): void {
   const { throttleTimeMs = 0, errorCode = 0, directories, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
   let p = w.reserve(6);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   putInt16(w, p, "errorCode", errorCode);

@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -476,6 +478,10 @@ function writeBeginQuorumEpochRequestPartitionDataList(
       leaderEpoch,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.VoterDirectoryId !== undefined || raw.voter_directory_id !== undefined) {
+      checkSpelling(w, m, "voterDirectoryId");
+    }
     let p = w.reserve(28);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     if (version >= 1) p = putUuid(w, p, "voterDirectoryId", voterDirectoryId);
@@ -542,6 +548,12 @@ function writeBeginQuorumEpochRequest(
     leaderEndpoints = EMPTY,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ClusterId !== undefined || raw.cluster_id !== undefined) checkSpelling(w, m, "clusterId");
+  if (raw.VoterId !== undefined || raw.voter_id !== undefined) checkSpelling(w, m, "voterId");
+  if (raw.LeaderEndpoints !== undefined || raw.leader_endpoints !== undefined) {
+    checkSpelling(w, m, "leaderEndpoints");
+  }
   writeNullableString(w, "clusterId", clusterId, flexible);
   if (version >= 1) writeInt32(w, "voterId", voterId);
   writeBeginQuorumEpochRequestTopicDataList(
@@ -982,6 +994,10 @@ function writeBeginQuorumEpochResponsePartitionDataList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, errorCode = 0, leaderId, leaderEpoch, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
     let p = w.reserve(14);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     p = putInt16(w, p, "errorCode", errorCode);
@@ -1041,6 +1057,11 @@ function writeBeginQuorumEpochResponse(
 ): void {
   const flexible = version >= 1;
   const { errorCode = 0, topics, nodeEndpoints = EMPTY, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.NodeEndpoints !== undefined || raw.node_endpoints !== undefined) {
+    checkSpelling(w, m, "nodeEndpoints");
+  }
   writeInt16(w, "errorCode", errorCode);
   writeBeginQuorumEpochResponseTopicDataList(
     w,

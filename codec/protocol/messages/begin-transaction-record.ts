@@ -11,7 +11,9 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   COMPACT,
   type DecodeOptions,
   endTag,
@@ -149,6 +151,8 @@ function readBeginTransactionRecord(r: Reader): BeginTransactionRecord {
 
 function writeBeginTransactionRecord(w: Writer, m: BeginTransactionRecordInit): void {
   const { name = null, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.Name !== undefined) checkSpelling(w, m, "name");
   const hasName = name !== null;
   let unknown = writeTagCount(w, unknownTaggedFields, hasName ? 1 : 0);
   unknown = writeTagsBefore(w, unknown, 0);

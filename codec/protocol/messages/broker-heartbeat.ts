@@ -10,8 +10,10 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   type DecodeOptions,
   EMPTY,
@@ -300,6 +302,16 @@ function writeBrokerHeartbeatRequest(
     cordonedLogDirs = null,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.BrokerEpoch !== undefined || raw.broker_epoch !== undefined) {
+    checkSpelling(w, m, "brokerEpoch");
+  }
+  if (raw.OfflineLogDirs !== undefined || raw.offline_log_dirs !== undefined) {
+    checkSpelling(w, m, "offlineLogDirs");
+  }
+  if (raw.CordonedLogDirs !== undefined || raw.cordoned_log_dirs !== undefined) {
+    checkSpelling(w, m, "cordonedLogDirs");
+  }
   let p = w.reserve(22);
   p = putInt32(w, p, "brokerId", brokerId);
   p = putInt64(w, p, "brokerEpoch", brokerEpoch);
@@ -526,6 +538,15 @@ function writeBrokerHeartbeatResponse(w: Writer, m: BrokerHeartbeatResponseInit)
     shouldShutDown,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.IsCaughtUp !== undefined || raw.is_caught_up !== undefined) {
+    checkSpelling(w, m, "isCaughtUp");
+  }
+  if (raw.IsFenced !== undefined || raw.is_fenced !== undefined) checkSpelling(w, m, "isFenced");
   let p = w.reserve(9);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   p = putInt16(w, p, "errorCode", errorCode);

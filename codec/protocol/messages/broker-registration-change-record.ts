@@ -10,7 +10,9 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   COMPACT,
   type DecodeOptions,
   EMPTY,
@@ -289,6 +291,15 @@ function writeBrokerRegistrationChangeRecord(
     cordonedLogDirs = null,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.Fenced !== undefined) checkSpelling(w, m, "fenced");
+  if (raw.InControlledShutdown !== undefined || raw.in_controlled_shutdown !== undefined) {
+    checkSpelling(w, m, "inControlledShutdown");
+  }
+  if (raw.LogDirs !== undefined || raw.log_dirs !== undefined) checkSpelling(w, m, "logDirs");
+  if (raw.CordonedLogDirs !== undefined || raw.cordoned_log_dirs !== undefined) {
+    checkSpelling(w, m, "cordonedLogDirs");
+  }
   let p = w.reserve(12);
   p = putInt32(w, p, "brokerId", brokerId);
   putInt64(w, p, "brokerEpoch", brokerEpoch);

@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -583,6 +585,15 @@ function writeBrokerRegistrationRequest(
     pod = null,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.IsMigratingZkBroker !== undefined || raw.is_migrating_zk_broker !== undefined) {
+    checkSpelling(w, m, "isMigratingZkBroker");
+  }
+  if (raw.LogDirs !== undefined || raw.log_dirs !== undefined) checkSpelling(w, m, "logDirs");
+  if (raw.PreviousBrokerEpoch !== undefined || raw.previous_broker_epoch !== undefined) {
+    checkSpelling(w, m, "previousBrokerEpoch");
+  }
+  if (raw.Pod !== undefined) checkSpelling(w, m, "pod");
   writeInt32(w, "brokerId", brokerId);
   writeString(w, "clusterId", clusterId, COMPACT);
   writeUuid(w, "incarnationId", incarnationId);
@@ -771,6 +782,14 @@ function readBrokerRegistrationResponse(r: Reader): BrokerRegistrationResponse {
 
 function writeBrokerRegistrationResponse(w: Writer, m: BrokerRegistrationResponseInit): void {
   const { throttleTimeMs = 0, errorCode = 0, brokerEpoch = MINUS_ONE, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.BrokerEpoch !== undefined || raw.broker_epoch !== undefined) {
+    checkSpelling(w, m, "brokerEpoch");
+  }
   let p = w.reserve(14);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   p = putInt16(w, p, "errorCode", errorCode);

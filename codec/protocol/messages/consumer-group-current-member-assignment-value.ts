@@ -11,7 +11,9 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   COMPACT,
   type DecodeOptions,
   EMPTY,
@@ -349,6 +351,10 @@ function writeConsumerGroupCurrentMemberAssignmentValueTopicPartitionsList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { topicId, partitions, assignmentEpochs = EMPTY, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.AssignmentEpochs !== undefined || raw.assignment_epochs !== undefined) {
+      checkSpelling(w, m, "assignmentEpochs");
+    }
     writeUuid(w, "topicId", topicId);
     writeInt32s(w, "partitions", partitions, COMPACT);
     const hasAssignmentEpochs = !isEmptyList(assignmentEpochs);

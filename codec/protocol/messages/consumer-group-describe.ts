@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -187,6 +189,10 @@ function readConsumerGroupDescribeRequest(r: Reader): ConsumerGroupDescribeReque
 
 function writeConsumerGroupDescribeRequest(w: Writer, m: ConsumerGroupDescribeRequestInit): void {
   const { groupIds, includeAuthorizedOperations = false, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.IncludeAuthorizedOperations !== undefined || raw.include_authorized_operations !== undefined) {
+    checkSpelling(w, m, "includeAuthorizedOperations");
+  }
   writeList(
     w,
     groupIds,
@@ -924,6 +930,17 @@ function writeConsumerGroupDescribeResponseMemberList(
       memberType = -1,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.InstanceId !== undefined || raw.instance_id !== undefined) {
+      checkSpelling(w, m, "instanceId");
+    }
+    if (raw.RackId !== undefined || raw.rack_id !== undefined) checkSpelling(w, m, "rackId");
+    if (raw.SubscribedTopicRegex !== undefined || raw.subscribed_topic_regex !== undefined) {
+      checkSpelling(w, m, "subscribedTopicRegex");
+    }
+    if (raw.MemberType !== undefined || raw.member_type !== undefined) {
+      checkSpelling(w, m, "memberType");
+    }
     writeString(w, "memberId", memberId, COMPACT);
     writeNullableString(w, "instanceId", instanceId, COMPACT);
     writeNullableString(w, "rackId", rackId, COMPACT);
@@ -966,6 +983,16 @@ function writeConsumerGroupDescribeResponseDescribedGroupList(
       authorizedOperations = -2147483648,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
+    if (raw.AuthorizedOperations !== undefined || raw.authorized_operations !== undefined) {
+      checkSpelling(w, m, "authorizedOperations");
+    }
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
     writeString(w, "groupId", groupId, COMPACT);
@@ -992,6 +1019,10 @@ function writeConsumerGroupDescribeResponse(
   version: number,
 ): void {
   const { throttleTimeMs = 0, groups, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeConsumerGroupDescribeResponseDescribedGroupList(
     w,

@@ -13,8 +13,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -447,6 +449,26 @@ function writeConsumerGroupHeartbeatRequest(
     topicPartitions = null,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.InstanceId !== undefined || raw.instance_id !== undefined) {
+    checkSpelling(w, m, "instanceId");
+  }
+  if (raw.RackId !== undefined || raw.rack_id !== undefined) checkSpelling(w, m, "rackId");
+  if (raw.RebalanceTimeoutMs !== undefined || raw.rebalance_timeout_ms !== undefined) {
+    checkSpelling(w, m, "rebalanceTimeoutMs");
+  }
+  if (raw.SubscribedTopicNames !== undefined || raw.subscribed_topic_names !== undefined) {
+    checkSpelling(w, m, "subscribedTopicNames");
+  }
+  if (raw.SubscribedTopicRegex !== undefined || raw.subscribed_topic_regex !== undefined) {
+    checkSpelling(w, m, "subscribedTopicRegex");
+  }
+  if (raw.ServerAssignor !== undefined || raw.server_assignor !== undefined) {
+    checkSpelling(w, m, "serverAssignor");
+  }
+  if (raw.TopicPartitions !== undefined || raw.topic_partitions !== undefined) {
+    checkSpelling(w, m, "topicPartitions");
+  }
   writeString(w, "groupId", groupId, COMPACT);
   writeString(w, "memberId", memberId, COMPACT);
   writeInt32(w, "memberEpoch", memberEpoch);
@@ -854,6 +876,16 @@ function writeConsumerGroupHeartbeatResponse(
     assignment = null,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+    checkSpelling(w, m, "errorMessage");
+  }
+  if (raw.MemberId !== undefined || raw.member_id !== undefined) checkSpelling(w, m, "memberId");
+  if (raw.Assignment !== undefined) checkSpelling(w, m, "assignment");
   let p = w.reserve(6);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   putInt16(w, p, "errorCode", errorCode);

@@ -11,7 +11,9 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -504,6 +506,13 @@ function writeConsumerGroupMemberMetadataValue(
     classicMemberMetadata = newConsumerGroupMemberMetadataValueClassicMemberMetadata(),
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.RebalanceTimeoutMs !== undefined || raw.rebalance_timeout_ms !== undefined) {
+    checkSpelling(w, m, "rebalanceTimeoutMs");
+  }
+  if (raw.ClassicMemberMetadata !== undefined || raw.classic_member_metadata !== undefined) {
+    checkSpelling(w, m, "classicMemberMetadata");
+  }
   writeNullableString(w, "instanceId", instanceId, COMPACT);
   writeNullableString(w, "rackId", rackId, COMPACT);
   writeString(w, "clientId", clientId, COMPACT);

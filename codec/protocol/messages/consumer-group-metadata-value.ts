@@ -10,7 +10,9 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   type DecodeOptions,
   endTag,
   type InvalidText,
@@ -179,6 +181,10 @@ function readConsumerGroupMetadataValue(r: Reader): ConsumerGroupMetadataValue {
 
 function writeConsumerGroupMetadataValue(w: Writer, m: ConsumerGroupMetadataValueInit): void {
   const { epoch, metadataHash = 0n, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.MetadataHash !== undefined || raw.metadata_hash !== undefined) {
+    checkSpelling(w, m, "metadataHash");
+  }
   writeInt32(w, "epoch", epoch);
   const hasMetadataHash = metadataHash !== 0n;
   let unknown = writeTagCount(w, unknownTaggedFields, hasMetadataHash ? 1 : 0);

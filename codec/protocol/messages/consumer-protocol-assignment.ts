@@ -12,7 +12,9 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   CLASSIC,
   decodeCachedText,
   type DecodeOptions,
@@ -245,6 +247,8 @@ function writeConsumerProtocolAssignmentTopicPartitionList(
 
 function writeConsumerProtocolAssignment(w: Writer, m: ConsumerProtocolAssignmentInit): void {
   const { assignedPartitions, userData = null, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.UserData !== undefined || raw.user_data !== undefined) checkSpelling(w, m, "userData");
   writeConsumerProtocolAssignmentTopicPartitionList(
     w,
     assignedPartitions,

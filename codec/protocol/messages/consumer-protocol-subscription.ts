@@ -12,7 +12,9 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   CLASSIC,
   decodeCachedText,
   type DecodeOptions,
@@ -324,6 +326,15 @@ function writeConsumerProtocolSubscription(
     rackId = null,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.UserData !== undefined || raw.user_data !== undefined) checkSpelling(w, m, "userData");
+  if (raw.OwnedPartitions !== undefined || raw.owned_partitions !== undefined) {
+    checkSpelling(w, m, "ownedPartitions");
+  }
+  if (raw.GenerationId !== undefined || raw.generation_id !== undefined) {
+    checkSpelling(w, m, "generationId");
+  }
+  if (raw.RackId !== undefined || raw.rack_id !== undefined) checkSpelling(w, m, "rackId");
   writeList(
     w,
     topics,

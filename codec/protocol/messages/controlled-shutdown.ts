@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   type InvalidText,
@@ -183,6 +185,10 @@ function writeControlledShutdownRequest(
 ): void {
   const flexible = version >= 3;
   const { brokerId, brokerEpoch = MINUS_ONE, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.BrokerEpoch !== undefined || raw.broker_epoch !== undefined) {
+    checkSpelling(w, m, "brokerEpoch");
+  }
   writeInt32(w, "brokerId", brokerId);
   if (version >= 2) writeInt64(w, "brokerEpoch", brokerEpoch);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -415,6 +421,8 @@ function writeControlledShutdownResponse(
 ): void {
   const flexible = version >= 3;
   const { errorCode = 0, remainingPartitions, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
   writeInt16(w, "errorCode", errorCode);
   writeControlledShutdownResponseRemainingPartitionList(
     w,

@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   type InvalidText,
@@ -316,6 +318,10 @@ function writeCreateAclsRequestAclCreationList(
       permissionType,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ResourcePatternType !== undefined || raw.resource_pattern_type !== undefined) {
+      checkSpelling(w, m, "resourcePatternType");
+    }
     writeInt8(w, "resourceType", resourceType);
     writeString(w, "resourceName", resourceName, flexible);
     if (version >= 1) writeInt8(w, "resourcePatternType", resourcePatternType);
@@ -538,6 +544,13 @@ function writeCreateAclsResponseAclCreationResultList(
     const m = list![i]!;
     w.enterStruct(i, m);
     const { errorCode = 0, errorMessage = "", unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -549,6 +562,10 @@ function writeCreateAclsResponseAclCreationResultList(
 function writeCreateAclsResponse(w: Writer, m: CreateAclsResponseInit, version: number): void {
   const flexible = version >= 2;
   const { throttleTimeMs = 0, results, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeCreateAclsResponseAclCreationResultList(
     w,

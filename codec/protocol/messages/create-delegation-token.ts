@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   EMPTY,
@@ -322,6 +324,17 @@ function writeCreateDelegationTokenRequest(
     maxLifetimeMs = MINUS_ONE,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.OwnerPrincipalType !== undefined || raw.owner_principal_type !== undefined) {
+    checkSpelling(w, m, "ownerPrincipalType");
+  }
+  if (raw.OwnerPrincipalName !== undefined || raw.owner_principal_name !== undefined) {
+    checkSpelling(w, m, "ownerPrincipalName");
+  }
+  if (raw.Renewers !== undefined) checkSpelling(w, m, "renewers");
+  if (raw.MaxLifetimeMs !== undefined || raw.max_lifetime_ms !== undefined) {
+    checkSpelling(w, m, "maxLifetimeMs");
+  }
   if (version >= 3) writeNullableString(w, "ownerPrincipalType", ownerPrincipalType, flexible);
   else requireDefault(w, "ownerPrincipalType", ownerPrincipalType === "", "3+");
   if (version >= 3) writeNullableString(w, "ownerPrincipalName", ownerPrincipalName, flexible);
@@ -654,6 +667,17 @@ function writeCreateDelegationTokenResponse(
     throttleTimeMs = 0,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.TokenRequesterPrincipalType !== undefined || raw.token_requester_principal_type !== undefined) {
+    checkSpelling(w, m, "tokenRequesterPrincipalType");
+  }
+  if (raw.TokenRequesterPrincipalName !== undefined || raw.token_requester_principal_name !== undefined) {
+    checkSpelling(w, m, "tokenRequesterPrincipalName");
+  }
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   writeInt16(w, "errorCode", errorCode);
   writeString(w, "principalType", principalType, flexible);
   writeString(w, "principalName", principalName, flexible);

@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   type InvalidText,
@@ -361,6 +363,8 @@ function writeCreatePartitionsRequestTopicList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { name, count, assignments = null, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.Assignments !== undefined) checkSpelling(w, m, "assignments");
     writeString(w, "name", name, flexible);
     writeInt32(w, "count", count);
     writeCreatePartitionsRequestAssignmentList(
@@ -382,6 +386,11 @@ function writeCreatePartitionsRequest(
 ): void {
   const flexible = version >= 2;
   const { topics, timeoutMs = 60000, validateOnly = false, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.TimeoutMs !== undefined || raw.timeout_ms !== undefined) checkSpelling(w, m, "timeoutMs");
+  if (raw.ValidateOnly !== undefined || raw.validate_only !== undefined) {
+    checkSpelling(w, m, "validateOnly");
+  }
   writeCreatePartitionsRequestTopicList(
     w,
     topics,
@@ -627,6 +636,13 @@ function writeCreatePartitionsResponseTopicResultList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { name, errorCode = 0, errorMessage = null, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
     writeString(w, "name", name, flexible);
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);
@@ -643,6 +659,10 @@ function writeCreatePartitionsResponse(
 ): void {
   const flexible = version >= 2;
   const { throttleTimeMs = 0, results, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeCreatePartitionsResponseTopicResultList(
     w,

@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -513,6 +515,15 @@ function writeCreateTopicsRequestCreatableTopicList(
       configs = EMPTY,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.NumPartitions !== undefined || raw.num_partitions !== undefined) {
+      checkSpelling(w, m, "numPartitions");
+    }
+    if (raw.ReplicationFactor !== undefined || raw.replication_factor !== undefined) {
+      checkSpelling(w, m, "replicationFactor");
+    }
+    if (raw.Assignments !== undefined) checkSpelling(w, m, "assignments");
+    if (raw.Configs !== undefined) checkSpelling(w, m, "configs");
     writeString(w, "name", name, flexible);
     let p = w.reserve(6);
     p = putInt32(w, p, "numPartitions", numPartitions);
@@ -538,6 +549,11 @@ function writeCreateTopicsRequestCreatableTopicList(
 function writeCreateTopicsRequest(w: Writer, m: CreateTopicsRequestInit, version: number): void {
   const flexible = version >= 5;
   const { topics, timeoutMs = 60000, validateOnly = false, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.TimeoutMs !== undefined || raw.timeout_ms !== undefined) checkSpelling(w, m, "timeoutMs");
+  if (raw.ValidateOnly !== undefined || raw.validate_only !== undefined) {
+    checkSpelling(w, m, "validateOnly");
+  }
   writeCreateTopicsRequestCreatableTopicList(
     w,
     topics,
@@ -986,6 +1002,10 @@ function writeCreateTopicsResponseCreatableTopicConfigsList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { name, value, readOnly, configSource = -1, isSensitive, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ConfigSource !== undefined || raw.config_source !== undefined) {
+      checkSpelling(w, m, "configSource");
+    }
     writeString(w, "name", name, COMPACT);
     writeNullableString(w, "value", value, COMPACT);
     let p = w.reserve(3);
@@ -1018,6 +1038,24 @@ function writeCreateTopicsResponseCreatableTopicResultList(
       configs = EMPTY,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.TopicId !== undefined || raw.topic_id !== undefined) checkSpelling(w, m, "topicId");
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
+    if (raw.TopicConfigErrorCode !== undefined || raw.topic_config_error_code !== undefined) {
+      checkSpelling(w, m, "topicConfigErrorCode");
+    }
+    if (raw.NumPartitions !== undefined || raw.num_partitions !== undefined) {
+      checkSpelling(w, m, "numPartitions");
+    }
+    if (raw.ReplicationFactor !== undefined || raw.replication_factor !== undefined) {
+      checkSpelling(w, m, "replicationFactor");
+    }
+    if (raw.Configs !== undefined) checkSpelling(w, m, "configs");
     writeString(w, "name", name, flexible);
     let p = w.reserve(18);
     if (version >= 7) p = putUuid(w, p, "topicId", topicId);
@@ -1053,6 +1091,10 @@ function writeCreateTopicsResponseCreatableTopicResultList(
 function writeCreateTopicsResponse(w: Writer, m: CreateTopicsResponseInit, version: number): void {
   const flexible = version >= 5;
   const { throttleTimeMs = 0, topics, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   if (version >= 2) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeCreateTopicsResponseCreatableTopicResultList(
     w,

@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   type InvalidText,
@@ -313,6 +315,10 @@ function writeDeleteAclsRequestFilterList(
       permissionType,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.PatternTypeFilter !== undefined || raw.pattern_type_filter !== undefined) {
+      checkSpelling(w, m, "patternTypeFilter");
+    }
     writeInt8(w, "resourceTypeFilter", resourceTypeFilter);
     writeNullableString(w, "resourceNameFilter", resourceNameFilter, flexible);
     if (version >= 1) writeInt8(w, "patternTypeFilter", patternTypeFilter);
@@ -750,6 +756,16 @@ function writeDeleteAclsResponseMatchingAclList(
       permissionType,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
+    if (raw.PatternType !== undefined || raw.pattern_type !== undefined) {
+      checkSpelling(w, m, "patternType");
+    }
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);
     writeInt8(w, "resourceType", resourceType);
@@ -778,6 +794,13 @@ function writeDeleteAclsResponseFilterResultList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { errorCode = 0, errorMessage = "", matchingAcls, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);
     writeDeleteAclsResponseMatchingAclList(
@@ -795,6 +818,10 @@ function writeDeleteAclsResponseFilterResultList(
 function writeDeleteAclsResponse(w: Writer, m: DeleteAclsResponseInit, version: number): void {
   const flexible = version >= 2;
   const { throttleTimeMs = 0, filterResults, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeDeleteAclsResponseFilterResultList(
     w,

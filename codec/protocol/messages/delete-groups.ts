@@ -10,8 +10,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   type InvalidText,
@@ -371,6 +373,13 @@ function writeDeleteGroupsResponseDeletableGroupResultList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { groupId, errorCode = 0, errorMessage = null, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
     writeString(w, "groupId", groupId, flexible);
     writeInt16(w, "errorCode", errorCode);
     if (version >= 3) writeNullableString(w, "errorMessage", errorMessage, flexible);
@@ -383,6 +392,10 @@ function writeDeleteGroupsResponseDeletableGroupResultList(
 function writeDeleteGroupsResponse(w: Writer, m: DeleteGroupsResponseInit, version: number): void {
   const flexible = version >= 2;
   const { throttleTimeMs = 0, results, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeDeleteGroupsResponseDeletableGroupResultList(
     w,

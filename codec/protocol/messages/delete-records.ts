@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   type InvalidText,
@@ -343,6 +345,8 @@ function writeDeleteRecordsRequestTopicList(
 function writeDeleteRecordsRequest(w: Writer, m: DeleteRecordsRequestInit, version: number): void {
   const flexible = version >= 2;
   const { topics, timeoutMs = 60000, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.TimeoutMs !== undefined || raw.timeout_ms !== undefined) checkSpelling(w, m, "timeoutMs");
   writeDeleteRecordsRequestTopicList(w, topics, writeCount(w, "topics", topics, flexible), version);
   writeInt32(w, "timeoutMs", timeoutMs);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -642,6 +646,10 @@ function writeDeleteRecordsResponsePartitionResultList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, lowWatermark, errorCode = 0, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
     let p = w.reserve(14);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     p = putInt64(w, p, "lowWatermark", lowWatermark);
@@ -683,6 +691,10 @@ function writeDeleteRecordsResponse(
 ): void {
   const flexible = version >= 2;
   const { throttleTimeMs = 0, topics, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeDeleteRecordsResponseTopicResultList(
     w,

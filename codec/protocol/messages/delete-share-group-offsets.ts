@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -525,6 +527,13 @@ function writeDeleteShareGroupOffsetsResponseTopicList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { topicName, topicId, errorCode = 0, errorMessage = null, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
     writeString(w, "topicName", topicName, COMPACT);
     let p = w.reserve(18);
     p = putUuid(w, p, "topicId", topicId);
@@ -546,6 +555,14 @@ function writeDeleteShareGroupOffsetsResponse(
     responses,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+    checkSpelling(w, m, "errorMessage");
+  }
   let p = w.reserve(6);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   putInt16(w, p, "errorCode", errorCode);

@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -265,6 +267,9 @@ function writeDeleteTopicsRequestDeleteTopicStateList(
     const m = list![i]!;
     w.enterStruct(i, m);
     const { name = null, topicId = ZERO_UUID, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.Name !== undefined) checkSpelling(w, m, "name");
+    if (raw.TopicId !== undefined || raw.topic_id !== undefined) checkSpelling(w, m, "topicId");
     writeNullableString(w, "name", name, COMPACT);
     writeUuid(w, "topicId", topicId);
     writeUnknownTags(w, unknownTaggedFields);
@@ -275,6 +280,12 @@ function writeDeleteTopicsRequestDeleteTopicStateList(
 function writeDeleteTopicsRequest(w: Writer, m: DeleteTopicsRequestInit, version: number): void {
   const flexible = version >= 4;
   const { topics = EMPTY, topicNames = EMPTY, timeoutMs = 60000, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.Topics !== undefined) checkSpelling(w, m, "topics");
+  if (raw.TopicNames !== undefined || raw.topic_names !== undefined) {
+    checkSpelling(w, m, "topicNames");
+  }
+  if (raw.TimeoutMs !== undefined || raw.timeout_ms !== undefined) checkSpelling(w, m, "timeoutMs");
   if (version >= 6) {
     writeDeleteTopicsRequestDeleteTopicStateList(
       w,
@@ -537,6 +548,14 @@ function writeDeleteTopicsResponseDeletableTopicResultList(
       errorMessage = null,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.TopicId !== undefined || raw.topic_id !== undefined) checkSpelling(w, m, "topicId");
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
     if (version >= 6) writeNullableString(w, "name", name, flexible);
     else writeString(w, "name", name, flexible);
     let p = w.reserve(18);
@@ -553,6 +572,10 @@ function writeDeleteTopicsResponseDeletableTopicResultList(
 function writeDeleteTopicsResponse(w: Writer, m: DeleteTopicsResponseInit, version: number): void {
   const flexible = version >= 4;
   const { throttleTimeMs = 0, responses, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeDeleteTopicsResponseDeletableTopicResultList(
     w,

@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   type InvalidText,
@@ -260,6 +262,19 @@ function writeDescribeAclsRequest(w: Writer, m: DescribeAclsRequestInit, version
     permissionType,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ResourceNameFilter !== undefined || raw.resource_name_filter !== undefined) {
+    checkSpelling(w, m, "resourceNameFilter");
+  }
+  if (raw.PatternTypeFilter !== undefined || raw.pattern_type_filter !== undefined) {
+    checkSpelling(w, m, "patternTypeFilter");
+  }
+  if (raw.PrincipalFilter !== undefined || raw.principal_filter !== undefined) {
+    checkSpelling(w, m, "principalFilter");
+  }
+  if (raw.HostFilter !== undefined || raw.host_filter !== undefined) {
+    checkSpelling(w, m, "hostFilter");
+  }
   writeInt8(w, "resourceTypeFilter", resourceTypeFilter);
   writeNullableString(w, "resourceNameFilter", resourceNameFilter, flexible);
   if (version >= 1) writeInt8(w, "patternTypeFilter", patternTypeFilter);
@@ -665,6 +680,10 @@ function writeDescribeAclsResponseResourceList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { resourceType, resourceName, patternType = 3, acls, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.PatternType !== undefined || raw.pattern_type !== undefined) {
+      checkSpelling(w, m, "patternType");
+    }
     writeInt8(w, "resourceType", resourceType);
     writeString(w, "resourceName", resourceName, flexible);
     if (version >= 1) writeInt8(w, "patternType", patternType);
@@ -690,6 +709,14 @@ function writeDescribeAclsResponse(w: Writer, m: DescribeAclsResponseInit, versi
     resources,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+    checkSpelling(w, m, "errorMessage");
+  }
   let p = w.reserve(6);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   putInt16(w, p, "errorCode", errorCode);

@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   EMPTY,
@@ -280,6 +282,8 @@ function writeDescribeClientQuotasRequestComponentDataList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { entityType, matchType, match = null, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.Match !== undefined) checkSpelling(w, m, "match");
     writeString(w, "entityType", entityType, flexible);
     writeInt8(w, "matchType", matchType);
     writeNullableString(w, "match", match, flexible);
@@ -296,6 +300,9 @@ function writeDescribeClientQuotasRequest(
 ): void {
   const flexible = version >= 1;
   const { components = EMPTY, strict = false, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.Components !== undefined) checkSpelling(w, m, "components");
+  if (raw.Strict !== undefined) checkSpelling(w, m, "strict");
   writeDescribeClientQuotasRequestComponentDataList(
     w,
     components,
@@ -757,6 +764,14 @@ function writeDescribeClientQuotasResponse(
 ): void {
   const flexible = version >= 1;
   const { throttleTimeMs = 0, errorCode = 0, errorMessage = "", entries, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+    checkSpelling(w, m, "errorMessage");
+  }
   let p = w.reserve(6);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   putInt16(w, p, "errorCode", errorCode);

@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -207,6 +209,16 @@ function writeDescribeClusterRequest(
     includeFencedBrokers = false,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.IncludeClusterAuthorizedOperations !== undefined || raw.include_cluster_authorized_operations !== undefined) {
+    checkSpelling(w, m, "includeClusterAuthorizedOperations");
+  }
+  if (raw.EndpointType !== undefined || raw.endpoint_type !== undefined) {
+    checkSpelling(w, m, "endpointType");
+  }
+  if (raw.IncludeFencedBrokers !== undefined || raw.include_fenced_brokers !== undefined) {
+    checkSpelling(w, m, "includeFencedBrokers");
+  }
   writeBool(w, "includeClusterAuthorizedOperations", includeClusterAuthorizedOperations);
   if (version >= 1) writeInt8(w, "endpointType", endpointType);
   else requireDefault(w, "endpointType", endpointType === 1, "1+");
@@ -608,6 +620,10 @@ function writeDescribeClusterResponseBrokerList(
       pod = null,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.Rack !== undefined) checkSpelling(w, m, "rack");
+    if (raw.IsFenced !== undefined || raw.is_fenced !== undefined) checkSpelling(w, m, "isFenced");
+    if (raw.Pod !== undefined) checkSpelling(w, m, "pod");
     writeInt32(w, "brokerId", brokerId);
     writeString(w, "host", host, COMPACT);
     writeInt32(w, "port", port);
@@ -650,6 +666,23 @@ function writeDescribeClusterResponse(
     clusterAuthorizedOperations = -2147483648,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+    checkSpelling(w, m, "errorMessage");
+  }
+  if (raw.EndpointType !== undefined || raw.endpoint_type !== undefined) {
+    checkSpelling(w, m, "endpointType");
+  }
+  if (raw.ControllerId !== undefined || raw.controller_id !== undefined) {
+    checkSpelling(w, m, "controllerId");
+  }
+  if (raw.ClusterAuthorizedOperations !== undefined || raw.cluster_authorized_operations !== undefined) {
+    checkSpelling(w, m, "clusterAuthorizedOperations");
+  }
   let p = w.reserve(6);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   putInt16(w, p, "errorCode", errorCode);

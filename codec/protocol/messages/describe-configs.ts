@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   EMPTY,
@@ -292,6 +294,10 @@ function writeDescribeConfigsRequestResourceList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { resourceType, resourceName, configurationKeys = null, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ConfigurationKeys !== undefined || raw.configuration_keys !== undefined) {
+      checkSpelling(w, m, "configurationKeys");
+    }
     writeInt8(w, "resourceType", resourceType);
     writeString(w, "resourceName", resourceName, flexible);
     writeList(
@@ -318,6 +324,13 @@ function writeDescribeConfigsRequest(
     includeDocumentation = false,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.IncludeSynonyms !== undefined || raw.include_synonyms !== undefined) {
+    checkSpelling(w, m, "includeSynonyms");
+  }
+  if (raw.IncludeDocumentation !== undefined || raw.include_documentation !== undefined) {
+    checkSpelling(w, m, "includeDocumentation");
+  }
   writeDescribeConfigsRequestResourceList(
     w,
     resources,
@@ -890,6 +903,18 @@ function writeDescribeConfigsResponseResourceResultList(
       documentation = "",
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.IsDefault !== undefined || raw.is_default !== undefined) {
+      checkSpelling(w, m, "isDefault");
+    }
+    if (raw.ConfigSource !== undefined || raw.config_source !== undefined) {
+      checkSpelling(w, m, "configSource");
+    }
+    if (raw.Synonyms !== undefined) checkSpelling(w, m, "synonyms");
+    if (raw.ConfigType !== undefined || raw.config_type !== undefined) {
+      checkSpelling(w, m, "configType");
+    }
+    if (raw.Documentation !== undefined) checkSpelling(w, m, "documentation");
     writeString(w, "name", name, flexible);
     writeNullableString(w, "value", value, flexible);
     let p = w.reserve(4);
@@ -933,6 +958,13 @@ function writeDescribeConfigsResponseResultList(
       configs,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);
     writeInt8(w, "resourceType", resourceType);
@@ -956,6 +988,10 @@ function writeDescribeConfigsResponse(
 ): void {
   const flexible = version >= 4;
   const { throttleTimeMs = 0, results, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeDescribeConfigsResponseResultList(
     w,

@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   type InvalidText,
@@ -255,6 +257,8 @@ function writeDescribeDelegationTokenRequest(
 ): void {
   const flexible = version >= 2;
   const { owners = null, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.Owners !== undefined) checkSpelling(w, m, "owners");
   writeDescribeDelegationTokenRequestOwnerList(
     w,
     owners,
@@ -740,6 +744,13 @@ function writeDescribeDelegationTokenResponseDescribedDelegationTokenList(
       renewers,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.TokenRequesterPrincipalType !== undefined || raw.token_requester_principal_type !== undefined) {
+      checkSpelling(w, m, "tokenRequesterPrincipalType");
+    }
+    if (raw.TokenRequesterPrincipalName !== undefined || raw.token_requester_principal_name !== undefined) {
+      checkSpelling(w, m, "tokenRequesterPrincipalName");
+    }
     writeString(w, "principalType", principalType, flexible);
     writeString(w, "principalName", principalName, flexible);
     if (version >= 3) {
@@ -775,6 +786,11 @@ function writeDescribeDelegationTokenResponse(
 ): void {
   const flexible = version >= 2;
   const { errorCode = 0, tokens, throttleTimeMs = 0, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   writeInt16(w, "errorCode", errorCode);
   writeDescribeDelegationTokenResponseDescribedDelegationTokenList(
     w,

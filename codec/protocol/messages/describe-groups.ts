@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   type InvalidText,
@@ -181,6 +183,10 @@ function writeDescribeGroupsRequest(
 ): void {
   const flexible = version >= 5;
   const { groups, includeAuthorizedOperations = false, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.IncludeAuthorizedOperations !== undefined || raw.include_authorized_operations !== undefined) {
+    checkSpelling(w, m, "includeAuthorizedOperations");
+  }
   writeList(
     w,
     groups,
@@ -654,6 +660,10 @@ function writeDescribeGroupsResponseDescribedGroupMemberList(
       memberAssignment,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.GroupInstanceId !== undefined || raw.group_instance_id !== undefined) {
+      checkSpelling(w, m, "groupInstanceId");
+    }
     writeString(w, "memberId", memberId, flexible);
     if (version >= 4) writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
     writeString(w, "clientId", clientId, flexible);
@@ -687,6 +697,16 @@ function writeDescribeGroupsResponseDescribedGroupList(
       authorizedOperations = -2147483648,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
+    if (raw.AuthorizedOperations !== undefined || raw.authorized_operations !== undefined) {
+      checkSpelling(w, m, "authorizedOperations");
+    }
     writeInt16(w, "errorCode", errorCode);
     if (version >= 6) writeNullableString(w, "errorMessage", errorMessage, flexible);
     else requireDefault(w, "errorMessage", errorMessage === null, "6+");
@@ -715,6 +735,10 @@ function writeDescribeGroupsResponse(
 ): void {
   const flexible = version >= 5;
   const { throttleTimeMs = 0, groups, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeDescribeGroupsResponseDescribedGroupList(
     w,

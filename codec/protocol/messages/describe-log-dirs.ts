@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   type InvalidText,
@@ -252,6 +254,8 @@ function writeDescribeLogDirsRequest(
 ): void {
   const flexible = version >= 2;
   const { topics = null, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.Topics !== undefined) checkSpelling(w, m, "topics");
   writeDescribeLogDirsRequestDescribableLogDirTopicList(
     w,
     topics,
@@ -782,6 +786,19 @@ function writeDescribeLogDirsResponseResultList(
       isCordoned = false,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.TotalBytes !== undefined || raw.total_bytes !== undefined) {
+      checkSpelling(w, m, "totalBytes");
+    }
+    if (raw.UsableBytes !== undefined || raw.usable_bytes !== undefined) {
+      checkSpelling(w, m, "usableBytes");
+    }
+    if (raw.IsCordoned !== undefined || raw.is_cordoned !== undefined) {
+      checkSpelling(w, m, "isCordoned");
+    }
     writeInt16(w, "errorCode", errorCode);
     writeString(w, "logDir", logDir, flexible);
     writeDescribeLogDirsResponseTopicList(
@@ -808,6 +825,11 @@ function writeDescribeLogDirsResponse(
 ): void {
   const flexible = version >= 2;
   const { throttleTimeMs = 0, errorCode = 0, results, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   if (version >= 3) writeInt16(w, "errorCode", errorCode);
   writeDescribeLogDirsResponseResultList(

@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -688,6 +690,16 @@ function writeDescribeProducersResponseProducerStateList(
       currentTxnStartOffset = MINUS_ONE,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.LastSequence !== undefined || raw.last_sequence !== undefined) {
+      checkSpelling(w, m, "lastSequence");
+    }
+    if (raw.LastTimestamp !== undefined || raw.last_timestamp !== undefined) {
+      checkSpelling(w, m, "lastTimestamp");
+    }
+    if (raw.CurrentTxnStartOffset !== undefined || raw.current_txn_start_offset !== undefined) {
+      checkSpelling(w, m, "currentTxnStartOffset");
+    }
     let p = w.reserve(36);
     p = putInt64(w, p, "producerId", producerId);
     p = putInt32(w, p, "producerEpoch", producerEpoch);
@@ -715,6 +727,13 @@ function writeDescribeProducersResponsePartitionResponseList(
       activeProducers,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
     let p = w.reserve(6);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     putInt16(w, p, "errorCode", errorCode);
@@ -751,6 +770,10 @@ function writeDescribeProducersResponseTopicResponseList(
 
 function writeDescribeProducersResponse(w: Writer, m: DescribeProducersResponseInit): void {
   const { throttleTimeMs = 0, topics, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeDescribeProducersResponseTopicResponseList(
     w,

@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -966,6 +968,16 @@ function writeDescribeQuorumResponseReplicaStateList(
       lastCaughtUpTimestamp = MINUS_ONE,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ReplicaDirectoryId !== undefined || raw.replica_directory_id !== undefined) {
+      checkSpelling(w, m, "replicaDirectoryId");
+    }
+    if (raw.LastFetchTimestamp !== undefined || raw.last_fetch_timestamp !== undefined) {
+      checkSpelling(w, m, "lastFetchTimestamp");
+    }
+    if (raw.LastCaughtUpTimestamp !== undefined || raw.last_caught_up_timestamp !== undefined) {
+      checkSpelling(w, m, "lastCaughtUpTimestamp");
+    }
     let p = w.reserve(44);
     p = putInt32(w, p, "replicaId", replicaId);
     if (version >= 2) p = putUuid(w, p, "replicaDirectoryId", replicaDirectoryId);
@@ -999,6 +1011,13 @@ function writeDescribeQuorumResponsePartitionDataList(
       observers,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
     let p = w.reserve(6);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     putInt16(w, p, "errorCode", errorCode);
@@ -1089,6 +1108,12 @@ function writeDescribeQuorumResponse(
   version: number,
 ): void {
   const { errorCode = 0, errorMessage = "", topics, nodes = EMPTY, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+    checkSpelling(w, m, "errorMessage");
+  }
+  if (raw.Nodes !== undefined) checkSpelling(w, m, "nodes");
   writeInt16(w, "errorCode", errorCode);
   if (version >= 2) writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   writeDescribeQuorumResponseTopicDataList(

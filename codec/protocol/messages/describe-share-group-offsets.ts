@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -824,6 +826,14 @@ function writeDescribeShareGroupOffsetsResponsePartitionList(
       errorMessage = null,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.Lag !== undefined) checkSpelling(w, m, "lag");
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
     let p = w.reserve(26);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     p = putInt64(w, p, "startOffset", startOffset);
@@ -870,6 +880,13 @@ function writeDescribeShareGroupOffsetsResponseGroupList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { groupId, topics, errorCode = 0, errorMessage = null, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
     writeString(w, "groupId", groupId, COMPACT);
     writeDescribeShareGroupOffsetsResponseTopicList(
       w,
@@ -890,6 +907,10 @@ function writeDescribeShareGroupOffsetsResponse(
   version: number,
 ): void {
   const { throttleTimeMs = 0, groups, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeDescribeShareGroupOffsetsResponseGroupList(
     w,

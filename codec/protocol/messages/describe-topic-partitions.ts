@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -346,6 +348,11 @@ function writeDescribeTopicPartitionsRequest(
   m: DescribeTopicPartitionsRequestInit,
 ): void {
   const { topics, responsePartitionLimit = 2000, cursor = null, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ResponsePartitionLimit !== undefined || raw.response_partition_limit !== undefined) {
+    checkSpelling(w, m, "responsePartitionLimit");
+  }
+  if (raw.Cursor !== undefined) checkSpelling(w, m, "cursor");
   writeDescribeTopicPartitionsRequestTopicRequestList(
     w,
     topics,
@@ -910,6 +917,19 @@ function writeDescribeTopicPartitionsResponsePartitionList(
       offlineReplicas,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.LeaderEpoch !== undefined || raw.leader_epoch !== undefined) {
+      checkSpelling(w, m, "leaderEpoch");
+    }
+    if (raw.EligibleLeaderReplicas !== undefined || raw.eligible_leader_replicas !== undefined) {
+      checkSpelling(w, m, "eligibleLeaderReplicas");
+    }
+    if (raw.LastKnownElr !== undefined || raw.last_known_elr !== undefined) {
+      checkSpelling(w, m, "lastKnownElr");
+    }
     let p = w.reserve(14);
     p = putInt16(w, p, "errorCode", errorCode);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
@@ -952,6 +972,16 @@ function writeDescribeTopicPartitionsResponseTopicList(
       topicAuthorizedOperations = -2147483648,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.IsInternal !== undefined || raw.is_internal !== undefined) {
+      checkSpelling(w, m, "isInternal");
+    }
+    if (raw.TopicAuthorizedOperations !== undefined || raw.topic_authorized_operations !== undefined) {
+      checkSpelling(w, m, "topicAuthorizedOperations");
+    }
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "name", name, COMPACT);
     let p = w.reserve(17);
@@ -986,6 +1016,13 @@ function writeDescribeTopicPartitionsResponse(
   m: DescribeTopicPartitionsResponseInit,
 ): void {
   const { throttleTimeMs = 0, topics, nextCursor = null, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.NextCursor !== undefined || raw.next_cursor !== undefined) {
+    checkSpelling(w, m, "nextCursor");
+  }
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeDescribeTopicPartitionsResponseTopicList(
     w,

@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -576,6 +578,10 @@ function writeDescribeTransactionsResponseTransactionStateList(
       topics,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
     writeInt16(w, "errorCode", errorCode);
     writeString(w, "transactionalId", transactionalId, COMPACT);
     writeString(w, "transactionState", transactionState, COMPACT);
@@ -596,6 +602,10 @@ function writeDescribeTransactionsResponseTransactionStateList(
 
 function writeDescribeTransactionsResponse(w: Writer, m: DescribeTransactionsResponseInit): void {
   const { throttleTimeMs = 0, transactionStates, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeDescribeTransactionsResponseTransactionStateList(
     w,

@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   type DecodeOptions,
   type InvalidText,
@@ -227,6 +229,8 @@ function writeDescribeUserScramCredentialsRequest(
   m: DescribeUserScramCredentialsRequestInit,
 ): void {
   const { users = null, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.Users !== undefined) checkSpelling(w, m, "users");
   writeDescribeUserScramCredentialsRequestUserNameList(
     w,
     users,
@@ -588,6 +592,13 @@ function writeDescribeUserScramCredentialsResponseResultList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { user, errorCode = 0, errorMessage = "", credentialInfos, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
     writeString(w, "user", user, COMPACT);
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -606,6 +617,14 @@ function writeDescribeUserScramCredentialsResponse(
   m: DescribeUserScramCredentialsResponseInit,
 ): void {
   const { throttleTimeMs = 0, errorCode = 0, errorMessage = "", results, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+    checkSpelling(w, m, "errorMessage");
+  }
   let p = w.reserve(6);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   putInt16(w, p, "errorCode", errorCode);

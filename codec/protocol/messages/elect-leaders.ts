@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   type InvalidText,
@@ -273,6 +275,11 @@ function writeElectLeadersRequestTopicPartitionsList(
 function writeElectLeadersRequest(w: Writer, m: ElectLeadersRequestInit, version: number): void {
   const flexible = version >= 2;
   const { electionType = 0, topicPartitions, timeoutMs = 60000, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ElectionType !== undefined || raw.election_type !== undefined) {
+    checkSpelling(w, m, "electionType");
+  }
+  if (raw.TimeoutMs !== undefined || raw.timeout_ms !== undefined) checkSpelling(w, m, "timeoutMs");
   if (version >= 1) writeInt8(w, "electionType", electionType);
   else requireDefault(w, "electionType", electionType === 0, "1+");
   writeElectLeadersRequestTopicPartitionsList(
@@ -588,6 +595,13 @@ function writeElectLeadersResponsePartitionResultList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionId, errorCode = 0, errorMessage = "", unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
     let p = w.reserve(6);
     p = putInt32(w, p, "partitionId", partitionId);
     putInt16(w, p, "errorCode", errorCode);
@@ -625,6 +639,11 @@ function writeElectLeadersResponseReplicaElectionResultList(
 function writeElectLeadersResponse(w: Writer, m: ElectLeadersResponseInit, version: number): void {
   const flexible = version >= 2;
   const { throttleTimeMs = 0, errorCode = 0, replicaElectionResults, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   if (version >= 1) writeInt16(w, "errorCode", errorCode);
   else requireDefault(w, "errorCode", errorCode === 0, "1+");

@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -565,6 +567,13 @@ function writeEndQuorumEpochRequestPartitionDataList(
       preferredCandidates = EMPTY,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.PreferredSuccessors !== undefined || raw.preferred_successors !== undefined) {
+      checkSpelling(w, m, "preferredSuccessors");
+    }
+    if (raw.PreferredCandidates !== undefined || raw.preferred_candidates !== undefined) {
+      checkSpelling(w, m, "preferredCandidates");
+    }
     let p = w.reserve(12);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     p = putInt32(w, p, "leaderId", leaderId);
@@ -631,6 +640,11 @@ function writeEndQuorumEpochRequest(
 ): void {
   const flexible = version >= 1;
   const { clusterId = null, topics, leaderEndpoints = EMPTY, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ClusterId !== undefined || raw.cluster_id !== undefined) checkSpelling(w, m, "clusterId");
+  if (raw.LeaderEndpoints !== undefined || raw.leader_endpoints !== undefined) {
+    checkSpelling(w, m, "leaderEndpoints");
+  }
   writeNullableString(w, "clusterId", clusterId, flexible);
   writeEndQuorumEpochRequestTopicDataList(
     w,
@@ -1061,6 +1075,10 @@ function writeEndQuorumEpochResponsePartitionDataList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, errorCode = 0, leaderId, leaderEpoch, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
     let p = w.reserve(14);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     p = putInt16(w, p, "errorCode", errorCode);
@@ -1120,6 +1138,11 @@ function writeEndQuorumEpochResponse(
 ): void {
   const flexible = version >= 1;
   const { errorCode = 0, topics, nodeEndpoints = EMPTY, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.NodeEndpoints !== undefined || raw.node_endpoints !== undefined) {
+    checkSpelling(w, m, "nodeEndpoints");
+  }
   writeInt16(w, "errorCode", errorCode);
   writeEndQuorumEpochResponseTopicDataList(
     w,

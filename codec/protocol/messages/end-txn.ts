@@ -11,8 +11,10 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -362,6 +364,17 @@ function writeEndTxnResponse(w: Writer, m: EndTxnResponseInit, version: number):
     producerEpoch = -1,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ProducerId !== undefined || raw.producer_id !== undefined) {
+    checkSpelling(w, m, "producerId");
+  }
+  if (raw.ProducerEpoch !== undefined || raw.producer_epoch !== undefined) {
+    checkSpelling(w, m, "producerEpoch");
+  }
   let p = w.reserve(6);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   putInt16(w, p, "errorCode", errorCode);

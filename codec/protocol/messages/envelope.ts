@@ -10,8 +10,10 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   type DecodeOptions,
   type InvalidText,
@@ -284,6 +286,11 @@ function readEnvelopeResponse(r: Reader): EnvelopeResponse {
 
 function writeEnvelopeResponse(w: Writer, m: EnvelopeResponseInit): void {
   const { responseData = null, errorCode = 0, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ResponseData !== undefined || raw.response_data !== undefined) {
+    checkSpelling(w, m, "responseData");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
   writeNullableBytes(w, "responseData", responseData, COMPACT);
   writeInt16(w, "errorCode", errorCode);
   writeUnknownTags(w, unknownTaggedFields);

@@ -10,8 +10,10 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -343,6 +345,11 @@ function writeExpireDelegationTokenResponse(
 ): void {
   const flexible = version >= 2;
   const { errorCode = 0, expiryTimestampMs, throttleTimeMs = 0, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   let p = w.reserve(14);
   p = putInt16(w, p, "errorCode", errorCode);
   p = putInt64(w, p, "expiryTimestampMs", expiryTimestampMs);

@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -504,6 +506,10 @@ function writeFetchSnapshotRequestPartitionSnapshotList(
       replicaDirectoryId = ZERO_UUID,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ReplicaDirectoryId !== undefined || raw.replica_directory_id !== undefined) {
+      checkSpelling(w, m, "replicaDirectoryId");
+    }
     let p = w.reserve(8);
     p = putInt32(w, p, "partition", partition);
     putInt32(w, p, "currentLeaderEpoch", currentLeaderEpoch);
@@ -552,6 +558,10 @@ function writeFetchSnapshotRequest(w: Writer, m: FetchSnapshotRequestInit, versi
     topics,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ClusterId !== undefined || raw.cluster_id !== undefined) checkSpelling(w, m, "clusterId");
+  if (raw.ReplicaId !== undefined || raw.replica_id !== undefined) checkSpelling(w, m, "replicaId");
+  if (raw.MaxBytes !== undefined || raw.max_bytes !== undefined) checkSpelling(w, m, "maxBytes");
   let p = w.reserve(8);
   p = putInt32(w, p, "replicaId", replicaId);
   putInt32(w, p, "maxBytes", maxBytes);
@@ -1217,6 +1227,13 @@ function writeFetchSnapshotResponsePartitionSnapshotList(
       unalignedRecords,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.CurrentLeader !== undefined || raw.current_leader !== undefined) {
+      checkSpelling(w, m, "currentLeader");
+    }
     let p = w.reserve(6);
     p = putInt32(w, p, "index", index);
     putInt16(w, p, "errorCode", errorCode);
@@ -1287,6 +1304,14 @@ function writeFetchSnapshotResponse(
     nodeEndpoints = EMPTY,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.NodeEndpoints !== undefined || raw.node_endpoints !== undefined) {
+    checkSpelling(w, m, "nodeEndpoints");
+  }
   let p = w.reserve(6);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   putInt16(w, p, "errorCode", errorCode);

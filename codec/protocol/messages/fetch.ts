@@ -13,13 +13,16 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
   EMPTY,
   endTag,
+  findMisspelling,
   hasNoTags,
   type InvalidText,
   isEmptyList,
@@ -808,12 +811,24 @@ function readFetchRequest(r: Reader, version: number): FetchRequest {
 function isDefaultFetchRequestReplicaState(m: FetchRequestReplicaStateInit | null): boolean {
   if (!isStruct(m)) return false;
   const { replicaId = -1, replicaEpoch = MINUS_ONE, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ReplicaId !== undefined || raw.replica_id !== undefined) {
+    if (findMisspelling(m, "replicaId")) return false;
+  }
+  if (raw.ReplicaEpoch !== undefined || raw.replica_epoch !== undefined) {
+    if (findMisspelling(m, "replicaEpoch")) return false;
+  }
   return replicaId === -1 && replicaEpoch === MINUS_ONE && hasNoTags(unknownTaggedFields);
 }
 
 function writeFetchRequestReplicaState(w: Writer, key: Key, m: FetchRequestReplicaStateInit): void {
   w.enterStruct(key, m);
   const { replicaId = -1, replicaEpoch = MINUS_ONE, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ReplicaId !== undefined || raw.replica_id !== undefined) checkSpelling(w, m, "replicaId");
+  if (raw.ReplicaEpoch !== undefined || raw.replica_epoch !== undefined) {
+    checkSpelling(w, m, "replicaEpoch");
+  }
   let p = w.reserve(12);
   p = putInt32(w, p, "replicaId", replicaId);
   putInt64(w, p, "replicaEpoch", replicaEpoch);
@@ -842,6 +857,22 @@ function writeFetchRequestPartitionList(
       highWatermark = 9223372036854775807n,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.CurrentLeaderEpoch !== undefined || raw.current_leader_epoch !== undefined) {
+      checkSpelling(w, m, "currentLeaderEpoch");
+    }
+    if (raw.LastFetchedEpoch !== undefined || raw.last_fetched_epoch !== undefined) {
+      checkSpelling(w, m, "lastFetchedEpoch");
+    }
+    if (raw.LogStartOffset !== undefined || raw.log_start_offset !== undefined) {
+      checkSpelling(w, m, "logStartOffset");
+    }
+    if (raw.ReplicaDirectoryId !== undefined || raw.replica_directory_id !== undefined) {
+      checkSpelling(w, m, "replicaDirectoryId");
+    }
+    if (raw.HighWatermark !== undefined || raw.high_watermark !== undefined) {
+      checkSpelling(w, m, "highWatermark");
+    }
     let p = w.reserve(32);
     p = putInt32(w, p, "partition", partition);
     if (version >= 9) p = putInt32(w, p, "currentLeaderEpoch", currentLeaderEpoch);
@@ -888,6 +919,9 @@ function writeFetchRequestTopicList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { topic = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.Topic !== undefined) checkSpelling(w, m, "topic");
+    if (raw.TopicId !== undefined || raw.topic_id !== undefined) checkSpelling(w, m, "topicId");
     if (version <= 12) writeString(w, "topic", topic, flexible);
     if (version >= 13) writeUuid(w, "topicId", topicId);
     writeFetchRequestPartitionList(
@@ -913,6 +947,9 @@ function writeFetchRequestForgottenTopicList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { topic = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.Topic !== undefined) checkSpelling(w, m, "topic");
+    if (raw.TopicId !== undefined || raw.topic_id !== undefined) checkSpelling(w, m, "topicId");
     if (version <= 12) writeString(w, "topic", topic, flexible);
     if (version >= 13) writeUuid(w, "topicId", topicId);
     writeInt32s(w, "partitions", partitions, flexible);
@@ -939,6 +976,24 @@ function writeFetchRequest(w: Writer, m: FetchRequestInit, version: number): voi
     rackId = "",
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ClusterId !== undefined || raw.cluster_id !== undefined) checkSpelling(w, m, "clusterId");
+  if (raw.ReplicaId !== undefined || raw.replica_id !== undefined) checkSpelling(w, m, "replicaId");
+  if (raw.ReplicaState !== undefined || raw.replica_state !== undefined) {
+    checkSpelling(w, m, "replicaState");
+  }
+  if (raw.MaxBytes !== undefined || raw.max_bytes !== undefined) checkSpelling(w, m, "maxBytes");
+  if (raw.IsolationLevel !== undefined || raw.isolation_level !== undefined) {
+    checkSpelling(w, m, "isolationLevel");
+  }
+  if (raw.SessionId !== undefined || raw.session_id !== undefined) checkSpelling(w, m, "sessionId");
+  if (raw.SessionEpoch !== undefined || raw.session_epoch !== undefined) {
+    checkSpelling(w, m, "sessionEpoch");
+  }
+  if (raw.ForgottenTopicsData !== undefined || raw.forgotten_topics_data !== undefined) {
+    checkSpelling(w, m, "forgottenTopicsData");
+  }
+  if (raw.RackId !== undefined || raw.rack_id !== undefined) checkSpelling(w, m, "rackId");
   if (version >= 15) requireDefault(w, "replicaId", replicaId === -1, "0-14");
   else writeInt32(w, "replicaId", replicaId);
   if (version <= 14) {
@@ -1850,6 +1905,13 @@ function readFetchResponse(r: Reader, version: number): FetchResponse {
 function isDefaultFetchResponseEpochEndOffset(m: FetchResponseEpochEndOffsetInit | null): boolean {
   if (!isStruct(m)) return false;
   const { epoch = -1, endOffset = MINUS_ONE, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.Epoch !== undefined) {
+    if (findMisspelling(m, "epoch")) return false;
+  }
+  if (raw.EndOffset !== undefined || raw.end_offset !== undefined) {
+    if (findMisspelling(m, "endOffset")) return false;
+  }
   return epoch === -1 && endOffset === MINUS_ONE && hasNoTags(unknownTaggedFields);
 }
 
@@ -1860,6 +1922,9 @@ function writeFetchResponseEpochEndOffset(
 ): void {
   w.enterStruct(key, m);
   const { epoch = -1, endOffset = MINUS_ONE, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.Epoch !== undefined) checkSpelling(w, m, "epoch");
+  if (raw.EndOffset !== undefined || raw.end_offset !== undefined) checkSpelling(w, m, "endOffset");
   let p = w.reserve(12);
   p = putInt32(w, p, "epoch", epoch);
   putInt64(w, p, "endOffset", endOffset);
@@ -1872,6 +1937,13 @@ function isDefaultFetchResponseLeaderIdAndEpoch(
 ): boolean {
   if (!isStruct(m)) return false;
   const { leaderId = -1, leaderEpoch = -1, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.LeaderId !== undefined || raw.leader_id !== undefined) {
+    if (findMisspelling(m, "leaderId")) return false;
+  }
+  if (raw.LeaderEpoch !== undefined || raw.leader_epoch !== undefined) {
+    if (findMisspelling(m, "leaderEpoch")) return false;
+  }
   return leaderId === -1 && leaderEpoch === -1 && hasNoTags(unknownTaggedFields);
 }
 
@@ -1882,6 +1954,11 @@ function writeFetchResponseLeaderIdAndEpoch(
 ): void {
   w.enterStruct(key, m);
   const { leaderId = -1, leaderEpoch = -1, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.LeaderId !== undefined || raw.leader_id !== undefined) checkSpelling(w, m, "leaderId");
+  if (raw.LeaderEpoch !== undefined || raw.leader_epoch !== undefined) {
+    checkSpelling(w, m, "leaderEpoch");
+  }
   let p = w.reserve(8);
   p = putInt32(w, p, "leaderId", leaderId);
   putInt32(w, p, "leaderEpoch", leaderEpoch);
@@ -1892,12 +1969,22 @@ function writeFetchResponseLeaderIdAndEpoch(
 function isDefaultFetchResponseSnapshotId(m: FetchResponseSnapshotIdInit | null): boolean {
   if (!isStruct(m)) return false;
   const { endOffset = MINUS_ONE, epoch = -1, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.EndOffset !== undefined || raw.end_offset !== undefined) {
+    if (findMisspelling(m, "endOffset")) return false;
+  }
+  if (raw.Epoch !== undefined) {
+    if (findMisspelling(m, "epoch")) return false;
+  }
   return endOffset === MINUS_ONE && epoch === -1 && hasNoTags(unknownTaggedFields);
 }
 
 function writeFetchResponseSnapshotId(w: Writer, key: Key, m: FetchResponseSnapshotIdInit): void {
   w.enterStruct(key, m);
   const { endOffset = MINUS_ONE, epoch = -1, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.EndOffset !== undefined || raw.end_offset !== undefined) checkSpelling(w, m, "endOffset");
+  if (raw.Epoch !== undefined) checkSpelling(w, m, "epoch");
   let p = w.reserve(12);
   p = putInt64(w, p, "endOffset", endOffset);
   putInt32(w, p, "epoch", epoch);
@@ -1949,6 +2036,31 @@ function writeFetchResponsePartitionDataList(
       records,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.LastStableOffset !== undefined || raw.last_stable_offset !== undefined) {
+      checkSpelling(w, m, "lastStableOffset");
+    }
+    if (raw.LogStartOffset !== undefined || raw.log_start_offset !== undefined) {
+      checkSpelling(w, m, "logStartOffset");
+    }
+    if (raw.DivergingEpoch !== undefined || raw.diverging_epoch !== undefined) {
+      checkSpelling(w, m, "divergingEpoch");
+    }
+    if (raw.CurrentLeader !== undefined || raw.current_leader !== undefined) {
+      checkSpelling(w, m, "currentLeader");
+    }
+    if (raw.SnapshotId !== undefined || raw.snapshot_id !== undefined) {
+      checkSpelling(w, m, "snapshotId");
+    }
+    if (raw.AbortedTransactions !== undefined || raw.aborted_transactions !== undefined) {
+      checkSpelling(w, m, "abortedTransactions");
+    }
+    if (raw.PreferredReadReplica !== undefined || raw.preferred_read_replica !== undefined) {
+      checkSpelling(w, m, "preferredReadReplica");
+    }
     let p = w.reserve(30);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     p = putInt16(w, p, "errorCode", errorCode);
@@ -2030,6 +2142,9 @@ function writeFetchResponseFetchableTopicResponseList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { topic = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.Topic !== undefined) checkSpelling(w, m, "topic");
+    if (raw.TopicId !== undefined || raw.topic_id !== undefined) checkSpelling(w, m, "topicId");
     if (version <= 12) writeString(w, "topic", topic, flexible);
     if (version >= 13) writeUuid(w, "topicId", topicId);
     writeFetchResponsePartitionDataList(
@@ -2053,6 +2168,8 @@ function writeFetchResponseNodeEndpointList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { nodeId, host, port, rack = null, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.Rack !== undefined) checkSpelling(w, m, "rack");
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, COMPACT);
     writeInt32(w, "port", port);
@@ -2072,6 +2189,15 @@ function writeFetchResponse(w: Writer, m: FetchResponseInit, version: number): v
     nodeEndpoints = EMPTY,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.SessionId !== undefined || raw.session_id !== undefined) checkSpelling(w, m, "sessionId");
+  if (raw.NodeEndpoints !== undefined || raw.node_endpoints !== undefined) {
+    checkSpelling(w, m, "nodeEndpoints");
+  }
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   if (version >= 7) writeInt16(w, "errorCode", errorCode);
   if (version >= 7) writeInt32(w, "sessionId", sessionId);

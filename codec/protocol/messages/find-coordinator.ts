@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -209,6 +211,12 @@ function writeFindCoordinatorRequest(
 ): void {
   const flexible = version >= 3;
   const { key: key_ = "", keyType = 0, coordinatorKeys = EMPTY, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.Key !== undefined) checkSpelling(w, m, "key");
+  if (raw.KeyType !== undefined || raw.key_type !== undefined) checkSpelling(w, m, "keyType");
+  if (raw.CoordinatorKeys !== undefined || raw.coordinator_keys !== undefined) {
+    checkSpelling(w, m, "coordinatorKeys");
+  }
   if (version >= 4) requireDefault(w, "key", key_ === "", "0-3");
   else writeString(w, "key", key_, flexible);
   if (version >= 1) writeInt8(w, "keyType", keyType);
@@ -590,6 +598,13 @@ function writeFindCoordinatorResponseCoordinatorList(
       errorMessage = "",
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
     writeString(w, "key", key_, COMPACT);
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, COMPACT);
@@ -618,6 +633,18 @@ function writeFindCoordinatorResponse(
     coordinators = EMPTY,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+    checkSpelling(w, m, "errorMessage");
+  }
+  if (raw.NodeId !== undefined || raw.node_id !== undefined) checkSpelling(w, m, "nodeId");
+  if (raw.Host !== undefined) checkSpelling(w, m, "host");
+  if (raw.Port !== undefined) checkSpelling(w, m, "port");
+  if (raw.Coordinators !== undefined) checkSpelling(w, m, "coordinators");
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   if (version >= 4) requireDefault(w, "errorCode", errorCode === 0, "0-3");
   else writeInt16(w, "errorCode", errorCode);

@@ -10,8 +10,10 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   type DecodeOptions,
   type InvalidText,
@@ -443,6 +445,11 @@ function writeGetTelemetrySubscriptionsResponse(
     requestedMetrics,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
   let p = w.reserve(26);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   p = putInt16(w, p, "errorCode", errorCode);

@@ -12,7 +12,9 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   type InvalidText,
@@ -418,6 +420,13 @@ function writeGroupMetadataValueMemberMetadataList(
       assignment,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.GroupInstanceId !== undefined || raw.group_instance_id !== undefined) {
+      checkSpelling(w, m, "groupInstanceId");
+    }
+    if (raw.RebalanceTimeout !== undefined || raw.rebalance_timeout !== undefined) {
+      checkSpelling(w, m, "rebalanceTimeout");
+    }
     writeString(w, "memberId", memberId, flexible);
     if (version >= 3) writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
     writeString(w, "clientId", clientId, flexible);
@@ -445,6 +454,10 @@ function writeGroupMetadataValue(w: Writer, m: GroupMetadataValueInit, version: 
     members,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.CurrentStateTimestamp !== undefined || raw.current_state_timestamp !== undefined) {
+    checkSpelling(w, m, "currentStateTimestamp");
+  }
   writeString(w, "protocolType", protocolType, flexible);
   writeInt32(w, "generation", generation);
   writeNullableString(w, "protocol", protocol, flexible);

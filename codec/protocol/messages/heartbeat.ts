@@ -11,8 +11,10 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   type InvalidText,
@@ -186,6 +188,10 @@ function readHeartbeatRequest(r: Reader, version: number): HeartbeatRequest {
 function writeHeartbeatRequest(w: Writer, m: HeartbeatRequestInit, version: number): void {
   const flexible = version >= 4;
   const { groupId, generationId, memberId, groupInstanceId = null, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.GroupInstanceId !== undefined || raw.group_instance_id !== undefined) {
+    checkSpelling(w, m, "groupInstanceId");
+  }
   writeString(w, "groupId", groupId, flexible);
   writeInt32(w, "generationId", generationId);
   writeString(w, "memberId", memberId, flexible);
@@ -311,6 +317,11 @@ function readHeartbeatResponse(r: Reader, version: number): HeartbeatResponse {
 function writeHeartbeatResponse(w: Writer, m: HeartbeatResponseInit, version: number): void {
   const flexible = version >= 4;
   const { throttleTimeMs = 0, errorCode = 0, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeInt16(w, "errorCode", errorCode);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);

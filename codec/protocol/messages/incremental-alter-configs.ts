@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   type InvalidText,
@@ -408,6 +410,10 @@ function writeIncrementalAlterConfigsRequest(
 ): void {
   const flexible = version >= 1;
   const { resources, validateOnly = false, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ValidateOnly !== undefined || raw.validate_only !== undefined) {
+    checkSpelling(w, m, "validateOnly");
+  }
   writeIncrementalAlterConfigsRequestAlterConfigsResourceList(
     w,
     resources,
@@ -671,6 +677,13 @@ function writeIncrementalAlterConfigsResponseAlterConfigsResourceResponseList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { errorCode = 0, errorMessage = "", resourceType, resourceName, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);
     writeInt8(w, "resourceType", resourceType);
@@ -688,6 +701,10 @@ function writeIncrementalAlterConfigsResponse(
 ): void {
   const flexible = version >= 1;
   const { throttleTimeMs = 0, responses, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeIncrementalAlterConfigsResponseAlterConfigsResourceResponseList(
     w,

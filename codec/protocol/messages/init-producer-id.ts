@@ -11,8 +11,10 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -261,6 +263,23 @@ function writeInitProducerIdRequest(
     keepPreparedTxn = false,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.TransactionalId !== undefined || raw.transactional_id !== undefined) {
+    checkSpelling(w, m, "transactionalId");
+  }
+  if (raw.TransactionTimeoutMs !== undefined || raw.transaction_timeout_ms !== undefined) {
+    checkSpelling(w, m, "transactionTimeoutMs");
+  }
+  if (raw.ProducerId !== undefined || raw.producer_id !== undefined) {
+    checkSpelling(w, m, "producerId");
+  }
+  if (raw.ProducerEpoch !== undefined || raw.producer_epoch !== undefined) {
+    checkSpelling(w, m, "producerEpoch");
+  }
+  if (raw.Enable2Pc !== undefined || raw.enable2_pc !== undefined) checkSpelling(w, m, "enable2Pc");
+  if (raw.KeepPreparedTxn !== undefined || raw.keep_prepared_txn !== undefined) {
+    checkSpelling(w, m, "keepPreparedTxn");
+  }
   writeNullableString(w, "transactionalId", transactionalId, flexible);
   writeInt32(w, "transactionTimeoutMs", transactionTimeoutMs);
   if (version >= 3) writeInt64(w, "producerId", producerId);
@@ -487,6 +506,20 @@ function writeInitProducerIdResponse(
     ongoingTxnProducerEpoch = -1,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ProducerId !== undefined || raw.producer_id !== undefined) {
+    checkSpelling(w, m, "producerId");
+  }
+  if (raw.OngoingTxnProducerId !== undefined || raw.ongoing_txn_producer_id !== undefined) {
+    checkSpelling(w, m, "ongoingTxnProducerId");
+  }
+  if (raw.OngoingTxnProducerEpoch !== undefined || raw.ongoing_txn_producer_epoch !== undefined) {
+    checkSpelling(w, m, "ongoingTxnProducerEpoch");
+  }
   let p = w.reserve(16);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   p = putInt16(w, p, "errorCode", errorCode);

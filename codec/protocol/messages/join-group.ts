@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   type InvalidText,
@@ -370,6 +372,14 @@ function writeJoinGroupRequest(w: Writer, m: JoinGroupRequestInit, version: numb
     reason = null,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.RebalanceTimeoutMs !== undefined || raw.rebalance_timeout_ms !== undefined) {
+    checkSpelling(w, m, "rebalanceTimeoutMs");
+  }
+  if (raw.GroupInstanceId !== undefined || raw.group_instance_id !== undefined) {
+    checkSpelling(w, m, "groupInstanceId");
+  }
+  if (raw.Reason !== undefined) checkSpelling(w, m, "reason");
   writeString(w, "groupId", groupId, flexible);
   writeInt32(w, "sessionTimeoutMs", sessionTimeoutMs);
   if (version >= 1) writeInt32(w, "rebalanceTimeoutMs", rebalanceTimeoutMs);
@@ -720,6 +730,10 @@ function writeJoinGroupResponseMemberList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { memberId, groupInstanceId = null, metadata, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.GroupInstanceId !== undefined || raw.group_instance_id !== undefined) {
+      checkSpelling(w, m, "groupInstanceId");
+    }
     writeString(w, "memberId", memberId, flexible);
     if (version >= 5) writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
     writeBytes(w, "metadata", metadata, flexible);
@@ -743,6 +757,20 @@ function writeJoinGroupResponse(w: Writer, m: JoinGroupResponseInit, version: nu
     members,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.GenerationId !== undefined || raw.generation_id !== undefined) {
+    checkSpelling(w, m, "generationId");
+  }
+  if (raw.ProtocolType !== undefined || raw.protocol_type !== undefined) {
+    checkSpelling(w, m, "protocolType");
+  }
+  if (raw.SkipAssignment !== undefined || raw.skip_assignment !== undefined) {
+    checkSpelling(w, m, "skipAssignment");
+  }
   if (version >= 2) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   let p = w.reserve(6);
   p = putInt16(w, p, "errorCode", errorCode);

@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -720,6 +722,20 @@ function writeLeaderAndIsrRequestPartitionStateList(
       leaderRecoveryState = 0,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.TopicName !== undefined || raw.topic_name !== undefined) {
+      checkSpelling(w, m, "topicName");
+    }
+    if (raw.AddingReplicas !== undefined || raw.adding_replicas !== undefined) {
+      checkSpelling(w, m, "addingReplicas");
+    }
+    if (raw.RemovingReplicas !== undefined || raw.removing_replicas !== undefined) {
+      checkSpelling(w, m, "removingReplicas");
+    }
+    if (raw.IsNew !== undefined || raw.is_new !== undefined) checkSpelling(w, m, "isNew");
+    if (raw.LeaderRecoveryState !== undefined || raw.leader_recovery_state !== undefined) {
+      checkSpelling(w, m, "leaderRecoveryState");
+    }
     if (version <= 1) writeString(w, "topicName", topicName, flexible);
     let p = w.reserve(16);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
@@ -753,6 +769,8 @@ function writeLeaderAndIsrRequestTopicStateList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { topicName, topicId = ZERO_UUID, partitionStates, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.TopicId !== undefined || raw.topic_id !== undefined) checkSpelling(w, m, "topicId");
     writeString(w, "topicName", topicName, flexible);
     if (version >= 5) writeUuid(w, "topicId", topicId);
     writeLeaderAndIsrRequestPartitionStateList(
@@ -800,6 +818,20 @@ function writeLeaderAndIsrRequest(w: Writer, m: LeaderAndIsrRequestInit, version
     liveLeaders,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.IsKRaftController !== undefined || raw.is_kraft_controller !== undefined) {
+    checkSpelling(w, m, "isKRaftController");
+  }
+  if (raw.BrokerEpoch !== undefined || raw.broker_epoch !== undefined) {
+    checkSpelling(w, m, "brokerEpoch");
+  }
+  if (raw.Type !== undefined) checkSpelling(w, m, "type");
+  if (raw.UngroupedPartitionStates !== undefined || raw.ungrouped_partition_states !== undefined) {
+    checkSpelling(w, m, "ungroupedPartitionStates");
+  }
+  if (raw.TopicStates !== undefined || raw.topic_states !== undefined) {
+    checkSpelling(w, m, "topicStates");
+  }
   writeInt32(w, "controllerId", controllerId);
   if (version >= 7) writeBool(w, "isKRaftController", isKRaftController);
   else requireDefault(w, "isKRaftController", isKRaftController === false, "7+");
@@ -1138,6 +1170,13 @@ function writeLeaderAndIsrResponsePartitionErrorList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { topicName = "", partitionIndex, errorCode = 0, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.TopicName !== undefined || raw.topic_name !== undefined) {
+      checkSpelling(w, m, "topicName");
+    }
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
     if (version <= 4) writeString(w, "topicName", topicName, flexible);
     let p = w.reserve(6);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
@@ -1173,6 +1212,12 @@ function writeLeaderAndIsrResponseTopicErrorList(
 function writeLeaderAndIsrResponse(w: Writer, m: LeaderAndIsrResponseInit, version: number): void {
   const flexible = version >= 4;
   const { errorCode = 0, partitionErrors = EMPTY, topics = EMPTY, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.PartitionErrors !== undefined || raw.partition_errors !== undefined) {
+    checkSpelling(w, m, "partitionErrors");
+  }
+  if (raw.Topics !== undefined) checkSpelling(w, m, "topics");
   writeInt16(w, "errorCode", errorCode);
   if (version >= 5) requireDefault(w, "partitionErrors", isEmptyList(partitionErrors), "0-4");
   else {

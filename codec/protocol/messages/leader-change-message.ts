@@ -11,7 +11,9 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   COMPACT,
   type DecodeOptions,
   type InvalidText,
@@ -266,6 +268,10 @@ function writeLeaderChangeMessageVoterList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { voterId, voterDirectoryId = ZERO_UUID, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.VoterDirectoryId !== undefined || raw.voter_directory_id !== undefined) {
+      checkSpelling(w, m, "voterDirectoryId");
+    }
     let p = w.reserve(20);
     p = putInt32(w, p, "voterId", voterId);
     if (version >= 1) p = putUuid(w, p, "voterDirectoryId", voterDirectoryId);

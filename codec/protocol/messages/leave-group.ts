@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   EMPTY,
@@ -269,6 +271,12 @@ function writeLeaveGroupRequestMemberIdentityList(
     const m = list![i]!;
     w.enterStruct(i, m);
     const { memberId = "", groupInstanceId = null, reason = null, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.MemberId !== undefined || raw.member_id !== undefined) checkSpelling(w, m, "memberId");
+    if (raw.GroupInstanceId !== undefined || raw.group_instance_id !== undefined) {
+      checkSpelling(w, m, "groupInstanceId");
+    }
+    if (raw.Reason !== undefined) checkSpelling(w, m, "reason");
     writeString(w, "memberId", memberId, flexible);
     writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
     if (version >= 5) writeNullableString(w, "reason", reason, flexible);
@@ -281,6 +289,9 @@ function writeLeaveGroupRequestMemberIdentityList(
 function writeLeaveGroupRequest(w: Writer, m: LeaveGroupRequestInit, version: number): void {
   const flexible = version >= 4;
   const { groupId, memberId = "", members = EMPTY, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.MemberId !== undefined || raw.member_id !== undefined) checkSpelling(w, m, "memberId");
+  if (raw.Members !== undefined) checkSpelling(w, m, "members");
   writeString(w, "groupId", groupId, flexible);
   if (version >= 3) requireDefault(w, "memberId", memberId === "", "0-2");
   else writeString(w, "memberId", memberId, flexible);
@@ -524,6 +535,10 @@ function writeLeaveGroupResponseMemberResponseList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { memberId, groupInstanceId, errorCode = 0, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
     writeString(w, "memberId", memberId, flexible);
     writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
     writeInt16(w, "errorCode", errorCode);
@@ -536,6 +551,12 @@ function writeLeaveGroupResponseMemberResponseList(
 function writeLeaveGroupResponse(w: Writer, m: LeaveGroupResponseInit, version: number): void {
   const flexible = version >= 4;
   const { throttleTimeMs = 0, errorCode = 0, members = EMPTY, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.Members !== undefined) checkSpelling(w, m, "members");
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeInt16(w, "errorCode", errorCode);
   if (version >= 3) {

@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -171,6 +173,10 @@ function writeListConfigResourcesRequest(
   version: number,
 ): void {
   const { resourceTypes = EMPTY, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ResourceTypes !== undefined || raw.resource_types !== undefined) {
+    checkSpelling(w, m, "resourceTypes");
+  }
   if (version >= 1) {
     writeList(w, resourceTypes, writeCount(w, "resourceTypes", resourceTypes, COMPACT), writeInt8);
   }
@@ -405,6 +411,10 @@ function writeListConfigResourcesResponseConfigResourceList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { resourceName, resourceType = 16, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ResourceType !== undefined || raw.resource_type !== undefined) {
+      checkSpelling(w, m, "resourceType");
+    }
     writeString(w, "resourceName", resourceName, COMPACT);
     if (version >= 1) writeInt8(w, "resourceType", resourceType);
     writeUnknownTags(w, unknownTaggedFields);
@@ -418,6 +428,11 @@ function writeListConfigResourcesResponse(
   version: number,
 ): void {
   const { throttleTimeMs = 0, errorCode = 0, configResources, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
   let p = w.reserve(6);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   putInt16(w, p, "errorCode", errorCode);

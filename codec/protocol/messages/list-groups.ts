@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   EMPTY,
@@ -167,6 +169,13 @@ function readListGroupsRequest(r: Reader, version: number): ListGroupsRequest {
 function writeListGroupsRequest(w: Writer, m: ListGroupsRequestInit, version: number): void {
   const flexible = version >= 3;
   const { statesFilter = EMPTY, typesFilter = EMPTY, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.StatesFilter !== undefined || raw.states_filter !== undefined) {
+    checkSpelling(w, m, "statesFilter");
+  }
+  if (raw.TypesFilter !== undefined || raw.types_filter !== undefined) {
+    checkSpelling(w, m, "typesFilter");
+  }
   if (version >= 4) {
     writeList(
       w,
@@ -436,6 +445,13 @@ function writeListGroupsResponseListedGroupList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { groupId, protocolType, groupState = "", groupType = "", unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.GroupState !== undefined || raw.group_state !== undefined) {
+      checkSpelling(w, m, "groupState");
+    }
+    if (raw.GroupType !== undefined || raw.group_type !== undefined) {
+      checkSpelling(w, m, "groupType");
+    }
     writeString(w, "groupId", groupId, flexible);
     writeString(w, "protocolType", protocolType, flexible);
     if (version >= 4) writeString(w, "groupState", groupState, flexible);
@@ -449,6 +465,11 @@ function writeListGroupsResponseListedGroupList(
 function writeListGroupsResponse(w: Writer, m: ListGroupsResponseInit, version: number): void {
   const flexible = version >= 3;
   const { throttleTimeMs = 0, errorCode = 0, groups, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeInt16(w, "errorCode", errorCode);
   writeListGroupsResponseListedGroupList(

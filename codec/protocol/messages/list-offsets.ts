@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   EMPTY,
@@ -391,6 +393,13 @@ function writeListOffsetsRequestPartitionList(
       maxNumOffsets = 1,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.CurrentLeaderEpoch !== undefined || raw.current_leader_epoch !== undefined) {
+      checkSpelling(w, m, "currentLeaderEpoch");
+    }
+    if (raw.MaxNumOffsets !== undefined || raw.max_num_offsets !== undefined) {
+      checkSpelling(w, m, "maxNumOffsets");
+    }
     let p = w.reserve(20);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     if (version >= 4) p = putInt32(w, p, "currentLeaderEpoch", currentLeaderEpoch);
@@ -431,6 +440,12 @@ function writeListOffsetsRequestTopicList(
 function writeListOffsetsRequest(w: Writer, m: ListOffsetsRequestInit, version: number): void {
   const flexible = version >= 6;
   const { replicaId = -1, isolationLevel = 0, topics, timeoutMs = 0, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ReplicaId !== undefined || raw.replica_id !== undefined) checkSpelling(w, m, "replicaId");
+  if (raw.IsolationLevel !== undefined || raw.isolation_level !== undefined) {
+    checkSpelling(w, m, "isolationLevel");
+  }
+  if (raw.TimeoutMs !== undefined || raw.timeout_ms !== undefined) checkSpelling(w, m, "timeoutMs");
   writeInt32(w, "replicaId", replicaId);
   if (version >= 2) writeInt8(w, "isolationLevel", isolationLevel);
   else requireDefault(w, "isolationLevel", isolationLevel === 0, "2+");
@@ -790,6 +805,18 @@ function writeListOffsetsResponsePartitionResponseList(
       leaderEpoch = -1,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.OldStyleOffsets !== undefined || raw.old_style_offsets !== undefined) {
+      checkSpelling(w, m, "oldStyleOffsets");
+    }
+    if (raw.Timestamp !== undefined) checkSpelling(w, m, "timestamp");
+    if (raw.Offset !== undefined) checkSpelling(w, m, "offset");
+    if (raw.LeaderEpoch !== undefined || raw.leader_epoch !== undefined) {
+      checkSpelling(w, m, "leaderEpoch");
+    }
     let p = w.reserve(6);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     putInt16(w, p, "errorCode", errorCode);
@@ -843,6 +870,10 @@ function writeListOffsetsResponseTopicResponseList(
 function writeListOffsetsResponse(w: Writer, m: ListOffsetsResponseInit, version: number): void {
   const flexible = version >= 6;
   const { throttleTimeMs = 0, topics, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   if (version >= 2) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeListOffsetsResponseTopicResponseList(
     w,

@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -261,6 +263,9 @@ function writeListPartitionReassignmentsRequest(
   m: ListPartitionReassignmentsRequestInit,
 ): void {
   const { timeoutMs = 60000, topics = null, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.TimeoutMs !== undefined || raw.timeout_ms !== undefined) checkSpelling(w, m, "timeoutMs");
+  if (raw.Topics !== undefined) checkSpelling(w, m, "topics");
   writeInt32(w, "timeoutMs", timeoutMs);
   writeListPartitionReassignmentsRequestTopicsList(
     w,
@@ -640,6 +645,14 @@ function writeListPartitionReassignmentsResponse(
   m: ListPartitionReassignmentsResponseInit,
 ): void {
   const { throttleTimeMs = 0, errorCode = 0, errorMessage = "", topics, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+    checkSpelling(w, m, "errorMessage");
+  }
   let p = w.reserve(6);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   putInt16(w, p, "errorCode", errorCode);

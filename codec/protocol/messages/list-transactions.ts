@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -226,6 +228,19 @@ function writeListTransactionsRequest(
     transactionalIdPattern = null,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.StateFilters !== undefined || raw.state_filters !== undefined) {
+    checkSpelling(w, m, "stateFilters");
+  }
+  if (raw.ProducerIdFilters !== undefined || raw.producer_id_filters !== undefined) {
+    checkSpelling(w, m, "producerIdFilters");
+  }
+  if (raw.DurationFilter !== undefined || raw.duration_filter !== undefined) {
+    checkSpelling(w, m, "durationFilter");
+  }
+  if (raw.TransactionalIdPattern !== undefined || raw.transactional_id_pattern !== undefined) {
+    checkSpelling(w, m, "transactionalIdPattern");
+  }
   writeList(
     w,
     stateFilters,
@@ -527,6 +542,11 @@ function writeListTransactionsResponse(w: Writer, m: ListTransactionsResponseIni
     transactionStates,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
   let p = w.reserve(6);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   putInt16(w, p, "errorCode", errorCode);

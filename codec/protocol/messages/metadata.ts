@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   EMPTY,
@@ -291,6 +293,9 @@ function writeMetadataRequestTopicList(
     const m = list![i]!;
     w.enterStruct(i, m);
     const { topicId = ZERO_UUID, name = null, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.TopicId !== undefined || raw.topic_id !== undefined) checkSpelling(w, m, "topicId");
+    if (raw.Name !== undefined) checkSpelling(w, m, "name");
     if (version >= 10) writeUuid(w, "topicId", topicId);
     if (version >= 10) writeNullableString(w, "name", name, flexible);
     else writeString(w, "name", name, flexible);
@@ -309,6 +314,16 @@ function writeMetadataRequest(w: Writer, m: MetadataRequestInit, version: number
     includeTopicAuthorizedOperations = false,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.AllowAutoTopicCreation !== undefined || raw.allow_auto_topic_creation !== undefined) {
+    checkSpelling(w, m, "allowAutoTopicCreation");
+  }
+  if (raw.IncludeClusterAuthorizedOperations !== undefined || raw.include_cluster_authorized_operations !== undefined) {
+    checkSpelling(w, m, "includeClusterAuthorizedOperations");
+  }
+  if (raw.IncludeTopicAuthorizedOperations !== undefined || raw.include_topic_authorized_operations !== undefined) {
+    checkSpelling(w, m, "includeTopicAuthorizedOperations");
+  }
   writeMetadataRequestTopicList(
     w,
     topics,
@@ -994,6 +1009,9 @@ function writeMetadataResponseBrokerList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { nodeId, host, port, rack = null, pod = null, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.Rack !== undefined) checkSpelling(w, m, "rack");
+    if (raw.Pod !== undefined) checkSpelling(w, m, "pod");
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, flexible);
     writeInt32(w, "port", port);
@@ -1042,6 +1060,16 @@ function writeMetadataResponsePartitionList(
       offlineReplicas = EMPTY,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.LeaderEpoch !== undefined || raw.leader_epoch !== undefined) {
+      checkSpelling(w, m, "leaderEpoch");
+    }
+    if (raw.OfflineReplicas !== undefined || raw.offline_replicas !== undefined) {
+      checkSpelling(w, m, "offlineReplicas");
+    }
     let p = w.reserve(14);
     p = putInt16(w, p, "errorCode", errorCode);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
@@ -1076,6 +1104,17 @@ function writeMetadataResponseTopicList(
       topicAuthorizedOperations = -2147483648,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.TopicId !== undefined || raw.topic_id !== undefined) checkSpelling(w, m, "topicId");
+    if (raw.IsInternal !== undefined || raw.is_internal !== undefined) {
+      checkSpelling(w, m, "isInternal");
+    }
+    if (raw.TopicAuthorizedOperations !== undefined || raw.topic_authorized_operations !== undefined) {
+      checkSpelling(w, m, "topicAuthorizedOperations");
+    }
     writeInt16(w, "errorCode", errorCode);
     if (version >= 12) writeNullableString(w, "name", name, flexible);
     else writeString(w, "name", name, flexible);
@@ -1116,6 +1155,18 @@ function writeMetadataResponse(w: Writer, m: MetadataResponseInit, version: numb
     errorCode = 0,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ClusterId !== undefined || raw.cluster_id !== undefined) checkSpelling(w, m, "clusterId");
+  if (raw.ControllerId !== undefined || raw.controller_id !== undefined) {
+    checkSpelling(w, m, "controllerId");
+  }
+  if (raw.ClusterAuthorizedOperations !== undefined || raw.cluster_authorized_operations !== undefined) {
+    checkSpelling(w, m, "clusterAuthorizedOperations");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
   if (version >= 3) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeMetadataResponseBrokerList(w, brokers, writeCount(w, "brokers", brokers, flexible), version);
   if (version >= 2) writeNullableString(w, "clusterId", clusterId, flexible);

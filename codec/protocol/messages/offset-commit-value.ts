@@ -11,7 +11,9 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   type DecodeOptions,
   endTag,
   type InvalidText,
@@ -242,6 +244,14 @@ function writeOffsetCommitValue(w: Writer, m: OffsetCommitValueInit, version: nu
     topicId = ZERO_UUID,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.LeaderEpoch !== undefined || raw.leader_epoch !== undefined) {
+    checkSpelling(w, m, "leaderEpoch");
+  }
+  if (raw.ExpireTimestamp !== undefined || raw.expire_timestamp !== undefined) {
+    checkSpelling(w, m, "expireTimestamp");
+  }
+  if (raw.TopicId !== undefined || raw.topic_id !== undefined) checkSpelling(w, m, "topicId");
   writeInt64(w, "offset", offset);
   if (version >= 3) writeInt32(w, "leaderEpoch", leaderEpoch);
   writeString(w, "metadata", metadata, flexible);

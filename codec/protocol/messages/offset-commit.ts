@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   type InvalidText,
@@ -468,6 +470,16 @@ function writeOffsetCommitRequestPartitionList(
       committedMetadata = "",
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.CommittedLeaderEpoch !== undefined || raw.committed_leader_epoch !== undefined) {
+      checkSpelling(w, m, "committedLeaderEpoch");
+    }
+    if (raw.CommitTimestamp !== undefined || raw.commit_timestamp !== undefined) {
+      checkSpelling(w, m, "commitTimestamp");
+    }
+    if (raw.CommittedMetadata !== undefined || raw.committed_metadata !== undefined) {
+      checkSpelling(w, m, "committedMetadata");
+    }
     let p = w.reserve(24);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     p = putInt64(w, p, "committedOffset", committedOffset);
@@ -493,6 +505,9 @@ function writeOffsetCommitRequestTopicList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { name = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.Name !== undefined) checkSpelling(w, m, "name");
+    if (raw.TopicId !== undefined || raw.topic_id !== undefined) checkSpelling(w, m, "topicId");
     if (version <= 9) writeString(w, "name", name, flexible);
     if (version >= 10) writeUuid(w, "topicId", topicId);
     writeOffsetCommitRequestPartitionList(
@@ -518,6 +533,17 @@ function writeOffsetCommitRequest(w: Writer, m: OffsetCommitRequestInit, version
     topics,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.GenerationIdOrMemberEpoch !== undefined || raw.generation_id_or_member_epoch !== undefined) {
+    checkSpelling(w, m, "generationIdOrMemberEpoch");
+  }
+  if (raw.MemberId !== undefined || raw.member_id !== undefined) checkSpelling(w, m, "memberId");
+  if (raw.GroupInstanceId !== undefined || raw.group_instance_id !== undefined) {
+    checkSpelling(w, m, "groupInstanceId");
+  }
+  if (raw.RetentionTimeMs !== undefined || raw.retention_time_ms !== undefined) {
+    checkSpelling(w, m, "retentionTimeMs");
+  }
   writeString(w, "groupId", groupId, flexible);
   if (version >= 1) writeInt32(w, "generationIdOrMemberEpoch", generationIdOrMemberEpoch);
   if (version >= 1) writeString(w, "memberId", memberId, flexible);
@@ -816,6 +842,10 @@ function writeOffsetCommitResponsePartitionList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, errorCode = 0, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
     let p = w.reserve(6);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     putInt16(w, p, "errorCode", errorCode);
@@ -836,6 +866,9 @@ function writeOffsetCommitResponseTopicList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { name = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.Name !== undefined) checkSpelling(w, m, "name");
+    if (raw.TopicId !== undefined || raw.topic_id !== undefined) checkSpelling(w, m, "topicId");
     if (version <= 9) writeString(w, "name", name, flexible);
     if (version >= 10) writeUuid(w, "topicId", topicId);
     writeOffsetCommitResponsePartitionList(
@@ -853,6 +886,10 @@ function writeOffsetCommitResponseTopicList(
 function writeOffsetCommitResponse(w: Writer, m: OffsetCommitResponseInit, version: number): void {
   const flexible = version >= 8;
   const { throttleTimeMs = 0, topics, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   if (version >= 3) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeOffsetCommitResponseTopicList(w, topics, writeCount(w, "topics", topics, flexible), version);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);

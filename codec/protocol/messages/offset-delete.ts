@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   CLASSIC,
   decodeCachedText,
   type DecodeOptions,
@@ -552,6 +554,10 @@ function writeOffsetDeleteResponsePartitionList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, errorCode = 0, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
     let p = w.reserve(6);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     putInt16(w, p, "errorCode", errorCode);
@@ -582,6 +588,11 @@ function writeOffsetDeleteResponseTopicList(
 
 function writeOffsetDeleteResponse(w: Writer, m: OffsetDeleteResponseInit): void {
   const { errorCode = 0, throttleTimeMs = 0, topics, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   let p = w.reserve(6);
   p = putInt16(w, p, "errorCode", errorCode);
   putInt32(w, p, "throttleTimeMs", throttleTimeMs);

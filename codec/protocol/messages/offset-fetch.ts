@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -484,6 +486,9 @@ function writeOffsetFetchRequestTopicsList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { name = "", topicId = ZERO_UUID, partitionIndexes, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.Name !== undefined) checkSpelling(w, m, "name");
+    if (raw.TopicId !== undefined || raw.topic_id !== undefined) checkSpelling(w, m, "topicId");
     if (version <= 9) writeString(w, "name", name, COMPACT);
     if (version >= 10) writeUuid(w, "topicId", topicId);
     writeInt32s(w, "partitionIndexes", partitionIndexes, COMPACT);
@@ -502,6 +507,11 @@ function writeOffsetFetchRequestGroupList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { groupId, memberId = null, memberEpoch = -1, topics, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.MemberId !== undefined || raw.member_id !== undefined) checkSpelling(w, m, "memberId");
+    if (raw.MemberEpoch !== undefined || raw.member_epoch !== undefined) {
+      checkSpelling(w, m, "memberEpoch");
+    }
     writeString(w, "groupId", groupId, COMPACT);
     if (version >= 9) writeNullableString(w, "memberId", memberId, COMPACT);
     if (version >= 9) writeInt32(w, "memberEpoch", memberEpoch);
@@ -525,6 +535,13 @@ function writeOffsetFetchRequest(w: Writer, m: OffsetFetchRequestInit, version: 
     requireStable = false,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.GroupId !== undefined || raw.group_id !== undefined) checkSpelling(w, m, "groupId");
+  if (raw.Topics !== undefined) checkSpelling(w, m, "topics");
+  if (raw.Groups !== undefined) checkSpelling(w, m, "groups");
+  if (raw.RequireStable !== undefined || raw.require_stable !== undefined) {
+    checkSpelling(w, m, "requireStable");
+  }
   if (version >= 8) requireDefault(w, "groupId", groupId === "", "0-7");
   else writeString(w, "groupId", groupId, flexible);
   if (version >= 8) requireDefault(w, "topics", isEmptyList(topics), "0-7");
@@ -1196,6 +1213,13 @@ function writeOffsetFetchResponsePartitionList(
       errorCode = 0,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.CommittedLeaderEpoch !== undefined || raw.committed_leader_epoch !== undefined) {
+      checkSpelling(w, m, "committedLeaderEpoch");
+    }
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
     let p = w.reserve(16);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     p = putInt64(w, p, "committedOffset", committedOffset);
@@ -1249,6 +1273,13 @@ function writeOffsetFetchResponsePartitionsList(
       errorCode = 0,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.CommittedLeaderEpoch !== undefined || raw.committed_leader_epoch !== undefined) {
+      checkSpelling(w, m, "committedLeaderEpoch");
+    }
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
     let p = w.reserve(16);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     p = putInt64(w, p, "committedOffset", committedOffset);
@@ -1270,6 +1301,9 @@ function writeOffsetFetchResponseTopicsList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { name = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.Name !== undefined) checkSpelling(w, m, "name");
+    if (raw.TopicId !== undefined || raw.topic_id !== undefined) checkSpelling(w, m, "topicId");
     if (version <= 9) writeString(w, "name", name, COMPACT);
     if (version >= 10) writeUuid(w, "topicId", topicId);
     writeOffsetFetchResponsePartitionsList(
@@ -1292,6 +1326,10 @@ function writeOffsetFetchResponseGroupList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { groupId, topics, errorCode = 0, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
     writeString(w, "groupId", groupId, COMPACT);
     writeOffsetFetchResponseTopicsList(
       w,
@@ -1314,6 +1352,13 @@ function writeOffsetFetchResponse(w: Writer, m: OffsetFetchResponseInit, version
     groups = EMPTY,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.Topics !== undefined) checkSpelling(w, m, "topics");
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.Groups !== undefined) checkSpelling(w, m, "groups");
   if (version >= 3) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   if (version >= 8) requireDefault(w, "topics", isEmptyList(topics), "0-7");
   else {

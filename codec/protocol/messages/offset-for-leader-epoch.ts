@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   type InvalidText,
@@ -343,6 +345,10 @@ function writeOffsetForLeaderEpochRequestOffsetForLeaderPartitionList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partition, currentLeaderEpoch = -1, leaderEpoch, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.CurrentLeaderEpoch !== undefined || raw.current_leader_epoch !== undefined) {
+      checkSpelling(w, m, "currentLeaderEpoch");
+    }
     let p = w.reserve(12);
     p = putInt32(w, p, "partition", partition);
     if (version >= 2) p = putInt32(w, p, "currentLeaderEpoch", currentLeaderEpoch);
@@ -385,6 +391,8 @@ function writeOffsetForLeaderEpochRequest(
 ): void {
   const flexible = version >= 4;
   const { replicaId = -2, topics, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ReplicaId !== undefined || raw.replica_id !== undefined) checkSpelling(w, m, "replicaId");
   if (version >= 3) writeInt32(w, "replicaId", replicaId);
   writeOffsetForLeaderEpochRequestOffsetForLeaderTopicList(
     w,
@@ -722,6 +730,16 @@ function writeOffsetForLeaderEpochResponseEpochEndOffsetList(
       endOffset = MINUS_ONE,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.LeaderEpoch !== undefined || raw.leader_epoch !== undefined) {
+      checkSpelling(w, m, "leaderEpoch");
+    }
+    if (raw.EndOffset !== undefined || raw.end_offset !== undefined) {
+      checkSpelling(w, m, "endOffset");
+    }
     let p = w.reserve(18);
     p = putInt16(w, p, "errorCode", errorCode);
     p = putInt32(w, p, "partition", partition);
@@ -765,6 +783,10 @@ function writeOffsetForLeaderEpochResponse(
 ): void {
   const flexible = version >= 4;
   const { throttleTimeMs = 0, topics, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   if (version >= 2) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeOffsetForLeaderEpochResponseOffsetForLeaderTopicResultList(
     w,

@@ -10,7 +10,9 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   COMPACT,
   type DecodeOptions,
   endTag,
@@ -393,6 +395,29 @@ function writePartitionChangeRecord(
     lastKnownElr = null,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.PartitionId !== undefined || raw.partition_id !== undefined) {
+    checkSpelling(w, m, "partitionId");
+  }
+  if (raw.Isr !== undefined) checkSpelling(w, m, "isr");
+  if (raw.Leader !== undefined) checkSpelling(w, m, "leader");
+  if (raw.Replicas !== undefined) checkSpelling(w, m, "replicas");
+  if (raw.RemovingReplicas !== undefined || raw.removing_replicas !== undefined) {
+    checkSpelling(w, m, "removingReplicas");
+  }
+  if (raw.AddingReplicas !== undefined || raw.adding_replicas !== undefined) {
+    checkSpelling(w, m, "addingReplicas");
+  }
+  if (raw.LeaderRecoveryState !== undefined || raw.leader_recovery_state !== undefined) {
+    checkSpelling(w, m, "leaderRecoveryState");
+  }
+  if (raw.Directories !== undefined) checkSpelling(w, m, "directories");
+  if (raw.EligibleLeaderReplicas !== undefined || raw.eligible_leader_replicas !== undefined) {
+    checkSpelling(w, m, "eligibleLeaderReplicas");
+  }
+  if (raw.LastKnownElr !== undefined || raw.last_known_elr !== undefined) {
+    checkSpelling(w, m, "lastKnownElr");
+  }
   let p = w.reserve(20);
   p = putInt32(w, p, "partitionId", partitionId);
   putUuid(w, p, "topicId", topicId);

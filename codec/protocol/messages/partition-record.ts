@@ -10,7 +10,9 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   COMPACT,
   type DecodeOptions,
   EMPTY,
@@ -393,6 +395,27 @@ function writePartitionRecord(w: Writer, m: PartitionRecordInit, version: number
     lastKnownElr = null,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.PartitionId !== undefined || raw.partition_id !== undefined) {
+    checkSpelling(w, m, "partitionId");
+  }
+  if (raw.Leader !== undefined) checkSpelling(w, m, "leader");
+  if (raw.LeaderRecoveryState !== undefined || raw.leader_recovery_state !== undefined) {
+    checkSpelling(w, m, "leaderRecoveryState");
+  }
+  if (raw.LeaderEpoch !== undefined || raw.leader_epoch !== undefined) {
+    checkSpelling(w, m, "leaderEpoch");
+  }
+  if (raw.PartitionEpoch !== undefined || raw.partition_epoch !== undefined) {
+    checkSpelling(w, m, "partitionEpoch");
+  }
+  if (raw.Directories !== undefined) checkSpelling(w, m, "directories");
+  if (raw.EligibleLeaderReplicas !== undefined || raw.eligible_leader_replicas !== undefined) {
+    checkSpelling(w, m, "eligibleLeaderReplicas");
+  }
+  if (raw.LastKnownElr !== undefined || raw.last_known_elr !== undefined) {
+    checkSpelling(w, m, "lastKnownElr");
+  }
   let p = w.reserve(20);
   p = putInt32(w, p, "partitionId", partitionId);
   putUuid(w, p, "topicId", topicId);

@@ -11,13 +11,16 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
   EMPTY,
   endTag,
+  findMisspelling,
   hasNoTags,
   type InvalidText,
   isEmptyList,
@@ -400,6 +403,9 @@ function writeProduceRequestTopicProduceDataList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { name = "", topicId = ZERO_UUID, partitionData, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.Name !== undefined) checkSpelling(w, m, "name");
+    if (raw.TopicId !== undefined || raw.topic_id !== undefined) checkSpelling(w, m, "topicId");
     if (version <= 12) writeString(w, "name", name, flexible);
     if (version >= 13) writeUuid(w, "topicId", topicId);
     writeProduceRequestPartitionProduceDataList(
@@ -417,6 +423,10 @@ function writeProduceRequestTopicProduceDataList(
 function writeProduceRequest(w: Writer, m: ProduceRequestInit, version: number): void {
   const flexible = version >= 9;
   const { transactionalId = null, acks, timeoutMs, topicData, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.TransactionalId !== undefined || raw.transactional_id !== undefined) {
+    checkSpelling(w, m, "transactionalId");
+  }
   if (version >= 3) writeNullableString(w, "transactionalId", transactionalId, flexible);
   else requireDefault(w, "transactionalId", transactionalId === null, "3+");
   let p = w.reserve(6);
@@ -1086,6 +1096,10 @@ function writeProduceResponseBatchIndexAndErrorMessageList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { batchIndex, batchIndexErrorMessage = null, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.BatchIndexErrorMessage !== undefined || raw.batch_index_error_message !== undefined) {
+      checkSpelling(w, m, "batchIndexErrorMessage");
+    }
     writeInt32(w, "batchIndex", batchIndex);
     writeNullableString(w, "batchIndexErrorMessage", batchIndexErrorMessage, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -1099,6 +1113,13 @@ function isDefaultProduceResponseLeaderIdAndEpoch(
 ): boolean {
   if (!isStruct(m)) return false;
   const { leaderId = -1, leaderEpoch = -1, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.LeaderId !== undefined || raw.leader_id !== undefined) {
+    if (findMisspelling(m, "leaderId")) return false;
+  }
+  if (raw.LeaderEpoch !== undefined || raw.leader_epoch !== undefined) {
+    if (findMisspelling(m, "leaderEpoch")) return false;
+  }
   return leaderId === -1 && leaderEpoch === -1 && hasNoTags(unknownTaggedFields);
 }
 
@@ -1109,6 +1130,11 @@ function writeProduceResponseLeaderIdAndEpoch(
 ): void {
   w.enterStruct(key, m);
   const { leaderId = -1, leaderEpoch = -1, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.LeaderId !== undefined || raw.leader_id !== undefined) checkSpelling(w, m, "leaderId");
+  if (raw.LeaderEpoch !== undefined || raw.leader_epoch !== undefined) {
+    checkSpelling(w, m, "leaderEpoch");
+  }
   let p = w.reserve(8);
   p = putInt32(w, p, "leaderId", leaderId);
   putInt32(w, p, "leaderEpoch", leaderEpoch);
@@ -1137,6 +1163,25 @@ function writeProduceResponsePartitionProduceResponseList(
       currentLeader = newProduceResponseLeaderIdAndEpoch(),
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.LogAppendTimeMs !== undefined || raw.log_append_time_ms !== undefined) {
+      checkSpelling(w, m, "logAppendTimeMs");
+    }
+    if (raw.LogStartOffset !== undefined || raw.log_start_offset !== undefined) {
+      checkSpelling(w, m, "logStartOffset");
+    }
+    if (raw.RecordErrors !== undefined || raw.record_errors !== undefined) {
+      checkSpelling(w, m, "recordErrors");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
+    if (raw.CurrentLeader !== undefined || raw.current_leader !== undefined) {
+      checkSpelling(w, m, "currentLeader");
+    }
     let p = w.reserve(30);
     p = putInt32(w, p, "index", index);
     p = putInt16(w, p, "errorCode", errorCode);
@@ -1188,6 +1233,9 @@ function writeProduceResponseTopicProduceResponseList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { name = "", topicId = ZERO_UUID, partitionResponses, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.Name !== undefined) checkSpelling(w, m, "name");
+    if (raw.TopicId !== undefined || raw.topic_id !== undefined) checkSpelling(w, m, "topicId");
     if (version <= 12) writeString(w, "name", name, flexible);
     if (version >= 13) writeUuid(w, "topicId", topicId);
     writeProduceResponsePartitionProduceResponseList(
@@ -1211,6 +1259,8 @@ function writeProduceResponseNodeEndpointList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { nodeId, host, port, rack = null, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.Rack !== undefined) checkSpelling(w, m, "rack");
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, COMPACT);
     writeInt32(w, "port", port);
@@ -1223,6 +1273,13 @@ function writeProduceResponseNodeEndpointList(
 function writeProduceResponse(w: Writer, m: ProduceResponseInit, version: number): void {
   const flexible = version >= 9;
   const { responses, throttleTimeMs = 0, nodeEndpoints = EMPTY, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.NodeEndpoints !== undefined || raw.node_endpoints !== undefined) {
+    checkSpelling(w, m, "nodeEndpoints");
+  }
   writeProduceResponseTopicProduceResponseList(
     w,
     responses,

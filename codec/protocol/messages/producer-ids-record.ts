@@ -10,7 +10,9 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -154,6 +156,10 @@ function readProducerIdsRecord(r: Reader): ProducerIdsRecord {
 
 function writeProducerIdsRecord(w: Writer, m: ProducerIdsRecordInit): void {
   const { brokerId, brokerEpoch = MINUS_ONE, nextProducerId, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.BrokerEpoch !== undefined || raw.broker_epoch !== undefined) {
+    checkSpelling(w, m, "brokerEpoch");
+  }
   let p = w.reserve(20);
   p = putInt32(w, p, "brokerId", brokerId);
   p = putInt64(w, p, "brokerEpoch", brokerEpoch);

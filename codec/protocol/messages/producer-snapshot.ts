@@ -12,7 +12,9 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   CLASSIC,
   type DecodeOptions,
   EMPTY,
@@ -345,6 +347,11 @@ function writeProducerSnapshotProducerEntryList(
 
 function writeProducerSnapshot(w: Writer, m: ProducerSnapshotInit): void {
   const { crc = 0, producerEntries = EMPTY, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.Crc !== undefined) checkSpelling(w, m, "crc");
+  if (raw.ProducerEntries !== undefined || raw.producer_entries !== undefined) {
+    checkSpelling(w, m, "producerEntries");
+  }
   writeUint32(w, "crc", crc);
   writeProducerSnapshotProducerEntryList(
     w,

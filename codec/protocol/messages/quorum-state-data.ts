@@ -11,7 +11,9 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -303,6 +305,22 @@ function writeQuorumStateData(w: Writer, m: QuorumStateDataInit, version: number
     currentVoters = EMPTY,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ClusterId !== undefined || raw.cluster_id !== undefined) checkSpelling(w, m, "clusterId");
+  if (raw.LeaderId !== undefined || raw.leader_id !== undefined) checkSpelling(w, m, "leaderId");
+  if (raw.LeaderEpoch !== undefined || raw.leader_epoch !== undefined) {
+    checkSpelling(w, m, "leaderEpoch");
+  }
+  if (raw.VotedId !== undefined || raw.voted_id !== undefined) checkSpelling(w, m, "votedId");
+  if (raw.VotedDirectoryId !== undefined || raw.voted_directory_id !== undefined) {
+    checkSpelling(w, m, "votedDirectoryId");
+  }
+  if (raw.AppliedOffset !== undefined || raw.applied_offset !== undefined) {
+    checkSpelling(w, m, "appliedOffset");
+  }
+  if (raw.CurrentVoters !== undefined || raw.current_voters !== undefined) {
+    checkSpelling(w, m, "currentVoters");
+  }
   if (version >= 1) requireDefault(w, "clusterId", clusterId === "", "0");
   else writeString(w, "clusterId", clusterId, COMPACT);
   let p = w.reserve(12);

@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -713,6 +715,16 @@ function writeReadShareGroupStateSummaryResponsePartitionResultList(
       deliveryCompleteCount = -1,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
+    if (raw.DeliveryCompleteCount !== undefined || raw.delivery_complete_count !== undefined) {
+      checkSpelling(w, m, "deliveryCompleteCount");
+    }
     let p = w.reserve(6);
     p = putInt32(w, p, "partition", partition);
     putInt16(w, p, "errorCode", errorCode);

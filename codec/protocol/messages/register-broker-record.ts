@@ -12,7 +12,9 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -603,6 +605,19 @@ function writeRegisterBrokerRecord(w: Writer, m: RegisterBrokerRecordInit, versi
     pod = null,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.IsMigratingZkBroker !== undefined || raw.is_migrating_zk_broker !== undefined) {
+    checkSpelling(w, m, "isMigratingZkBroker");
+  }
+  if (raw.Fenced !== undefined) checkSpelling(w, m, "fenced");
+  if (raw.InControlledShutdown !== undefined || raw.in_controlled_shutdown !== undefined) {
+    checkSpelling(w, m, "inControlledShutdown");
+  }
+  if (raw.LogDirs !== undefined || raw.log_dirs !== undefined) checkSpelling(w, m, "logDirs");
+  if (raw.CordonedLogDirs !== undefined || raw.cordoned_log_dirs !== undefined) {
+    checkSpelling(w, m, "cordonedLogDirs");
+  }
+  if (raw.Pod !== undefined) checkSpelling(w, m, "pod");
   writeInt32(w, "brokerId", brokerId);
   if (version >= 2) writeBool(w, "isMigratingZkBroker", isMigratingZkBroker);
   else requireDefault(w, "isMigratingZkBroker", isMigratingZkBroker === false, "2+");

@@ -11,7 +11,9 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -613,6 +615,13 @@ function writeRemoteLogSegmentMetadataRecord(
     txnIndexEmpty = false,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.CustomMetadata !== undefined || raw.custom_metadata !== undefined) {
+    checkSpelling(w, m, "customMetadata");
+  }
+  if (raw.TxnIndexEmpty !== undefined || raw.txn_index_empty !== undefined) {
+    checkSpelling(w, m, "txnIndexEmpty");
+  }
   writeRemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry(
     w,
     "remoteLogSegmentId",

@@ -11,7 +11,9 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   COMPACT,
   type DecodeOptions,
   endTag,
@@ -439,6 +441,13 @@ function writeRemoteLogSegmentMetadataSnapshotRecord(
     txnIndexEmpty = false,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.CustomMetadata !== undefined || raw.custom_metadata !== undefined) {
+    checkSpelling(w, m, "customMetadata");
+  }
+  if (raw.TxnIndexEmpty !== undefined || raw.txn_index_empty !== undefined) {
+    checkSpelling(w, m, "txnIndexEmpty");
+  }
   let p = w.reserve(52);
   p = putUuid(w, p, "segmentId", segmentId);
   p = putInt64(w, p, "startOffset", startOffset);

@@ -10,7 +10,9 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -404,6 +406,10 @@ function writeRemoteLogSegmentMetadataUpdateRecord(
     remoteLogSegmentState,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.CustomMetadata !== undefined || raw.custom_metadata !== undefined) {
+    checkSpelling(w, m, "customMetadata");
+  }
   writeRemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry(
     w,
     "remoteLogSegmentId",

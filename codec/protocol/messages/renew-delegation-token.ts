@@ -10,8 +10,10 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -176,6 +178,10 @@ function writeRenewDelegationTokenRequest(
 ): void {
   const flexible = version >= 2;
   const { hmac, renewPeriodMs = MINUS_ONE, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.RenewPeriodMs !== undefined || raw.renew_period_ms !== undefined) {
+    checkSpelling(w, m, "renewPeriodMs");
+  }
   writeBytes(w, "hmac", hmac, flexible);
   writeInt64(w, "renewPeriodMs", renewPeriodMs);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -343,6 +349,11 @@ function writeRenewDelegationTokenResponse(
 ): void {
   const flexible = version >= 2;
   const { errorCode = 0, expiryTimestampMs, throttleTimeMs = 0, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   let p = w.reserve(14);
   p = putInt16(w, p, "errorCode", errorCode);
   p = putInt64(w, p, "expiryTimestampMs", expiryTimestampMs);

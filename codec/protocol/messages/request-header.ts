@@ -10,7 +10,9 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   CLASSIC,
   type DecodeOptions,
   type InvalidText,
@@ -180,6 +182,8 @@ function readRequestHeader(r: Reader, version: number): RequestHeader {
 function writeRequestHeader(w: Writer, m: RequestHeaderInit, version: number): void {
   const flexible = version >= 2;
   const { requestApiKey, requestApiVersion, correlationId, clientId = "", unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ClientId !== undefined || raw.client_id !== undefined) checkSpelling(w, m, "clientId");
   let p = w.reserve(8);
   p = putInt16(w, p, "requestApiKey", requestApiKey);
   p = putInt16(w, p, "requestApiVersion", requestApiVersion);

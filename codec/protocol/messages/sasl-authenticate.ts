@@ -10,8 +10,10 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -336,6 +338,14 @@ function writeSaslAuthenticateResponse(
     sessionLifetimeMs = 0n,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+    checkSpelling(w, m, "errorMessage");
+  }
+  if (raw.SessionLifetimeMs !== undefined || raw.session_lifetime_ms !== undefined) {
+    checkSpelling(w, m, "sessionLifetimeMs");
+  }
   writeInt16(w, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, flexible);
   writeBytes(w, "authBytes", authBytes, flexible);

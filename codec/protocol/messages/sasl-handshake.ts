@@ -11,8 +11,10 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   CLASSIC,
   decodeCachedText,
   type DecodeOptions,
@@ -268,6 +270,8 @@ function readSaslHandshakeResponse(r: Reader): SaslHandshakeResponse {
 
 function writeSaslHandshakeResponse(w: Writer, m: SaslHandshakeResponseInit): void {
   const { errorCode = 0, mechanisms, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
   writeInt16(w, "errorCode", errorCode);
   writeList(
     w,

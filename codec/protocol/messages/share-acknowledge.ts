@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -521,6 +523,11 @@ function writeShareAcknowledgeRequest(
     topics,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.GroupId !== undefined || raw.group_id !== undefined) checkSpelling(w, m, "groupId");
+  if (raw.IsRenewAck !== undefined || raw.is_renew_ack !== undefined) {
+    checkSpelling(w, m, "isRenewAck");
+  }
   writeNullableString(w, "groupId", groupId, COMPACT);
   writeNullableString(w, "memberId", memberId, COMPACT);
   writeInt32(w, "shareSessionEpoch", shareSessionEpoch);
@@ -1085,6 +1092,13 @@ function writeShareAcknowledgeResponsePartitionDataList(
       currentLeader,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
     let p = w.reserve(6);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     putInt16(w, p, "errorCode", errorCode);
@@ -1124,6 +1138,8 @@ function writeShareAcknowledgeResponseNodeEndpointList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { nodeId, host, port, rack = null, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.Rack !== undefined) checkSpelling(w, m, "rack");
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, COMPACT);
     writeInt32(w, "port", port);
@@ -1147,6 +1163,17 @@ function writeShareAcknowledgeResponse(
     nodeEndpoints,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+    checkSpelling(w, m, "errorMessage");
+  }
+  if (raw.AcquisitionLockTimeoutMs !== undefined || raw.acquisition_lock_timeout_ms !== undefined) {
+    checkSpelling(w, m, "acquisitionLockTimeoutMs");
+  }
   let p = w.reserve(6);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   putInt16(w, p, "errorCode", errorCode);

@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -684,6 +686,13 @@ function writeShareFetchRequestFetchPartitionList(
       acknowledgementBatches = EMPTY,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.PartitionMaxBytes !== undefined || raw.partition_max_bytes !== undefined) {
+      checkSpelling(w, m, "partitionMaxBytes");
+    }
+    if (raw.AcknowledgementBatches !== undefined || raw.acknowledgement_batches !== undefined) {
+      checkSpelling(w, m, "acknowledgementBatches");
+    }
     let p = w.reserve(8);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     if (version >= 1) requireDefault(w, "partitionMaxBytes", partitionMaxBytes === 0, "0");
@@ -753,6 +762,22 @@ function writeShareFetchRequest(w: Writer, m: ShareFetchRequestInit, version: nu
     forgottenTopicsData = EMPTY,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.GroupId !== undefined || raw.group_id !== undefined) checkSpelling(w, m, "groupId");
+  if (raw.MaxBytes !== undefined || raw.max_bytes !== undefined) checkSpelling(w, m, "maxBytes");
+  if (raw.MaxRecords !== undefined || raw.max_records !== undefined) {
+    checkSpelling(w, m, "maxRecords");
+  }
+  if (raw.BatchSize !== undefined || raw.batch_size !== undefined) checkSpelling(w, m, "batchSize");
+  if (raw.ShareAcquireMode !== undefined || raw.share_acquire_mode !== undefined) {
+    checkSpelling(w, m, "shareAcquireMode");
+  }
+  if (raw.IsRenewAck !== undefined || raw.is_renew_ack !== undefined) {
+    checkSpelling(w, m, "isRenewAck");
+  }
+  if (raw.ForgottenTopicsData !== undefined || raw.forgotten_topics_data !== undefined) {
+    checkSpelling(w, m, "forgottenTopicsData");
+  }
   writeNullableString(w, "groupId", groupId, COMPACT);
   writeNullableString(w, "memberId", memberId, COMPACT);
   let p = w.reserve(16);
@@ -1497,6 +1522,16 @@ function writeShareFetchResponsePartitionDataList(
       acquiredRecords,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
+    if (raw.AcknowledgeErrorMessage !== undefined || raw.acknowledge_error_message !== undefined) {
+      checkSpelling(w, m, "acknowledgeErrorMessage");
+    }
     let p = w.reserve(6);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     putInt16(w, p, "errorCode", errorCode);
@@ -1547,6 +1582,8 @@ function writeShareFetchResponseNodeEndpointList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { nodeId, host, port, rack = null, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.Rack !== undefined) checkSpelling(w, m, "rack");
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, COMPACT);
     writeInt32(w, "port", port);
@@ -1566,6 +1603,17 @@ function writeShareFetchResponse(w: Writer, m: ShareFetchResponseInit, version: 
     nodeEndpoints,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+    checkSpelling(w, m, "errorMessage");
+  }
+  if (raw.AcquisitionLockTimeoutMs !== undefined || raw.acquisition_lock_timeout_ms !== undefined) {
+    checkSpelling(w, m, "acquisitionLockTimeoutMs");
+  }
   let p = w.reserve(6);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   putInt16(w, p, "errorCode", errorCode);

@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -185,6 +187,10 @@ function readShareGroupDescribeRequest(r: Reader): ShareGroupDescribeRequest {
 
 function writeShareGroupDescribeRequest(w: Writer, m: ShareGroupDescribeRequestInit): void {
   const { groupIds, includeAuthorizedOperations = false, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.IncludeAuthorizedOperations !== undefined || raw.include_authorized_operations !== undefined) {
+    checkSpelling(w, m, "includeAuthorizedOperations");
+  }
   writeList(
     w,
     groupIds,
@@ -837,6 +843,8 @@ function writeShareGroupDescribeResponseMemberList(
       assignment,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.RackId !== undefined || raw.rack_id !== undefined) checkSpelling(w, m, "rackId");
     writeString(w, "memberId", memberId, COMPACT);
     writeNullableString(w, "rackId", rackId, COMPACT);
     writeInt32(w, "memberEpoch", memberEpoch);
@@ -874,6 +882,16 @@ function writeShareGroupDescribeResponseDescribedGroupList(
       authorizedOperations = -2147483648,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
+    if (raw.AuthorizedOperations !== undefined || raw.authorized_operations !== undefined) {
+      checkSpelling(w, m, "authorizedOperations");
+    }
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
     writeString(w, "groupId", groupId, COMPACT);
@@ -895,6 +913,10 @@ function writeShareGroupDescribeResponseDescribedGroupList(
 
 function writeShareGroupDescribeResponse(w: Writer, m: ShareGroupDescribeResponseInit): void {
   const { throttleTimeMs = 0, groups, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeShareGroupDescribeResponseDescribedGroupList(
     w,

@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -248,6 +250,11 @@ function writeShareGroupHeartbeatRequest(w: Writer, m: ShareGroupHeartbeatReques
     subscribedTopicNames = null,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.RackId !== undefined || raw.rack_id !== undefined) checkSpelling(w, m, "rackId");
+  if (raw.SubscribedTopicNames !== undefined || raw.subscribed_topic_names !== undefined) {
+    checkSpelling(w, m, "subscribedTopicNames");
+  }
   writeString(w, "groupId", groupId, COMPACT);
   writeString(w, "memberId", memberId, COMPACT);
   writeInt32(w, "memberEpoch", memberEpoch);
@@ -636,6 +643,16 @@ function writeShareGroupHeartbeatResponse(w: Writer, m: ShareGroupHeartbeatRespo
     assignment = null,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+    checkSpelling(w, m, "errorMessage");
+  }
+  if (raw.MemberId !== undefined || raw.member_id !== undefined) checkSpelling(w, m, "memberId");
+  if (raw.Assignment !== undefined) checkSpelling(w, m, "assignment");
   let p = w.reserve(6);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   putInt16(w, p, "errorCode", errorCode);

@@ -10,7 +10,9 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   type DecodeOptions,
   endTag,
   type InvalidText,
@@ -184,6 +186,10 @@ function writeShareGroupTargetAssignmentMetadataValue(
   m: ShareGroupTargetAssignmentMetadataValueInit,
 ): void {
   const { assignmentEpoch, assignmentTimestamp = 0n, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.AssignmentTimestamp !== undefined || raw.assignment_timestamp !== undefined) {
+    checkSpelling(w, m, "assignmentTimestamp");
+  }
   writeInt32(w, "assignmentEpoch", assignmentEpoch);
   const hasAssignmentTimestamp = assignmentTimestamp !== 0n;
   let unknown = writeTagCount(w, unknownTaggedFields, hasAssignmentTimestamp ? 1 : 0);

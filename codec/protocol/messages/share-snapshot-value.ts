@@ -12,7 +12,9 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   COMPACT,
   type DecodeOptions,
   endTag,
@@ -398,6 +400,10 @@ function writeShareSnapshotValue(w: Writer, m: ShareSnapshotValueInit): void {
     stateBatches,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.DeliveryCompleteCount !== undefined || raw.delivery_complete_count !== undefined) {
+    checkSpelling(w, m, "deliveryCompleteCount");
+  }
   let p = w.reserve(20);
   p = putInt32(w, p, "snapshotEpoch", snapshotEpoch);
   p = putInt32(w, p, "stateEpoch", stateEpoch);

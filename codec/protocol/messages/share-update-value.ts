@@ -12,7 +12,9 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   COMPACT,
   type DecodeOptions,
   endTag,
@@ -337,6 +339,10 @@ function writeShareUpdateValue(w: Writer, m: ShareUpdateValueInit): void {
     stateBatches,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.DeliveryCompleteCount !== undefined || raw.delivery_complete_count !== undefined) {
+    checkSpelling(w, m, "deliveryCompleteCount");
+  }
   let p = w.reserve(16);
   p = putInt32(w, p, "snapshotEpoch", snapshotEpoch);
   p = putInt32(w, p, "leaderEpoch", leaderEpoch);

@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   CLASSIC,
   COMPACT,
   decodeCachedText,
@@ -588,6 +590,10 @@ function writeStopReplicaRequestPartitionStateList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, leaderEpoch = -1, deletePartition, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.LeaderEpoch !== undefined || raw.leader_epoch !== undefined) {
+      checkSpelling(w, m, "leaderEpoch");
+    }
     let p = w.reserve(9);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     p = putInt32(w, p, "leaderEpoch", leaderEpoch);
@@ -630,6 +636,23 @@ function writeStopReplicaRequest(w: Writer, m: StopReplicaRequestInit, version: 
     topicStates = EMPTY,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.IsKRaftController !== undefined || raw.is_kraft_controller !== undefined) {
+    checkSpelling(w, m, "isKRaftController");
+  }
+  if (raw.BrokerEpoch !== undefined || raw.broker_epoch !== undefined) {
+    checkSpelling(w, m, "brokerEpoch");
+  }
+  if (raw.DeletePartitions !== undefined || raw.delete_partitions !== undefined) {
+    checkSpelling(w, m, "deletePartitions");
+  }
+  if (raw.UngroupedPartitions !== undefined || raw.ungrouped_partitions !== undefined) {
+    checkSpelling(w, m, "ungroupedPartitions");
+  }
+  if (raw.Topics !== undefined) checkSpelling(w, m, "topics");
+  if (raw.TopicStates !== undefined || raw.topic_states !== undefined) {
+    checkSpelling(w, m, "topicStates");
+  }
   writeInt32(w, "controllerId", controllerId);
   if (version >= 4) writeBool(w, "isKRaftController", isKRaftController);
   else requireDefault(w, "isKRaftController", isKRaftController === false, "4+");
@@ -877,6 +900,10 @@ function writeStopReplicaResponsePartitionErrorList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { topicName, partitionIndex, errorCode = 0, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
     writeString(w, "topicName", topicName, flexible);
     let p = w.reserve(6);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
@@ -890,6 +917,8 @@ function writeStopReplicaResponsePartitionErrorList(
 function writeStopReplicaResponse(w: Writer, m: StopReplicaResponseInit, version: number): void {
   const flexible = version >= 2;
   const { errorCode = 0, partitionErrors, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
   writeInt16(w, "errorCode", errorCode);
   writeStopReplicaResponsePartitionErrorList(
     w,

@@ -11,7 +11,9 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -422,6 +424,10 @@ function writeStreamsGroupCurrentMemberAssignmentValueTaskIdsList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { subtopologyId, partitions, assignmentEpochs = EMPTY, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.AssignmentEpochs !== undefined || raw.assignment_epochs !== undefined) {
+      checkSpelling(w, m, "assignmentEpochs");
+    }
     writeString(w, "subtopologyId", subtopologyId, COMPACT);
     writeInt32s(w, "partitions", partitions, COMPACT);
     const hasAssignmentEpochs = !isEmptyList(assignmentEpochs);

@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -222,6 +224,13 @@ function writeStreamsGroupDescribeRequest(
     includeTopologyDescription = false,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.IncludeAuthorizedOperations !== undefined || raw.include_authorized_operations !== undefined) {
+    checkSpelling(w, m, "includeAuthorizedOperations");
+  }
+  if (raw.IncludeTopologyDescription !== undefined || raw.include_topology_description !== undefined) {
+    checkSpelling(w, m, "includeTopologyDescription");
+  }
   writeList(
     w,
     groupIds,
@@ -2022,6 +2031,8 @@ function writeStreamsGroupDescribeResponseTopology(
 ): void {
   w.enterStruct(key, m);
   const { epoch, subtopologies = null, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.Subtopologies !== undefined) checkSpelling(w, m, "subtopologies");
   writeInt32(w, "epoch", epoch);
   writeStreamsGroupDescribeResponseSubtopologyList(
     w,
@@ -2131,6 +2142,14 @@ function writeStreamsGroupDescribeResponseMemberList(
       isClassic,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.InstanceId !== undefined || raw.instance_id !== undefined) {
+      checkSpelling(w, m, "instanceId");
+    }
+    if (raw.RackId !== undefined || raw.rack_id !== undefined) checkSpelling(w, m, "rackId");
+    if (raw.UserEndpoint !== undefined || raw.user_endpoint !== undefined) {
+      checkSpelling(w, m, "userEndpoint");
+    }
     writeString(w, "memberId", memberId, COMPACT);
     writeInt32(w, "memberEpoch", memberEpoch);
     writeNullableString(w, "instanceId", instanceId, COMPACT);
@@ -2180,6 +2199,8 @@ function writeStreamsGroupDescribeResponseTopologyDescriptionNode(
     successors,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.SinkTopic !== undefined || raw.sink_topic !== undefined) checkSpelling(w, m, "sinkTopic");
   writeString(w, "name", name, COMPACT);
   writeInt8(w, "nodeType", nodeType);
   writeList(
@@ -2222,6 +2243,10 @@ function writeStreamsGroupDescribeResponseTopologyDescriptionNodeList(
       successors,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.SinkTopic !== undefined || raw.sink_topic !== undefined) {
+      checkSpelling(w, m, "sinkTopic");
+    }
     writeString(w, "name", name, COMPACT);
     writeInt8(w, "nodeType", nodeType);
     writeList(
@@ -2329,6 +2354,26 @@ function writeStreamsGroupDescribeResponseDescribedGroupList(
       assignorName = null,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
+    if (raw.Topology !== undefined) checkSpelling(w, m, "topology");
+    if (raw.AuthorizedOperations !== undefined || raw.authorized_operations !== undefined) {
+      checkSpelling(w, m, "authorizedOperations");
+    }
+    if (raw.TopologyDescription !== undefined || raw.topology_description !== undefined) {
+      checkSpelling(w, m, "topologyDescription");
+    }
+    if (raw.TopologyDescriptionStatus !== undefined || raw.topology_description_status !== undefined) {
+      checkSpelling(w, m, "topologyDescriptionStatus");
+    }
+    if (raw.AssignorName !== undefined || raw.assignor_name !== undefined) {
+      checkSpelling(w, m, "assignorName");
+    }
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
     writeString(w, "groupId", groupId, COMPACT);
@@ -2369,6 +2414,10 @@ function writeStreamsGroupDescribeResponse(
   version: number,
 ): void {
   const { throttleTimeMs = 0, groups, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeStreamsGroupDescribeResponseDescribedGroupList(
     w,

@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -1221,6 +1223,16 @@ function writeStreamsGroupHeartbeatRequestCopartitionGroupList(
       repartitionSourceTopics = EMPTY,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.SourceTopics !== undefined || raw.source_topics !== undefined) {
+      checkSpelling(w, m, "sourceTopics");
+    }
+    if (raw.SourceTopicRegex !== undefined || raw.source_topic_regex !== undefined) {
+      checkSpelling(w, m, "sourceTopicRegex");
+    }
+    if (raw.RepartitionSourceTopics !== undefined || raw.repartition_source_topics !== undefined) {
+      checkSpelling(w, m, "repartitionSourceTopics");
+    }
     writeList(w, sourceTopics, writeCount(w, "sourceTopics", sourceTopics, COMPACT), writeInt16);
     writeList(
       w,
@@ -1257,6 +1269,25 @@ function writeStreamsGroupHeartbeatRequestSubtopologyList(
       copartitionGroups = EMPTY,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.SourceTopics !== undefined || raw.source_topics !== undefined) {
+      checkSpelling(w, m, "sourceTopics");
+    }
+    if (raw.SourceTopicRegex !== undefined || raw.source_topic_regex !== undefined) {
+      checkSpelling(w, m, "sourceTopicRegex");
+    }
+    if (raw.StateChangelogTopics !== undefined || raw.state_changelog_topics !== undefined) {
+      checkSpelling(w, m, "stateChangelogTopics");
+    }
+    if (raw.RepartitionSinkTopics !== undefined || raw.repartition_sink_topics !== undefined) {
+      checkSpelling(w, m, "repartitionSinkTopics");
+    }
+    if (raw.RepartitionSourceTopics !== undefined || raw.repartition_source_topics !== undefined) {
+      checkSpelling(w, m, "repartitionSourceTopics");
+    }
+    if (raw.CopartitionGroups !== undefined || raw.copartition_groups !== undefined) {
+      checkSpelling(w, m, "copartitionGroups");
+    }
     writeString(w, "subtopologyId", subtopologyId, COMPACT);
     writeList(
       w,
@@ -1381,6 +1412,40 @@ function writeStreamsGroupHeartbeatRequest(w: Writer, m: StreamsGroupHeartbeatRe
     shutdownApplication = false,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.InstanceId !== undefined || raw.instance_id !== undefined) {
+    checkSpelling(w, m, "instanceId");
+  }
+  if (raw.RackId !== undefined || raw.rack_id !== undefined) checkSpelling(w, m, "rackId");
+  if (raw.RebalanceTimeoutMs !== undefined || raw.rebalance_timeout_ms !== undefined) {
+    checkSpelling(w, m, "rebalanceTimeoutMs");
+  }
+  if (raw.Topology !== undefined) checkSpelling(w, m, "topology");
+  if (raw.ActiveTasks !== undefined || raw.active_tasks !== undefined) {
+    checkSpelling(w, m, "activeTasks");
+  }
+  if (raw.StandbyTasks !== undefined || raw.standby_tasks !== undefined) {
+    checkSpelling(w, m, "standbyTasks");
+  }
+  if (raw.WarmupTasks !== undefined || raw.warmup_tasks !== undefined) {
+    checkSpelling(w, m, "warmupTasks");
+  }
+  if (raw.ProcessId !== undefined || raw.process_id !== undefined) checkSpelling(w, m, "processId");
+  if (raw.UserEndpoint !== undefined || raw.user_endpoint !== undefined) {
+    checkSpelling(w, m, "userEndpoint");
+  }
+  if (raw.ClientTags !== undefined || raw.client_tags !== undefined) {
+    checkSpelling(w, m, "clientTags");
+  }
+  if (raw.TaskOffsets !== undefined || raw.task_offsets !== undefined) {
+    checkSpelling(w, m, "taskOffsets");
+  }
+  if (raw.TaskEndOffsets !== undefined || raw.task_end_offsets !== undefined) {
+    checkSpelling(w, m, "taskEndOffsets");
+  }
+  if (raw.ShutdownApplication !== undefined || raw.shutdown_application !== undefined) {
+    checkSpelling(w, m, "shutdownApplication");
+  }
   writeString(w, "groupId", groupId, COMPACT);
   writeString(w, "memberId", memberId, COMPACT);
   let p = w.reserve(8);
@@ -2276,6 +2341,35 @@ function writeStreamsGroupHeartbeatResponse(
     partitionsByUserEndpoint = null,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+    checkSpelling(w, m, "errorMessage");
+  }
+  if (raw.AcceptableRecoveryLagLegacy !== undefined || raw.acceptable_recovery_lag_legacy !== undefined) {
+    checkSpelling(w, m, "acceptableRecoveryLagLegacy");
+  }
+  if (raw.AcceptableRecoveryLag !== undefined || raw.acceptable_recovery_lag !== undefined) {
+    checkSpelling(w, m, "acceptableRecoveryLag");
+  }
+  if (raw.ActiveTasks !== undefined || raw.active_tasks !== undefined) {
+    checkSpelling(w, m, "activeTasks");
+  }
+  if (raw.StandbyTasks !== undefined || raw.standby_tasks !== undefined) {
+    checkSpelling(w, m, "standbyTasks");
+  }
+  if (raw.WarmupTasks !== undefined || raw.warmup_tasks !== undefined) {
+    checkSpelling(w, m, "warmupTasks");
+  }
+  if (raw.TopologyDescriptionRequired !== undefined || raw.topology_description_required !== undefined) {
+    checkSpelling(w, m, "topologyDescriptionRequired");
+  }
+  if (raw.PartitionsByUserEndpoint !== undefined || raw.partitions_by_user_endpoint !== undefined) {
+    checkSpelling(w, m, "partitionsByUserEndpoint");
+  }
   let p = w.reserve(6);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   putInt16(w, p, "errorCode", errorCode);

@@ -11,7 +11,9 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -459,6 +461,13 @@ function writeStreamsGroupMemberMetadataValue(
     clientTags,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.RebalanceTimeoutMs !== undefined || raw.rebalance_timeout_ms !== undefined) {
+    checkSpelling(w, m, "rebalanceTimeoutMs");
+  }
+  if (raw.UserEndpoint !== undefined || raw.user_endpoint !== undefined) {
+    checkSpelling(w, m, "userEndpoint");
+  }
   writeNullableString(w, "instanceId", instanceId, COMPACT);
   writeNullableString(w, "rackId", rackId, COMPACT);
   writeString(w, "clientId", clientId, COMPACT);

@@ -11,7 +11,9 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -354,6 +356,19 @@ function writeStreamsGroupMetadataValue(w: Writer, m: StreamsGroupMetadataValueI
     failedDescriptionTopologyEpoch = -1,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ValidatedTopologyEpoch !== undefined || raw.validated_topology_epoch !== undefined) {
+    checkSpelling(w, m, "validatedTopologyEpoch");
+  }
+  if (raw.LastAssignmentConfigs !== undefined || raw.last_assignment_configs !== undefined) {
+    checkSpelling(w, m, "lastAssignmentConfigs");
+  }
+  if (raw.StoredDescriptionTopologyEpoch !== undefined || raw.stored_description_topology_epoch !== undefined) {
+    checkSpelling(w, m, "storedDescriptionTopologyEpoch");
+  }
+  if (raw.FailedDescriptionTopologyEpoch !== undefined || raw.failed_description_topology_epoch !== undefined) {
+    checkSpelling(w, m, "failedDescriptionTopologyEpoch");
+  }
   let p = w.reserve(12);
   p = putInt32(w, p, "epoch", epoch);
   putInt64(w, p, "metadataHash", metadataHash);

@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -606,6 +608,8 @@ function writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNod
     successors,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.SinkTopic !== undefined || raw.sink_topic !== undefined) checkSpelling(w, m, "sinkTopic");
   writeString(w, "name", name, COMPACT);
   writeInt8(w, "nodeType", nodeType);
   writeList(
@@ -648,6 +652,10 @@ function writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNod
       successors,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.SinkTopic !== undefined || raw.sink_topic !== undefined) {
+      checkSpelling(w, m, "sinkTopic");
+    }
     writeString(w, "name", name, COMPACT);
     writeInt8(w, "nodeType", nodeType);
     writeList(
@@ -912,6 +920,14 @@ function writeStreamsGroupTopologyDescriptionUpdateResponse(
   m: StreamsGroupTopologyDescriptionUpdateResponseInit,
 ): void {
   const { throttleTimeMs = 0, errorCode = 0, errorMessage = null, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+    checkSpelling(w, m, "errorMessage");
+  }
   let p = w.reserve(6);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   putInt16(w, p, "errorCode", errorCode);

@@ -12,7 +12,9 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   CLASSIC,
   decodeCachedText,
   type DecodeOptions,
@@ -659,6 +661,17 @@ function writeSubscriptionInfoDataTaskOffsetSumList(
       partitionToOffsetSum = EMPTY,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.Partition !== undefined) checkSpelling(w, m, "partition");
+    if (raw.OffsetSum !== undefined || raw.offset_sum !== undefined) {
+      checkSpelling(w, m, "offsetSum");
+    }
+    if (raw.NamedTopology !== undefined || raw.named_topology !== undefined) {
+      checkSpelling(w, m, "namedTopology");
+    }
+    if (raw.PartitionToOffsetSum !== undefined || raw.partition_to_offset_sum !== undefined) {
+      checkSpelling(w, m, "partitionToOffsetSum");
+    }
     let p = w.reserve(16);
     p = putInt32(w, p, "topicGroupId", topicGroupId);
     if (version >= 10) p = putInt32(w, p, "partition", partition);
@@ -713,6 +726,29 @@ function writeSubscriptionInfoData(w: Writer, m: SubscriptionInfoDataInit, versi
     clientTags = EMPTY,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.Version !== undefined) checkSpelling(w, m, "version");
+  if (raw.LatestSupportedVersion !== undefined || raw.latest_supported_version !== undefined) {
+    checkSpelling(w, m, "latestSupportedVersion");
+  }
+  if (raw.ProcessId !== undefined || raw.process_id !== undefined) checkSpelling(w, m, "processId");
+  if (raw.PrevTasks !== undefined || raw.prev_tasks !== undefined) checkSpelling(w, m, "prevTasks");
+  if (raw.StandbyTasks !== undefined || raw.standby_tasks !== undefined) {
+    checkSpelling(w, m, "standbyTasks");
+  }
+  if (raw.UserEndPoint !== undefined || raw.user_end_point !== undefined) {
+    checkSpelling(w, m, "userEndPoint");
+  }
+  if (raw.TaskOffsetSums !== undefined || raw.task_offset_sums !== undefined) {
+    checkSpelling(w, m, "taskOffsetSums");
+  }
+  if (raw.UniqueField !== undefined || raw.unique_field !== undefined) {
+    checkSpelling(w, m, "uniqueField");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ClientTags !== undefined || raw.client_tags !== undefined) {
+    checkSpelling(w, m, "clientTags");
+  }
   writeInt32(w, "version", version_);
   if (version >= 3) writeInt32(w, "latestSupportedVersion", latestSupportedVersion);
   else requireDefault(w, "latestSupportedVersion", latestSupportedVersion === -1, "3+");

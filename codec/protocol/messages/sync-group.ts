@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   EMPTY,
@@ -339,6 +341,17 @@ function writeSyncGroupRequest(w: Writer, m: SyncGroupRequestInit, version: numb
     assignments = EMPTY,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.GroupInstanceId !== undefined || raw.group_instance_id !== undefined) {
+    checkSpelling(w, m, "groupInstanceId");
+  }
+  if (raw.ProtocolType !== undefined || raw.protocol_type !== undefined) {
+    checkSpelling(w, m, "protocolType");
+  }
+  if (raw.ProtocolName !== undefined || raw.protocol_name !== undefined) {
+    checkSpelling(w, m, "protocolName");
+  }
+  if (raw.Assignments !== undefined) checkSpelling(w, m, "assignments");
   writeString(w, "groupId", groupId, flexible);
   writeInt32(w, "generationId", generationId);
   writeString(w, "memberId", memberId, flexible);
@@ -536,6 +549,17 @@ function writeSyncGroupResponse(w: Writer, m: SyncGroupResponseInit, version: nu
     assignment,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ProtocolType !== undefined || raw.protocol_type !== undefined) {
+    checkSpelling(w, m, "protocolType");
+  }
+  if (raw.ProtocolName !== undefined || raw.protocol_name !== undefined) {
+    checkSpelling(w, m, "protocolName");
+  }
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeInt16(w, "errorCode", errorCode);
   if (version >= 5) writeNullableString(w, "protocolType", protocolType, flexible);

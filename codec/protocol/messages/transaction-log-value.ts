@@ -12,7 +12,9 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   endTag,
@@ -447,6 +449,19 @@ function writeTransactionLogValue(w: Writer, m: TransactionLogValueInit, version
     clientTransactionVersion = 0,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.PreviousProducerId !== undefined || raw.previous_producer_id !== undefined) {
+    checkSpelling(w, m, "previousProducerId");
+  }
+  if (raw.NextProducerId !== undefined || raw.next_producer_id !== undefined) {
+    checkSpelling(w, m, "nextProducerId");
+  }
+  if (raw.NextProducerEpoch !== undefined || raw.next_producer_epoch !== undefined) {
+    checkSpelling(w, m, "nextProducerEpoch");
+  }
+  if (raw.ClientTransactionVersion !== undefined || raw.client_transaction_version !== undefined) {
+    checkSpelling(w, m, "clientTransactionVersion");
+  }
   writeInt64(w, "producerId", producerId);
   if (version <= 0) requireDefault(w, "previousProducerId", previousProducerId === MINUS_ONE, "1+");
   if (version <= 0) requireDefault(w, "nextProducerId", nextProducerId === MINUS_ONE, "1+");

@@ -13,8 +13,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   type InvalidText,
@@ -488,6 +490,13 @@ function writeTxnOffsetCommitRequestPartitionList(
       committedMetadata = "",
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.CommittedLeaderEpoch !== undefined || raw.committed_leader_epoch !== undefined) {
+      checkSpelling(w, m, "committedLeaderEpoch");
+    }
+    if (raw.CommittedMetadata !== undefined || raw.committed_metadata !== undefined) {
+      checkSpelling(w, m, "committedMetadata");
+    }
     let p = w.reserve(16);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     p = putInt64(w, p, "committedOffset", committedOffset);
@@ -511,6 +520,9 @@ function writeTxnOffsetCommitRequestTopicList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { name = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.Name !== undefined) checkSpelling(w, m, "name");
+    if (raw.TopicId !== undefined || raw.topic_id !== undefined) checkSpelling(w, m, "topicId");
     if (version <= 5) writeString(w, "name", name, flexible);
     if (version >= 6) writeUuid(w, "topicId", topicId);
     writeTxnOffsetCommitRequestPartitionList(
@@ -542,6 +554,14 @@ function writeTxnOffsetCommitRequest(
     topics,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.GenerationIdOrMemberEpoch !== undefined || raw.generation_id_or_member_epoch !== undefined) {
+    checkSpelling(w, m, "generationIdOrMemberEpoch");
+  }
+  if (raw.MemberId !== undefined || raw.member_id !== undefined) checkSpelling(w, m, "memberId");
+  if (raw.GroupInstanceId !== undefined || raw.group_instance_id !== undefined) {
+    checkSpelling(w, m, "groupInstanceId");
+  }
   writeString(w, "transactionalId", transactionalId, flexible);
   writeString(w, "groupId", groupId, flexible);
   let p = w.reserve(10);
@@ -858,6 +878,10 @@ function writeTxnOffsetCommitResponsePartitionList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, errorCode = 0, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
     let p = w.reserve(6);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     putInt16(w, p, "errorCode", errorCode);
@@ -878,6 +902,9 @@ function writeTxnOffsetCommitResponseTopicList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { name = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.Name !== undefined) checkSpelling(w, m, "name");
+    if (raw.TopicId !== undefined || raw.topic_id !== undefined) checkSpelling(w, m, "topicId");
     if (version <= 5) writeString(w, "name", name, flexible);
     if (version >= 6) writeUuid(w, "topicId", topicId);
     writeTxnOffsetCommitResponsePartitionList(
@@ -899,6 +926,10 @@ function writeTxnOffsetCommitResponse(
 ): void {
   const flexible = version >= 3;
   const { throttleTimeMs = 0, topics, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeTxnOffsetCommitResponseTopicList(
     w,

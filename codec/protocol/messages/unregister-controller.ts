@@ -11,8 +11,10 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   type DecodeOptions,
   type InvalidText,
@@ -309,6 +311,14 @@ function readUnregisterControllerResponse(r: Reader): UnregisterControllerRespon
 
 function writeUnregisterControllerResponse(w: Writer, m: UnregisterControllerResponseInit): void {
   const { throttleTimeMs = 0, errorCode = 0, errorMessage = "", unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+    checkSpelling(w, m, "errorMessage");
+  }
   let p = w.reserve(6);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   putInt16(w, p, "errorCode", errorCode);

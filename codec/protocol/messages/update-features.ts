@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -310,6 +312,13 @@ function writeUpdateFeaturesRequestFeatureUpdateKeyList(
       upgradeType = 1,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.AllowDowngrade !== undefined || raw.allow_downgrade !== undefined) {
+      checkSpelling(w, m, "allowDowngrade");
+    }
+    if (raw.UpgradeType !== undefined || raw.upgrade_type !== undefined) {
+      checkSpelling(w, m, "upgradeType");
+    }
     writeString(w, "feature", feature, COMPACT);
     let p = w.reserve(4);
     p = putInt16(w, p, "maxVersionLevel", maxVersionLevel);
@@ -329,6 +338,11 @@ function writeUpdateFeaturesRequest(
   version: number,
 ): void {
   const { timeoutMs = 60000, featureUpdates, validateOnly = false, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.TimeoutMs !== undefined || raw.timeout_ms !== undefined) checkSpelling(w, m, "timeoutMs");
+  if (raw.ValidateOnly !== undefined || raw.validate_only !== undefined) {
+    checkSpelling(w, m, "validateOnly");
+  }
   writeInt32(w, "timeoutMs", timeoutMs);
   writeUpdateFeaturesRequestFeatureUpdateKeyList(
     w,
@@ -595,6 +609,13 @@ function writeUpdateFeaturesResponseUpdatableFeatureResultList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { feature, errorCode = 0, errorMessage = "", unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
     writeString(w, "feature", feature, COMPACT);
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -615,6 +636,15 @@ function writeUpdateFeaturesResponse(
     results = EMPTY,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+    checkSpelling(w, m, "errorMessage");
+  }
+  if (raw.Results !== undefined) checkSpelling(w, m, "results");
   let p = w.reserve(6);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   putInt16(w, p, "errorCode", errorCode);

@@ -11,8 +11,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   EMPTY,
@@ -823,6 +825,13 @@ function writeUpdateMetadataRequestPartitionStateList(
       offlineReplicas = EMPTY,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.TopicName !== undefined || raw.topic_name !== undefined) {
+      checkSpelling(w, m, "topicName");
+    }
+    if (raw.OfflineReplicas !== undefined || raw.offline_replicas !== undefined) {
+      checkSpelling(w, m, "offlineReplicas");
+    }
     if (version <= 4) writeString(w, "topicName", topicName, flexible);
     let p = w.reserve(16);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
@@ -850,6 +859,8 @@ function writeUpdateMetadataRequestTopicStateList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { topicName, topicId = ZERO_UUID, partitionStates, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.TopicId !== undefined || raw.topic_id !== undefined) checkSpelling(w, m, "topicId");
     writeString(w, "topicName", topicName, flexible);
     if (version >= 7) writeUuid(w, "topicId", topicId);
     writeUpdateMetadataRequestPartitionStateList(
@@ -875,6 +886,8 @@ function writeUpdateMetadataRequestEndpointList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { port, host, listener = "", securityProtocol, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.Listener !== undefined) checkSpelling(w, m, "listener");
     writeInt32(w, "port", port);
     writeString(w, "host", host, flexible);
     if (version >= 3) writeString(w, "listener", listener, flexible);
@@ -896,6 +909,11 @@ function writeUpdateMetadataRequestBrokerList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { id, v0Host = "", v0Port = 0, endpoints = EMPTY, rack = "", unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.V0Host !== undefined || raw.v0_host !== undefined) checkSpelling(w, m, "v0Host");
+    if (raw.V0Port !== undefined || raw.v0_port !== undefined) checkSpelling(w, m, "v0Port");
+    if (raw.Endpoints !== undefined) checkSpelling(w, m, "endpoints");
+    if (raw.Rack !== undefined) checkSpelling(w, m, "rack");
     writeInt32(w, "id", id);
     if (version <= 0) writeString(w, "v0Host", v0Host, flexible);
     if (version <= 0) writeInt32(w, "v0Port", v0Port);
@@ -931,6 +949,20 @@ function writeUpdateMetadataRequest(
     liveBrokers,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.IsKRaftController !== undefined || raw.is_kraft_controller !== undefined) {
+    checkSpelling(w, m, "isKRaftController");
+  }
+  if (raw.Type !== undefined) checkSpelling(w, m, "type");
+  if (raw.BrokerEpoch !== undefined || raw.broker_epoch !== undefined) {
+    checkSpelling(w, m, "brokerEpoch");
+  }
+  if (raw.UngroupedPartitionStates !== undefined || raw.ungrouped_partition_states !== undefined) {
+    checkSpelling(w, m, "ungroupedPartitionStates");
+  }
+  if (raw.TopicStates !== undefined || raw.topic_states !== undefined) {
+    checkSpelling(w, m, "topicStates");
+  }
   writeInt32(w, "controllerId", controllerId);
   if (version >= 8) writeBool(w, "isKRaftController", isKRaftController);
   else requireDefault(w, "isKRaftController", isKRaftController === false, "8+");
@@ -1089,6 +1121,8 @@ function writeUpdateMetadataResponse(
 ): void {
   const flexible = version >= 6;
   const { errorCode = 0, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
   writeInt16(w, "errorCode", errorCode);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else requireNoTags(w, unknownTaggedFields);

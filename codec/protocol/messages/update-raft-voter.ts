@@ -11,12 +11,15 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
   endTag,
+  findMisspelling,
   hasNoTags,
   type InvalidText,
   isStruct,
@@ -683,6 +686,13 @@ function isDefaultUpdateRaftVoterResponseCurrentLeader(
 ): boolean {
   if (!isStruct(m)) return false;
   const { leaderId = -1, leaderEpoch = -1, host, port, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.LeaderId !== undefined || raw.leader_id !== undefined) {
+    if (findMisspelling(m, "leaderId")) return false;
+  }
+  if (raw.LeaderEpoch !== undefined || raw.leader_epoch !== undefined) {
+    if (findMisspelling(m, "leaderEpoch")) return false;
+  }
   return leaderId === -1 &&
     leaderEpoch === -1 &&
     host === "" &&
@@ -697,6 +707,11 @@ function writeUpdateRaftVoterResponseCurrentLeader(
 ): void {
   w.enterStruct(key, m);
   const { leaderId = -1, leaderEpoch = -1, host, port, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.LeaderId !== undefined || raw.leader_id !== undefined) checkSpelling(w, m, "leaderId");
+  if (raw.LeaderEpoch !== undefined || raw.leader_epoch !== undefined) {
+    checkSpelling(w, m, "leaderEpoch");
+  }
   let p = w.reserve(8);
   p = putInt32(w, p, "leaderId", leaderId);
   putInt32(w, p, "leaderEpoch", leaderEpoch);
@@ -713,6 +728,14 @@ function writeUpdateRaftVoterResponse(w: Writer, m: UpdateRaftVoterResponseInit)
     currentLeader = newUpdateRaftVoterResponseCurrentLeader(),
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.ThrottleTimeMs !== undefined || raw.throttle_time_ms !== undefined) {
+    checkSpelling(w, m, "throttleTimeMs");
+  }
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.CurrentLeader !== undefined || raw.current_leader !== undefined) {
+    checkSpelling(w, m, "currentLeader");
+  }
   let p = w.reserve(6);
   p = putInt32(w, p, "throttleTimeMs", throttleTimeMs);
   putInt16(w, p, "errorCode", errorCode);

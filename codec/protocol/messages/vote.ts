@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -434,6 +436,14 @@ function writeVoteRequestPartitionDataList(
       preVote = false,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ReplicaDirectoryId !== undefined || raw.replica_directory_id !== undefined) {
+      checkSpelling(w, m, "replicaDirectoryId");
+    }
+    if (raw.VoterDirectoryId !== undefined || raw.voter_directory_id !== undefined) {
+      checkSpelling(w, m, "voterDirectoryId");
+    }
+    if (raw.PreVote !== undefined || raw.pre_vote !== undefined) checkSpelling(w, m, "preVote");
     let p = w.reserve(57);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     p = putInt32(w, p, "replicaEpoch", replicaEpoch);
@@ -474,6 +484,9 @@ function writeVoteRequestTopicDataList(
 
 function writeVoteRequest(w: Writer, m: VoteRequestInit, version: number): void {
   const { clusterId = null, voterId = -1, topics, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ClusterId !== undefined || raw.cluster_id !== undefined) checkSpelling(w, m, "clusterId");
+  if (raw.VoterId !== undefined || raw.voter_id !== undefined) checkSpelling(w, m, "voterId");
   writeNullableString(w, "clusterId", clusterId, COMPACT);
   if (version >= 1) writeInt32(w, "voterId", voterId);
   writeVoteRequestTopicDataList(w, topics, writeCount(w, "topics", topics, COMPACT), version);
@@ -887,6 +900,10 @@ function writeVoteResponsePartitionDataList(
       voteGranted,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
     let p = w.reserve(15);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     p = putInt16(w, p, "errorCode", errorCode);
@@ -937,6 +954,11 @@ function writeVoteResponseNodeEndpointList(
 
 function writeVoteResponse(w: Writer, m: VoteResponseInit, version: number): void {
   const { errorCode = 0, topics, nodeEndpoints = EMPTY, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.ErrorCode !== undefined || raw.error_code !== undefined) checkSpelling(w, m, "errorCode");
+  if (raw.NodeEndpoints !== undefined || raw.node_endpoints !== undefined) {
+    checkSpelling(w, m, "nodeEndpoints");
+  }
   writeInt16(w, "errorCode", errorCode);
   writeVoteResponseTopicDataList(w, topics, writeCount(w, "topics", topics, COMPACT));
   if (version <= 0) requireDefault(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "1+");

@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
@@ -520,6 +522,10 @@ function writeWriteShareGroupStateRequestPartitionDataList(
       stateBatches,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.DeliveryCompleteCount !== undefined || raw.delivery_complete_count !== undefined) {
+      checkSpelling(w, m, "deliveryCompleteCount");
+    }
     let p = w.reserve(24);
     p = putInt32(w, p, "partition", partition);
     p = putInt32(w, p, "stateEpoch", stateEpoch);
@@ -847,6 +853,13 @@ function writeWriteShareGroupStateResponsePartitionResultList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partition, errorCode = 0, errorMessage = null, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
+    if (raw.ErrorMessage !== undefined || raw.error_message !== undefined) {
+      checkSpelling(w, m, "errorMessage");
+    }
     let p = w.reserve(6);
     p = putInt32(w, p, "partition", partition);
     putInt16(w, p, "errorCode", errorCode);

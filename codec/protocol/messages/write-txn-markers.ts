@@ -12,8 +12,10 @@
  */
 import {
   allocateList,
+  type AnyStruct,
   type Api,
   type Bytes,
+  checkSpelling,
   decodeCachedText,
   type DecodeOptions,
   type InvalidText,
@@ -406,6 +408,10 @@ function writeWriteTxnMarkersRequestWritableTxnMarkerList(
       transactionVersion = 0,
       unknownTaggedFields,
     } = m;
+    const raw: AnyStruct = m;
+    if (raw.TransactionVersion !== undefined || raw.transaction_version !== undefined) {
+      checkSpelling(w, m, "transactionVersion");
+    }
     let p = w.reserve(11);
     p = putInt64(w, p, "producerId", producerId);
     p = putInt16(w, p, "producerEpoch", producerEpoch);
@@ -768,6 +774,10 @@ function writeWriteTxnMarkersResponseWritableTxnMarkerPartitionResultList(
     const m = list![i]!;
     w.enterElement(i, m);
     const { partitionIndex, errorCode = 0, unknownTaggedFields } = m;
+    const raw: AnyStruct = m;
+    if (raw.ErrorCode !== undefined || raw.error_code !== undefined) {
+      checkSpelling(w, m, "errorCode");
+    }
     let p = w.reserve(6);
     p = putInt32(w, p, "partitionIndex", partitionIndex);
     putInt16(w, p, "errorCode", errorCode);

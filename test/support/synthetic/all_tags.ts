@@ -6,7 +6,9 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   COMPACT,
   type DecodeOptions,
   EMPTY,
@@ -405,6 +407,18 @@ function writeAllTags(w: Writer, m: AllTagsInit, version: number): void {
     t10 = ZERO_UUID,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.T0 !== undefined) checkSpelling(w, m, "t0");
+  if (raw.T1 !== undefined) checkSpelling(w, m, "t1");
+  if (raw.T2 !== undefined) checkSpelling(w, m, "t2");
+  if (raw.T3 !== undefined) checkSpelling(w, m, "t3");
+  if (raw.T4 !== undefined) checkSpelling(w, m, "t4");
+  if (raw.T5 !== undefined) checkSpelling(w, m, "t5");
+  if (raw.T6 !== undefined) checkSpelling(w, m, "t6");
+  if (raw.T7 !== undefined) checkSpelling(w, m, "t7");
+  if (raw.T8 !== undefined) checkSpelling(w, m, "t8");
+  if (raw.T9 !== undefined) checkSpelling(w, m, "t9");
+  if (raw.T10 !== undefined) checkSpelling(w, m, "t10");
   writeInt8(w, "a", a);
   if (version <= 0) requireDefault(w, "t2", isEmptyList(t2), "1+");
   const hasT0 = t0 !== null;

@@ -6,7 +6,9 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   CLASSIC,
   type DecodeOptions,
   type InvalidText,
@@ -413,6 +415,9 @@ function writeKitchen(w: Writer, m: KitchenInit, version: number): void {
     lateIgn = 8,
     unknownTaggedFields,
   } = m;
+  const raw: AnyStruct = m;
+  if (raw.Late !== undefined) checkSpelling(w, m, "late");
+  if (raw.LateIgn !== undefined || raw.late_ign !== undefined) checkSpelling(w, m, "lateIgn");
   let p = w.reserve(46);
   p = putBool(w, p, "flag", flag);
   p = putInt8(w, p, "i8", i8);

@@ -6,7 +6,9 @@
  * @module
  */
 import {
+  type AnyStruct,
   type Bytes,
+  checkSpelling,
   COMPACT,
   type DecodeOptions,
   endTag,
@@ -153,6 +155,8 @@ function writeNullableTaggedHeld(w: Writer, key: Key, m: NullableTaggedHeldInit)
 
 function writeNullableTagged(w: Writer, m: NullableTaggedInit): void {
   const { s = null, unknownTaggedFields } = m;
+  const raw: AnyStruct = m;
+  if (raw.S !== undefined) checkSpelling(w, m, "s");
   const hasS = s !== null;
   let unknown = writeTagCount(w, unknownTaggedFields, hasS ? 1 : 0);
   unknown = writeTagsBefore(w, unknown, 0);
