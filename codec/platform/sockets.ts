@@ -125,14 +125,6 @@ export function mayConnectAnywhere(): boolean {
   return permission?.state === "granted" && !permission.partial;
 }
 
-/** Returns whether Node runs with `--permission` and without `--allow-net`. */
-export async function isNodeDeniedNetwork(): Promise<boolean> {
-  if (Reflect.get(globalThis, "process")?.permission?.has("net") !== false) return false;
-  // `--permission-audit` gives the same answer, but denies nothing.
-  return await getSocketModule("node:dns/promises").lookup("localhost", {})
-    .then(() => false, ({ code }) => code === "ERR_ACCESS_DENIED");
-}
-
 /** Returns the version of Deno or Bun, or `undefined` if that is not the current runtime. */
 export function findVersion(runtime: "Deno" | "Bun"): string | undefined {
   return runtime === "Deno" ? findDeno()?.version?.deno : Reflect.get(globalThis, "Bun")?.version;

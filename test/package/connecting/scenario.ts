@@ -14,6 +14,7 @@ export type Trait =
   | "too old for TLS"
   /** Deno with a list of hosts in `--allow-net`. It plays fewer scenarios than "Deno". */
   | "list of hosts"
+  | "oldest Deno"
   | "insecure page";
 
 /** One attempt to connect. */

@@ -194,6 +194,7 @@ const TOO_OLD: Difference = {
   outcome: /(Deno|Bun) [\d.]+ does not verify TLS connections reliably\. Upgrade to \1 \d/,
   reason: "Older releases of Deno and Bun get no TLS.",
 };
+const WEAK = "Bun accepts weak certificates, and Deno does not say why it rejects them.";
 const ANY_RELEASE: Setting = { on: ["Node", "Deno", "Bun"], differences: [TOO_OLD] };
 
 export const CERTIFICATES: Scenarios = {
@@ -205,6 +206,17 @@ export const CERTIFICATES: Scenarios = {
     [issue(root, { days: [2, 9] })],
     WRONG_DATES,
     { differences: [DENO_HIDES_DATES] },
+  ),
+  "rejects an RSA key of 1,024 bits": meet(
+    [issue(root, { keys: generateKeyPairSync("rsa", { modulusLength: 1_024 }) })],
+    /^TLS_IDENTITY.*EE_CERTIFICATE_KEY_TOO_WEAK.* 2,048 bits/,
+    {
+      differences: [{ on: "Bun", outcome: CONNECTED, reason: WEAK }, {
+        on: "Deno",
+        outcome: UNTRUSTED,
+        reason: WEAK,
+      }],
+    },
   ),
   "rejects an authority that only the runtime trusts": meet([honest], NEEDS_ROOT, {
     ...ANY_RELEASE,
