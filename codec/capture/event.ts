@@ -143,6 +143,12 @@ export interface FrameEventBase extends ConnectionEventBase {
    * - `ambiguous`: the response may belong to another request, whose response would hold a secret.
    * - `deprecated-version`: Kafka 4 removed this version (KIP-896).
    * - `retransmitted`: some bytes were captured more than once.
+   *
+   * These are the server's fault. They are set only if its connection was captured from the start,
+   * without a gap.
+   *
+   * - `out-of-order`: the response is not for the request that follows the last one answered.
+   * - `unrequested`: no request awaits its correlation ID, which is wrong or was answered before.
    */
   readonly flags: readonly (
     | "truncated"
@@ -153,6 +159,8 @@ export interface FrameEventBase extends ConnectionEventBase {
     | "ambiguous"
     | "deprecated-version"
     | "retransmitted"
+    | "out-of-order"
+    | "unrequested"
   )[];
   /**
    * Set if more than the secret fields is masked, because the frame did not decode exactly as the
@@ -248,8 +256,10 @@ export interface MessageEventBase<
 export interface RecordSet {
   /** The path of the field within the message. */
   readonly path: Path;
-  /** The topic's name if it is known, and otherwise its ID. */
+  /** The topic's name. Absent if the message has only an ID, and no earlier one has named that. */
   readonly topic?: string;
+  /** The topic's ID, if the message has one. */
+  readonly topicId?: string;
   /** The partition index. */
   readonly partition?: number;
   /** The batches, up to the first one that is malformed. */

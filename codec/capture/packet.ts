@@ -158,6 +158,8 @@ export type TcpChunk =
     readonly retransmitted?: true;
     /** The length of the hole that follows in the same segment, because of the snap length. */
     readonly cutBytes?: number;
+    /** The sender may have received data that the capture has not shown yet. */
+    readonly isAhead?: true;
   }
   /** Bytes that were not captured. */
   | {

@@ -1,14 +1,13 @@
 // Copies the committed records of a topic to another cluster, once each and in order, even if a
 // cluster restarts. The target needs the same topic and partitions, and no other producer for them.
 //
-//   deno run --allow-net --allow-sys mirror.ts source:9092 target:9092 orders [OFFSET…]
+//   deno run --allow-net --allow-sys mirror.ts source:9092 target:9092 orders [ID OFFSET@EPOCH…]
 //
-// The mirror stores nothing, but prints each partition's next offset after every batch. To start it
-// again, pass the last line as the offsets. That may repeat one batch of each partition. Without
-// offsets, it starts at the beginning, and refuses a target that has had records.
+// The mirror stores nothing, but prints its progress: the topic's ID, and each partition's next
+// offset and last leader epoch. To start it again, pass the last line. That may repeat one batch of
+// each partition. Otherwise it starts at the beginning, and refuses a target that has had records.
 //
-// It stops if the source topic is recreated, gains partitions or loses records that were copied. It
-// cannot notice such a loss in a partition from which it has fetched nothing since it started.
+// It stops if the source topic is recreated, gains partitions or loses records that were copied.
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { ClientError, connectCluster, ErrorCode, throwOnError } from "kafka-wire";
@@ -16,8 +15,8 @@ import * as api from "kafka-wire/messages";
 import { type Batch, encodeBatch, type LogRecord, openBatch } from "kafka-wire/records";
 import { readBatches, readFetchedBatches, rewriteBatch } from "kafka-wire/records";
 
-const [from = "", to = "", topic = "", ...given] = Deno.args;
-if (!topic) throw new Error("Usage: mirror.ts SOURCE TARGET TOPIC [OFFSET…]");
+const [from = "", to = "", topic = "", givenId, ...given] = Deno.args;
+if (!topic) throw new Error("Usage: mirror.ts SOURCE TARGET TOPIC [ID OFFSET@EPOCH…]");
 const source = await connectCluster({ bootstrapServers: from });
 const target = await connectCluster({ bootstrapServers: to });
 const init = { transactionalId: null, transactionTimeoutMs: 0 };
@@ -26,18 +25,25 @@ const lookup = { topics: [{ name: topic }], allowAutoTopicCreation: false };
 const describeSource = async () =>
   (await retry(() => source.call(api.Metadata, lookup))).topics[0]!;
 const { topicId, partitions } = await describeSource();
+if (givenId !== undefined && givenId !== topicId) {
+  throw new Error(`The source topic has the ID ${topicId}, not ${givenId}. Was it recreated?`);
+}
 if ((await target.call(api.Metadata, lookup)).topics[0]!.partitions.length < partitions.length) {
   throw new Error(
     `The target must have "${topic}" with ${partitions.length} partitions, and allow access.`,
   );
 }
+/** The leader epoch of the last batch that was fetched, even if that was skipped. */
+const epochs = partitions.map((_, partition) => Number(given[partition]?.split("@")[1] ?? -1));
 const offsets = await Promise.all(partitions.map(async (_, partition) => {
-  if (given[partition]) return BigInt(given[partition]);
+  if (given[partition]) return BigInt(given[partition].split("@")[0]!);
   const isUnused = await findTargetEnd(partition) === 0n;
   if (isUnused) return (await findOffset(source, partition, "EARLIEST")).offset;
   throw new Error(`Partition ${partition} of the target has had records. Pass offsets to go on.`);
 }));
-console.log(offsets.join(" "));
+const printProgress = () =>
+  console.log(topicId, offsets.map((it, i) => `${it}@${epochs[i]}`).join(" "));
+printProgress();
 await Promise.all([watchSource(), ...offsets.map((_, partition) => copyPartition(partition))]);
 
 async function watchSource(): Promise<never> {
@@ -45,7 +51,7 @@ async function watchSource(): Promise<never> {
     const current = await describeSource();
     if (current.topicId !== topicId) throw new Error("The source topic has been recreated.");
     if (current.partitions.length > partitions.length) {
-      throw new Error("The source topic has gained partitions. Start again with the last offsets.");
+      throw new Error("The source topic has gained partitions. Start again with the last line.");
     }
   }
 }
@@ -54,9 +60,8 @@ async function copyPartition(partition: number): Promise<never> {
   const route = { leader: topic, partition };
   const targetStart = await findTargetEnd(partition);
   let targetEnd = targetStart;
-  let lastEpoch = -1; // The leader epoch of the last batch fetched, even if that was skipped.
   for (;;) {
-    const fetchOffset = offsets[partition]!;
+    const [fetchOffset, lastEpoch] = [offsets[partition]!, epochs[partition]!];
     const partitions = [{ partition, fetchOffset, partitionMaxBytes: 1 << 20 }];
     const topics = [{ topic, topicId, partitions }];
     const isolationLevel = api.IsolationLevel.READ_COMMITTED;
@@ -71,19 +76,22 @@ async function copyPartition(partition: number): Promise<never> {
         throw new Error(`Partition ${partition} of the source was truncated below ${fetchOffset}.`);
       }
     }
-    for (const batch of readBatches(data.records, { crc: "skip" })) {
-      lastEpoch = batch.partitionLeaderEpoch;
-    }
     const fetched = readFetchedBatches(data, fetchOffset);
     for (const batch of fetched) {
+      epochs[partition] = batch.partitionLeaderEpoch;
       const { baseOffset, lastOffset, count, deleteHorizonMs, magic, timestampType } = batch;
       const isCompacted = count !== Number(lastOffset - baseOffset) + 1 || deleteHorizonMs !== null;
       if (baseOffset < fetchOffset || isCompacted || timestampType !== "create" || magic < 2) {
         await sendRecords(batch, (await openBatch(batch)).filter((it) => it.offset >= fetchOffset));
       } else await sendBatch(batch);
     }
-    offsets[partition] = fetched.nextOffset;
     if (fetched.nextOffset === fetchOffset) await sleep(100);
+    if (fetched.nextOffset === offsets[partition]) continue;
+    // The response ends with batches that were skipped, such as a transaction's marker.
+    epochs[partition] =
+      [...readBatches(data.records, { crc: "skip" })].at(-1)!.partitionLeaderEpoch;
+    offsets[partition] = fetched.nextOffset;
+    printProgress();
   }
 
   async function sendRecords({ codec }: Batch, opened: readonly LogRecord[]): Promise<void> {
@@ -118,7 +126,7 @@ async function copyPartition(partition: number): Promise<never> {
     }
     targetEnd = nextEnd;
     offsets[partition] = (opened?.at(-1)?.offset ?? batch.lastOffset) + 1n;
-    console.log(offsets.join(" "));
+    printProgress();
   }
 }
 

@@ -152,8 +152,8 @@ function expectEqual(actual: unknown, expected: unknown, line: ExpectedFrame): v
 
 function expectRecords({ records = [] }: MessageEvent, line: ExpectedFrame): void {
   for (const expected of line.records ?? []) {
-    const set = records.find(({ topic, partition }) =>
-      topic === expected.topic && partition === expected.partition
+    const set = records.find(({ topic, topicId, partition }) =>
+      (topic ?? topicId) === expected.topic && partition === expected.partition
     );
     expectEqual(set?.batches.length, expected.batches.length, line);
     for (const [i, batch] of expected.batches.entries()) expectBatch(set!.batches[i]!, batch);

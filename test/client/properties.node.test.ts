@@ -262,16 +262,24 @@ describe("a properties file as people save it", () => {
     expect(() => read(first, "ssl.key.password=>secret", SSL)).not.toThrow();
   });
 
-  it("is rejected if a list of addresses continues without a backslash", () => {
-    expectRejection(() => read("bootstrap.servers=a:9092,", " b:9092"), "line 2 seems to continue");
-    expect(read("bootstrap.servers=a:9092", "linger.ms:5").lingerMs).toBe(5);
-    expect(read("bootstrap.servers=a:9092,", "linger.ms=5").lingerMs).toBe(5);
-    for (const line of [" b:9092", ",b:9092", "\t, b:9092, c:9092"]) {
-      expectRejection(() => read("bootstrap.servers=a:9092", line), "line 2 seems to continue");
-    }
-    for (const line of ["retries:30", "acks:1", " request.timeout.ms:30000"]) {
-      expect(() => read("bootstrap.servers=a:9092,", line)).not.toThrow();
-    }
+  it("may have indented lines with colons after a list of addresses", () => {
+    expect(
+      read(
+        "  bootstrap.servers:a:9092",
+        "  schema.registry.url:http://sr:8081",
+        "  client.id:1234",
+      ),
+    )
+      .toEqual({ bootstrapServers: expect.anything(), clientId: "1234" });
+  });
+
+  it("may have inline PEM after a title, as Java allows", () => {
+    const value = `# Our authority\n${ca}`.trim().replaceAll("\n", " \\\n  ");
+    expect(read(SSL, `ssl.truststore.certificates=${value}`).tls).toEqual({ ca });
+  });
+
+  it("may name a PEM file that starts with a byte order mark", () => {
+    expect(read(SSL, `ssl.ca.location=${write("marked.pem", `\ufeff${ca}`)}`).tls).toEqual({ ca });
   });
 
   it("trusts no certificate that is commented out, and ignores a marker in a comment", () => {

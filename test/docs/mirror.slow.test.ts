@@ -58,8 +58,12 @@ async function readContent(kafka: FakeCluster) {
 const readKeys = async (kafka: FakeCluster) =>
   (await kafka.readRecords("orders")).map(({ key }) => key).join("");
 
-function waitForLine(mirror: Program, line: string): Promise<void> {
-  return eventually(() => expect(mirror.lines, mirror.stderr).toContain(line));
+/** Returns the lines without the topic's ID and the epochs. */
+const listOffsets = ({ lines }: Program) => lines.map((line) => line.replace(/^\S+ |@\S+/g, ""));
+const getId = (kafka: FakeCluster) => kafka.topic("orders")!.topicId;
+
+function waitForLine(mirror: Program, offsets: string): Promise<void> {
+  return eventually(() => expect(listOffsets(mirror), mirror.stderr).toContain(offsets));
 }
 
 /** Starts two clusters and a mirror, and waits until it has copied the keys "ab". */
@@ -166,7 +170,7 @@ describe("mirror.ts", () => {
     target.injectFault({ api: "Produce", kind: "error", errorCode: ErrorCode.NOT_ENOUGH_REPLICAS });
     await append(source, "b");
     await eventually(() => expect(mirror.stderr).toContain("gained or lost records"));
-    expect(mirror.lines.at(-1)).toBe("1 0");
+    expect(listOffsets(mirror).at(-1)).toBe("1 0");
   });
 
   it("splits a batch that is too large, and stops at a record that is", async () => {
@@ -180,7 +184,7 @@ describe("mirror.ts", () => {
     await append(source, "", { codec: "none", records });
     const mirror = startMirror(source, target);
     await expect(mirror.finish()).rejects.toThrow("MESSAGE_TOO_LARGE");
-    expect([await readKeys(target), mirror.lines.at(-1)]).toEqual(["abcdefgh", "8 0"]);
+    expect([await readKeys(target), listOffsets(mirror).at(-1)]).toEqual(["abcdefgh", "8 0"]);
   });
 
   it("continues at given offsets, but stops where it would repeat or lose records", async () => {
@@ -188,8 +192,10 @@ describe("mirror.ts", () => {
     await append(source, "abcd");
     await append(target, "ab");
     await expect(startMirror(source, target).finish()).rejects.toThrow("has had records");
-    await expect(startMirror(source, target, "9", "0").finish()).rejects.toThrow("OUT_OF_RANGE");
-    const mirror = startMirror(source, target, "2", "0");
+    await expect(startMirror(source, target, getId(source), "9", "0").finish()).rejects.toThrow(
+      "OUT_OF_RANGE",
+    );
+    const mirror = startMirror(source, target, getId(source), "2", "0");
     await waitForLine(mirror, "4 0");
     expect(await readKeys(target)).toBe("abcd");
 
@@ -239,7 +245,7 @@ describe("mirror.ts", () => {
       await eventually(() =>
         expect(mirror.stderr).toContain("Waiting for the target to replicate")
       );
-      expect([await readKeys(target), mirror.lines.at(-1)]).toEqual(["abcd", "2 0"]);
+      expect([await readKeys(target), listOffsets(mirror).at(-1)]).toEqual(["abcd", "2 0"]);
 
       if (fate === "lost") target.truncate("orders", 0, 2n);
       isLagging = false;
@@ -256,7 +262,7 @@ describe("mirror.ts", () => {
     await (await connect(source)).createPartitions([{ name: "orders", partitions: 2 }]);
     source.appendRecords("orders", [{ partition: 1, key: "q", value: null }]);
     await expect(mirror.finish()).rejects.toThrow("has gained partitions");
-    await waitForLine(startMirror(source, target, "2"), "2 1");
+    await waitForLine(startMirror(source, target, getId(source), "2"), "2 1");
     expect(await readKeys(target)).toBe("abq");
   });
 
@@ -268,6 +274,40 @@ describe("mirror.ts", () => {
     await append(source, "WXYZ");
     await expect(mirror.finish()).rejects.toThrow("has been recreated");
     expect(await readKeys(target)).toBe("ab");
+  });
+
+  for (
+    const [change, problem] of [["truncated", "truncated below 2"], [
+      "recreated",
+      "Was it recreated?",
+    ]]
+  ) {
+    it(`refuses to continue in a topic that was ${change} while it was stopped`, async () => {
+      const { source, target, mirror } = await startCopying();
+      await mirror.kill("SIGKILL");
+      if (change === "truncated") source.truncate("orders", 0, 0n);
+      else {
+        const admin = await connect(source);
+        await admin.deleteTopics(["orders"]);
+        await admin.createTopics([{ name: "orders", partitions: 2 }]);
+      }
+      await append(source, "WXYZ");
+      const restarted = startMirror(source, target, ...mirror.lines.at(-1)!.split(" "));
+      await expect(restarted.finish()).rejects.toThrow(problem!);
+      expect(await readKeys(target)).toBe("ab");
+    });
+  }
+
+  it("prints its progress after a marker, and continues from that line", async () => {
+    const { source, target, mirror } = await startCopying();
+    source.truncate("orders", 0, 2n);
+    await appendMarker(source, 9n, 1);
+    await waitForLine(mirror, "3 0");
+    await mirror.kill("SIGKILL");
+    expect(mirror.lines.at(-1)).toBe(`${getId(source)} 3@1 0@-1`);
+    await append(source, "c");
+    await waitForLine(startMirror(source, target, ...mirror.lines.at(-1)!.split(" ")), "4 0");
+    expect(await readKeys(target)).toBe("abc");
   });
 
   for (const topic of [{ name: "other" }, { partitions: 1 }]) {

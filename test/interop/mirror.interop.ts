@@ -67,7 +67,10 @@ const startMirror = (topic: Topic) =>
 
 /** Stops the mirror once it has reached `offset`, and returns the keys of the equal records. */
 async function compare(topic: Topic, offset: number, mirror = startMirror(topic)): Promise<string> {
-  await eventually(() => expect(mirror.lines.at(-1), mirror.stderr).toBe(`${offset}`), 60_000)
+  await eventually(
+    () => expect(mirror.lines.at(-1), mirror.stderr).toContain(` ${offset}@`),
+    60_000,
+  )
     .finally(() => mirror.kill("SIGKILL"));
   const [originals, copies] = await Promise.all([read(source, topic), read(target, topic)]);
   expect(copies).toEqual(originals);

@@ -209,9 +209,8 @@ describe("the sink", () => {
     member.program.signal("SIGCONT");
     await until(() => expect(member.program.stderr).toMatch(/gone back from 10 to 0/));
     await stop(member);
-    // A sink that starts now seeks past the end, which fails or resets its offset.
     const late = await t.start();
-    await until(() => expect(late.program.stderr).toMatch(/beyond the end|gone back/));
+    await until(() => expect(late.program.stderr).toMatch(/was created again/));
     await late.program.kill("SIGKILL");
 
     await t.stage.query("DELETE FROM kafka_offsets");

@@ -16,6 +16,7 @@ export interface Finding {
     | "under-replicated"
     | "corrupt-batch"
     | "malformed-message"
+    | "mismatched-responses"
     | "authorization-failure"
     | "message-too-large"
     | "throttled"

@@ -69,6 +69,8 @@ const FLAGS = listMembers<FrameFlag>({
   inferred: true,
   "trailing-bytes": true,
   "late-pair": true,
+  "out-of-order": true,
+  "unrequested": true,
   "ambiguous": true,
   "deprecated-version": true,
   retransmitted: true,

@@ -203,7 +203,7 @@ export class OffsetTracker {
     if (stream && !errorCode) Object.assign(stream.session, { id, time });
     for (const topic of this.#matcher.addFetched(event.records ?? [])) this.#logs.rename(topic);
     const sets = new Map(
-      event.records?.map((set) => [this.#logs.get(set.topic, set.partition), set]),
+      event.records?.map((set) => [this.#logs.get(set.topic ?? set.topicId, set.partition), set]),
     );
     for (const [log, entry] of this.#logs.listEntries(event, responses)) {
       const data = entry as unknown as FetchResponsePartitionData;
@@ -291,8 +291,8 @@ export class OffsetTracker {
 
   #addProduce(request: Request, event: MessageEvent): void {
     const sent = new Map<Log, SentBatch>();
-    for (const { topic, partition, batches: [batch] } of event.records ?? []) {
-      const log = this.#logs.get(topic, partition);
+    for (const { topic, topicId, partition, batches: [batch] } of event.records ?? []) {
+      const log = this.#logs.get(topic ?? topicId, partition);
       if (!log || !batch) continue;
       // The response to an idempotent producer's retry has the offset of the first attempt.
       // A producer that finds its records gone starts again at sequence 0, with a higher epoch.

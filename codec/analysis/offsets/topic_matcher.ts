@@ -69,7 +69,7 @@ export class TopicMatcher {
   addProduced(sets: readonly RecordSet[]): void {
     if (!this.#topicIds.hasUnnamed) return;
     if (this.#batches.size >= MAX_BATCHES) this.#batches.clear();
-    for (const { topic, batches: [batch] } of sets) {
+    for (const { topicId, topic = topicId, batches: [batch] } of sets) {
       if (topic === undefined || batch === undefined) continue;
       const [name, known] = [limitName(topic), this.#batches.get(batch.crc)];
       this.#batches.set(batch.crc, known === undefined || known === name ? name : null);
@@ -81,7 +81,7 @@ export class TopicMatcher {
     const topicIds = this.#topicIds;
     if (!topicIds.hasUnnamed) return [];
     let hasSigns = false;
-    for (const { topic, batches } of sets) {
+    for (const { topicId, topic = topicId, batches } of sets) {
       const produced = this.#batches.get(batches.at(-1)?.crc!);
       if (topic === undefined || !produced) continue;
       const fetched = limitName(topic);

@@ -146,7 +146,7 @@ export class TopicStatistics {
 }
 
 function measure(set: RecordSet): Attempt {
-  const { topic, partition, batches, partialBytes = 0 } = set;
+  const { topicId, topic = topicId, partition, batches, partialBytes = 0 } = set;
   const data = { ...set, batches: batches.filter(({ isControl }) => !isControl) };
   const { records, isLowerBound } = countRecords([data]);
   const bytes = batches.reduce((sum, { size }) => sum + size, partialBytes);

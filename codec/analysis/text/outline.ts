@@ -97,7 +97,8 @@ class Outline {
     this.#context = context;
     for (const set of context.records ?? []) {
       const byTopic = this.#recordSets ??= new Map();
-      byTopic.set(set.topic, (byTopic.get(set.topic) ?? new Map()).set(set.partition, set));
+      const topic = set.topic ?? set.topicId;
+      byTopic.set(topic, (byTopic.get(topic) ?? new Map()).set(set.partition, set));
     }
   }
 

@@ -26,8 +26,8 @@ const MAX_DATE_MS = 8_640_000_000_000_000n;
 
 /** Returns the lines for the batches of one partition in a message, with their first records. */
 export function formatRecordSet(recordSet: RecordSet, settings: TextSettings): string[] {
-  const { topic, partition, path, batches, partialBytes, unreadBytes } = recordSet;
-  const title = topic === undefined ? formatPath(path) : `${formatName(topic)}-${partition ?? "?"}`;
+  const { path, batches, partialBytes, unreadBytes } = recordSet;
+  const title = namePartition(recordSet) ?? formatPath(path);
   const lines = [DETAIL_INDENT + title];
   if (batches.length === 0 && !partialBytes && !unreadBytes) lines[0] += ": no records";
   const indent = `${DETAIL_INDENT}    `;
@@ -129,8 +129,14 @@ export function formatIssues(issues: MessageEvent["issues"], indent: string): st
   return omitted > 0 ? [...lines, `${indent}… ${formatCount(omitted, "more issue")}`] : lines;
 }
 
+function namePartition({ topic, topicId, partition }: BatchLocation): string | undefined {
+  if (topic) return `${formatName(topic)}-${partition ?? "?"}`;
+  return topicId && `partition ${partition ?? "?"} of topic ID ${topicId}`;
+}
+
 /** Returns text such as `corrupt batch in orders-0 at offset 5`. */
-export function nameCorruptBatch({ topic, partition, offset }: BatchLocation): string {
-  const place = topic ? `${formatName(topic)}-${partition}` : `partition ${partition}`;
+export function nameCorruptBatch(batch: BatchLocation): string {
+  const { partition, offset } = batch;
+  const place = namePartition(batch) ?? `partition ${partition}`;
   return `corrupt batch in ${place}${offset === undefined ? "" : ` at offset ${offset}`}`;
 }

@@ -410,7 +410,9 @@ function endSilence({ server, openedAt }: Connection, response: Moment): void {
 
 function listBatches(event: FrameEvent): ProducedBatch[] {
   if (event.kind !== "message") return [];
-  return (event.records ?? []).map(({ topic = "", partition = -1, batches }) => ({
+  return (event.records ?? []).map((
+    { topicId = "", topic = topicId, partition = -1, batches },
+  ) => ({
     topic,
     partition,
     timestamp: Number(batches[0]?.maxTimestamp ?? -1),

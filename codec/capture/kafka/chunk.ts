@@ -15,6 +15,8 @@ export interface Chunk {
   readonly retransmitted?: boolean | undefined;
   /** The length of the hole that follows in the same segment, because of the snap length. */
   readonly cutBytes?: number | undefined;
+  /** The sender may have received data that the capture has not shown yet. */
+  readonly isAhead?: boolean | undefined;
   /** Present only for a hole. */
   readonly cause?: HoleCause;
   /** The hole stands for TLS records, whose plaintext is shorter by an unknown amount. */

@@ -3,7 +3,7 @@
 
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { getInt32 } from "../bytes.ts";
-import type { ByteRange, Direction, Stall } from "../event.ts";
+import type { ByteRange, Direction, FrameFlag, Stall } from "../event.ts";
 import { formatEndpoint, formatMask } from "../format.ts";
 import type { CaptureTime, Mutable, TcpEndpoint } from "../packet.ts";
 import { elapsedMsIfKnown, formatSeconds } from "../time.ts";
@@ -40,6 +40,8 @@ interface ConversationStart {
   readonly startOffsets: Readonly<Record<Direction, number>>;
   /** Returns the stalls that no event has reported yet. */
   readonly takeStalls: () => readonly Stall[] | undefined;
+  /** Returns whether, at the input `seq`, the server may have had requests that were not seen. */
+  readonly mayLackRequests: (seq: number) => boolean;
 }
 
 /** A response that was captured before its request, or without it. */
@@ -48,6 +50,8 @@ interface EarlyResponse {
   readonly frame: Frame;
   /** The frame count at which the response stops waiting for its request. */
   readonly expiresAtFrame: number;
+  /** Whether TCP allows that its request was sent, and is late or missing in the capture. */
+  readonly mayLackRequest: boolean;
 }
 
 /** The largest difference between the correlation IDs of consecutive frames that is plausible. */
@@ -63,6 +67,7 @@ export class Conversation {
   readonly #connection: number;
   readonly #splitters: Readonly<Record<Direction, FrameSplitter>>;
   readonly #takeStalls: ConversationStart["takeStalls"];
+  readonly #mayLackRequests: ConversationStart["mayLackRequests"];
   readonly #throttle: ErrorThrottle;
   readonly #listener: ListenerCheck;
   readonly #inFlight = new PendingRequests();
@@ -85,6 +90,8 @@ export class Conversation {
   #missingResponses: Map<number, { apiKey: number; version: number; count: number }> | undefined;
   /** The correlation ID of the latest response that had no request. */
   #lastEarlyId = -1;
+  /** Whether every frame so far is known, so that only the server can explain a mismatch. */
+  #isWhole: boolean;
   #isEndOfCapture = false;
   #clientId: string | null | undefined;
 
@@ -94,6 +101,10 @@ export class Conversation {
     this.#context = context;
     this.#connection = connection;
     this.#takeStalls = start.takeStalls;
+    this.#mayLackRequests = start.mayLackRequests;
+    // A stream without packets does not show where the connection has started.
+    this.#isWhole = !!start.endpoints.server && !start.midstream.request &&
+      !start.midstream.response;
     this.#throttle = new ErrorThrottle(limits.eventsPerError);
     this.#listener = new ListenerCheck(start.midstream.request);
     const createSplitter = (direction: Direction, matcher: Omit<FrameMatcher, "maxFrameBytes">) =>
@@ -142,6 +153,7 @@ export class Conversation {
   push(direction: Direction, chunk: Chunk, seq: number): void {
     if (direction === "response" && this.#listener.isOpen) this.#checkListener(chunk, seq);
     if (direction === "response" && !chunk.bytes) this.#requestsAtHole = this.#requestCount;
+    if (!chunk.bytes) this.#isWhole = false;
     this.#splitters[direction].push(chunk, seq);
   }
 
@@ -235,6 +247,7 @@ export class Conversation {
     const connection = this.#connection;
     const { start, length, missing, file, bytes, t, packets, retransmitted } = part.slice;
     const range: ByteRange = { stream: start, length, missing, file };
+    if (part.kind === "gap" || missing > 0) this.#isWhole = false;
     if (part.kind === "gap") {
       if (direction === "request") this.#lastBeforeLoss = this.#requestCount;
       const { kind, resyncedAfter } = part;
@@ -270,6 +283,8 @@ export class Conversation {
     const { event, body, skippedAcks, header } = this.#context.decoder.decodeRequest(frame);
     const early = header && this.#takeEarlyResponse(header.correlationId);
     const slot = this.#emitFrame(seq, event);
+    // A server need not answer a request that it cannot read either.
+    if (event.kind === "undecodable") this.#isWhole = false;
     if (!header) return;
     this.#recordRequest(header);
 
@@ -294,6 +309,7 @@ export class Conversation {
       return this.#completeRequest(request, early.frame, early.slot);
     }
     const dropped = this.#inFlight.add(request);
+    if (dropped?.expectsResponse) this.#isWhole = false;
     if (dropped && isAwaited(dropped)) this.#countMissingResponse(dropped);
   }
 
@@ -310,7 +326,8 @@ export class Conversation {
     }
     const { events, limits, timeline } = this.#context;
     const slot = events.add({ seq, t: frame.t, event: undefined, bytes: frame.bytes.length });
-    const early = { slot, frame, expiresAtFrame: this.#frameCount + limits.unpairedFrames };
+    const expiresAtFrame = this.#frameCount + limits.unpairedFrames;
+    const early = { slot, frame, expiresAtFrame, mayLackRequest: this.#mayLackRequests(seq) };
     if (!hasHeader && frame.holeCause) this.#requestsAtGap = this.#requestsAtHole;
     if (!hasHeader) return this.#resolveOrphan(early);
     this.#earlyResponses.push(early);
@@ -350,12 +367,16 @@ export class Conversation {
     const elapsedMs = elapsedMsIfKnown(request.t, frame.t);
     // An early response can still have the later timestamp, if reassembly delayed its request.
     const latencyMs = isEarly && (elapsedMs ?? 0) < 0 ? undefined : elapsedMs;
-    // The pairing is certain only for the next request in order. A broker responds in order, so a
-    // response to any other request shows that frames were lost.
-    const isCertain = request.ordinal === this.#lastCompleted + 1 && request.expectsResponse &&
+    // The pairing is certain only for the next request in order. A response to any other shows that
+    // frames were lost, or that the server is faulty.
+    const isNext = request.ordinal === this.#lastCompleted + 1;
+    const isCertain = isNext && request.expectsResponse &&
       request.ordinal > this.#lastBeforeLoss && !request.hasRival;
     const pairing = isEarly ? "late-pair" : isCertain ? "certain" : "uncertain";
     const { event, body } = decoder.decodeResponse(frame, request.header, latencyMs, pairing);
+    // A request with acks=0 may have had the same ID as the one that this response is for.
+    if (!request.expectsResponse) this.#isWhole = false;
+    if (!isNext) this.#blameServer(event, "out-of-order");
     const timing: Mutable<Pick<FrameDraft, "stalls" | "transferMs">> = event;
     const stalls = this.#takeStalls();
     if (stalls) timing.stalls = stalls;
@@ -387,7 +408,8 @@ export class Conversation {
   }
 
   /** Emits a response whose request never arrived, inferring its API if possible. */
-  #resolveOrphan({ slot, frame }: EarlyResponse): void {
+  #resolveOrphan({ slot, frame, mayLackRequest }: EarlyResponse): void {
+    if (mayLackRequest) this.#isWhole = false;
     const { registry, decoder, history, options } = this.#context;
     const canInfer = options.orphans !== "header" && frame.range.missing === 0 &&
       frame.bytes.length >= RESPONSE_HEADER_END;
@@ -397,13 +419,16 @@ export class Conversation {
       registry,
       decoder.getLimits(frame),
     );
-    if (!inferred) {
-      this.#fillSlot(slot, decoder.describeOrphan(frame));
-      return;
-    }
-    const [apiKey, apiVersion] = inferred;
-    const { event } = decoder.decodeResponse(frame, { apiKey, apiVersion }, undefined, "inferred");
+    const header = inferred && { apiKey: inferred[0], apiVersion: inferred[1] };
+    const event = header
+      ? decoder.decodeResponse(frame, header, undefined, "inferred").event
+      : decoder.describeOrphan(frame);
+    this.#blameServer(event, "unrequested");
     this.#fillSlot(slot, event);
+  }
+
+  #blameServer(event: FrameDraft, flag: FrameFlag): void {
+    if (this.#isWhole) (event.flags as FrameFlag[]).push(flag);
   }
 
   /** Remembers a request's client ID and version, for resynchronising and for inferring orphans. */

@@ -222,8 +222,17 @@ export class KafkaTracker {
       return this.#flush(found);
     }
     if (input.kind === "hole") return this.hole(number, input.side, t, input.bytes, input.cause);
-    const { bytes, packet, fileOffset, retransmitted, cutBytes } = input;
-    const chunk = { bytes, length: bytes.length, t, packet, fileOffset, retransmitted, cutBytes };
+    const { bytes, packet, fileOffset, retransmitted, cutBytes, isAhead } = input;
+    const chunk = {
+      bytes,
+      length: bytes.length,
+      t,
+      packet,
+      fileOffset,
+      retransmitted,
+      cutBytes,
+      isAhead,
+    };
     return this.#pushChunk(number, input.side, chunk);
   }
 

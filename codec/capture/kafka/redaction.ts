@@ -249,8 +249,10 @@ export function redactEvent(
     if (masking) event.message = maskText(event.message) as object;
     else if (secrets?.hasCredentials) event.message = redactFields(codec!, event.message, isPlain);
     else if (secrets) maskRecords(event.message, secrets);
-    if (masking && event.records) { // The topic is one of the masked strings.
-      for (const set of event.records) delete (set as Mutable<typeof set>).topic;
+    // The topic is among the masked strings and UUIDs.
+    for (const set of masking && event.records || []) {
+      delete (set as Mutable<typeof set>).topic;
+      delete (set as Mutable<typeof set>).topicId;
     }
   }
 }

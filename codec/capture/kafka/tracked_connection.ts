@@ -64,6 +64,8 @@ export class TrackedConnection {
   #opener: Side | undefined;
   #clientSide: Side = 0;
   #lastActivity: CaptureTime | undefined;
+  /** For each side, the `seq` of its last chunk that was ahead of the other side. */
+  readonly #lastAhead = [0, 0];
   /** The stalls that no event has reported yet. It may still be unknown which side is the client. */
   readonly #stalls: [Side, Omit<Stall, "direction">][] = [];
 
@@ -93,6 +95,7 @@ export class TrackedConnection {
   /** Adds the next chunk of one side. */
   push(direction: Direction | Side, chunk: Chunk, seq: number): void {
     if (chunk.t) this.#lastActivity = chunk.t;
+    if (chunk.isAhead) this.#lastAhead[toSide(direction)] = seq;
     if (this.#receiver === "other") this.#context.skipped.otherProtocolBytes += chunk.length;
     else if (chunk.length === 0) return;
     else if (this.#tls) this.#tls.push(this.#getRole(direction), chunk, seq);
@@ -292,7 +295,13 @@ export class TrackedConnection {
     const { midstream: isLate, hasSyn } = this.#start;
     const mayLackStart = (side: number) => !this.#tls && (isLate || hasSyn?.[side] === false);
     const midstream = { request: mayLackStart(client), response: mayLackStart(1 - client) };
-    const start = { endpoints, midstream, startOffsets, takeStalls: () => this.#takeStalls() };
+    const start = {
+      endpoints,
+      midstream,
+      startOffsets,
+      takeStalls: () => this.#takeStalls(),
+      mayLackRequests: (seq: number) => this.#lastAhead[1 - client]! >= seq,
+    };
     this.#receiver = new Conversation(this.#context, this.#number, start);
     return this.#receiver;
   }

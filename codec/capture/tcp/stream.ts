@@ -29,6 +29,8 @@ const MAX_COPY_DELAY_MS = 10_000;
 
 /** What a stream needs from its connection. */
 export interface StreamOwner {
+  /** Indexed by side. */
+  readonly streams: readonly { readonly mayLackData: boolean }[];
   readonly info: TcpConnection;
   readonly packets: number;
   readonly last: CaptureTime | undefined;
@@ -83,6 +85,11 @@ export class TcpStream<Owner extends StreamOwner = StreamOwner> {
   /** Whether the receiver has acknowledged data that has not been emitted, not even as a hole. */
   get isBehind(): boolean {
     return seqDistance(this.#acknowledged ?? this.#next, this.#next) > 0;
+  }
+
+  /** Whether the receiver may have data that the capture has not shown yet. */
+  get mayLackData(): boolean {
+    return !this.#isStarted || this.isBehind;
   }
 
   /** Whether the last ACK is one past the data, which means that the capture lacks only a FIN. */
@@ -352,7 +359,10 @@ export class TcpStream<Owner extends StreamOwner = StreamOwner> {
     this.#next = getSpanEnd(span);
     if (bytes.length > 0) {
       const chunk = { kind: "bytes", connection, side, t, bytes, packet, fileOffset } as const;
-      const marked = retransmitted ? { ...chunk, retransmitted } : chunk;
+      const timed = this.owner.streams[1 - side]!.mayLackData
+        ? { ...chunk, isAhead: true as const }
+        : chunk;
+      const marked = retransmitted ? { ...timed, retransmitted } : timed;
       this.#context.chunks.push(hole > 0 ? { ...marked, cutBytes: hole } : marked);
     }
     if (hole > 0) this.#emitHole(hole, "snaplen", t);

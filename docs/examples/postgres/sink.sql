@@ -5,5 +5,6 @@ CREATE TABLE kafka_offsets (
   topic text,
   partition integer,
   next_offset bigint NOT NULL,
+  topic_id text,
   PRIMARY KEY (group_id, topic, partition)
 );

@@ -1,7 +1,7 @@
 // Copies each record of a topic to Postgres exactly once.
 
 import process from "node:process";
-import { connectConsumer, type Consumer, type ConsumerRecord } from "kafka-wire";
+import { connectAdmin, connectConsumer, type Consumer, type ConsumerRecord } from "kafka-wire";
 import { readClientProperties } from "kafka-wire/client-parts";
 import type { PoolClient } from "pg";
 import { inTransaction, pool } from "./database.ts";
@@ -20,6 +20,13 @@ async function insertRows(db: PoolClient, records: ConsumerRecord[]): Promise<vo
 
 /** The offset at which this process expects each partition to continue. */
 const positions = new Map<number, bigint>();
+/** An offset belongs to one log. A topic that is created again has another ID. */
+let topicId: string | undefined;
+
+async function findTopicId(): Promise<string | undefined> {
+  await using admin = await connectAdmin(readClientProperties(KAFKA_CONFIG));
+  return (await admin.describeTopics([TOPIC]))[0]!.topicId;
+}
 
 function seek(consumer: Consumer, partition: number, offset: bigint): void {
   consumer.seek({ topic: TOPIC, partition }, offset === 0n ? "start" : offset);
@@ -45,7 +52,8 @@ async function store(records: ConsumerRecord[]): Promise<void> {
     if (first < position) throw new Error(`The log has gone back from ${position} to ${first}.`);
     if (next > stored) {
       await insertRows(db, records.filter(({ offset }) => offset >= stored));
-      await db.query(`UPDATE kafka_offsets SET next_offset = $4 ${WHERE}`, [...key, next]);
+      const update = `UPDATE kafka_offsets SET next_offset = $4, topic_id = $5 ${WHERE}`;
+      await db.query(update, [...key, next, topicId]);
     }
     return true;
   });
@@ -57,9 +65,13 @@ const consumer = await connectConsumer({
   groupId: GROUP_ID,
   topics: [TOPIC],
   async onPartitionsAssigned(partitions, consumer) {
+    topicId = await findTopicId();
     for (const { partition } of partitions) {
       const key = [GROUP_ID, TOPIC, partition];
       const { rows } = await pool.query(`SELECT * FROM kafka_offsets ${WHERE}`, key);
+      if (rows[0]?.topic_id && rows[0].topic_id !== topicId) {
+        throw new Error(`${TOPIC} was created again. Delete its rows in kafka_offsets.`);
+      }
       seek(consumer, partition, BigInt(rows[0]?.next_offset ?? 0));
     }
   },

@@ -452,7 +452,7 @@ function read(s: Scenario): Consumer {
 
 /** Sends a Fetch request whose fields cannot be trusted. */
 function garble(consumer: Consumer, time: number): Consumer {
-  consumer.link.fetch(time, 500, Infinity).pad("client").ping(time + 0.01);
+  consumer.link.fetch(time, 500, 0.002).pad("client").ping(time + 0.01);
   return consumer;
 }
 

@@ -193,6 +193,7 @@ export async function damageRepeatedly(name: string, packets: readonly Packet[],
         ...listMissing(intact.findings, shown.findings).map((one) => `finding ${one}`),
         ...listMissing(intact.frames, shown.frames).map((one) => `frame ${one}`),
         ...listMissing(intact.clientIds, shown.clientIds).map((one) => `client ID ${one}`),
+        ...shown.isServerBlamed ? ["a flag that blames the server"] : [],
         ...isOneWay && shown.verdict === "healthy" ? ["the verdict healthy"] : [],
       ];
       if (added.length > 0) {
@@ -292,12 +293,13 @@ async function examine(files: readonly (readonly Packet[])[]) {
   const ports = new Map<number, number>();
   const [framesById, clientIdsByPort] = [new Map<number, string>(), new Map<number, string>()];
   const [clientIds, fatalErrors] = [new Set<string>(), new Set<string>()];
-  let hasGap = false;
+  let [hasGap, isServerBlamed] = [false, false];
   for await (const event of events) {
     if (event.kind === "connection" && event.client) ports.set(event.connection, event.client.port);
     hasGap ||= "range" in event && event.range?.missing! > 0;
     if (event.kind !== "message" && event.kind !== "undecodable") continue;
     const { connection, direction, header: { correlationId, clientId }, range: { length } } = event;
+    isServerBlamed ||= event.flags.includes("out-of-order") || event.flags.includes("unrequested");
     // The snap length can cut a header short.
     if (correlationId === undefined) continue;
     const port = ports.get(connection)!;
@@ -321,6 +323,7 @@ async function examine(files: readonly (readonly Packet[])[]) {
     clientIdsByPort,
     fatalErrors,
     hasGap,
+    isServerBlamed,
   };
 }
 

@@ -463,7 +463,7 @@ describeCases("uneven-assignment", {
       wait: Infinity,
     });
     new Consumer(link).heartbeat(3).link.close(3.1, "client");
-  }],
+  }, "error mismatched-responses"], // The heartbeat has overtaken the JoinGroup.
 });
 
 describeCases("a member that waits for a rebalance", {

@@ -1,5 +1,7 @@
 import { expect, it } from "vitest";
 import { ErrorCode } from "kafka-wire";
+import { decodeCapture } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
 import { response } from "../../capture/support/frames.ts";
 import { concat } from "../../support/bytes.ts";
 import { createBatch, toFetched, toProduced, withWrongChecksum } from "../batches.ts";
@@ -192,4 +194,17 @@ it("notes the batches beyond a limit, and trailing bytes even without redaction"
   expect((await diagnose(scenario.toFile(), options)).read().map(({ detail }) => detail)).toEqual([
     "1 message had record batches that were not read. 1 message could not be decoded.",
   ]);
+});
+
+it("a topic that has only an ID is not given that as its name", async () => {
+  const topicId = "7kfPnw39Tg2pabCvwJWT1A";
+  const scenario = new Scenario();
+  const partitions = [{ partitionIndex: 0, highWatermark: 101n, records: CORRUPT }];
+  const request = { maxWaitMs: 500, minBytes: 1, topics: [] };
+  scenario.bootstrap().call(1, "Fetch", 13, request, { responses: [{ topicId, partitions }] });
+  const events = await Array.fromAsync(decodeCapture(scenario.toFile(), registry));
+  const sets = events.flatMap((event) => event.kind === "message" ? event.records ?? [] : []);
+  expect(sets.map((set) => [set.topic, set.topicId])).toEqual([[undefined, topicId]]);
+  expect((await diagnose(scenario.toFile())).read()[0]!.title)
+    .toContain(`a corrupt batch in partition 0 of topic ID ${topicId} at offset 100`);
 });

@@ -52,7 +52,7 @@ const stay = (client: string, memberId = client): Stage => (s) =>
 
 /** A member of another instance stays until `to`, and leaves then unless the capture ends. */
 function join(s: Scenario, memberId: string, from: number, to: number): Consumer {
-  const member = new Consumer(s, { time: from, client: "second", memberId })
+  const member = new Consumer(s, { time: from - 0.01, client: "second", memberId })
     .join(from, from, { members: { app: [0], [memberId]: [] } }).stay(from + 1, to);
   return to < 60 ? member.leave(to + 0.1) : member;
 }

@@ -51,8 +51,8 @@ describe("Request and response pairing", () => {
     const requests = [concat(metadataRequest(1), apiVersionsRequest(2))];
     const responses = [concat(apiVersionsResponse(2), metadataResponse(1))];
     expect((await describeCapture(createCapture({ requests, responses }))).slice(3, 5)).toEqual([
-      "4 0 < ApiVersions 3 #2 of 3",
-      "5 0 < Metadata 12 #1 of 2",
+      "4 0 < ApiVersions 3 #2 of 3, out-of-order",
+      "5 0 < Metadata 12 #1 of 2, out-of-order",
     ]);
   });
 

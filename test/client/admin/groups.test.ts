@@ -30,7 +30,7 @@ describe("listGroups", () => {
     const admin = await site.connectAdmin();
     const { groupId } = (await admin.listGroups())[0]!;
     expect(await admin.describeGroup(groupId))
-      .toMatchObject({ groupId: "", type: "classic", offsets: [{ ...P0, committed: 0n }] });
+      .toMatchObject({ groupId: "", type: "classic", offsets: [{ ...P0, committed: 0n }, P1] });
     await admin.deleteGroups([groupId]);
     expect(await admin.listGroups()).toEqual([]);
   });
@@ -148,7 +148,7 @@ describe("describeGroup", () => {
       site.append(2);
       await commit(site, 1n);
       const admin = await site.connectAdmin();
-      expect((await admin.describeGroup("g")).offsets.map(({ lag }) => lag)).toEqual([1n]);
+      expect((await admin.describeGroup("g")).offsets.map(({ lag }) => lag)).toEqual([1n, 0n]);
       const error = await catchClientError(admin.describeGroup("biling"));
       expect(error.errorCode).toBe(ErrorCode.GROUP_ID_NOT_FOUND);
       expect(error.message).toContain('Cannot describe group "biling"');
@@ -164,7 +164,7 @@ describe("describeGroup", () => {
     expect(await admin.describeGroup("g")).toMatchObject({
       type: "share",
       members: [{ clientId: "worker", topics: ["orders"], partitions: [P0, P1] }],
-      offsets: [{ ...P0, committed: 1n, end: 5n, lag: 1n }, { ...P1, lag: undefined }],
+      offsets: [{ ...P0, committed: 1n, end: 5n, lag: 1n }, { ...P1, lag: 0n }],
     });
   });
 
@@ -196,7 +196,7 @@ describe("describeGroup", () => {
       site.append(5);
       await commit(site, to);
       const admin = await site.connectAdmin();
-      expect((await admin.describeGroup("g")).offsets).toMatchObject([{ committed: to, lag }]);
+      expect((await admin.describeGroup("g")).offsets).toMatchObject([{ committed: to, lag }, P1]);
     });
   }
 
@@ -368,4 +368,17 @@ describe("resetOffsets", () => {
     await admin.resetOffsets("g", { topic: "orders", to: "end" });
     expect(site.committed()).toBe(3);
   });
+});
+
+describe("the partitions in which a group has no offset", () => {
+  const topics = [{ name: "orders", partitions: 4 }, { name: "other" }];
+
+  scenario("have an unknown lag, unless they are empty", async (site) => {
+    for (const partition of [0, 1, 2]) site.append(3, partition);
+    site.log(2).deleteBefore(3n);
+    await commit(site, 1n);
+    const { offsets } = await (await site.connectAdmin()).describeGroup("g");
+    expect(offsets.map(({ partition, committed, lag }) => [partition, committed, lag]))
+      .toEqual([[0, 1n, 2n], [1, undefined, undefined], [2, undefined, 0n], [3, undefined, 0n]]);
+  }, { topics });
 });

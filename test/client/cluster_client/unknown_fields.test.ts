@@ -100,8 +100,9 @@ describe("A request with an unknown field", () => {
   }
 
   it("is accepted by a raw encoder, and by an API that does not list its fields", () => {
-    expect(encode({ ...CreateTopics, requestFields: undefined }, DRY_RUN))
-      .toEqual(CreateTopics.encodeRequest(DRY_RUN, CreateTopics.maxVersion));
+    const request = { topics: [{ name: "new" }], dryRun: true };
+    expect(encode({ ...CreateTopics, requestFields: undefined }, request))
+      .toEqual(CreateTopics.encodeRequest(request, CreateTopics.maxVersion));
   });
 });
 

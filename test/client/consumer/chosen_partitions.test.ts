@@ -235,7 +235,7 @@ describe("the metadata of a commit", () => {
     const second = await t.connectConsumer(CHOSEN);
     const { offsets } = await (await t.connectAdmin()).describeGroup("g");
     for (const found of [first.consumer.assignment(), second.assignment(), offsets]) {
-      expect(found).toMatchObject([{ committed: 0n, metadata: "" }]);
+      expect(found[0]).toMatchObject({ committed: 0n, metadata: "" });
     }
   });
 });

@@ -198,9 +198,17 @@ describe("the partition of readFetchedRecords and readFetchedBatches", () => {
 
   it("may have no records", async () => {
     const empty = [null, undefined, new Uint8Array(0)].map((records) => ({ records }));
-    for (const partition of [...empty, { partitionIndex: 0, errorCode: 1 }]) {
+    for (const partition of [...empty, { partitionIndex: 0, errorCode: 0 }]) {
       expect(await read(partition as never, 3)).toEqual({ offsets: [], next: 3 });
       expect([...readFetchedBatches(partition as never, 3n)]).toEqual([]);
     }
   });
+});
+
+it("a partition that has failed is not read as an empty one", () => {
+  const partition = { partitionIndex: 0, errorCode: 29, records: null };
+  for (const read of [readFetchedRecords, readFetchedBatches]) {
+    expect(() => read(partition, 0n)).toThrow("has failed with TOPIC_AUTHORIZATION_FAILED");
+    expect(read({ ...partition, errorCode: 0 }, 5n).nextOffset).toBe(5n);
+  }
 });

@@ -146,7 +146,7 @@ describe("kafka-wire groups", () => {
       "",
       "Topic   Partition  Committed  End  Lag  Member",
       "orders          0          1    3    2  a on 127.0.0.1",
-      "orders          1          -    0    -  b on 127.0.0.1",
+      "orders          1          -    0    0  b on 127.0.0.1",
       "",
       "Without partitions: c on 127.0.0.1",
     ]);

@@ -126,8 +126,8 @@ describe("kafka-wire diagnose --fail-on error", () => {
     });
   }
 
-  it("passes a file whose end is missing, and says so", async () => {
+  it("does not pass a file whose end is missing, and says so", async () => {
     const { status, out } = await run("diagnose --fail-on error", createCapture([]).slice(0, -5));
-    expect([status, out]).toEqual([0, expect.stringContaining("1 file had truncated")]);
+    expect([status, out]).toEqual([4, expect.stringContaining("1 file had truncated")]);
   });
 });

@@ -3,7 +3,7 @@
 // Batches are usually not opened, so a right checksum does not prove that their records are valid.
 // That is why this rule has no check to pass.
 
-import { type Defect, findDefects } from "../../../capture/defects.ts";
+import { type BatchLocation, type Defect, findDefects } from "../../../capture/defects.ts";
 import type { Direction } from "../../../capture/event.ts";
 import { toArgument } from "../../../platform/shell.ts";
 import type { FrameEvent } from "../../event_fields.ts";
@@ -59,7 +59,9 @@ export class InvalidData extends Rule {
     const { server } = moment.connection;
     for (const { problem, batch } of findDefects(event)) {
       const message = `${apiName} v${version} ${direction}`;
-      const subject = batch ? `${quoteName(batch.topic ?? "")} ${batch.partition}` : message;
+      const subject = batch
+        ? `${quoteName(batch.topicId ?? batch.topic ?? "")} ${batch.partition}`
+        : message;
       const observation = this.#observations.getOrAdd(
         `${server.name} ${direction} ${subject}`,
         () => ({ problem, batch, direction, message, server, evidence: new Evidence() }),
@@ -76,7 +78,9 @@ export class InvalidData extends Rule {
     const clients = evidence.clients.after("client");
     const broker = this.traffic.cluster.describe(server);
     const [sender, receiver] = direction === "request" ? [clients, broker] : [broker, clients];
-    const subject = batch ? nameCorruptBatch(batch) : `malformed ${message}`;
+    const subject = batch
+      ? nameCorruptBatch({ ...batch, topic: this.#findName(batch) })
+      : `malformed ${message}`;
     const filter = toArgument`id==${evidence.read().events[0]!}`;
     return {
       kind: batch ? "corrupt-batch" : "malformed-message",
@@ -98,10 +102,19 @@ export class InvalidData extends Rule {
     };
   }
 
+  /** The capture may have revealed the name only after the batch. */
+  #findName({ topic, topicId }: BatchLocation): string | undefined {
+    const name = topic ?? this.traffic.topicIds.resolve(topicId ?? "");
+    return name === topicId ? undefined : name;
+  }
+
   /** Links a fetched batch to the consumers that received it and have not committed past it. */
   #listEffects({ batch = {}, lastOffset, evidence }: Observation): Link[] {
     const { offsets, topicIds } = this.traffic;
-    const log = offsets.findLog(topicIds.resolve(batch.topic ?? ""), batch.partition ?? -1);
+    const log = offsets.findLog(
+      topicIds.resolve(batch.topic ?? batch.topicId ?? ""),
+      batch.partition ?? -1,
+    );
     const clients = [...evidence.connections].map(({ clientKey }) => clientKey);
     return [...log?.consumers.values() ?? []].flatMap(
       ({ client, committed = 0, group }): Link[] => {

@@ -13,6 +13,8 @@ export const CONSEQUENCES: Readonly<Record<Finding["kind"], string>> = {
   "planned-shutdown": "Clients move to other brokers, so brief errors are normal.",
   "under-replicated": "Writes with acks=all can fail, and another failure can lose records.",
   "corrupt-batch": "The records are not stored, or consumers fail on them or misread them.",
+  "mismatched-responses":
+    "Clients fail the requests or close the connection, and can lose records.",
   "malformed-message": "The receiver cannot read the message, and usually closes the connection.",
   "authorization-failure": "The request keeps failing until an ACL allows it.",
   "message-too-large": "Rejected records are lost unless the application handles the error.",

@@ -43,6 +43,8 @@ const FLAG_DESCRIPTIONS: Readonly<Record<FrameFlag, string>> = {
   "fallback": "The broker does not support the requested version and responded with version 0.",
   "inferred": "This is a guess from the bytes alone, because no request says what they are.",
   "trailing-bytes": "There are extra bytes after the last field.",
+  "out-of-order": "The server has swapped responses, or left one out.",
+  "unrequested": "No request awaits this correlation ID. It is wrong, or was answered before.",
   "late-pair": "The request was captured after the response.",
   "ambiguous": "The response may belong to another request, whose response would hold a secret.",
   "deprecated-version": "Kafka 4 removed this version (KIP-896).",

@@ -24,7 +24,7 @@ export interface LocatedRecord {
 export function listRecords(event: FrameEvent, topics: Topics): LocatedRecord[] {
   const sets = event.kind === "message" ? event.records ?? [] : [];
   const isInRequest = event.direction === "request";
-  return sets.flatMap(({ topic, partition, batches }) => {
+  return sets.flatMap(({ topicId, topic = topicId, partition, batches }) => {
     const name = topic && `${formatName(topics.getLabel(topic))}-${partition ?? "?"}`;
     return batches.flatMap(({ records = [] }) =>
       records.map((record) => ({ record, partition: name, isInRequest }))

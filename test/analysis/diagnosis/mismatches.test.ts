@@ -1,0 +1,74 @@
+import { describe, expect, it } from "vitest";
+import { decodeCapture } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
+import { metadataRequest, metadataResponse, response } from "../../capture/support/frames.ts";
+import { createBatch, toProduced } from "../batches.ts";
+import { BROKER, diagnose, type Link, listProblems, Scenario } from "./scenario.ts";
+
+/** Sends the requests 1 to 3, and then the responses with these IDs. */
+function respond(link: Link, ...ids: number[]): Link {
+  for (const id of [1, 2, 3]) link.write(1, "client", metadataRequest(id));
+  for (const id of ids) link.write(1.01, "server", metadataResponse(id));
+  return link;
+}
+
+async function examine(stage: (link: Link) => unknown, isLate = false) {
+  const scenario = new Scenario();
+  stage(isLate ? scenario.resume() : scenario.connect(0, BROKER, { handshake: false }));
+  const file = scenario.toFile();
+  const flags = (await Array.fromAsync(decodeCapture(file, registry))).flatMap((event) =>
+    "flags" in event && event.flags.some((it) => it === "out-of-order" || it === "unrequested")
+      ? `${event.header.correlationId} ${event.flags.at(-1)}`
+      : []
+  );
+  const findings = listProblems(await diagnose(file)).filter(({ kind }) =>
+    kind === "mismatched-responses"
+  );
+  return { flags, findings };
+}
+
+const FAULTS: Record<string, [stage: (link: Link) => unknown, ...flags: string[]]> = {
+  "swaps two responses": [(it) => respond(it, 1, 3, 2), "3 out-of-order", "2 out-of-order"],
+  "leaves one out": [(it) => respond(it, 1, 3), "3 out-of-order"],
+  "repeats one": [(it) => respond(it, 1, 1, 2, 3), "1 unrequested"],
+  "sends a wrong ID": [(it) => respond(it, 1, 2, 99), "99 unrequested"],
+  "sends a frame without an ID": [
+    (it) => respond(it, 1, 2).write(2, "server", response(3).slice(0, 6).fill(2, 3, 4)),
+    "undefined unrequested",
+  ],
+};
+
+const EXCUSES: Record<string, (link: Link) => unknown> = {
+  "it responds in order": (it) => respond(it, 1, 2, 3),
+  "the capture has lost a response": (it) =>
+    respond(it, 1).lose(1).write(2, "server", metadataResponse(2)),
+  "the capture has lost a request": (it) =>
+    it.write(1, "client", metadataRequest(1)).lose(1).write(1.01, "server", metadataResponse(1))
+      .write(9, "server", new Uint8Array()),
+  "a request has acks=0": (it) =>
+    it.call(1, "Produce", 7, { ...toProduced(createBatch(0)), acks: 0 }).ping(2),
+};
+
+describe("A server is blamed if it", () => {
+  for (const [name, [stage, ...flags]] of Object.entries(FAULTS)) {
+    it(name, async () => {
+      const detail = expect.stringContaining(
+        flags[0]!.endsWith("order") ? "swapped or left out" : "answered before",
+      );
+      expect(await examine(stage)).toMatchObject({
+        flags,
+        findings: [{ severity: "error", detail }],
+      });
+    });
+  }
+});
+
+describe("A server is not blamed if", () => {
+  for (const [name, stage] of Object.entries(EXCUSES)) {
+    it(name, async () => expect(await examine(stage)).toEqual({ flags: [], findings: [] }));
+  }
+
+  it("the capture starts late", async () => {
+    expect(await examine((it) => respond(it, 0, 1, 3), true)).toEqual({ flags: [], findings: [] });
+  });
+});
