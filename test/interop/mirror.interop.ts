@@ -102,7 +102,7 @@ it("the mirror skips an aborted transaction, and deleted records at the start of
   const topics = [{ name: topic, partitions: [{ partitionIndex: 0, offset: 1n }] }];
   throwOnError(await admin.call(DeleteRecords, { topics, timeoutMs: 30_000 }));
   await admin.close();
-  expect(await compare(topic, 9)).toBe("bcde");
+  expect(await compare(topic, 10)).toBe("bcde");
 });
 
 it("the mirror copies what compaction has left, with its tombstones", async () => {
@@ -150,7 +150,7 @@ it("the mirror copies each record once while the target is killed and the source
   const mirror = startMirror(topic);
   await eventually(() => expect(mirror.lines.length).toBeGreaterThan(10));
   await target.kill();
-  expect(Number(mirror.lines.at(-1))).toBeLessThan(1_500);
+  expect(parseInt(mirror.lines.at(-1)!.split(" ")[1]!)).toBeLessThan(1_500);
   await source.shutDown();
   await Promise.all([source.restart(), target.restart()]);
   await write(topic, "z");

@@ -4,7 +4,11 @@
 // means that the pod has an unfenced broker. A claimed partition must stay inside its pod, and an
 // unclaimed one outside every pod whose rule is in effect. Brokers without a pod may host any
 // partition.
+//
+// Unlike the pull request, no rule claims a partition of Kafka's internal topics. A hash assigns
+// groups and transactions to those, so a canary there would coordinate regular clients.
 
+import { isInternalTopic } from "../../protocol/internal_topics.ts";
 import type { Check } from "../../protocol/options/validate.ts";
 import { filterActive, listPods, type PodBroker } from "./cluster.ts";
 
@@ -48,7 +52,11 @@ export class Isolation {
    * Returns the pod in which a partition belongs, or `null` if it is unclaimed. If the rules of
    * several live pods claim it, `overlap` lists those pods.
    */
-  findHome(partition: number): { readonly home: string | null; readonly overlap?: string[] } {
+  findHome(
+    partition: number,
+    topic = "",
+  ): { readonly home: string | null; readonly overlap?: string[] } {
+    if (isInternalTopic(topic)) return { home: null };
     const claims = this.listClaims(partition).filter((pod) => this.#livePods.has(pod));
     const home = claims[0] ?? null;
     return claims.length > 1 ? { home, overlap: claims } : { home };
@@ -63,6 +71,11 @@ export class Isolation {
   /** Returns the brokers, including fenced ones, that may host a partition that belongs in `home`. */
   listHosts(home: string | null): PodBroker[] {
     return this.#brokers.filter(({ pod }) => this.mayHost(pod, home));
+  }
+
+  /** Returns the pods of those brokers. */
+  listHostPods(home: string | null): string[] {
+    return [...new Set(listPods(this.listHosts(home)))];
   }
 
   /** Returns the pod that a partition must be in or, if it is unclaimed, those it must avoid. */

@@ -49,7 +49,7 @@ export interface ReassignmentPlan {
   }[];
   /**
    * The partitions that the plan cannot fix, because several rules claim them or too few unfenced
-   * brokers are eligible. `pods` lists the pods whose rules apply.
+   * brokers are eligible. `pods` lists those rules, or the pods that are too small.
    */
   readonly impossible: readonly {
     readonly topic: string;
@@ -109,7 +109,7 @@ export function planReassignment(
   for (const { name: topic, partitions } of topics) {
     for (const current of partitions) {
       const { partition, replicas } = current;
-      const { home, overlap } = isolation.findHome(partition);
+      const { home, overlap } = isolation.findHome(partition, topic);
       if (overlap) {
         impossible.push({ topic, partition, reason: "PLACEMENT_OVERLAP", pods: overlap });
         continue;
@@ -120,7 +120,7 @@ export function planReassignment(
       if (removed.length === 0) continue;
       const added = selector.replace(removed, replicas.filter(mayStay), home);
       if (added === undefined) {
-        const pods = isolation.listConstraints(home);
+        const pods = isolation.listHostPods(home);
         impossible.push({ topic, partition, reason: "TOO_FEW_BROKERS", pods });
         continue;
       }

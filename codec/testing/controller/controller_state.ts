@@ -1,4 +1,5 @@
 import { ConfigResourceType } from "../../protocol/enums.ts";
+import { INTERNAL_TOPICS, isInternalTopic } from "../../protocol/internal_topics.ts";
 import { AbortTransactionRecordCodec } from "../../protocol/messages/abort-transaction-record.ts";
 import { BeginTransactionRecordCodec } from "../../protocol/messages/begin-transaction-record.ts";
 import { BrokerRegistrationChangeRecordCodec } from "../../protocol/messages/broker-registration-change-record.ts";
@@ -43,9 +44,6 @@ import {
 } from "./records.ts";
 import type { Registration } from "./registration.ts";
 import type { Placement, TopicPlacer } from "./topic_placer.ts";
-
-/** The metadata log has no flag for internal topics. Kafka recognizes them by name. */
-const INTERNAL_TOPICS = ["__consumer_offsets", "__transaction_state", "__share_group_state"];
 
 /**
  * What the controllers of a cluster share. Every change is first written to the metadata log and
@@ -93,7 +91,7 @@ export class ControllerState implements MetadataWriter {
       if (cordonedLogDirs !== null) registration.cordonedLogDirs = cordonedLogDirs;
     }),
     defineReplayer(TopicRecordCodec, ({ name, topicId }) => {
-      const isInternal = INTERNAL_TOPICS.includes(name);
+      const isInternal = isInternalTopic(name);
       this.cluster.insertTopic({ name, topicId, isInternal, assignments: [] });
     }),
     defineReplayer(RemoveTopicRecordCodec, ({ topicId }) => {
@@ -161,7 +159,7 @@ export class ControllerState implements MetadataWriter {
   createTopic(init: FakeTopicInit): FakeTopic {
     const { name, configs = {}, isInternal } = init;
     validateConfigs(ConfigResourceType.TOPIC, configs);
-    if (isInternal !== undefined && isInternal !== INTERNAL_TOPICS.includes(name)) {
+    if (isInternal !== undefined && isInternal !== isInternalTopic(name)) {
       throw new RangeError(
         `Cannot create topic "${name}" with isInternal=${isInternal}: ` +
           `in a cluster with a controller, the internal topics are ${INTERNAL_TOPICS.join(", ")}.`,

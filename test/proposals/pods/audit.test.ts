@@ -52,8 +52,12 @@ describe("auditPlacement", () => {
     ]],
     ["reports UNDERSIZED if a pod has fewer unfenced brokers than the largest replication factor", {
       brokers: brokers.map((broker) => ({ ...broker, isFenced: broker.id === 3 })),
-      topics: [createTopic({ replicas: [0, 1, 2] }, { replicas: [4, 5] })],
+      topics: [createTopic({ replicas: [0, 1, 2] }, { replicas: [4, 5, 3] })],
     }, [{ code: "UNDERSIZED", brokers: [4, 5], pods: [CANARY], expected: 3 }]],
+    ["asks nothing of the canary pod for regular partitions", {
+      brokers: brokers.map((broker) => ({ ...broker, isFenced: broker.id === 3 })),
+      topics: [createTopic({ replicas: [0, 1, 2] }, { replicas: [4, 5] })],
+    }, []],
     ["reports UNDERSIZED for both pods if expectedReplicationFactor is too large", {
       expectedReplicationFactor: 4,
     }, [
@@ -63,6 +67,7 @@ describe("auditPlacement", () => {
     ["reports UNDERSIZED for the brokers without a pod", {
       brokers: [{ id: 0 }, { id: 3, pod: CANARY }, { id: 4, pod: CANARY }],
       topics: [createTopic({ replicas: [] }, { replicas: [3, 4] })],
+      expectedReplicationFactor: 2,
     }, [{ code: "UNDERSIZED", brokers: [0], pods: [], expected: 2 }]],
     ["reports RACK_NARROW if the canary pod spans fewer racks than the other brokers", {
       brokers: brokers.map((broker) => broker.id < 3 ? broker : { ...broker, rack: "r0" }),

@@ -155,7 +155,7 @@ describe("planReassignment", () => {
       .map((broker) => ({ ...broker, isFenced: broker.id === 0 }));
     const plan = planReassignment({ brokers: some, topics, rules });
     expect(plan.impossible).toEqual([
-      { topic: "t", partition: 0, reason: "TOO_FEW_BROKERS", pods: [CANARY] },
+      { topic: "t", partition: 0, reason: "TOO_FEW_BROKERS", pods: ["main"] },
       { topic: "t", partition: 1, reason: "TOO_FEW_BROKERS", pods: [CANARY] },
     ]);
     expect(plan.moves.map(({ partition }) => partition)).toEqual([3]);

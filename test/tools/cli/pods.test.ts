@@ -77,12 +77,14 @@ describe("kafka-wire pods with a metadata log", () => {
       "NO_CANARY (1 note): topic has too few partitions to have a canary",
       "  small",
       "",
+      "If the brokers report no pods, name them with --pod NAME=IDS.",
+      "",
       "Add --plan to print a reassignment that fixes LEAK and SPILL.",
     ]);
   });
   it("prints a reassignment with --plan", async () => {
     const { status, out, err } = await runPods("--canary-interval 2 --plan", leaking);
-    expect([status, err]).toEqual([0, ""]);
+    expect([status, err]).toEqual([0, "Warning: Replicas stay on the brokers without a pod: 5\n"]);
     expect(out).toBe(
       '{"version":1,"partitions":[{"topic":"orders","partition":1,"replicas":[3,4]},' +
         '{"topic":"orders","partition":2,"replicas":[1,2]}]}\n',
@@ -122,7 +124,7 @@ describe("kafka-wire pods with a metadata log", () => {
     const lines = splitLines(err);
     expect(lines.length).toBe(22);
     expect(lines[0]).toBe(
-      "Warning: Cannot move orders-1: too few eligible brokers to satisfy the rule of pod canary-broker",
+      "Warning: Cannot move orders-1: too few active brokers in pod canary-broker",
     );
     expect(lines.slice(20)).toEqual([
       "Warning: 3 more partitions cannot be moved",
@@ -175,7 +177,7 @@ describe("kafka-wire pods with a recorded snapshot", () => {
       "canary-broker  3        r3            9  9                 16  16",
       "main           1-2      r1, r2       11  4 to 7            33  14 to 19",
     ]);
-    expect(out).toContain("\n  __consumer_offsets-2   brokers 1-2\n");
+    expect(out).toContain("\n  __consumer_offsets-2   broker 3\n");
     expect(out).toContain("\n  canary-broker  broker 3 (other brokers span 2 racks)\n");
     expect(out).toContain("\n  main           brokers 1-2 (needs 3)\n");
     const bare = await runPods("--canary-interval 3", await readLogWithPods(SNAPSHOT, {}));
@@ -438,7 +440,7 @@ describe("kafka-wire pods with a capture", () => {
       "--canary-interval 2 --plan",
       captureResponses(metadataResponse(1, odd)),
     );
-    expect([plan.status, plan.out]).toEqual([0, '{"version":1,"partitions":[]}\n']);
+    expect([plan.status, plan.out]).toEqual([1, '{"version":1,"partitions":[]}\n']);
   });
 });
 

@@ -83,3 +83,69 @@ describe("kafka-wire pods with a live cluster", () => {
     expect((await run("--ndjson log", variables)).out).toContain('"pod":"logged"');
   });
 });
+
+describe("kafka-wire pods with a cluster that reports no pods", () => {
+  const AUDIT = "-b broker-1 --canary-interval 2";
+  const PODS = "--pod main=1,2 --pod canary-broker=3";
+  const place = (...assignments: number[][]) =>
+    setUp({ brokers: 3, topics: [{ name: "orders", assignments }] });
+
+  for (
+    const [name, assignments, flags, status, text] of [
+      ["a right placement", [[1], [3]], `${PODS} --fail-on error`, 0, "no issues"],
+      ["a misplaced canary", [[1], [2]], `${PODS} --fail-on error`, 1, "LEAK"],
+      ["no canary pod", [[1], [3]], "--fail-on error", 1, "--pod NAME=IDS"],
+      [
+        "a canary on a broker without a pod",
+        [[1], [2]],
+        "--pod canary-broker=3 --fail-on error",
+        4,
+        "UNLABELLED",
+      ],
+      ["a plan without a canary pod", [[1], [3]], "--plan", 1, "--pod NAME=IDS"],
+      [
+        "a plan that main is too small for",
+        [[1, 2, 3]],
+        `${PODS} --plan`,
+        1,
+        "too few active brokers in pod main",
+      ],
+      ["a broker that does not exist", [[1]], "--pod main=1,33", 1, "no broker 33"],
+      ["a broker in two pods", [[1]], "--pod a=1,2 --pod b=2", 2, "broker 2 is listed twice"],
+    ] as const
+  ) {
+    it(`exits with ${status} for ${name}`, async () => {
+      const result = await place(...assignments.map((it) => [...it])).run(`${AUDIT} ${flags}`);
+      expect([result.status, result.out + result.err]).toEqual([
+        status,
+        expect.stringContaining(text),
+      ]);
+    });
+  }
+
+  it("rejects a pod that contradicts a broker's own, also in a log", async () => {
+    for (const [source, pod] of [["-b broker-1", "main"], ["log", "logged"]]) {
+      expect(await setUp().run(`${source} --pod blue=1`))
+        .toMatchObject({
+          status: 1,
+          err: expect.stringContaining(`broker 1 reports the pod ${pod}, not blue`),
+        });
+    }
+  });
+
+  it("finds a broker that is down by its replicas, if DescribeCluster is missing", async () => {
+    const { cluster, run } = setUp({ brokers: 3, versions: { DescribeCluster: null } });
+    cluster.stop(2);
+    expect((await run(`${AUDIT} ${PODS}`)).out).toMatch(/^main +1-2 +2 /m);
+  });
+
+  it("moves an internal topic out of the canary pod, and none of it in", async () => {
+    const topics = [{ name: "__consumer_offsets", assignments: [[1], [2], [1], [3]] }];
+    const { out } = await setUp({ brokers: 3, topics }).run(`${AUDIT} ${PODS} --plan`);
+    expect(JSON.parse(out).partitions).toEqual([{
+      topic: "__consumer_offsets",
+      partition: 3,
+      replicas: [2],
+    }]);
+  });
+});

@@ -11,7 +11,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import process from "node:process";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { connectBroker, connectProducer, encodeRequestFrame } from "kafka-wire";
+import {
+  connectBroker,
+  connectProducer,
+  DescribeCluster,
+  encodeRequestFrame,
+  Metadata,
+} from "kafka-wire";
 import { DescribeConfigs, IncrementalAlterConfigs, SaslHandshake } from "kafka-wire/messages";
 import { startCluster, type StartClusterOptions } from "kafka-wire/testing";
 import { eventually } from "../../interop/eventually.ts";
@@ -298,6 +304,46 @@ describe("kafka-wire proxy", () => {
         "",
         expect.stringContaining(problem),
       ]);
+    });
+  }
+});
+
+describe("kafka-wire proxy --pod", () => {
+  it("puts the pods into Metadata and DescribeCluster, also for a broker that is down", async () => {
+    const kafka = await startKafka({ brokers: 3 });
+    kafka.stop(3);
+    const { endpoint, stop } = await proxy(
+      kafka.bootstrapServers,
+      "--pod",
+      "main=1",
+      "--pod",
+      "canary=3",
+    );
+    const client = await connectBroker(endpoint);
+    const listed = (await client.call(Metadata, { topics: [] })).brokers;
+    const described = (await client.call(DescribeCluster, { includeFencedBrokers: true })).brokers;
+    const old = await client.call({ ...Metadata, maxVersion: 4 }, { topics: [] });
+    await client.close();
+    await stop();
+    expect(listed.map((it) => `${it.nodeId} ${it.pod}`).sort()).toEqual(["1 main", "2 null"]);
+    expect(described.map((it) => `${it.brokerId} ${it.pod}`).sort()).toEqual([
+      "1 main",
+      "2 null",
+      "3 canary",
+    ]);
+    expect(old.brokers).toHaveLength(2);
+  });
+
+  for (
+    const [pod, problem] of [["red=9", "has no broker 9"], [
+      "red=1",
+      "reports the pod blue, not red",
+    ]]
+  ) {
+    it(`refuses ${pod}`, async () => {
+      const { bootstrapServers } = await startKafka({ brokers: [{ pod: "blue" }] });
+      expect(await runCli(["proxy", "-b", bootstrapServers, "--port", "0", "--pod", pod!]))
+        .toMatchObject({ status: 1, out: "", err: expect.stringContaining(problem!) });
     });
   }
 });

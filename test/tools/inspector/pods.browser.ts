@@ -59,3 +59,11 @@ browserTest("The Pods tab has each cluster of a capture, and is hidden without p
     expect(await inspector.page.isVisible("#tab-pods")).toBe(false);
   }
 });
+
+browserTest("The Pods tab shows the pods of a capture's accepted registrations", async () => {
+  const inspector = await openInspector();
+  await inspector.open(`${CAPTURES}/pod-registration.pcap`);
+  const text = (await readPods(inspector)).join("\n");
+  expect(text).toMatch(/^blue +51-52 /m);
+  expect(text).toContain("later reported none: 51-52");
+});

@@ -1,3 +1,4 @@
+import { isInternalTopic } from "../../../protocol/internal_topics.ts";
 import { required, validateOptions } from "../../../protocol/options/validate.ts";
 import { isFatalLookupError } from "../../cluster/error_codes.ts";
 import { describePartition, type TopicPartition } from "../../cluster/partitions.ts";
@@ -16,8 +17,6 @@ type SubscriberContext = Context<ContextSettings & SubscriberSettings>;
 /** Is called with the partitions of added topics, before those topics join the subscription. */
 type Prepare = (added: readonly TopicPartition[]) => Promise<void>;
 
-/** As in the Java consumer, patterns do not match these. */
-const INTERNAL_TOPICS = ["__consumer_offsets", "__transaction_state", "__share_group_state"];
 /**
  * How long to wait for a topic that the metadata reports as unknown. A topic that has just been
  * created can take a moment to reach every broker. A longer wait delays the error for a typo.
@@ -57,8 +56,9 @@ class TopicFilter {
   includes(topic: string): boolean {
     // `RegExp.test` would start at the `lastIndex` that a pattern with the `g` flag keeps from its
     // previous match. `search` always starts at the beginning.
+    // As in the Java consumer, patterns do not match internal topics.
     return this.#names.has(topic) ||
-      !INTERNAL_TOPICS.includes(topic) && this.#patterns.some((it) => topic.search(it) >= 0);
+      !isInternalTopic(topic) && this.#patterns.some((it) => topic.search(it) >= 0);
   }
 
   /** Returns the names, and the existing topics that match a pattern, sorted. */

@@ -33,8 +33,8 @@ Examples:
   1  A finding is, or the input cannot be read.
   2  The arguments are invalid.
   4  With --fail-on, no finding is, but no response could be read, a TLS connection to a broker
-     could not be decrypted, or the snap length has cut packets. With --fail-on warning, also if
-     the result is inconclusive for any other reason.`,
+     could not be decrypted, the snap length has cut packets, or the file is damaged. With
+     --fail-on warning, also if the result is inconclusive for any other reason.`,
 
   async run(args, io, output) {
     const [time, failOn] = [parseTimeFormat(args), parseFailOn(args)];

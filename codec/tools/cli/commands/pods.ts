@@ -8,6 +8,7 @@ import { CAPTURE_OPTIONS, parseCaptureOptions } from "../capture_input.ts";
 import { type Command, inSection, READER_OPTIONS } from "../command.ts";
 import { CONFIG_VARIABLE, SERVERS_VARIABLE } from "../environment.ts";
 import { CliError, ExitStatus } from "../errors.ts";
+import { createFailOnOption, getExitStatus, parseFailOn } from "../fail_on.ts";
 import { Input } from "../input.ts";
 import type { CliIo } from "../io.ts";
 import { formatJsonLine } from "../json_line.ts";
@@ -28,6 +29,7 @@ import {
   formatPodTable,
 } from "../pods/format.ts";
 import { readClusterFromLog } from "../pods/metadata_log.ts";
+import { applyPods, parsePods, POD_OPTION } from "../pods/pod_option.ts";
 
 /** What the command has read, with a name for the heading. A capture can have several clusters. */
 interface Source {
@@ -35,7 +37,11 @@ interface Source {
   readonly clusters: KnownCluster[];
   /** What the clusters may lack. */
   readonly notes: readonly string[];
+  /** Whether a part of the input could not be read. */
+  readonly isPartial: boolean;
 }
+
+type Audit = ReturnType<typeof auditPlacement> & { readonly cluster: KnownCluster };
 
 const DEFAULT_CANARY_POD = "canary-broker";
 
@@ -46,6 +52,7 @@ export const podsCommand: Command = {
 
 Shows the brokers, racks, leaders and replicas in each pod of a cluster (KIP-1095). With
 --canary-interval, it also checks that canary partitions, and no others, are in the canary pod.
+No Kafka release reports pods yet, so name them with --pod.
 
 With -b, it reads the topics that you may see, including internal ones, and changes nothing. Let
 any reassignment finish before you use --plan, because brokers list both old and new replicas.
@@ -53,12 +60,13 @@ any reassignment finish before you use --plan, because brokers list both old and
 FILE can be:
   - the directory __cluster_metadata-0, or files from it. Include a snapshot, because any segment
     after the first describes only part of the cluster.
-  - a capture that contains Metadata or DescribeCluster responses
+  - a capture that contains Metadata, DescribeCluster or BrokerRegistration
 
 Examples:
-  kafka-wire pods -b localhost:9092 --canary-interval 5
+  kafka-wire pods -b localhost:9092 --pod main=1,2 --pod canary-broker=3 --canary-interval 5
   kafka-wire pods --canary-interval 5 --plan FILE > plan.json`,
   options: [
+    POD_OPTION,
     {
       name: "canary-interval",
       value: "N",
@@ -75,11 +83,18 @@ Examples:
       description: "Print the moves that fix misplaced replicas, as JSON for " +
         "kafka-reassign-partitions.",
     },
+    createFailOnOption(),
     { name: "ndjson", description: "Print one JSON object per pod and per issue." },
     ...READER_OPTIONS,
     ...inSection("Capture options", CAPTURE_OPTIONS),
   ],
   readsFiles: true,
+  epilogue: `Exit status:
+  0  No issue is as severe as --fail-on, and a plan leaves no partition misplaced.
+  1  One is, a plan does or has no canary pod, or the input cannot be read.
+  2  The arguments are invalid.
+  4  With --fail-on, no issue is, but the input is incomplete or has no topics, or a replica is on
+     a broker whose pod is unknown.`,
   run: runPods,
 };
 
@@ -90,20 +105,36 @@ async function runPods(args: Arguments, io: CliIo, output: Output): Promise<numb
   args.requireCombination("plan", "canary-interval");
   args.requireCombination("canary-name", "canary-interval");
   args.rejectCombination("plan", "ndjson");
-  const canaries = { interval, pod };
+  args.rejectCombination("plan", "fail-on");
+  const [canaries, pods, failOn] = [{ interval, pod }, parsePods(args), parseFailOn(args)];
+  if (failOn && interval === 0) {
+    throw args.usageError("--fail-on requires a --canary-interval above 0.");
+  }
 
   const read = args.files.length > 0 ? readFromFiles : readFromBrokers;
-  const { name, clusters, notes } = await read(args, io, output);
+  const { name, notes, isPartial, ...source } = await read(args, io, output);
+  const clusters = source.clusters.map((cluster) => applyPods(cluster, pods));
+  let status: number;
   try {
-    if (args.has("plan")) await printPlan(clusters, canaries, output);
-    else if (args.has("ndjson")) await output.print(formatAsJson(clusters, canaries));
-    else await output.print(formatAsText(name, clusters, canaries));
+    if (args.has("plan")) status = await printPlan(clusters, canaries, output);
+    else {
+      const audits = clusters.map((cluster) => (
+        { cluster, ...auditPlacement({ ...cluster, rules: canaryRules(canaries) }) }
+      ));
+      await output.print(
+        args.has("ndjson") ? formatAsJson(audits) : formatAsText(name, audits, canaries),
+      );
+      const findings = audits.flatMap((it) => it.findings);
+      const mayHideError = isPartial || clusters.every(({ topics }) => topics.length === 0) ||
+        findings.some(({ code }) => code === "POD_UNKNOWN" || code === "UNLABELLED");
+      status = getExitStatus(failOn, findings, mayHideError ? "error" : undefined);
+    }
   } catch (error) {
     // The pods functions reject a cluster that exceeds their limits.
     throw error instanceof RangeError ? new CliError(error.message) : error;
   }
   await output.printNotes(notes, !args.has("plan") && !args.has("ndjson"));
-  return ExitStatus.SUCCESS;
+  return status;
 }
 
 async function readFromBrokers(args: Arguments, io: CliIo, output: Output): Promise<Source> {
@@ -117,7 +148,7 @@ async function readFromBrokers(args: Arguments, io: CliIo, output: Output): Prom
   const name = `Cluster ${formatString(cluster.clusterId ?? "unknown")}`;
   // Brokers leave out the topics that they deny, without saying whether there are any.
   const notes = args.has("canary-interval") ? ["This covers the topics that you may see."] : [];
-  return { name, clusters: [cluster], notes };
+  return { name, clusters: [cluster], notes, isPartial: false };
 }
 
 async function readFromFiles(args: Arguments, io: CliIo, output: Output): Promise<Source> {
@@ -139,8 +170,12 @@ function readClusters(
   return input.read(async (firstFile, isLog) => {
     if (isLog) {
       const events = readMetadataLog(input, paths, firstFile);
-      const cluster = await readClusterFromLog(events, (code, text) => input.warn({ code, text }));
-      return { clusters: [{ clusterId: null, ...cluster }], notes: [] };
+      let isPartial = false;
+      const cluster = await readClusterFromLog(events, (code, text) => {
+        isPartial = true;
+        input.warn({ code, text });
+      });
+      return { clusters: [{ clusterId: null, ...cluster }], notes: [], isPartial };
     }
     const collector = new ClusterCollector();
     const options = { decode: describesCluster, records: "batches", keepRaw: "never" } as const;
@@ -151,16 +186,21 @@ function readClusters(
       collector.addEvent(event);
     }
     checkResult();
-    return { clusters: collector.read(), notes: collector.explain(reading.statistics) };
+    const gaps = collector.explain(reading.statistics);
+    const notes = [...collector.explainRegistrations(), ...gaps];
+    return { clusters: collector.read(), notes, isPartial: gaps.length > 0 };
   });
 }
 
-/** Prints the plan to standard output, and the partitions that it leaves out to standard error. */
+/**
+ * Prints the plan to standard output, and the partitions that it leaves out to standard error.
+ * Returns the exit status.
+ */
 async function printPlan(
   clusters: KnownCluster[],
   canaries: Canaries,
   output: Output,
-): Promise<void> {
+): Promise<number> {
   if (clusters.length > 1) {
     const problem = `the input contains ${clusters.length} clusters, but a plan can cover only one`;
     throw new CliError(`Cannot plan a reassignment: ${problem}`);
@@ -173,25 +213,23 @@ async function printPlan(
   for (const line of warnings) output.printError(`Warning: ${line}`);
   if (reassignment.partitions.length === 0) output.printError("The plan contains no moves.");
   await output.print([JSON.stringify(reassignment)]);
+  const isWhole = impossible.length === 0 && findings.every(({ code }) => code !== "DEAD_RULE");
+  return isWhole ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
 }
 
-function formatAsJson(clusters: KnownCluster[], canaries: Canaries): string[] {
-  return clusters.flatMap(({ clusterId, ...cluster }) => {
-    const { pods, findings } = auditPlacement({ ...cluster, rules: canaryRules(canaries) });
-    return [
-      ...pods.map((pod) => formatJsonLine({ kind: "pod", clusterId, ...pod })),
-      ...findings.map((issue) => formatJsonLine({ kind: "finding", clusterId, ...issue })),
-    ];
-  });
+function formatAsJson(audits: readonly Audit[]): string[] {
+  return audits.flatMap(({ cluster: { clusterId }, pods, findings }) => [
+    ...pods.map((pod) => formatJsonLine({ kind: "pod", clusterId, ...pod })),
+    ...findings.map((issue) => formatJsonLine({ kind: "finding", clusterId, ...issue })),
+  ]);
 }
 
-function formatAsText(name: string, clusters: KnownCluster[], canaries: Canaries): string[] {
-  if (clusters.length === 0) {
+function formatAsText(name: string, audits: readonly Audit[], canaries: Canaries): string[] {
+  if (audits.length === 0) {
     return [`${name}: no Metadata or DescribeCluster response lists any brokers`];
   }
-  return clusters.flatMap((cluster) => {
-    const { pods, findings } = auditPlacement({ ...cluster, rules: canaryRules(canaries) });
-    const lines = ["", `${name}: ${formatClusterHeading(cluster, pods, clusters.length > 1)}`];
+  return audits.flatMap(({ cluster, pods, findings }) => {
+    const lines = ["", `${name}: ${formatClusterHeading(cluster, pods, audits.length > 1)}`];
     if (pods.length > 0) lines.push("", ...formatPodTable(pods));
     if (canaries.interval > 0) lines.push("", ...formatAudit(findings, canaries));
     return lines;

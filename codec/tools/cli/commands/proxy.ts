@@ -1,4 +1,5 @@
 import { type Command, HOST_OPTIONS, LINK_CONNECTION_OPTIONS, LOG_OPTIONS } from "../command.ts";
+import { POD_OPTION } from "../pods/pod_option.ts";
 
 /** `kafka-wire proxy` forwards the traffic between any client and a cluster. */
 export const proxyCommand: Command = {
@@ -32,6 +33,7 @@ Examples:
       description: "Record the traffic with the brokers as a pcapng file, without TLS. It " +
         "contains the records, but credentials are masked unless --no-redact is set.",
     },
+    POD_OPTION,
     ...LOG_OPTIONS,
     ...LINK_CONNECTION_OPTIONS,
   ],

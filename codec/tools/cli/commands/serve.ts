@@ -1,4 +1,5 @@
 import { type Command, HOST_OPTIONS, inSection, LOG_OPTIONS } from "../command.ts";
+import { POD_OPTION } from "../pods/pod_option.ts";
 
 /** `kafka-wire serve` runs a fake cluster. */
 export const serveCommand: Command = {
@@ -53,12 +54,7 @@ Examples:
     },
     ...inSection("Logging", LOG_OPTIONS),
     ...inSection("Proposed features", [
-      {
-        name: "pod",
-        value: "NAME=ID,...",
-        isRepeatable: true,
-        description: "Put these brokers in a pod (KIP-1095).",
-      },
+      POD_OPTION,
       {
         name: "canary-interval",
         value: "N",

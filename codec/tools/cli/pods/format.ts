@@ -14,6 +14,7 @@ export interface Canaries {
 
 const MAX_LISTED = 8;
 const MAX_LISTED_ISSUES = 20;
+const POD_ADVICE = "If the brokers report no pods, name them with --pod NAME=IDS.";
 const POD_HEADINGS = "Pod,brokers,fenced,racks,leaders,per broker,replicas,per broker".split(",");
 
 /** What each issue code means, in the order in which reports list them. */
@@ -75,7 +76,7 @@ function formatSpread({ min, max }: PodDescription["leaderSpread"]): string {
 }
 
 /** Returns sorted broker IDs with consecutive ones as ranges, such as `1, 3-7`. */
-function formatBrokerIds(ids: readonly number[]): string {
+export function formatBrokerIds(ids: readonly number[]): string {
   const ranges: [first: number, last: number][] = [];
   for (const id of ids.toSorted((a, b) => a - b)) {
     const range = ranges.at(-1);
@@ -101,6 +102,9 @@ export function formatAudit(issues: readonly PodFinding[], { interval, pod }: Ca
     if (omitted > 0) rows.push(`… ${formatNumber(omitted)} more. Use --ndjson to list them all.`);
     lines.push("", `${code} (${count}): ${description}`, ...rows.map((row) => `  ${row}`));
   }
+  if (issues.some(({ code }) => code === "DEAD_RULE" || code === "UNLABELLED")) {
+    lines.push("", POD_ADVICE);
+  }
   if (issues.some(({ code }) => code === "LEAK" || code === "SPILL")) {
     lines.push("", "Add --plan to print a reassignment that fixes LEAK and SPILL.");
   }
@@ -121,15 +125,21 @@ function formatIssueRow({ code, topic, partition, brokers, pods, expected }: Pod
 
 /** Returns why a plan may lack moves, so that an empty one is not taken for a correct placement. */
 export function formatPlanGaps(issues: readonly PodFinding[]): string[] {
-  return issues.flatMap(({ code, pods, brokers }) => {
+  const podless = new Set(
+    issues.flatMap(({ code, brokers }) => code === "UNLABELLED" ? brokers : []),
+  );
+  const gaps = podless.size === 0
+    ? []
+    : [`Replicas stay on the brokers without a pod: ${formatBrokerIds([...podless])}`];
+  return gaps.concat(issues.flatMap(({ code, pods, brokers }) => {
     if (code === "DEAD_RULE") {
-      return `Pod ${formatPods(pods)} has no active broker to move canaries to`;
+      return `Pod ${formatPods(pods)} has no active broker to move canaries to. ${POD_ADVICE}`;
     }
     if (code !== "POD_UNKNOWN") return [];
     return `Moves may be missing, because the pods of these brokers are uncertain: ${
       formatBrokerIds(brokers)
     }`;
-  });
+  }));
 }
 
 /** Returns why partitions are left out of a reassignment plan. */
@@ -137,7 +147,9 @@ export function formatImpossibleMoves(moves: ReassignmentPlan["impossible"]): st
   const lines = moves.slice(0, MAX_LISTED_ISSUES).map(({ topic, partition, reason, pods }) => {
     const cause = reason === "PLACEMENT_OVERLAP"
       ? `the placement rules of pods ${formatPods(pods)} overlap`
-      : `too few eligible brokers to satisfy the rule of pod ${formatPods(pods)}`;
+      : `too few active brokers ${
+        pods.length > 0 ? `in pod ${formatPods(pods)}` : "outside the canary pod"
+      }`;
     return `Cannot move ${formatString(topic)}-${partition}: ${cause}`;
   });
   const omitted = moves.length - MAX_LISTED_ISSUES;

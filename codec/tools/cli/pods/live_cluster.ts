@@ -27,7 +27,7 @@ export function readLiveCluster(args: Arguments, io: CliIo, output: Output): Pro
   );
 }
 
-async function fetchCluster(caller: Caller): Promise<KnownCluster> {
+export async function fetchCluster(caller: Caller): Promise<KnownCluster> {
   const metadata = await fetchMetadata(caller, null);
   // Otherwise an audit could pass without having seen every topic.
   throwOnTopicError(metadata.topics);

@@ -12,9 +12,11 @@ import { createMissingServersError, EXPOSURE_WARNING, readLinkOptions } from "..
 import { isLoopback, parseHosts, parseTimeFormat } from "../command.ts";
 import { CliError, ExitStatus } from "../errors.ts";
 import type { Output } from "../output.ts";
+import { parsePods } from "../pods/pod_option.ts";
 import { runInterruptibly, waitForAbort } from "../signals.ts";
 import { TrafficLog } from "../traffic_log.ts";
 import { CaptureFile } from "./capture_file.ts";
+import { createPodHook } from "./pods.ts";
 import { Recorder } from "./recorder.ts";
 
 const MAX_REPEATED_ERRORS = 5;
@@ -28,6 +30,7 @@ export async function runProxy(args: Arguments, output: Output): Promise<number>
   if (bootstrapServers === undefined) throw createMissingServersError(args);
   const [port = 9092] = args.getIntegers("port", 0, MAX_PORT);
   const hosts = parseHosts(args);
+  const pods = parsePods(args);
   const log = new TrafficLog(args, output, path === undefined ? ["time"] : ["time", "no-redact"]);
   const diagnosis = new Diagnosis(log.tracker, { time: parseTimeFormat(args) });
   const errors = new Set<string>();
@@ -46,7 +49,9 @@ export async function runProxy(args: Arguments, output: Output): Promise<number>
     bootstrapServers,
     port,
     dialer,
-    onError: (error) => printError(describeFailure(error)),
+    ...pods.size > 0 && { intercept: await createPodHook(pods, { ...settings, bootstrapServers }) },
+    onError: (error) =>
+      printError(error instanceof CliError ? error.message : describeFailure(error)),
   }, recorder.wrapDialer(dialer, Boolean(tls))).catch((error) => {
     if (!(error instanceof ListenError)) throw error;
     const isBusy = Object(error.cause).code === "EADDRINUSE";

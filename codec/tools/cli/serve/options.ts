@@ -3,6 +3,7 @@ import type { FakeTopicInit, StartClusterOptions } from "../../../testing/mod.ts
 import type { FakeNodeOptions } from "../../../testing/node_options.ts";
 import type { Arguments } from "../arguments.ts";
 import { parseHosts } from "../command.ts";
+import { parsePods } from "../pods/pod_option.ts";
 
 /** The limit on brokers, whose IDs start at 1. The controller has ID 100. */
 const MAX_BROKERS = 99;
@@ -28,20 +29,12 @@ export function parseClusterOptions(args: Arguments): StartClusterOptions & { ho
 
 function parseBrokers(args: Arguments): FakeNodeOptions[] {
   const [count = 1] = args.getIntegers("brokers", 1, MAX_BROKERS);
-  const brokers = Array.from({ length: count }, (): { pod?: string } => ({}));
-  for (const text of args.getAll("pod")) {
-    const [, pod, ids] = /^([^=]+)=(\d+(?:,\d+)*)$/.exec(text) ?? [];
-    if (!pod || !ids) {
-      throw args.invalidValue("pod", text, "a name and broker IDs, such as blue=1,2");
-    }
-    for (const id of ids.split(",").map(Number)) {
-      const broker = brokers[id - 1];
-      if (!broker) throw args.invalidValue("pod", text, `broker IDs from 1 to ${count}`);
-      if (broker.pod) throw args.usageError(`Invalid --pod: broker ${id} is listed twice.`);
-      broker.pod = pod;
-    }
+  const pods = parsePods(args);
+  const unknown = pods.keys().find((id) => id < 1 || id > count);
+  if (unknown !== undefined) {
+    throw args.invalidValue("pod", `${unknown}`, `broker IDs from 1 to ${count}`);
   }
-  return brokers;
+  return Array.from({ length: count }, (_, i) => pods.has(i + 1) ? { pod: pods.get(i + 1)! } : {});
 }
 
 function parseTopic(args: Arguments, text: string): FakeTopicInit {

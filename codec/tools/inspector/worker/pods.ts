@@ -34,8 +34,8 @@ export function hasPod(event: CaptureEvent): boolean {
     return Boolean((event.metadata.data as Broker | undefined)?.pod);
   }
   if (event.kind !== "message" || !describesCluster(event)) return false;
-  const { brokers = [] } = (event.message ?? {}) as { brokers?: Broker[] };
-  return brokers.some(({ pod }) => pod);
+  const { pod, brokers = [] } = (event.message ?? {}) as Broker & { brokers?: Broker[] };
+  return Boolean(pod) || brokers.some(({ pod }) => pod);
 }
 
 /** Reads a capture or a metadata log again, and returns the report on its last known state. */
@@ -59,7 +59,8 @@ export async function readPodsReport(
   const scanOptions = { ...options, decode: describesCluster, keepRaw: "never" } as const;
   const events = decodeSource(source, scanOptions, onRead);
   for await (const event of events) collector.addEvent(event);
-  return formatClusters(collector.read(), collector.explain(events.statistics));
+  const notes = [...collector.explainRegistrations(), ...collector.explain(events.statistics)];
+  return formatClusters(collector.read(), notes);
 }
 
 function formatClusters(clusters: readonly KnownCluster[], notes: readonly string[]): string[] {
