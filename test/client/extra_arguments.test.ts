@@ -58,3 +58,9 @@ scenario("a method can be passed to map, and to the forEach of a set", async (t)
   await producer.flush();
   expect(producer.metrics().recordsSent).toBe(3);
 });
+
+scenario("a method without parameters rejects an object, but not null", async (t) => {
+  const listTopics = loosen(await t.connectAdmin(), "listTopics");
+  await expect(listTopics({ listInternal: true })).rejects.toMatchObject(refusal("listTopics"));
+  expect(await listTopics(null)).toEqual(await listTopics());
+});

@@ -1,9 +1,16 @@
 import { describe, expect, it } from "vitest";
-import { decodeCapture } from "kafka-wire/capture";
+import { decodeCapture, KafkaTracker } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
-import { metadataRequest, metadataResponse, response } from "../../capture/support/frames.ts";
+import { selectFrames } from "../../capture/support/events.ts";
+import {
+  metadataRequest,
+  metadataResponse,
+  produceRequest,
+  request,
+  response,
+} from "../../capture/support/frames.ts";
 import { createBatch, toProduced } from "../batches.ts";
-import { BROKER, diagnose, type Link, listProblems, Scenario } from "./scenario.ts";
+import { BROKER, diagnose, every, type Link, listProblems, Scenario } from "./scenario.ts";
 
 /** Sends the requests 1 to 3, and then the responses with these IDs. */
 function respond(link: Link, ...ids: number[]): Link {
@@ -45,6 +52,12 @@ const EXCUSES: Record<string, (link: Link) => unknown> = {
   "the capture has lost a request": (it) =>
     it.write(1, "client", metadataRequest(1)).lose(1).write(1.01, "server", metadataResponse(1))
       .write(9, "server", new Uint8Array()),
+  "the capture has lost every request": (it) =>
+    every(0.0001, 1_100, 1).forEach((time) => it.ping(time).loseRequest()),
+  "it ignores a malformed request": (it) =>
+    respond(it.write(0.5, "client", request(3, 12, 0, Uint8Array.of(0, 99))), 1, 2, 3),
+  "a request with acks=0 has the ID of the next": (it) =>
+    respond(it.write(0.5, "client", produceRequest(1, 0)), 1, 2, 3),
   "a request has acks=0": (it) =>
     it.call(1, "Produce", 7, { ...toProduced(createBatch(0)), acks: 0 }).ping(2),
 };
@@ -67,6 +80,15 @@ describe("A server is not blamed if", () => {
   for (const [name, stage] of Object.entries(EXCUSES)) {
     it(name, async () => expect(await examine(stage)).toEqual({ flags: [], findings: [] }));
   }
+
+  it("the input is a stream without packets", () => {
+    const tracker = new KafkaTracker(registry);
+    const events = [
+      ...[1, 2].flatMap((id) => tracker.push(0, "request", undefined, metadataRequest(id))),
+      ...tracker.push(0, "response", undefined, metadataResponse(2)),
+    ];
+    expect(selectFrames(events).map(({ flags }) => flags)).toEqual([[], [], []]);
+  });
 
   it("the capture starts late", async () => {
     expect(await examine((it) => respond(it, 0, 1, 3), true)).toEqual({ flags: [], findings: [] });

@@ -9,6 +9,7 @@ import { ApiKey, ConfigRecordCodec, Produce, registry } from "kafka-wire/message
 import { encodeMetadataRecord, encodePlainBatch } from "kafka-wire/records";
 import { describe, expect, it } from "vitest";
 import { redactCredentials } from "../../../codec/capture/kafka/redaction.ts";
+import { Scenario } from "../../analysis/diagnosis/scenario.ts";
 import { concat } from "../../support/bytes.ts";
 import { conversation, pcapFile } from "../../support/capture_writer.ts";
 import { request, response } from "../../tools/cli/frames.ts";
@@ -58,6 +59,15 @@ describe("a record set", () => {
   const frame = produceRecordsRequest(1, 9, createBatch("a"));
   const open = async (event: MessageEvent) =>
     (await openBatches(event, registry)).records![0]!.batches[0]!.records;
+
+  it("keeps the ID of a topic whose name is known", async () => {
+    const scenario = new Scenario();
+    scenario.bootstrap().produce(1);
+    const sets = selectMessages(await decodeAll(scenario.toFile())).flatMap((it) =>
+      it.records ?? []
+    );
+    expect(sets).toMatchObject([{ topic: "orders", topicId: "AAECAwQFBgcICQoLDA0ODw" }]);
+  });
 
   it("is a plain object that can be opened, although no property or clone has its bytes", async () => {
     const [event] = selectMessages(await decodeAll(frame, { records: "batches" }));

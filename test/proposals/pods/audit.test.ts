@@ -58,6 +58,16 @@ describe("auditPlacement", () => {
       brokers: brokers.map((broker) => ({ ...broker, isFenced: broker.id === 3 })),
       topics: [createTopic({ replicas: [0, 1, 2] }, { replicas: [4, 5] })],
     }, []],
+    ["asks nothing of the canary pod for an internal topic", {
+      brokers: brokers.map((broker) => ({ ...broker, isFenced: broker.id === 3 })),
+      topics: [{
+        ...createTopic({ replicas: [0, 1, 2] }, { replicas: [1, 2, 0] }),
+        name: "__consumer_offsets",
+      }],
+    }, []],
+    ["reports no NO_CANARY for an internal topic", {
+      topics: [wellPlaced, { ...createTopic({ replicas: [2] }), name: "__transaction_state" }],
+    }, []],
     ["reports UNDERSIZED for both pods if expectedReplicationFactor is too large", {
       expectedReplicationFactor: 4,
     }, [

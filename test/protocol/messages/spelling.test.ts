@@ -28,9 +28,11 @@ describe("An encoder", () => {
       ),
     )
       .toContain("Write it as validateOnly");
-    const header = { correlationId: 1, client_id: "a" };
-    expect(errorMessage(() => encodeRequestFrame(Metadata, header, { topics: [] }, 12)))
-      .toContain("Write it as clientId");
+    for (const key of ["client_id", "ClientId"]) {
+      const header = { correlationId: 1, [key]: "a" };
+      expect(errorMessage(() => encodeRequestFrame(Metadata, header, { topics: [] }, 12)))
+        .toContain("Write it as clientId");
+    }
   });
 
   it("rejects them in a tagged struct that would otherwise be left out", () => {

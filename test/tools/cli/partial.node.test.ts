@@ -288,6 +288,22 @@ describe("the list of groups", () => {
     ]);
   }, { ...UNREPLICATED, ...OPEN_BY_DEFAULT });
 
+  for (
+    const [groupProtocol, api] of [["classic", "DescribeGroups"], [
+      "consumer",
+      "ConsumerGroupDescribe",
+    ]] as const
+  ) {
+    scenario(`has no total for a ${groupProtocol} group if ${api} fails`, async (site) => {
+      await fill(site);
+      await site.start({ groupId: "g", groupProtocol });
+      await site.sleep(10_000);
+      const errorCode = ErrorCode.UNKNOWN_SERVER_ERROR;
+      site.cluster.injectFault({ kind: "error", api, errorCode, times: Infinity });
+      expect((await run(site, "groups")).lines[1]).toMatch(/ \? +unknown assignments$/);
+    }, UNREPLICATED);
+  }
+
   scenario("names a frozen coordinator, and does not claim that there are none", async (site) => {
     site.cluster.freeze(3);
     expect(await run(site, "groups"))

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { ErrorCode } from "kafka-wire";
 import { utf8 } from "../../support/bytes.ts";
 import {
   type BrokerResponse,
@@ -450,4 +451,43 @@ it("kafka-wire pods rejects a metadata log with a corrupt batch", async () => {
   const { status, err } = await runPods("", corrupt);
   expect(status).toBe(1);
   expect(err).toMatch(/^Cannot read f: it is damaged\. Cannot decode Batch\.crc/);
+});
+
+describe("kafka-wire pods --fail-on", () => {
+  const GATE = "--canary-interval 2 --fail-on error";
+  const placed = [topic("a", "orders"), partition("a", 0, 1), partition("a", 1, 3)];
+  const log = metadataLog(...brokers, ...placed);
+  const listing = { clusterId: "c", brokers: [node(1, "main"), node(3, CANARY)] };
+  const capture = (...others: object[]) =>
+    captureResponses(
+      metadataResponse(1, { ...listing, topics: [metadataTopic("orders", [1], [3]), ...others] }),
+    );
+  const fenceUnknown: LogRecord = [7, 0, { id: 9, epoch: 9n }];
+  const denied = { ...metadataTopic("secret"), errorCode: ErrorCode.TOPIC_AUTHORIZATION_FAILED };
+
+  for (
+    const [name, file, status] of [
+      ["a whole log", log, 0],
+      ["a whole capture", capture(), 0],
+      [
+        "a log that lacks the registration of a broker",
+        metadataLog(...brokers, ...placed, fenceUnknown),
+        4,
+      ],
+      ["a capture with a denied topic", capture(denied), 4],
+      ["a cluster without topics", metadataLog(...brokers), 4],
+      ["a replica on an unlisted broker", capture(metadataTopic("other", [9])), 4],
+    ] as const
+  ) {
+    it(`exits with ${status} for ${name}`, async () => {
+      expect((await runPods(GATE, file)).status).toBe(status);
+    });
+  }
+
+  it("is rejected without an audit, which could never fail", async () => {
+    expect(await runPods("--fail-on error", leaking)).toMatchObject({
+      status: 2,
+      err: expect.stringContaining("requires a --canary-interval"),
+    });
+  });
 });
