@@ -39,9 +39,11 @@ export class PacketTracker {
     statistics.packets++;
     statistics.bytes += item.data.length;
     statistics.lostPackets += item.lost ?? 0;
+    const unreadable = statistics.skipped.unreadablePackets;
     const part = this.#segments.push(item);
     const t = item.t && item.file !== undefined ? this.#addClock(item.t, item.file, part) : item.t;
-    if (t) recordTime(statistics, t);
+    // In a damaged file, a packet's time is no better than its bytes, and brokers would seem silent.
+    if (t && statistics.skipped.unreadablePackets === unreadable) recordTime(statistics, t);
     if (part === undefined) return [];
     return this.#dispatch(part.kind === "segment" && t !== item.t ? { ...part, t } : part, t);
   }

@@ -20,6 +20,8 @@ scenario("an admin client changes nothing if it gets options that it does not ha
     .rejects.toMatchObject(refusal("createPartitions"));
   await expect(loosen(admin, "deleteTopics")(["orders"], { dryRun: true }))
     .rejects.toMatchObject(refusal("deleteTopics"));
+  await expect(loosen(admin, "deleteTopics")(["orders"], 5_000, { dryRun: true }))
+    .rejects.toMatchObject(refusal("deleteTopics"));
   expect(t.cluster.topic("orders")!.partitions).toHaveLength(2);
 });
 

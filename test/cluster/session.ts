@@ -17,7 +17,7 @@ import type { ClientProperties } from "../../codec/client/properties/read.ts";
 
 const CLOSE_TIMEOUT_MS = 10_000;
 
-type Client = Pick<Consumer, "close">;
+type Client = Admin | Pick<Consumer, "close">;
 
 /** What the steps of a run share. */
 export interface Site {
@@ -114,7 +114,9 @@ export class Session {
 
   /** Closes the clients, so that members leave their groups and open transactions abort. */
   async close(): Promise<void> {
-    const closing = this.#clients.map((client) => client.close({ timeoutMs: CLOSE_TIMEOUT_MS }));
+    const closing = this.#clients.map((client) =>
+      "listTopics" in client ? client.close() : client.close({ timeoutMs: CLOSE_TIMEOUT_MS })
+    );
     this.#closing.abort();
     await Promise.allSettled(closing);
   }

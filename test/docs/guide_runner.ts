@@ -118,7 +118,11 @@ export function describeGuide(
         const section = new Section(kafka, examples);
         onTestFinished(async () => {
           const clients = [...section.consumers, ...section.producers];
-          await Promise.all(clients.map((client) => client.close({ timeoutMs: 0 })));
+          await Promise.all(
+            clients.map((client) =>
+              "listTopics" in client ? client.close() : client.close({ timeoutMs: 0 })
+            ),
+          );
           await section.kafka.close();
         });
         await tests[heading]?.(section);

@@ -375,8 +375,10 @@ export class Conversation {
     const pairing = isEarly ? "late-pair" : isCertain ? "certain" : "uncertain";
     const { event, body } = decoder.decodeResponse(frame, request.header, latencyMs, pairing);
     // A request with acks=0 may have had the same ID as the one that this response is for.
-    if (!request.expectsResponse) this.#isWhole = false;
-    if (!isNext) this.#blameServer(event, "out-of-order");
+    if (!request.expectsResponse && this.#inFlight.has(request.header.correlationId)) {
+      this.#isWhole = false;
+    }
+    if (!isNext && request.expectsResponse) this.#blameServer(event, "out-of-order");
     const timing: Mutable<Pick<FrameDraft, "stalls" | "transferMs">> = event;
     const stalls = this.#takeStalls();
     if (stalls) timing.stalls = stalls;

@@ -24,9 +24,11 @@ export function rejectExtraObject(
   parameters: number,
 ): void {
   if (args.length <= parameters) return;
-  const extra = args[parameters];
-  // `map` passes an index next, and the `forEach` of a set passes the element again.
-  if (typeof extra !== "object" || extra === null || parameters > 0 && extra === args[0]) return;
+  // `map` and `forEach` add an index, a key or the element again, and then the collection.
+  const isDropped = (extra: unknown, i: number) =>
+    typeof extra === "object" && extra !== null &&
+    (i === 0 ? parameters === 0 || extra !== args[0] : !(Symbol.iterator in extra));
+  if (!Array.from(args).slice(parameters).some(isDropped)) return;
   const count = `${parameters || "no"} argument${parameters === 1 ? "" : "s"}`;
   const message = `${name}() takes ${count}, and would ignore the object that follows`;
   throw new OptionsError([settingError("UNKNOWN", name, message)]);

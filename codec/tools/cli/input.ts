@@ -155,6 +155,10 @@ export class Input {
     }
   }
 
+  get hasWarned(): boolean {
+    return this.#warnings.size > 0;
+  }
+
   /**
    * Prints a warning to standard error. After ten with the same code, the rest are only counted.
    */

@@ -36,6 +36,17 @@ async function examine(stage: (link: Link) => unknown, isLate = false) {
 
 const FAULTS: Record<string, [stage: (link: Link) => unknown, ...flags: string[]]> = {
   "swaps two responses": [(it) => respond(it, 1, 3, 2), "3 out-of-order", "2 out-of-order"],
+  "swaps them after it has answered acks=0": [
+    (it) =>
+      respond(
+        it.call(0.5, "Produce", 7, { ...toProduced(createBatch(0)), acks: 0 }, { responses: [] }),
+        1,
+        3,
+        2,
+      ),
+    "3 out-of-order",
+    "2 out-of-order",
+  ],
   "leaves one out": [(it) => respond(it, 1, 3), "3 out-of-order"],
   "repeats one": [(it) => respond(it, 1, 1, 2, 3), "1 unrequested"],
   "sends a wrong ID": [(it) => respond(it, 1, 2, 99), "99 unrequested"],

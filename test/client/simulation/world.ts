@@ -643,12 +643,14 @@ export class Process {
       this.state = "closing";
     }
     const options = timeoutMs === undefined ? {} : { timeoutMs };
-    await Promise.all(this.#clients.map((client) =>
-      client.close(options).catch((error) => {
-        // The last commit can fail like any other.
-        if (!/before closing/.test(error.message)) this.checkError(error);
-      })
-    ));
+    await Promise.all(
+      this.#clients.map((client) =>
+        ("listTopics" in client ? client.close() : client.close(options)).catch((error) => {
+          // The last commit can fail like any other.
+          if (!/before closing/.test(error.message)) this.checkError(error);
+        })
+      ),
+    );
   }
 
   /** Closes the clients, and checks that they leave nothing behind. */

@@ -126,6 +126,12 @@ describe("kafka-wire diagnose --fail-on error", () => {
     });
   }
 
+  it("blames no broker for the time of a packet that cannot be read", async () => {
+    const file = await readRecording("group-classic.pcap");
+    const { status, out } = await run("diagnose --fail-on error", concat(file, file));
+    expect([status, out]).toEqual([4, expect.not.stringContaining("did not respond")]);
+  });
+
   it("does not pass a file whose end is missing, and says so", async () => {
     const { status, out } = await run("diagnose --fail-on error", createCapture([]).slice(0, -5));
     expect([status, out]).toEqual([4, expect.stringContaining("1 file had truncated")]);

@@ -89,7 +89,9 @@ export class CaptureFile {
     try {
       return action();
     } catch (error) {
-      throw new CliError(`Cannot write ${this.#path}: ${(error as Error).message}`);
+      const { code, message } = Object(error);
+      const problem = code === "ERR_ACCESS_DENIED" ? "run Node with --allow-fs-write" : message;
+      throw new CliError(`Cannot write ${this.#path}: ${problem}`);
     }
   }
 }
