@@ -78,14 +78,17 @@ describe("kafka-wire pods with a metadata log", () => {
       "NO_CANARY (1 note): topic has too few partitions to have a canary",
       "  small",
       "",
-      "If the brokers report no pods, name them with --pod NAME=IDS.",
+      "Give each broker its pod with --pod NAME=IDS, and name another canary pod with --canary-name.",
       "",
       "Add --plan to print a reassignment that fixes LEAK and SPILL.",
     ]);
   });
   it("prints a reassignment with --plan", async () => {
     const { status, out, err } = await runPods("--canary-interval 2 --plan", leaking);
-    expect([status, err]).toEqual([0, "Warning: Replicas stay on the brokers without a pod: 5\n"]);
+    expect([status, err]).toEqual([
+      0,
+      "Warning: Replicas stay on the brokers without a pod: 5. Add --pod for them.\n",
+    ]);
     expect(out).toBe(
       '{"version":1,"partitions":[{"topic":"orders","partition":1,"replicas":[3,4]},' +
         '{"topic":"orders","partition":2,"replicas":[1,2]}]}\n',
@@ -474,6 +477,7 @@ describe("kafka-wire pods --fail-on", () => {
         metadataLog(...brokers, ...placed, fenceUnknown),
         4,
       ],
+      ["a log that is cut off", Uint8Array.of(...log, ...log.subarray(0, 70)), 4],
       ["a capture with a denied topic", capture(denied), 4],
       ["a cluster without topics", metadataLog(...brokers), 4],
       ["a replica on an unlisted broker", capture(metadataTopic("other", [9])), 4],

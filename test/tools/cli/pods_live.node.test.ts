@@ -102,6 +102,13 @@ describe("kafka-wire pods with a cluster that reports no pods", () => {
         4,
         "UNLABELLED",
       ],
+      [
+        "a plan that leaves a canary without a pod",
+        [[1], [2]],
+        "--pod canary-broker=3 --plan",
+        1,
+        "Add --pod",
+      ],
       ["a plan without a canary pod", [[1], [3]], "--plan", 1, "--pod NAME=IDS"],
       [
         "a plan that main is too small for",

@@ -1,8 +1,15 @@
 import { formatString } from "../../../analysis/text/strings.ts";
 import { decodeCapture } from "../../../capture/decode_capture.ts";
 import type { CaptureOptions } from "../../../capture/options.ts";
-import { auditPlacement, canaryRules, planReassignment } from "../../../proposals/pods/mod.ts";
+import {
+  auditPlacement,
+  canaryRules,
+  isCanary,
+  planReassignment,
+  type PodFinding,
+} from "../../../proposals/pods/mod.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
+import { isInternalTopic } from "../../../protocol/internal_topics.ts";
 import { type Arguments, MAX_INT32 } from "../arguments.ts";
 import { CAPTURE_OPTIONS, parseCaptureOptions } from "../capture_input.ts";
 import { type Command, inSection, READER_OPTIONS } from "../command.ts";
@@ -170,12 +177,8 @@ function readClusters(
   return input.read(async (firstFile, isLog) => {
     if (isLog) {
       const events = readMetadataLog(input, paths, firstFile);
-      let isPartial = false;
-      const cluster = await readClusterFromLog(events, (code, text) => {
-        isPartial = true;
-        input.warn({ code, text });
-      });
-      return { clusters: [{ clusterId: null, ...cluster }], notes: [], isPartial };
+      const cluster = await readClusterFromLog(events, (code, text) => input.warn({ code, text }));
+      return { clusters: [{ clusterId: null, ...cluster }], notes: [], isPartial: input.hasWarned };
     }
     const collector = new ClusterCollector();
     const options = { decode: describesCluster, records: "batches", keepRaw: "never" } as const;
@@ -213,7 +216,11 @@ async function printPlan(
   for (const line of warnings) output.printError(`Warning: ${line}`);
   if (reassignment.partitions.length === 0) output.printError("The plan contains no moves.");
   await output.print([JSON.stringify(reassignment)]);
-  const isWhole = impossible.length === 0 && findings.every(({ code }) => code !== "DEAD_RULE");
+  // A broker without a pod may host anything, but a canary there is not isolated.
+  const isMisplaced = ({ code, topic, partition }: PodFinding) =>
+    code === "DEAD_RULE" ||
+    code === "UNLABELLED" && !isInternalTopic(topic!) && isCanary(partition!, canaries.interval);
+  const isWhole = impossible.length === 0 && !findings.some(isMisplaced);
   return isWhole ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
 }
 

@@ -14,7 +14,8 @@ export interface Canaries {
 
 const MAX_LISTED = 8;
 const MAX_LISTED_ISSUES = 20;
-const POD_ADVICE = "If the brokers report no pods, name them with --pod NAME=IDS.";
+const POD_ADVICE =
+  "Give each broker its pod with --pod NAME=IDS, and name another canary pod with --canary-name.";
 const POD_HEADINGS = "Pod,brokers,fenced,racks,leaders,per broker,replicas,per broker".split(",");
 
 /** What each issue code means, in the order in which reports list them. */
@@ -102,9 +103,11 @@ export function formatAudit(issues: readonly PodFinding[], { interval, pod }: Ca
     if (omitted > 0) rows.push(`… ${formatNumber(omitted)} more. Use --ndjson to list them all.`);
     lines.push("", `${code} (${count}): ${description}`, ...rows.map((row) => `  ${row}`));
   }
-  if (issues.some(({ code }) => code === "DEAD_RULE" || code === "UNLABELLED")) {
-    lines.push("", POD_ADVICE);
-  }
+  // A pod that has brokers is only down.
+  const lacksPods = issues.some(({ code, brokers }) =>
+    code === "DEAD_RULE" ? brokers.length === 0 : code === "UNLABELLED"
+  );
+  if (lacksPods) lines.push("", POD_ADVICE);
   if (issues.some(({ code }) => code === "LEAK" || code === "SPILL")) {
     lines.push("", "Add --plan to print a reassignment that fixes LEAK and SPILL.");
   }
@@ -128,12 +131,16 @@ export function formatPlanGaps(issues: readonly PodFinding[]): string[] {
   const podless = new Set(
     issues.flatMap(({ code, brokers }) => code === "UNLABELLED" ? brokers : []),
   );
-  const gaps = podless.size === 0
-    ? []
-    : [`Replicas stay on the brokers without a pod: ${formatBrokerIds([...podless])}`];
+  const gaps = podless.size === 0 ? [] : [
+    `Replicas stay on the brokers without a pod: ${
+      formatBrokerIds([...podless])
+    }. Add --pod for them.`,
+  ];
   return gaps.concat(issues.flatMap(({ code, pods, brokers }) => {
     if (code === "DEAD_RULE") {
-      return `Pod ${formatPods(pods)} has no active broker to move canaries to. ${POD_ADVICE}`;
+      return `Pod ${formatPods(pods)} has no active broker to move canaries to. ${
+        brokers.length === 0 ? POD_ADVICE : `These are down: ${formatBrokerIds(brokers)}`
+      }`;
     }
     if (code !== "POD_UNKNOWN") return [];
     return `Moves may be missing, because the pods of these brokers are uncertain: ${
