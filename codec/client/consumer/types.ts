@@ -45,12 +45,12 @@ export interface ConsumerRecord extends TopicPartition {
   /** Returns the value as UTF-8 text, or `""` for a tombstone. */
   text(): string;
   /**
-   * Parses the value as JSON, or returns `null` for a tombstone.
+   * Parses the value as JSON, or returns `null` for a tombstone. Nothing checks that it is a `T`.
    *
    * @throws {SyntaxError} If it is not JSON. The message names the record, and does not quote it.
    */
   // deno-lint-ignore no-explicit-any
-  json(): any;
+  json<T = any>(): T;
   /** Returns the last header with this key as UTF-8 text, or `undefined` if it has no value. */
   header(key: string): string | undefined;
   /**

@@ -75,7 +75,7 @@ describe("the bytes of a consumed record", () => {
       JSON.parse(JSON.stringify(record)).valuePreview,
       (await t.cluster.readRecords("orders"))[0]!.value,
     ]).toEqual(Array(6).fill(text));
-    expect(record.json()).toEqual([1]);
+    expect(record.json<number[]>()).toEqual([1]);
   });
 
   scenario("take the arguments of Buffer's toString, or throw", async (t) => {

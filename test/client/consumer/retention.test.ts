@@ -288,3 +288,29 @@ describe("close blames a leader that is down", () => {
     }
   }
 });
+
+describe("close does not blame the revocation", () => {
+  test("if the lookup of the log's start is denied", async (t) => {
+    const { consumer, failAfter } = await readTen(t, { ...EAGER, ...RARE_COMMITS });
+    t.fail("ListOffsets", "TOPIC_AUTHORIZATION_FAILED", ALWAYS);
+    await failAfter(expire);
+    const { message } = await catchClientError(consumer.close());
+    expect([t.committed(), message]).toEqual([0, expect.stringContaining("TOPIC_AUTHORIZ")]);
+  });
+
+  scenario("if retention passes the consumer during its last commit", async (t) => {
+    const options = { ...EAGER, ...RARE_COMMITS, autoOffsetReset: "earliest" } as const;
+    const { consumer } = await readTen(t, options);
+    t.append(1, 1); // The commit of this partition is still in flight when the lookup ends.
+    consumer.pause(P0);
+    await t.sleep(600);
+    expire(t);
+    t.cluster.injectFault({ kind: "slow", api: "ListOffsets", delayMs: 500 });
+    t.cluster.injectFault({ kind: "slow", api: "OffsetCommit", delayMs: 2_000 });
+    consumer.resume(P0);
+    await t.sleep(300);
+    const { reason, message } = await catchClientError(consumer.close());
+    expect([reason, message]).toEqual(["NO_OFFSET", expect.stringMatching(/has no offset 10\b/)]);
+    expect(message).not.toMatch(/revoked|delivered again/);
+  });
+});

@@ -43,9 +43,14 @@ export class Followers {
     const racks = new Set(context.cluster.view.nodes.flatMap(({ rack }) => rack ?? []));
     this.#context = context;
     if (clientRack === "" || racks.has(clientRack)) return;
+    // Metadata leaves out the brokers that are down.
     const message =
-      `No broker is in the rack ${JSON.stringify(clientRack)} of clientRack, so records ` +
-      `come from other racks. The brokers' racks are ${JSON.stringify([...racks].sort())}.`;
+      `No broker that is up is in the rack ${
+        JSON.stringify(clientRack)
+      } of clientRack, so records ` +
+      `come from other racks. Those with a running broker are ${
+        JSON.stringify([...racks].sort())
+      }.`;
     context.emit({ type: "unknownRack", level: "warn", message });
   }
 

@@ -234,12 +234,11 @@ export class TransactionInputs {
 }
 
 /** Returns whether the group's offset is past records that this consumer has yet to commit. */
-function isOvertaken({ commits, resetFrom }: CommittingPartition, groupOffset: bigint): boolean {
+function isOvertaken(partition: CommittingPartition, groupOffset: bigint): boolean {
   // Retention may have deleted our position while another instance was active. If the application
   // has skipped ahead at the reset, a commit would lose the records after the group's offset.
-  const hasUncommittedReset = resetFrom !== undefined && resetFrom >= (commits.committed ?? -1n);
-  return hasUncommittedReset && resetFrom < groupOffset ||
-    [...commits.openInputs].some(({ first }) => first.offset < groupOffset);
+  return (partition.uncommittedReset ?? groupOffset) < groupOffset ||
+    [...partition.commits.openInputs].some(({ first }) => first.offset < groupOffset);
 }
 
 function createReplacedError({ topic, partition, key }: CommittingPartition, offset: bigint) {
