@@ -1,7 +1,6 @@
 import { findBuiltin } from "./builtins.ts";
 
 interface FileSystem {
-  existsSync(path: string): boolean;
   openSync(path: string | URL, flags: "r"): number;
   readSync(file: number, into: Uint8Array, offset: number, length: number, at: null): number;
   closeSync(file: number): void;
@@ -22,10 +21,6 @@ export function readFileStart(path: string | URL, maxBytes: number): Uint8Array 
   } finally {
     fs.closeSync(file);
   }
-}
-
-export function hasFile(path: string): boolean {
-  return findBuiltin<FileSystem>("node:fs")?.existsSync(path) ?? false;
 }
 
 /** Returns the encoding of a text file: UTF-8, unless it has a byte order mark of UTF-16. */

@@ -1,8 +1,7 @@
 import { Buffer } from "node:buffer";
 import { createPrivateKey, X509Certificate } from "node:crypto";
-import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import process from "node:process";
 import { inspect } from "node:util";
 import { describe, expect, it } from "vitest";
 import {
@@ -158,17 +157,14 @@ describe("readClientProperties", () => {
   });
 
   const jks = write("a.jks", Uint8Array.of(0xfe, 0xed, 0xfe, 0xed, 0, 0, 0, 2));
-  const pkcs12 = write("a.p12", Uint8Array.of(0x30, 0x82, 0x04, 0x00, 2, 1, 3));
   const utf16 = write("utf16.pem", Buffer.from("\ufeff-----BEGIN CERTIFICATE-----", "utf16le"));
   const der = write("ca.der", new X509Certificate(ca).raw);
   const derKey = write("key.der", createPrivateKey(key).export({ type: "pkcs8", format: "der" }));
-  const unknown = write("a.zip", "PK\x03\x04\0\0");
+  const NOT_PEM = 'is not a PEM file. See "Convert a file to PEM" in docs/guide/security.md';
   const ERRORS: [lines: string[], setting: string, text: string][] = [
     [[SSL, `ssl.truststore.location=${utf16}`], "ssl.truststore.location", "is UTF-16; save it"],
-    [[SSL, `ssl.ca.location=${der}`], "ssl.ca.location", "Run `openssl x509 -inform DER -in"],
-    [[SSL, `ssl.key.location=${derKey}`], "ssl.key.location", "Run `openssl pkey -inform DER -in"],
-    [[SSL, `ssl.key.location=${pkcs12}`], "ssl.key.location", "Run `openssl pkcs12"],
-    [[SSL, `ssl.ca.location=${unknown}`], "ssl.ca.location", "is not a PEM file. Convert it"],
+    [[SSL, `ssl.ca.location=${der}`], "ssl.ca.location", NOT_PEM],
+    [[SSL, `ssl.key.location=${derKey}`], "ssl.key.location", NOT_PEM],
     [["securty.protocol=SASL_SSL", USER], "security.protocol", "because sasl.jaas.config is set"],
     [["security.protocol=TLS"], "security.protocol", 'found "TLS"'],
     [["security.protocol="], "security.protocol", 'found ""'],
@@ -195,29 +191,10 @@ describe("readClientProperties", () => {
       "cannot read the file",
     ],
     [[SSL, "ssl.keystore.key=secret"], "ssl.keystore.key", "no private key"],
-    [[SSL, `ssl.truststore.location=${jks}`], "ssl.truststore.location", "keytool -list -rfc"],
-    [[SSL, `ssl.keystore.location=${jks}`], "ssl.keystore.location", "keytool -importkeystore"],
-    [[SSL, `ssl.keystore.location=${pkcs12}`], "ssl.keystore.location", "Run `openssl pkcs12"],
+    [[SSL, `ssl.truststore.location=${jks}`], "ssl.truststore.location", NOT_PEM],
+    [[SSL, `ssl.keystore.location=${jks}`], "ssl.keystore.location", NOT_PEM],
     [["a\0=\0b\0"], "properties file", "UTF-16"],
   ];
-  it("leaves the path of a store out of a command unless every shell takes it as text", () => {
-    const odd = `${jks} & echo RUN`;
-    copyFileSync(jks, odd);
-    expect(() => read(SSL, `ssl.truststore.location=${odd}`)).toThrow("-keystore FILE > ca.pem");
-  });
-
-  it("proposes no command that writes to a file that exists", () => {
-    for (const name of ["ca.pem", "ca-2.pem", "client.pem", "client.p12"]) write(name, "");
-    write("c.properties", `${SSL}\nssl.truststore.location=a.jks\nssl.keystore.location=a.jks`);
-    const root = process.cwd();
-    process.chdir(directory);
-    try {
-      expect(() => readClientProperties("c.properties"))
-        .toThrow(/> ca-3\.pem`.*-destkeystore client-2\.p12 .*client-2\.p12 -out client-2\.pem`/s);
-    } finally {
-      process.chdir(root);
-    }
-  });
 
   for (const [lines, setting, text] of ERRORS) {
     it(`rejects ${setting} with "${text}" and shows no credential`, async () => {

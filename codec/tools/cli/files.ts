@@ -48,8 +48,8 @@ export async function* readFile(io: CliIo, name: string): AsyncGenerator<Uint8Ar
   yield* readSource((await openFile(io, name)).source, describeFile(name));
 }
 
-/** Reads a whole file, which must be UTF-8 of at most `maxMiB`. */
-export async function readText(io: CliIo, name: string, maxMiB: number): Promise<string> {
+/** Reads a whole file of at most `maxMiB`. */
+export async function readBytes(io: CliIo, name: string, maxMiB: number): Promise<Uint8Array> {
   const chunks: Uint8Array[] = [];
   let size = 0;
   for await (const chunk of readFile(io, name)) {
@@ -59,8 +59,14 @@ export async function readText(io: CliIo, name: string, maxMiB: number): Promise
     }
     chunks.push(chunk);
   }
+  return concatBytes(chunks);
+}
+
+/** Reads a whole file, which must be UTF-8 of at most `maxMiB`. */
+export async function readText(io: CliIo, name: string, maxMiB: number): Promise<string> {
+  const bytes = await readBytes(io, name, maxMiB);
   try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(concatBytes(chunks));
+    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
   } catch {
     throw readError(describeFile(name), "it is not UTF-8");
   }

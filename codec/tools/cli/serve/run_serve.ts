@@ -1,13 +1,16 @@
 import { formatCount } from "../../../capture/format.ts";
+import { decodeTextFile } from "../../../capture/text/read_text.ts";
+import { NOT_PEM } from "../../../client/properties/security_properties.ts";
 import type { AcceptedSocket } from "../../../platform/tcp_server.ts";
 import { ListenError } from "../../../platform/tcp_listeners.ts";
+import { quote } from "../../../protocol/wire/escape.ts";
 import { enableClientConfigs, FakeBrokerError } from "../../../testing/mod.ts";
 import type { TrafficObserver } from "../../../testing/network/serve_socket.ts";
 import { startObservedCluster } from "../../../testing/network/start_cluster.ts";
 import type { Arguments } from "../arguments.ts";
 import { isLoopback } from "../command.ts";
 import { CliError, describeBug, ExitStatus } from "../errors.ts";
-import { readText } from "../files.ts";
+import { readBytes } from "../files.ts";
 import type { CliIo } from "../io.ts";
 import type { Output } from "../output.ts";
 import { runInterruptibly, waitForAbort } from "../signals.ts";
@@ -66,11 +69,9 @@ export async function runServe(args: Arguments, io: CliIo, output: Output): Prom
 
 async function readPem(args: Arguments, io: CliIo, option: string): Promise<string> {
   const name = args.get(option)!;
-  const text = await readText(io, name, MAX_PEM_MIB);
-  if (!text.includes("-----BEGIN ")) {
-    throw args.invalidValue(option, name, "a file in PEM format, in UTF-8");
-  }
-  return text;
+  const text = decodeTextFile(await readBytes(io, name, MAX_PEM_MIB));
+  if (text.includes("-----BEGIN ")) return text;
+  throw args.usageError(`Invalid --${option}: ${quote(name, 300)} ${NOT_PEM}.`);
 }
 
 /** Logs that a socket opens and closes, and returns the function that logs its bytes. */
