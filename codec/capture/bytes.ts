@@ -1,11 +1,9 @@
 // Byte helpers that all capture layers share.
 
+import { getInt32 } from "../protocol/frame/frame_size.ts";
 import { type ByteSource, readChunks } from "../protocol/records/byte_source.ts";
 
-/** Returns a big-endian int32 without allocating a `DataView`. Bytes past the end count as 0. */
-export function getInt32(bytes: Uint8Array, at: number): number {
-  return bytes[at]! << 24 | bytes[at + 1]! << 16 | bytes[at + 2]! << 8 | bytes[at + 3]!;
-}
+export { getInt32 };
 
 /** Like {@linkcode getInt32}, for a uint32. */
 export function getUint32(bytes: Uint8Array, at: number): number {

@@ -53,6 +53,13 @@ describe("The line of a frame", () => {
     );
   });
 
+  it("shows whether a transaction commits or aborts", () => {
+    const options = { apiKey: 26, apiName: "EndTxn", version: 3 };
+    for (const committed of [true, false]) {
+      expect(describeEvent(request({ committed }, options))).toBe(`committed=${committed}`);
+    }
+  });
+
   it("starts with the errors of a huge response, and stays short", () => {
     const responses = Array.from({ length: 200 }, (_, topic) => ({
       name: `t${topic}`,

@@ -53,6 +53,9 @@ const AUTHORIZED_OPERATIONS_OMITTED = -2_147_483_648;
 const NAME_FIELD =
   /^(?:name|host|key|leader|reason|groups?|(?:group|member|transactional)Ids?)$|[tT]opic(?:Names?|s)?$|Name$/;
 
+/** The booleans that hold a decision, so that `false` says as much as `true`. */
+const DECISION_FIELD = /^(?:committed|transactionResult|voteGranted)$/;
+
 // Used when there is no shape: arrays for which null means "all", and a message's main array.
 const NULL_MEANS_ALL = /^(?:topics|users|owners)$/;
 const MAIN_ARRAY =
@@ -146,6 +149,7 @@ export function isWorthPrinting(
     return depth === 0 && MAIN_ARRAY.test(name);
   }
   if (isErrorCodeField(name) || name === "throttleTimeMs") return value !== 0;
+  if (value === false && DECISION_FIELD.test(name)) return true;
   const defaultValue = field?.default;
   if (defaultValue !== undefined) {
     // A shape may give the default of an int64 as a number.

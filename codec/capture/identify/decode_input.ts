@@ -109,7 +109,7 @@ export function decodeInput(
     }
     const frames = splitFrames(bytes);
     const isWhole = frames.reduce((sum, { length }) => sum + length, 0) === bytes.length;
-    const pieces = isWhole ? frames : [bytes];
+    const pieces = isWhole && frames.length > 0 ? frames : [bytes];
     const readings: (readonly Reading[])[] = [];
     for (const piece of pieces) readings.push(await identify(piece, pieces.length));
 

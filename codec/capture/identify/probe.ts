@@ -40,6 +40,8 @@ interface Observations {
   endsWithText: boolean;
   /** Whether the bytes end in the middle of a value. */
   isCut: boolean;
+  /** Whether the whole message was read, and other bytes follow it. */
+  hasTrailingBytes: boolean;
   /** Whether a limit has kept it from reading a message that has secrets. */
   isLimited: boolean;
   hasUnknownTags: boolean;
@@ -112,6 +114,7 @@ export class Prober {
       mayBeFragment: undefined,
       endsWithText: false,
       isCut: false,
+      hasTrailingBytes: false,
       isLimited: false,
       hasUnknownTags: false,
       hasOpaqueBytes: false,
@@ -130,7 +133,8 @@ export class Prober {
         reader: (bytes, options) =>
           reader = new ProbingReader(bytes, options, codec, bodyStart - added, seen, this.#work),
       });
-      if (reader && reader.position < body.length) return mismatch();
+      seen.hasTrailingBytes = reader !== undefined && reader.position < body.length;
+      if (seen.hasTrailingBytes) return mismatch();
       const earlyTags = seen.hasUnknownTags ? findEarlyTags(codec, version, message) : [];
       return { ...candidate, ...seen, fits: true, mistakes: [...candidate.mistakes, ...earlyTags] };
     } catch (error) {

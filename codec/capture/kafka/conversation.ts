@@ -28,7 +28,7 @@ import { type InFlightRequest, isAwaited, PendingRequests } from "./in_flight.ts
 import { inferResponseApi, toVersionKey } from "./inference.ts";
 import { findKnownApi } from "./known_apis.ts";
 import { ListenerCheck } from "./listener_check.ts";
-import { redactName } from "./redaction.ts";
+import { isAllMasked, redactName } from "./redaction.ts";
 import type { FrameMatcher, Match } from "./resync.ts";
 import { SaslTokenExchange } from "./sasl_tokens.ts";
 
@@ -300,7 +300,8 @@ export class Conversation {
     const request: InFlightRequest = { slot, header, t: frame.t, expectsResponse, ordinal };
     if (skippedAcks !== undefined) request.hasHiddenAcks = true;
     const requestData = apiKey === ApiKey.Envelope && body?.["requestData"];
-    if (requestData instanceof Uint8Array) {
+    // An export or a recording has masked the enclosed request.
+    if (requestData instanceof Uint8Array && !isAllMasked(requestData)) {
       request.enclosed = this.#emitEnclosedRequest(toEnclosedFrame(requestData, frame), slot);
     }
     if (early) {

@@ -40,11 +40,12 @@ const MAX_CANDIDATES = 64;
 export const MAX_ERROR_CODE = 999;
 
 /**
- * Returns the only API and version that decodes the whole frame to plausible values. The groups of
- * candidates are tried in order, followed by every version of ApiVersions.
+ * Returns the API and version that decodes the whole frame to plausible values. The groups of
+ * candidates are tried in order, followed by every version of ApiVersions. Versions of one API that
+ * give the same message are no rivals, and the first stands for all.
  *
  * @param candidateGroups Results of {@linkcode toVersionKey}.
- * @returns `undefined` if nothing matches, or if the first group with a match has more than one.
+ * @returns `undefined` if nothing matches, or if the first group with a match has rivals.
  */
 export function inferResponseApi(
   frame: Uint8Array,
@@ -62,16 +63,19 @@ export function inferResponseApi(
   for (const group of [...candidateGroups, apiVersions]) {
     const candidates = [...group].slice(0, MAX_CANDIDATES)
       .map((key): ApiAndVersion => [key >> 16, key & 0xffff]);
-    const matches = candidates.filter(([apiKey, version]) => {
+    let first: { match: ApiAndVersion; message: object } | undefined;
+    for (const [apiKey, version] of candidates) {
       const codec = registry.api(apiKey)?.response;
-      if (!codec || version < codec.minVersion || version > codec.maxVersion) return false;
+      if (!codec || version < codec.minVersion || version > codec.maxVersion) continue;
       const body = frame.subarray(readResponseHeader(frame, apiKey, version, registry).bodyStart);
       const message = tryDecode(() => codec.decode(body, version, { limits }));
       // Zeros decode as ApiVersions, but a broker that reports no error lists its APIs.
       const isEmpty = apiKey === ApiKey.ApiVersions && body.every((byte) => byte === 0);
-      return message !== undefined && !isEmpty && isPlausible(message);
-    });
-    if (matches.length > 0) return matches.length === 1 ? matches[0] : undefined;
+      if (message === undefined || isEmpty || !isPlausible(message)) continue;
+      first ??= { match: [apiKey, version], message };
+      if (first.match[0] !== apiKey || !isEqual(first.message, message)) return undefined;
+    }
+    if (first) return first.match;
   }
   return undefined;
 }
@@ -104,4 +108,11 @@ function isPlausible(value: unknown, fieldName = ""): boolean {
   // `Object.entries` would allocate more than the message takes.
   for (const name in value) if (!isPlausible((value as Struct)[name], name)) return false;
   return true;
+}
+
+function isEqual(a: unknown, b: unknown): boolean {
+  if (Object.is(a, b)) return true;
+  if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return false;
+  for (const name in a) if (!isEqual((a as Struct)[name], (b as Struct)[name])) return false;
+  return Object.keys(a).length === Object.keys(b).length;
 }

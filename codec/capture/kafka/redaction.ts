@@ -39,6 +39,7 @@ import { type Struct, visitFieldsAt } from "./fields.ts";
 import {
   CLIENT_ID_START,
   findRequestBody,
+  readClientId,
   REQUEST_HEADER_END,
   RESPONSE_HEADER_END,
   SIZE_BYTES,
@@ -115,13 +116,21 @@ export function isMasked(bytes: Uint8Array, index: number): boolean {
   return shownBytes.get(bytes.buffer)?.[bytes.byteOffset + index] === 0;
 }
 
+/** Returns whether bytes from a file were masked before that file was written. */
+export function isAllMasked(bytes: Uint8Array): boolean {
+  return bytes.length > 0 && bytes.every((byte) => byte === ASTERISK);
+}
+
 function mask(secret: string | Uint8Array): string {
   return formatMask((typeof secret === "string" ? UTF8.encode(secret) : secret).length);
 }
 
-/** Masks a name with control characters, because its length may be corrupt and cover a secret. */
+/**
+ * Masks a name with control characters, because its length may be corrupt and cover a secret. A line
+ * break at its end covers nothing.
+ */
 export function redactName(name: string): string {
-  return /\p{Cc}/u.test(name) ? mask(name) : name;
+  return /\p{Cc}/u.test(name.replace(/\r?\n$/, "")) ? mask(name) : name;
 }
 
 /** A message body and the result of decoding it. */
@@ -425,9 +434,8 @@ function findHeaderEnd(frame: Uint8Array, { direction, header }: FrameDraft): nu
   if (header.correlationId === undefined) return SIZE_BYTES;
   if (direction === "response") return RESPONSE_HEADER_END;
   if (header.clientId === undefined) return REQUEST_HEADER_END;
-  const end = findRequestBody(frame, 1)!;
-  const isName = frame.subarray(CLIENT_ID_START, end).every((byte) => byte >= 0x20);
-  return isName ? end : CLIENT_ID_START;
+  const name = readClientId(frame) ?? "";
+  return redactName(name) === name ? findRequestBody(frame, 1)! : CLIENT_ID_START;
 }
 
 /**

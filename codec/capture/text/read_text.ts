@@ -8,7 +8,7 @@ import { readDump, rejectWordDump } from "./dump.ts";
 import { readFollowedStream } from "./follow.ts";
 import { readLiteral } from "./literal.ts";
 import { readTcpdump, selectPackets } from "./packets.ts";
-import { FormatMismatch, type Line, type ParsedText, WORD } from "./parser.ts";
+import { FormatMismatch, type Line, type ParsedText } from "./parser.ts";
 import { BYTE_ESCAPE } from "./strings.ts";
 
 /** The parsers, from the most specific format to the most permissive. */
@@ -26,14 +26,8 @@ const LINE_BREAK = /\r\n?|[\n\u0085\u2028\u2029]/g;
 const UNICODE_SPACE = /[\u00a0\u1680\u2000-\u200b\u202f\u205f\u2060\u3000\ufeff]/g;
 const FILE_NAME = /^.*\.(p?cap(ng)?\d*|gz|log|checkpoint|bin|hex|txt)\s*$/i;
 const EXPECTED_CONTENTS = "this looks like a path. Pass the contents of the file instead";
-const NOT_BYTES = "it is text, not a capture, a log segment or bytes";
-const SUPPORTED_FORMATS = ". Supported formats are hex, base64, lists of numbers, strings with " +
-  "escapes, hex dumps, and tshark or tcpdump output";
-/** Three small numbers in a row, four bytes in hexadecimal, or a word as long as base64. */
-const BYTE_RUN = /\b(?:(?:0x)?[\da-f]{1,3}[\s,]+){2}(?:0x)?[\da-f]{1,3}\b|[\da-f]{8}|\w{20}/i;
-/** A log has such runs in its IDs and names. It has Kafka's bytes only if it has their zeros too. */
-const LOG_LEVEL = /\b(?:TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR)\b|\blevel"?[=:]|^%\d\|/m;
-const ZERO_BYTES = /\b(?:0x)?00?[\s,]+(?:0x)?00?\b|(?:00[:-]){3}|\b0000[\da-f]{4}|\\[xu]?0|AAA/i;
+const NOT_BYTES = ". The text is no capture, log segment or bytes. Supported formats are hex, " +
+  "base64, lists of numbers, strings with escapes, hex dumps, and tshark or tcpdump output";
 
 /**
  * Returns the bytes in a text, using the first of these formats that matches all of it:
@@ -71,29 +65,13 @@ export function readText(text: string): ParsedText {
       return mayBePackets && selectPackets(parsed, true) || parsed;
     } catch (error) {
       if (!(error instanceof FormatMismatch)) throw error;
-      if (error.isDefinite) throw explainMismatch(text, lines, error);
+      if (error.isDefinite) throw toDecodeError(text, error, "");
       if (parse === readLiteral) hexMismatch = error;
     }
   }
   if (FILE_NAME.test(text)) throw toDecodeError(text, new FormatMismatch(EXPECTED_CONTENTS, 1), "");
   // Plain hexadecimal is the most likely format, so its error is the most useful one.
-  throw explainMismatch(text, lines, hexMismatch);
-}
-
-/** What a parser expected only helps if the text was meant to be bytes, which prose is not. */
-function explainMismatch(
-  text: string,
-  lines: readonly Line[],
-  mismatch: FormatMismatch,
-): DecodeError {
-  const line = lines.find(({ number }) => number === mismatch.line)?.text ?? "";
-  const sample = text.slice(0, SAMPLE_BYTES);
-  const tokens = sample.match(/\w+/g) ?? [];
-  const isProse = tokens.filter((token) => WORD.test(token)).length > tokens.length / 2 &&
-    !BYTE_RUN.test(line) && !BYTE_ESCAPE.test(line);
-  const isLog = LOG_LEVEL.test(sample) && !ZERO_BYTES.test(sample) && !ZERO_BYTES.test(line);
-  if (isProse || isLog) return createError(NOT_BYTES + SUPPORTED_FORMATS);
-  return toDecodeError(text, mismatch, mismatch.isDefinite ? "" : SUPPORTED_FORMATS);
+  throw toDecodeError(text, hexMismatch, NOT_BYTES);
 }
 
 function createError(problem: string): DecodeError {

@@ -204,9 +204,9 @@ export interface EventDetails {
   readonly initialField?: FieldMatch | undefined;
   /** The number of decoded records in the frame or batch. */
   readonly recordCount: number;
-  /** In a log segment, the event numbers of the records on either side of the batch. */
-  readonly previousRecord?: number | undefined;
-  readonly nextRecord?: number | undefined;
+  /** In a log segment, what is on either side of the batch. */
+  readonly previous?: Neighbour;
+  readonly next?: Neighbour;
   /** Whether the event is a frame, which can be exported. */
   readonly isFrame: boolean;
 }
@@ -247,6 +247,14 @@ export interface RecordContents {
   readonly isInternal: boolean;
   /** Why the parts are masked: record contents are hidden, or they may contain a secret. */
   readonly maskedAs: "contents" | "secret" | undefined;
+}
+
+/** What precedes or follows a batch in its log segment. */
+export interface Neighbour {
+  /** The event number of the nearest record that can be read. */
+  readonly record: number | undefined;
+  /** Says which offsets in between cannot be read. */
+  readonly damage?: string;
 }
 
 /** The key, the value or a header of a record. */

@@ -56,6 +56,16 @@ describe("a capture with TLS", () => {
     expect(listKinds(encrypted, connectionEvent(DECRYPTED), PING, PONG)).toEqual([]);
   });
 
+  it("still has an unread broker after a later connection to it carried nothing", () => {
+    const server = { address: "10.0.0.2", port: 9093 };
+    const events = (["no-key", "no-data"] as const).flatMap((reason, connection) =>
+      (["tls", "closed"] as const).map((state) =>
+        connectionEvent({ connection, server, state, tls: { decrypted: false, reason } })
+      )
+    );
+    expect(add(...events).examined.encryptedBrokers).toBe(1);
+  });
+
   it("names the host that a certificate must have, and ignores alerts after a response", () => {
     const start = connectionEvent({ ...DECRYPTED, tls: { ...DECRYPTED.tls, serverName: "kafka" } });
     const alert = { sender: "client", name: "unknown_ca", fatal: true } as const;

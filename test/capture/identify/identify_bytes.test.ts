@@ -688,3 +688,18 @@ describe("identifyBytes with other bytes", () => {
     await expect(identify("00" as never)).rejects.toThrow(TypeError);
   });
 });
+
+describe("A named body with stray bytes", () => {
+  for (const count of [1, 3, 9]) {
+    it(`is that body and ${count} more, and not a malformed frame`, async () => {
+      const bytes = concat(new Uint8Array(6), Uint8Array.from(range(1, count + 1)));
+      const [line] = await describeAll(bytes, "HeartbeatResponse:1");
+      expect(line).toMatch(`and the header are missing; ${count} byte`);
+    });
+  }
+
+  it("is not what a frame that was cut is taken for", async () => {
+    const [line] = await describeAll(heartbeatResponse.subarray(0, -2), "HeartbeatResponse:3");
+    expect(line).toMatch("the size prefix is 10");
+  });
+});

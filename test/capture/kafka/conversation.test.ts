@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { type CaptureOptions, KafkaTracker } from "kafka-wire/capture";
 import { ApiKey, createRegistry, registry } from "kafka-wire/messages";
+import { inferResponseApi, toVersionKey } from "../../../codec/capture/kafka/inference.ts";
 import { concat } from "../../support/bytes.ts";
 import {
   ascii,
@@ -158,12 +159,20 @@ describe("Responses without a request", () => {
     expect(lines[1]).toBe("2 0 < ApiVersions 0 #4, inferred");
   });
 
-  it("stay orphans if several versions match", async () => {
+  it("are recognised as ApiVersions in a version whose layout others share", async () => {
     const apiVersions = [4, 5, 6].map((id) => apiVersionsResponse(id, 3));
     const lines = await describeCapture(
       createCaptureOnOtherPort({ responses: apiVersions }, false),
     );
-    expect(lines[1]).toBe("2 0 < ? undefined #4 orphan");
+    expect(lines[1]).toBe("2 0 < ApiVersions 3 #4, inferred");
+  });
+
+  it("stay orphans if several APIs match", () => {
+    const candidates = [toVersionKey(ApiKey.Heartbeat, 1), toVersionKey(ApiKey.Heartbeat, 2)];
+    const frame = fromHex("0000000a 00000001 00000000 001b");
+    expect(inferResponseApi(frame, [candidates], registry)).toEqual([ApiKey.Heartbeat, 1]);
+    candidates.push(toVersionKey(ApiKey.EndTxn, 1));
+    expect(inferResponseApi(frame, [candidates], registry)).toBeUndefined();
   });
 });
 

@@ -135,7 +135,7 @@ describe("readText with base64", () => {
 });
 
 describe("readText with prose", () => {
-  it("says that it is no capture or bytes, and not what a parser expected", () => {
+  it("says that it is no capture or bytes", () => {
     const texts = [
       "Hello, this is my note to you.",
       "Dear team, a meeting is at 10",
@@ -148,9 +148,7 @@ describe("readText with prose", () => {
       "%3|1700000000.123|FAIL|rdkafka#producer-1| [thrd:b:9092/bootstrap]: Connection refused",
     ];
     for (const text of texts) {
-      expect(getProblem(text)).toMatch(
-        /^it is text, not a capture, a log segment or bytes\. Supported/,
-      );
+      expect(getProblem(text)).toContain("The text is no capture, log segment or bytes. Supported");
     }
   });
   it("still points at a mistake in bytes that a log has", () => {

@@ -137,3 +137,11 @@ describe("kafka-wire diagnose --fail-on error", () => {
     expect([status, out]).toEqual([4, expect.stringContaining("1 file had truncated")]);
   });
 });
+
+it("kafka-wire versions lists a client once if its ID ends with a line break", async () => {
+  const requests = [ApiKey.ApiVersions, ApiKey.Metadata].map((key, i) =>
+    request(key, 3, i, {}, "app\n")
+  );
+  const { out } = await run("versions", pcapFile(conversation({ requests, responses: [] })));
+  expect(out.match(/^Client \S+/gm)).toEqual(['Client "app\\n":']);
+});

@@ -177,11 +177,56 @@ browserTest("Next and Previous cross the batches of a segment, and stop at its e
   }
 });
 
+browserTest("The record viewer names the offsets that it skips, and what it saves", async () => {
+  const inspector = await openInspector();
+  const { page } = inspector;
+  const record = { key: utf8("k"), value: utf8("a"), timestamp: 0n };
+  const batches = await Promise.all(
+    [0n, 2n, 4n].map((baseOffset) => encodeBatch({ baseOffset, records: [record, record] })),
+  );
+  batches[1]!.fill(0xff, 61); // After the header.
+  await inspector.drop({ name: "0.log", bytes: concat(...batches) });
+  await page.click("text=View records…");
+  await inspector.waitForText("#record-count", "of 2 in this batch");
+  expect(await page.isHidden("#record-damage")).toBe(true);
+  for (const offset of [1, 4]) {
+    await page.click("#record-next");
+    await inspector.waitForText("#record-description", `offset ${offset}`);
+    expect(await inspector.getText("#record-damage")).toBe("Offsets 2 to 3 cannot be read.");
+  }
+  await page.click("#record-reveal");
+  for (const part of ["Key", "Value"]) {
+    const saving = page.waitForEvent("download");
+    await page.click(`[aria-label="Save ${part}"]`);
+    expect((await saving).suggestedFilename()).toBe(`record-${part.toLowerCase()}.bin`);
+  }
+});
+
+browserTest("A wrong file leaves the shown one in view", async () => {
+  const inspector = await openInspector();
+  await inspector.drop(REGISTRATION_CAPTURE, ORDERS_LOG);
+  await inspector.waitUntilRead();
+  await inspector.drop(JUNK_FILE);
+  await expectText(inspector, "#alert", /junk\.bin/);
+  expect(await inspector.getText("#source option:checked")).toBe("pod-registration.pcap");
+});
+
+browserTest('An error of "Go to byte" ends with its event', async () => {
+  const inspector = await openInspector();
+  await inspector.drop(REGISTRATION_CAPTURE);
+  await inspector.waitUntilRead();
+  await inspector.selectRow("BrokerRegistration v4");
+  await inspector.submit("#goto", "99999");
+  await expectText(inspector, "#goto-error", /Enter an offset/);
+  await inspector.selectRow("ApiVersions");
+  await expectText(inspector, "#goto-error", /^$/);
+});
+
 browserTest("Each of several wrong files is named", async () => {
   const inspector = await openInspector();
   const prose = { name: "<b>notes.txt", bytes: utf8("Hello, this is my note to you.") };
   await inspector.drop(prose, JUNK_FILE, REGISTRATION_CAPTURE);
-  await expectText(inspector, "#alert", /<b>notes\.txt: .*not a capture, a log segment or bytes/);
+  await expectText(inspector, "#alert", /<b>notes\.txt: .*no capture, log segment or bytes/);
   await expectText(inspector, "#alert", /junk\.bin: expected a packet capture/);
   await expectText(inspector, "#progress-text", /^62 events$/);
 });

@@ -4,8 +4,11 @@ import { Buffer } from "node:buffer";
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { type CaptureEvent, type CaptureOptions, decodeCapture } from "kafka-wire/capture";
-import { registry } from "kafka-wire/messages";
+import { encodeRequestFrame, Metadata } from "kafka-wire";
+import { ApiKey, registry } from "kafka-wire/messages";
 import { Session } from "../../../codec/tools/inspector/worker/session.ts";
+import { conversation, pcapFile } from "../../support/capture_writer.ts";
+import { request, response } from "../cli/frames.ts";
 
 const FOLDER = "test/fixtures/captures";
 const FILES = readdirSync(FOLDER, { recursive: true, encoding: "utf8" }).sort();
@@ -41,6 +44,11 @@ function describeEvent(event: CaptureEvent): string[] {
     const { direction, bytes, range } = event;
     const token = typeof bytes === "string" ? "*".repeat(range.length - 4) : Buffer.from(bytes);
     return [`${direction} token ${token}`];
+  }
+  if (event.kind === "gap") {
+    // The bytes of a gap are all masked, so nothing shows that they were another protocol.
+    const cause = event.cause.replace("other-protocol", "bad-length");
+    return [`${event.direction} gap ${cause} ${event.bytes}`];
   }
   // The frames in an Envelope are masked with the rest of its data.
   if (!("header" in event) || event.enclosedBy !== undefined) return [];
@@ -79,10 +87,52 @@ describe("An exported connection has the same messages and ending, and nothing t
         const [exported = []] = await readConnections(data as Uint8Array, { redact: false, ports });
         expect(exported.flatMap(describeEvent), `event ${frame.id}`)
           .toEqual(events.flatMap(describeEvent));
-        expect(exported.filter((it) => it.kind === "gap" && it.range.missing < it.bytes)).toEqual(
-          [],
-        );
+        expect(exported.filter((it) => "enclosedBy" in it)).toEqual([]);
+        for (const { range } of exported.filter((it) => it.kind === "gap")) {
+          const parts = range.file.map(([at, n]) => (data as Uint8Array).subarray(at, at + n));
+          expect(Buffer.concat(parts).subarray(4).toString("latin1")).toMatch(/^\**$/);
+        }
       }
+    });
+  }
+});
+
+describe("An export", () => {
+  const createCapture = (first: Uint8Array, snaplen = Infinity) => {
+    const packets = conversation({
+      requests: [first, request(ApiKey.Metadata, 12, 2, { topics: [{ name: "a".repeat(99) }] })],
+      responses: [1, 2].map((id) => response(ApiKey.Metadata, 12, id, {})),
+    });
+    return pcapFile(
+      packets.map((it) => ({ ...it, data: it.data.subarray(0, snaplen), origLen: it.data.length })),
+    );
+  };
+  const withTag = (size: number) => {
+    const unknownTaggedFields = [{ tag: 7, data: new Uint8Array(size).fill(0x73) }];
+    const header = { correlationId: 1, clientId: "a", unknownTaggedFields };
+    return encodeRequestFrame(Metadata, header, { topics: [] }, 12);
+  };
+  const plain = request(ApiKey.Metadata, 12, 1, {});
+  const CASES = {
+    "a client ID that ends with a line break": createCapture(
+      request(ApiKey.Metadata, 12, 1, {}, "app\n"),
+    ),
+    "a header tag of 127 bytes": createCapture(withTag(127)),
+    "a header tag of 128 bytes": createCapture(withTag(128)),
+    "a header tag of 200 bytes": createCapture(withTag(200)),
+    "packets that were cut": createCapture(plain, 120),
+  };
+  for (const [name, file] of Object.entries(CASES)) {
+    it(`has the same events with ${name}`, async () => {
+      const session = new Session(OPTIONS, () => {});
+      await session.read(new Blob([new Uint8Array(file)]));
+      const { data } = await session.exportEvent(2, "pcapng");
+      const list = async (bytes: Uint8Array) =>
+        (await readConnections(bytes, {}))[0]!.map((it) =>
+          "header" in it ? [it.apiName, it.header.clientId, "reason" in it && it.reason] : it.kind
+        );
+      expect(await list(data as Uint8Array)).toEqual(await list(file));
+      expect(Buffer.from(data as Uint8Array).includes("ssssssss")).toBe(false);
     });
   }
 });

@@ -120,7 +120,7 @@ describe("A file of the wrong kind", () => {
     ["a POSIX tar", createTar("ustar\x0000"), "a tar archive. Unpack it"],
     ["a gzipped GNU tar", gzipSync(createTar("ustar  \0")), "a tar archive. Unpack it"],
     ["a ZIP", concat(utf8("PK\x03\x04"), capture), "a ZIP archive. Unpack it"],
-    ["a client's log", log, "it is text, not a capture"],
+    ["a client's log", log, "The text is no capture"],
   ] as const;
   for (const [kind, bytes, description] of CASES) {
     it(`is named if it is ${kind}, also by the CLI`, async () => {
@@ -693,4 +693,64 @@ describe("a corrupt batch in the inspector", () => {
     session.setQuery({ ...ALL_EVENTS, filter: "malformed" });
     await eventually(() => expect(session.getRows(0, 10)).toEqual(errors));
   });
+});
+
+it("A gzipped file without contents gets a message", async () => {
+  expect((await show(gzipSync(""))).error).toMatch(/empty/);
+});
+
+describe("Stop", () => {
+  const ids = Array.from({ length: 6_000 }, (_, i) => i);
+  const file = createCapture(
+    ids.map((id) => request(ApiKey.Metadata, 12, id, { topics: [{ name: "a".repeat(240) }] })),
+    ids.map((id) => response(ApiKey.Metadata, 12, id, {})),
+  );
+
+  for (const [name, bytes] of [["plain", file], ["gzipped", gzipSync(file)]] as const) {
+    for (const minEvents of [0, 1]) {
+      it(`blames nothing on a ${name} file that was stopped after ${minEvents} events`, async () => {
+        let last: Progress | undefined;
+        const session = new Session(OPTIONS, (progress) => {
+          const isFirst = (last?.eventCount ?? -1) < minEvents;
+          last = progress;
+          if (isFirst && progress.eventCount >= minEvents) session.cancel();
+        });
+        await session.read(new Blob([new Uint8Array(bytes)]));
+        const rows = listRows(session, { filter: "request" });
+        expect([last!.phase, last!.error, rows.length < ids.length])
+          .toEqual(["stopped", undefined, true]);
+        const { headline, findings } = session.getFindings();
+        expect(headline).toContain("Reading was stopped");
+        expect(last!.emptyNotice!.join()).toContain("Reading was stopped");
+        const shown = [findings, last!.emptyNotice, session.getSummary()];
+        if (rows.length > 0) shown.push(await session.getPods());
+        expect(JSON.stringify(shown)).not.toMatch(/truncated|corrupt|interface/);
+      });
+    }
+  }
+
+  it("says that the result of a filter is partial, until it is applied again", async () => {
+    let last: Progress | undefined;
+    const session = new Session(OPTIONS, (progress) => last = progress);
+    await session.read(new Blob([new Uint8Array(file)]));
+    const filter = "message.topics.name";
+    listRows(session, { filter });
+    session.cancel();
+    expect(last!.emptyNotice).toEqual([expect.stringContaining("this list is partial")]);
+    listRows(session, { filter });
+    await eventually(() => expect(last).toMatchObject({ phase: "done", rowCount: ids.length }));
+    expect([last!.emptyNotice, last!.error]).toEqual([[], undefined]);
+  });
+});
+
+it("The filters that are suggested for a field match its message", async () => {
+  const file = createCapture([request(ApiKey.Metadata, 12, 1, { topics: [] })], []);
+  const session = await openSession(file);
+  const { id, roots } = await session.selectEvent(2);
+  const suggested = session.getChildren(roots.at(-1)!.id)
+    .flatMap((field) => session.suggestFilters(id, field.id));
+  expect(suggested).toContain("message.allowAutoTopicCreation==true");
+  for (const filter of new Set(suggested)) {
+    expect((await listCliEvents(file, filter)).map((it) => it.id), filter).toContain(id);
+  }
 });

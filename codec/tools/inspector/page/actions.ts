@@ -38,6 +38,8 @@ export class Actions {
   readonly store = new Store();
   readonly #worker: WorkerClient;
   #lastSourceId = 0;
+  /** The IDs of the sources that have been shown, with the latest last. */
+  #shown: readonly number[] = [];
 
   constructor(workerCode: string) {
     const error = "The decoder crashed, possibly because it ran out of memory. Reload the page.";
@@ -93,6 +95,7 @@ export class Actions {
 
   showSource(sourceId: number): void {
     const source = this.state.sources.find(({ id }) => id === sourceId);
+    this.#shown = [...this.#shown.filter((id) => id !== sourceId), sourceId];
     this.store.update({
       ...NO_SELECTION,
       sourceId,
@@ -105,12 +108,14 @@ export class Actions {
     if (source) this.#leaveEmptyTab(source.progress);
   }
 
-  /** Closes a source. If it was being shown, the most recently opened one takes its place. */
+  /** Closes a source. If it was being shown, the one that was shown before takes its place. */
   closeSource(sourceId: number): void {
     this.#worker.close(sourceId);
     const sources = this.state.sources.filter(({ id }) => id !== sourceId);
     this.store.update({ sources });
-    if (sourceId === this.state.sourceId) this.showSource(sources.at(-1)?.id ?? 0);
+    if (sourceId !== this.state.sourceId) return;
+    const previous = this.#shown.findLast((shown) => sources.some(({ id }) => id === shown));
+    this.showSource(previous ?? sources.at(-1)?.id ?? 0);
   }
 
   /** Reads all sources again with new options, and clears their queries. */

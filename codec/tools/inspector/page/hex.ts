@@ -36,6 +36,7 @@ export class HexView {
     const { details, selectedBytes, hoveredBytes, cursor, isDetailsOpen } = state;
     this.#list.setActive(toRowIndex(cursor));
     if (details !== previous.details) {
+      setInputError("goto", "");
       this.#bytes.clear();
       this.#bytes.length = details?.byteLength ?? 0;
       const rowCount = Math.ceil(this.#bytes.length / ROW_BYTES);

@@ -43,7 +43,7 @@ export class RecordViewer {
     const { viewedRecord, details } = this.#actions.state;
     if (viewedRecord === null || !details) return;
     const position = viewedRecord + step;
-    const beside = step > 0 ? details.nextRecord : details.previousRecord;
+    const beside = (step > 0 ? details.next : details.previous)?.record;
     if (beside === undefined || position >= 0 && position < details.recordCount) {
       this.#goTo(position);
     } else void this.#actions.selectEvent(beside, step > 0 ? 0 : Infinity);
@@ -68,10 +68,15 @@ export class RecordViewer {
       if (this.#actions.state.viewedRecord !== viewedRecord) return;
       this.#number.max = `${details.recordCount}`;
       this.#number.valueAsNumber = viewedRecord + 1;
-      setText(byId("record-count"), `of ${formatNumber(details.recordCount)}`);
-      const isLast = viewedRecord === details.recordCount - 1 && !details.nextRecord;
-      byId("record-previous").ariaDisabled = `${viewedRecord === 0 && !details.previousRecord}`;
-      byId("record-next").ariaDisabled = `${isLast}`;
+      const scope = details.isFrame ? "message" : "batch";
+      setText(byId("record-count"), `of ${formatNumber(details.recordCount)} in this ${scope}`);
+      const { previous, next } = details;
+      const [isFirst, isLast] = [viewedRecord === 0, viewedRecord === details.recordCount - 1];
+      byId("record-previous").ariaDisabled = `${isFirst && !previous?.record}`;
+      byId("record-next").ariaDisabled = `${isLast && !next?.record}`;
+      const damage = [isFirst && previous?.damage, isLast && next?.damage].filter(Boolean);
+      setText(byId("record-damage"), damage.join(" "));
+      byId("record-damage").hidden = damage.length === 0;
       setText(byId("record-description"), description);
       byId("record-hidden").hidden = maskedAs !== "contents";
       byId("record-secret").hidden = maskedAs !== "secret";
@@ -111,7 +116,8 @@ function createPart(
     wrap: view.isHexDump ? "off" : "soft",
   }, view.shown);
   const status = createElement("span", { class: "copy-status" });
-  const file = { name: "record.bin", mediaType: "application/octet-stream", data };
+  const name = `record-${label.toLowerCase().match(/\w+/g)!.join("-").slice(0, 60)}.bin`;
+  const file = { name, mediaType: "application/octet-stream", data };
   heading.append(
     status,
     createButton("Copy", () => copyToClipboard(text, status, view.getClipboardText()), {

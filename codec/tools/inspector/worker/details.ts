@@ -4,13 +4,14 @@ import type { Finding } from "../../../analysis/diagnosis/types.ts";
 import type { FrameEvent } from "../../../analysis/event_fields.ts";
 import { describeMasking, isGuess } from "../../../analysis/text/frames.ts";
 import { formatWallClock } from "../../../analysis/text/time.ts";
+import { DAMAGE_CODES } from "../../../analysis/traffic/unread.ts";
 import type { DecodeFailure, FrameFlag } from "../../../capture/event.ts";
 import { formatCount } from "../../../capture/format.ts";
 import { NO_HEADER } from "../../../capture/kafka/header.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { findApi } from "../../../protocol/frame/headers.ts";
 import { formatPath } from "../../../protocol/wire/errors.ts";
-import type { EventDetails, FieldMatch, FieldNode, Notice } from "../protocol.ts";
+import type { EventDetails, FieldMatch, FieldNode, Neighbour, Notice } from "../protocol.ts";
 import { createBatchNode, createRecordNode, getBatchHeaderSize } from "./batch_tree.ts";
 import { ABSENT } from "./columns.ts";
 import type { EventIndex } from "./event_index.ts";
@@ -25,6 +26,8 @@ import { LazyTree, type NodeSpec } from "./tree.ts";
 /** The selected event. The worker keeps it until another one is selected. */
 export interface DecodedEvent {
   readonly details: EventDetails;
+  /** Only a frame has it. */
+  readonly event?: FrameEvent;
   readonly tree: LazyTree;
   readonly bytes: Uint8Array;
   readonly annotations: ByteAnnotations;
@@ -135,7 +138,7 @@ function describeFrame(
     recordCount: records.length,
     isFrame: true,
   };
-  return { details, tree, bytes, annotations: spanTree, records };
+  return { details, event, tree, bytes, annotations: spanTree, records };
 }
 
 /** The field that cannot be decoded may have no bytes and so no span. This node stands for it. */
@@ -289,19 +292,38 @@ function describeLogEvent(
     roots: tree.roots,
     expanded: [tree.roots[0]!.id],
     recordCount: records.length,
-    previousRecord: findRecordBeside(index, batchRow, -1),
-    nextRecord: findRecordBeside(index, batchRow, 1),
+    previous: findNeighbour(index, batchRow, records, -1),
+    next: findNeighbour(index, batchRow, records, 1),
     isFrame: false,
   };
   return { details, tree, bytes, annotations, records: records.map((record) => ({ record })) };
 }
 
-/** Returns the event number of the nearest record before or after a batch. */
-function findRecordBeside(index: EventIndex, batchRow: number, step: 1 | -1): number | undefined {
-  const { id, parentRow } = index.columns;
-  for (let row = batchRow; row >= 0 && row < index.length; row += step) {
-    if (index.isNested(row) && parentRow.get(row) !== batchRow) return id.get(row);
+/** Returns the nearest record before or after a batch, and says if damage lies in between. */
+function findNeighbour(
+  index: EventIndex,
+  batchRow: number,
+  records: DecodedBatch["records"],
+  step: 1 | -1,
+): Neighbour {
+  const { id, parentRow, logOffset, hasIssues } = index.columns;
+  let isDamaged = false;
+  let row = batchRow + step;
+  for (; row >= 0 && row < index.length; row += step) {
+    if (index.isNested(row) && parentRow.get(row) !== batchRow) break;
+    const event = index.storedEvents.get(row);
+    isDamaged ||= event?.kind === "warning"
+      ? DAMAGE_CODES.includes(event.code)
+      : hasIssues.get(row) && !index.isNested(row) && !index.isNested(row + 1);
   }
+  const record = row >= 0 && row < index.length ? id.get(row) : undefined;
+  const own = records.at(step > 0 ? -1 : 0)?.offset;
+  if (!isDamaged || own === undefined) return { record };
+  const ends = [Number(own) + step, logOffset.get(row) - step];
+  const offsets = record === undefined
+    ? `The records ${step > 0 ? "after" : "before"} offset ${own}`
+    : `Offsets ${Math.min(...ends)} to ${Math.max(...ends)}`;
+  return { record, damage: `${offsets} cannot be read.` };
 }
 
 function describeWithoutBytes(index: EventIndex, row: number, notice: Notice): DecodedEvent {

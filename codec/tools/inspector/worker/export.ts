@@ -3,7 +3,10 @@
 import { isFinalState } from "../../../analysis/connection_table.ts";
 import { exportFrame } from "../../../analysis/export/frame.ts";
 import { ConnectionWriter, encodeFileHeader } from "../../../analysis/export/pcapng.ts";
-import { ASTERISK, isMasked } from "../../../capture/kafka/redaction.ts";
+import type { GapEvent } from "../../../capture/event.ts";
+import { findRequestBody, RESPONSE_HEADER_END } from "../../../capture/kafka/header.ts";
+import { ASTERISK, createMaskedBytes, isMasked } from "../../../capture/kafka/redaction.ts";
+import { setInt32 } from "../../../protocol/frame/frame_size.ts";
 import { concatBytes } from "../../../protocol/records/concat_bytes.ts";
 import type { ExportedFile } from "../protocol.ts";
 import type { EventIndex } from "./event_index.ts";
@@ -68,12 +71,17 @@ export async function exportConnectionFile(
     if (event?.kind === "sasl") writer.sendToken(event, time);
     else if (event?.kind === "connection" && isFinalState(event.state)) writer.end(event, time);
     else if (index.isFrame(row) || event?.kind === "gap") {
-      // A gap cannot be redacted field by field, so it is exported as missing.
       const frame = index.isFrame(row) && await reader.readFrame(row);
+      const gap = event?.kind === "gap" ? event : undefined;
+      const cause = gap?.cause ?? index.columns.reason.get(row);
+      // A gap cannot be redacted field by field. Where its bytes are is known only if none is missing.
       let bytes = frame ? repairHeader(frame) : new Uint8Array(0);
-      if (event && !reader.redact) bytes = await reader.readRawBytes(row);
+      if (gap && !reader.redact) bytes = await reader.readRawBytes(row);
+      else if (gap?.range.missing === 0) bytes = maskGap(gap);
+      const direction = index.columns.direction.get(row)!;
       const missing = Math.max(0, index.columns.size.get(row) - bytes.length);
-      writer.send(index.columns.direction.get(row)!, time, bytes, missing);
+      writer.send(direction, time, bytes, cause === "snaplen" ? 0 : missing);
+      if (cause === "snaplen") writer.sendCut(direction, time, missing);
     }
   }
   return {
@@ -83,18 +91,30 @@ export async function exportConnectionFile(
   };
 }
 
+/** Returns masked bytes for a gap. A frame that never ended gets a size that its bytes do not reach. */
+function maskGap({ bytes: length, cause }: GapEvent): Uint8Array {
+  const bytes = createMaskedBytes(length);
+  if (cause === "stream-end" || cause === "capture-end") setInt32(bytes, 0, length);
+  return bytes;
+}
+
 /**
  * A header's tagged fields are masked along with their count and sizes, so no reader would find the
  * body. Returns the frame with one masked field of the same length in their place.
  */
-function repairHeader({ event: { kind, bodyStart }, bytes }: DecodedFrame): Uint8Array {
-  let start = bodyStart;
-  while (isMasked(bytes, start - 1)) start--;
-  const size = bodyStart - start - 3; // The count, the tag and the size take a byte each.
-  if (kind !== "message" || size < 0 || size > 127) return bytes;
-  return concatBytes([
-    bytes.subarray(0, start),
-    Uint8Array.of(1, ASTERISK, size),
-    bytes.subarray(start + 3),
-  ]);
+function repairHeader({ event: { kind, direction, bodyStart }, bytes }: DecodedFrame): Uint8Array {
+  const start = direction === "request" ? findRequestBody(bytes, 1) : RESPONSE_HEADER_END;
+  if (kind !== "message" || start === undefined || bodyStart - start < 3) return bytes;
+  if (!isMasked(bytes, start)) return bytes;
+  const repaired = bytes.slice();
+  // The count and the tag take a byte each. The size is a varint, padded if it has to be.
+  let at = start + 2;
+  const length = bodyStart - at;
+  let width = 1;
+  while (length - width >= 128 ** width) width++;
+  for (let size = length - width; width > 0; size >>>= 7) {
+    repaired[at++] = size & 127 | (--width > 0 ? 128 : 0);
+  }
+  repaired.set([1, ASTERISK], start);
+  return repaired;
 }

@@ -1,8 +1,10 @@
 // Evaluates filters against the index, and suggests filters for the selection.
 
+import type { FrameEvent } from "../../../analysis/event_fields.ts";
 import { parseFilter } from "../../../analysis/filter/filter.ts";
 import { formatCount } from "../../../capture/format.ts";
 import { findErrorCode } from "../../../protocol/catalog/error_codes.ts";
+import { OptionsError } from "../../../protocol/options/options_error.ts";
 import type { Path } from "../../../protocol/wire/errors.ts";
 import { ABSENT } from "./columns.ts";
 import type { EventIndex } from "./event_index.ts";
@@ -126,10 +128,22 @@ export function suggestEventFilters(index: EventIndex, row: number): string[] {
 }
 
 /** Returns filters for messages that have the same value in a field, and that have the field. */
-export function suggestFieldFilters(path: Path, { value = "", type = "" }: NodeSpec): string[] {
+export function suggestFieldFilters(
+  event: FrameEvent,
+  path: Path,
+  { value = "", type = "" }: NodeSpec,
+): string[] {
   const field = `message.${formatFieldNames(path)}`;
   const literal = toLiteral(value, type);
-  return literal === undefined ? [field] : [`${field}==${literal}`, field];
+  // The tree also shows what a filter cannot select, such as an empty array or the number of tags.
+  return [...literal === undefined ? [] : [`${field}==${literal}`], field].filter((filter) => {
+    try {
+      return parseFilter(filter)(event);
+    } catch (error) {
+      if (error instanceof OptionsError) return false;
+      throw error;
+    }
+  });
 }
 
 /** Converts a displayed value to filter syntax. Structs, bytes and redacted values have none. */

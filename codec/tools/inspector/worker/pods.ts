@@ -20,6 +20,7 @@ import {
   readChunks,
   type ReadListener,
   type Source,
+  Stopped,
 } from "./source.ts";
 
 const MAX_NOTES = 10;
@@ -58,7 +59,11 @@ export async function readPodsReport(
   const collector = new ClusterCollector();
   const scanOptions = { ...options, decode: describesCluster, keepRaw: "never" } as const;
   const events = decodeSource(source, scanOptions, onRead);
-  for await (const event of events) collector.addEvent(event);
+  try {
+    for await (const event of events) collector.addEvent(event);
+  } catch (error) {
+    if (!(error instanceof Stopped)) throw error;
+  }
   const notes = [...collector.explainRegistrations(), ...collector.explain(events.statistics)];
   return formatClusters(collector.read(), notes);
 }

@@ -64,6 +64,7 @@ import {
   readChunks,
   type ReadListener,
   type Source,
+  Stopped,
 } from "./source.ts";
 import { buildTimeline } from "./timeline.ts";
 import { Topics } from "./topics.ts";
@@ -74,6 +75,8 @@ const EVENTS_PER_PROGRESS_CHECK = 4_096;
 const MAX_RECORD_ROWS = 1_000_000;
 const MAX_FINDINGS = 100;
 const REPORT_WIDTH = 100;
+const STOPPED = "Reading was stopped, so only a part of the file was read.";
+const FILTER_STOPPED = "Filtering was stopped, so this list is partial. Apply the filter again.";
 const HEADERS_ONLY_NOTICE =
   "Only headers were decoded, so error codes, groups, topics and most findings are missing. " +
   'To see them, click Open…, set Decode to "Full messages" and apply the options.';
@@ -151,9 +154,11 @@ export class Session implements SessionApi {
         await this.#buildIndex(fileName);
       }
     } catch (error) {
-      this.#state = "failed";
-      this.#error = describeError(error);
-      return this.#report();
+      if (!(error instanceof Stopped)) {
+        this.#state = "failed";
+        this.#error = describeError(error);
+        return this.#report();
+      }
     }
     if (this.#state === "closed") return;
     this.#state = this.#state === "stopping" ? "stopped" : "done";
@@ -163,7 +168,9 @@ export class Session implements SessionApi {
       keyLog: "a key log file dropped on this page",
     };
     const summary = this.#isIdentified ? undefined : this.#summary?.read();
-    if (summary && isDamagedBeyondReading(summary)) this.#error = `The file is ${DAMAGED}`;
+    const isStopped = this.#state === "stopped";
+    if (isStopped) this.#emptyReasons = summary?.apis.length ? [] : [STOPPED];
+    else if (summary && isDamagedBeyondReading(summary)) this.#error = `The file is ${DAMAGED}`;
     else if (summary) this.#emptyReasons = explainEmptyCapture(summary, settings);
     this.#hasSkippedBodies = this.#options.decode === "headers" && Boolean(summary?.apis.length);
     // The diagnosis would blame the capture for the bodies that the user chose to skip.
@@ -258,9 +265,10 @@ export class Session implements SessionApi {
 
   suggestFilters(id: number, nodeId?: number): string[] {
     const field = nodeId === undefined ? undefined : this.#selected?.tree.getSpec(nodeId);
-    return field?.path
-      ? suggestFieldFilters(field.path, field)
-      : suggestEventFilters(this.#index, this.#getRow(id));
+    const filters = field?.path
+      ? suggestFieldFilters(this.#selected!.event!, field.path, field)
+      : [];
+    return filters.length > 0 ? filters : suggestEventFilters(this.#index, this.#getRow(id));
   }
 
   exportEvent(id: number, format: ExportFormat): Promise<ExportedFile> {
@@ -289,6 +297,7 @@ export class Session implements SessionApi {
       return { ...finding, evidence: rows.map((row) => formatRow(this.#index, row)) };
     });
     if (this.#hasSkippedBodies) return { headline: HEADERS_ONLY_NOTICE, findings };
+    if (this.#emptyReasons.includes(STOPPED)) return { headline: STOPPED, findings: [] };
     const conclusion = summarize(this.#findings, this.#diagnosis.examined);
     const headline = joinSentences(
       ...this.#explainStop(),
@@ -320,8 +329,8 @@ export class Session implements SessionApi {
   }
 
   #explainStop(): string[] {
-    const isPartial = this.#state === "stopped" || this.#error !== undefined;
-    return isPartial ? ["Only a part of the file was read."] : [];
+    if (this.#state === "stopped") return [STOPPED];
+    return this.#error === undefined ? [] : ["Only a part of the file was read."];
   }
 
   /** Returns what the summary or a filtered list cannot show. */
@@ -469,7 +478,7 @@ export class Session implements SessionApi {
       }
       run.hint = hints.explain();
     } catch (error) {
-      this.#error = describeError(error);
+      if (!(error instanceof Stopped)) this.#error = describeError(error);
     }
     if (run.state !== "running") return;
     run.state = "done";
@@ -505,7 +514,9 @@ export class Session implements SessionApi {
       error: this.#error,
       emptyNotice: [
         ...this.#emptyReasons,
-        ...phase === "done"
+        ...this.#filter?.state === "cancelled"
+          ? [FILTER_STOPPED]
+          : phase === "done"
           ? this.#list.explainEmpty(
             this.#filter?.matches,
             this.#hasSkippedBodies,

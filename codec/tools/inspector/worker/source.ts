@@ -66,13 +66,23 @@ export async function loadSource(
   return looksLikeText(start) ? decodeTextFile(await readBytes(source, 0, source.size)) : source;
 }
 
-/** Decodes a source from its beginning. Record batches are listed but not decompressed. */
+/** Ends a decoding that was stopped. An early end of the input would look like a truncated file. */
+export class Stopped extends Error {}
+
+/**
+ * Decodes a source from its beginning. Record batches are listed but not decompressed.
+ *
+ * @throws {Stopped} During iteration, if `onRead` has returned `false` before the end.
+ */
 export function decodeSource(
   source: Source,
   options: CaptureOptions & Pick<ReadOptions, "as">,
   onRead: ReadListener,
 ): CaptureReading {
-  const input = typeof source === "string" ? source : readChunks(source, onRead);
+  const input = typeof source === "string" ? source : readChunks(source, (bytesRead) => {
+    if (onRead(bytesRead) || bytesRead === source.size) return true;
+    throw new Stopped();
+  });
   return decodeInput(input, registry, {
     records: "batches",
     ...options,
