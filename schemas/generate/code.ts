@@ -54,7 +54,7 @@ export function compare(a: string, b: string): number {
 // Keywords, parameters and imports that a field's local variable must not shadow.
 const RESERVED_NAMES = new Set(
   ("r w m n i p x raw checkSpelling findMisspelling key list tag version unknown unknownTaggedFields undefined " +
-    "flexible emptyBytes endTag hasNoTags requireDefault requireNoTags isEmptyBytes isEmptyList isStruct orNull decodeCachedText runDecode runEncode allocateList startTag " +
+    "flexible emptyBytes endTag hasNoTags requireDefault requireNoTags isEmptyBytes isEmptyList isStruct decodeCachedText runDecode runEncode allocateList startTag " +
     "arguments await break case catch class const continue debugger default delete do else enum " +
     "eval export extends false finally for function if implements import in instanceof interface " +
     "let new null package private protected public return static super switch this throw true try " +
@@ -178,6 +178,8 @@ export function hasLength({ kind }: ElementType): boolean {
 
 /** What is needed to emit the reader or writer of one struct. */
 export interface StructContext {
+  /** All structs of the message. */
+  readonly structs: readonly StructModel[];
   readonly out: Lines;
   readonly struct: StructModel;
   readonly imports: Imports;

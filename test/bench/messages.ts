@@ -19,7 +19,7 @@ import {
 import { Heartbeat, HeartbeatServer } from "kafka-wire/messages/heartbeat";
 import { decodeMetadataResponse, encodeMetadataResponse } from "kafka-wire/messages/metadata";
 import { type ClusterSize, type CodecCase, createMetadata, getTopicName, list } from "./data.ts";
-import { kafkajs, kafkaTs, kafkatsClient, platformatic } from "./peers/mod.ts";
+import { kafkajs, kafkaTs, kafkatsClient, platformatic, platformaticApis } from "./peers/mod.ts";
 
 const TOPICS = list(10, getTopicName);
 const PARTITIONS = list(10, (partition) => ({ partition, offset: BigInt(5e9 + partition) }));
@@ -60,7 +60,9 @@ function encodeHeartbeatFrame(): CodecCase {
     "@platformatic/kafka": verify(() =>
       platformatic.Writer.create().appendInt32(size - 4).appendInt16(apiKey).appendInt16(apiVersion)
         .appendInt32(correlationId).appendString(clientId, false)
-        .appendFrom(platformatic.heartbeatV3.createRequest(groupId, generationId, memberId, null))
+        .appendFrom(
+          platformaticApis.heartbeatV3.createRequest(groupId, generationId, memberId, null),
+        )
         .buffer
     ),
     "kafkajs": verify(async () =>
@@ -100,7 +102,7 @@ function decodeHeartbeatFrame(): CodecCase {
       return {
         size,
         id,
-        body: platformatic.heartbeatV3.parseResponse(id, apiKey, version, reader),
+        body: platformaticApis.heartbeatV3.parseResponse(id, apiKey, version, reader),
       };
     }),
     "kafkajs": verify(async (bytes) => {
@@ -179,7 +181,7 @@ function encodeFetch(): CodecCase {
   const setups = {
     "kafka-wire": verify(() => encodeFetchRequest(request, 11)),
     "@platformatic/kafka": verify(() =>
-      platformatic.fetchV11.createRequest(500, 1, MAX_BYTES, 0, 0, -1, topics, [], "").buffer
+      platformaticApis.fetchV11.createRequest(500, 1, MAX_BYTES, 0, 0, -1, topics, [], "").buffer
     ),
     "kafkajs": verify(async () => (await createKafkajsRequest(kafkajsRequest).encode()).buffer),
     "kafka-ts": verify(() => FETCH_V11.request(new Encoder(size), kafkaTsRequest).value()),
@@ -195,7 +197,7 @@ function encodeFetch(): CodecCase {
 function decodeMetadata(size: ClusterSize, version: 6 | 12): CodecCase {
   const message = createMetadata(size);
   const verify = createVerifier(message, encodeMetadataResponse(message, version));
-  const { parseResponse } = platformatic[`metadataV${version}`];
+  const { parseResponse } = platformaticApis[`metadataV${version}`];
   const setups = {
     "kafka-wire": verify((bytes) => decodeMetadataResponse(bytes, version)),
     "@platformatic/kafka": verify((bytes) =>
@@ -221,7 +223,7 @@ function decodeDescribeCluster(): CodecCase {
   }));
   const message = { clusterId: "x7Fq3mQzT0a2bC9dE1gH4w", controllerId: 10, brokers };
   const verify = createVerifier(message, encodeDescribeClusterResponse(message, 1));
-  const { parseResponse } = platformatic.describeClusterV1;
+  const { parseResponse } = platformaticApis.describeClusterV1;
   const setups = {
     "kafka-wire": verify((bytes) => decodeDescribeClusterResponse(bytes, 1)),
     "@platformatic/kafka": verify((bytes) =>
@@ -246,7 +248,7 @@ function decodeDescribeConfigs(): CodecCase {
   }));
   const message = { results: [{ errorCode: 0, resourceType: 4, resourceName: "1", configs }] };
   const verify = createVerifier(message, encodeDescribeConfigsResponse(message, 4));
-  const { parseResponse } = platformatic.describeConfigsV4;
+  const { parseResponse } = platformaticApis.describeConfigsV4;
   const setups = {
     "kafka-wire": verify((bytes) => decodeDescribeConfigsResponse(bytes, 4)),
     "@platformatic/kafka": verify((bytes) =>
@@ -269,7 +271,7 @@ function decodeFetch(): CodecCase {
   }));
   const message = { responses: TOPICS.map((topic) => ({ topic, partitions })) };
   const verify = createVerifier(message, encodeFetchResponse(message, 11));
-  const { parseResponse } = platformatic.fetchV11;
+  const { parseResponse } = platformaticApis.fetchV11;
   const setups = {
     "kafka-wire": verify((bytes) => decodeFetchResponse(bytes, 11)),
     "@platformatic/kafka": verify((bytes) =>

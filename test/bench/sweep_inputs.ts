@@ -181,7 +181,10 @@ function* sweep(
         return { size, inputs, outputs };
       });
       // An axis has no effect on a message that lacks its type of field.
-      const variants = new Set(encoded.map(({ outputs }) => `${outputs.length} ${outputs[0]}`));
+      // With repeated strings, only the later outputs of two steps differ.
+      const variants = new Set(
+        encoded.map(({ outputs }) => `${outputs.length} ${outputs[0]} ${outputs.at(-1)}`),
+      );
       if (variants.size === 1 && axis !== CONTAINER_AXIS) continue;
       yield* [{
         name: getName("encode", format),

@@ -21,7 +21,6 @@ import {
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
-  orNull,
   putInt16,
   putInt32,
   readBool,
@@ -294,10 +293,7 @@ function readAlterPartitionReassignmentsRequestReassignablePartitionList(
     r.down(i);
     const m: AlterPartitionReassignmentsRequestReassignablePartition = {
       partitionIndex: readInt32(r, "partitionIndex"),
-      replicas: orNull(
-        readNullableCount(r, "replicas", COMPACT, 4),
-        (n) => readList(r, n, readInt32),
-      ),
+      replicas: readList(r, readNullableCount(r, "replicas", COMPACT, 4), readInt32),
     };
     readTags(r, m);
     r.up();

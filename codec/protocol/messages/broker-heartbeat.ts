@@ -22,7 +22,6 @@ import {
   isEmptyList,
   type MessageCodec,
   MINUS_ONE,
-  orNull,
   putBool,
   putInt16,
   putInt32,
@@ -264,9 +263,10 @@ function readBrokerHeartbeatRequestTag(
       return true;
     case 1:
       if (version <= 1) return false;
-      m.cordonedLogDirs = orNull(
+      m.cordonedLogDirs = readList(
+        r,
         readNullableCount(r, "cordonedLogDirs", COMPACT, 16),
-        (n) => readList(r, n, readUuid),
+        readUuid,
       );
       return true;
   }

@@ -20,7 +20,6 @@ import {
   type InvalidText,
   isEmptyList,
   type MessageCodec,
-  orNull,
   putInt32,
   putInt64,
   readCount,
@@ -252,9 +251,10 @@ function readBrokerRegistrationChangeRecordTag(
       return true;
     case 3:
       if (version <= 2) return false;
-      m.cordonedLogDirs = orNull(
+      m.cordonedLogDirs = readList(
+        r,
         readNullableCount(r, "cordonedLogDirs", COMPACT, 16),
-        (n) => readList(r, n, readUuid),
+        readUuid,
       );
       return true;
   }

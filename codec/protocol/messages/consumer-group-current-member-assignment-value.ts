@@ -21,7 +21,6 @@ import {
   type InvalidText,
   isEmptyList,
   type MessageCodec,
-  orNull,
   putInt32,
   putInt8,
   readCount,
@@ -294,9 +293,10 @@ function readConsumerGroupCurrentMemberAssignmentValueTopicPartitionsTag(
 ): boolean {
   switch (tag) {
     case 0:
-      m.assignmentEpochs = orNull(
+      m.assignmentEpochs = readList(
+        r,
         readNullableCount(r, "assignmentEpochs", COMPACT, 4),
-        (n) => readList(r, n, readInt32),
+        readInt32,
       );
       return true;
   }

@@ -23,7 +23,6 @@ import {
   type InvalidText,
   type Key,
   type MessageCodec,
-  orNull,
   putInt16,
   putInt32,
   readCount,
@@ -399,16 +398,17 @@ function readConsumerGroupHeartbeatRequest(
     instanceId: readNullableString(r, "instanceId", COMPACT),
     rackId: readNullableString(r, "rackId", COMPACT, decodeCachedText),
     rebalanceTimeoutMs: readInt32(r, "rebalanceTimeoutMs"),
-    subscribedTopicNames: orNull(
+    subscribedTopicNames: readList(
+      r,
       readNullableCount(r, "subscribedTopicNames", COMPACT, 1),
-      (n) => readList(r, n, (r, i) => readString(r, i, COMPACT, decodeCachedText)),
+      (r, i) => readString(r, i, COMPACT, decodeCachedText),
     ),
     subscribedTopicRegex: version >= 1 ? readNullableString(r, "subscribedTopicRegex", COMPACT)
       : null,
     serverAssignor: readNullableString(r, "serverAssignor", COMPACT, decodeCachedText),
-    topicPartitions: orNull(
+    topicPartitions: readConsumerGroupHeartbeatRequestTopicPartitionsList(
+      r,
       readNullableCount(r, "topicPartitions", COMPACT, 18),
-      (n) => readConsumerGroupHeartbeatRequestTopicPartitionsList(r, n),
     ),
   };
   readTags(r, m);

@@ -20,7 +20,6 @@ import {
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
-  orNull,
   putBool,
   putInt32,
   readBool,
@@ -307,9 +306,10 @@ function readCreatePartitionsRequestTopicList(
     const m: CreatePartitionsRequestTopic = {
       name: readString(r, "name", flexible, decodeCachedText),
       count: readInt32(r, "count"),
-      assignments: orNull(
+      assignments: readCreatePartitionsRequestAssignmentList(
+        r,
         readNullableCount(r, "assignments", flexible, version >= 2 ? 2 : 4),
-        (n) => readCreatePartitionsRequestAssignmentList(r, n, version),
+        version,
       ),
     };
     if (flexible) readTags(r, m);

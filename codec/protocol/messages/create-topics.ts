@@ -22,7 +22,6 @@ import {
   endTag,
   type InvalidText,
   type MessageCodec,
-  orNull,
   putBool,
   putInt16,
   putInt32,
@@ -961,9 +960,9 @@ function readCreateTopicsResponseCreatableTopicResultList(
       topicConfigErrorCode: 0,
       numPartitions: version >= 5 ? readInt32(r, "numPartitions") : -1,
       replicationFactor: version >= 5 ? readInt16(r, "replicationFactor") : -1,
-      configs: version >= 5 ? orNull(
+      configs: version >= 5 ? readCreateTopicsResponseCreatableTopicConfigsList(
+        r,
         readNullableCount(r, "configs", flexible, 6),
-        (n) => readCreateTopicsResponseCreatableTopicConfigsList(r, n),
       )
         : EMPTY,
     };

@@ -20,7 +20,6 @@ import {
   EMPTY,
   type InvalidText,
   type MessageCodec,
-  orNull,
   putInt16,
   putInt32,
   readBool,
@@ -681,9 +680,10 @@ function readDescribeClientQuotasResponse(
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
     errorMessage: readNullableString(r, "errorMessage", flexible),
-    entries: orNull(
+    entries: readDescribeClientQuotasResponseEntryDataList(
+      r,
       readNullableCount(r, "entries", flexible, version >= 1 ? 3 : 8),
-      (n) => readDescribeClientQuotasResponseEntryDataList(r, n, version),
+      version,
     ),
   };
   if (flexible) readTags(r, m);

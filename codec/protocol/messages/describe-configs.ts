@@ -20,7 +20,6 @@ import {
   EMPTY,
   type InvalidText,
   type MessageCodec,
-  orNull,
   putBool,
   putInt8,
   readBool,
@@ -256,9 +255,10 @@ function readDescribeConfigsRequestResourceList(
     const m: DescribeConfigsRequestResource = {
       resourceType: readInt8(r, "resourceType"),
       resourceName: readString(r, "resourceName", flexible, decodeCachedText),
-      configurationKeys: orNull(
+      configurationKeys: readList(
+        r,
         readNullableCount(r, "configurationKeys", flexible, version >= 4 ? 1 : 2),
-        (n) => readList(r, n, (r, i) => readString(r, i, flexible, decodeCachedText)),
+        (r, i) => readString(r, i, flexible, decodeCachedText),
       ),
     };
     if (flexible) readTags(r, m);

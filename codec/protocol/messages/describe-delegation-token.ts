@@ -19,7 +19,6 @@ import {
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
-  orNull,
   putInt64,
   readBytes,
   readCount,
@@ -222,9 +221,10 @@ function readDescribeDelegationTokenRequest(
 ): DescribeDelegationTokenRequest {
   const flexible = version >= 2;
   const m: DescribeDelegationTokenRequest = {
-    owners: orNull(
+    owners: readDescribeDelegationTokenRequestOwnerList(
+      r,
       readNullableCount(r, "owners", flexible, version >= 2 ? 3 : 4),
-      (n) => readDescribeDelegationTokenRequestOwnerList(r, n, version),
+      version,
     ),
   };
   if (flexible) readTags(r, m);

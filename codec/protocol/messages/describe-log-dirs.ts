@@ -20,7 +20,6 @@ import {
   type InvalidText,
   type MessageCodec,
   MINUS_ONE,
-  orNull,
   putBool,
   putInt32,
   putInt64,
@@ -219,9 +218,10 @@ function readDescribeLogDirsRequestDescribableLogDirTopicList(
 function readDescribeLogDirsRequest(r: Reader, version: number): DescribeLogDirsRequest {
   const flexible = version >= 2;
   const m: DescribeLogDirsRequest = {
-    topics: orNull(
+    topics: readDescribeLogDirsRequestDescribableLogDirTopicList(
+      r,
       readNullableCount(r, "topics", flexible, version >= 2 ? 3 : 6),
-      (n) => readDescribeLogDirsRequestDescribableLogDirTopicList(r, n, version),
+      version,
     ),
   };
   if (flexible) readTags(r, m);

@@ -21,7 +21,6 @@ import {
   type InvalidText,
   type MessageCodec,
   MINUS_ONE,
-  orNull,
   putInt16,
   putInt32,
   putInt64,
@@ -277,9 +276,9 @@ function readDescribeShareGroupOffsetsRequestGroupList(
     r.down(i);
     const m: DescribeShareGroupOffsetsRequestGroup = {
       groupId: readString(r, "groupId", COMPACT, decodeCachedText),
-      topics: orNull(
+      topics: readDescribeShareGroupOffsetsRequestTopicList(
+        r,
         readNullableCount(r, "topics", COMPACT, 3),
-        (n) => readDescribeShareGroupOffsetsRequestTopicList(r, n),
       ),
     };
     readTags(r, m);

@@ -21,7 +21,6 @@ import {
   type InvalidText,
   type Key,
   type MessageCodec,
-  orNull,
   putBool,
   putInt16,
   putInt32,
@@ -827,14 +826,12 @@ function readDescribeTopicPartitionsResponsePartitionList(
       leaderEpoch: readInt32(r, "leaderEpoch"),
       replicaNodes: readInt32s(r, "replicaNodes", COMPACT),
       isrNodes: readInt32s(r, "isrNodes", COMPACT),
-      eligibleLeaderReplicas: orNull(
+      eligibleLeaderReplicas: readList(
+        r,
         readNullableCount(r, "eligibleLeaderReplicas", COMPACT, 4),
-        (n) => readList(r, n, readInt32),
+        readInt32,
       ),
-      lastKnownElr: orNull(
-        readNullableCount(r, "lastKnownElr", COMPACT, 4),
-        (n) => readList(r, n, readInt32),
-      ),
+      lastKnownElr: readList(r, readNullableCount(r, "lastKnownElr", COMPACT, 4), readInt32),
       offlineReplicas: readInt32s(r, "offlineReplicas", COMPACT),
     };
     readTags(r, m);

@@ -19,7 +19,6 @@ import {
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
-  orNull,
   putInt16,
   putInt32,
   putInt8,
@@ -200,9 +199,9 @@ function readDescribeUserScramCredentialsRequestUserNameList(
 
 function readDescribeUserScramCredentialsRequest(r: Reader): DescribeUserScramCredentialsRequest {
   const m: DescribeUserScramCredentialsRequest = {
-    users: orNull(
+    users: readDescribeUserScramCredentialsRequestUserNameList(
+      r,
       readNullableCount(r, "users", COMPACT, 2),
-      (n) => readDescribeUserScramCredentialsRequestUserNameList(r, n),
     ),
   };
   readTags(r, m);

@@ -19,7 +19,6 @@ import {
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
-  orNull,
   putInt16,
   putInt32,
   readCount,
@@ -243,9 +242,10 @@ function readElectLeadersRequest(r: Reader, version: number): ElectLeadersReques
   const flexible = version >= 2;
   const m: ElectLeadersRequest = {
     electionType: version >= 1 ? readInt8(r, "electionType") : 0,
-    topicPartitions: orNull(
+    topicPartitions: readElectLeadersRequestTopicPartitionsList(
+      r,
       readNullableCount(r, "topicPartitions", flexible, version >= 2 ? 3 : 6),
-      (n) => readElectLeadersRequestTopicPartitionsList(r, n, version),
+      version,
     ),
     timeoutMs: readInt32(r, "timeoutMs"),
   };

@@ -1092,7 +1092,7 @@ function readFetchSnapshotResponsePartitionSnapshotList(
       index: readInt32(r, "index"),
       errorCode: readInt16(r, "errorCode"),
       snapshotId: readFetchSnapshotResponseSnapshotId(r, "snapshotId"),
-      currentLeader: newFetchSnapshotResponseLeaderIdAndEpoch(),
+      currentLeader: { leaderId: 0, leaderEpoch: 0 },
       size: readInt64(r, "size"),
       position: readInt64(r, "position"),
       unalignedRecords: readBytes(r, "unalignedRecords", COMPACT, "records"),

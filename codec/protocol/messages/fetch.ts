@@ -30,7 +30,6 @@ import {
   type Key,
   type MessageCodec,
   MINUS_ONE,
-  orNull,
   putInt16,
   putInt32,
   putInt64,
@@ -784,7 +783,7 @@ function readFetchRequest(r: Reader, version: number): FetchRequest {
   const m: FetchRequest = {
     clusterId: null,
     replicaId: version >= 15 ? -1 : readInt32(r, "replicaId"),
-    replicaState: newFetchRequestReplicaState(),
+    replicaState: { replicaId: -1, replicaEpoch: MINUS_ONE },
     maxWaitMs: readInt32(r, "maxWaitMs"),
     minBytes: readInt32(r, "minBytes"),
     maxBytes: version >= 3 ? readInt32(r, "maxBytes") : 2147483647,
@@ -1804,12 +1803,13 @@ function readFetchResponsePartitionDataList(
       highWatermark: readInt64(r, "highWatermark"),
       lastStableOffset: version >= 4 ? readInt64(r, "lastStableOffset") : MINUS_ONE,
       logStartOffset: version >= 5 ? readInt64(r, "logStartOffset") : MINUS_ONE,
-      divergingEpoch: newFetchResponseEpochEndOffset(),
-      currentLeader: newFetchResponseLeaderIdAndEpoch(),
-      snapshotId: newFetchResponseSnapshotId(),
-      abortedTransactions: version >= 4 ? orNull(
+      divergingEpoch: { epoch: -1, endOffset: MINUS_ONE },
+      currentLeader: { leaderId: -1, leaderEpoch: -1 },
+      snapshotId: { endOffset: MINUS_ONE, epoch: -1 },
+      abortedTransactions: version >= 4 ? readFetchResponseAbortedTransactionList(
+        r,
         readNullableCount(r, "abortedTransactions", flexible, version >= 12 ? 17 : 16),
-        (n) => readFetchResponseAbortedTransactionList(r, n, version),
+        version,
       )
         : EMPTY,
       preferredReadReplica: version >= 11 ? readInt32(r, "preferredReadReplica") : -1,

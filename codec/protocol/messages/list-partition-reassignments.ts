@@ -20,7 +20,6 @@ import {
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
-  orNull,
   putInt16,
   putInt32,
   readCount,
@@ -233,9 +232,9 @@ function readListPartitionReassignmentsRequestTopicsList(
 function readListPartitionReassignmentsRequest(r: Reader): ListPartitionReassignmentsRequest {
   const m: ListPartitionReassignmentsRequest = {
     timeoutMs: readInt32(r, "timeoutMs"),
-    topics: orNull(
+    topics: readListPartitionReassignmentsRequestTopicsList(
+      r,
       readNullableCount(r, "topics", COMPACT, 3),
-      (n) => readListPartitionReassignmentsRequestTopicsList(r, n),
     ),
   };
   readTags(r, m);

@@ -22,7 +22,6 @@ import {
   endTag,
   type InvalidText,
   type MessageCodec,
-  orNull,
   putBool,
   putInt16,
   putInt32,
@@ -266,10 +265,11 @@ function readMetadataRequestTopicList(
 function readMetadataRequest(r: Reader, version: number): MetadataRequest {
   const flexible = version >= 9;
   const m: MetadataRequest = {
-    topics: orNull(
+    topics: readMetadataRequestTopicList(
+      r,
       version >= 1 ? readNullableCount(r, "topics", flexible, version >= 10 ? 18 : 2)
         : readCount(r, "topics", flexible, 2),
-      (n) => readMetadataRequestTopicList(r, n, version),
+      version,
     ),
     allowAutoTopicCreation: version >= 4 ? readBool(r, "allowAutoTopicCreation") : true,
     includeClusterAuthorizedOperations: version >= 8 && version <= 10

@@ -23,7 +23,6 @@ import {
   type InvalidText,
   isEmptyList,
   type MessageCodec,
-  orNull,
   putInt32,
   putInt64,
   readBool,
@@ -423,9 +422,10 @@ function readOffsetFetchRequestGroupList(
       groupId: readString(r, "groupId", COMPACT, decodeCachedText),
       memberId: version >= 9 ? readNullableString(r, "memberId", COMPACT) : null,
       memberEpoch: version >= 9 ? readInt32(r, "memberEpoch") : -1,
-      topics: orNull(
+      topics: readOffsetFetchRequestTopicsList(
+        r,
         readNullableCount(r, "topics", COMPACT, version >= 10 ? 18 : 3),
-        (n) => readOffsetFetchRequestTopicsList(r, n, version),
+        version,
       ),
     };
     readTags(r, m);
@@ -440,10 +440,11 @@ function readOffsetFetchRequest(r: Reader, version: number): OffsetFetchRequest 
   const m: OffsetFetchRequest = {
     groupId: version >= 8 ? "" : readString(r, "groupId", flexible, decodeCachedText),
     topics: version >= 8 ? EMPTY
-      : orNull(
+      : readOffsetFetchRequestTopicList(
+        r,
         version >= 2 ? readNullableCount(r, "topics", flexible, version >= 6 ? 3 : 6)
           : readCount(r, "topics", flexible, 6),
-        (n) => readOffsetFetchRequestTopicList(r, n, version),
+        version,
       ),
     groups: version >= 8 ? readOffsetFetchRequestGroupList(
       r,

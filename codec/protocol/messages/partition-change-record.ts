@@ -18,7 +18,6 @@ import {
   endTag,
   type InvalidText,
   type MessageCodec,
-  orNull,
   putInt32,
   putUuid,
   type Reader,
@@ -307,52 +306,42 @@ function readPartitionChangeRecordTag(
 ): boolean {
   switch (tag) {
     case 0:
-      m.isr = orNull(readNullableCount(r, "isr", COMPACT, 4), (n) => readList(r, n, readInt32));
+      m.isr = readList(r, readNullableCount(r, "isr", COMPACT, 4), readInt32);
       return true;
     case 1:
       m.leader = readInt32(r, "leader");
       return true;
     case 2:
-      m.replicas = orNull(
-        readNullableCount(r, "replicas", COMPACT, 4),
-        (n) => readList(r, n, readInt32),
-      );
+      m.replicas = readList(r, readNullableCount(r, "replicas", COMPACT, 4), readInt32);
       return true;
     case 3:
-      m.removingReplicas = orNull(
+      m.removingReplicas = readList(
+        r,
         readNullableCount(r, "removingReplicas", COMPACT, 4),
-        (n) => readList(r, n, readInt32),
+        readInt32,
       );
       return true;
     case 4:
-      m.addingReplicas = orNull(
-        readNullableCount(r, "addingReplicas", COMPACT, 4),
-        (n) => readList(r, n, readInt32),
-      );
+      m.addingReplicas = readList(r, readNullableCount(r, "addingReplicas", COMPACT, 4), readInt32);
       return true;
     case 5:
       m.leaderRecoveryState = readInt8(r, "leaderRecoveryState");
       return true;
     case 8:
       if (version <= 0) return false;
-      m.directories = orNull(
-        readNullableCount(r, "directories", COMPACT, 16),
-        (n) => readList(r, n, readUuid),
-      );
+      m.directories = readList(r, readNullableCount(r, "directories", COMPACT, 16), readUuid);
       return true;
     case 6:
       if (version <= 1) return false;
-      m.eligibleLeaderReplicas = orNull(
+      m.eligibleLeaderReplicas = readList(
+        r,
         readNullableCount(r, "eligibleLeaderReplicas", COMPACT, 4),
-        (n) => readList(r, n, readInt32),
+        readInt32,
       );
       return true;
     case 7:
       if (version <= 1) return false;
-      m.lastKnownElr = orNull(
-        readNullableCount(r, "lastKnownElr", COMPACT, 4),
-        (n) => readList(r, n, readInt32),
-      );
+      m.lastKnownElr = readList(r, readNullableCount(r, "lastKnownElr", COMPACT, 4), readInt32);
       return true;
   }
   return false;

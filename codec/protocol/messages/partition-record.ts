@@ -20,7 +20,6 @@ import {
   type InvalidText,
   isEmptyList,
   type MessageCodec,
-  orNull,
   putInt32,
   putUuid,
   readCount,
@@ -341,17 +340,15 @@ function readPartitionRecordTag(
       return true;
     case 1:
       if (version <= 1) return false;
-      m.eligibleLeaderReplicas = orNull(
+      m.eligibleLeaderReplicas = readList(
+        r,
         readNullableCount(r, "eligibleLeaderReplicas", COMPACT, 4),
-        (n) => readList(r, n, readInt32),
+        readInt32,
       );
       return true;
     case 2:
       if (version <= 1) return false;
-      m.lastKnownElr = orNull(
-        readNullableCount(r, "lastKnownElr", COMPACT, 4),
-        (n) => readList(r, n, readInt32),
-      );
+      m.lastKnownElr = readList(r, readNullableCount(r, "lastKnownElr", COMPACT, 4), readInt32);
       return true;
   }
   return false;

@@ -993,7 +993,7 @@ function readProduceResponsePartitionProduceResponseList(
       )
         : EMPTY,
       errorMessage: version >= 8 ? readNullableString(r, "errorMessage", flexible) : null,
-      currentLeader: newProduceResponseLeaderIdAndEpoch(),
+      currentLeader: { leaderId: -1, leaderEpoch: -1 },
     };
     if (flexible) readTags(r, m, readProduceResponsePartitionProduceResponseTag, version);
     r.up();

@@ -21,7 +21,6 @@ import {
   type InvalidText,
   isEmptyList,
   type MessageCodec,
-  orNull,
   putInt32,
   type Reader,
   readInt32,
@@ -270,10 +269,7 @@ function readQuorumStateData(r: Reader, version: number): QuorumStateData {
     votedDirectoryId: version >= 1 ? readUuid(r, "votedDirectoryId") : ZERO_UUID,
     appliedOffset: version >= 1 ? 0n : readInt64(r, "appliedOffset"),
     currentVoters: version >= 1 ? EMPTY
-      : orNull(
-        readNullableCount(r, "currentVoters", COMPACT, 5),
-        (n) => readQuorumStateDataVoterList(r, n),
-      ),
+      : readQuorumStateDataVoterList(r, readNullableCount(r, "currentVoters", COMPACT, 5)),
   };
   readTags(r, m);
   return m;

@@ -23,7 +23,6 @@ import {
   type InvalidText,
   isEmptyList,
   type MessageCodec,
-  orNull,
   putInt16,
   putInt64,
   putUint16,
@@ -518,9 +517,10 @@ function readRegisterBrokerRecordTag(
       return true;
     case 1:
       if (version <= 3) return false;
-      m.cordonedLogDirs = orNull(
+      m.cordonedLogDirs = readList(
+        r,
         readNullableCount(r, "cordonedLogDirs", COMPACT, 16),
-        (n) => readList(r, n, readUuid),
+        readUuid,
       );
       return true;
     case 2: {

@@ -22,7 +22,6 @@ import {
   type InvalidText,
   type Key,
   type MessageCodec,
-  orNull,
   putInt16,
   putInt32,
   readCount,
@@ -232,9 +231,10 @@ function readShareGroupHeartbeatRequest(r: Reader): ShareGroupHeartbeatRequest {
     memberId: readString(r, "memberId", COMPACT),
     memberEpoch: readInt32(r, "memberEpoch"),
     rackId: readNullableString(r, "rackId", COMPACT, decodeCachedText),
-    subscribedTopicNames: orNull(
+    subscribedTopicNames: readList(
+      r,
       readNullableCount(r, "subscribedTopicNames", COMPACT, 1),
-      (n) => readList(r, n, (r, i) => readString(r, i, COMPACT, decodeCachedText)),
+      (r, i) => readString(r, i, COMPACT, decodeCachedText),
     ),
   };
   readTags(r, m);

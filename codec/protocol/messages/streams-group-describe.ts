@@ -21,7 +21,6 @@ import {
   type InvalidText,
   type Key,
   type MessageCodec,
-  orNull,
   putInt16,
   putInt32,
   putInt64,
@@ -1634,9 +1633,9 @@ function readStreamsGroupDescribeResponseTopology(
   r.down(key);
   const m: StreamsGroupDescribeResponseTopology = {
     epoch: readInt32(r, "epoch"),
-    subtopologies: orNull(
+    subtopologies: readStreamsGroupDescribeResponseSubtopologyList(
+      r,
       readNullableCount(r, "subtopologies", COMPACT, 6),
-      (n) => readStreamsGroupDescribeResponseSubtopologyList(r, n),
     ),
   };
   readTags(r, m);

@@ -24,7 +24,6 @@ import {
   type Key,
   type MessageCodec,
   MINUS_ONE,
-  orNull,
   putInt16,
   putInt32,
   putInt64,
@@ -1134,17 +1133,17 @@ function readStreamsGroupHeartbeatRequest(r: Reader): StreamsGroupHeartbeatReque
     rebalanceTimeoutMs: readInt32(r, "rebalanceTimeoutMs"),
     topology: readPresence(r, "topology") ? readStreamsGroupHeartbeatRequestTopology(r, "topology")
       : null,
-    activeTasks: orNull(
+    activeTasks: readStreamsGroupHeartbeatRequestTaskIdsList(
+      r,
       readNullableCount(r, "activeTasks", COMPACT, 3),
-      (n) => readStreamsGroupHeartbeatRequestTaskIdsList(r, n),
     ),
-    standbyTasks: orNull(
+    standbyTasks: readStreamsGroupHeartbeatRequestTaskIdsList(
+      r,
       readNullableCount(r, "standbyTasks", COMPACT, 3),
-      (n) => readStreamsGroupHeartbeatRequestTaskIdsList(r, n),
     ),
-    warmupTasks: orNull(
+    warmupTasks: readStreamsGroupHeartbeatRequestTaskIdsList(
+      r,
       readNullableCount(r, "warmupTasks", COMPACT, 3),
-      (n) => readStreamsGroupHeartbeatRequestTaskIdsList(r, n),
     ),
     processId: readNullableString(r, "processId", COMPACT),
     userEndpoint: readPresence(
@@ -1152,17 +1151,17 @@ function readStreamsGroupHeartbeatRequest(r: Reader): StreamsGroupHeartbeatReque
       "userEndpoint",
     ) ? readStreamsGroupHeartbeatRequestEndpoint(r, "userEndpoint")
       : null,
-    clientTags: orNull(
+    clientTags: readStreamsGroupHeartbeatRequestKeyValueList(
+      r,
       readNullableCount(r, "clientTags", COMPACT, 3),
-      (n) => readStreamsGroupHeartbeatRequestKeyValueList(r, n),
     ),
-    taskOffsets: orNull(
+    taskOffsets: readStreamsGroupHeartbeatRequestTaskOffsetList(
+      r,
       readNullableCount(r, "taskOffsets", COMPACT, 14),
-      (n) => readStreamsGroupHeartbeatRequestTaskOffsetList(r, n),
     ),
-    taskEndOffsets: orNull(
+    taskEndOffsets: readStreamsGroupHeartbeatRequestTaskOffsetList(
+      r,
       readNullableCount(r, "taskEndOffsets", COMPACT, 14),
-      (n) => readStreamsGroupHeartbeatRequestTaskOffsetList(r, n),
     ),
     shutdownApplication: readBool(r, "shutdownApplication"),
   };
@@ -2204,27 +2203,27 @@ function readStreamsGroupHeartbeatResponse(
     acceptableRecoveryLagLegacy: version >= 1 ? 0 : readInt32(r, "acceptableRecoveryLagLegacy"),
     taskOffsetIntervalMs: readInt32(r, "taskOffsetIntervalMs"),
     acceptableRecoveryLag: version >= 1 ? readInt64(r, "acceptableRecoveryLag") : MINUS_ONE,
-    status: orNull(
+    status: readStreamsGroupHeartbeatResponseStatusList(
+      r,
       readNullableCount(r, "status", COMPACT, 3),
-      (n) => readStreamsGroupHeartbeatResponseStatusList(r, n),
     ),
-    activeTasks: orNull(
+    activeTasks: readStreamsGroupHeartbeatResponseTaskIdsList(
+      r,
       readNullableCount(r, "activeTasks", COMPACT, 3),
-      (n) => readStreamsGroupHeartbeatResponseTaskIdsList(r, n),
     ),
-    standbyTasks: orNull(
+    standbyTasks: readStreamsGroupHeartbeatResponseTaskIdsList(
+      r,
       readNullableCount(r, "standbyTasks", COMPACT, 3),
-      (n) => readStreamsGroupHeartbeatResponseTaskIdsList(r, n),
     ),
-    warmupTasks: orNull(
+    warmupTasks: readStreamsGroupHeartbeatResponseTaskIdsList(
+      r,
       readNullableCount(r, "warmupTasks", COMPACT, 3),
-      (n) => readStreamsGroupHeartbeatResponseTaskIdsList(r, n),
     ),
     topologyDescriptionRequired: version >= 1 ? readBool(r, "topologyDescriptionRequired") : false,
     endpointInformationEpoch: readInt32(r, "endpointInformationEpoch"),
-    partitionsByUserEndpoint: orNull(
+    partitionsByUserEndpoint: readStreamsGroupHeartbeatResponseEndpointToPartitionsList(
+      r,
       readNullableCount(r, "partitionsByUserEndpoint", COMPACT, 7),
-      (n) => readStreamsGroupHeartbeatResponseEndpointToPartitionsList(r, n),
     ),
   };
   readTags(r, m);

@@ -22,7 +22,6 @@ import {
   type InvalidText,
   isEmptyList,
   type MessageCodec,
-  orNull,
   putInt32,
   putInt64,
   type Reader,
@@ -302,9 +301,9 @@ function readStreamsGroupMetadataValueTag(
       m.validatedTopologyEpoch = readInt32(r, "validatedTopologyEpoch");
       return true;
     case 1:
-      m.lastAssignmentConfigs = orNull(
+      m.lastAssignmentConfigs = readStreamsGroupMetadataValueLastAssignmentConfigList(
+        r,
         readNullableCount(r, "lastAssignmentConfigs", COMPACT, 3),
-        (n) => readStreamsGroupMetadataValueLastAssignmentConfigList(r, n),
       );
       return true;
     case 2:

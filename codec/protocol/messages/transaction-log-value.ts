@@ -21,7 +21,6 @@ import {
   type InvalidText,
   type MessageCodec,
   MINUS_ONE,
-  orNull,
   putInt32,
   putInt64,
   putInt8,
@@ -402,9 +401,10 @@ function readTransactionLogValue(r: Reader, version: number): TransactionLogValu
     nextProducerEpoch: -1,
     transactionTimeoutMs: readInt32(r, "transactionTimeoutMs"),
     transactionStatus: readInt8(r, "transactionStatus"),
-    transactionPartitions: orNull(
+    transactionPartitions: readTransactionLogValuePartitionsSchemaList(
+      r,
       readNullableCount(r, "transactionPartitions", flexible, version >= 1 ? 3 : 6),
-      (n) => readTransactionLogValuePartitionsSchemaList(r, n, version),
+      version,
     ),
     transactionLastUpdateTimestampMs: readInt64(r, "transactionLastUpdateTimestampMs"),
     transactionStartTimestampMs: readInt64(r, "transactionStartTimestampMs"),

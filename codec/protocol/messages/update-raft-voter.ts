@@ -675,7 +675,7 @@ function readUpdateRaftVoterResponse(r: Reader): UpdateRaftVoterResponse {
   const m: UpdateRaftVoterResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
-    currentLeader: newUpdateRaftVoterResponseCurrentLeader(),
+    currentLeader: { leaderId: -1, leaderEpoch: -1, host: "", port: 0 },
   };
   readTags(r, m, readUpdateRaftVoterResponseTag);
   return m;

@@ -26,19 +26,20 @@ export function readNullableCount(r: Reader, key: Key, compact: boolean, min: nu
   return n;
 }
 
-/** Returns `null` if the count `n` is -1, and `read(n)` otherwise. */
+/** Returns `null` if `n` is -1, and else `read(n)`. Code that users have generated may call it. */
 export function orNull<T>(n: number, read: (n: number) => T): T | null {
   return n < 0 ? null : read(n);
 }
 
 /**
- * Allocates an array for `n` elements of `cost` heap bytes each, to be filled in order.
+ * Allocates an array for `n` elements of `cost` heap bytes each, to be filled in order. For the
+ * count -1 it returns `null`, which only the reader of a nullable field can get.
  *
  * Up to four elements are preallocated exactly, which saves time and memory. Longer arrays grow as
  * elements are read, so a forged count cannot cause a large allocation.
  */
 export function allocateList<T>(r: Reader, n: number, cost: number): T[] {
-  if (n === 0) return EMPTY as never[]; // The caller has no elements to store.
+  if (n <= 0) return (n === 0 ? EMPTY : null) as never[]; // The caller has no elements to store.
   r.charge(LIST_COST + n * cost + (n > 4 ? GROWTH_COST : 0), n);
   if (n > 4) return [];
   return new Array(n);

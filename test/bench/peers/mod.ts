@@ -5,6 +5,7 @@ import { createRequire } from "node:module";
 
 export * as kafkatsClient from "@kafkats/client";
 export * as platformatic from "@platformatic/kafka";
+export * as platformaticApis from "@platformatic/kafka/apis";
 export * as lz4 from "lz4-napi";
 export * as snappy from "snappy";
 

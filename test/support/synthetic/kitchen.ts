@@ -14,7 +14,6 @@ import {
   type InvalidText,
   type Key,
   type MessageCodec,
-  orNull,
   putBool,
   putFloat64,
   putInt16,
@@ -357,9 +356,10 @@ function readKitchen(r: Reader, version: number): Kitchen {
     b: readBytes(r, "b", flexible),
     nB: readNullableBytes(r, "nB", flexible),
     aI: readInt32s(r, "aI", flexible),
-    nAS: orNull(
+    nAS: readList(
+      r,
       readNullableCount(r, "nAS", flexible, version >= 1 ? 1 : 2),
-      (n) => readList(r, n, (r, i) => readString(r, i, flexible)),
+      (r, i) => readString(r, i, flexible),
     ),
     st: readKitchenInner(r, "st", version),
     nSt: readPresence(r, "nSt") ? readKitchenInner2(r, "nSt", version) : null,

@@ -11,7 +11,6 @@ import {
   type InvalidText,
   type Key,
   type MessageCodec,
-  orNull,
   readBool,
   readBytes,
   type Reader,
@@ -181,7 +180,7 @@ function readPrim(r: Reader, version: number): Prim {
     s: readString(r, "s", flexible),
     n: readNullableString(r, "n", flexible),
     b: readBytes(r, "b", flexible),
-    l: orNull(readNullableCount(r, "l", flexible, 4), (n) => readList(r, n, readInt32)),
+    l: readList(r, readNullableCount(r, "l", flexible, 4), readInt32),
     p: readPresence(r, "p") ? readPrimPoint(r, "p", version) : null,
   };
   if (flexible) readTags(r, m);
