@@ -1,5 +1,5 @@
 // Turns the messages of the tracing channels into spans. The names are those of OpenTelemetry's
-// semantic conventions for messaging: https://opentelemetry.io/docs/specs/semconv/messaging/kafka/
+// semantic conventions for messaging, in version 1.43.
 
 import type { ConsumerRecord, ProcessTrace } from "../client/consumer/types.ts";
 import { getMessage } from "../client/machine/failure.ts";

@@ -42,7 +42,7 @@ download_jars() {   # VERSION
   command -v mvn >/dev/null || die "cannot download Kafka's jars without Maven; put mvn on the PATH"
   if is_before "$1" 2.4; then
     scala=2.12
-    # These releases come with ZooKeeper 3.4, whose client does not work on Java 17.
+    # These releases come with ZooKeeper 3.4, whose client does not work on a current Java.
     artifacts+=(org.apache.zookeeper:zookeeper:3.5.9)
   fi
   artifacts+=("org.apache.kafka:kafka_$scala:$1")
