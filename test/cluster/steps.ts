@@ -175,7 +175,8 @@ async function manageGroup(session: Session): Promise<void> {
   const { topic } = session.site;
   const [reset] = await admin.resetOffsets(groupId, { topic, partitions: [0], to: "end" });
   const { offsets } = await admin.describeGroup(groupId);
-  expectValues("the committed offsets", offsets.map((it) => it.committed), [reset!.offset]);
+  const committed = offsets.flatMap((it) => it.committed ?? []);
+  expectValues("the committed offsets", committed, [reset!.offset]);
   const listed = (await admin.listGroups()).map((it) => it.groupId).filter((id) => id === groupId);
   expectValues("the listed groups", listed, [groupId]);
 }

@@ -113,6 +113,10 @@ function isPlausible(value: unknown, fieldName = ""): boolean {
 function isEqual(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true;
   if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return false;
+  if (ArrayBuffer.isView(a) && ArrayBuffer.isView(b)) {
+    // Both are views of one frame, unless they are empty.
+    return a.byteLength === b.byteLength && (a.byteLength === 0 || a.byteOffset === b.byteOffset);
+  }
   for (const name in a) if (!isEqual((a as Struct)[name], (b as Struct)[name])) return false;
   return Object.keys(a).length === Object.keys(b).length;
 }

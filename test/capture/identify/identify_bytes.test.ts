@@ -698,6 +698,11 @@ describe("A named body with stray bytes", () => {
     });
   }
 
+  it("is not what a frame without its size is taken for", async () => {
+    const [line] = await describeAll(fromHex("00000000 00000000 001b 0a"), "HeartbeatResponse:1");
+    expect(line).toMatch("the size prefix is missing; 1 byte");
+  });
+
   it("is not what a frame that was cut is taken for", async () => {
     const [line] = await describeAll(heartbeatResponse.subarray(0, -2), "HeartbeatResponse:3");
     expect(line).toMatch("the size prefix is 10");

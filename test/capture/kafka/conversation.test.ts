@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { type CaptureOptions, KafkaTracker } from "kafka-wire/capture";
-import { ApiKey, createRegistry, registry } from "kafka-wire/messages";
+import { encodeResponseFrame } from "kafka-wire";
+import { ApiKey, createRegistry, FetchServer, registry } from "kafka-wire/messages";
 import { inferResponseApi, toVersionKey } from "../../../codec/capture/kafka/inference.ts";
 import { concat } from "../../support/bytes.ts";
 import {
@@ -165,6 +166,15 @@ describe("Responses without a request", () => {
       createCaptureOnOtherPort({ responses: apiVersions }, false),
     );
     expect(lines[1]).toBe("2 0 < ApiVersions 3 #4, inferred");
+  });
+
+  it("are inferred without a look at each byte of their records", () => {
+    const records = new Uint8Array(50 << 20);
+    const partitions = [{ partitionIndex: 0, highWatermark: 0n, records }];
+    const message = { responses: [{ partitions }] };
+    const frame = encodeResponseFrame(FetchServer, { correlationId: 1 }, message, 17);
+    const candidates = [16, 17].map((version) => toVersionKey(ApiKey.Fetch, version));
+    expect(inferResponseApi(frame, [candidates], registry)).toEqual([ApiKey.Fetch, 16]);
   });
 
   it("stay orphans if several APIs match", () => {

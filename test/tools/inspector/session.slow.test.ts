@@ -722,12 +722,24 @@ describe("Stop", () => {
         const { headline, findings } = session.getFindings();
         expect(headline).toContain("Reading was stopped");
         expect(last!.emptyNotice!.join()).toContain("Reading was stopped");
+        expect(session.getSummary().join()).toContain("Reading was stopped");
         const shown = [findings, last!.emptyNotice, session.getSummary()];
         if (rows.length > 0) shown.push(await session.getPods());
         expect(JSON.stringify(shown)).not.toMatch(/truncated|corrupt|interface/);
       });
     }
   }
+
+  it("leaves the summary of a segment's first part, with a note", async () => {
+    const session = new Session(OPTIONS, ({ phase }) => phase === "reading" && cancel());
+    let cancel = () => {
+      if (session.getRows(0, 1).length === 0) return;
+      cancel = () => {};
+      session.cancel();
+    };
+    await session.read(new Blob(Array(300).fill(SEGMENT)));
+    expect(session.getSummary().join()).toMatch(/batches.*Reading was stopped/);
+  });
 
   it("says that the result of a filter is partial, until it is applied again", async () => {
     let last: Progress | undefined;

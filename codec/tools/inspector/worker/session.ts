@@ -168,8 +168,9 @@ export class Session implements SessionApi {
       keyLog: "a key log file dropped on this page",
     };
     const summary = this.#isIdentified ? undefined : this.#summary?.read();
-    const isStopped = this.#state === "stopped";
-    if (isStopped) this.#emptyReasons = summary?.apis.length ? [] : [STOPPED];
+    // A log segment has neither times nor APIs.
+    const isEmpty = this.#timing ? !summary?.apis.length : this.#index.length === 0;
+    if (this.#state === "stopped") this.#emptyReasons = isEmpty ? [STOPPED] : [];
     else if (summary && isDamagedBeyondReading(summary)) this.#error = `The file is ${DAMAGED}`;
     else if (summary) this.#emptyReasons = explainEmptyCapture(summary, settings);
     this.#hasSkippedBodies = this.#options.decode === "headers" && Boolean(summary?.apis.length);
@@ -308,6 +309,7 @@ export class Session implements SessionApi {
   }
 
   getSummary(): string[] {
+    if (this.#emptyReasons.includes(STOPPED)) return [STOPPED];
     const summary = this.#summary?.read();
     const lines = summary ? formatSummary(this.#index.topics.labelSummary(summary)) : [];
     lines.push(
