@@ -707,4 +707,10 @@ describe("A named body with stray bytes", () => {
     const [line] = await describeAll(heartbeatResponse.subarray(0, -2), "HeartbeatResponse:3");
     expect(line).toMatch("the size prefix is 10");
   });
+
+  it("is not what a cut frame without its size prefix is taken for", async () => {
+    const bytes = response(ApiKey.Heartbeat, 4, 100_000, { errorCode: 27 }).subarray(4, -1);
+    const [line] = await describeAll(bytes, "HeartbeatResponse:4");
+    expect(line).toMatch("the size prefix is missing; taggedFields: expected");
+  });
 });

@@ -184,6 +184,22 @@ describe("Responses without a request", () => {
     candidates.push(toVersionKey(ApiKey.EndTxn, 1));
     expect(inferResponseApi(frame, [candidates], registry)).toBeUndefined();
   });
+
+  it("stay orphans if two APIs give the same message", () => {
+    const candidates = [ApiKey.Heartbeat, ApiKey.AddOffsetsToTxn].map((it) => toVersionKey(it, 1));
+    const frame = fromHex("0000000a 00000001 00000000 001b");
+    expect(inferResponseApi(frame, [candidates], registry)).toBeUndefined();
+  });
+
+  it("stay orphans if two versions of an API give different messages", () => {
+    // Version 0 reads an assignment of four bytes, and version 1 reads the error code 4.
+    const frame = fromHex("0000000e 00000001 0000 00000004 00000000");
+    const infer = (...versions: number[]) =>
+      inferResponseApi(frame, [versions.map((it) => toVersionKey(ApiKey.SyncGroup, it))], registry);
+    expect(infer(0)).toEqual([ApiKey.SyncGroup, 0]);
+    expect(infer(1)).toEqual([ApiKey.SyncGroup, 1]);
+    expect(infer(0, 1)).toBeUndefined();
+  });
 });
 
 describe("The warning about requests without a response", () => {

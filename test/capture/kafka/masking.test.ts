@@ -131,6 +131,27 @@ describe("A message with credentials", () => {
   });
 });
 
+describe("The client ID of a malformed request", () => {
+  const heartbeat = (clientId: string) =>
+    framed(buildRequest(ApiKey.Heartbeat, 0, 1, {}, clientId).subarray(4, -1));
+
+  it("is masked, also in the raw bytes, if text follows a control character", async () => {
+    for (const control of ["\0", "\n", "\r\n"]) {
+      const clientId = `app${control}${SECRET}`;
+      const [event] = await decodeSafely(["request", heartbeat(clientId)]);
+      expect(event!.header).toMatchObject({ clientId: `«${clientId.length} bytes»` });
+    }
+  });
+
+  it("is shown, also in the raw bytes, if it only ends with a line break", async () => {
+    for (const clientId of ["app\n", "app\r\n"]) {
+      const [event] = await decodeSafely(["request", heartbeat(clientId)]);
+      expect(event!.header).toMatchObject({ clientId });
+      expect(new TextDecoder().decode(event!.rawBytes)).toContain(clientId);
+    }
+  });
+});
+
 describe("showRecords", () => {
   it("masks a ConfigRecord even if the log is not recognised as the metadata log", async () => {
     const config = { resourceType: 4, resourceName: "1", name: "ssl.key.password", value: SECRET };

@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { decodeFetchResponse, encodeFetchResponse } from "kafka-wire/messages/fetch";
 import { decodeMetadataResponse } from "kafka-wire/messages/metadata";
+import { orNull } from "kafka-wire/runtime";
 import { detached } from "../../support/detached.ts";
 import { decodeKitchen, encodeKitchen } from "../../support/synthetic/kitchen.ts";
 import { allMessageVersions, type MessageVersion } from "../../support/plan.ts";
@@ -140,5 +142,27 @@ describe("DecodeOptions.allowTrailingBytes", () => {
     expect(errorMessage(() => decodeKitchen(more, 0))).toBe(
       `Cannot decode Kitchen at byte ${whole.length}: expected end of message, found ${whole.length} bytes`,
     );
+  });
+});
+
+describe("decodeFetchResponse()", () => {
+  it("gives each partition its own default structs, so changing one affects no other", () => {
+    const partitions = [0, 1].map((partitionIndex) => ({
+      partitionIndex,
+      highWatermark: 0n,
+      records: null,
+    }));
+    const body = encodeFetchResponse({ responses: [{ topic: "orders", partitions }] }, 12);
+    const structs = [body, body]
+      .flatMap((bytes) => decodeFetchResponse(bytes, 12).responses[0]!.partitions)
+      .flatMap((it) => [it.divergingEpoch, it.currentLeader, it.snapshotId]);
+    expect(new Set(structs).size).toBe(12);
+  });
+});
+
+describe("orNull(), which code from an earlier generator calls", () => {
+  it("distinguishes a null array from an empty one", () => {
+    const read = (n: number) => new Array(n).fill("a");
+    expect([-1, 0, 1].map((n) => orNull(n, read))).toEqual([null, [], ["a"]]);
   });
 });
