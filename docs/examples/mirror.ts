@@ -5,7 +5,7 @@
 //
 // The mirror stores nothing, but prints its progress: the topic's ID, and each partition's next
 // offset and last leader epoch. To start it again, pass the last line. That may repeat one batch of
-// each partition. Otherwise it starts at the beginning, and refuses a target that has had records.
+// each partition. Otherwise it starts at the beginning, and rejects a target that has had records.
 //
 // It stops if the source topic is recreated, gains partitions or loses records that were copied.
 

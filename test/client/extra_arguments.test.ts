@@ -4,7 +4,7 @@ import { scenario } from "../support/kit.ts";
 
 const RECORD = { topic: "orders", value: "x" };
 const EXTRA = { signal: AbortSignal.abort() };
-const refusal = (name: string) => ({
+const rejection = (name: string) => ({
   name: "OptionsError",
   message: expect.stringContaining(`${name}() takes`),
 });
@@ -17,20 +17,20 @@ scenario("an admin client changes nothing if it gets options that it does not ha
   await expect(
     loosen(admin, "createPartitions")([{ name: "orders", partitions: 6 }], { validateOnly: true }),
   )
-    .rejects.toMatchObject(refusal("createPartitions"));
+    .rejects.toMatchObject(rejection("createPartitions"));
   await expect(loosen(admin, "deleteTopics")(["orders"], { dryRun: true }))
-    .rejects.toMatchObject(refusal("deleteTopics"));
+    .rejects.toMatchObject(rejection("deleteTopics"));
   await expect(loosen(admin, "deleteTopics")(["orders"], 5_000, { dryRun: true }))
-    .rejects.toMatchObject(refusal("deleteTopics"));
+    .rejects.toMatchObject(rejection("deleteTopics"));
   expect(t.cluster.topic("orders")!.partitions).toHaveLength(2);
 });
 
 scenario("a producer and its transaction send nothing with such options", async (t) => {
   const producer = await t.connectProducer();
-  await expect(loosen(producer, "send")(RECORD, EXTRA)).rejects.toMatchObject(refusal("send"));
+  await expect(loosen(producer, "send")(RECORD, EXTRA)).rejects.toMatchObject(rejection("send"));
   const transactional = await t.connectProducer({ transactionalId: "t" });
   await expect(transactional.transaction((it) => loosen(it, "sendAll")([RECORD], EXTRA)))
-    .rejects.toMatchObject(refusal("sendAll"));
+    .rejects.toMatchObject(rejection("sendAll"));
   expect(t.count("Produce")).toBe(0);
 });
 
@@ -45,10 +45,10 @@ scenario("the other clients reject them too, and a synchronous method throws", a
       await t.connectBroker(),
     ]
   ) {
-    await expect(loosen(client, "close")({}, EXTRA)).rejects.toMatchObject(refusal("close"));
+    await expect(loosen(client, "close")({}, EXTRA)).rejects.toMatchObject(rejection("close"));
   }
   for (const name of Object.keys(kafka).filter((it) => it.startsWith("connect"))) {
-    await expect(loosen(kafka, name)({}, EXTRA)).rejects.toMatchObject(refusal(name));
+    await expect(loosen(kafka, name)({}, EXTRA)).rejects.toMatchObject(rejection(name));
   }
 });
 
@@ -63,6 +63,6 @@ scenario("a method can be passed to map, and to the forEach of a set", async (t)
 
 scenario("a method without parameters rejects an object, but not null", async (t) => {
   const listTopics = loosen(await t.connectAdmin(), "listTopics");
-  await expect(listTopics({ listInternal: true })).rejects.toMatchObject(refusal("listTopics"));
+  await expect(listTopics({ listInternal: true })).rejects.toMatchObject(rejection("listTopics"));
   expect(await listTopics(null)).toEqual(await listTopics());
 });

@@ -282,7 +282,7 @@ describe("mirror.ts", () => {
       "Was it recreated?",
     ]]
   ) {
-    it(`refuses to continue in a topic that was ${change} while it was stopped`, async () => {
+    it(`does not continue in a topic that was ${change} while it was stopped`, async () => {
       const { source, target, mirror } = await startCopying();
       await mirror.kill("SIGKILL");
       if (change === "truncated") source.truncate("orders", 0, 0n);

@@ -340,7 +340,7 @@ describe("kafka-wire proxy --pod", () => {
       "reports the pod blue, not red",
     ]]
   ) {
-    it(`refuses ${pod}`, async () => {
+    it(`rejects ${pod}`, async () => {
       const { bootstrapServers } = await startKafka({ brokers: [{ pod: "blue" }] });
       expect(await runCli(["proxy", "-b", bootstrapServers, "--port", "0", "--pod", pod!]))
         .toMatchObject({ status: 1, out: "", err: expect.stringContaining(problem!) });
