@@ -51,9 +51,11 @@ export class ConnectionWriter {
       this.#writePacket(direction, time, TcpFlag.PSH | TcpFlag.ACK, payload);
     }
     advance(direction === "request" ? this.#client : this.#server, missing);
-    // Without an acknowledgement, a reader could not tell that the last bytes are missing.
-    const peer = direction === "request" ? "response" : "request";
-    if (missing > 0) this.#writePacket(peer, time, TcpFlag.ACK);
+  }
+
+  /** Writes the peer's ACK of what was sent, which shows a reader that the last bytes are missing. */
+  acknowledge(direction: Direction, time: CaptureTime): void {
+    this.#writePacket(direction === "request" ? "response" : "request", time, TcpFlag.ACK);
   }
 
   /** Writes packets whose payload of `length` bytes is cut off, as by a snap length. */

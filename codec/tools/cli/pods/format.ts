@@ -3,8 +3,12 @@
 import { formatFirst, formatRange, formatString } from "../../../analysis/text/strings.ts";
 import { formatTable } from "../../../analysis/text/table.ts";
 import { formatCount, formatNumber } from "../../../capture/format.ts";
-import type { PodDescription, PodFinding, ReassignmentPlan } from "../../../proposals/pods/mod.ts";
-import type { KnownCluster } from "./cluster_collector.ts";
+import type {
+  PodCluster,
+  PodDescription,
+  PodFinding,
+  ReassignmentPlan,
+} from "../../../proposals/pods/mod.ts";
 
 /** The values of `canary.partition.interval` (0 disables canaries) and `canary.pod.name`. */
 export interface Canaries {
@@ -36,7 +40,7 @@ const ISSUE_DESCRIPTIONS: Readonly<Record<PodFinding["code"], string>> = {
 
 /** Returns the size of a cluster, such as `4 brokers in 2 pods, 1 topic, 4 partitions`. */
 export function formatClusterHeading(
-  { clusterId, brokers, topics }: KnownCluster,
+  { clusterId, brokers, topics }: PodCluster & { readonly clusterId: string | null },
   pods: readonly PodDescription[],
   includeId: boolean,
 ): string {

@@ -82,6 +82,7 @@ export async function exportConnectionFile(
       const missing = Math.max(0, index.columns.size.get(row) - bytes.length);
       writer.send(direction, time, bytes, cause === "snaplen" ? 0 : missing);
       if (cause === "snaplen") writer.sendCut(direction, time, missing);
+      else if (missing > 0) writer.acknowledge(direction, time);
     }
   }
   return {
