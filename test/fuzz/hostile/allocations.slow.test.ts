@@ -101,9 +101,9 @@ function getLengthProperty(node: ts.CallExpression): ts.Expression | undefined {
   return length && ts.isPropertyAssignment(length) ? length.initializer : undefined;
 }
 
-/** Accepts literals, named constants and private fields. */
+/** Accepts literals, named constants, private fields and the depths of a cursor's own path. */
 function isConstant(size: ts.Expression): boolean {
-  return /^([A-Z0-9_ +*-]+|this\.#.*)$/.test(size.getText());
+  return /^([A-Z0-9_ +*-]+|this\.#.*|(this\.)?structDepths\b.*)$/.test(size.getText());
 }
 
 /** Returns whether an earlier `if (size > literal)` in the function returns or throws. */

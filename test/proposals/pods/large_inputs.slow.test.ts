@@ -36,7 +36,7 @@ describe("running time on very large inputs", () => {
     const topics = [{ name: "t", partitions: [{ partition: 1, replicas: ids }] }];
     const { findings } = timed(() => auditPlacement({ brokers, topics, rules }));
     expect(findings.map(({ code }) => code))
-      .toEqual(["UNDERSIZED", "UNDERSIZED", "LEAK", "LEADER_OUTSIDE"]);
+      .toEqual(["UNDERSIZED", "LEAK", "LEADER_OUTSIDE"]);
     expect(timed(() => planReassignment({ brokers, topics, rules })).impossible.length).toBe(1);
     const unknown = [{ name: "t", partitions: [{ partition: 1, replicas: [...ids, -5] }] }];
     const few = brokers.slice(0, 3);

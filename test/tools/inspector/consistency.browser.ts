@@ -218,7 +218,8 @@ browserTest('An error of "Go to byte" ends with its event', async () => {
   await inspector.selectRow("BrokerRegistration v4");
   await inspector.submit("#goto", "99999");
   await expectText(inspector, "#goto-error", /Enter an offset/);
-  await inspector.selectRow("ApiVersions");
+  await inspector.page.locator("#events [data-index]", { hasNotText: "BrokerRegistration" }).last()
+    .click();
   await expectText(inspector, "#goto-error", /^$/);
 });
 
