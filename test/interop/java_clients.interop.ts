@@ -161,7 +161,8 @@ it("lag.ts prints what kafka-consumer-groups prints, and a consumer skips delete
     .map((line) => line.split(/ +/).slice(1, 6).join(" "));
   expect(expected).toHaveLength(4);
   const [, ...lag] = await Program.startExample("lag.ts", address, groupId).finish();
-  expect(lag.sort()).toEqual(expected.sort());
+  // Kafka's tool leaves out the partitions that have neither an offset nor a member.
+  expect(lag.sort()).toEqual([...expected, "lag-a 1 - 15 -", "lag-b 1 - 15 -"].sort());
 
   const deleted = [{ name: "lag-a", partitions: [{ partitionIndex: 0, offset: 5n }] }];
   await callUntilSuccess(client, DeleteRecords, { topics: deleted, timeoutMs: 30_000 });
