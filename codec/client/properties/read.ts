@@ -46,9 +46,8 @@ export interface ClientProperties extends ProducerOptions, Omit<ConsumerOptions,
  *
  * @param options `sasl` replaces the file's `sasl.*` properties, for a mechanism that needs code.
  * @throws {OptionsError} If a file cannot be read, a connection setting is invalid, or a security
- *   setting cannot be applied. For a JKS or PKCS12 store, the message has the commands that convert
- *   it. Also if the value of a known property is not UTF-8, or its name has the wrong case or
- *   punctuation.
+ *   setting cannot be applied, such as a JKS or PKCS12 store. Also if the value of a known property
+ *   is not UTF-8, or its name has the wrong case or punctuation.
  * @example
  * ```ts ignore
  * import { connectProducer } from "kafka-wire";

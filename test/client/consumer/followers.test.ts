@@ -63,7 +63,7 @@ describe("a consumer with a rack", () => {
     scenario(`reads from the leader if that is ${JSON.stringify(clientRack)}`, async (t) => {
       const reader = await t.start({ clientRack });
       expect(await findSource(t, reader)).toBe(LEADER);
-      const message = expect.stringMatching(/^No broker that is up .*"elsewhere".*"a","b","c"/);
+      const message = expect.stringMatching(/^No broker is up .*"elsewhere".*"a","b","c"/);
       const warning = { level: "warn", message };
       expect(reader.events("unknownRack")).toMatchObject(
         clientRack === "elsewhere" ? [warning] : [],

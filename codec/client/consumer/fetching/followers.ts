@@ -44,13 +44,9 @@ export class Followers {
     this.#context = context;
     if (clientRack === "" || racks.has(clientRack)) return;
     // Metadata leaves out the brokers that are down.
-    const message =
-      `No broker that is up is in the rack ${
-        JSON.stringify(clientRack)
-      } of clientRack, so records ` +
-      `come from other racks. Those with a running broker are ${
-        JSON.stringify([...racks].sort())
-      }.`;
+    const [own, others] = [JSON.stringify(clientRack), JSON.stringify([...racks].sort())];
+    const message = `No broker is up in the rack ${own} of clientRack, so records come from ` +
+      `other racks. The brokers that are up are in ${others}.`;
     context.emit({ type: "unknownRack", level: "warn", message });
   }
 
