@@ -46,6 +46,14 @@ describe("the bytes after the last whole batch", () => {
     }
   });
 
+  it("count as masked by an export only if all the bytes are asterisks", () => {
+    expect(produce(new Uint8Array(batch.length).fill(0x2a))).toMatchObject({
+      batches: 0,
+      reasons: [],
+    });
+    expect(produce(createBatch("*"))).toEqual({ batches: 1, reasons: [] });
+  });
+
   it("are an issue if they are zeros or invalid", () => {
     for (const byte of [0, 255]) {
       const records = concat(batch, new Uint8Array(30).fill(byte));

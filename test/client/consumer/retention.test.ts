@@ -296,6 +296,20 @@ describe("close does not blame the revocation", () => {
     await failAfter(expire);
     const { message } = await catchClientError(consumer.close());
     expect([t.committed(), message]).toEqual([0, expect.stringContaining("TOPIC_AUTHORIZ")]);
+    expect(message).not.toMatch(/revoked|delivered again/);
+  });
+
+  scenario("if the commit that follows a reset keeps failing", async (t) => {
+    const options = { ...EAGER, ...RARE_COMMITS, autoOffsetReset: "earliest" } as const;
+    const { reader, consumer } = await readTen(t, options);
+    t.fail("OffsetCommit", "COORDINATOR_LOAD_IN_PROGRESS", ALWAYS);
+    consumer.pause(P0);
+    await t.sleep(600);
+    expire(t);
+    consumer.resume(P0);
+    await t.untilEqual(() => reader.offsets().at(-1), 19);
+    const { message } = await catchClientError(consumer.close());
+    expect(message).toContain("COORDINATOR_LOAD_IN_PROGRESS");
   });
 
   scenario("if retention passes the consumer during its last commit", async (t) => {

@@ -4,8 +4,8 @@ import { Buffer } from "node:buffer";
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { type CaptureEvent, type CaptureOptions, decodeCapture } from "kafka-wire/capture";
-import { encodeRequestFrame, Metadata } from "kafka-wire";
-import { ApiKey, registry } from "kafka-wire/messages";
+import { encodeRequestFrame, encodeResponseFrame, Metadata } from "kafka-wire";
+import { ApiKey, MetadataServer, registry } from "kafka-wire/messages";
 import { Session } from "../../../codec/tools/inspector/worker/session.ts";
 import { conversation, pcapFile } from "../../support/capture_writer.ts";
 import { request, response } from "../cli/frames.ts";
@@ -135,4 +135,53 @@ describe("An export", () => {
       expect(Buffer.from(data as Uint8Array).includes("ssssssss")).toBe(false);
     });
   }
+
+  /** Returns the export of a file's only connection, whose event 2 is a frame. */
+  async function exportFile(file: Uint8Array, redact = true): Promise<Buffer> {
+    const session = new Session({ ...OPTIONS, redact }, () => {});
+    await session.read(new Blob([new Uint8Array(file)]));
+    return Buffer.from((await session.exportEvent(2, "pcapng")).data as Uint8Array);
+  }
+
+  it("keeps the tagged fields of a header if secrets are shown", async () => {
+    const frame = withTag(20);
+    const exported = await exportFile(createCapture(frame), false);
+    expect(exported.toString("hex")).toContain(Buffer.from(frame).toString("hex"));
+  });
+
+  it("has a readable response if the tagged fields of its header are masked", async () => {
+    const unknownTaggedFields = [{ tag: 7, data: new Uint8Array(20).fill(0x73) }];
+    const header = { correlationId: 1, unknownTaggedFields };
+    const body = { brokers: [], clusterId: "c", topics: [] };
+    const responses = [encodeResponseFrame(MetadataServer, header, body, 12)];
+    const exported = await exportFile(pcapFile(conversation({ requests: [plain], responses })));
+    const [events] = await readConnections(exported, {});
+    expect(events!.find((it) => "header" in it && it.direction === "response"))
+      .toMatchObject({ kind: "message", message: { clusterId: "c" } });
+    expect(exported.includes("ssssssss")).toBe(false);
+  });
+
+  it("has the gap of a capture that ends inside a request header", async () => {
+    const packets = conversation({
+      requests: [plain, plain.subarray(0, 6)],
+      responses: [response(ApiKey.Metadata, 12, 1, {})],
+      fin: false,
+    });
+    const [events] = await readConnections(await exportFile(pcapFile(packets)), {});
+    expect(events!.filter((it) => it.kind === "gap"))
+      .toMatchObject([{ cause: "capture-end", bytes: 6 }]);
+  });
+
+  it("has the gap of a last request that only its acknowledgement reveals", async () => {
+    const packets = conversation({
+      requests: [plain, plain],
+      responses: [1, 2].map((id) => response(ApiKey.Metadata, 12, id, {})),
+      fin: false,
+    });
+    const lost = packets.findLast((it) => Buffer.from(it.data).includes(plain));
+    const file = pcapFile(packets.filter((it) => it !== lost));
+    const [events] = await readConnections(await exportFile(file), {});
+    expect(events!.filter((it) => it.kind === "gap"))
+      .toMatchObject([{ cause: "lost-segment", bytes: plain.length }]);
+  });
 });

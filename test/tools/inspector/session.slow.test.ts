@@ -5,6 +5,7 @@ import { gunzipSync, gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import type { CaptureSummary } from "kafka-wire/analysis";
 import { ApiKey, ErrorCode } from "kafka-wire/messages";
+import { encodeBatch } from "../../../codec/protocol/records/mod.ts";
 import { createPayloadView } from "../../../codec/tools/inspector/page/payload.ts";
 import {
   ALL_EVENTS,
@@ -638,6 +639,21 @@ describe("The record viewer", () => {
     expect(session.getRecord(1).description).toContain(`offset ${offset} `);
   });
 
+  it("names the offsets of a damaged batch from both sides", async () => {
+    const record = { key: null, value: utf8("a"), timestamp: 0n };
+    const [first, damaged, last] = await Promise.all(
+      [0n, 2n, 4n].map((baseOffset) => encodeBatch({ baseOffset, records: [record, record] })),
+    );
+    damaged!.fill(0xff, 61); // After the header.
+    const session = await openSession(concat(first!, damaged!, last!));
+    const records = listRows(session).filter((row) => row.isNested);
+    const [before, after] = [records[1]!.id, records[2]!.id];
+    const damage = "Offsets 2 to 3 cannot be read.";
+    const { previous, next } = await session.selectEvent(before);
+    expect([previous, next]).toEqual([{}, { record: after, damage }]);
+    expect((await session.selectEvent(after)).previous).toEqual({ record: before, damage });
+  });
+
   it("indents JSON without changing its numbers, strings or keys", () => {
     const json = '{"b":9007199254740993,"1":[1.10,{ }],"b" : "\\",{ \\\\"}';
     expect(createPayloadView(utf8(json), true).shown).toBe(
@@ -695,6 +711,24 @@ describe("a corrupt batch in the inspector", () => {
   });
 });
 
+it("The pods report includes a response that is decoded only at the end of the file", async () => {
+  const brokers = [{ nodeId: 1, host: "a", port: 9092 }];
+  const packets = conversation({
+    requests: [1, 2].map((id) => request(ApiKey.Metadata, 12, id, {})),
+    responses: [
+      response(ApiKey.Metadata, 12, 1, {}),
+      response(ApiKey.Metadata, 12, 2, { brokers }),
+    ],
+    fin: false,
+  });
+  // The second response waits behind the first, which the capture has lost.
+  const first = response(ApiKey.Metadata, 12, 1, {});
+  const session = await openSession(
+    pcapFile(packets.filter((it) => !Buffer.from(it.data).includes(first))),
+  );
+  expect((await session.getPods()).join()).toContain("1 broker");
+});
+
 it("A gzipped file without contents gets a message", async () => {
   expect((await show(gzipSync(""))).error).toMatch(/empty/);
 });
@@ -739,6 +773,19 @@ describe("Stop", () => {
     };
     await session.read(new Blob(Array(300).fill(SEGMENT)));
     expect(session.getSummary().join()).toMatch(/batches.*Reading was stopped/);
+  });
+
+  it("is no error if a filter is stopped while it waits for the rest of a frame", async () => {
+    const large = createProduceRequest(1, 1, new Uint8Array(100_000));
+    let last: Progress | undefined;
+    const session = new Session(OPTIONS, (progress) => last = progress);
+    await session.read(new Blob([pcapFile(conversation({ requests: [large], handshake: false }))]));
+    const filter = "message.acks==1";
+    listRows(session, { filter });
+    session.cancel();
+    listRows(session, { filter });
+    await eventually(() => expect(last).toMatchObject({ phase: "done", rowCount: 1 }));
+    expect(last!.error).toBeUndefined();
   });
 
   it("says that the result of a filter is partial, until it is applied again", async () => {
