@@ -698,6 +698,11 @@ describe("A named body with stray bytes", () => {
     });
   }
 
+  it("is that body, if a frame would have an error code that Kafka lacks", async () => {
+    const [line] = await describeAll(fromHex("00000000 001b 0d0a0d0a"), "HeartbeatResponse:3");
+    expect(line).toMatch("and the header are missing; 4 bytes");
+  });
+
   it("is not what a frame without its size is taken for", async () => {
     const [line] = await describeAll(fromHex("00000000 00000000 001b 0a"), "HeartbeatResponse:1");
     expect(line).toMatch("the size prefix is missing; 1 byte");

@@ -4,6 +4,7 @@
 import { describe, expect, it } from "vitest";
 import { identifyBytes, type IdentifyOptions } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
+import { readApiKey, readApiVersion } from "../../../codec/capture/kafka/header.ts";
 import { ALL_EVENTS, type FieldNode } from "../../../codec/tools/inspector/protocol.ts";
 import { Session } from "../../../codec/tools/inspector/worker/session.ts";
 import { BYTES, leaks } from "../../fuzz/hostile/secrets.ts";
@@ -291,6 +292,28 @@ describe("Masking of identified bytes", () => {
       const first = frames.at(-1)![0] === "request" ? heartbeatRequest(9) : heartbeatResponse(9);
       return [concat(first, frame.subarray(0, frame.length - new Random(hashSeed(name)).below(2)))];
     }, renderCli);
+    expect(found).toEqual([]);
+  });
+
+  it("hides the secret of a named body that is cut at either end or has stray bytes", async () => {
+    const found: string[] = [];
+    for (
+      const { frames } of samples.filter(({ name }) =>
+        /^(SaslAuthenticate|Renew|Expire)/.test(name)
+      )
+    ) {
+      const [direction, frame] = frames.at(-1)!;
+      const request = frames.findLast(([direction]) => direction === "request")![1];
+      const codec = registry.api(readApiKey(request))![direction];
+      const as = `${codec.name}:${readApiVersion(request)}`;
+      const [whole] = await identifyBytes(frame, registry, { as });
+      const body = frame.subarray(whole!.event!.bodyStart);
+      for (const n of [1, 4, 8, 12]) {
+        for (const bytes of [concat(body, new Uint8Array(n)), body.slice(0, -n), body.slice(n)]) {
+          if (leaks(await renderReadings(bytes, { as }))) found.push(`${as}: ${toHex(bytes)}`);
+        }
+      }
+    }
     expect(found).toEqual([]);
   });
 
