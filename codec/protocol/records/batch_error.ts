@@ -3,8 +3,10 @@
 import { DecodeError, type DecodeErrorDetails } from "../wire/errors.ts";
 import type { Batch } from "./batch.ts";
 
-/** The position of a batch in the input and in the partition. */
-export type BatchLocation = Pick<Batch, "offset" | "baseOffset" | "lastOffset">;
+/** The position of a batch in the input and, as far as its header can be read, in the partition. */
+export type BatchLocation =
+  & Pick<Batch, "offset">
+  & Partial<Pick<Batch, "baseOffset" | "lastOffset">>;
 
 /** Returns an error whose message ends with the location of the batch. */
 export function batchError(
@@ -13,8 +15,10 @@ export function batchError(
 ): DecodeError {
   // After a corrupt length, the "header" is part of a record, whose bytes must not be printed.
   const isOffset = Number.isSafeInteger(Number(baseOffset));
-  const offsets = isOffset ? `, offsets ${baseOffset} to ${lastOffset}` : "";
-  const location = `batch at byte ${offset}${offsets}`;
+  const range = lastOffset === undefined
+    ? `base offset ${baseOffset}`
+    : `offsets ${baseOffset} to ${lastOffset}`;
+  const location = `batch at byte ${offset}${isOffset ? `, ${range}` : ""}`;
   const problem = `${details.problem} (${location})`;
   return new DecodeError({ ...details, subject: "Batch", problem });
 }

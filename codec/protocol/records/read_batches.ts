@@ -109,8 +109,7 @@ export function readBatchSize(view: DataView, offset: number, viewOffset = 0): n
   const min = MIN_LENGTHS[magic];
   if (min !== undefined && length >= min) return hasMagic ? LOG_OVERHEAD + length : Infinity;
 
-  const baseOffset = view.getBigInt64(offset);
-  const location = { offset: viewOffset + offset, baseOffset, lastOffset: baseOffset };
+  const location = { offset: viewOffset + offset, baseOffset: view.getBigInt64(offset) };
   throw min === undefined
     ? rangeError(location, "magic", "0 to 2", magic)
     : rangeError(location, "batchLength", `at least ${min}`, length);

@@ -124,7 +124,8 @@ export class SegmentScanner {
       const zeros = (n < 0 ? bytes.length : n) - LOG_OVERHEAD + 1;
       window.consume(Math.max(0, zeros));
       if (n >= 0) {
-        const error = this.#lengthError(`expected at least ${MIN_LENGTHS[0]}, found 0`);
+        const problem = `expected at least ${MIN_LENGTHS[0]}, found 0`;
+        const error = headerError({ offset: fileOffset }, "batchLength", problem);
         return await this.#resynchronize(error, fileOffset);
       }
     }
@@ -137,8 +138,8 @@ export class SegmentScanner {
   /** Returns an error for the length field of the batch at the start of the window. */
   #lengthError(problem: string): DecodeError {
     const { offset, bytes } = this.#window;
-    const baseOffset = bytes.length < 8 ? 0n : toDataView(bytes).getBigInt64(0);
-    return headerError({ offset, baseOffset, lastOffset: baseOffset }, "batchLength", problem);
+    const baseOffset = toDataView(bytes).getBigInt64(0);
+    return headerError({ offset, baseOffset }, "batchLength", problem);
   }
 
   /** Skips to the next valid batch, but not past the file offset `limit`, and reports the skipped region. */

@@ -180,9 +180,10 @@ describe("readBatches() with magic 0 and 1", () => {
     ] as const
   ) {
     it(`rejects ${what}`, () => {
+      const offsets = message.startsWith("batchLength") ? "base offset \\d" : "offsets \\d to";
       expect(String(outcome(() => [...readBatches(bytes)]))).toMatch(
         new RegExp(
-          `^DecodeError: Cannot decode Batch.${message} \\(batch at byte 0, offsets \\d to`,
+          `^DecodeError: Cannot decode Batch.${message} \\(batch at byte 0, ${offsets}`,
         ),
       );
     });

@@ -75,7 +75,7 @@ describe("readBatches()", () => {
     for (const [hex, magic] of [["ff", -1], ["03", 3], ["7f", 127], ["80", -128]] as const) {
       expect(getMessage(patch(concat(leaderChange, twoRecords), 91 + 16, hex))).toBe(
         `Cannot decode Batch.magic at byte 91: expected 0 to 2, found ${magic} ` +
-          "(batch at byte 91, offsets 1 to 1)",
+          "(batch at byte 91, base offset 1)",
       );
     }
   });
@@ -153,7 +153,7 @@ describe("readBatches()", () => {
     for (const length of [-2_147_483_648, -1, 0, 1, 13]) {
       expect(getMessage(patch(leaderChange, 8, hexInt32(length)))).toBe(
         `Cannot decode Batch.batchLength at byte 0: expected at least 14, found ${length} ` +
-          "(batch at byte 0, offsets 0 to 0)",
+          "(batch at byte 0, base offset 0)",
       );
       expect(getMessage(patch(twoRecords, 8, hexInt32(length)).subarray(0, 12))).toContain(
         "least 14",

@@ -188,8 +188,12 @@ describe("readSegment() with a corrupt log", () => {
       broken[at] = 0x80;
       const [warning] = warningsIn(await readEvents(concat(first, broken, third)));
       expect(warning!.text).toContain(`Batch.${field} at byte ${first.length}:`);
-      expect(warning!.text).toContain(`(batch at byte ${first.length},`);
+      expect(warning!.text).toContain(`(batch at byte ${first.length}, base offset 10)`);
     }
+  });
+  it("names no offset for a batch that has been overwritten with zeros", async () => {
+    const [warning] = warningsIn(await readEvents(concat(first, new Uint8Array(107), third)));
+    expect(warning!.text).toContain(`found 0 (batch at byte ${first.length})`);
   });
   it("skips a batch with a corrupt length or magic", async () => {
     for (const [at, value] of [[8, 0x80], [11, 13], [8, 0x7f], [16, 3], [16, 0xff]] as const) {
