@@ -119,6 +119,8 @@ export interface Progress {
   readonly eventCount: number;
   /** Absent without packet times, as in log segments and pasted frames. */
   readonly timing?: Timing | undefined;
+  /** Whether the source is a log segment or snapshot. */
+  readonly isLog?: boolean;
   /** The tabs that have something to show. */
   readonly tabs: readonly Tab[];
   /** Whether the source may be a single message, which the user can then name. */

@@ -192,7 +192,9 @@ browserTest("The record viewer names the offsets that it skips, and what it save
   for (const offset of [1, 4]) {
     await page.click("#record-next");
     await inspector.waitForText("#record-description", `offset ${offset}`);
-    expect(await inspector.getText("#record-damage")).toBe("Offsets 2 to 3 cannot be read.");
+    expect(await inspector.getText("#record-damage")).toBe(
+      "The records between offsets 1 and 4 cannot be read.",
+    );
   }
   await page.click("#record-reveal");
   for (const part of ["Key", "Value"]) {
@@ -200,6 +202,18 @@ browserTest("The record viewer names the offsets that it skips, and what it save
     await page.click(`[aria-label="Save ${part}"]`);
     expect((await saving).suggestedFilename()).toBe(`record-${part.toLowerCase()}.bin`);
   }
+});
+
+browserTest("A segment that starts with damage still has the column of offsets", async () => {
+  const inspector = await openInspector();
+  const records = [{ value: utf8("a"), timestamp: 0n }];
+  const batches = await Promise.all(
+    [0n, 1n].map((baseOffset) => encodeBatch({ baseOffset, records })),
+  );
+  batches[0]![8] = 0x7f; // The length.
+  await inspector.drop({ name: "0.log", bytes: concat(...batches) });
+  await inspector.waitUntilRead();
+  await expectText(inspector, "#events .grid-header .time", /^Offset$/);
 });
 
 browserTest("A wrong file leaves the shown one in view", async () => {

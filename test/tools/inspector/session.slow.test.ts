@@ -648,7 +648,7 @@ describe("The record viewer", () => {
     const session = await openSession(concat(first!, damaged!, last!));
     const records = listRows(session).filter((row) => row.isNested);
     const [before, after] = [records[1]!.id, records[2]!.id];
-    const damage = "Offsets 2 to 3 cannot be read.";
+    const damage = "The records between offsets 1 and 4 cannot be read.";
     const { previous, next } = await session.selectEvent(before);
     expect([previous, next]).toEqual([{}, { record: after, damage }]);
     expect((await session.selectEvent(after)).previous).toEqual({ record: before, damage });

@@ -104,7 +104,10 @@ export class EventList {
       if (state.position >= 0 && previous.position < 0) this.#list.scrollNearTop(state.position);
       else if (state.position >= 0) this.#list.scrollTo(state.position);
       this.#renderRows();
-    } else if (state.finding !== previous.finding || progress?.timing !== oldProgress?.timing) {
+    } else if (
+      state.finding !== previous.finding || progress?.timing !== oldProgress?.timing ||
+      progress?.isLog !== oldProgress?.isLog
+    ) {
       this.#renderRows();
     }
   }
@@ -120,14 +123,12 @@ export class EventList {
 
   #renderRows(): void {
     // A log segment has offsets instead of times, and no connection columns.
-    const firstKind = this.#rows.get(0)?.kind;
-    const isLog = firstKind === "batch" || firstKind === "record";
+    const { isLog = false, timing } = getCurrentSource(this.#actions.state)?.progress ?? {};
     this.#element.classList.toggle("is-log", isLog);
     setText(
       this.#element.querySelector(".grid-header .time")!,
       isLog ? "Offset" : "Time (s)",
     );
-    const timing = getCurrentSource(this.#actions.state)?.progress.timing;
     this.#element.classList.toggle("has-no-times", !timing);
     if (timing) setText(this.#element.querySelector(".clock")!, formatTimeZone(timing));
     this.#list.render();

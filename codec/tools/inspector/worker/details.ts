@@ -319,10 +319,11 @@ function findNeighbour(
   const record = row >= 0 && row < index.length ? id.get(row) : undefined;
   const own = records.at(step > 0 ? -1 : 0)?.offset;
   if (!isDamaged || own === undefined) return { record };
-  const ends = [Number(own) + step, logOffset.get(row) - step];
+  // In a compacted log, not all offsets in between have records.
+  const ends = [Number(own), logOffset.get(row)];
   const offsets = record === undefined
     ? `The records ${step > 0 ? "after" : "before"} offset ${own}`
-    : `Offsets ${Math.min(...ends)} to ${Math.max(...ends)}`;
+    : `The records between offsets ${Math.min(...ends)} and ${Math.max(...ends)}`;
   return { record, damage: `${offsets} cannot be read.` };
 }
 

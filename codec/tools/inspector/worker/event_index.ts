@@ -127,7 +127,9 @@ export class EventIndex {
   /** The rows of the requests that keep a member in its group, by member ID. */
   readonly requestsByMember = new Map<string, number[]>();
   length = 0;
-  /** Whether the source is a segment or snapshot of the metadata log. */
+  /** Whether the source is a segment or snapshot. */
+  isLog = false;
+  /** Whether it is one of the metadata log. */
   isMetadataLog = false;
   /** The time of the first packet, or without packets, of the first event. */
   startTime: CaptureTime | undefined;
@@ -322,6 +324,7 @@ export class EventIndex {
 
   #addBatch(row: number, event: LogBatchEvent): void {
     const { columns } = this;
+    this.isLog = true;
     columns.position.set(row, event.fileOffset);
     columns.logOffset.set(row, Number(event.baseOffset));
     columns.recordCount.set(row, event.count ?? 0);

@@ -508,6 +508,7 @@ export class Session implements SessionApi {
       totalBytes: this.#totalBytes,
       eventCount: this.#index.length,
       timing: this.#timing,
+      isLog: this.#index.isLog,
       tabs: this.#tabs,
       canBeNamed: this.#canBeNamed,
       rowCount: this.#list.length,
