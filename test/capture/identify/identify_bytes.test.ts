@@ -689,6 +689,23 @@ describe("identifyBytes with other bytes", () => {
   });
 });
 
+describe("A named frame is not taken for a body", () => {
+  it("if it has records, and a wrong length of the client ID", async () => {
+    const bytes = request(ApiKey.Produce, 7, 7, { acks: -1, timeoutMs: 1_000, topicData: [] });
+    bytes[12] = 0x7f;
+    const [line] = await describeAll(bytes, "ProduceRequest:7");
+    expect(line).toMatch("ProduceRequest 7; the header's clientId at offset 12");
+  });
+
+  for (const id of [0, 7]) {
+    it(`if it has an unknown error code, no size and the correlation ID ${id}`, async () => {
+      const bytes = response(ApiKey.Heartbeat, 3, id, { errorCode: 3_338 }).subarray(4);
+      const [line] = await describeAll(bytes, "HeartbeatResponse:3");
+      expect(line).toBe("HeartbeatResponse 3; the size prefix is missing");
+    });
+  }
+});
+
 describe("A named body with stray bytes", () => {
   for (const count of [1, 3, 9]) {
     it(`is that body and ${count} more, and not a malformed frame`, async () => {

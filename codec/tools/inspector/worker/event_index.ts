@@ -129,7 +129,7 @@ export class EventIndex {
   length = 0;
   /** Whether the source is a segment or snapshot. */
   isLog = false;
-  /** Whether it is one of the metadata log. */
+  /** Whether the source is a segment or snapshot of the metadata log. */
   isMetadataLog = false;
   /** The time of the first packet, or without packets, of the first event. */
   startTime: CaptureTime | undefined;
