@@ -71,8 +71,8 @@ async function copyPartition(partition: number): Promise<never> {
     const data = responses[0]?.partitions[0] ?? { records: null }; // A quota can empty a response.
     if (lastEpoch >= 0) {
       // After an unclean election, other records can have the offsets that were copied (KIP-320).
-      const { leaderEpoch, endOffset } = await findEpochEnd(source, partition, lastEpoch);
-      if (leaderEpoch !== lastEpoch || endOffset < fetchOffset) {
+      // Compare only the offset. A replica that has copied a compacted log can lack the epoch.
+      if ((await findEpochEnd(source, partition, lastEpoch)).endOffset < fetchOffset) {
         throw new Error(`Partition ${partition} of the source was truncated below ${fetchOffset}.`);
       }
     }

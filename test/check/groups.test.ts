@@ -193,7 +193,7 @@ describe("checkCluster's group steps", () => {
     scenario(
       `warn of a share group without a start offset, and ${count} skipped jobs`,
       async (site) => {
-        const { read } = await connect(site);
+        const { read } = await connect(site, { autoOffsetReset: "latest" });
         site.append(count);
         read();
         await site.sleep(3_000);
@@ -222,7 +222,7 @@ describe("checkCluster's group steps", () => {
 
   scenario("do not pass a stopped share group that has skipped its jobs", async (site) => {
     site.append(2);
-    const { consumer, read } = await connect(site);
+    const { consumer, read } = await connect(site, { autoOffsetReset: "latest" });
     read();
     await site.sleep(3_000);
     await consumer.close();

@@ -1,4 +1,4 @@
-import { expect } from "vitest";
+import { expect, it } from "vitest";
 import * as kafka from "kafka-wire";
 import { scenario } from "../support/kit.ts";
 
@@ -25,44 +25,45 @@ scenario("an admin client changes nothing if it gets options that it does not ha
   expect(t.cluster.topic("orders")!.partitions).toHaveLength(2);
 });
 
-scenario("a producer and its transaction send nothing with such options", async (t) => {
-  const producer = await t.connectProducer();
-  await expect(loosen(producer, "send")(RECORD, EXTRA)).rejects.toMatchObject(rejection("send"));
-  const transactional = await t.connectProducer({ transactionalId: "t" });
-  await expect(transactional.transaction((it) => loosen(it, "sendAll")([RECORD], EXTRA)))
-    .rejects.toMatchObject(rejection("sendAll"));
-  expect(t.count("Produce")).toBe(0);
+scenario("each admin method that changes the cluster rejects them", async (t) => {
+  const admin = await t.connectAdmin();
+  const calls = {
+    createTopics: [[{ name: "new" }], {}],
+    resetOffsets: ["g", { topic: "orders", to: "end" }],
+    deleteGroups: [["g"]],
+    alterConfigs: [{ topic: "orders" }, { "retention.ms": "1" }],
+  };
+  for (const [name, args] of Object.entries(calls)) {
+    await expect(loosen(admin, name)(...args, EXTRA)).rejects.toMatchObject(rejection(name));
+  }
+  expect(await loosen(admin, "listTopics")(EXTRA)).toEqual(["orders"]);
 });
 
-scenario("the other clients reject them too, and a synchronous method throws", async (t) => {
-  const consumer = await t.connectConsumer({ groupId: "g" });
-  expect(() => loosen(consumer, "pause")("orders", EXTRA)).toThrow("pause() takes 1 argument,");
-  for (
-    const client of [
-      consumer,
-      await t.connectShareConsumer(),
-      await t.connectCluster(),
-      await t.connectBroker(),
-    ]
-  ) {
-    await expect(loosen(client, "close")({}, EXTRA)).rejects.toMatchObject(rejection("close"));
-  }
+scenario("a transaction commits a send that has an extra argument, like the others", async (t) => {
+  const producer = await t.connectProducer({ transactionalId: "t" });
+  await producer.transaction((it) => {
+    it.send(RECORD);
+    loosen(it, "send")(RECORD, {}).catch(() => {});
+    loosen(it, "sendAll")([RECORD], EXTRA).catch(() => {});
+  });
+  expect(await t.cluster.readRecords("orders")).toHaveLength(3);
+});
+
+it("a connect function rejects a second object of options", async () => {
   for (const name of Object.keys(kafka).filter((it) => it.startsWith("connect"))) {
     await expect(loosen(kafka, name)({}, EXTRA)).rejects.toMatchObject(rejection(name));
   }
 });
 
-scenario("a method can be passed to map, and to the forEach of a set", async (t) => {
-  const producer = await t.connectProducer();
-  const send = producer.send.bind(producer);
-  await Promise.all([RECORD, RECORD].map(send));
-  new Set([RECORD]).forEach(send);
-  await producer.flush();
-  expect(producer.metrics().recordsSent).toBe(3);
+scenario("an admin method can be passed to map, and to the forEach of a set", async (t) => {
+  const admin = await t.connectAdmin();
+  const grow = loosen(admin, "createPartitions");
+  await Promise.all([[{ name: "orders", partitions: 3 }]].map(grow));
+  new Set([[{ name: "orders", partitions: 4 }]]).forEach(grow);
+  await t.untilEqual(() => t.cluster.topic("orders")!.partitions.length, 4);
 });
 
-scenario("a method without parameters rejects an object, but not null", async (t) => {
-  const listTopics = loosen(await t.connectAdmin(), "listTopics");
-  await expect(listTopics({ listInternal: true })).rejects.toMatchObject(rejection("listTopics"));
-  expect(await listTopics(null)).toEqual(await listTopics());
+scenario("send can be passed to a stream, which adds an object with a signal", async (t) => {
+  await loosen(await t.connectProducer(), "send")(RECORD, EXTRA);
+  expect(await t.cluster.readRecords("orders")).toHaveLength(1);
 });

@@ -2,7 +2,7 @@
 
 import { describe, expect, it, onTestFinished } from "vitest";
 import { connectAdmin, ErrorCode } from "kafka-wire";
-import { ListOffsetsServer } from "kafka-wire/messages";
+import { ListOffsetsServer, OffsetForLeaderEpochServer } from "kafka-wire/messages";
 import { type BatchInit, encodeBatch, readBatches } from "kafka-wire/records";
 import { type FakeCluster, type FakeTopicInit, startCluster } from "kafka-wire/testing";
 import { eventually } from "../interop/eventually.ts";
@@ -227,6 +227,24 @@ describe("mirror.ts", () => {
     await append(source, "c");
     await waitForLine(mirror, "4 2");
     expect(await readKeys(target)).toBe("abcqr");
+  });
+
+  it("continues if compaction has left a new leader without the last epoch", async () => {
+    const { source, target, mirror } = await startCopying();
+    source.truncate("orders", 0, 2n);
+    await append(source, "c");
+    await waitForLine(mirror, "3 0");
+    // Such a leader answers with an earlier epoch, which ends where its next one starts.
+    let count = 0;
+    source.brokers[0]!.on(OffsetForLeaderEpochServer, () => {
+      count++;
+      const partitions = [{ partition: 0, errorCode: 0, leaderEpoch: 0, endOffset: 3n }];
+      return { topics: [{ topic: "orders", partitions }] };
+    });
+    await eventually(() => expect(count, mirror.stderr).toBeGreaterThan(1));
+    await append(source, "d");
+    await waitForLine(mirror, "4 0");
+    expect(await readKeys(target)).toBe("abcd");
   });
 
   for (const fate of ["replicated", "lost"]) {

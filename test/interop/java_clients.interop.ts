@@ -208,16 +208,19 @@ it("the share consumer accepts, releases and rejects committed records, and leav
     .toMatchObject({ recordsAccepted: 3, recordsReleased: 1, recordsRejected: 1, locksLost: 0 });
 });
 
-it("the share consumer and the check warn of a group that skips jobs, until it has chosen", async () => {
-  const [groupId, topic] = ["new-workers", "new-jobs"];
-  await createTopics(1, topic);
-  await produce(topic, ["key:skipped"]);
-  const options = { bootstrapServers: address, groupId, topics: [topic] };
+it("a new share group gets an old job, and a topic that is added to it causes a warning", async () => {
+  const [groupId, first, topic] = ["new-workers", "first-jobs", "added-jobs"];
+  await createTopics(1, first, topic);
+  await Promise.all([produce(first, ["key:old"]), produce(topic, ["key:skipped"])]);
+  const options = { bootstrapServers: address, groupId, topics: [first, topic] };
   const listFindings = async () => (await checkCluster(options)).findings.map((it) => it.title);
   const warnings: string[] = [];
   const onEvent = ({ level, type }: ClientEvent) => level === "warn" && warnings.push(type);
-  await using consumer = await connectShareConsumer({ ...options, onEvent });
-  const running = consumer.forEach(() => {});
+  await using consumer = await connectShareConsumer({ ...options, topics: [first], onEvent });
+  const jobs: string[] = [];
+  const running = consumer.forEach((record) => void jobs.push(record.text()));
+  await eventually(() => expect([jobs, warnings]).toEqual([["old"], []]), 60_000);
+  await consumer.subscribe(options.topics);
   await eventually(() => expect(warnings).toEqual(["noStartOffset"]), 60_000);
   const title = `Share group "${groupId}" has no start offset in ${topic}-0`;
   expect(await listFindings()).toContain(title);
@@ -227,7 +230,7 @@ it("the share consumer and the check warn of a group that skips jobs, until it h
   expect(await listFindings()).not.toContain(title);
   await consumer.close();
   await running;
-  expect(consumer.metrics().recordsConsumed).toBe(0);
+  expect(jobs).toEqual(["old"]);
 });
 
 it("npm run test:cluster passes, and leaves no topic or group", async () => {

@@ -6,7 +6,6 @@ import process from "node:process";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { AlterClientQuotas } from "../../codec/protocol/messages/alter-client-quotas.ts";
 import { DeleteRecords } from "../../codec/protocol/messages/delete-records.ts";
-import { connectProducer } from "../../mod.ts";
 import { range } from "../support/lists.ts";
 import { OutboxTest } from "./postgres/outbox.ts";
 import { SinkTest } from "./postgres/sink.ts";
@@ -193,31 +192,57 @@ describe("the sink", () => {
     await stop(second);
   });
 
-  it("stops at a topic that is created again, until its offset is deleted", async () => {
-    const t = await SinkTest.create("classic");
-    const { admin, name, bootstrapServers } = t.stage;
-    await t.produce();
-    // With the default session timeout, it keeps its partition and never sees the topic missing.
-    const member = await t.stage.start("sink.ts");
-    await t.expectExactlyOnce();
-    member.program.signal("SIGSTOP");
-    await admin.deleteTopics([name]);
-    await until(() => admin.createTopics([{ name }]));
-    const producer = await connectProducer({ bootstrapServers });
-    await producer.send({ topic: name, value: '{"account":"new","cents":10}' });
-    await producer.close();
-    member.program.signal("SIGCONT");
-    await until(() => expect(member.program.stderr).toMatch(/gone back from 10 to 0/));
-    await stop(member);
-    const late = await t.start();
-    await until(() => expect(late.program.stderr).toMatch(/was created again/));
-    await late.program.kill("SIGKILL");
+  for (const count of [3, 30]) {
+    it(`stores ${count} records of a topic that is created again while it runs`, async () => {
+      const t = await SinkTest.create("classic");
+      await t.produce();
+      // With the default session timeout, it keeps its partition and never sees the topic missing.
+      const member = await t.stage.start("sink.ts");
+      await t.expectExactlyOnce();
+      member.program.signal("SIGSTOP");
+      await t.recreateTopic();
+      await t.producePlain(count);
+      member.program.signal("SIGCONT");
+      await t.expectExactlyOnce();
+      await stop(member);
+    });
+  }
 
-    await t.stage.query("DELETE FROM kafka_offsets");
-    const restarted = await t.start();
-    await until(async () => expect(await t.readAmounts()).toEqual(range(11)));
-    await stop(restarted);
+  it("continues at a row that has no epoch, in a log with later epochs", async () => {
+    const t = await SinkTest.create("consumer");
+    await t.producePlain(5);
+    await (await t.prepareTruncation())();
+    await t.producePlain(5);
+    const first = await t.start();
+    await t.expectExactlyOnce();
+    await stop(first);
+    await t.stage.query("ALTER TABLE kafka_offsets DROP leader_epoch");
+    await t.stage.query("ALTER TABLE kafka_offsets ADD leader_epoch integer NOT NULL DEFAULT -1");
+    await t.producePlain(5);
+    const second = await t.start();
+    await t.expectExactlyOnce();
+    await stop(second);
   });
+
+  for (const [when, signal] of [["runs", "SIGSTOP"], ["is killed", "SIGKILL"]] as const) {
+    it(`stores the records that replace others in a truncation while it ${when}`, async () => {
+      const t = await SinkTest.create("consumer");
+      await t.producePlain(5);
+      const truncate = await t.prepareTruncation();
+      await t.producePlain(5);
+      let member = await t.start();
+      await t.expectExactlyOnce();
+      if (signal === "SIGKILL") await member.program.kill(signal);
+      else member.program.signal(signal);
+      await truncate();
+      await t.producePlain(8);
+      if (signal === "SIGKILL") member = await t.start();
+      else member.program.signal("SIGCONT");
+      await t.expectExactlyOnce();
+      expect(member.program.stderr).toContain("lacks the records from offset 5 to 9");
+      await stop(member);
+    });
+  }
 });
 
 describe("the outbox", () => {

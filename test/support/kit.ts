@@ -91,11 +91,7 @@ export class Deployment {
     await this.#runUntilLimit(body(this));
     const clients = [...this.networks.keys()];
     await this.clock.run(
-      Promise.allSettled(
-        clients.map((client) =>
-          "listTopics" in client ? client.close() : client.close({ timeoutMs: 1_000 })
-        ),
-      ),
+      Promise.allSettled(clients.map((client) => client.close({ timeoutMs: 1_000 }))),
     );
     for (const cancel of this.#cancelSleeps) cancel();
     await this.clock.advance(10);

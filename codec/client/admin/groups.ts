@@ -320,7 +320,7 @@ export async function resetOffsets(
     );
   // Ask for the group's type first, because OffsetCommit would report a share group as missing.
   if (await describeAssignedGroup(operation, groupId, "share")) {
-    await alterShareOffsets(operation, groupId, offsets);
+    await alterShareOffsets(operation, groupId, offsets, operation.succeeded);
   } else await commitOffsets(operation, groupId, offsets, topics);
   return offsets;
 }
@@ -351,10 +351,11 @@ async function commitOffsets(
 }
 
 /** Sets a share group's start offsets, which take the place of committed offsets (KIP-932). */
-async function alterShareOffsets(
-  operation: Operation,
+export async function alterShareOffsets(
+  caller: Caller,
   groupId: string,
   offsets: readonly ListedOffset[],
+  succeeded?: Set<string>,
 ): Promise<void> {
   const topics = nestByTopic(
     offsets,
@@ -362,11 +363,11 @@ async function alterShareOffsets(
     (topicName, partitions) => ({ topicName, partitions }),
   );
   const request = { groupId, topics };
-  const response = await operation.call(AlterShareGroupOffsets, request, toRoute(groupId));
+  const response = await caller.call(AlterShareGroupOffsets, request, toRoute(groupId));
   if (response.errorCode) throw createResponseError(response.errorCode, response.errorMessage);
   for (const { topicName, partitions } of response.responses) {
     for (const { errorCode, partitionIndex } of partitions) {
-      if (!errorCode) operation.succeeded.add(`${topicName}-${partitionIndex}`);
+      if (!errorCode) succeeded?.add(`${topicName}-${partitionIndex}`);
     }
   }
   const { responses } = throwOnError(response);

@@ -2,7 +2,8 @@
 
 import type { ClientStatus } from "../context/status.ts";
 import type { ConsumerRecord } from "../consumer/types.ts";
-import type { AsyncDisposal, CloseOptions, RequestMetrics } from "../cluster_client/client.ts";
+import type { AsyncDisposal, RequestMetrics } from "../cluster_client/client.ts";
+import type { CloseOptions } from "../cluster_client/close_options.ts";
 
 /** A key, a value or a header value to send. A string is encoded as UTF-8. */
 export type RecordData = string | Uint8Array | null;

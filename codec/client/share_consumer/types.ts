@@ -1,6 +1,7 @@
 // The share consumer's public interface.
 
-import type { AsyncDisposal, CloseOptions, RequestMetrics } from "../cluster_client/client.ts";
+import type { AsyncDisposal, RequestMetrics } from "../cluster_client/client.ts";
+import type { CloseOptions } from "../cluster_client/close_options.ts";
 import type {
   BatchOptions,
   ConsumerRecord,

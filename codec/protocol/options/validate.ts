@@ -169,7 +169,7 @@ export function isPromise(value: unknown): value is Promise<unknown> {
 /** A promise or a Map has no properties, so it would pass for an object that sets no option. */
 export function isRecord(value: unknown): value is { readonly [name: string]: unknown } {
   return typeof value === "object" && value !== null && !(Symbol.iterator in value) &&
-    !isPromise(value);
+    !isPromise(value) && typeof (value as Date).getTime !== "function";
 }
 
 /** Accepts any value, for an option that is validated elsewhere. */

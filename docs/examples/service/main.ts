@@ -42,7 +42,12 @@ for (const signal of ["SIGTERM", "SIGINT"]) {
 
 const options = { bootstrapServers: KAFKA_BROKERS, retryConnect: true, onEvent: log };
 const producer = await connectProducer({ ...options, allowAutoCreateTopics: false });
-const consumer = await connectConsumer({ ...options, groupId: "billing", topics: ["orders"] });
+const consumer = await connectConsumer({
+  ...options,
+  groupId: "billing",
+  topics: ["orders"],
+  commitFinishedOffsets: true, // Safe as long as no other client reads for this group.
+});
 clients = { producer, consumer };
 
 async function bill(record: ConsumerRecord): Promise<void> {

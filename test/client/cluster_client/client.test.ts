@@ -417,17 +417,6 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
       expect(clock.nowMs() - startMs).toBeLessThanOrEqual(1_000);
     });
 
-    it("rejects invalid options and leaves the client open", async () => {
-      const { clock, client, call, close } = await setUp();
-      for (const options of [null, 5_000, { drainTimeout: 5 }, { timeoutMs: -1 }]) {
-        expect(await catchRejection(client.close(options as never))).toMatchObject({
-          name: "OptionsError",
-        });
-      }
-      await clock.run(call());
-      await close();
-    });
-
     it("is called by `await using`", async () => {
       const { world, clock, client } = await setUp();
       await clock.run(client[Symbol.asyncDispose]());

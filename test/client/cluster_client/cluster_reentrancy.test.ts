@@ -15,7 +15,6 @@ const METHODS: Record<string, (client: ClusterClient) => unknown> = {
   refreshMetadata: (client) => client.refreshMetadata(),
   useTopics: (client) => client.useTopics(null),
   setRedirector: (client) => client.setRedirector(() => null),
-  close: (client) => client.close(),
 };
 
 /** Returns the result or the error as text. */
@@ -71,6 +70,16 @@ for (const [method, act] of Object.entries(METHODS)) {
 }
 
 describe("a custom encoder on a ClusterClient", () => {
+  it("can close the client", async () => {
+    const world = await new ClusterWorld().begin();
+    let closing: Promise<void> | undefined;
+    const api = withHooks({ encoding: () => void (closing ??= world.client.close()) });
+    expect(await world.run(catchRejection(world.client.call(api, DESCRIBE_CLUSTER))))
+      .toMatchObject({ reason: "CLOSED" });
+    await world.run(closing!);
+    await world.end();
+  });
+
   it("fails only its own call if it throws", async () => {
     const world = await new ClusterWorld().begin();
     const { client } = world;

@@ -12,7 +12,7 @@ async function join(t: Deployment, options: Partial<ConsumerOptions> = MANUAL) {
 }
 
 describe("commitOffsets", () => {
-  scenario("stores the offsets and their metadata in one request, without an epoch", async (t) => {
+  scenario("stores the offsets and their metadata in one request", async (t) => {
     t.append(5);
     const reader = await join(t);
     await t.untilEqual(() => reader.records.length, 5);
@@ -21,8 +21,8 @@ describe("commitOffsets", () => {
       offset: 9n,
     }]);
     expect(t.cluster.offsets.list("g")).toMatchObject([
-      { ...P0, offset: 3n, metadata: "é", leaderEpoch: -1 },
-      { ...P1, offset: 9n, metadata: "" },
+      { ...P0, offset: 3n, metadata: "é", leaderEpoch: 0 },
+      { ...P1, offset: 9n, metadata: "", leaderEpoch: -1 },
     ]);
     expect(reader.requests("OffsetCommit")).toHaveLength(1);
     expect(reader.consumer.assignment())

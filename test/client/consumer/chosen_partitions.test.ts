@@ -7,6 +7,7 @@ import {
   describeGroups,
   EAGER,
   KIP_848,
+  LISTS,
   MANUAL,
   obscureOutcome,
   replaceTopic,
@@ -163,9 +164,9 @@ describe("a consumer with partitions and a group", () => {
 describeGroups("a consumer with partitions and a group that has members", (group) => {
   scenario("throws if it has to withdraw their list of finished offsets", async (t) => {
     t.append(3);
-    await t.start(group, ({ offset }) => offset === 0n && hang(), 3, "unordered");
+    await t.start({ ...group, ...LISTS }, ({ offset }) => offset === 0n && hang(), 3, "unordered");
     await t.sleep(12_000);
-    const reader = await t.connect({ ...MANUAL, ...CHOSEN });
+    const reader = await t.connect({ ...MANUAL, ...CHOSEN, ...LISTS });
     reader.consumer.seek(P0, "start");
     await expect(reader.read()).rejects.toMatchObject({ ...HAS_MEMBERS, ...P0 });
   });
@@ -229,7 +230,8 @@ describe("the metadata of a commit", () => {
 
   scenario("is empty for a list of finished offsets", async (t) => {
     t.append(3);
-    const first = await t.start(CHOSEN, ({ offset }) => offset === 0n && hang(), 3, "unordered");
+    const options = { ...CHOSEN, ...LISTS };
+    const first = await t.start(options, ({ offset }) => offset === 0n && hang(), 3, "unordered");
     await t.sleep(6_000);
     expect(t.cluster.offsets.get("g", "orders", 0)!.metadata).toMatch(/^kafka-wire/);
     const second = await t.connectConsumer(CHOSEN);

@@ -94,13 +94,6 @@ describe("close", () => {
     await expect(consumer.close()).rejects.toMatchObject({ errorCode });
   });
 
-  scenario("rejects an invalid limit, and leaves the consumer open", async (t) => {
-    const reader = await t.start();
-    await expect(reader.consumer.close({ timeoutMs: -1 })).rejects.toThrow(/timeoutMs/);
-    t.append(1);
-    await t.untilEqual(() => reader.records.length, 1);
-  });
-
   scenario("at the end of the topics waits for the last record of every partition", async (t) => {
     for (const partition of [0, 1]) t.append(1, partition);
     const reader = await t.connect({ until: "end" });

@@ -16,6 +16,7 @@ export const COOPERATIVE: Partial<ConsumerOptions> = {
 };
 export const KIP_848 = { groupId: "g", groupProtocol: "consumer" } as const;
 export const MANUAL = { ...EAGER, enableAutoCommit: false } as const;
+export const LISTS = { commitFinishedOffsets: true };
 export const RARE_COMMITS = { autoCommitIntervalMs: 100_000 };
 export const LOADING = ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
 

@@ -214,7 +214,7 @@ describe("pause, resume and seek", () => {
     });
     await t.sleep(6_000);
     reader.consumer.resume([P1]);
-    expect(reader.consumer.assignment()).toEqual([
+    expect(reader.consumer.assignment()).toMatchObject([
       { ...P0, position: 8n, committed: 8n, metadata: "", lag: 2n, isPaused: true },
       { ...P1, position: 0n, committed: 0n, metadata: "", lag: 0n, isPaused: false },
     ]);

@@ -8,7 +8,7 @@ import { type Deployment, ONE_PARTITION, P0, type Reader, scenario } from "../..
 import { range } from "../../support/lists.ts";
 import { hang } from "../../support/promises.ts";
 import { slowUnless } from "../../support/slow.ts";
-import { COOPERATIVE, describeGroups, EAGER, encodeOffsets, MANUAL } from "./fixtures.ts";
+import { COOPERATIVE, describeGroups, EAGER, encodeOffsets, LISTS, MANUAL } from "./fixtures.ts";
 
 const EXPLICIT = { ...EAGER, acknowledgementMode: "explicit" } as const;
 const WITH_OUTPUT = { topics: [{ name: "orders" }, { name: "invoices" }] };
@@ -234,10 +234,10 @@ describeGroups("a rebalance during concurrent processing", (group) => {
 
   scenario("waits for acknowledgements, but only for a few seconds", async (t) => {
     for (const partition of [0, 1]) t.append(3, partition);
-    const a = await t.connect({ ...group, acknowledgementMode: "explicit" });
+    const a = await t.connect({ ...group, ...LISTS, acknowledgementMode: "explicit" });
     const loop = a.consumer[Symbol.asyncIterator]();
     for (const _ of range(0, 6)) a.records.push((await loop.next()).value);
-    const b = await t.start(group);
+    const b = await t.start({ ...group, ...LISTS });
     await t.sleep(4_500);
     a.consumer.acknowledge(a.records.filter(({ offset }) => offset !== 1n));
     await t.untilEqual(() => t.committed(b.owned[0]), 3, 15_000);
@@ -264,11 +264,11 @@ describeGroups("a rebalance during concurrent processing", (group) => {
 describe("close during concurrent processing", () => {
   scenario("waits only for the running handlers, and the next owner does the rest", async (t) => {
     appendKeys(t, "aaabab");
-    const reader = await t.start(EAGER, () => t.sleep(500), 2, "key");
+    const reader = await t.start({ ...EAGER, ...LISTS }, () => t.sleep(500), 2, "key");
     await t.until(() => reader.records.length > 0, 5_000);
     expect(await t.measure(reader.consumer.close())).toBeLessThan(600);
     expect([reader.offsets(), t.committed()]).toEqual([[0, 3], 1]);
-    const next = await t.start(EAGER);
+    const next = await t.start({ ...EAGER, ...LISTS });
     await t.untilEqual(() => t.committed(), 6);
     expect(next.offsets()).toEqual([1, 2, 4, 5]);
   });

@@ -7,7 +7,7 @@ import { type Deployment, ONE_PARTITION, P0, type Reader, scenario } from "../..
 import { range } from "../../support/lists.ts";
 import { hang } from "../../support/promises.ts";
 import { slowUnless } from "../../support/slow.ts";
-import { describeGroups, EAGER, MANUAL, RARE_COMMITS } from "./fixtures.ts";
+import { describeGroups, EAGER, LISTS, MANUAL, RARE_COMMITS } from "./fixtures.ts";
 
 function test(name: string, body: (t: Deployment) => Promise<void>): void {
   scenario(name, body, ONE_PARTITION);
@@ -89,7 +89,7 @@ describeGroups("close with a stuck handler", (group) => {
           }`,
           async (t) => {
             for (const partition of [0, 1]) t.append(4, partition);
-            const options = { ...group, ...RARE_COMMITS, acknowledgementMode: mode };
+            const options = { ...group, ...LISTS, ...RARE_COMMITS, acknowledgementMode: mode };
             const reader: Reader = await t.start(
               options,
               (record) => {
@@ -100,7 +100,7 @@ describeGroups("close with a stuck handler", (group) => {
               "key",
             );
             await t.untilEqual(() => reader.records.length, 8);
-            const starting = t.start(group);
+            const starting = t.start({ ...group, ...LISTS });
             if (order === "rebalance first") await t.sleep(4_000);
             const closing = t.measure(reader.consumer.close());
             if (second) {

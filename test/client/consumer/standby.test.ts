@@ -5,6 +5,7 @@ import { type ConsumerOptions, ErrorCode } from "kafka-wire";
 import { OffsetFetchServer } from "kafka-wire/messages/offset-fetch";
 import { type Deployment, P0, P1, scenario } from "../../support/kit.ts";
 import { hang } from "../../support/promises.ts";
+import { LISTS } from "./fixtures.ts";
 
 const CHOSEN = { groupId: "g", partitions: [P0] };
 const MANUAL = { ...CHOSEN, enableAutoCommit: false, acknowledgementMode: "implicit" } as const;
@@ -14,6 +15,7 @@ async function connectStandby(t: Deployment, options: Partial<ConsumerOptions> =
   const loaded: (bigint | undefined)[] = [];
   const reader = await t.connect({
     ...CHOSEN,
+    ...LISTS,
     async onPartitionsAssigned(_, consumer) {
       const { committed } = consumer.assignment()[0]!;
       await t.sleep(loadMs);
@@ -27,7 +29,8 @@ async function connectStandby(t: Deployment, options: Partial<ConsumerOptions> =
 
 /** Leaves the group at the offset `stuck`, with all later records listed as finished. */
 async function finishAllBut(t: Deployment, stuck: bigint): Promise<void> {
-  const active = await t.start(MANUAL, ({ offset }) => offset === stuck && hang(), 3, "unordered");
+  const options = { ...MANUAL, ...LISTS };
+  const active = await t.start(options, ({ offset }) => offset === stuck && hang(), 3, "unordered");
   await t.sleep(1_000);
   await active.consumer.commit();
   active.consumer.pause();

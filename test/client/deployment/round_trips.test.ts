@@ -75,7 +75,7 @@ const CLIENTS: Record<string, [number, number, (site: Site) => Promise<number>]>
   "a member with the consumer protocol": [9, 9, (site) => {
     return site.consume({ ...GROUP, groupProtocol: "consumer" });
   }],
-  "a share consumer": [9, 9, async (site) => {
+  "a share consumer": [12, 12, async (site) => {
     const config = { "share.auto.offset.reset": "earliest" };
     await site.count(connectAdmin(site.options), (it) => it.alterConfigs({ group: "g" }, config));
     const connecting = connectShareConsumer({
@@ -85,6 +85,10 @@ const CLIENTS: Record<string, [number, number, (site: Site) => Promise<number>]>
       acknowledgementMode: "implicit",
     });
     return site.count(connecting, read);
+  }],
+  "a share consumer that stores its start": [17, 17, (site) => {
+    const options = { ...site.options, ...GROUP, topics: ["orders"] };
+    return site.count(connectShareConsumer({ ...options, acknowledgementMode: "implicit" }), read);
   }],
   "an admin client": [4, 6, (site) => {
     return site.count(connectAdmin(site.options), (admin) => admin.listTopics());

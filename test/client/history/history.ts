@@ -179,7 +179,7 @@ export type Observation =
     /** Whether it is from `onPartitionsRevoked`. Record it before `revoked`. */
     readonly isFinal: boolean;
   } & Partition
-  /** The member does not get the finished offsets of the group's commits, or has turned them off. */
+  /** The member does not get the finished offsets of the group's commits. */
   | { readonly type: "listsIgnored"; readonly client: string; readonly group: string }
   /** Record `closed` before the call of `close`. */
   | { readonly type: "closed" | "crashed"; readonly client: string }

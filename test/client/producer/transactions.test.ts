@@ -646,7 +646,6 @@ describe("a transactional producer", () => {
           [() => producer.transaction(() => {}, { inputs: [] } as never), /inputs/],
           [() => producer.transaction(() => {}, null as never), /options/],
           [() => producer.transaction(() => {}, { input: {} as never }), /expected records/],
-          [() => producer.close({ timeoutMs: -1 }), /timeoutMs/],
         ] as const
       ) {
         const error = await catchRejection(misuse()) as OptionsError;

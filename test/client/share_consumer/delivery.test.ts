@@ -228,7 +228,7 @@ describe("a share consumer", () => {
   scenario("rejects invalid arguments", async (site) => {
     // deno-lint-ignore no-explicit-any
     const invalid: any[] = [{ topics: [] }, { groupId: undefined }, {
-      autoOffsetReset: "earliest",
+      autoOffsetReset: "none",
     }];
     for (const options of invalid) {
       expect(await site.connectShareConsumer(options).catch((e) => e)).toBeInstanceOf(OptionsError);

@@ -44,7 +44,7 @@ const EXPECTED = [
     seekRefused:record seekRefused:concurrentLoop seekRefused:explicitLoop
     seekRefused:thrownHandler seekRefused:transaction revoked:lost
     copierCommit:timer:all copierCommit:timer:record copierCommit:handler:all
-    copierCommit:handler:record lists:off list:forged event:skippingFinished
+    copierCommit:handler:record lists:on lists:mixed lists:off list:forged event:skippingFinished
     defect:key defect:timestamp defect:type defect:size errorCode:${ErrorCode.UNKNOWN_TOPIC_ID}
     gaveUp:producer gaveUp:consumer gaveUp:copier
     fetch:incremental fetch:idle fetch:forgotten fetch:follower sessionSlots:0 sessionSlots:1

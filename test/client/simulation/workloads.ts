@@ -365,16 +365,11 @@ export async function connectMember(
     onPartitionsAssigned,
     onPartitionsRevoked,
     ...random.chance(70) && { onPartitionsLost },
-    // Without the lists, even an orderly handover repeats records.
-    ...!world.isUndisturbed && world.choose("lists", ["on", "on", "on", "on", "off"]) === "off" &&
-      { commitFinishedOffsets: false },
+    ...world.chooseLists() && { commitFinishedOffsets: true },
     ...own,
   };
   world.trace(() => `${process.name} connects with ${toJson({ ...options, ...limits })}`);
-  if (options.commitFinishedOffsets === false) {
-    process.usesLists = false;
-    process.record({ type: "listsIgnored", ...member });
-  }
+  process.usesLists = options.commitFinishedOffsets ?? false;
   const consumer = await process.connect((common) =>
     connectWithLimits({ ...common, ...options }, limits)
   );

@@ -128,6 +128,7 @@ export class World {
   lateUntilMs = 0;
   /** The brokers that have no offset of the partitions that they do not lead. */
   readonly emptyFollowerIds: Set<number> = new Set();
+  #lists: "on" | "mixed" | "off" | undefined;
   /** The commits whose finished offsets an incident has made up. */
   readonly forgedCommits: WeakSet<object> = new WeakSet();
   readonly #delays: { readonly cause: unknown; readonly delayMs: number; endMs: number }[] = [];
@@ -314,6 +315,14 @@ export class World {
     return choice;
   }
 
+  /** Returns whether the next member commits finished offsets. A group has one kind, or both. */
+  chooseLists(): boolean {
+    // Without the lists, even an orderly handover repeats records.
+    if (this.isUndisturbed) return true;
+    this.#lists ??= this.choose("lists", ["on", "on", "on", "mixed", "mixed", "off"]);
+    return this.#lists === "mixed" ? this.random.chance(60) : this.#lists === "on";
+  }
+
   note(what: string, details = ""): void {
     this.seen.add(what);
     this.trace(() => `${what} ${details}`);
@@ -497,7 +506,7 @@ export class Process {
   /** Whether a client has reported the permanent obstacle, so that the application has given up. */
   hasGivenUp = false;
   /** The option `commitFinishedOffsets` of its consumer. */
-  usesLists = true;
+  usesLists = false;
   readonly startMs: number;
   /** The messages of its clients' warnings and errors. */
   readonly warnings: string[] = [];
@@ -645,7 +654,7 @@ export class Process {
     const options = timeoutMs === undefined ? {} : { timeoutMs };
     await Promise.all(
       this.#clients.map((client) =>
-        ("listTopics" in client ? client.close() : client.close(options)).catch((error) => {
+        client.close(options).catch((error) => {
           // The last commit can fail like any other.
           if (!/before closing/.test(error.message)) this.checkError(error);
         })

@@ -122,6 +122,7 @@ export class Service {
       groupId: this.name,
       topics: [this.name],
       enableAutoCommit: this.#loop !== "copy",
+      commitFinishedOffsets: true,
       onPartitionsLost: (partitions) => void this.errors.push(`Lost ${partitions.length}`),
     });
     this.members.push(consumer);

@@ -73,6 +73,7 @@ export async function consume(
     enableAutoCommit: copiesTo === undefined,
     autoCommitIntervalMs: 1_000,
     acknowledgementMode: "implicit",
+    commitFinishedOffsets: true,
     ...options,
     onPartitionsAssigned: listen("assigned"),
     onPartitionsRevoked: listen("revoked"),

@@ -1,5 +1,7 @@
 // Runs the sink example, and compares its table with the records that were committed to its topic.
 
+import { stat, truncate } from "node:fs/promises";
+import { join } from "node:path";
 import { expect, onTestFinished } from "vitest";
 import { connectProducer, type Producer } from "../../../mod.ts";
 import { range } from "../../support/lists.ts";
@@ -57,6 +59,32 @@ export class SinkTest {
       await transaction.sendAll(range(1e9, 1e9 + 10).map((it) => this.#toRecord(it)));
       throw new Error("Aborted on purpose");
     })).rejects.toThrow("Aborted on purpose");
+  }
+
+  /** Writes records to partition 0 without a transaction, and so whatever has become of the log. */
+  async producePlain(count: number): Promise<void> {
+    const amounts = range(this.#amounts.length, this.#amounts.length + count);
+    await using producer = await connectProducer({ bootstrapServers: this.stage.bootstrapServers });
+    await producer.sendAll(amounts.map((it) => ({ ...this.#toRecord(it), partition: 0 })));
+    this.#amounts.push(...amounts);
+  }
+
+  async recreateTopic(): Promise<void> {
+    const { admin, name } = this.stage;
+    await admin.deleteTopics([name]);
+    await until(() => admin.createTopics([{ name }]));
+  }
+
+  /** Returns a function that kills the broker, and makes it lose what partition 0 gets from now. */
+  async prepareTruncation(): Promise<() => Promise<void>> {
+    const { broker, name } = this.stage;
+    const segment = join(broker.logDir, `${name}-0`, `${"0".repeat(20)}.log`);
+    const { size } = await stat(segment);
+    return async () => {
+      await broker.kill();
+      await truncate(segment, size);
+      await broker.restart();
+    };
   }
 
   async readAmounts(): Promise<number[]> {

@@ -70,6 +70,7 @@ export class Stage {
   /** The name of the database, which the test also uses for its topic and its group. */
   readonly name = `test${++nameCount}`;
   readonly admin = admin;
+  readonly broker = broker;
   readonly bootstrapServers = bootstrapServers;
   readonly #pool = new pg.Pool({ connectionString: postgres.getUrl(this.name) });
 

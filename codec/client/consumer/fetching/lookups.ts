@@ -1,3 +1,4 @@
+import { ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { IsolationLevel, OffsetSpec } from "../../../protocol/enums.ts";
 import { toClientError } from "../../errors/causes.ts";
 import { ClientError } from "../../errors/client_error.ts";
@@ -57,6 +58,14 @@ export class Lookups {
       if (!error) this.#checkExists(partition);
     }
     assignment.markChanged(partitions);
+  }
+
+  /** Refreshes the metadata for partitions whose seek has named another topic ID than it has. */
+  checkTopics(partitions: Partitions): Promise<void> {
+    const { context, positions } = this.#components;
+    const refreshing = context.cluster.refreshMetadata()
+      .then(() => new Map(partitions.map(({ key }) => [key, { errorCode: ErrorCode.NONE }])));
+    return this.#apply(partitions, refreshing, (it) => positions.handleTopicCheck(it));
   }
 
   /** Looks up the offset that each partition is waiting for: its start, its end, or a time. */
