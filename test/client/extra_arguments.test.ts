@@ -9,7 +9,7 @@ const rejection = (name: string) => ({
   message: expect.stringContaining(`${name}() takes`),
 });
 /** Returns a method that takes anything, as it does in JavaScript. */
-const loosen = (client: object, name: string) => (...args: unknown[]) =>
+const loosen = (client: object, name: string) => (...args: unknown[]): Promise<unknown> =>
   Reflect.apply(Reflect.get(client, name), client, args);
 
 scenario("an admin client changes nothing if it gets options that it does not have", async (t) => {
