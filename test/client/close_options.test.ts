@@ -48,6 +48,22 @@ scenario("close keeps a valid timeoutMs beside a wrong option", async (t) => {
   expect(await t.measure(closing)).toBeLessThan(2_000);
 });
 
+scenario("close uses its default time limit in place of an invalid one", async (t) => {
+  const producer = await t.connectProducer({ lingerMs: 1_000 });
+  t.cluster.injectFault({ kind: "slow", api: "Produce", delayMs: 500 });
+  const sending = producer.send({ topic: "orders", value: "last" });
+  await expect(producer.close({ timeoutMs: -1 })).rejects.toThrow("timeoutMs");
+  expect(await sending).toMatchObject({ offset: 0n });
+});
+
+scenario("close reports its own failure rather than a wrong option", async (t) => {
+  t.fail("JoinGroup", "GROUP_AUTHORIZATION_FAILED");
+  const consumer = await t.connectConsumer({ groupId: "g" });
+  await t.sleep(1_000);
+  await expect(consumer.close({ force: true } as never))
+    .rejects.toThrow("GROUP_AUTHORIZATION_FAILED");
+});
+
 describe("the close of an admin client", () => {
   scenario("waits for all requests of the pending calls, and starts no other", async (t) => {
     const admin = await t.connectAdmin();
@@ -61,6 +77,15 @@ describe("the close of an admin client", () => {
     await expect(admin.listTopics()).rejects.toMatchObject({ reason: "CLOSED", sent: "no" });
     await Promise.all(calls);
     expect(await closing).toBeLessThan(10_000);
+  });
+
+  scenario("still waits for a call after another has failed", async (t) => {
+    const admin = await t.connectAdmin();
+    t.cluster.injectFault({ kind: "slow", api: "ListOffsets", delayMs: 500 });
+    const listing = admin.listOffsets("orders", "end");
+    const failing = catchRejection(admin.deleteTopics(["missing"]));
+    await Promise.all([admin.close({ timeoutMs: 20_000 }), failing]);
+    expect(await listing).toHaveLength(2);
   });
 
   for (const timeoutMs of [undefined, 3_000]) {

@@ -174,6 +174,48 @@ describe("a stored position", () => {
     expect(reader.offsets()).toEqual([5, 6]);
   });
 
+  test("is copied by seek, and gives the records the ID of its topic", async (t) => {
+    const reader = await startPaused(t);
+    replaceTopic(t, 6);
+    const topicId = getTopicId(t);
+    const position = { offset: 5n, leaderEpoch: 0, topicId };
+    reader.consumer.seek(P0, position);
+    position.offset = 0n;
+    reader.consumer.resume();
+    await t.sleep(3_000);
+    expect(reader.records).toMatchObject([{ offset: 5n, topicId }]);
+  });
+
+  test("goes back after a truncation, although the metadata was old", async (t) => {
+    const reader = await startPaused(t);
+    replaceTopic(t, 5);
+    truncate(t, 5);
+    reader.consumer.seek(P0, { offset: 5n, leaderEpoch: 0, topicId: getTopicId(t) });
+    reader.consumer.resume();
+    await t.sleep(3_000);
+    expect(reader.offsets()).toEqual(range(2, 7));
+  });
+
+  test("of a new topic is forgotten after a later seek", async (t) => {
+    const reader = await startPaused(t);
+    replaceTopic(t, 7);
+    reader.consumer.seek(P0, { offset: 5n, topicId: getTopicId(t) });
+    reader.consumer.seek(P0, "start");
+    reader.consumer.resume();
+    await t.sleep(3_000);
+    expect(reader.offsets()).toEqual(range(7));
+  });
+
+  test("is not used again when the topic is created once more", async (t) => {
+    const stored = await readFive(t);
+    replaceTopic(t, 1);
+    const reader = await t.start(STARTS.from(stored));
+    await t.untilEqual(() => reader.records.length, 1);
+    replaceTopic(t, 7);
+    await t.sleep(8_000);
+    expect(reader.offsets()).toEqual([0, ...range(7)]);
+  });
+
   test("of another topic is never committed, and a later seek replaces it", async (t) => {
     const stored = await readFive(t);
     replaceTopic(t, 7);
@@ -233,6 +275,16 @@ describe("commitOffsets", () => {
     const next = await t.start(MANUAL);
     await t.sleep(8_000);
     expect(next.offsets()).toEqual(range(2, 7));
+  });
+
+  test("still knows the epochs that it has read after a seek back", async (t) => {
+    t.append(5);
+    const { consumer, records } = await t.start(MANUAL);
+    await t.untilEqual(() => records.length, 5);
+    consumer.pause();
+    consumer.seek(P0, after(records[1]!));
+    await consumer.commitOffsets([{ ...P0, offset: 5n }]);
+    expect(getCommit(t)).toMatchObject({ offset: 5n, leaderEpoch: 0 });
   });
 
   test("prefers the epoch that it is given", async (t) => {

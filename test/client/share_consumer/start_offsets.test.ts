@@ -80,6 +80,45 @@ describe("a new share group", () => {
     expect((await start(site, {}, 30_000)).offsets()).toEqual([0, 1]);
   });
 
+  scenario("gets them although a partition has no leader for a moment", async (site) => {
+    const electionMs = site.clock.nowMs() + 3_000;
+    site.on(MetadataServer, (request, next) => {
+      const response = structuredClone(next(request)!);
+      if (site.clock.nowMs() >= electionMs) return response;
+      Object.assign(response.topics![0]?.partitions[0] ?? {}, { leaderId: -1 });
+      return response;
+    });
+    expect((await start(site, {}, 15_000)).offsets()).toEqual([0, 1]);
+  });
+
+  scenario("gets them although one start offset cannot be read for a moment", async (site) => {
+    const loadedMs = site.clock.nowMs() + 2_000;
+    site.on(DescribeShareGroupOffsetsServer, (request, next) => {
+      const response = next(request)!;
+      if (site.clock.nowMs() >= loadedMs) return response;
+      const partitions = [ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, ErrorCode.NONE].map(
+        (errorCode, partitionIndex) => ({
+          partitionIndex,
+          startOffset: -1n,
+          leaderEpoch: -1,
+          errorCode,
+        }),
+      );
+      const { topicId } = site.cluster.topic("orders")!;
+      const topics = [{ topicName: "orders", topicId, partitions }];
+      return { ...response, groups: [{ groupId: "g", topics, errorCode: ErrorCode.NONE }] };
+    });
+    expect((await start(site, {}, 10_000)).offsets()).toEqual([0, 1]);
+  });
+
+  scenario("is not joined by a worker that closes while it stores the offsets", async (site) => {
+    site.cluster.injectFault({ kind: "slow", api: ALTER, delayMs: 1_000 });
+    site.cluster.injectFault({ kind: "slow", api: "ShareGroupHeartbeat", delayMs: 2_000 });
+    const worker = await start(site, {}, 500);
+    await worker.consumer.close();
+    expect(worker.requests("ShareGroupHeartbeat").filter((it) => it.memberEpoch === 0)).toEqual([]);
+  });
+
   scenario("gets those of the other partitions while one has no leader", async (site) => {
     site.on(MetadataServer, (request, next) => {
       const response = structuredClone(next(request)!);
@@ -129,6 +168,19 @@ describe("a share group is not rewound", () => {
     await quick.consumer.close();
     await site.sleep(5_000);
     expect([quick.offsets(), slow.offsets()]).toEqual([[0, 1, 2, 3], []]);
+  });
+
+  scenario("by a worker that was paused after it had read the offsets", async (site) => {
+    let isPaused = false;
+    site.on(DescribeShareGroupOffsetsServer, (request, next) => {
+      if (!isPaused && site.count("ListOffsets") > 0) {
+        isPaused = true;
+        for (const network of site.networks.values()) network.skewMs += 3_000;
+      }
+      return next(request);
+    });
+    const worker = await start(site);
+    expect([worker.offsets(), worker.requests("DescribeConfigs").length]).toEqual([[0, 1], 2]);
   });
 
   scenario("by the repetition of a request whose response was lost", async (site) => {
