@@ -113,7 +113,9 @@ for (const [name, startAt] of Object.entries(STARTS)) {
         const reader = await t.start({ ...startAt(stored), autoOffsetReset: "latest" });
         await t.sleep(8_000);
         expect(reader.offsets()).toEqual(range(count));
-        expect(reader.events("offsetReset")).toMatchObject([{ from: 5n, to: 0n }]);
+        expect(reader.events("offsetReset")).toMatchObject([
+          { from: 5n, to: 0n, message: expect.stringContaining("was created again") },
+        ]);
       });
     }
 
@@ -130,11 +132,18 @@ for (const [name, startAt] of Object.entries(STARTS)) {
 }
 
 describe("a stored position", () => {
-  test("reads up to the end that the log has after its truncation", async (t) => {
-    const stored = await readFive(t);
-    truncate(t, 5);
-    expect(await t.readAll(STARTS.from(stored))).toEqual(range(2, 7));
-  });
+  for (const count of [0, 1, 3, 5]) {
+    test(`reads up to the end of a log that has ${count} records after its truncation`, async (t) => {
+      const stored = await readFive(t);
+      expect(await t.readAll(STARTS.from(stored))).toEqual([]);
+      truncate(t, count);
+      expect(await t.readAll(STARTS.from(stored))).toEqual(range(2, 2 + count));
+      await expect(t.readAll({ ...STARTS.from(stored), autoOffsetReset: "none" }))
+        .rejects.toMatchObject({ reason: "NO_OFFSET" });
+      replaceTopic(t, count);
+      expect(await t.readAll(STARTS.from(stored))).toEqual(range(count));
+    });
+  }
 
   test("is checked by its own epoch, although the consumer has read that offset", async (t) => {
     const stored = await readFive(t);
@@ -229,6 +238,22 @@ describe("a stored position", () => {
     expect(consumer.assignment()).toMatchObject([{ position: 6n }]);
   });
 
+  test("of another topic fails every loop of a standby with none, until it seeks", async (t) => {
+    const stored = await readFive(t);
+    replaceTopic(t, 7);
+    t.setCommitted(3);
+    const reader = await t.connect({ groupId: "g", partitions: [P0], autoOffsetReset: "none" });
+    reader.consumer.seek(P0, stored);
+    for (const _ of range(2)) {
+      await t.sleep(3_000);
+      await expect(reader.read()).rejects.toMatchObject({ reason: "NO_OFFSET", offset: 5n });
+    }
+    reader.consumer.seek(P0, 6n);
+    reader.read();
+    await t.sleep(1_000);
+    expect(reader.offsets()).toEqual([6]);
+  });
+
   test("names the field that is wrong", async (t) => {
     const { consumer } = await startPaused(t);
     const wrong = {
@@ -285,6 +310,23 @@ describe("commitOffsets", () => {
     consumer.seek(P0, after(records[1]!));
     await consumer.commitOffsets([{ ...P0, offset: 5n }]);
     expect(getCommit(t)).toMatchObject({ offset: 5n, leaderEpoch: 0 });
+  });
+
+  test("finishes its check of the topic ID before close", async (t) => {
+    const { consumer } = await startPaused(t);
+    replaceTopic(t, 7);
+    t.cluster.injectFault({ kind: "slow", api: "Metadata", delayMs: 1_000 });
+    const offsets = [{ ...P0, offset: 3n, topicId: getTopicId(t) }];
+    await Promise.all([consumer.commitOffsets(offsets), consumer.close()]);
+    expect(t.committed()).toBe(3);
+  });
+
+  test("rejects an offset of the old topic, although the metadata still has that", async (t) => {
+    const stored = await readFive(t);
+    const { consumer } = await startPaused(t);
+    replaceTopic(t, 7);
+    await expect(consumer.commitOffsets([{ ...P0, ...stored }]))
+      .rejects.toMatchObject({ reason: "STALE_RECORD" });
   });
 
   test("prefers the epoch that it is given", async (t) => {

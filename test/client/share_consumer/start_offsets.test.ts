@@ -66,6 +66,11 @@ describe("a new share group", () => {
       site.fail(api, "REQUEST_TIMED_OUT", { times: 3 });
       expect((await start(site)).offsets()).toEqual([0, 1]);
     });
+
+    scenario(`gets them although ${api} is always slow`, async (site) => {
+      site.cluster.injectFault({ kind: "slow", api, delayMs: 2_500, times: Infinity });
+      expect((await start(site, {}, 15_000)).offsets()).toEqual([0, 1]);
+    });
   }
 
   scenario("gets them although its coordinator is unavailable for a minute", async (site) => {
@@ -175,7 +180,7 @@ describe("a share group is not rewound", () => {
     site.on(DescribeShareGroupOffsetsServer, (request, next) => {
       if (!isPaused && site.count("ListOffsets") > 0) {
         isPaused = true;
-        for (const network of site.networks.values()) network.skewMs += 3_000;
+        for (const network of site.networks.values()) network.skewMs += 6_000;
       }
       return next(request);
     });
