@@ -353,6 +353,32 @@ describe("canaries", () => {
       expect(listPartitions("false")).toEqual([0, 1, 2, 3, 5, 6, 7, 8]);
     }));
 
+  for (const cause of ["is alone", "shares its group with another assignor"]) {
+    it(`a canary member warns of regular partitions if it ${cause}`, () =>
+      new Deployment({ topics: [...topics, { name: "small", partitions: 4 }] }).run(async (t) => {
+        const join = (canary: boolean, topics = ["orders", "small"]) => {
+          const partitionAssignmentStrategy = [
+            canaryAssignor({ interval: 5, canary }),
+            "range",
+          ] as const;
+          return t.start({ groupId: "g", topics, partitionAssignmentStrategy });
+        };
+        const regular = await join(false, ["orders"]);
+        await t.sleep(10_000);
+        const canary = await join(true);
+        await t.sleep(10_000);
+        expect([regular, canary].flatMap((it) => it.events("unexpectedAssignment"))).toEqual([]);
+        if (cause === "is alone") await regular.consumer.close();
+        else await t.start({ groupId: "g" });
+        await t.sleep(10_000);
+        expect(canary.events("unexpectedAssignment").at(-1))
+          .toMatchObject({
+            level: "warn",
+            message: expect.stringMatching(/regular partitions orders-/),
+          });
+      }));
+  }
+
   it("canaryAssignor moves the canary partitions to a canary member while it runs", () =>
     new Deployment({ topics }).run(async (deployment) => {
       const join = async (canary: boolean) => {

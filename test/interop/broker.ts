@@ -141,7 +141,10 @@ export class Broker extends Nodes {
   }
 }
 
-/** Nodes 1, 2 and 3 in racks r1, r2 and r3. Each is both broker and controller, without TLS. */
+/**
+ * Nodes 1, 2 and 3 in racks r1, r2 and r3. Each is both broker and controller, without TLS.
+ * The profile `pods` adds the brokers 4, 5 and 6 in the same racks.
+ */
 export class Cluster extends Nodes {
   /** The ports of the broker listeners, in node order. */
   readonly ports: readonly number[];
@@ -149,16 +152,25 @@ export class Cluster extends Nodes {
   readonly controllerPorts: readonly number[];
 
   /** Starts a cluster, after downloading Kafka if necessary. */
-  static async start(environment: Environment = {}): Promise<Cluster> {
-    const basePort = await findFreePort([12, 13, 22, 23, 32, 33]);
-    const cluster = new Cluster(await createDirectory(), basePort, environment);
-    await cluster.runScript(["up", "cluster"]);
+  static async start(
+    environment: Environment = {},
+    profile: "cluster" | "pods" = "cluster",
+  ): Promise<Cluster> {
+    const offsets = profile === "pods" ? [12, 22, 32, 42, 52, 62] : [12, 22, 32];
+    const basePort = await findFreePort([...offsets, 13, 23, 33]);
+    const cluster = new Cluster(await createDirectory(), basePort, environment, offsets);
+    await cluster.runScript(["up", profile]);
     return cluster;
   }
 
-  private constructor(directory: string, basePort: number, environment: Environment) {
+  private constructor(
+    directory: string,
+    basePort: number,
+    environment: Environment,
+    offsets: readonly number[],
+  ) {
     super(directory, basePort, environment);
-    this.ports = [basePort + 12, basePort + 22, basePort + 32];
+    this.ports = offsets.map((offset) => basePort + offset);
     this.controllerPorts = [basePort + 13, basePort + 23, basePort + 33];
   }
 }

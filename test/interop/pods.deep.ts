@@ -1,94 +1,250 @@
-// Runs a canary reassignment plan (KIP-1095) through Kafka's reassignment tool. Kafka 4.4 has no
-// pods, so the test assigns them to the brokers itself.
+// Follows the canary rollout of docs/guide/proposals.md on six real brokers, while a group reads
+// what a transactional producer writes. The tests are the steps of one run.
 
-import { existsSync } from "node:fs";
-import { writeFile } from "node:fs/promises";
-import { join } from "node:path";
-import { describe, expect, it } from "vitest";
-import { connectBroker } from "../../mod.ts";
-import { Metadata } from "../../codec/protocol/messages/metadata.ts";
-import {
-  auditPlacement,
-  canaryRules,
-  clusterFromMetadata,
-  planReassignment,
-  type PodCluster,
-} from "../../codec/proposals/pods/mod.ts";
-import type { Reassignment } from "../../codec/proposals/pods/reassignment.ts";
+import { existsSync, readFileSync } from "node:fs";
+import { resolve } from "node:path";
+import process from "node:process";
+import { setTimeout as sleep } from "node:timers/promises";
+import { expect, it } from "vitest";
+import { connectAdmin, connectProducer, type ProducerOptions } from "kafka-wire";
+import { AlterPartitionReassignments } from "kafka-wire/messages";
+import { canaryPartitioner } from "kafka-wire/pods";
+import { range } from "../support/lists.ts";
+import { DENO, Program } from "../support/program.ts";
 import { Cluster } from "./broker.ts";
 import { eventually } from "./eventually.ts";
 
-const cluster = await Cluster.start();
-const bootstrap = ["--bootstrap-server", `127.0.0.1:${cluster.ports[0]}`];
-const PODS: Readonly<Record<number, string>> = { 1: "canary-broker", 2: "main", 3: "main" };
-const rules = canaryRules({ interval: 4 });
-const MISPLACEMENT_CODES = ["LEAK", "SPILL", "LEADER_OUTSIDE"];
+const [MAIN, CANARIES] = [[1, 2, 3], [4, 5, 6]];
+/**
+ * A controlled shutdown moves leaders and coordinators within seconds, even on a busy machine. A
+ * record that had to wait for a broker, a session or a transaction's timeout would take longer.
+ */
+const MAX_DELAY_MS = 10_000;
+const OUTAGE_MS = 12_000;
 
-/** Fetches the cluster's metadata and adds the pods. */
-async function fetchPlacement(): Promise<PodCluster> {
-  const client = await connectBroker({ host: "127.0.0.1", port: cluster.ports[0]! });
-  const { brokers, topics } = clusterFromMetadata(await client.call(Metadata, { topics: null }));
-  await client.close();
-  const userTopics = topics.filter(({ name }) => !name.startsWith("__"));
-  userTopics.sort((a, b) => a.name < b.name ? -1 : 1);
-  return {
-    brokers: brokers.map((broker) => ({ ...broker, pod: PODS[broker.id]! })),
-    topics: userTopics,
+const cluster = await Cluster.start({}, "pods");
+const bootstrapServers = cluster.ports.slice(0, 3).map((port) => `127.0.0.1:${port}`).join();
+const admin = await connectAdmin({ bootstrapServers });
+const until = <T>(check: () => T | Promise<T>) => eventually(check, 90_000);
+
+const guide = readFileSync("docs/guide/proposals.md", "utf8")
+  .split("\n## Pods\n")[1]!.split("### What needs the proposal")[0]!;
+const listBlocks = (language: string) =>
+  Array.from(guide.matchAll(RegExp(`\`\`\`${language}\n(.*?)\n\`\`\``, "gs")), ([, text]) => text!);
+const [setup, apply, recheck, sendRegular, member, canaryMember, sendCanary, ruledMember, , undo] =
+  listBlocks("sh") as string[];
+const oldMember = member!.replace(" --canary-interval 5", "");
+
+/** Starts commands as in a terminal of the guide. Standard error is merged into the output. */
+function start(commands: string): Program {
+  const script = `exec 2>&1; cd "${cluster.directory}"
+    kafka-wire() { "${DENO}" run -A "${resolve("codec/tools/cli/main.ts")}" "$@"; }
+    tool() { bash "${resolve("test/interop/broker.sh")}" tool "$@"; }
+    kafka-leader-election.sh() { tool leader-election "$@"; }
+    kafka-reassign-partitions.sh() { tool reassign-partitions "$@"; }
+    ${setup!.replace("localhost:9092,localhost:9093,localhost:9094", bootstrapServers)}
+    ${commands}`;
+  const KAFKA_LIB = resolve(process.env["KAFKA_LIB"] ?? "build/kafka-lib");
+  const environment = { ...process.env, KAFKA_LIB, KAFKA_STATE: cluster.directory };
+  return new Program("bash", ["-c", script], environment);
+}
+
+function run(commands: string): Promise<string> {
+  const program = start(commands);
+  return program.finish().then(
+    (lines) => lines.join("\n"),
+    (cause) => Promise.reject(new Error(program.lines.join("\n"), { cause })),
+  );
+}
+
+/** When each regular record was sent, and when a regular member has first printed it. */
+const [sentMs, printedMs] = [new Map<string, number>(), new Map<string, number>()];
+/** The numbers of each key's records, in the order of their first deliveries. */
+const printedByKey = new Map<string, number[]>();
+const members: Program[] = [];
+let canary: Program;
+let stopProducer: () => Promise<void>;
+
+/** Starts a producer that commits records of ten keys at a time. The result stops it. */
+async function startProducer(options: Partial<ProducerOptions> = {}): Promise<typeof stopProducer> {
+  const producer = await connectProducer({ bootstrapServers, transactionalId: "shop", ...options });
+  let isRunning = true;
+  const running = (async () => {
+    for (; isRunning; await sleep(100)) {
+      const records = range(10).map((key) => {
+        const value = `record ${key} ${sentMs.size}`;
+        sentMs.set(value, performance.now());
+        return { topic: "orders", key: `${key}`, value };
+      });
+      await producer.transaction((it) => it.sendAll(records));
+    }
+  })();
+  running.catch(() => {}); // Stopping the producer throws this.
+  return async () => {
+    isRunning = false;
+    await running.finally(() => producer.close());
   };
 }
 
-/** Waits until exactly these partitions are misplaced, and returns the cluster's placement. */
-function waitForMisplaced(expected: readonly string[]): Promise<PodCluster> {
-  return eventually(async () => {
-    const cluster = await fetchPlacement();
-    expect(findMisplaced(cluster)).toEqual(expected);
-    return cluster;
-  });
-}
-
-function findMisplaced(cluster: PodCluster): string[] {
-  const { findings } = auditPlacement({ ...cluster, rules });
-  return findings.filter(({ code }) => MISPLACEMENT_CODES.includes(code))
-    .map(({ code, topic, partition }) => `${code} ${topic}-${partition}`);
-}
-
-async function reassign(reassignment: Reassignment): Promise<void> {
-  const file = join(cluster.directory, "reassignment.json");
-  await writeFile(file, JSON.stringify(reassignment));
-  const args = [...bootstrap, "--reassignment-json-file", file];
-  await cluster.tool("reassign-partitions", ...args, "--execute");
-  for (;;) {
-    const text = await cluster.tool("reassign-partitions", ...args, "--verify");
-    if (!text.includes("in progress")) return expect(text).toContain("is completed");
+/** Replaces the two regular members, one after the other. */
+async function restartMembers(command: string): Promise<void> {
+  for (const i of [0, 1]) {
+    await members[i]?.kill("SIGINT");
+    const started = members[i] = start(command);
+    started.onLine = (line) => {
+      const [word, key, number] = line.split(" ");
+      if (word !== "record" || printedMs.has(line)) return;
+      printedMs.set(line, performance.now());
+      printedByKey.set(key!, [...printedByKey.get(key!) ?? [], Number(number)]);
+    };
+    await until(() => expect(started.lines.join("\n")).toMatch(/^Assigned/m));
   }
 }
 
-describe("planReassignment", () => {
-  it("returns a plan and a rollback that kafka-reassign-partitions can execute", async () => {
-    const create = [...bootstrap, "--create", "--replica-assignment"];
-    // Partitions 3 and 7 are canaries.
-    await cluster.tool("topics", ...create, "1,2,3,2,1,2,3,1", "--topic", "single");
-    await cluster.tool("topics", ...create, "1:2,2:3,3:1", "--topic", "double"); // Has no canary partition.
-    const before = await waitForMisplaced([
-      "SPILL double-0",
-      "SPILL double-2",
-      "SPILL single-0",
-      "LEAK single-3",
-      "SPILL single-4",
-    ]);
-    const { reassignment, rollback, moves, impossible } = planReassignment({ ...before, rules });
-    expect([moves.length, impossible]).toEqual([5, []]);
-    await reassign(reassignment);
-    const after = await waitForMisplaced([]);
-    const getReplicaCounts = ({ topics }: PodCluster) =>
-      topics.flatMap(({ partitions }) => partitions.map(({ replicas }) => replicas.length)).sort();
-    expect(getReplicaCounts(after)).toEqual(getReplicaCounts(before));
-    await reassign(rollback);
-    await waitForMisplaced(findMisplaced(before));
+/** Waits for the records that have been sent so far, and returns the longest delay since a time. */
+async function expectDelivered(sinceMs = 0): Promise<number> {
+  const sent = [...sentMs].filter(([, atMs]) => atMs >= sinceMs);
+  await until(() => expect(sent.filter(([value]) => !printedMs.has(value))).toEqual([]));
+  expect(sent.length).toBeGreaterThan(0);
+  return sent.reduce((max, [value, atMs]) => Math.max(max, printedMs.get(value)! - atMs), 0);
+}
+
+async function restartProducer(options?: Partial<ProducerOptions>): Promise<void> {
+  await stopProducer();
+  await expectDelivered();
+  stopProducer = await startProducer(options);
+}
+
+async function readPlacement() {
+  return (await admin.describeTopics()).concat(
+    await admin.describeTopics(["__consumer_offsets", "__transaction_state"]),
+  ).flatMap(({ name, partitions }) => partitions.map((it) => ({ ...it, name })));
+}
+
+const listReplicas = async () =>
+  (await readPlacement()).map((it) => `${it.name}-${it.partition} ${it.replicas}`);
+
+function untilInSync(): Promise<void> {
+  return until(async () => {
+    expect((await readPlacement()).filter(({ isr }) => isr.length !== 3)).toEqual([]);
+  });
+}
+
+/** Stops brokers for a while, and checks that no regular record has had to wait for them. */
+async function expectUnharmedBy(stop: () => Promise<unknown>, nodes: number[]): Promise<void> {
+  const sinceMs = performance.now();
+  await stop();
+  await sleep(OUTAGE_MS);
+  const delayMs = await expectDelivered(sinceMs);
+  console.log(`Without broker ${nodes}, the longest delay is ${Math.round(delayMs)} ms.`);
+  expect(delayMs).toBeLessThan(MAX_DELAY_MS);
+  await Promise.all(nodes.map((node) => cluster.restart(node)));
+  await untilInSync();
+}
+
+let original: string[];
+
+it("a group and a transactional producer use all six brokers", async () => {
+  const configs = { "min.insync.replicas": "2" };
+  await admin.createTopics([{ name: "orders", partitions: 10, replicationFactor: 3, configs }]);
+  stopProducer = await startProducer();
+  await restartMembers(oldMember);
+  await expectDelivered();
+  expect(await admin.describeConfigs({ topic: "__transaction_state" }))
+    .toMatchObject({ "min.insync.replicas": { value: "2" } });
+  original = await listReplicas();
+});
+
+it("the plan names no cordoned broker, which Kafka would reject even for a replica that stays", async () => {
+  const cordon = (value: string | null) =>
+    admin.alterConfigs({ broker: 3 }, { "cordoned.log.dirs": value });
+  await cordon("*");
+  await until(async () => {
+    const output = await run("pods --plan > refused.json || echo status $?; cat refused.json");
+    expect(output).toMatch(/down or cordoned.*status 1/s);
+    const { partitions } = JSON.parse(output.split("\n").at(-1)!);
+    expect(partitions.flatMap((it: { replicas: number[] }) => it.replicas)).not.toContain(3);
+  });
+  const { partition, replicas } = (await readPlacement())
+    .find(({ name, replicas }) => name === "orders" && replicas.includes(3))!;
+  const topics = [{ name: "orders", partitions: [{ partitionIndex: partition, replicas }] }];
+  await until(async () => {
+    const response = await admin.call(AlterPartitionReassignments, { topics });
+    expect(response.responses[0]!.partitions[0]!.errorMessage).toContain("cordoned");
+  });
+  await cordon(null);
+  await until(() => run("pods --plan"));
+  await sleep(5_000); // The broker tells the controller with its next heartbeat.
+});
+
+it("the guide's commands move the replicas, and can be repeated", async () => {
+  expect(await run(apply!)).toMatch(/^SPILL .*Successfully started/ms);
+  await run(recheck!);
+  expect(await run(apply!)).not.toContain("Successfully started");
+  for (const { name, partition, replicas } of await readPlacement()) {
+    expect(replicas.toSorted()).toEqual(name === "orders" && partition % 5 === 4 ? CANARIES : MAIN);
+  }
+});
+
+it("the clients move over while the group keeps running", async () => {
+  const partitioner = canaryPartitioner({ interval: 5, canary: false });
+  await restartProducer({ partitioner, redirector: "node:4-6 => reject" });
+  await run(sendRegular!);
+  await restartMembers(member!);
+  canary = start(canaryMember!);
+  await until(() => expect(canary.lines).toContain(listBlocks("text")[0]));
+  await run(sendCanary!);
+  await until(() => expect(canary.lines).toContain("canary"));
+  const [first] = members;
+  await restartMembers(ruledMember!);
+  await expectDelivered();
+  expect(first!.lines).not.toContain("canary");
+  expect(canary.lines.filter((line) => /^record|^regular|canary member/.test(line))).toEqual([]);
+});
+
+for (const node of MAIN) {
+  it(`no regular record waits for main broker ${node}`, () =>
+    expectUnharmedBy(() => cluster.shutDown(node), [node]));
+}
+
+it("no regular record waits for the canary pod", () =>
+  expectUnharmedBy(() => Promise.all(CANARIES.map((node) => cluster.kill(node))), CANARIES));
+
+it("the canary member warns if a member with the consumer protocol joins", async () => {
+  await stopProducer();
+  await expectDelivered();
+  const other = start(`${oldMember} --command-property group.protocol=consumer`);
+  for (const it of members) await it.kill("SIGINT");
+  await until(() => expect(canary.lines.join("\n")).toContain("assigned the regular partitions"));
+  await other.kill("SIGINT");
+  await restartMembers(ruledMember!);
+  const partitioner = canaryPartitioner({ interval: 5, canary: false });
+  stopProducer = await startProducer({ partitioner, redirector: "node:4-6 => reject" });
+});
+
+it("undoing the rollout restores the replicas and their leaders", async () => {
+  await canary.kill("SIGINT");
+  await restartMembers(oldMember);
+  await restartProducer();
+  await run(undo!);
+  await until(async () => {
+    expect(await listReplicas()).toEqual(original);
+    expect((await readPlacement()).filter((it) => it.leaderId !== it.replicas[0])).toEqual([]);
   });
 });
 
+it("no regular record has failed or is lost, and each key is in order", async () => {
+  await stopProducer();
+  await expectDelivered();
+  console.log(`${printedMs.size} records have been delivered.`);
+  for (const numbers of printedByKey.values()) {
+    expect(numbers).toEqual(numbers.toSorted((a, b) => a - b));
+  }
+});
+
 it("the test cluster shuts down and its directory is removed", async () => {
+  await admin.close();
+  await Program.killAll();
   await cluster.stop();
   expect(existsSync(cluster.directory)).toBe(false);
 });

@@ -27,7 +27,6 @@ const WAIT_LIMIT_MS = 240_000;
 const cluster = await Cluster.start({
   KAFKA_EXTRA: [
     "min.insync.replicas=2",
-    "share.coordinator.state.topic.min.isr=2",
     "request.timeout.ms=5000",
     "broker.session.timeout.ms=3000",
     "broker.heartbeat.interval.ms=500",

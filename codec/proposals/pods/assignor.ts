@@ -1,5 +1,7 @@
+import { formatPartition } from "../../client/cluster/partitions.ts";
 import type { Assignor, GroupMember } from "../../client/consumer/group/assignors.ts";
 import { assignAmong } from "../../client/consumer/group/sticky_assignor.ts";
+import { formatList } from "../../protocol/format_list.ts";
 import { type CanaryOptions, isCanary, validateCanaryOptions } from "./canary.ts";
 
 /**
@@ -8,8 +10,12 @@ import { type CanaryOptions, isCanary, validateCanaryOptions } from "./canary.ts
  * one kind of member subscribes to a topic, it receives all partitions. Within those limits, the
  * assignor is cooperative, balanced and sticky, like Kafka's `CooperativeStickyAssignor`.
  *
- * Every member of the group must use it, with the same interval. Its protocol name is `"canary"`,
- * and its user data is one byte: 1 for a canary member, and 0 for any other.
+ * Every member of the group must use it, with the same interval. To move a running group over, list
+ * it before the old assignors in the regular members, and alone in a canary member. A canary member
+ * emits `unexpectedAssignment` if it gets a regular partition of a topic that has canaries.
+ *
+ * Its protocol name is `"canary"`, and its user data is one byte: 1 for a canary member, and 0 for
+ * any other.
  *
  * @throws {OptionsError} If an option is missing, unknown or out of range.
  * @example
@@ -47,5 +53,15 @@ export function canaryAssignor(options: CanaryOptions): Assignor {
     );
   // A function's name is read-only, so Object.assign cannot set it.
   Object.defineProperty(assign, "name", { value: "canary" });
-  return Object.assign(assign, { isCooperative: true, userData: Uint8Array.of(Number(canary)) });
+  const checkAssignment: Assignor["checkAssignment"] = (partitions, countPartitions) => {
+    const regular = partitions.filter(({ topic, partition }) =>
+      !isCanary(partition, interval) && countPartitions(topic) >= interval
+    );
+    if (!canary || interval < 1 || regular.length === 0) return undefined;
+    return `This canary member has been assigned the regular partitions ` +
+      `${formatList(regular.map(formatPartition))}. Either no regular member reads them, or a ` +
+      "member does not use the canary assignor, as with group.protocol=consumer.";
+  };
+  const userData = Uint8Array.of(Number(canary));
+  return Object.assign(assign, { isCooperative: true, userData, checkAssignment });
 }

@@ -18,6 +18,8 @@ export interface PodBroker {
   readonly pod?: string | null | undefined;
   /** Whether the controller has fenced the broker. Defaults to `false`. */
   readonly isFenced?: boolean | undefined;
+  /** Whether all its log directories are cordoned (KIP-1066). Only a plan heeds it. */
+  readonly isCordoned?: boolean | undefined;
   /**
    * How reliable `pod` is: `seen` (the default) if the latest response contained it, `stale` if only
    * an earlier one did, and `none` if no pod is known. See {@linkcode observePods}.

@@ -6,7 +6,7 @@
 // partition.
 //
 // Unlike the pull request, no rule claims a partition of Kafka's internal topics. A hash assigns
-// groups and transactions to those, so a canary there would coordinate regular clients.
+// groups, transactions and tiered partitions to those, so regular clients would depend on a canary.
 
 import { isInternalTopic } from "../../protocol/internal_topics.ts";
 import type { Check } from "../../protocol/options/validate.ts";
@@ -23,6 +23,11 @@ export const aRuleMap: Check = {
   expected: "a Map from pod name to predicate, such as the result of canaryRules()",
   test: (value) => typeof (value as PlacementRules | null)?.get === "function",
 };
+
+/** Kafka does not mark tiered storage's topic as internal, so a consumer's pattern matches it. */
+export function mayHaveCanaries(topic: string): boolean {
+  return !isInternalTopic(topic) && topic !== "__remote_log_metadata";
+}
 
 /** Placement rules applied to a particular set of brokers. */
 export class Isolation {
@@ -56,7 +61,7 @@ export class Isolation {
     partition: number,
     topic = "",
   ): { readonly home: string | null; readonly overlap?: string[] } {
-    if (isInternalTopic(topic)) return { home: null };
+    if (!mayHaveCanaries(topic)) return { home: null };
     const claims = this.listClaims(partition).filter((pod) => this.#livePods.has(pod));
     const home = claims[0] ?? null;
     return claims.length > 1 ? { home, overlap: claims } : { home };

@@ -1,10 +1,17 @@
 import { Random } from "../../client/machine/random.ts";
-import { anInteger, anyValue, required, validateOptions } from "../../protocol/options/validate.ts";
+import {
+  aBoolean,
+  anInteger,
+  anyValue,
+  required,
+  validateOptions,
+} from "../../protocol/options/validate.ts";
 import {
   anArray,
   filterActive,
   getLeader,
   indexBrokers,
+  listRacks,
   type PodBroker,
   type PodCluster,
   type PodPartition,
@@ -48,13 +55,23 @@ export interface ReassignmentPlan {
     readonly added: readonly number[];
   }[];
   /**
-   * The partitions that the plan cannot fix, because several rules claim them or too few unfenced
-   * brokers are eligible. `pods` lists those rules, or the pods that are too small.
+   * The partitions that the plan leaves where they are, with the `pods` that they belong in:
+   *
+   * - `PLACEMENT_OVERLAP`: the rules of several pods claim it.
+   * - `TOO_FEW_BROKERS`: too few brokers there are neither fenced nor cordoned.
+   * - `TOO_FEW_RACKS`: it would span fewer racks there than it does now, or than it could in the
+   *   whole cluster.
+   * - `BROKER_UNAVAILABLE`: a replica would stay on a broker that is fenced, cordoned or unlisted.
+   *   Kafka rejects such an assignment.
    */
   readonly impossible: readonly {
     readonly topic: string;
     readonly partition: number;
-    readonly reason: "PLACEMENT_OVERLAP" | "TOO_FEW_BROKERS";
+    readonly reason:
+      | "PLACEMENT_OVERLAP"
+      | "TOO_FEW_BROKERS"
+      | "TOO_FEW_RACKS"
+      | "BROKER_UNAVAILABLE";
     readonly pods: readonly string[];
   }[];
 }
@@ -62,14 +79,18 @@ export interface ReassignmentPlan {
 /**
  * Plans the fewest replica moves that fix every `LEAK` and `SPILL` of {@linkcode auditPlacement}.
  *
- * Only misplaced replicas move, and only to unfenced brokers. The plan prefers, in this order,
- * brokers that have a pod, racks that the partition does not use yet, the racks that it is leaving,
- * and brokers with fewer replicas. Pass all topics so that these counts are accurate.
+ * Each partition keeps its number of replicas, and loses no rack. **Plan only while no reassignment
+ * is running,** because Metadata then lists the old and the new replicas together.
+ *
+ * Only misplaced replicas move. The plan prefers, in this order, brokers that have a pod, racks that
+ * the partition does not use yet, the racks that it is leaving, and brokers with fewer replicas of
+ * the given topics.
  *
  * The order of replicas is kept. If the preferred leader moves, a remaining replica takes its
  * position: the current leader if possible, otherwise one that is in sync.
  *
  * @param options The cluster and its `rules`. `seed` (default 0) breaks ties between brokers.
+ *   `disableRackAware` allows a partition to end up in fewer racks.
  * @throws {OptionsError} If an option is invalid or a broker is listed twice.
  * @throws {RangeError} If moving replicas times eligible brokers exceeds 200,000,000.
  * @example
@@ -88,7 +109,11 @@ export interface ReassignmentPlan {
  * @experimental
  */
 export function planReassignment(
-  options: PodCluster & { readonly rules: PlacementRules; readonly seed?: number | undefined },
+  options: PodCluster & {
+    readonly rules: PlacementRules;
+    readonly seed?: number | undefined;
+    readonly disableRackAware?: boolean | undefined;
+  },
 ): ReassignmentPlan {
   validateOptions(options, {
     clusterId: anyValue,
@@ -96,11 +121,12 @@ export function planReassignment(
     topics: anArray,
     rules: required(aRuleMap),
     seed: anInteger(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
+    disableRackAware: aBoolean,
   });
-  const { brokers, topics, rules, seed = 0 } = options;
+  const { brokers, topics, rules, seed = 0, disableRackAware = false } = options;
   const brokersById = indexBrokers(brokers);
   const isolation = new Isolation(brokers, rules);
-  const selector = new ReplacementSelector(options, isolation, new Random(seed));
+  const selector = new ReplacementSelector(options, isolation, new Random(seed), !disableRackAware);
   const before: Reassignment["partitions"][number][] = [];
   const after: typeof before = [];
   const moves: ReassignmentPlan["moves"][number][] = [];
@@ -119,9 +145,8 @@ export function planReassignment(
       const removed = [...new Set(replicas.filter((id) => !mayStay(id)))];
       if (removed.length === 0) continue;
       const added = selector.replace(removed, replicas.filter(mayStay), home);
-      if (added === undefined) {
-        const pods = isolation.listHostPods(home);
-        impossible.push({ topic, partition, reason: "TOO_FEW_BROKERS", pods });
+      if (typeof added === "string") {
+        impossible.push({ topic, partition, reason: added, pods: isolation.listHostPods(home) });
         continue;
       }
       moves.push({ topic, partition, removed, added });
@@ -167,33 +192,46 @@ function orderReplicas(
 /** Bounds the running time for hostile input. */
 const MAX_COMPARISONS = 200_000_000;
 
+/** The brokers that can take a replica of a pod's partitions, and how many racks they span. */
+type Candidates = { readonly candidates: readonly PodBroker[]; readonly rackCount: number };
+
 /** Chooses the brokers that replicas move to, and tracks the resulting load. */
 class ReplacementSelector {
   readonly #isolation: Isolation;
   /** Shuffled, so that ties are broken at random. */
-  readonly #activeBrokers: PodBroker[];
+  readonly #usableBrokers: PodBroker[];
+  readonly #usableIds: ReadonlySet<number>;
+  readonly #keepsRacks: boolean;
+  readonly #rackCount: number;
   readonly #racksById: ReadonlyMap<number, string | null>;
   readonly #replicaCounts: Map<number, number>;
-  readonly #candidatesByHome = new Map<string | null, readonly PodBroker[]>();
+  readonly #candidatesByHome = new Map<string | null, Candidates>();
   #comparisons = 0;
 
-  constructor({ brokers, topics }: PodCluster, isolation: Isolation, random: Random) {
+  constructor(
+    { brokers, topics }: PodCluster,
+    isolation: Isolation,
+    random: Random,
+    keepsRacks: boolean,
+  ) {
     this.#isolation = isolation;
-    this.#activeBrokers = filterActive(brokers);
-    shuffle(this.#activeBrokers, random);
+    this.#keepsRacks = keepsRacks;
+    this.#rackCount = listRacks(brokers).filter((rack) => rack !== null).length;
+    this.#usableBrokers = filterActive(brokers).filter(({ isCordoned }) => !isCordoned);
+    this.#usableIds = new Set(this.#usableBrokers.map(({ id }) => id));
+    shuffle(this.#usableBrokers, random);
     this.#racksById = new Map(brokers.map(({ id, rack }) => [id, rack ?? null]));
     this.#replicaCounts = countLoad(topics).replicas;
   }
 
-  /** Returns one new broker ID for each removed one, or `undefined` if too few are eligible. */
+  /** Returns one new broker ID for each removed one, or why the partition has to stay. */
   replace(
     removed: readonly number[],
     kept: readonly number[],
     home: string | null,
-  ): number[] | undefined {
-    const candidates = this.#candidatesByHome.get(home) ??
-      this.#activeBrokers.filter(({ pod }) => this.#isolation.mayHost(pod, home));
-    this.#candidatesByHome.set(home, candidates);
+  ): number[] | ReassignmentPlan["impossible"][number]["reason"] {
+    if (!kept.every((id) => this.#usableIds.has(id))) return "BROKER_UNAVAILABLE";
+    const { candidates, rackCount } = this.#findCandidates(home);
     this.#comparisons += candidates.length * removed.length;
     if (this.#comparisons > MAX_COMPARISONS) {
       throw new RangeError(
@@ -214,14 +252,32 @@ class ReplacementSelector {
         if (rack === removedRack) return podPenalty;
         return podPenalty + (vacatedRacks.has(rack) ? 1 : 2);
       });
-      if (id === undefined) return undefined;
+      if (id === undefined) return "TOO_FEW_BROKERS";
       usedIds.add(id);
       usedRacks.add(getRack(id));
       added.push(id);
     }
+    const oldRacks = [...kept, ...removed].map(getRack);
+    // Kafka gives each replica a rack of its own as far as the cluster has racks. In a pod with fewer,
+    // a partition could never get that back, even if it does not have it now.
+    const hasTooFewRacks = usedRacks.size < new Set(oldRacks).size ||
+      rackCount < Math.min(oldRacks.length, this.#rackCount);
+    if (this.#keepsRacks && hasTooFewRacks) return "TOO_FEW_RACKS";
     for (const id of removed) addCount(this.#replicaCounts, id, -1);
     for (const id of added) addCount(this.#replicaCounts, id, 1);
     return added;
+  }
+
+  #findCandidates(home: string | null): Candidates {
+    let found = this.#candidatesByHome.get(home);
+    if (!found) {
+      const candidates = this.#usableBrokers.filter(({ pod }) =>
+        this.#isolation.mayHost(pod, home)
+      );
+      found = { candidates, rackCount: listRacks(candidates).length };
+      this.#candidatesByHome.set(home, found);
+    }
+    return found;
   }
 
   /** Returns the unused broker with the lowest penalty and, among those, the fewest replicas. */

@@ -52,8 +52,11 @@ describe("auditPlacement", () => {
     ]],
     ["reports UNDERSIZED if a pod has fewer unfenced brokers than the largest replication factor", {
       brokers: brokers.map((broker) => ({ ...broker, isFenced: broker.id === 3 })),
-      topics: [createTopic({ replicas: [0, 1, 2] }, { replicas: [4, 5, 3] })],
-    }, [{ code: "UNDERSIZED", brokers: [4, 5], pods: [CANARY], expected: 3 }]],
+      topics: [createTopic({ replicas: [0, 1, 2] }, { replicas: [4, 5, 3] }), {
+        ...wellPlaced,
+        name: "u",
+      }],
+    }, [{ code: "UNDERSIZED", brokers: [4, 5], pods: [CANARY], expected: 3, topics: ["t"] }]],
     ["asks nothing of the canary pod for regular partitions", {
       brokers: brokers.map((broker) => ({ ...broker, isFenced: broker.id === 3 })),
       topics: [createTopic({ replicas: [0, 1, 2] }, { replicas: [4, 5] })],
@@ -71,17 +74,29 @@ describe("auditPlacement", () => {
     ["reports UNDERSIZED for both pods if expectedReplicationFactor is too large", {
       expectedReplicationFactor: 4,
     }, [
-      { code: "UNDERSIZED", brokers: [3, 4, 5], pods: [CANARY], expected: 4 },
-      { code: "UNDERSIZED", brokers: [0, 1, 2], pods: ["main"], expected: 4 },
+      { code: "UNDERSIZED", brokers: [3, 4, 5], pods: [CANARY], expected: 4, topics: [] },
+      { code: "UNDERSIZED", brokers: [0, 1, 2], pods: ["main"], expected: 4, topics: [] },
     ]],
     ["reports UNDERSIZED for the brokers without a pod", {
       brokers: [{ id: 0 }, { id: 3, pod: CANARY }, { id: 4, pod: CANARY }],
       topics: [createTopic({ replicas: [] }, { replicas: [3, 4] })],
       expectedReplicationFactor: 2,
-    }, [{ code: "UNDERSIZED", brokers: [0], pods: [], expected: 2 }]],
+    }, [{ code: "UNDERSIZED", brokers: [0], pods: [], expected: 2, topics: [] }]],
     ["reports RACK_NARROW if the canary pod spans fewer racks than the other brokers", {
       brokers: brokers.map((broker) => broker.id < 3 ? broker : { ...broker, rack: "r0" }),
     }, [{ code: "RACK_NARROW", brokers: [3, 4, 5], pods: [CANARY], expected: 3 }]],
+    ["reports RACK_NARROW if the regular brokers span fewer racks than the canary pod", {
+      brokers: brokers.map((broker) => broker.id === 2 ? { ...broker, rack: "r0" } : broker),
+    }, [{ code: "RACK_NARROW", brokers: [0, 1, 2], pods: ["main"], expected: 3 }]],
+    ["allows no canary in tiered storage's topic", {
+      topics: [{ ...wellPlaced, name: "__remote_log_metadata" }],
+    }, [{
+      code: "SPILL",
+      topic: "__remote_log_metadata",
+      partition: 1,
+      brokers: [3, 4],
+      pods: [CANARY],
+    }]],
     ["reports NO_CANARY for a topic with fewer partitions than the interval", {
       topics: [wellPlaced, { name: "small", partitions: [{ partition: 0, replicas: [0] }] }],
     }, [{ code: "NO_CANARY", topic: "small", brokers: [], pods: [CANARY] }]],

@@ -11,8 +11,10 @@ describe("on 400 random clusters", () => {
   });
   it("planReassignment chooses an optimal replica set", () => {
     expect(runSeeds(checkPlan, 0, 400)).toEqual([
+      "BROKER_UNAVAILABLE",
       "PLACEMENT_OVERLAP",
       "TOO_FEW_BROKERS",
+      "TOO_FEW_RACKS",
       "moved",
     ]);
   });

@@ -107,10 +107,17 @@ export function checkAudit(seed: number): string[] {
 /** No replica set is better than the planned one, as shown by trying all of them. */
 export function checkPlan(seed: number): string[] {
   const random = new Random(seed);
-  const brokers = randomBrokers(random).slice(0, 8);
+  const brokers = randomBrokers(random).slice(0, 8)
+    .map((it) => ({ ...it, isCordoned: random.chance(5) }));
+  const disableRackAware = random.chance(30);
+  const namedRacks = new Set(brokers.flatMap(({ rack }) => rack ?? []));
+  const isUsable = (id: number) =>
+    brokers.some((it) => it.id === id && !it.isFenced && !it.isCordoned);
+  const countRacks = (ids: readonly number[]) =>
+    new Set(ids.map((id) => brokers.find((it) => it.id === id)?.rack)).size;
   const rules = randomRules(random);
   const topics = randomTopics(random, brokers);
-  const plan = planReassignment({ brokers, topics, rules, seed });
+  const plan = planReassignment({ brokers, topics, rules, seed, disableRackAware });
 
   for (const { name, partitions } of topics) {
     for (const before of partitions) {
@@ -118,7 +125,14 @@ export function checkPlan(seed: number): string[] {
         it.topic === name && it.partition === before.partition;
       const eligible = listEligible(before.partition, brokers, rules);
       const mayStay = (id: number) => brokers.every((it) => it.id !== id || eligible!.includes(it));
-      const best = eligible ? listBestReplicaSets(before, brokers, eligible, mayStay) : [];
+      const usable = eligible?.filter(({ id }) => isUsable(id));
+      const isAllowed = (ids: readonly number[]) =>
+        before.replicas.every(mayStay) ||
+        ids.every(isUsable) &&
+          (disableRackAware || countRacks(ids) >= countRacks(before.replicas) &&
+              countRacks(usable!.map(({ id }) => id)) >= Math.min(ids.length, namedRacks.size));
+      const best = (usable ? listBestReplicaSets(before, brokers, usable, mayStay) : [])
+        .filter(isAllowed).map(formatSet);
       check(plan.impossible.some(matches) === (best.length === 0), seed, "wrong `impossible` list");
       const after = plan.reassignment.partitions.find(matches)?.replicas;
       const rollback = plan.rollback.partitions.find(matches)?.replicas;
@@ -143,13 +157,11 @@ function listBestReplicaSets(
   brokers: readonly PodBroker[],
   eligible: readonly PodBroker[],
   mayStay: (id: number) => boolean,
-): string[] {
+): number[][] {
   const findBroker = (id: number) => brokers.find((broker) => broker.id === id);
   const oldRacks = new Set(replicas.map((id) => findBroker(id)?.rack));
-  const newIds = eligible.filter((it) => !it.isFenced && !replicas.includes(it.id)).map((it) =>
-    it.id
-  );
-  let best: string[] = [];
+  const newIds = eligible.filter((it) => !replicas.includes(it.id)).map((it) => it.id);
+  let best: number[][] = [];
   let minCost = Infinity;
   for (const ids of listSubsets([...replicas.filter(mayStay), ...newIds], replicas.length)) {
     const added = ids.filter((id) => !replicas.includes(id));
@@ -158,7 +170,7 @@ function listBestReplicaSets(
     const keptRacks = racks.filter((rack) => oldRacks.has(rack));
     const cost = added.length * 1e6 + podless.length * 1e4 - racks.length * 100 - keptRacks.length;
     if (cost < minCost) [best, minCost] = [[], cost];
-    if (cost === minCost) best.push(formatSet(ids));
+    if (cost === minCost) best.push(ids);
   }
   return best;
 }

@@ -81,25 +81,36 @@ describe("planReassignment", () => {
     });
   }
 
-  it("prefers the racks being left, and reuses a rack if there is no other", () => {
+  it("prefers the racks being left", () => {
     expect(getReplicas(planCanary({ replicas: [2, 0] }))).toEqual([5, 3]);
-    const narrow = brokers.map((broker) => broker.id < 3 ? broker : { ...broker, rack: "r0" });
-    expect(planCanary({ replicas: [0, 1, 2] }, { brokers: narrow }).impossible).toEqual([]);
+  });
+  it("takes a rack from a partition only with disableRackAware", () => {
+    const narrow = brokers.map((broker) => broker.id === 5 ? { ...broker, rack: "r0" } : broker);
+    const all = { replicas: [0, 1, 2] };
+    expect(planCanary(all, { brokers: narrow })).toMatchObject({
+      moves: [],
+      impossible: [{ reason: "TOO_FEW_RACKS", pods: [CANARY] }],
+    });
+    expect(planCanary(all, { brokers: narrow, disableRackAware: true }).moves).toHaveLength(1);
+    expect(planCanary({ replicas: [1, 2] }, { brokers: narrow }).moves).toHaveLength(1);
   });
   it("uses a broker without a pod only if too few have the right pod", () => {
     const some = [...brokers.slice(0, 4), { id: 6, rack: "r1", pod: null }];
     expect(getReplicas(planCanary({ replicas: [0, 3] }, { brokers: some }))).toEqual([3, 6]);
     const enough = [...some, { id: 5, rack: "r0", pod: CANARY }];
-    expect(getReplicas(planCanary({ replicas: [1, 3] }, { brokers: enough }))).toEqual([3, 5]);
+    expect(getReplicas(planCanary({ replicas: [0, 3] }, { brokers: enough }))).toEqual([3, 5]);
   });
-  it("never moves a replica to a fenced broker, but leaves one there", () => {
-    const some = brokers.map((broker) => ({ ...broker, isFenced: broker.id === 4 }));
-    const seeds = [1, 2, 3, 4, 5, 6];
-    const plans = seeds.map((seed) => planCanary({ replicas: [4, 1] }, { brokers: some, seed }));
-    expect(new Set(plans.map((plan) => `${getReplicas(plan)}`))).toEqual(new Set(["4,3", "4,5"]));
-  });
-  it("leaves a replica on an unlisted broker", () => {
-    expect(getReplicas(planCanary({ replicas: [42, 1] }))).toEqual([42, 4]);
+  for (const state of ["isFenced", "isCordoned"]) {
+    it(`moves replicas only away from a broker that ${state}, and keeps none there`, () => {
+      const some = { brokers: brokers.map((it) => ({ ...it, [state]: it.id % 3 === 1 })) };
+      expect(getReplicas(planCanary({ replicas: [3, 1] }, some))).toEqual([3, 5]);
+      expect(planCanary({ replicas: [4, 0] }, some))
+        .toMatchObject({ moves: [], impossible: [{ reason: "BROKER_UNAVAILABLE" }] });
+    });
+  }
+  it("leaves a partition that has a replica on an unlisted broker", () => {
+    expect(planCanary({ replicas: [42, 1] }))
+      .toMatchObject({ moves: [], impossible: [{ reason: "BROKER_UNAVAILABLE" }] });
   });
   it("spreads replicas evenly over the brokers of an empty pod", () => {
     const many = Array.from({ length: 14 }, (_, id) => ({ id, pod: id < 4 ? "main" : CANARY }));

@@ -86,7 +86,7 @@ describe("kafka-wire pods with a metadata log", () => {
   it("prints a reassignment with --plan", async () => {
     const { status, out, err } = await runPods("--canary-interval 2 --plan", leaking);
     expect([status, err]).toEqual([
-      0,
+      1,
       "Warning: Replicas stay on the brokers without a pod: 5. Add --pod for them.\n",
     ]);
     expect(out).toBe(
@@ -126,12 +126,13 @@ describe("kafka-wire pods with a metadata log", () => {
     const { out, err } = await runPods("--canary-interval 2 --plan", narrow);
     expect(JSON.parse(out).partitions).toEqual([]);
     const lines = splitLines(err);
-    expect(lines.length).toBe(22);
+    expect(lines.length).toBe(23);
     expect(lines[0]).toBe(
-      "Warning: Cannot move orders-1: too few active brokers in pod canary-broker",
+      "Warning: Cannot move orders-1: too few active brokers in pod canary-broker can take a replica",
     );
     expect(lines.slice(20)).toEqual([
       "Warning: 3 more partitions cannot be moved",
+      "Warning: The audit would still report UNDERSIZED, LEAK.",
       "The plan contains no moves.",
     ]);
     const { out: text } = await runPods("--canary-interval 2", narrow);

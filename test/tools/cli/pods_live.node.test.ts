@@ -41,7 +41,7 @@ describe("kafka-wire pods with a live cluster", () => {
       cluster.stop(2);
       const { status, err } = await run(PLAN);
       expect(err).toContain("the pods of these brokers are uncertain: 2");
-      expect(status).toBe(0);
+      expect(status).toBe(1);
     });
   }
   it("says why a cluster without pods gets an empty plan", async () => {

@@ -537,3 +537,26 @@ describe("kafka-wire consume with an application's properties file", () => {
     });
   }
 });
+
+describe("kafka-wire consume --canary-interval", () => {
+  for (
+    const [flags, assignors] of [
+      ["", ["canary", "range", "cooperative-sticky"]],
+      ["--command-property partition.assignment.strategy=roundrobin", ["canary", "roundrobin"]],
+      ["--canary", ["canary"]],
+    ] as const
+  ) {
+    it(`offers ${assignors}, and warns only as a canary member that is alone`, async () => {
+      const { cluster, consume, listRequests } = await setUp({
+        topics: [{ name: "orders", partitions: 2 }],
+      });
+      cluster.appendRecords("orders", ["a"]);
+      const { err } = await consume(
+        `--topic orders --group g --from-beginning --max-messages 1 --canary-interval 2 ${flags}`,
+      );
+      expect(listRequests("JoinGroup")[0]!.body)
+        .toMatchObject({ protocols: assignors.map((name) => ({ name })) });
+      expect(err.includes("the regular partitions orders-0.")).toBe(flags === "--canary");
+    });
+  }
+});

@@ -376,6 +376,10 @@ export class ClassicMembership extends Membership {
     this.setIdentity({ memberId, generation: generationId });
     this.renewLease(sentMs, true);
     this.components.context.counters.rebalances++;
+    for (const { assign } of this.#protocols) {
+      const message = assign.checkAssignment?.(target, (topic) => this.#countPartitions(topic));
+      if (message) context.emit({ type: "unexpectedAssignment", level: "warn", message });
+    }
     rebalancer.setTarget(target);
     this.handleMetadata();
   }

@@ -71,7 +71,7 @@ Examples:
         name: "canary-interval",
         value: "N",
         description: "With --group, treat every Nth partition as a canary, and leave " +
-          "those to the canary members. Every member needs it.",
+          "those to the canary members. It takes effect once every member has it.",
       },
       { name: "canary", description: "With --canary-interval, be a canary member." },
     ]),

@@ -1,20 +1,13 @@
 import { formatString } from "../../../analysis/text/strings.ts";
 import { decodeCapture } from "../../../capture/decode_capture.ts";
 import type { CaptureOptions } from "../../../capture/options.ts";
-import {
-  auditPlacement,
-  canaryRules,
-  isCanary,
-  planReassignment,
-  type PodFinding,
-} from "../../../proposals/pods/mod.ts";
+import { auditPlacement, canaryRules } from "../../../proposals/pods/mod.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
-import { isInternalTopic } from "../../../protocol/internal_topics.ts";
 import { type Arguments, MAX_INT32 } from "../arguments.ts";
 import { CAPTURE_OPTIONS, parseCaptureOptions } from "../capture_input.ts";
 import { type Command, inSection, READER_OPTIONS } from "../command.ts";
 import { CONFIG_VARIABLE, SERVERS_VARIABLE } from "../environment.ts";
-import { CliError, ExitStatus } from "../errors.ts";
+import { CliError } from "../errors.ts";
 import { createFailOnOption, getExitStatus, parseFailOn } from "../fail_on.ts";
 import { Input } from "../input.ts";
 import type { CliIo } from "../io.ts";
@@ -31,15 +24,15 @@ import {
   type Canaries,
   formatAudit,
   formatClusterHeading,
-  formatImpossibleMoves,
-  formatPlanGaps,
   formatPodTable,
+  REASSIGNING,
 } from "../pods/format.ts";
 import { readClusterFromLog } from "../pods/metadata_log.ts";
+import { adviseOnPlan, mayHideError, type PlanLimits, printPlan } from "../pods/plan.ts";
 import { applyPods, parsePods, POD_OPTION } from "../pods/pod_option.ts";
 
 /** What the command has read, with a name for the heading. A capture can have several clusters. */
-interface Source {
+interface Source extends PlanLimits {
   readonly name: string;
   readonly clusters: KnownCluster[];
   /** What the clusters may lack. */
@@ -61,8 +54,8 @@ Shows the brokers, racks, leaders and replicas in each pod of a cluster (KIP-109
 --canary-interval, it also checks that canary partitions, and no others, are in the canary pod.
 No Kafka release reports pods yet, so name them with --pod.
 
-With -b, it reads the topics that you may see, including internal ones, and changes nothing. Let
-any reassignment finish before you use --plan, because brokers list both old and new replicas.
+With -b, it reads the topics that you may see, including internal ones, and changes nothing.
+--plan also needs DESCRIBE on the cluster, to find running reassignments and cordoned brokers.
 
 FILE can be:
   - the directory __cluster_metadata-0, or files from it. Include a snapshot, because any segment
@@ -86,10 +79,17 @@ Examples:
       description: `The canary pod (canary.pod.name). Defaults to ${DEFAULT_CANARY_POD}.`,
     },
     {
+      name: "topic",
+      value: "NAME",
+      isRepeatable: true,
+      description: "Cover only this topic. By default, all are covered.",
+    },
+    {
       name: "plan",
       description: "Print the moves that fix misplaced replicas, as JSON for " +
         "kafka-reassign-partitions.",
     },
+    { name: "disable-rack-aware", description: "Let a plan leave a partition in fewer racks." },
     createFailOnOption(),
     { name: "ndjson", description: "Print one JSON object per pod and per issue." },
     ...READER_OPTIONS,
@@ -97,8 +97,9 @@ Examples:
   ],
   readsFiles: true,
   epilogue: `Exit status:
-  0  No issue is as severe as --fail-on, and a plan leaves no partition misplaced.
-  1  One is, a plan does or has no canary pod, or the input cannot be read.
+  0  No issue is as severe as --fail-on. With --plan, Kafka's tool accepts the plan unless it is
+     empty, and --fail-on error passes after it.
+  1  One is, or that is not certain of the plan, or the input cannot be read.
   2  The arguments are invalid.
   4  With --fail-on, no issue is, but the input is incomplete or has no topics, or a replica is on
      a broker whose pod is unknown.`,
@@ -111,6 +112,7 @@ async function runPods(args: Arguments, io: CliIo, output: Output): Promise<numb
   if (pod === "") throw args.invalidValue("canary-name", pod, "a pod name");
   args.requireCombination("plan", "canary-interval");
   args.requireCombination("canary-name", "canary-interval");
+  args.requireCombination("disable-rack-aware", "canary-interval");
   args.rejectCombination("plan", "ndjson");
   args.rejectCombination("plan", "fail-on");
   const [canaries, pods, failOn] = [{ interval, pod }, parsePods(args), parseFailOn(args)];
@@ -119,22 +121,32 @@ async function runPods(args: Arguments, io: CliIo, output: Output): Promise<numb
   }
 
   const read = args.files.length > 0 ? readFromFiles : readFromBrokers;
-  const { name, notes, isPartial, ...source } = await read(args, io, output);
-  const clusters = source.clusters.map((cluster) => applyPods(cluster, pods));
+  const source = await read(args, io, output);
+  const { name, notes, isPartial } = source;
+  const clusters = selectTopics(source.clusters.map((it) => applyPods(it, pods)), args);
+  const rules = canaryRules(canaries);
+  const planning = { rules, disableRackAware: args.has("disable-rack-aware") };
   let status: number;
   try {
-    if (args.has("plan")) status = await printPlan(clusters, canaries, output);
-    else {
-      const audits = clusters.map((cluster) => (
-        { cluster, ...auditPlacement({ ...cluster, rules: canaryRules(canaries) }) }
-      ));
+    if (args.has("plan")) {
+      const [cluster = { brokers: [], topics: [] }, other] = clusters;
+      const problem =
+        `the input contains ${clusters.length} clusters, but a plan can cover only one`;
+      if (other) throw new CliError(`Cannot plan a reassignment: ${problem}`);
+      status = await printPlan({ ...cluster, ...planning }, source, output);
+    } else {
+      const audits = clusters.map((cluster) => ({
+        cluster,
+        ...auditPlacement({ ...cluster, rules }),
+      }));
+      const advise = ({ cluster, findings }: Audit) =>
+        adviseOnPlan({ ...cluster, ...planning }, source, findings);
       await output.print(
-        args.has("ndjson") ? formatAsJson(audits) : formatAsText(name, audits, canaries),
+        args.has("ndjson") ? formatAsJson(audits) : formatAsText(name, audits, canaries, advise),
       );
       const findings = audits.flatMap((it) => it.findings);
-      const mayHideError = isPartial || clusters.every(({ topics }) => topics.length === 0) ||
-        findings.some(({ code }) => code === "POD_UNKNOWN" || code === "UNLABELLED");
-      status = getExitStatus(failOn, findings, mayHideError ? "error" : undefined);
+      const isUnsure = isPartial || mayHideError(clusters.flatMap((it) => it.topics), findings);
+      status = getExitStatus(failOn, findings, isUnsure ? "error" : undefined);
     }
   } catch (error) {
     // The pods functions reject a cluster that exceeds their limits.
@@ -144,6 +156,17 @@ async function runPods(args: Arguments, io: CliIo, output: Output): Promise<numb
   return status;
 }
 
+/** Applies `--topic`. */
+function selectTopics(clusters: KnownCluster[], args: Arguments): KnownCluster[] {
+  const names = new Set(args.getAll("topic"));
+  const known = new Set(clusters.flatMap(({ topics }) => topics).map(({ name }) => name));
+  for (const name of names.difference(known)) {
+    throw new CliError(`Invalid --topic: the input has no topic ${formatString(name)}.`);
+  }
+  const isSelected = ({ name }: { name: string }) => names.size === 0 || names.has(name);
+  return clusters.map((it) => ({ ...it, topics: it.topics.filter(isSelected) }));
+}
+
 async function readFromBrokers(args: Arguments, io: CliIo, output: Output): Promise<Source> {
   const isClusterNamed = READER_OPTIONS.some(({ name }) => args.has(name)) ||
     [SERVERS_VARIABLE, CONFIG_VARIABLE].some((name) => args.environment.has(name));
@@ -151,11 +174,12 @@ async function readFromBrokers(args: Arguments, io: CliIo, output: Output): Prom
   const unused = CAPTURE_OPTIONS.find(({ name }) => args.has(name));
   if (unused) throw args.usageError(`--${unused.name} requires an input file.`);
   const { readLiveCluster } = await import("../pods/live_cluster.ts");
-  const cluster = await readLiveCluster(args, io, output);
+  const { cluster, obstacle } = await readLiveCluster(args, io, output);
   const name = `Cluster ${formatString(cluster.clusterId ?? "unknown")}`;
   // Brokers leave out the topics that they deny, without saying whether there are any.
-  const notes = args.has("canary-interval") ? ["This covers the topics that you may see."] : [];
-  return { name, clusters: [cluster], notes, isPartial: false };
+  const mayLackTopics = args.has("canary-interval") && !args.has("topic");
+  const notes = mayLackTopics ? ["This covers the topics that you may see."] : [];
+  return { name, clusters: [cluster], notes, isPartial: false, obstacle };
 }
 
 async function readFromFiles(args: Arguments, io: CliIo, output: Output): Promise<Source> {
@@ -177,8 +201,17 @@ function readClusters(
   return input.read(async (firstFile, isLog) => {
     if (isLog) {
       const events = readMetadataLog(input, paths, firstFile);
-      const cluster = await readClusterFromLog(events, (code, text) => input.warn({ code, text }));
-      return { clusters: [{ clusterId: null, ...cluster }], notes: [], isPartial: input.hasWarned };
+      const { isReassigning, ...cluster } = await readClusterFromLog(
+        events,
+        (code, text) => input.warn({ code, text }),
+      );
+      return {
+        clusters: [{ clusterId: null, ...cluster }],
+        notes: [],
+        isPartial: input.hasWarned,
+        obstacle: isReassigning ? REASSIGNING : undefined,
+        doubt: input.hasWarned ? "The log is incomplete, so the plan may be too." : undefined,
+      };
     }
     const collector = new ClusterCollector();
     const options = { decode: describesCluster, records: "batches", keepRaw: "never" } as const;
@@ -191,37 +224,10 @@ function readClusters(
     checkResult();
     const gaps = collector.explain(reading.statistics);
     const notes = [...collector.explainRegistrations(), ...gaps];
-    return { clusters: collector.read(), notes, isPartial: gaps.length > 0 };
+    const doubt = "A capture does not show running reassignments or cordoned brokers. To be " +
+      "sure of the plan, use --bootstrap-server.";
+    return { clusters: collector.read(), notes, isPartial: gaps.length > 0, doubt };
   });
-}
-
-/**
- * Prints the plan to standard output, and the partitions that it leaves out to standard error.
- * Returns the exit status.
- */
-async function printPlan(
-  clusters: KnownCluster[],
-  canaries: Canaries,
-  output: Output,
-): Promise<number> {
-  if (clusters.length > 1) {
-    const problem = `the input contains ${clusters.length} clusters, but a plan can cover only one`;
-    throw new CliError(`Cannot plan a reassignment: ${problem}`);
-  }
-  const [cluster = { brokers: [], topics: [] }] = clusters;
-  const rules = canaryRules(canaries);
-  const { reassignment, impossible } = planReassignment({ ...cluster, rules });
-  const { findings } = auditPlacement({ ...cluster, rules });
-  const warnings = [...formatPlanGaps(findings), ...formatImpossibleMoves(impossible)];
-  for (const line of warnings) output.printError(`Warning: ${line}`);
-  if (reassignment.partitions.length === 0) output.printError("The plan contains no moves.");
-  await output.print([JSON.stringify(reassignment)]);
-  // A broker without a pod may host anything, but a canary there is not isolated.
-  const isMisplaced = ({ code, topic, partition }: PodFinding) =>
-    code === "DEAD_RULE" ||
-    code === "UNLABELLED" && !isInternalTopic(topic!) && isCanary(partition!, canaries.interval);
-  const isWhole = impossible.length === 0 && !findings.some(isMisplaced);
-  return isWhole ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
 }
 
 function formatAsJson(audits: readonly Audit[]): string[] {
@@ -231,14 +237,20 @@ function formatAsJson(audits: readonly Audit[]): string[] {
   ]);
 }
 
-function formatAsText(name: string, audits: readonly Audit[], canaries: Canaries): string[] {
+function formatAsText(
+  name: string,
+  audits: readonly Audit[],
+  canaries: Canaries,
+  advise: (audit: Audit) => string[],
+): string[] {
   if (audits.length === 0) {
     return [`${name}: no Metadata or DescribeCluster response lists any brokers`];
   }
-  return audits.flatMap(({ cluster, pods, findings }) => {
+  return audits.flatMap((audit) => {
+    const { cluster, pods, findings } = audit;
     const lines = ["", `${name}: ${formatClusterHeading(cluster, pods, audits.length > 1)}`];
     if (pods.length > 0) lines.push("", ...formatPodTable(pods));
-    if (canaries.interval > 0) lines.push("", ...formatAudit(findings, canaries));
+    if (canaries.interval > 0) lines.push("", ...formatAudit(findings, canaries), ...advise(audit));
     return lines;
   }).slice(1);
 }

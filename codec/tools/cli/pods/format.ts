@@ -16,6 +16,8 @@ export interface Canaries {
   readonly pod: string;
 }
 
+export const REASSIGNING = "A reassignment is running. Plan when it has finished.";
+
 const MAX_LISTED = 8;
 const MAX_LISTED_ISSUES = 20;
 const POD_ADVICE =
@@ -105,23 +107,22 @@ export function formatAudit(issues: readonly PodFinding[], { interval, pod }: Ca
     const rows = formatTable(group.slice(0, MAX_LISTED_ISSUES).map(formatIssueRow), "ll");
     const omitted = group.length - MAX_LISTED_ISSUES;
     if (omitted > 0) rows.push(`… ${formatNumber(omitted)} more. Use --ndjson to list them all.`);
-    lines.push("", `${code} (${count}): ${description}`, ...rows.map((row) => `  ${row}`));
+    const topics = [...new Set(group.flatMap(({ topics = [] }) => topics))];
+    const suffix = topics.length > 0 ? ` of ${formatNames(topics)}` : "";
+    lines.push("", `${code} (${count}): ${description}${suffix}`, ...rows.map((row) => `  ${row}`));
   }
   // A pod that has brokers is only down.
   const lacksPods = issues.some(({ code, brokers }) =>
     code === "DEAD_RULE" ? brokers.length === 0 : code === "UNLABELLED"
   );
   if (lacksPods) lines.push("", POD_ADVICE);
-  if (issues.some(({ code }) => code === "LEAK" || code === "SPILL")) {
-    lines.push("", "Add --plan to print a reassignment that fixes LEAK and SPILL.");
-  }
   return lines;
 }
 
 /** Returns the two cells for an issue: the partition, topic or pods, and the brokers. */
 function formatIssueRow({ code, topic, partition, brokers, pods, expected }: PodFinding): string[] {
   const subject = topic === undefined
-    ? formatPods(pods)
+    ? formatNames(pods)
     : formatString(topic) + (partition === undefined ? "" : `-${partition}`);
   const noun = brokers.length === 1 ? "broker" : "brokers";
   const ids = brokers.length === 0 ? "" : `${noun} ${formatBrokerIds(brokers)}`;
@@ -142,7 +143,7 @@ export function formatPlanGaps(issues: readonly PodFinding[]): string[] {
   ];
   return gaps.concat(issues.flatMap(({ code, pods, brokers }) => {
     if (code === "DEAD_RULE") {
-      return `Pod ${formatPods(pods)} has no active broker to move canaries to. ${
+      return `Pod ${formatNames(pods)} has no active broker to move canaries to. ${
         brokers.length === 0 ? POD_ADVICE : `These are down: ${formatBrokerIds(brokers)}`
       }`;
     }
@@ -156,18 +157,20 @@ export function formatPlanGaps(issues: readonly PodFinding[]): string[] {
 /** Returns why partitions are left out of a reassignment plan. */
 export function formatImpossibleMoves(moves: ReassignmentPlan["impossible"]): string[] {
   const lines = moves.slice(0, MAX_LISTED_ISSUES).map(({ topic, partition, reason, pods }) => {
-    const cause = reason === "PLACEMENT_OVERLAP"
-      ? `the placement rules of pods ${formatPods(pods)} overlap`
-      : `too few active brokers ${
-        pods.length > 0 ? `in pod ${formatPods(pods)}` : "outside the canary pod"
-      }`;
-    return `Cannot move ${formatString(topic)}-${partition}: ${cause}`;
+    const where = pods.length > 0 ? `in pod ${formatNames(pods)}` : "outside the canary pod";
+    const causes = {
+      PLACEMENT_OVERLAP: `the placement rules of pods ${formatNames(pods)} overlap`,
+      TOO_FEW_BROKERS: `too few active brokers ${where} can take a replica`,
+      TOO_FEW_RACKS: `too few racks ${where}. To move it anyway, add --disable-rack-aware.`,
+      BROKER_UNAVAILABLE: "it would keep a replica on a broker that is down or cordoned",
+    };
+    return `Cannot move ${formatString(topic)}-${partition}: ${causes[reason]}`;
   });
   const omitted = moves.length - MAX_LISTED_ISSUES;
   if (omitted > 0) lines.push(`${formatCount(omitted, "more partition")} cannot be moved`);
   return lines;
 }
 
-function formatPods(pods: readonly string[]): string {
-  return formatFirst(pods.map(formatString), MAX_LISTED);
+function formatNames(names: readonly string[]): string {
+  return formatFirst(names.map(formatString), MAX_LISTED);
 }

@@ -8,27 +8,75 @@ import {
   type PodBroker,
 } from "../../../proposals/pods/mod.ts";
 import { DescribeCluster } from "../../../protocol/messages/describe-cluster.ts";
+import { DescribeLogDirs } from "../../../protocol/messages/describe-log-dirs.ts";
+import { ListPartitionReassignments } from "../../../protocol/messages/list-partition-reassignments.ts";
 import type { Arguments } from "../arguments.ts";
 import { queryCluster } from "../client/run_admin.ts";
 import type { CliIo } from "../io.ts";
 import type { Output } from "../output.ts";
 import type { KnownCluster } from "./cluster_collector.ts";
+import { REASSIGNING } from "./format.ts";
 
-/** Returns the brokers and topics of the cluster that the arguments name. */
-export function readLiveCluster(args: Arguments, io: CliIo, output: Output): Promise<KnownCluster> {
-  return queryCluster(
-    args,
-    io,
-    output,
-    (_admin, reader) =>
-      reader.retry(() => fetchCluster(reader)).catch((error) => {
+/**
+ * Returns the brokers and topics of the cluster that the arguments name. With `--canary-interval`,
+ * it also finds the cordoned brokers, and any `obstacle` to a plan.
+ */
+export function readLiveCluster(
+  args: Arguments,
+  io: CliIo,
+  output: Output,
+): Promise<{ readonly cluster: KnownCluster; readonly obstacle?: string | undefined }> {
+  return queryCluster(args, io, output, async (_admin, reader) => {
+    const names = args.has("topic") ? [...new Set(args.getAll("topic"))] : null;
+    const read = () =>
+      reader.retry(() => fetchCluster(reader, names)).catch((error) => {
         throw addContext("read the pods", error);
-      }),
-  );
+      });
+    if (!args.has("canary-interval")) return { cluster: await read() };
+    let obstacle: string | undefined;
+    const ask = <Result>(question: string, attempt: () => Promise<Result>) =>
+      reader.retry(attempt).catch((error) => {
+        obstacle ??= addContext(`find out ${question}`, error).message;
+      });
+    const checkIdle = async () => {
+      if (
+        obstacle || !await ask("whether a reassignment is running", () => isReassigning(reader))
+      ) return;
+      obstacle = REASSIGNING;
+    };
+    // Ask on both sides, because a reassignment can end or begin while the replicas are being read.
+    await checkIdle();
+    const cluster = await read();
+    await checkIdle();
+    const brokers = await Promise.all(cluster.brokers.map(async (broker) => {
+      if (obstacle || broker.isFenced) return broker;
+      const question = `whether broker ${broker.id} is cordoned`;
+      return { ...broker, isCordoned: !!await ask(question, () => isCordoned(reader, broker.id)) };
+    }));
+    return { cluster: { ...cluster, brokers }, obstacle };
+  });
 }
 
-export async function fetchCluster(caller: Caller): Promise<KnownCluster> {
-  const metadata = await fetchMetadata(caller, null);
+async function isReassigning(caller: Caller): Promise<boolean> {
+  const request = { timeoutMs: caller.remainingMs, topics: null };
+  const { topics } = throwOnError(
+    await caller.call(ListPartitionReassignments, request, "controller"),
+  );
+  return topics.some(({ partitions }) => partitions.length > 0);
+}
+
+/** A log directory with an error is offline, and takes no replica either. */
+async function isCordoned(caller: Caller, node: number): Promise<boolean> {
+  const { errorCode, results } = await caller.call(DescribeLogDirs, { topics: [] }, { node });
+  throwOnError({ errorCode });
+  return results.length > 0 && results.every((it) => it.isCordoned || it.errorCode);
+}
+
+export async function fetchCluster(
+  caller: Caller,
+  names: readonly string[] | null = null,
+): Promise<KnownCluster> {
+  const metadata = await fetchMetadata(caller, names);
   // Otherwise an audit could pass without having seen every topic.
   throwOnTopicError(metadata.topics);
   const { brokers, topics } = clusterFromMetadata(metadata);

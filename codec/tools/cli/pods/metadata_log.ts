@@ -21,7 +21,10 @@ const RecordType = { Topic: 2, Partition: 3, PartitionChange: 5, RemoveTopic: 9 
 const NO_LEADER = -1;
 const NO_LEADER_CHANGE = -2;
 
-type PartitionState = Pick<PartitionRecord, "replicas" | "removingReplicas" | "isr" | "leader">;
+type PartitionState = Pick<
+  PartitionRecord,
+  "replicas" | "addingReplicas" | "removingReplicas" | "isr" | "leader"
+>;
 
 const TOPIC_RECORD_TYPES: ReadonlySet<number> = new Set(Object.values(RecordType));
 
@@ -37,7 +40,7 @@ const TOPIC_RECORD_TYPES: ReadonlySet<number> = new Set(Object.values(RecordType
 export async function readClusterFromLog(
   events: AsyncIterable<SegmentEvent>,
   warn?: (code: string, text: string) => void,
-): Promise<PodCluster> {
+): Promise<PodCluster & { readonly isReassigning: boolean }> {
   const isWanted = (type: number) => type in BROKER_RECORD_TYPES || TOPIC_RECORD_TYPES.has(type);
   const records = await readCommittedRecords(events, isWanted);
   const warnIgnored = (
@@ -58,14 +61,17 @@ export async function readClusterFromLog(
     const problem = topics.replay(record);
     if (problem) warnIgnored(record, problem);
   }
-  return { brokers: histories.flatMap(toBroker), topics: topics.toTopics() };
+  const { isReassigning } = topics;
+  return { brokers: histories.flatMap(toBroker), topics: topics.toTopics(), isReassigning };
 }
 
 /** Omits a broker that is unregistered, or whose registration record precedes the log. */
 function toBroker({ brokerId, registrations }: BrokerHistory): PodBroker[] {
-  const { record, end, fenced } = registrations.at(-1) ?? {};
+  const { record, end, fenced, logDirs, cordonedLogDirs } = registrations.at(-1) ?? {};
   if (!record || end) return [];
-  return [{ id: brokerId, rack: record.rack, pod: record.pod, isFenced: fenced ?? false }];
+  const isCordoned = !!logDirs?.length && logDirs.every((dir) => cordonedLogDirs?.includes(dir));
+  const { rack, pod } = record;
+  return [{ id: brokerId, rack, pod, isFenced: fenced ?? false, isCordoned }];
 }
 
 interface TopicState {
@@ -78,6 +84,11 @@ class TopicTable {
   /** By ID. A deleted topic is `null`. */
   readonly #topics = new Map<string, TopicState | null>();
   readonly #names = new Set<string | undefined>();
+
+  get isReassigning(): boolean {
+    return this.#topics.values().flatMap((topic) => topic?.partitions.values() ?? [])
+      .some((it) => it.addingReplicas.length + it.removingReplicas.length > 0);
+  }
 
   /** Applies a record, or returns how it contradicts the earlier ones. */
   replay({ type, data }: CommittedRecord): string | undefined {
@@ -131,6 +142,7 @@ class TopicTable {
     if (replicas === undefined) return undefined;
     this.#setPartition(change.topicId, change.partitionId, {
       replicas,
+      addingReplicas: change.addingReplicas ?? previous?.addingReplicas ?? [],
       removingReplicas: change.removingReplicas ?? previous?.removingReplicas ?? [],
       isr: change.isr ?? previous?.isr ?? replicas,
       leader: change.leader === NO_LEADER_CHANGE ? previous?.leader ?? NO_LEADER : change.leader,

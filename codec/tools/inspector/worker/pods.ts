@@ -50,8 +50,8 @@ export async function readPodsReport(
     const chunks = readChunks(new Blob([source]), onRead);
     const events = readSegment(chunks, { decompressors, registry, topic: METADATA_TOPIC });
     const notes: string[] = [];
-    const cluster = await readClusterFromLog(events, (_code, text) => notes.push(`${text}.`));
-    return formatClusters([{ clusterId: null, ...cluster }], [
+    const { brokers, topics } = await readClusterFromLog(events, (_, it) => notes.push(`${it}.`));
+    return formatClusters([{ clusterId: null, brokers, topics }], [
       ...notes.slice(0, MAX_NOTES),
       ...formatOmitted(notes.length - MAX_NOTES, "warning"),
     ]);
