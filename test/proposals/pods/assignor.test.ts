@@ -79,6 +79,14 @@ describe("canaryAssignor", () => {
       }
     }
   });
+  it("warns a canary member of a regular partition only if the topic has a canary", () => {
+    const check = (interval: number, partitionCount: number) =>
+      canaryAssignor({ interval, canary: true })
+        .checkAssignment!([{ topic: "t", partition: 0 }], () => partitionCount);
+    expect(check(5, 5)).toContain("regular partitions t-0.");
+    expect(check(5, 4)).toBeUndefined();
+    expect(check(0, 5)).toBeUndefined();
+  });
   it("rejects an invalid interval or canary flag", () => {
     expect(() => canaryAssignor({ interval: 2.5, canary: true })).toThrow("Invalid interval:");
     expect(() => canaryAssignor({ interval: 5, canary: "no" as never })).toThrow("Invalid canary:");

@@ -36,6 +36,19 @@ describe("auditPlacement", () => {
       .toEqual([[CANARY, 1, 2], ["main", 1, 2]]);
   });
 
+  it("names a topic once in UNDERSIZED, however many of its partitions do not fit", () => {
+    const wide = { replicas: [0, 1, 2, 3] };
+    const found = findings({ topics: [createTopic(wide, { replicas: [4] }, wide)] });
+    expect(found.find(({ code }) => code === "UNDERSIZED")?.topics).toEqual(["t"]);
+  });
+
+  it("reports NO_CANARY for a user's topic that starts with __, but not for Kafka's", () => {
+    const topics = ["__consumer_offsets", "__remote_log_metadata", "__mine"]
+      .map((name) => ({ ...createTopic({ replicas: [0] }), name }));
+    expect(findings({ topics }).filter(({ code }) => code === "NO_CANARY"))
+      .toMatchObject([{ topic: "__mine" }]);
+  });
+
   const rows: readonly [title: string, request: Partial<AuditOptions>, expected: Expected[]][] = [
     ["reports LEAK for canary replicas outside the canary pod", {
       topics: [createTopic({ replicas: [0] }, { replicas: [3, 1, 2] })],

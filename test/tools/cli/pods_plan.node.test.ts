@@ -2,7 +2,12 @@
 
 import { describe, expect, it } from "vitest";
 import { connectAdmin, ErrorCode, throwOnError } from "kafka-wire";
-import { AlterPartitionReassignments, DescribeLogDirsServer } from "kafka-wire/messages";
+import {
+  AlterPartitionReassignments,
+  DescribeLogDirsServer,
+  ListPartitionReassignmentsServer,
+  MetadataServer,
+} from "kafka-wire/messages";
 import { FakeCluster, type FakeClusterOptions, memoryDial } from "kafka-wire/testing";
 import { range } from "../../support/lists.ts";
 import { Random } from "../../support/random.ts";
@@ -76,6 +81,34 @@ describe("a plan for a live cluster", () => {
     expect([out.includes("is running"), out.includes("--plan")]).toEqual([true, false]);
   });
 
+  for (const change of ["ends", "begins"]) {
+    it(`is not made if a reassignment ${change} while the replicas are being read`, async () => {
+      const { cluster, run } = setUp();
+      const moving = {
+        partitionIndex: 0,
+        replicas: [1, 2],
+        addingReplicas: [2],
+        removingReplicas: [],
+      };
+      const running = [{ name: "orders", partitions: [moving] }];
+      let hasRead = false;
+      for (const broker of cluster.brokers) {
+        broker.on(MetadataServer, (request, context) => {
+          hasRead ||= request.topics === null;
+          return context.next(request);
+        });
+        broker.on(ListPartitionReassignmentsServer, () => ({
+          throttleTimeMs: 0,
+          errorCode: 0,
+          errorMessage: null,
+          topics: hasRead === (change === "begins") ? running : [],
+        }));
+      }
+      expect(await run("--plan"))
+        .toMatchObject({ status: 1, out: "", err: expect.stringContaining("is running") });
+    });
+  }
+
   for (const api of ["ListPartitionReassignments", "DescribeLogDirs"]) {
     it(`is not made if ${api} is denied, which does not fail an audit`, async () => {
       const { cluster, run } = setUp();
@@ -98,6 +131,12 @@ describe("a plan for a live cluster", () => {
     setDirs(6, { isCordoned: true });
     expect(await run("--plan")).toMatchObject({ status: 1, moves: [] });
     expect((await run()).out).not.toContain("--plan");
+  });
+
+  it("does not take a broker that lists no log directory for cordoned", async () => {
+    const { run, setDirs } = setUp();
+    setDirs(4);
+    expect(await run("--plan")).toMatchObject({ status: 0, moves: { length: 2 } });
   });
 
   it("keeps no replica on a broker that is down", async () => {
@@ -167,6 +206,24 @@ describe("a plan from a file", () => {
       .toMatchObject({ status: 1, out: "", err: expect.stringContaining("is running") });
     const grown = partitionChange("a", 1, { addingReplicas: [] });
     expect((await runPods("--plan f", metadataLog(...leaking, growing, grown))).status).toBe(0);
+  });
+
+  for (const field of ["addingReplicas", "removingReplicas"]) {
+    it(`is not made from a log in which ${field} outlasts a change of leader`, async () => {
+      const started = partitionChange("a", 1, { replicas: [1, 2], isr: [1, 2], [field]: [2] });
+      const elected = partitionChange("a", 1, { leader: 2 });
+      expect(await runPods("--plan f", metadataLog(...leaking, started, elected)))
+        .toMatchObject({ status: 1, out: "", err: expect.stringContaining("is running") });
+    });
+  }
+
+  it("uses a broker that the log shows with only some directories cordoned", async () => {
+    const dirs = { logDirs: [topicId("d"), topicId("e")], cordonedLogDirs: [topicId("d")] };
+    const cordons = [2, 3].map((
+      brokerId,
+    ): LogRecord => [17, 3, { brokerId, brokerEpoch: BigInt(brokerId), ...dirs }]);
+    expect(await runPods("--plan f", metadataLog(...leaking, ...cordons)))
+      .toMatchObject({ status: 0, moves: { length: 1 } });
   });
 
   it("avoids a broker that the log shows as cordoned", async () => {
