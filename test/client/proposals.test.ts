@@ -379,6 +379,19 @@ describe("canaries", () => {
       }));
   }
 
+  for (const check of [() => JSON.parse("{"), () => Promise.reject(new Error()), "text"]) {
+    it(`an assignor fails with ASSIGNOR_FAILED if its checkAssignment is ${check}`, () =>
+      new Deployment({ topics }).run(async (t) => {
+        const assignor = Object.assign(canaryAssignor({ interval: 5, canary: false }), {
+          checkAssignment: check,
+        });
+        const options = { groupId: "g", partitionAssignmentStrategy: [assignor] };
+        const consumer = await t.connectConsumer(options);
+        await expect(consumer.forEach(() => {})).rejects
+          .toMatchObject({ reason: "ASSIGNOR_FAILED" });
+      }));
+  }
+
   it("canaryAssignor moves the canary partitions to a canary member while it runs", () =>
     new Deployment({ topics }).run(async (deployment) => {
       const join = async (canary: boolean) => {

@@ -223,6 +223,7 @@ it("the canary member warns if a member with the consumer protocol joins", async
 });
 
 it("undoing the rollout restores the replicas and their leaders", async () => {
+  await restartMembers(member!);
   await canary.kill("SIGINT");
   await restartMembers(oldMember);
   await restartProducer();

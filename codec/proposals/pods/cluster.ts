@@ -122,6 +122,11 @@ export function listRacks(brokers: readonly PodBroker[]): (string | null)[] {
   return racks.has(null) ? [...names, null] : names;
 }
 
+/** A broker without a rack may be in any, so it adds none. */
+export function countRacks(brokers: readonly (PodBroker | undefined)[]): number {
+  return new Set(brokers.flatMap((broker) => broker?.rack ?? [])).size;
+}
+
 /** Returns the brokers that are not fenced. */
 export function filterActive(brokers: readonly PodBroker[]): PodBroker[] {
   return brokers.filter(({ isFenced }) => !isFenced);

@@ -8,10 +8,10 @@ import {
 } from "../../protocol/options/validate.ts";
 import {
   anArray,
+  countRacks,
   filterActive,
   getLeader,
   indexBrokers,
-  listRacks,
   type PodBroker,
   type PodCluster,
   type PodPartition,
@@ -61,8 +61,8 @@ export interface ReassignmentPlan {
    * - `TOO_FEW_BROKERS`: too few brokers there are neither fenced nor cordoned.
    * - `TOO_FEW_RACKS`: it would span fewer racks there than it does now, or than it could in the
    *   whole cluster.
-   * - `BROKER_UNAVAILABLE`: a replica would stay on a broker that is fenced, cordoned or unlisted.
-   *   Kafka rejects such an assignment.
+   * - `BROKER_UNAVAILABLE`: a replica would stay on a broker that is fenced, cordoned or unlisted,
+   *   which Kafka rejects. Or it has no leader to copy from.
    */
   readonly impossible: readonly {
     readonly topic: string;
@@ -144,7 +144,9 @@ export function planReassignment(
       const mayStay = (id: number) => isolation.mayHost(brokersById.get(id)?.pod, home);
       const removed = [...new Set(replicas.filter((id) => !mayStay(id)))];
       if (removed.length === 0) continue;
-      const added = selector.replace(removed, replicas.filter(mayStay), home);
+      const added = getLeader(current) < 0
+        ? "BROKER_UNAVAILABLE"
+        : selector.replace(removed, replicas.filter(mayStay), home);
       if (typeof added === "string") {
         impossible.push({ topic, partition, reason: added, pods: isolation.listHostPods(home) });
         continue;
@@ -203,7 +205,7 @@ class ReplacementSelector {
   readonly #usableIds: ReadonlySet<number>;
   readonly #keepsRacks: boolean;
   readonly #rackCount: number;
-  readonly #racksById: ReadonlyMap<number, string | null>;
+  readonly #brokersById: ReadonlyMap<number, PodBroker>;
   readonly #replicaCounts: Map<number, number>;
   readonly #candidatesByHome = new Map<string | null, Candidates>();
   #comparisons = 0;
@@ -216,11 +218,11 @@ class ReplacementSelector {
   ) {
     this.#isolation = isolation;
     this.#keepsRacks = keepsRacks;
-    this.#rackCount = listRacks(brokers).filter((rack) => rack !== null).length;
+    this.#rackCount = countRacks(brokers);
     this.#usableBrokers = filterActive(brokers).filter(({ isCordoned }) => !isCordoned);
     this.#usableIds = new Set(this.#usableBrokers.map(({ id }) => id));
     shuffle(this.#usableBrokers, random);
-    this.#racksById = new Map(brokers.map(({ id, rack }) => [id, rack ?? null]));
+    this.#brokersById = indexBrokers(brokers);
     this.#replicaCounts = countLoad(topics).replicas;
   }
 
@@ -240,7 +242,8 @@ class ReplacementSelector {
       );
     }
 
-    const getRack = (id: number) => this.#racksById.get(id);
+    const getBroker = (id: number) => this.#brokersById.get(id);
+    const getRack = (id: number) => getBroker(id)?.rack;
     const usedIds = new Set(kept);
     const usedRacks = new Set(kept.map(getRack));
     const vacatedRacks = new Set(removed.map(getRack));
@@ -248,7 +251,7 @@ class ReplacementSelector {
     for (const removedRack of removed.map(getRack)) {
       const id = this.#findBest(candidates, usedIds, ({ rack = null, pod = null }) => {
         const podPenalty = pod === null ? 4 : 0;
-        if (usedRacks.has(rack)) return podPenalty + 3;
+        if (rack === null || usedRacks.has(rack)) return podPenalty + 3;
         if (rack === removedRack) return podPenalty;
         return podPenalty + (vacatedRacks.has(rack) ? 1 : 2);
       });
@@ -257,11 +260,11 @@ class ReplacementSelector {
       usedRacks.add(getRack(id));
       added.push(id);
     }
-    const oldRacks = [...kept, ...removed].map(getRack);
+    const before = [...kept, ...removed].map(getBroker);
     // Kafka gives each replica a rack of its own as far as the cluster has racks. In a pod with fewer,
     // a partition could never get that back, even if it does not have it now.
-    const hasTooFewRacks = usedRacks.size < new Set(oldRacks).size ||
-      rackCount < Math.min(oldRacks.length, this.#rackCount);
+    const hasTooFewRacks = countRacks([...usedIds].map(getBroker)) < countRacks(before) ||
+      rackCount < Math.min(before.length, this.#rackCount);
     if (this.#keepsRacks && hasTooFewRacks) return "TOO_FEW_RACKS";
     for (const id of removed) addCount(this.#replicaCounts, id, -1);
     for (const id of added) addCount(this.#replicaCounts, id, 1);
@@ -274,7 +277,7 @@ class ReplacementSelector {
       const candidates = this.#usableBrokers.filter(({ pod }) =>
         this.#isolation.mayHost(pod, home)
       );
-      found = { candidates, rackCount: listRacks(candidates).length };
+      found = { candidates, rackCount: countRacks(candidates) };
       this.#candidatesByHome.set(home, found);
     }
     return found;

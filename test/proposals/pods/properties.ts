@@ -114,7 +114,7 @@ export function checkPlan(seed: number): string[] {
   const isUsable = (id: number) =>
     brokers.some((it) => it.id === id && !it.isFenced && !it.isCordoned);
   const countRacks = (ids: readonly number[]) =>
-    new Set(ids.map((id) => brokers.find((it) => it.id === id)?.rack)).size;
+    new Set(ids.flatMap((id) => brokers.find((it) => it.id === id)?.rack ?? [])).size;
   const rules = randomRules(random);
   const topics = randomTopics(random, brokers);
   const plan = planReassignment({ brokers, topics, rules, seed, disableRackAware });
@@ -128,7 +128,7 @@ export function checkPlan(seed: number): string[] {
       const usable = eligible?.filter(({ id }) => isUsable(id));
       const isAllowed = (ids: readonly number[]) =>
         before.replicas.every(mayStay) ||
-        ids.every(isUsable) &&
+        before.leader !== -1 && ids.every(isUsable) &&
           (disableRackAware || countRacks(ids) >= countRacks(before.replicas) &&
               countRacks(usable!.map(({ id }) => id)) >= Math.min(ids.length, namedRacks.size));
       const best = (usable ? listBestReplicaSets(before, brokers, usable, mayStay) : [])
@@ -166,7 +166,7 @@ function listBestReplicaSets(
   for (const ids of listSubsets([...replicas.filter(mayStay), ...newIds], replicas.length)) {
     const added = ids.filter((id) => !replicas.includes(id));
     const podless = added.filter((id) => findBroker(id)?.pod === null);
-    const racks = [...new Set(ids.map((id) => findBroker(id)?.rack))];
+    const racks = [...new Set(ids.flatMap((id) => findBroker(id)?.rack ?? []))];
     const keptRacks = racks.filter((rack) => oldRacks.has(rack));
     const cost = added.length * 1e6 + podless.length * 1e4 - racks.length * 100 - keptRacks.length;
     if (cost < minCost) [best, minCost] = [[], cost];

@@ -25,15 +25,18 @@ function setUp(options: FakeClusterOptions = {}) {
 
 describe("kafka-wire pods with a live cluster", () => {
   it("audits and moves replicas, including those on a fenced broker", async () => {
-    const { cluster, run } = setUp();
+    const { cluster, run } = setUp({
+      brokers: ["main", "main", "canary-broker", "canary-broker"].map((pod) => ({ pod })),
+      topics: [{ name: "orders", assignments: [[1, 2], [2, 4]] }],
+    });
     cluster.stop(2);
     const { status, out, err } = await run("-b broker-1 --canary-interval 2");
     expect([status, err]).toEqual([0, ""]);
-    expect(out).toContain("Cluster shop: 3 brokers in 2 pods, 1 topic, 2 partitions");
+    expect(out).toContain("Cluster shop: 4 brokers in 2 pods, 1 topic, 2 partitions");
     expect(out).toMatch(/^main +1-2 +2 /m);
     expect(out).toMatch(/LEAK.*\n +orders-1 +broker 2/);
     expect(JSON.parse((await run(PLAN)).out).partitions)
-      .toEqual([{ topic: "orders", partition: 1, replicas: [3] }]);
+      .toEqual([{ topic: "orders", partition: 1, replicas: [4, 3] }]);
   });
   for (const range of [{ max: 1 }, null]) {
     it(`warns of a fenced broker if DescribeCluster is ${range ? "old" : "missing"}`, async () => {

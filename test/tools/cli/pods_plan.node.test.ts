@@ -67,6 +67,27 @@ describe("a plan for a live cluster", () => {
     });
   }
 
+  it("does not count a missing rack as one", async () => {
+    const brokers = [..."abcab"].map((rack) => ({ rack }));
+    const topics = [{ name: "orders", assignments: [[1, 2, 3], [1, 2, 3]] }];
+    expect(await setUp("", { brokers: [...brokers, {}], topics }).run("--plan"))
+      .toMatchObject({ status: 1, moves: [], err: expect.stringContaining("too few racks") });
+  });
+
+  it("does not move an offline partition, because that could not finish", async () => {
+    const { cluster, run } = setUp("abcabc", { topics: [{ name: "t", assignments: [[1], [3]] }] });
+    cluster.stop(3);
+    expect(await run("--plan"))
+      .toMatchObject({ status: 1, moves: [], err: expect.stringContaining("it is offline") });
+  });
+
+  it("covers one topic before Kafka 4.0, while a broker of another is down", async () => {
+    const topics = [{ name: "t", assignments: [[1], [1]] }, { name: "u", assignments: [[2, 3]] }];
+    const { cluster, run } = setUp("abcabc", { topics, versions: { DescribeCluster: { max: 1 } } });
+    cluster.stop(3);
+    expect(await run("--plan --topic t")).toMatchObject({ status: 0, moves: { length: 1 } });
+  });
+
   it("is not made while any topic is being reassigned, and the audit says so", async () => {
     const { cluster, dialer, run } = setUp("abcabc", {
       topics: [MIXED, { name: "other", assignments: [[1]] }],
@@ -147,7 +168,7 @@ describe("a plan for a live cluster", () => {
     expect(await run("--plan")).toMatchObject({
       status: 1,
       moves: [{ partition: 1 }],
-      err: expect.stringContaining("orders-0: it would keep a replica on a broker that is down"),
+      err: expect.stringContaining("would keep a replica on a broker that is down"),
     });
   });
 
@@ -233,6 +254,27 @@ describe("a plan from a file", () => {
       expect(await runPods("--plan f", metadataLog(...leaking, cordon)))
         .toMatchObject({ status: 0, moves: [{ replicas: [other] }] });
     }
+  });
+
+  it("escapes the control characters of a name", async () => {
+    const log = metadataLog(...brokers, topic("a", "t\u009b"), partition("a", 1, 1));
+    expect((await runPods("--plan f", log)).out).toContain('"t\\u009b"');
+  });
+
+  it("is not advised for a capture with two clusters", async () => {
+    const capture = captureResponses(...["a", "b"].map((clusterId, i) => {
+      const [brokers, topics] = [[node(1, "main"), node(2, CANARY)], [
+        metadataTopic("t", [1], [1]),
+      ]];
+      return {
+        server: i + 1,
+        apiKey: 3,
+        version: 12,
+        message: { clusterId, brokers, topics },
+      } as const;
+    }));
+    const { out } = await runPods("f", capture);
+    expect([out.includes("Add --plan"), out.includes("2 clusters")]).toEqual([false, true]);
   });
 
   it("is no success for a capture, which cannot show a reassignment", async () => {

@@ -21,6 +21,7 @@ import {
 import { listPartitions } from "../assignment.ts";
 import {
   assignPartitions,
+  callAssignor,
   decodeMembers,
   encodeMetadata,
   listAssigned,
@@ -376,9 +377,11 @@ export class ClassicMembership extends Membership {
     this.setIdentity({ memberId, generation: generationId });
     this.renewLease(sentMs, true);
     this.components.context.counters.rebalances++;
-    for (const { assign } of this.#protocols) {
-      const message = assign.checkAssignment?.(target, (topic) => this.#countPartitions(topic));
-      if (message) context.emit({ type: "unexpectedAssignment", level: "warn", message });
+    for (const { name, assign } of this.#protocols) {
+      const check = () => assign.checkAssignment?.(target, (it) => this.#countPartitions(it));
+      const warning = callAssignor(name, check);
+      if (!warning) continue;
+      context.emit({ type: "unexpectedAssignment", level: "warn", message: String(warning) });
     }
     rebalancer.setTarget(target);
     this.handleMetadata();

@@ -129,10 +129,7 @@ async function runPods(args: Arguments, io: CliIo, output: Output): Promise<numb
   let status: number;
   try {
     if (args.has("plan")) {
-      const [cluster = { brokers: [], topics: [] }, other] = clusters;
-      const problem =
-        `the input contains ${clusters.length} clusters, but a plan can cover only one`;
-      if (other) throw new CliError(`Cannot plan a reassignment: ${problem}`);
+      const [cluster = { brokers: [], topics: [] }] = clusters;
       status = await printPlan({ ...cluster, ...planning }, source, output);
     } else {
       const audits = clusters.map((cluster) => ({
@@ -226,7 +223,12 @@ function readClusters(
     const notes = [...collector.explainRegistrations(), ...gaps];
     const doubt = "A capture does not show running reassignments or cordoned brokers. To be " +
       "sure of the plan, use --bootstrap-server.";
-    return { clusters: collector.read(), notes, isPartial: gaps.length > 0, doubt };
+    const clusters = collector.read();
+    const obstacle = clusters.length > 1
+      ? `Cannot plan a reassignment: the input contains ${clusters.length} clusters, but a plan ` +
+        "can cover only one"
+      : undefined;
+    return { clusters, notes, isPartial: gaps.length > 0, obstacle, doubt };
   });
 }
 

@@ -162,7 +162,8 @@ export function formatImpossibleMoves(moves: ReassignmentPlan["impossible"]): st
       PLACEMENT_OVERLAP: `the placement rules of pods ${formatNames(pods)} overlap`,
       TOO_FEW_BROKERS: `too few active brokers ${where} can take a replica`,
       TOO_FEW_RACKS: `too few racks ${where}. To move it anyway, add --disable-rack-aware.`,
-      BROKER_UNAVAILABLE: "it would keep a replica on a broker that is down or cordoned",
+      BROKER_UNAVAILABLE:
+        "it is offline, or would keep a replica on a broker that is down or cordoned",
     };
     return `Cannot move ${formatString(topic)}-${partition}: ${causes[reason]}`;
   });

@@ -32,7 +32,7 @@ export function readLiveCluster(
       reader.retry(() => fetchCluster(reader, names)).catch((error) => {
         throw addContext("read the pods", error);
       });
-    if (!args.has("canary-interval")) return { cluster: await read() };
+    if (!args.has("canary-interval") || args.has("ndjson")) return { cluster: await read() };
     let obstacle: string | undefined;
     const ask = <Result>(question: string, attempt: () => Promise<Result>) =>
       reader.retry(attempt).catch((error) => {
@@ -76,11 +76,12 @@ export async function fetchCluster(
   caller: Caller,
   names: readonly string[] | null = null,
 ): Promise<KnownCluster> {
-  const metadata = await fetchMetadata(caller, names);
+  const registered = await fetchRegisteredBrokers(caller);
+  // Without that list, only the replicas of all topics show the brokers that are down.
+  const metadata = await fetchMetadata(caller, registered.length > 0 ? names : null);
   // Otherwise an audit could pass without having seen every topic.
   throwOnTopicError(metadata.topics);
   const { brokers, topics } = clusterFromMetadata(metadata);
-  const registered = await fetchRegisteredBrokers(caller);
   const unlisted = registered.filter(({ id }) => !brokers.some((broker) => broker.id === id));
   // Brokers respond in any order, but the same cluster must get the same plan.
   return {

@@ -8,6 +8,7 @@ import {
   type Reassignment,
 } from "../../../proposals/pods/mod.ts";
 import { CliError, ExitStatus } from "../errors.ts";
+import { formatJsonLine } from "../json_line.ts";
 import type { Output } from "../output.ts";
 import { formatImpossibleMoves, formatPlanGaps } from "./format.ts";
 
@@ -49,7 +50,7 @@ export async function printPlan(
   if (doubt) warnings.push(doubt);
   for (const line of warnings) output.printError(`Warning: ${line}`);
   if (reassignment.partitions.length === 0) output.printError("The plan contains no moves.");
-  await output.print([JSON.stringify(reassignment)]);
+  await output.print([formatJsonLine(reassignment)]);
   const hasFailed = errors.size > 0 || doubt || mayHideError(topics, findings);
   return hasFailed ? ExitStatus.FAILURE : ExitStatus.SUCCESS;
 }
