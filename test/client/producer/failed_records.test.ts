@@ -147,6 +147,36 @@ describe("a failed record of sendAll has its original contents", () => {
       );
     }));
 
+  for (const isWaiting of [false, true]) {
+    it(`in any mix of forms, if it has ${isWaiting ? "waited for metadata" : "been in a batch"}`, () =>
+      withProducer({ cluster: NO_CREATION }, async (t) => {
+        const binary = Uint8Array.of(255);
+        const records = [
+          {},
+          { key: null },
+          { key: "\ufeffk" },
+          { key: binary },
+          { value: binary },
+          { value: null },
+          { partition: 0 },
+          { timestamp: 5 },
+          { timestamp: 5n },
+          { headers: [] },
+          { headers: {} },
+          { headers: { a: "é" } },
+          { headers: { a: binary } },
+          { headers: { ["__proto__"]: null } },
+          { headers: [{ key: "a", value: "" }, { key: "a", value: binary }] },
+        ].flatMap((fields) => range(2).map(() => ({ topic: "orders", value: "v", ...fields })));
+        if (isWaiting) t.cluster.deleteTopic("orders");
+        else await t.producer.send(records[0]!);
+        t.fail("Produce", "TOPIC_AUTHORIZATION_FAILED", { times: Infinity });
+        expect((await catchFailures(t, records)).map(({ record }) => record)).toStrictEqual(
+          records,
+        );
+      }));
+  }
+
   it("with inherited fields, the class of its bytes, and what a getter has returned", () =>
     withProducer({}, async (t) => {
       class Bytes extends Uint8Array {}

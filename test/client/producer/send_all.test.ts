@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { type ProducerRecord, SendAllError, type Transaction } from "kafka-wire";
 import { Random } from "../../../codec/client/machine/random.ts";
 import { range } from "../../support/lists.ts";
@@ -33,6 +33,11 @@ class Source {
       this.isClosed = true;
     }
   }
+}
+
+function setWallClock(now: () => number): void {
+  const spy = vi.spyOn(Date, "now").mockImplementation(now);
+  onTestFinished(() => spy.mockRestore());
 }
 
 async function* delayEach(t: ProducerDeployment, records: Iterable<ProducerRecord>, delayMs = 0) {
@@ -126,12 +131,54 @@ describe("sendAll", () => {
       expect((await catchClientError(t.producer.send(ORDER))).advice).toContain("sendAll");
     }));
 
+  it("gives each record the time at which a source that blocks has yielded it", () =>
+    withProducer({ cluster: placeOn(1) }, async (t) => {
+      const source = new Source();
+      // The first 200 records take no time, and each later one a second.
+      const getTime = (index: number) => 1_000 * Math.max(index - 200, 0);
+      setWallClock(() => getTime(source.takenCount - 1));
+      await t.producer.sendAll(source.generate(210));
+      expect((await t.cluster.readRecords("orders")).map(({ raw }) => Number(raw.timestamp)))
+        .toEqual(range(210).map(getTime));
+    }));
+
+  it("keeps the timestamps of an array fresh if each of its records takes time", () =>
+    withProducer({ cluster: placeOn(1) }, async (t) => {
+      let now = 0;
+      setWallClock(() => now);
+      const record = {
+        topic: "orders",
+        get value() {
+          return `${now += 10}`;
+        },
+      };
+      await t.producer.sendAll(range(100).map(() => record));
+      for (const { raw, value } of await t.cluster.readRecords("orders")) {
+        expect(Number(value) - Number(raw.timestamp)).toBeLessThanOrEqual(20);
+      }
+    }));
+
+  it("does not make a flush wait for the records after it", () =>
+    withProducer({ cluster: placeOn(1, 2), lingerMs: 5_000 }, async (t) => {
+      setWallClock(() => 0);
+      await Promise.all([t.producer.send(ORDER), t.producer.flush()]);
+      t.cluster.stop(2);
+      let flushing;
+      t.producer.sendAll(function* () {
+        yield createRecord(0, 1, { partition: 0 });
+        flushing = t.producer.flush().then(() => "flushed");
+        yield createRecord(1, 1, { partition: 1 });
+      }()).catch(() => {});
+      expect(await Promise.race([flushing, t.sleep(4_000)])).toBe("flushed");
+    }));
+
   it("lets timers run while a source never waits", () =>
     withProducer({}, async (t) => {
       // Each record takes 5 ms of work, during which no timer can fire.
       const nowMs = t.clock.nowMs.bind(t.clock);
       const source = new Source();
       t.clock.nowMs = () => nowMs() + 5 * source.takenCount;
+      setWallClock(() => 5 * source.takenCount);
       const sending = t.producer.sendAll(source.generate(100));
       await t.sleep(1);
       expect(source.takenCount).toBeLessThan(20);
