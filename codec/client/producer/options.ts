@@ -88,7 +88,7 @@ export type ProducerSettings =
     "batchSize" | "compressors" | "lingerMs" | "partitioner" | "transactionalId"
   >;
 
-export type ProducerContext = Context<ProducerSettings>;
+export type ProducerContext = Context<ProducerSettings & { readonly hasDefaultDialer: boolean }>;
 
 /** A broker remembers this many batches of each producer and partition, to detect duplicates. */
 export const MAX_IN_FLIGHT_BATCHES = 5;

@@ -15,26 +15,44 @@ const MAX_FREE_BYTES = 8 << 20;
  * records takes 1.1 times the CPU time.
  */
 export class BufferPool {
-  readonly #free = new Map(BUFFER_SIZES.map((size) => [size, [] as Uint8Array[]]));
+  /** The free buffers by their size. */
+  readonly #free = new Map<number, Uint8Array[]>();
   #freeBytes = 0;
 
   /**
    * Returns a buffer of at least `minSize` bytes, which may still have its earlier content. It has
-   * space to spare, but not beyond `maxSize`.
+   * space to spare: up to `maxSize`, or else at most a quarter.
    */
   take(minSize: number, maxSize: number): Uint8Array {
-    const roundedSize = BUFFER_SIZES.find((size) => size >= minSize) ?? 2 * minSize;
-    const size = Math.max(minSize, Math.min(roundedSize, maxSize));
+    const size = minSize > maxSize
+      ? roundUp(minSize)
+      : Math.min(BUFFER_SIZES.find((size) => size >= minSize) ?? roundUp(2 * minSize), maxSize);
     const buffer = this.#free.get(size)?.pop();
-    if (buffer) this.#freeBytes -= size;
-    return buffer ?? new Uint8Array(size);
+    if (buffer) {
+      this.#freeBytes -= size;
+      return buffer;
+    }
+    // A pool that is full of other sizes would never keep this one.
+    if (this.#freeBytes + size > MAX_FREE_BYTES) {
+      this.#free.clear();
+      this.#freeBytes = 0;
+    }
+    return new Uint8Array(size);
   }
 
   /** Accepts a buffer from `take` that nothing reads or writes any more. */
   release(buffer: Uint8Array): void {
-    const free = this.#free.get(buffer.length);
-    if (!free || this.#freeBytes + buffer.length > MAX_FREE_BYTES) return;
-    free.push(buffer);
-    this.#freeBytes += buffer.length;
+    const { length } = buffer;
+    if (this.#freeBytes + length > MAX_FREE_BYTES) return;
+    const free = this.#free.get(length);
+    if (free) free.push(buffer);
+    else this.#free.set(length, [buffer]);
+    this.#freeBytes += length;
   }
+}
+
+/** Returns the next of four sizes for each power of two, so that similar sizes share buffers. */
+function roundUp(size: number): number {
+  const step = 2 ** Math.max(29 - Math.clz32(size), 0);
+  return Math.ceil(size / step) * step;
 }

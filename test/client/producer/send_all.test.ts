@@ -1,4 +1,4 @@
-import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { type ProducerRecord, SendAllError, type Transaction } from "kafka-wire";
 import { Random } from "../../../codec/client/machine/random.ts";
 import { range } from "../../support/lists.ts";
@@ -36,8 +36,9 @@ class Source {
 }
 
 function setWallClock(now: () => number): void {
-  const spy = vi.spyOn(Date, "now").mockImplementation(now);
-  onTestFinished(() => spy.mockRestore());
+  const original = Date.now;
+  Date.now = now;
+  onTestFinished(() => void (Date.now = original));
 }
 
 async function* delayEach(t: ProducerDeployment, records: Iterable<ProducerRecord>, delayMs = 0) {

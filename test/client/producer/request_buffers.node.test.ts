@@ -1,0 +1,41 @@
+// The producer reuses the memory of large requests, which nobody may notice.
+
+import { Buffer } from "node:buffer";
+import { setTimeout as sleep } from "node:timers/promises";
+import { expect, it } from "vitest";
+import { connectProducer, type ProducerOptions } from "kafka-wire";
+import { socketDialer } from "kafka-wire/client-parts";
+import { startCluster } from "kafka-wire/testing";
+import { range } from "../../support/lists.ts";
+
+const VALUES = range(200).map((index) => `${index} `.padEnd(70_000 + index, `${index % 10}`));
+
+async function expectAllWritten(options: Partial<ProducerOptions>): Promise<void> {
+  await using kafka = await startCluster({ brokers: 1, topics: [{ name: "t", partitions: 1 }] });
+  const { bootstrapServers } = kafka;
+  await using producer = await connectProducer({ bootstrapServers, ...options });
+  await producer.sendAll(VALUES.map((value) => ({ topic: "t", value })));
+  while ((await kafka.readRecords("t")).length < VALUES.length) await sleep(20);
+  expect((await kafka.readRecords("t")).findIndex((it, i) => it.value !== VALUES[i])).toBe(-1);
+}
+
+for (const acks of ["all", 0] as const) {
+  it(`large requests arrive whole with acks: ${acks}`, () => expectAllWritten({ acks }));
+}
+
+it("the bytes that a dialer has kept stay as they were", async () => {
+  const kept: [Uint8Array, Buffer][] = [];
+  await expectAllWritten({
+    async dialer(target, signal) {
+      const duplex = await socketDialer().open(target, signal);
+      const writer = duplex.writable.getWriter();
+      const write = (bytes: Uint8Array) => {
+        kept.push([bytes, Buffer.from(bytes)]);
+        return writer.write(bytes);
+      };
+      return { ...duplex, writable: new WritableStream({ write }) };
+    },
+  });
+  expect(kept.filter(([bytes]) => bytes.length > 70_000).length).toBeGreaterThan(10);
+  expect(kept.findIndex(([bytes, copy]) => !copy.equals(bytes))).toBe(-1);
+});
