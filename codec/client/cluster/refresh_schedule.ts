@@ -131,10 +131,10 @@ export class RefreshSchedule {
 
   get nextKind(): RefreshKind {
     if (this.#topicsToCreate.size > 0) return "create";
-    return this.#needsFull || !this.#needsPartial || this.#isExpired ? "full" : "partial";
+    return this.#needsFull || !this.#needsPartial || this.#isExpired() ? "full" : "partial";
   }
 
-  get #isExpired(): boolean {
+  #isExpired(): boolean {
     return this.#engine.nowMs >= this.#lastFullSuccessMs + this.#engine.settings.metadataMaxAgeMs;
   }
 
@@ -252,7 +252,7 @@ export class RefreshSchedule {
       for (const topic of expectedTopics) this.#topicsToCreate.delete(topic);
       return;
     }
-    if (this.#isExpired) this.#resetUnchanged();
+    if (this.#isExpired()) this.#resetUnchanged();
     if (kind === "full") this.#needsFull = false;
     this.#isUrgent = false;
     this.#needsPartial = false;

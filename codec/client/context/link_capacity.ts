@@ -111,7 +111,7 @@ export class LinkCapacity {
   /** @param assumedKbps The rate of the client's own link until it is measured, in kbit/s. */
   constructor(requestTimeoutMs: number, assumedKbps: number) {
     this.#requestTimeoutMs = requestTimeoutMs;
-    this.#initialBytes = assumedKbps / 8 * this.#targetMs;
+    this.#initialBytes = assumedKbps / 8 * this.#getTargetMs();
   }
 
   /**
@@ -136,7 +136,7 @@ export class LinkCapacity {
    */
   get efficientBytes(): number {
     if (!this.#maxBytes) return 0;
-    const bytesPerRoundTrip = this.#maxBytes / this.#targetMs * this.#shortestMs;
+    const bytesPerRoundTrip = this.#maxBytes / this.#getTargetMs() * this.#shortestMs;
     const handledBytes = MAX_HANDLED_BYTES_PER_MS * this.#shortestMs;
     return Math.floor(Math.min(EFFICIENT_ROUND_TRIPS * bytesPerRoundTrip, handledBytes));
   }
@@ -156,7 +156,7 @@ export class LinkCapacity {
    * give up on a follower that is still sending a large response.
    */
   estimateMs(bytes: number, brokerCount: number): number {
-    return Math.floor(this.#targetMs * bytes / this.getMaxBytes(brokerCount));
+    return Math.floor(this.#getTargetMs() * bytes / this.getMaxBytes(brokerCount));
   }
 
   /**
@@ -175,12 +175,12 @@ export class LinkCapacity {
     this.#latencyMs = isSmall ? durationMs : Math.min(this.#latencyMs, durationMs);
     this.#shortestMs = Math.min(this.#shortestMs, durationMs);
     this.#longestMs = Math.max(busyMs, this.#longestMs * DURATION_DECAY);
-    const measuredBytes = bytes * this.#targetMs / durationMs;
+    const measuredBytes = bytes * this.#getTargetMs() / durationMs;
     // `measuredBytes` is how much could be transferred in `#targetMs` at this request's rate. Any
     // request can raise the limit to that, but only a request that took longer than `#targetMs` can
     // lower it. A small, fast request measures a low rate too, but that does not show that a larger
     // request would be slow.
-    const isSlow = busyMs > this.#targetMs;
+    const isSlow = busyMs > this.#getTargetMs();
     if (isSlow || measuredBytes > (this.#maxBytes ?? this.#initialBytes)) {
       this.#maxBytes = measuredBytes;
     }
@@ -194,13 +194,13 @@ export class LinkCapacity {
    */
   handleFailure({ sent }: ClientError, durationMs: number, waitMs: number = 0): void {
     const busyMs = durationMs - waitMs;
-    if (sent !== "maybe" || busyMs < this.#targetMs) return;
+    if (sent !== "maybe" || busyMs < this.#getTargetMs()) return;
     this.#longestMs = Math.max(busyMs, this.#longestMs);
     this.#maxBytes = 0;
   }
 
   /** The target time: how long the bytes in transit should take at most, including the latency. */
-  get #targetMs(): number {
+  #getTargetMs(): number {
     const remainingMs = this.#requestTimeoutMs - this.#latencyMs;
     return this.#latencyMs + Math.min(remainingMs / TRANSFERS_PER_TIMEOUT, MAX_TRANSFER_MS);
   }
