@@ -191,6 +191,35 @@ describe("kafka-wire produce", () => {
     expect(await readValues()).toEqual(["a"]);
   });
 
+  it("keeps the order of many chunks that have to wait for space", async () => {
+    const { produce, readValues } = await setUp();
+    const lines = Array.from({ length: 600 }, (_, index) => `${index}`.padEnd(1 + index % 90, "."));
+    const input = async function* () {
+      for (let i = 0; i < lines.length; i += 40) {
+        yield utf8(`${lines.slice(i, i + 40).join("\n")}\n`);
+      }
+    };
+    expect(await produce("--topic orders --command-property buffer.memory=8000", input()))
+      .toMatchObject({ status: 0, err: "" });
+    expect(await readValues()).toEqual(lines);
+  });
+
+  it("names the failed lines of several chunks, and not one that has waited for space", async () => {
+    const { cluster, produce } = await setUp();
+    const errorCode = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+    cluster.injectFault({ kind: "error", api: "Produce", errorCode, times: Infinity });
+    const input = async function* () {
+      yield* ["\na:1\n", "\n\n" + "b:2\n".repeat(100)].map(utf8);
+    };
+    const args = "--topic orders --key-separator : --command-property buffer.memory=8000";
+    const { status, err } = await produce(args, input());
+    expect([status, ...err.match(/^Line \d+/gm)!])
+      .toEqual([1, "Line 2", "Line 5", "Line 6", "Line 7", "Line 8"]);
+    const [, last, failed] = /after line (\d+): 0 records written, (\d+) failed/.exec(err)!;
+    expect(Number(last) - 3).toBe(Number(failed));
+    expect(Number(last)).toBeLessThan(50);
+  });
+
   it("explains what is wrong with a line of NDJSON", async () => {
     const { produce, readValues } = await setUp();
     for (
