@@ -48,6 +48,7 @@ const CASES: readonly Case[] = [
   ["await each send, 100 B", 100, { kind: "await" }, usages.DEFAULTS],
   ["consume, 100 B", 100, { kind: "consume", count: 500_000 }, usages.listLocalConsumers(100)],
   ["consume, 1 kB", 1_000, { kind: "consume", count: 150_000 }, usages.listLocalConsumers(1_000)],
+  ["consume with for await, 100 B", 100, { kind: "consume", count: 500_000 }, usages.ITERATORS],
   ["send to handler, 100 B", 100, { kind: "latency" }, usages.SEND_TO_HANDLER],
   ["consume 90 per second", 100, TRICKLE, usages.DEFAULTS, {}],
   ["consume 90 per second, 1,000 partitions", 100, TRICKLE, usages.DEFAULTS, MANY_PARTITIONS],

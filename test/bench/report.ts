@@ -139,7 +139,7 @@ function formatHighlights(rows: readonly Row[]): string {
 /** Formats a table with the CPU time and the memory of each usage of kafka-wire. */
 function formatOwnUsages({ results }: Row, notes: UsageNotes): string {
   const usages = results.filter((it) => it.library === "kafka-wire").map((own) => [
-    own.usage || "`for await`",
+    own.usage || "`forEach`",
     ...(["cpuMicros", "peakBytes"] as const).flatMap((metric) => {
       const comparison = compare(results, metric, "peers", own);
       return [formatMedian(own, metric), formatComparisons(comparison ? [comparison] : [], notes)];

@@ -1,6 +1,9 @@
 import { type Client, COMMIT_INTERVAL_MS, type Target, type Usage } from "./client.ts";
 
-/** With the API `asStream`, single records go through a stream, which gets the producer's options. */
+/**
+ * With the API `asStream`, single records go through a stream, which gets the producer's options.
+ * `for await` replaces the consumer's events, which are faster.
+ */
 export async function loadPlatformatic(
   { brokers, clientId, ca }: Target,
   usage: Usage,
@@ -41,7 +44,11 @@ export async function loadPlatformatic(
       const autocommit = COMMIT_INTERVAL_MS;
       const consumer = new Consumer({ ...options, groupId, autocommit, ...usage.consumer });
       const stream = await consumer.consume({ topics, mode: from });
-      stream.on("data", ({ key, value }) => handle(key, value)); // Faster than its async iterator.
+      if (usage.api === "for await") {
+        void (async () => {
+          for await (const { key, value } of stream) handle(key, value);
+        })().catch(() => {}); // Closing ends the loop with an error.
+      } else stream.on("data", ({ key, value }) => handle(key, value));
       return async () => await consumer.close(true);
     },
   };
