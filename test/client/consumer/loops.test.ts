@@ -205,6 +205,41 @@ describe("forEach", () => {
   });
 });
 
+describe("A synchronous handler, which is not awaited,", () => {
+  for (const action of ["pause", "close", "abort"] as const) {
+    scenario(`gets no further record after ${action}, and its own is committed`, async (t) => {
+      t.append(50);
+      const consumer = await t.connectConsumer({ groupId: "g" });
+      const controller = new AbortController();
+      const offsets: number[] = [];
+      const loop = consumer.forEach(({ offset }) => {
+        if (offsets.push(Number(offset)) !== 10) return;
+        if (action === "abort") controller.abort();
+        else void consumer[action]();
+      }, { signal: controller.signal }).catch((error) => error);
+      await t.sleep(6_000);
+      await consumer.close();
+      await loop;
+      expect(offsets).toEqual(range(0, 10));
+      expect(t.cluster.offsets.get("g", "orders", 0)?.offset).toBe(10n);
+    });
+  }
+
+  scenario("lets timers and heartbeats through while it computes", async (t) => {
+    t.append(300);
+    const reader = await t.connect(EAGER);
+    const timesMs: number[] = [];
+    void reader.consumer.forEach(() => {
+      timesMs.push(t.clock.nowMs());
+      reader.network.skewMs += 100;
+    });
+    await t.untilEqual(() => timesMs.length, 300);
+    expect(timesMs.filter((it, i) => it === timesMs[i + 2])).toEqual([]);
+    expect(reader.requests("Heartbeat").length).toBeGreaterThan(5);
+    expect(reader.events("lost")).toEqual([]);
+  });
+});
+
 describe("pause, resume and seek", () => {
   scenario("apply to the next record, and show in assignment()", async (t) => {
     t.append(10);
