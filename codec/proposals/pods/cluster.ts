@@ -18,7 +18,7 @@ export interface PodBroker {
   readonly pod?: string | null | undefined;
   /** Whether the controller has fenced the broker. Defaults to `false`. */
   readonly isFenced?: boolean | undefined;
-  /** Whether all its log directories are cordoned (KIP-1066). Only a plan heeds it. */
+  /** Whether all its log directories are cordoned (KIP-1066). Only a plan uses it. */
   readonly isCordoned?: boolean | undefined;
   /**
    * How reliable `pod` is: `seen` (the default) if the latest response contained it, `stale` if only

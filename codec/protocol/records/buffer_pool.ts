@@ -11,7 +11,7 @@ export const BUFFER_SIZES: readonly number[] = [
 const MAX_FREE_BYTES = 8 << 20;
 
 /**
- * Reuses the buffers of batches. New ones trigger full garbage collections, with which sending 1 kB
+ * Reuses buffers. New ones trigger full garbage collections, with which sending 1 kB
  * records takes 1.1 times the CPU time.
  */
 export class BufferPool {

@@ -1,4 +1,4 @@
-// The producer reuses the memory of large requests, which nobody may notice.
+// The producer reuses the memory of large requests, which must not change any bytes.
 
 import { Buffer } from "node:buffer";
 import { setTimeout as sleep } from "node:timers/promises";

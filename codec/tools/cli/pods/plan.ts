@@ -1,4 +1,4 @@
-// `pods --plan`, and what an audit says about a plan.
+// `pods --plan`, and an audit's advice about a plan.
 
 import {
   auditPlacement,
@@ -14,7 +14,7 @@ import { formatImpossibleMoves, formatPlanGaps } from "./format.ts";
 
 type PlanOptions = Parameters<typeof planReassignment>[0];
 
-/** What the input says about planning, besides its brokers and topics. */
+/** What the input shows about planning, besides its brokers and topics. */
 export interface PlanLimits {
   /** Why there can be no plan. */
   readonly obstacle?: string | undefined;
