@@ -3,7 +3,7 @@
 import { Buffer } from "node:buffer";
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { describe, expect, it, onTestFinished } from "vitest";
-import type { SendAllError } from "kafka-wire";
+import type { SendAllError, SendTrace } from "kafka-wire";
 import { catchRejection } from "../../support/promises.ts";
 import { withProducer } from "./fixtures.ts";
 
@@ -36,4 +36,16 @@ describe("a failed record of sendAll has its original contents", () => {
     onTestFinished(() => void unsubscribe(name, listener));
     return expectFailuresToBeSentAgain();
   });
+
+  it("without the headers that a tracing subscriber has added", () =>
+    withProducer({}, async (t) => {
+      const name = "tracing:kafka-wire:send:start";
+      const listener = (trace: unknown) => (trace as SendTrace).headers["id"] = "new";
+      subscribe(name, listener);
+      onTestFinished(() => void unsubscribe(name, listener));
+      t.fail("Produce", "TOPIC_AUTHORIZATION_FAILED");
+      const record = { topic: "orders", value: "a", headers: { source: "shop" } };
+      const { failures } = await catchRejection(t.producer.sendAll([record])) as SendAllError;
+      expect(failures.map((it) => it.record)).toEqual([record]);
+    }));
 });

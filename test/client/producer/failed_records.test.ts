@@ -177,6 +177,13 @@ describe("a failed record of sendAll has its original contents", () => {
       }));
   }
 
+  it("if it differs from the previous record only in the type of its value", () =>
+    withProducer({}, async (t) => {
+      const records = ["a", Uint8Array.of(255), "b"].map((value) => ({ topic: "orders", value }));
+      deny(t);
+      expect((await catchFailures(t, records)).map(({ record }) => record)).toStrictEqual(records);
+    }));
+
   it("with inherited fields, the class of its bytes, and what a getter has returned", () =>
     withProducer({}, async (t) => {
       class Bytes extends Uint8Array {}

@@ -55,6 +55,14 @@ describe("a record's fields", () => {
       expect([error.partition, error.action]).toEqual([undefined, 'send to topic "orders"']);
     }));
 
+  it("do not include the properties that an object of headers inherits", () =>
+    withProducer({}, async (t) => {
+      const headers = Object.assign(Object.create({ inherited: "1" }), { own: "2" });
+      await t.send("a", { headers });
+      expect((await t.cluster.readRecords("orders")).map((it) => it.headers))
+        .toEqual([{ own: "2" }]);
+    }));
+
   it("are rejected at once, with the reason and the destination", () =>
     withProducer({}, async (t) => {
       for (

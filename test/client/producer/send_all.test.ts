@@ -109,6 +109,21 @@ describe("sendAll", () => {
       },
     ));
 
+  it("returns its own offsets if it shares a batch with earlier records", () =>
+    withProducer({}, async (t) => {
+      t.send("ab");
+      expect((await t.producer.sendAll([ORDER, ORDER])).partitions)
+        .toMatchObject([{ count: 2, firstOffset: 2n, lastOffset: 3n }]);
+      expect(t.listBatches()).toHaveLength(1);
+    }));
+
+  it("does not count the wait for space against a record's delivery timeout", () =>
+    withProducer({ ...SMALL, deliveryTimeoutMs: 3_000, requestTimeoutMs: 2_500 }, async (t) => {
+      t.cluster.injectFault({ kind: "slow", api: "Produce", delayMs: 2_000, times: Infinity });
+      const records = range(3).map((index) => createRecord(index, 6_000));
+      expect((await t.producer.sendAll(records)).count).toBe(3);
+    }));
+
   it("puts an array in one batch", () =>
     withProducer(SMALL, async (t) => {
       await t.send("a");
@@ -330,6 +345,22 @@ describe("a sendAll that fails", () => {
       expect(listFailures(error))
         .toEqual(["0 DELIVERY_TIMEOUT maybe", "1 DELIVERY_TIMEOUT maybe", "2 ABORTED no"]);
       expect(t.producer.metrics()).toMatchObject({ recordErrors: 3, bufferedBytes: 0 });
+    }));
+
+  it("reports only the older record of a batch if that expires before a retry succeeds", () =>
+    withProducer({ deliveryTimeoutMs: 10_000, lingerMs: 4_000 }, async (t) => {
+      const recover = t.fail("Produce", "REQUEST_TIMED_OUT", { times: Infinity });
+      const sending = catchSendAllError(t.producer.sendAll(async function* () {
+        yield ORDER;
+        await t.sleep(3_000);
+        yield* yieldAndHang(ORDER);
+      }()));
+      await t.sleep(11_000);
+      recover();
+      const error = await sending;
+      expect(listFailures(error)).toEqual(["0 DELIVERY_TIMEOUT maybe"]);
+      expect(error.message).toContain("written: 1, not written: 0, possibly written: 1.");
+      expect(await t.readLog()).toBe("aa");
     }));
 
   it("does not wait for ever for a topic that does not exist", () =>

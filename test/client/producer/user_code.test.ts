@@ -64,6 +64,22 @@ describe("a producer's partitioner", () => {
       expect(buffers.map((it) => new TextDecoder().decode(it)).join("")).toBe("kakbkc");
     }));
 
+  it("fails only its own record if it resizes the value", () =>
+    withProducer({}, async (t) => {
+      const buffer = new ArrayBuffer(1, { maxByteLength: 20 });
+      t.producer = await t.connectProducer({
+        partitioner: ({ key }) => {
+          if (key) buffer.resize(20);
+          return 0;
+        },
+      });
+      await t.send("a"); // A record that waits for metadata is copied.
+      const resized = { key: "k", value: new Uint8Array(buffer) };
+      const sends = [t.send("b"), t.send("x", resized), t.send("c")];
+      expect((await Promise.all(sends)).flat()).toEqual([1, "PARTITIONER_FAILED no", 2]);
+      expect(await t.readLog()).toBe("abc");
+    }));
+
   for (const field of ["key", "value"] as const) {
     it(`fails only its own record if it transfers the ${field}`, () =>
       withProducer({

@@ -171,6 +171,14 @@ describe("kafka-wire produce", () => {
     expect(err).toContain("0 records written, 20 failed");
   });
 
+  it("lists the failed lines in the order of the input, and not of their failures", async () => {
+    const { cluster, produce } = await setUp();
+    const errorCode = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+    cluster.injectFault({ kind: "error", api: "Produce", errorCode, times: Infinity });
+    const { err } = await produce("--topic orders --key-separator :", "a:1\ninvalid\n");
+    expect(err.match(/^Line \d+/gm)).toEqual(["Line 1", "Line 2"]);
+  });
+
   it("rejects a record that is too large, and a line that never ends", async () => {
     const { produce, readValues } = await setUp();
     const args = "--topic orders --command-property max.request.size=200";
