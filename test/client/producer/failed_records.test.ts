@@ -70,6 +70,12 @@ describe("a failed record of sendAll has its original contents", () => {
       () => {},
       range(10),
     ],
+    [
+      "the partitioner transfers its bytes",
+      { partitioner: ({ value }) => ((value!.buffer as ArrayBuffer).transfer(), 0) },
+      () => {},
+      range(10),
+    ],
     ["it is too large to be buffered", { maxRequestSize: 70 }, () => {}, [0]],
   ];
   for (const [cause, options, breakCluster, indexes] of failures) {

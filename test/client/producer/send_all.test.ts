@@ -174,6 +174,16 @@ describe("sendAll", () => {
       }
     }));
 
+  it("returns the right offsets if later batches are acknowledged before the first", () =>
+    withProducer({ cluster: placeOn(1), batchSize: 16_384 }, async (t) => {
+      setWallClock(() => 0);
+      await t.send(["x".repeat(16_000)]);
+      await t.send("a");
+      t.fail("Produce", "NOT_ENOUGH_REPLICAS_AFTER_APPEND", { applied: true });
+      const { partitions } = await t.producer.sendAll(range(12).map((i) => createRecord(i, 4_000)));
+      expect(partitions).toMatchObject([{ count: 12, firstOffset: 2n, lastOffset: 13n }]);
+    }));
+
   it("does not make a flush wait for the records after it", () =>
     withProducer({ cluster: placeOn(1, 2), lingerMs: 5_000 }, async (t) => {
       setWallClock(() => 0);
@@ -194,7 +204,7 @@ describe("sendAll", () => {
       const nowMs = t.clock.nowMs.bind(t.clock);
       const source = new Source();
       t.clock.nowMs = () => nowMs() + 5 * source.takenCount;
-      setWallClock(() => 5 * source.takenCount);
+      setWallClock(() => 0);
       const sending = t.producer.sendAll(source.generate(100));
       await t.sleep(1);
       expect(source.takenCount).toBeLessThan(20);

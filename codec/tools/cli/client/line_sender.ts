@@ -34,6 +34,8 @@ export class LineSender {
     const { signal } = this.#stop;
     try {
       for await (const lines of chunks) {
+        // An earlier call reports its failure only when all its other records have settled.
+        if (this.#producer.metrics().recordErrors > 0) this.#stop.abort();
         if (!signal.aborted) await this.#sendChunk(lines);
         if (signal.aborted) return;
       }
