@@ -276,7 +276,7 @@ describe("The memory of a record that has left its FetchBuffer", () => {
     const records = range(count).map(() => ({ timestamp: 0n, key: Uint8Array.of(1) }));
     add(buffer, encodePlainBatch({ records }));
     await buffer.decode(ALL, {});
-    const commits = { isFinishedByPreviousOwner: () => false };
+    const commits = { isFinishedByPreviousOwner: () => false, hasRecordsToSkip: false };
     const partition = { buffer, memory, commits, seekEpoch: ownership };
     const unfinished = new UnfinishedRecords(partition, { ordering: "key" }, () => {});
     return { budget, unfinished, entry: unfinished.start(0, Infinity)! };

@@ -1,11 +1,11 @@
 // The producer reuses the memory of large requests, which must not change any bytes.
 
 import { Buffer } from "node:buffer";
-import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { connectProducer, type ProducerOptions } from "kafka-wire";
 import { socketDialer } from "kafka-wire/client-parts";
 import { startCluster } from "kafka-wire/testing";
+import { eventually } from "../../interop/eventually.ts";
 import { range } from "../../support/lists.ts";
 
 const VALUES = range(200).map((index) => `${index} `.padEnd(70_000 + index, `${index % 10}`));
@@ -15,7 +15,7 @@ async function expectAllWritten(options: Partial<ProducerOptions>): Promise<void
   const { bootstrapServers } = kafka;
   await using producer = await connectProducer({ bootstrapServers, ...options });
   await producer.sendAll(VALUES.map((value) => ({ topic: "t", value })));
-  while ((await kafka.readRecords("t")).length < VALUES.length) await sleep(20);
+  await eventually(async () => expect((await kafka.readRecords("t")).length).toBe(VALUES.length));
   expect((await kafka.readRecords("t")).findIndex((it, i) => it.value !== VALUES[i])).toBe(-1);
 }
 

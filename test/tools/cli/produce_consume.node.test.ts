@@ -228,23 +228,6 @@ describe("kafka-wire produce", () => {
     expect(Number(last)).toBeLessThan(50);
   });
 
-  it("sends no more input after a failure, while another line of its chunk is pending", async () => {
-    const topics = [{ name: "orders", assignments: [[1], [2]] }];
-    const { cluster, produce, readValues } = await setUp({ brokers: 2, topics });
-    const errorCode = ErrorCode.INVALID_RECORD;
-    cluster.broker(1).injectFault({ kind: "error", api: "Produce", errorCode });
-    cluster.broker(2).injectFault({ kind: "slow", api: "Produce", delayMs: 1_500 });
-    const input = async function* () {
-      yield utf8('{"partition":0,"value":"bad"}\n{"partition":1,"value":"slow"}\n');
-      await eventually(() => expect(cluster.broker(1).requests.at(-1)?.apiName).toBe("Produce"));
-      await new Promise((resolve) => setTimeout(resolve, 700));
-      yield utf8('{"partition":0,"value":"late"}\n');
-    };
-    expect((await produce("--topic orders --ndjson", input())).err)
-      .toContain("Stopped after line 2: 1 record written, 1 failed.");
-    expect(await readValues()).toEqual(["slow"]);
-  });
-
   it("explains what is wrong with a line of NDJSON", async () => {
     const { produce, readValues } = await setUp();
     for (

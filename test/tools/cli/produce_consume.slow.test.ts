@@ -1,8 +1,10 @@
 // The outcome of these tests depends on real time.
 
+import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import { type Clock, ErrorCode } from "kafka-wire";
 import { eventually } from "../../interop/eventually.ts";
+import { utf8 } from "../../support/bytes.ts";
 import { GROUP, setUp } from "./client_commands.ts";
 import { splitLines } from "./run_cli.ts";
 
@@ -159,4 +161,21 @@ describe("kafka-wire consume, while no record arrives", () => {
     cluster.appendRecords("orders", ["a"]);
     expect(await consume(`${GROUP} --timeout-ms 1`)).toMatchObject({ status: 0, out: "a\n" });
   });
+});
+
+it("produce sends no more input after a failure, while another line of its chunk is pending", async () => {
+  const topics = [{ name: "orders", assignments: [[1], [2]] }];
+  const { cluster, produce, readValues } = await setUp({ brokers: 2, topics });
+  const errorCode = ErrorCode.INVALID_RECORD;
+  cluster.broker(1).injectFault({ kind: "error", api: "Produce", errorCode });
+  cluster.broker(2).injectFault({ kind: "slow", api: "Produce", delayMs: 1_500 });
+  const input = async function* () {
+    yield utf8('{"partition":0,"value":"bad"}\n{"partition":1,"value":"slow"}\n');
+    await eventually(() => expect(cluster.broker(1).requests.at(-1)?.apiName).toBe("Produce"));
+    await sleep(700);
+    yield utf8('{"partition":0,"value":"late"}\n');
+  };
+  expect((await produce("--topic orders --ndjson", input())).err)
+    .toContain("Stopped after line 2: 1 record written, 1 failed.");
+  expect(await readValues()).toEqual(["slow"]);
 });
