@@ -189,10 +189,11 @@ describeGuide("docs/guide/consuming.md", {
     const records = [..."aab"].map((key, i) => ({ partition: 0, key, value: `${i + 1}` }));
     section.kafka.appendRecords("orders", records);
     const { bill, release } = createSlowHandler();
-    await runUntil(section, () => {
-      expect([...bill.calls].sort()).toEqual([1, 3]);
-      release();
-    }, { bill });
+    const running = section.run({ bill });
+    await eventually(() => expect([...bill.calls].sort()).toEqual([1, 3]));
+    release();
+    section.process.emit("SIGTERM");
+    await running;
   },
 
   async "Use a `for await` loop"(section) {
