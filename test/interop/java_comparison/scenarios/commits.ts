@@ -222,7 +222,15 @@ const SCENARIOS: readonly Scenario[] = [
       { do: "commit" },
       { do: "groupOffsets", epochs: true },
       { do: "commitOffset", offset: 1 },
-      { do: "groupOffsets", epochs: true },
+      {
+        do: "groupOffsets",
+        epochs: true,
+        differs: {
+          row: "A seek to an offset that has been read",
+          java: "orders-0 at 1 in epoch -1",
+          ours: "orders-0 at 1 in epoch 0",
+        },
+      },
     ],
   },
   {

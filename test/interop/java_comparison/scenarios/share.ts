@@ -366,7 +366,11 @@ export const SHARE_SCENARIOS: readonly Scenario[] = [
   {
     name: "properties that a share consumer does not have",
     steps: [
-      { do: "openShareConsumer", properties: { "auto.offset.reset": "earliest" }, mayFail: true },
+      {
+        do: "openShareConsumer",
+        properties: { "auto.offset.reset": "earliest" },
+        differs: { row: "Before it joins, it", java: "error CONFIG", ours: "ok" },
+      },
       {
         do: "openShareConsumer",
         properties: { "isolation.level": "read_committed" },
