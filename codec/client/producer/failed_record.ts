@@ -1,5 +1,5 @@
-// Gives `SendAllError.failures` its records, although the source may have reused their objects and
-// buffers since.
+// Restores the records of `SendAllError.failures`, whose objects and buffers the source may have
+// reused since.
 //
 // Nearly all records succeed, so none is copied in advance. The producer's buffer has the contents
 // anyway. It lacks only the form in which they were given, which most records of a source share.

@@ -49,7 +49,7 @@ export function getOffset({ baseOffset }: WrittenBatch, position: number): bigin
   return baseOffset < 0n ? baseOffset : baseOffset + BigInt(position);
 }
 
-/** Settles the promise of one record. It is its own receipt, which saves a tenth of the time. */
+/** Settles the promise of one record. It is its own receipt, which saves an allocation. */
 export class PromiseCaller implements Caller, Receipt {
   readonly caller: Caller = this;
   id = 0;

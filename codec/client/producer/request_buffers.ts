@@ -6,8 +6,8 @@ import { type Bytes, runEncode } from "../../protocol/wire/mod.ts";
 const MIN_SIZE = 65_536;
 
 /**
- * Reuses the memory of large Produce requests. New memory for each makes V8 run a full garbage
- * collection for every few dozen requests.
+ * Reuses the memory of large Produce requests. New memory for each makes V8 run frequent full
+ * garbage collections.
  *
  * Only a response proves that the socket has finished with the bytes, because some runtimes report a
  * write as done while it is still queued. The application's dialer may keep them even longer, so this

@@ -261,7 +261,7 @@ class ReplacementSelector {
       added.push(id);
     }
     const before = [...kept, ...removed].map(getBroker);
-    // Kafka gives each replica a rack of its own as far as the cluster has racks. In a pod with fewer,
+    // Kafka spreads the replicas over as many racks as the cluster has. In a pod with fewer,
     // a partition could never get that back, even if it does not have it now.
     const hasTooFewRacks = countRacks([...usedIds].map(getBroker)) < countRacks(before) ||
       rackCount < Math.min(before.length, this.#rackCount);
