@@ -223,8 +223,8 @@ export interface ProduceOptions {
 export class Link {
   /** The client ID of the next request. */
   clientId: string;
-  /** Longer writes are cut into segments of this size. */
-  segmentBytes = Infinity;
+  /** Longer writes are cut into segments of this size. An IPv4 packet cannot hold more. */
+  segmentBytes = 65_495;
   /** The file that has its packets, if several hosts have captured. */
   file = 0;
   readonly ends: Record<Side, { address: string; port: number }>;
