@@ -35,7 +35,10 @@ describe("Simulated producers and consumers", () => {
 });
 
 describe("The bugs that planted_bugs.deep.ts plants", () => {
-  it("apply to the current sources", async () => {
-    expect((await plantBugs()).simulate).toBeTypeOf("function");
+  it("apply to the current sources, and change nothing while they are turned off", async () => {
+    const planted = await plantBugs();
+    for (let seed = 1; seed <= 20; seed++) {
+      expect(await planted.simulate(seed)).toMatchObject({ violations: [], problems: [] });
+    }
   });
 });
