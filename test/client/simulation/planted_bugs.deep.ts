@@ -19,6 +19,8 @@ describe("The simulation finds a client that", () => {
         const plan = { ...PLANS[bug.series ?? "faults"](seed), ...bug.focus };
         if (!bug.isRelevant(plan)) continue;
         const { violations, problems } = await simulate(seed, undefined, plan);
+        // The bug's expression names something that the library no longer has.
+        expect(problems.join()).not.toContain("ReferenceError");
         isFound = violations.some(({ kind }) => bug.kinds.includes(kind)) ||
           problems.some((it) =>
             bug.kinds.some((words) => words.includes(" ") && it.includes(words))
