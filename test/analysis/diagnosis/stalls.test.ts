@@ -91,7 +91,7 @@ function stage(add: Stage): Scenario {
 
 describeCases("a path that drops packets", {
   "holds up a request that is never completed": [
-    dropRequest(100_000),
+    dropRequest(60_000),
     `warning ${TO_BROKER} were not acknowledged for 9.0 s…both hosts…MTU`,
   ],
   "holds up a request that only the capture has received": [
