@@ -131,7 +131,7 @@ export interface TcpConnection {
   readonly ends: readonly [TcpEndpoint, TcpEndpoint];
   /** The side that sent the SYN, if it was captured. */
   readonly opener?: Side;
-  /** Whether the SYN of each side has been captured so far. */
+  /** For each side, whether its SYN has been captured so far, and its stream starts there. */
   readonly hasSyn?: readonly boolean[];
 }
 

@@ -31,6 +31,7 @@ import { ListenerCheck } from "./listener_check.ts";
 import { isAllMasked, redactName } from "./redaction.ts";
 import type { FrameMatcher, Match } from "./resync.ts";
 import { SaslTokenExchange } from "./sasl_tokens.ts";
+import { ServerBlame } from "./server_blame.ts";
 
 interface ConversationStart {
   readonly endpoints: Readonly<Record<"client" | "server", TcpEndpoint | undefined>>;
@@ -50,8 +51,8 @@ interface EarlyResponse {
   readonly frame: Frame;
   /** The frame count at which the response stops waiting for its request. */
   readonly expiresAtFrame: number;
-  /** Whether TCP allows that its request was sent, and is late or missing in the capture. */
-  readonly mayLackRequest: boolean;
+  /** Returns whether it is the server's fault that the response has no request. */
+  readonly blamesServer: () => boolean;
 }
 
 /** The largest difference between the correlation IDs of consecutive frames that is plausible. */
@@ -70,6 +71,7 @@ export class Conversation {
   readonly #mayLackRequests: ConversationStart["mayLackRequests"];
   readonly #throttle: ErrorThrottle;
   readonly #listener: ListenerCheck;
+  readonly #blame: ServerBlame;
   readonly #inFlight = new PendingRequests();
   readonly #sasl = new SaslTokenExchange();
   readonly #earlyResponses: EarlyResponse[] = [];
@@ -90,8 +92,6 @@ export class Conversation {
   #missingResponses: Map<number, { apiKey: number; version: number; count: number }> | undefined;
   /** The correlation ID of the latest response that had no request. */
   #lastEarlyId = -1;
-  /** Whether every frame so far is known, so that only the server can explain a mismatch. */
-  #isWhole: boolean;
   #isEndOfCapture = false;
   #clientId: string | null | undefined;
 
@@ -103,8 +103,8 @@ export class Conversation {
     this.#takeStalls = start.takeStalls;
     this.#mayLackRequests = start.mayLackRequests;
     // A stream without packets does not show where the connection has started.
-    this.#isWhole = !!start.endpoints.server && !start.midstream.request &&
-      !start.midstream.response;
+    const { endpoints, midstream } = start;
+    this.#blame = new ServerBlame(!!endpoints.server && !midstream.request && !midstream.response);
     this.#throttle = new ErrorThrottle(limits.eventsPerError);
     this.#listener = new ListenerCheck(start.midstream.request);
     const createSplitter = (direction: Direction, matcher: Omit<FrameMatcher, "maxFrameBytes">) =>
@@ -153,7 +153,7 @@ export class Conversation {
   push(direction: Direction, chunk: Chunk, seq: number): void {
     if (direction === "response" && this.#listener.isOpen) this.#checkListener(chunk, seq);
     if (direction === "response" && !chunk.bytes) this.#requestsAtHole = this.#requestCount;
-    if (!chunk.bytes) this.#isWhole = false;
+    this.#blame.addChunk(direction, chunk);
     this.#splitters[direction].push(chunk, seq);
   }
 
@@ -247,7 +247,7 @@ export class Conversation {
     const connection = this.#connection;
     const { start, length, missing, file, bytes, t, packets, retransmitted } = part.slice;
     const range: ByteRange = { stream: start, length, missing, file };
-    if (part.kind === "gap" || missing > 0) this.#isWhole = false;
+    if (part.kind === "gap" || missing > 0) this.#blame.addDoubt();
     if (part.kind === "gap") {
       if (direction === "request") this.#lastBeforeLoss = this.#requestCount;
       const { kind, resyncedAfter } = part;
@@ -284,7 +284,7 @@ export class Conversation {
     const early = header && this.#takeEarlyResponse(header.correlationId);
     const slot = this.#emitFrame(seq, event);
     // A server need not answer a request that it cannot read either.
-    if (event.kind === "undecodable") this.#isWhole = false;
+    if (event.kind === "undecodable") this.#blame.addDoubt();
     if (!header) return;
     this.#recordRequest(header);
 
@@ -310,7 +310,7 @@ export class Conversation {
       return this.#completeRequest(request, early.frame, early.slot);
     }
     const dropped = this.#inFlight.add(request);
-    if (dropped?.expectsResponse) this.#isWhole = false;
+    if (dropped?.expectsResponse) this.#blame.addDoubt();
     if (dropped && isAwaited(dropped)) this.#countMissingResponse(dropped);
   }
 
@@ -328,7 +328,8 @@ export class Conversation {
     const { events, limits, timeline } = this.#context;
     const slot = events.add({ seq, t: frame.t, event: undefined, bytes: frame.bytes.length });
     const expiresAtFrame = this.#frameCount + limits.unpairedFrames;
-    const early = { slot, frame, expiresAtFrame, mayLackRequest: this.#mayLackRequests(seq) };
+    const blamesServer = this.#blame.addEarlyResponse(this.#mayLackRequests(seq));
+    const early = { slot, frame, expiresAtFrame, blamesServer };
     if (!hasHeader && frame.holeCause) this.#requestsAtGap = this.#requestsAtHole;
     if (!hasHeader) return this.#resolveOrphan(early);
     this.#earlyResponses.push(early);
@@ -377,9 +378,9 @@ export class Conversation {
     const { event, body } = decoder.decodeResponse(frame, request.header, latencyMs, pairing);
     // A request with acks=0 may have had the same ID as the one that this response is for.
     if (!request.expectsResponse && this.#inFlight.has(request.header.correlationId)) {
-      this.#isWhole = false;
+      this.#blame.addDoubt();
     }
-    if (!isNext && request.expectsResponse) this.#blameServer(event, "out-of-order");
+    if (!isNext && request.expectsResponse && this.#blame.isCertain) addFlag(event, "out-of-order");
     const timing: Mutable<Pick<FrameDraft, "stalls" | "transferMs">> = event;
     const stalls = this.#takeStalls();
     if (stalls) timing.stalls = stalls;
@@ -411,8 +412,7 @@ export class Conversation {
   }
 
   /** Emits a response whose request never arrived, inferring its API if possible. */
-  #resolveOrphan({ slot, frame, mayLackRequest }: EarlyResponse): void {
-    if (mayLackRequest) this.#isWhole = false;
+  #resolveOrphan({ slot, frame, blamesServer }: EarlyResponse): void {
     const { registry, decoder, history, options } = this.#context;
     const canInfer = options.orphans !== "header" && frame.range.missing === 0 &&
       frame.bytes.length >= RESPONSE_HEADER_END;
@@ -426,12 +426,8 @@ export class Conversation {
     const event = header
       ? decoder.decodeResponse(frame, header, undefined, "inferred").event
       : decoder.describeOrphan(frame);
-    this.#blameServer(event, "unrequested");
+    if (blamesServer()) addFlag(event, "unrequested");
     this.#fillSlot(slot, event);
-  }
-
-  #blameServer(event: FrameDraft, flag: FrameFlag): void {
-    if (this.#isWhole) (event.flags as FrameFlag[]).push(flag);
   }
 
   /** Remembers a request's client ID and version, for resynchronising and for inferring orphans. */
@@ -524,6 +520,10 @@ export class Conversation {
     const request = this.#inFlight.find(readResponseCorrelationId(response));
     return request?.expectsResponse && request.ordinal > this.#lastCompleted ? request : undefined;
   }
+}
+
+function addFlag(event: FrameDraft, flag: FrameFlag): void {
+  (event.flags as FrameFlag[]).push(flag);
 }
 
 function isNextId(previous: number, correlationId: number): boolean {

@@ -194,10 +194,11 @@ export class TcpConnectionState implements LruNode<TcpConnectionState>, StreamOw
     stream.skipAcknowledgedGaps();
   }
 
-  #takeSyn({ seq, flags }: Segment, side: Side): void {
+  #takeSyn(segment: Segment, side: Side): void {
+    const { seq, flags } = segment;
     const other = side === 0 ? 1 : 0;
     this.streams[side].synSeq ??= seq;
-    this.#hasSyn[side] = true;
+    this.#hasSyn[side] = this.streams[side].startsAfter(segment);
     this.info.opener ??= (flags & ACK) === 0 ? side : other;
   }
 

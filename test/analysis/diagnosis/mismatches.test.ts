@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { decodeCapture, KafkaTracker } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
+import { readItems, selectPackets } from "../../capture/files/read_items.ts";
 import { selectFrames } from "../../capture/support/events.ts";
 import {
   metadataRequest,
@@ -9,6 +10,7 @@ import {
   request,
   response,
 } from "../../capture/support/frames.ts";
+import { pcapFile } from "../../support/capture_writer.ts";
 import { createBatch, toProduced } from "../batches.ts";
 import { BROKER, diagnose, every, type Link, listProblems, Scenario } from "./scenario.ts";
 
@@ -50,6 +52,10 @@ const FAULTS: Record<string, [stage: (link: Link) => unknown, ...flags: string[]
   "leaves one out": [(it) => respond(it, 1, 3), "3 out-of-order"],
   "repeats one": [(it) => respond(it, 1, 1, 2, 3), "1 unrequested"],
   "sends a wrong ID": [(it) => respond(it, 1, 2, 99), "99 unrequested"],
+  "sends a wrong ID, and the connection then ends inside a frame": [
+    (it) => respond(it, 1, 2, 99).write(1.02, "client", metadataRequest(4).slice(0, 20)),
+    "99 unrequested",
+  ],
   "sends a frame without an ID": [
     (it) => respond(it, 1, 2).write(2, "server", response(3).slice(0, 6).fill(2, 3, 4)),
     "undefined unrequested",
@@ -69,6 +75,10 @@ const EXCUSES: Record<string, (link: Link) => unknown> = {
     respond(it.write(0.5, "client", request(3, 12, 0, Uint8Array.of(0, 99))), 1, 2, 3),
   "a request with acks=0 has the ID of the next": (it) =>
     respond(it.write(0.5, "client", produceRequest(1, 0)), 1, 2, 3),
+  "we have forgotten a request, because too many were in flight": (it) => {
+    for (let id = 1; id <= 10_001; id++) it.write(1, "client", metadataRequest(id));
+    it.write(1.01, "server", metadataResponse(1));
+  },
   "a request has acks=0": (it) =>
     it.call(1, "Produce", 7, { ...toProduced(createBatch(0)), acks: 0 }).ping(2),
 };
@@ -104,4 +114,29 @@ describe("A server is not blamed if", () => {
   it("the capture starts late", async () => {
     expect(await examine((it) => respond(it, 0, 1, 3), true)).toEqual({ flags: [], findings: [] });
   });
+});
+
+describe("A capture whose packets are out of order blames no server", () => {
+  const scenario = new Scenario();
+  const link = scenario.connect(0, BROKER, { handshake: false });
+  for (const id of [1, 3, 5]) {
+    const time = id / 1_000;
+    link.write(time, "client", metadataRequest(id)).write(time, "client", metadataRequest(id + 1))
+      .send(time, "server")
+      .write(time, "server", metadataResponse(id)).write(time, "server", metadataResponse(id + 1))
+      .send(time, "client");
+  }
+  const ORDERS = {
+    "if data overtakes the SYN-ACK": "0 2 4 5 7 8 1 6 3 11 13 14 16 9 10 15 18 20 12 19 17",
+    "if an ACK overtakes an earlier one": "0 1 3 4 5 7 8 6 2 9 11 10 13 14 15 17 18 19 20 12",
+  };
+  for (const [name, order] of Object.entries(ORDERS)) {
+    it(name, async () => {
+      const packets = selectPackets(await readItems(scenario.toFile()));
+      const file = pcapFile(order.split(" ").map((index) => packets[Number(index)]!));
+      const frames = selectFrames(await Array.fromAsync(decodeCapture(file, registry)));
+      expect(frames.length).toBeGreaterThan(5);
+      expect(frames.flatMap(({ flags }) => flags).join()).not.toMatch(/out-of-order|unrequested/);
+    });
+  }
 });
