@@ -11,6 +11,7 @@ import {
   ByteList,
   checkDeclaredLength,
   EXPECTED_ALL_BYTES,
+  isCommentLine,
   JoinedLines,
   type Line,
   Notes,
@@ -38,7 +39,11 @@ const UNKNOWN_DUMP = "the dots look like the ASCII column of a hex dump, whose r
 /** Parses a list of numbers, a string with escapes, or plain numbers, with other text around them. */
 export function readLiteral(lines: readonly Line[]): ParsedText {
   const notes = new Notes();
-  const source = new JoinedLines(lines.filter((line) => !skipCommentLine(line, notes)), notes);
+  // Source code can start like a prompt, so some line must remain.
+  const content = lines.every(isCommentLine)
+    ? lines
+    : lines.filter((line) => !skipCommentLine(line, notes));
+  const source = new JoinedLines(content, notes);
   const { text, strings } = scanSyntax(source);
   const byteStrings = findByteStrings(text, strings);
   // In a string of bytes, dots and brackets are data.

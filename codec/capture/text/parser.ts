@@ -132,10 +132,15 @@ export function checkDeclaredLength(context: string, length: number): string[] {
 const COMMENT_OR_PROMPT =
   /^\s*(?:[#%;]|\$(?!\w+ ?=)|\/\/|--|\((?:gdb|lldb)\)|(?:[^\s"'\\]{1,100}\$|[\w.-]{1,50}@\S{1,50}#|\[[^\]"'\\]{1,100}\][$#])(?: |$))/;
 
-/** Returns whether a line is a comment or a shell command, and adds a note if it is. */
-export function skipCommentLine({ text, number }: Line, notes: Notes): boolean {
-  const isComment = COMMENT_OR_PROMPT.test(text);
-  if (isComment) notes.add("skipped a comment or shell command", number);
+/** Returns whether a line looks like a comment or a shell command. */
+export function isCommentLine({ text }: Line): boolean {
+  return COMMENT_OR_PROMPT.test(text);
+}
+
+/** Like {@linkcode isCommentLine}, and adds a note if it does. */
+export function skipCommentLine(line: Line, notes: Notes): boolean {
+  const isComment = isCommentLine(line);
+  if (isComment) notes.add("skipped a comment or shell command", line.number);
   return isComment;
 }
 

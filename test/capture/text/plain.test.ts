@@ -50,6 +50,14 @@ describe("readText with hexadecimal", () => {
     ];
     expect(texts.map((text) => describeText(text)[1])).toEqual(texts.map(() => "0: 00000014"));
   });
+  it("reads a line that starts like a prompt if there is no other", () => {
+    const texts = [
+      "frame$ = of([0, 0, 0, 20]);",
+      "$socket->send([0, 0, 0, 20]);",
+      "$ printf '\\x00\\x00\\x00\\x14'",
+    ];
+    expect(texts.map((text) => describeText(text)[1])).toEqual(texts.map(() => "0: 00000014"));
+  });
   it("skips comments and adds notes about them", () => {
     const text = `# a request
 00 00 00 02  # length: 23 bytes
