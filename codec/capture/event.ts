@@ -334,6 +334,7 @@ export interface UndecodableEvent extends Omit<FrameEventBase, "header"> {
    * - `snaplen`: the capture tool truncated a packet.
    * - `lost-segment`: a TCP segment is missing from the capture.
    * - `discarded`: the decoder dropped data to stay within `limits.totalPendingBytes`.
+   * - `masked`: a recording or an export has replaced it by `*`.
    */
   readonly reason:
     | "unsupported-version"
@@ -344,7 +345,8 @@ export interface UndecodableEvent extends Omit<FrameEventBase, "header"> {
     | "invalid-header"
     | "snaplen"
     | "lost-segment"
-    | "discarded";
+    | "discarded"
+    | "masked";
   /** For an invalid or incomplete body, the fields before the error. See also `masked`. */
   readonly partial?: object;
   /** For a malformed body, the location and cause of the error. */

@@ -35,6 +35,7 @@ const FLAWS = {
   "lost-segment": ["place", "lacked data because packets were not captured"],
   "encrypted": ["place", "lacked data because it could not be decrypted"],
   "discarded": ["place", "lacked data because of a memory limit"],
+  "masked": ["message", "had been masked when the file was written"],
   "bad-length": ["place", "had a frame size that is negative or above the limit"],
   "fragment": ["place", "had bytes that are not a whole frame"],
   "dropped": ["packet", "got dropped by the capture tool"],

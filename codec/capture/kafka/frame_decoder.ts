@@ -21,6 +21,7 @@ import type { Draft, EventQueue, FrameDraft } from "./event_queue.ts";
 import type { Struct } from "./fields.ts";
 import {
   type ApiHeader,
+  findRequestBody,
   type HeaderFault,
   MAX_API_KEY,
   MAX_API_VERSION,
@@ -34,7 +35,7 @@ import {
 import { setHeapBytes, shareBudget } from "./heap_budget.ts";
 import { findKnownApi } from "./known_apis.ts";
 import { readRecordSets } from "./record_sets.ts";
-import { chooseMasking, redactEvent } from "./redaction.ts";
+import { chooseMasking, redactEvent, wasMasked } from "./redaction.ts";
 import { RequestSubjects } from "./request_subjects.ts";
 import { mayBeSecretResponse } from "./secret_responses.ts";
 import { TopicNames } from "./topic_names.ts";
@@ -72,7 +73,8 @@ export interface FrameInfo {
   readonly bodyStart: number;
   readonly flags: FrameFlag[];
   readonly latencyMs: number | undefined;
-  readonly fault: HeaderFault | undefined;
+  /** Why the body cannot be found or read. */
+  readonly fault: HeaderFault | "masked" | undefined;
   /** For a response, whether it certainly belongs to the request that it was paired with. */
   readonly isPairingCertain?: boolean;
   /** Whether to mask the body as if it were damaged, even if it decodes exactly. */
@@ -94,6 +96,7 @@ export class FrameDecoder {
   readonly #decode: NonNullable<CaptureOptions["decode"]>;
   readonly #keepRaw: NonNullable<CaptureOptions["keepRaw"]>;
   readonly #redact: boolean;
+  readonly #showRecords: boolean;
   readonly #limits: DecoderLimits;
   readonly #events: EventQueue | undefined;
   readonly #topics: TopicNames;
@@ -106,6 +109,7 @@ export class FrameDecoder {
     this.#decode = options.decode ?? "all";
     this.#keepRaw = options.keepRaw ?? "on-error";
     this.#redact = options.redact ?? true;
+    this.#showRecords = options.showRecords === true;
     this.#limits = captureLimits(options.limits);
     this.#events = events;
     this.#topics = new TopicNames(registry);
@@ -125,8 +129,9 @@ export class FrameDecoder {
     if (!isRequestHeader(header, api)) {
       return { event: this.#describeUnknown(frame, "request", "invalid-header") };
     }
+    const isMasked = wasMasked(frame.bytes, findRequestBody(frame.bytes, 1), bodyStart);
     // The header of an incomplete frame may be incomplete too, which does not make it doubtful.
-    if (frame.holeCause && api) delete (header as Mutable<ApiHeader>).guessed;
+    if ((frame.holeCause || isMasked) && api) delete (header as Mutable<ApiHeader>).guessed;
     const { event, body, skippedAcks } = this.decodeFrame(frame, {
       direction: "request",
       header,
@@ -135,7 +140,7 @@ export class FrameDecoder {
       bodyStart,
       flags: [],
       latencyMs: undefined,
-      fault,
+      fault: isMasked ? "masked" : fault,
     });
     if (event.kind === "message" && !event.masked) this.#subjects.add(header, event);
     return { event, body, skippedAcks, header };
@@ -168,6 +173,8 @@ export class FrameDecoder {
       this.#isApiVersionsFallback(frame);
     if (isFallback) flags.push("fallback");
     const version = isFallback ? 0 : apiVersion;
+    const lacksTags = headerVersion > 0 && frame.bytes.length === RESPONSE_HEADER_END;
+    const headerFault = lacksTags ? "short-header" : undefined;
     const info: FrameInfo = {
       direction: "response",
       header,
@@ -176,9 +183,7 @@ export class FrameDecoder {
       bodyStart,
       flags,
       latencyMs,
-      fault: headerVersion > 0 && frame.bytes.length === RESPONSE_HEADER_END
-        ? "short-header"
-        : undefined,
+      fault: wasMasked(frame.bytes, RESPONSE_HEADER_END, bodyStart) ? "masked" : headerFault,
       isPairingCertain: pairing === "certain",
     };
     const decoded = this.decodeFrame(frame, info);
@@ -292,7 +297,9 @@ export class FrameDecoder {
     if (trailingBytes > 0) event.trailingBytes = trailingBytes;
     if (records) event.records = records;
     if (topicNames) event.topicNames = topicNames;
-    if (this.#redact) redactEvent(event, codec, masking, isPlain, limits);
+    if (this.#redact) {
+      redactEvent(event, codec, masking, { isPlain, limits, showRecords: this.#showRecords });
+    }
     setHeapBytes(event, body.heapBytes);
     return event;
   }
@@ -334,7 +341,7 @@ export class FrameDecoder {
       const masking = isAmbiguous
         ? "body"
         : chooseMasking({ codec, version, bytes, missing, limits, fields: partial ?? {}, fit });
-      redactEvent(event, codec, masking, false, limits);
+      redactEvent(event, codec, masking, { limits });
     }
     setHeapBytes(event, Math.min(limits.budget!, MAX_EXPANSION * bytes.length));
     return event;

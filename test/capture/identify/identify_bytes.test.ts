@@ -736,3 +736,32 @@ describe("A named body with stray bytes", () => {
     expect(line).toMatch("the size prefix is missing; taggedFields: expected");
   });
 });
+
+describe("identifyBytes, for the start of a Produce request with a client ID", () => {
+  it("lists the header's reading at every length", async () => {
+    const frame = produceRecordsRequest(5, 9, createBatch("paid"));
+    for (let length = 24; length < 64; length++) {
+      const names = (await identify(frame.subarray(0, length))).map(({ name }) => name);
+      expect({ length, names }).toEqual({
+        length,
+        names: expect.arrayContaining(["ProduceRequest"]),
+      });
+    }
+  });
+});
+
+describe("identifyBytes, for a DescribeConfigs response", () => {
+  it("shows a value that is not sensitive, in the fields and in the bytes", async () => {
+    const configs = [{ name: "compression.type", value: "producer", isSensitive: false }];
+    const frame = response(ApiKey.DescribeConfigs, 4, 7, {
+      results: [{ resourceName: "t", configs }],
+    });
+    for (const as of [undefined, "DescribeConfigsResponse"]) {
+      const [reading] = await identify(frame, { as });
+      expect(reading!.event).toMatchObject({
+        message: { results: [{ configs }] },
+        rawBytes: frame,
+      });
+    }
+  });
+});

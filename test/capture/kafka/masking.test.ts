@@ -7,9 +7,19 @@ import { BYTES, leaks, SECRET } from "../../fuzz/hostile/secrets.ts";
 import { concat } from "../../support/bytes.ts";
 import { ascii } from "../../support/capture_writer.ts";
 import { fromHex } from "../../support/hex.ts";
-import { request as buildRequest } from "../../tools/cli/frames.ts";
+import { request as buildRequest, response as buildResponse } from "../../tools/cli/frames.ts";
 import { decodeAll, selectFrames } from "../support/events.ts";
-import { framed, metadataRequest, metadataResponse, request, response } from "../support/frames.ts";
+import {
+  createBatch,
+  fetchRequest,
+  fetchResponse,
+  framed,
+  metadataRequest,
+  metadataResponse,
+  produceRecordsRequest,
+  request,
+  response,
+} from "../support/frames.ts";
 import {
   decodeSample,
   type DirectedFrame,
@@ -160,5 +170,81 @@ describe("showRecords", () => {
     const [, first, second] = await decodeAll(log, { showRecords: true });
     expect(first).toMatchObject({ value: values[0] });
     expect(second).toMatchObject({ value: `«${values[1]!.length} bytes»` });
+  });
+});
+
+describe("The bytes of a frame show what its event shows", () => {
+  const toText = (bytes?: Uint8Array) => new TextDecoder().decode(bytes);
+  const decode = async (options: object, ...frames: DirectedFrame[]) =>
+    selectFrames([...(await decodeSample(frames, { keepRaw: "always", ...options })).events]);
+
+  it("for config values, unless they are sensitive", async () => {
+    const toConfig = (value: string, isSensitive: boolean) => ({
+      name: "n",
+      value,
+      isSensitive,
+      synonyms: [{ name: "s", value: `${value}-too`, source: 1 }],
+    });
+    const configs = [toConfig(SECRET, true), toConfig("producer", false), toConfig(SECRET, true)];
+    const results = [{ resourceName: "t", configs }];
+    const [, event] = await decodeSafely(
+      ["request", buildRequest(ApiKey.DescribeConfigs, 4, 1, { resources: [] })],
+      ["response", buildResponse(ApiKey.DescribeConfigs, 4, 1, { results })],
+    );
+    expect(toText(event!.rawBytes)).toMatch(/producer.*producer-too/s);
+  });
+
+  it("for records, with showRecords", async () => {
+    const frame = produceRecordsRequest(1, 9, createBatch("paid"));
+    const [hidden] = await decode({}, ["request", frame]);
+    const [shown] = await decode({ showRecords: true }, ["request", frame]);
+    expect(toText(hidden!.rawBytes)).not.toContain("paid");
+    expect(shown!.rawBytes).toEqual(frame);
+  });
+
+  it("but not for a corrupt batch or the metadata log", async () => {
+    const corrupt = createBatch("paid").fill(7, 17, 21);
+    const log = { topic: "__cluster_metadata" };
+    const events = await decode(
+      { showRecords: true },
+      ["request", produceRecordsRequest(1, 9, corrupt)],
+      ["request", fetchRequest(2, 12, log)],
+      ["response", fetchResponse(2, 12, log, createBatch("paid"))],
+    );
+    expect(events.map(({ rawBytes }) => toText(rawBytes).includes("paid")))
+      .toEqual([false, false, false]);
+  });
+});
+
+describe("A frame that we have masked is not taken for damage", () => {
+  const createTopics = (name: string) =>
+    buildRequest(ApiKey.CreateTopics, 7, 1, { topics: [{ name }], timeoutMs: 1 });
+  const decodeAgain = async (...frames: DirectedFrame[]) => {
+    const events = await decodeSafely(...frames);
+    return await decodeSafely(...events.map((it): DirectedFrame => [it.direction, it.rawBytes!]));
+  };
+
+  it("if its whole body is masked", async () => {
+    const name = "\x1b[31morders";
+    const events = await decodeAgain(
+      ["request", createTopics(name)],
+      ["response", buildResponse(ApiKey.CreateTopics, 7, 1, { topics: [{ name }] })],
+    );
+    expect(events).toMatchObject([{ reason: "masked" }, { reason: "masked" }]);
+    expect(format(events)).not.toContain("malformed");
+  });
+
+  it("if the tagged fields of its header are masked", async () => {
+    const frame = createTopics("orders");
+    const { bodyStart } = (await decodeSafely(["request", frame]))[0]!;
+    const tags = Uint8Array.of(1, 9, 2, 0, 0);
+    const tagged = framed(frame.subarray(4, bodyStart - 1), tags, frame.subarray(bodyStart));
+    expect(await decodeAgain(["request", tagged])).toMatchObject([{ reason: "masked" }]);
+  });
+
+  it("if its client ID is masked", async () => {
+    const frame = createTopics("orders").fill(0x1b, 15, 16);
+    expect(await decodeAgain(["request", frame]))
+      .toMatchObject([{ message: { topics: [{ name: "orders" }] } }]);
   });
 });
