@@ -16,8 +16,10 @@ describe("on 100,000 random clusters", () => {
   });
   it("planReassignment chooses an optimal replica set", () => {
     expect(runSeeds(checkPlan, 1_000, 100_000)).toEqual([
+      "BROKER_UNAVAILABLE",
       "PLACEMENT_OVERLAP",
       "TOO_FEW_BROKERS",
+      "TOO_FEW_RACKS",
       "moved",
     ]);
   });
