@@ -33,7 +33,7 @@ export function drawChart(page: string): string {
     title: {
       text: "kafka-wire against the best tuned JavaScript library, or tshark",
       subtext: "The rival's cost divided by kafka-wire's, on Node. CPU time, unless stated.\n" +
-        "Upper half of a bar: defaults. Lower half: best usage. Grey: within the spread.",
+        "Upper half of a bar: defaults. Lower half: tuned. Grey: within the spread.",
       left: 8,
       top: 10,
       textStyle: { color: text.light, fontSize: 17 },

@@ -48,7 +48,7 @@ export function formatRow({ name, runtime, results }: Row): string {
   return [`${name} (${runtime})`, ...lines].join("\n");
 }
 
-/** Fills the placeholders of the page's template. */
+/** Fills the placeholders of a page's template. */
 export function formatPage(template: string, rows: readonly Row[], environment: string): string {
   const select = (section: Row["section"]) => rows.filter((it) => it.section === section);
   const clients = select("clients");
@@ -126,14 +126,16 @@ function formatHighlights(rows: readonly Row[]): string {
     const { results } = findRow(rows, name);
     const comparisons = compareOwn(results, metric, group);
     const rival = comparisons[0]?.rival;
+    const [defaults = "–", tuned = "–"] = comparisons.map(formatVerdict);
     return [
       title,
-      formatOwn(results, metric),
+      formatMedian(results[0]!, metric),
       rival ? `${formatMedian(rival, metric)} ${rival.library}` : "–",
-      comparisons.map(formatVerdict).join(ARROW) || "–",
+      defaults,
+      tuned,
     ];
   });
-  return formatTable(["Case", "kafka-wire", "Best rival", "Ratio"], cases);
+  return formatTable(["Case", "kafka-wire", "Best rival", "Ratio", "Ratio when tuned"], cases);
 }
 
 /** Formats a table with the CPU time and the memory of each usage of kafka-wire. */
@@ -155,23 +157,16 @@ function summarize(
   metric: Metric,
   group?: Group,
 ): string[][] {
-  const cases = rows.flatMap((row) => {
-    const [defaults, best] = compareOwn(row.results, metric, group);
-    return defaults ? { ...row, defaults, best: best ?? defaults } : [];
-  }).sort((a, b) => a.defaults.ratio - b.defaults.ratio);
+  const cases = rows.flatMap(({ name, runtime, results }) => {
+    const comparison = compare(results, metric, group, results[0]!);
+    return comparison ? { name, runtime, ...comparison } : [];
+  }).sort((a, b) => a.ratio - b.ratio);
   if (cases.length === 0) return [];
-  const formatBoth = (format: (usage: "defaults" | "best") => string | number) =>
-    [...new Set([format("defaults"), format("best")])].join(ARROW);
-  const counts = ["ahead", "unclear", "behind"].map((verdict) =>
-    formatBoth((usage) => cases.filter((it) => it[usage].verdict === verdict).length)
-  );
-  const weakest = cases[0]!;
-  const ratios = formatBoth((usage) => `${formatRatio(weakest[usage].ratio)}×`);
-  return [[
-    `${subject}: ${METRICS[metric][0]}`,
-    ...counts,
-    `${ratios} ${weakest.name} (${weakest.runtime})`,
-  ]];
+  const counts = ["ahead", "unclear", "behind"]
+    .map((verdict) => `${cases.filter((it) => it.verdict === verdict).length}`);
+  const { ratio, name, runtime } = cases[0]!;
+  const weakest = `${formatRatio(ratio)}× ${name} (${runtime})`;
+  return [[`${subject}: ${METRICS[metric][0]}`, ...counts, weakest]];
 }
 
 /** Formats a table with kafka-wire's result and the best peer's ratio on each runtime. */
@@ -247,8 +242,7 @@ function formatComparisons(comparisons: readonly Comparison[], notes: UsageNotes
 }
 
 function formatVerdict({ ratio, verdict }: Comparison): string {
-  const text = `${verdict === "unclear" ? "≈" : ""}${formatRatio(ratio)}×`;
-  return ratio < 1 ? `**${text}**` : text;
+  return `${verdict === "unclear" ? "≈" : ""}${formatRatio(ratio)}×`;
 }
 
 function formatFailures(rows: readonly Row[]): string {
