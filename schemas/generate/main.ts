@@ -1,7 +1,8 @@
 // The script behind `npm run generate`. With --check, it writes nothing, lists the files that are out
 // of date and exits with status 1 if there are any.
 
-import { existsSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import process from "node:process";
 import { SchemaError } from "./errors.ts";
 import { type Files, generate } from "./generate.ts";
 
@@ -9,26 +10,26 @@ import { type Files, generate } from "./generate.ts";
 const GENERATED_FOLDERS = ["codec/protocol/messages", "codec/protocol/catalog"];
 
 const inputs = [...listFiles("schemas").filter((file) => file.endsWith(".json")), "deno.json"];
-const files = generateOrExit(new Map(inputs.map((file) => [file, Deno.readTextFileSync(file)])));
+const files = generateOrExit(new Map(inputs.map((file) => [file, readFileSync(file, "utf8")])));
 const stale = [
   ...[...files.keys()].filter((file) =>
-    !existsSync(file) || Deno.readTextFileSync(file) !== files.get(file)
+    !existsSync(file) || readFileSync(file, "utf8") !== files.get(file)
   ),
   ...GENERATED_FOLDERS.flatMap(listFiles).filter((file) =>
     file.endsWith(".ts") && !files.has(file)
   ),
 ].sort();
 
-if (Deno.args.includes("--check")) {
+if (process.argv.includes("--check")) {
   for (const file of stale) console.log(`Out of date: ${file}`);
-  Deno.exit(stale.length > 0 ? 1 : 0);
+  process.exit(stale.length > 0 ? 1 : 0);
 }
 for (const file of stale) {
   const text = files.get(file);
-  if (text === undefined) Deno.removeSync(file);
+  if (text === undefined) rmSync(file);
   else {
-    if (file.includes("/")) Deno.mkdirSync(file.replace(/\/[^/]*$/, ""), { recursive: true });
-    Deno.writeTextFileSync(file, text);
+    if (file.includes("/")) mkdirSync(file.replace(/\/[^/]*$/, ""), { recursive: true });
+    writeFileSync(file, text);
   }
 }
 console.log(`Generated ${files.size} files, ${stale.length} changed.`);
@@ -40,13 +41,13 @@ function generateOrExit(sources: Files): Files {
   } catch (error) {
     if (!(error instanceof SchemaError)) throw error;
     console.error(error.message);
-    Deno.exit(1);
+    process.exit(1);
   }
 }
 
 function listFiles(folder: string): string[] {
   if (!existsSync(folder)) return [];
-  return [...Deno.readDirSync(folder)].flatMap(({ name, isDirectory }) =>
-    isDirectory ? listFiles(`${folder}/${name}`) : [`${folder}/${name}`]
+  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
+    entry.isDirectory() ? listFiles(`${folder}/${entry.name}`) : [`${folder}/${entry.name}`]
   );
 }

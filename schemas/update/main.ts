@@ -3,6 +3,7 @@
 
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
+import process from "node:process";
 import { gunzipSync, strFromU8, unzipSync } from "fflate";
 import { SchemaError } from "../generate/errors.ts";
 import type { Files } from "../generate/generate.ts";
@@ -13,8 +14,9 @@ const SCHEMA_IN_JAR = /^(common\/)?(message|metadata)\/[^/]+\.json$/;
 const GOLDEN = "test/fixtures/golden";
 
 // npm runs scripts in the root of the repository, and keeps the caller's directory in INIT_CWD.
-const path = resolve(Deno.env.get("INIT_CWD") ?? ".", Deno.args[0] ?? "");
-if (Deno.args.length !== 1 || !existsSync(path) || !statSync(path).isDirectory()) {
+const args = process.argv.slice(2);
+const path = resolve(process.env["INIT_CWD"] ?? ".", args[0] ?? "");
+if (args.length !== 1 || !existsSync(path) || !statSync(path).isDirectory()) {
   fail("Usage: npm run update-kafka -- PATH\nPATH is a folder of Kafka's jars or of schema files.");
 }
 const release = readRelease(path);
@@ -74,5 +76,5 @@ function listFiles(folder: string): string[] {
 
 function fail(message: string): never {
   console.error(message);
-  Deno.exit(1);
+  process.exit(1);
 }
