@@ -63,21 +63,6 @@ describe("the Markdown pages", () => {
     expect(files.filter((file) => !index.includes(`(${file})`))).toEqual([]);
   });
 
-  it("start with their contents if they are long guides", () => {
-    for (const page of pages.filter((page) => /^docs.(guide|contributing)\b/.test(page))) {
-      const text = readFileSync(page, "utf8");
-      const headings = text.match(/(?<=^## ).*/gm) ?? [];
-      const isLong = text.length > 10_000 && headings.length > 2;
-      if (!isLong && !text.includes("**Contents:**")) continue;
-      const links = headings.map((heading) => `[${heading}](#${toAnchor(heading)})`);
-      expect(
-        text.split("\n\n")[1]!.replaceAll("\n", " "),
-        `the paragraph after the title of ${page}`,
-      )
-        .toBe(`**Contents:** ${links.join(" · ")}`);
-    }
-  });
-
   it("name only npm scripts that exist", () => {
     expect(findInvalid(/npm run ([a-z:-]+)/g, (name) => name in scripts)).toEqual([]);
   });

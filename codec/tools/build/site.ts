@@ -169,7 +169,5 @@ function readPage(file: string): Page {
   });
   // TypeDoc leaves code spans out of a heading's anchor, which would break the links to it.
   const plainHeadings = text.replace(/^##+ .*/gm, (heading) => heading.replaceAll("`", ""));
-  // The site shows its own outline beside each page.
-  const withoutContents = plainHeadings.replace(/^\*\*Contents:\*\*.*?\n\n/ms, "");
-  return { title: /^# (.+)/m.exec(content)![1]!, text: withoutContents };
+  return { title: /^# (.+)/m.exec(content)![1]!, text: plainHeadings };
 }
