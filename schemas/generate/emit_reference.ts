@@ -44,11 +44,12 @@ export function emitMessagesPage(
   const rank = ({ module, type }: MessageSpec) =>
     MODULES.indexOf(module) * 2 + Number(type !== "header");
   const others = files.flatMap(({ messages }) => messages.length === 2 ? [] : messages)
+    .filter((message) => !isPlainKey(message))
     .sort((a, b) => rank(a) - rank(b) || a.apiKey! - b.apiKey! || compare(a.name, b.name))
     .map((message) => ({
       "Kafka module": message.module,
       "Message": message.name,
-      "Type": message.type,
+
       "Key": message.apiKey,
       ...commonColumns(message),
     }));
@@ -73,7 +74,16 @@ Flexible versions (KIP-482) use compact lengths and can carry tagged fields.
 ${formatTable(apis)}
 ## Headers, records and other messages
 
+The key of a coordinator's record is not listed if it has only version 0 and is not flexible. It is
+named like its value: \`OffsetCommitKey\` belongs to \`OffsetCommitValue\`.
+
 ${formatTable(others)}`;
+}
+
+/** Returns whether a message is the key of a coordinator's record, with only the usual version. */
+function isPlainKey(message: MessageSpec): boolean {
+  return message.type === "coordinator-key" && message.validVersions.highest === 0 &&
+    flexibleFrom(message) === undefined;
 }
 
 function formatReleaseVersions(row: ApiKeyDetails): string | undefined {
@@ -95,12 +105,15 @@ export function emitCodesPage(
     Name: retriable ? `${name} (retriable)` : name,
   }));
   const sections = Object.entries(tables).filter(([name]) => name !== "apiKeys")
-    .map(([name, rows]) => `## ${name}\n\n${formatTable(rows)}`);
+    .map(([name, rows]) => {
+      const text = name === "metadataVersion" ? formatMetadataVersions(rows) : formatEnum(rows);
+      return `## ${name}\n\n${text}`;
+    });
   return `${HEADER}
 
 # Error codes and other numbers
 
-Many message fields hold a number that represents a value of one of Kafka's enums. These tables list
+Many message fields hold a number that represents a value of one of Kafka's enums. This page lists
 those values as of Apache Kafka 4.4.0. The API keys are listed with [the messages](messages.md#apis).
 
 ## Error codes
@@ -111,6 +124,18 @@ them with constants such as \`ErrorCode.NOT_CONTROLLER\`, or look one up with \`
 
 ${formatTable(errorRows)}
 ${sections.join("\n")}`;
+}
+
+function formatEnum(rows: readonly Row[]): string {
+  return `${rows.map(({ id, name }) => `${name} (${id})`).join(",\n")}\n`;
+}
+
+function formatMetadataVersions(rows: readonly Row[]): string {
+  return formatTable(rows.map(({ level, ibp, metadataChanged, production }) => ({
+    "Level": level,
+    "Name": production ? ibp : `${ibp} (not for production)`,
+    "Changes the metadata": metadataChanged ? "yes" : "no",
+  })));
 }
 
 function formatTable(rows: readonly Row[]): string {
