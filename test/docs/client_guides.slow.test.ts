@@ -158,8 +158,6 @@ describeGuide("docs/guide/producing.md", {
     await section.run({ bootstrapServers, log: createLogger(lines) });
     expect(lines[0]).toMatch(/^debug Connected to/);
   },
-
-  "Test a producer": runAlone,
 });
 
 describeGuide("docs/guide/consuming.md", {
@@ -334,8 +332,6 @@ describeGuide("docs/guide/consuming.md", {
     expect(bill.calls).toEqual([]);
   },
 
-  "Test a consumer": runAlone,
-
   async "Read without a group"(section) {
     section.kafka.appendRecords("orders", [{ value: "old", timestamp: Date.now() - 7_200_000 }]);
     section.kafka.appendRecords("orders", [{ value: "new", timestamp: Date.now() }]);
@@ -434,8 +430,6 @@ describeGuide("docs/guide/transactions.md", {
     expect(await running).toMatchObject({ reason: "PRODUCER_FENCED" });
     expect(await section.readValues("invoices")).toEqual(["1", "2"]);
   },
-
-  "Test a transaction": runAlone,
 });
 
 function createKafkajs({ kafka }: Section): kafkajs.Kafka {

@@ -77,7 +77,9 @@ export class Section {
     };
     const console = { log, warn: log, error: log };
     const code = this.examples.shift()!.replace("localhost:9092", this.kafka.bootstrapServers);
-    await runCode(code, modules, { console, process: this.process, ...variables });
+    // The consumer's guide imports `connectConsumer` only in its first example.
+    const { connectConsumer } = modules["kafka-wire"];
+    await runCode(code, modules, { console, process: this.process, connectConsumer, ...variables });
   }
 }
 
@@ -85,7 +87,8 @@ export class Section {
 export async function runCode(code: string, modules: object, variables: object): Promise<void> {
   const scope = { modules, ...variables };
   const body = code.replace(/^import ([^;]*) from (".*");$/gm, "const $1 = modules[$2];");
-  await AsyncFunction(...Object.keys(scope), `"use strict";\n${body}`)(...Object.values(scope));
+  // The block lets an import have the name of a variable.
+  await AsyncFunction(...Object.keys(scope), `"use strict";\n{${body}\n}`)(...Object.values(scope));
 }
 
 /** Returns the heading and the examples of each section of a guide. */
