@@ -46,8 +46,6 @@ function createSlowHandler() {
   return { bill: createSpy(() => released), release };
 }
 
-const runAlone = (section: Section) => section.run();
-
 /** Returns a logger that adds each message to `lines`, after its level. */
 function createLogger(lines: string[]): object {
   return new Proxy({}, {
