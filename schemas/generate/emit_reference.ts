@@ -23,10 +23,6 @@ export function emitMessagesPage(
   files: readonly MessageFile[],
   apiKeys: readonly ApiKeyDetails[],
 ): string {
-  const commonColumns = (message: MessageSpec) => ({
-    "Versions": formatVersions(message.validVersions),
-    "Flexible from": flexibleFrom(message),
-  });
   const apis = files.filter(({ messages }) => messages.length === 2)
     .map(({ name, messages: [request], throttlesFrom }) => {
       const row = apiKeys.find(({ id }) => id === request!.apiKey);
@@ -34,9 +30,9 @@ export function emitMessagesPage(
         "Key": request!.apiKey!,
         "API": row?.clusterAction ? `${name} †` : name,
         "Listeners": request!.listeners,
-        ...commonColumns(request!),
+        "Versions": formatApiVersions(request!, row),
+        "Flexible from": flexibleFrom(request!),
         "Throttles from": throttlesFrom,
-        "In 4.4.0": row && formatReleaseVersions(row),
       };
     })
     .sort((a, b) => a.Key - b.Key);
@@ -51,7 +47,8 @@ export function emitMessagesPage(
       "Message": message.name,
 
       "Key": message.apiKey,
-      ...commonColumns(message),
+      "Versions": formatVersions(message.validVersions),
+      "Flexible from": flexibleFrom(message),
     }));
   return `${HEADER}
 
@@ -68,8 +65,8 @@ Flexible versions (KIP-482) use compact lengths and can carry tagged fields.
 
 - **†** marks an API that Kafka flags as a \`clusterAction\`.
 - **Listeners** include those of 3.9.2. Kafka 4 has no \`zkBroker\`.
+- **Versions** are followed in parentheses by those of Kafka 4.4.0, if it has fewer.
 - **Throttles from** is the first version in which the client must wait for the throttle time (KIP-219).
-- **In 4.4.0** has the versions of that release, or a dash if the API has been removed.
 
 ${formatTable(apis)}
 ## Headers, records and other messages
@@ -83,16 +80,19 @@ ${formatTable(others)}`;
 /** Returns whether a message is the key of a coordinator's record, with only the usual version. */
 function isPlainKey(message: MessageSpec): boolean {
   return message.type === "coordinator-key" && message.validVersions.highest === 0 &&
-    flexibleFrom(message) === undefined;
+    flexibleFrom(message) === null;
 }
 
-function formatReleaseVersions(row: ApiKeyDetails): string | undefined {
-  const { lowestVersion: lowest, highestVersion: highest, highestStableVersion: stable } = row;
-  if (lowest === undefined || highest === undefined) return undefined;
-  const range = formatVersions({ lowest, highest });
-  if (stable === highest) return range;
+function formatApiVersions(request: MessageSpec, row: ApiKeyDetails | undefined): string {
+  const all = formatVersions(request.validVersions);
+  const { lowestVersion: lowest, highestVersion: highest, highestStableVersion: stable } = row ??
+    {};
+  if (lowest === undefined || highest === undefined) return `${all} (none)`;
+  const released = formatVersions({ lowest, highest });
+  const text = released === all ? all : `${all} (${released})`;
+  if (stable === highest) return text;
   const firstUnstable = Math.max(lowest, (stable ?? -1) + 1);
-  return `${range} (${formatVersions({ lowest: firstUnstable, highest })} is unstable)`;
+  return `${text}, of which ${formatVersions({ lowest: firstUnstable, highest })} is unstable`;
 }
 
 /** Emits `docs/reference/codes.md`. The API keys among the `tables` are on the page of messages. */
@@ -100,10 +100,9 @@ export function emitCodesPage(
   errors: readonly ErrorRow[],
   tables: { readonly [name: string]: readonly Row[] },
 ): string {
-  const errorRows = errors.map(({ code, name, retriable }) => ({
-    Code: code,
-    Name: retriable ? `${name} (retriable)` : name,
-  }));
+  const errorLines = errors.map(({ code, name, retriable }) =>
+    `- \`${code}\` ${name}${retriable ? " (retriable)" : ""}\n`
+  );
   const sections = Object.entries(tables).filter(([name]) => name !== "apiKeys")
     .map(([name, rows]) => {
       const text = name === "metadataVersion" ? formatMetadataVersions(rows) : formatEnum(rows);
@@ -122,7 +121,7 @@ Decoded messages hold error codes as plain numbers, so codes from newer releases
 them with constants such as \`ErrorCode.NOT_CONTROLLER\`, or look one up with \`findErrorCode\` from
 \`kafka-wire/messages\`.
 
-${formatTable(errorRows)}
+${errorLines.join("")}
 ${sections.join("\n")}`;
 }
 
