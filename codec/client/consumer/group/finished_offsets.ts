@@ -7,16 +7,18 @@
 //
 //   kafka-wire/1 GROUP TOPIC_ID PARTITION OFFSET RANGES CHECKSUM
 //
-// GROUP is the CRC-32C of the group ID, and CHECKSUM is the CRC-32C of all text before it. RANGES
-// has three numbers for each range of finished offsets:
+// GROUP is the CRC-32C of the group ID in UTF-8, and CHECKSUM that of all text before the last space.
+// Each has eight lowercase hex digits. TOPIC_ID has 22 characters of base64url, and PARTITION and
+// OFFSET are decimal. RANGES has three numbers for each ascending range of finished offsets:
 //
-// 1. Its leader epoch, minus the previous range's.
+// 1. Its leader epoch, minus the previous range's (or 0).
 // 2. The number of offsets between the previous range (or OFFSET) and this range.
 // 3. Its length minus one.
 //
-// The numbers are Exp-Golomb codes, in which small numbers are short and 0 takes one bit. Each
-// character holds six bits. That is compact enough for 5,000 consecutive records to fit, whichever
-// of them are finished.
+// A number n is an Exp-Golomb code: n + 1 in binary, preceded by a zero for each digit after the
+// first. So small numbers are short, and 0 takes one bit. The codes are joined, padded with zeros,
+// and written six bits to a character of base64url. That is compact enough for 5,000 consecutive
+// records to fit, whichever of them are finished.
 
 import { crc32c } from "../../../protocol/records/crc32.ts";
 import type { PartitionOffset } from "../../context/transaction_input.ts";
