@@ -130,11 +130,10 @@ function formatEnum(rows: readonly Row[]): string {
 }
 
 function formatMetadataVersions(rows: readonly Row[]): string {
-  return formatTable(rows.map(({ level, ibp, metadataChanged, production }) => ({
-    "Level": level,
-    "Name": production ? ibp : `${ibp} (not for production)`,
-    "Changes the metadata": metadataChanged ? "yes" : "no",
-  })));
+  const lines = rows.map(({ level, ibp, metadataChanged, production }) =>
+    `${ibp} (${level}${production ? "" : ", not for production"})${metadataChanged ? "†" : ""}`
+  );
+  return `† marks a version that changes the format of the metadata.\n\n${lines.join(",\n")}\n`;
 }
 
 function formatTable(rows: readonly Row[]): string {
