@@ -121,7 +121,9 @@ async function readWithInspector(
       add("export", (await session.exportEvent(id, format)).data);
     }
   }
-  if (lastFrame !== undefined) add("pcapng", (await session.exportEvent(lastFrame, "pcapng")).data);
+  if (lastFrame === undefined) return outputs;
+  // A connection that is not whole gets an error instead of a file.
+  add("pcapng", await session.exportEvent(lastFrame, "pcapng").then(({ data }) => data, String));
   return outputs;
 }
 

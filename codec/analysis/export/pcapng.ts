@@ -53,19 +53,6 @@ export class ConnectionWriter {
     advance(direction === "request" ? this.#client : this.#server, missing);
   }
 
-  /** Writes the peer's ACK of what was sent, which shows a reader that the last bytes are missing. */
-  acknowledge(direction: Direction, time: CaptureTime): void {
-    this.#writePacket(direction === "request" ? "response" : "request", time, TcpFlag.ACK);
-  }
-
-  /** Writes packets whose payload of `length` bytes is cut off, as by a snap length. */
-  sendCut(direction: Direction, time: CaptureTime, length: number): void {
-    for (let offset = 0; offset < length; offset += this.#segmentBytes) {
-      const payload = new Uint8Array(Math.min(length - offset, this.#segmentBytes));
-      this.#writePacket(direction, time, TcpFlag.PSH | TcpFlag.ACK, payload, payload.length);
-    }
-  }
-
   /** Writes a raw SASL token. A masked one keeps its size prefix, which leads to the next frame. */
   sendToken({ direction, bytes, range: { length } }: SaslEvent, time: CaptureTime): void {
     const frame = new Uint8Array(length).fill(ASTERISK);
@@ -93,15 +80,12 @@ export class ConnectionWriter {
     time: CaptureTime,
     flags: number,
     payload: Uint8Array = NO_BYTES,
-    cutBytes = 0,
   ): void {
     const [sender, receiver] = direction === "request"
       ? [this.#client, this.#server]
       : [this.#server, this.#client];
     const packet = buildPacket(sender, receiver, flags, payload, this.#packetCount++);
-    this.#write(
-      encodePacketBlock(packet.subarray(0, packet.length - cutBytes), packet.length, time),
-    );
+    this.#write(encodePacketBlock(packet, time));
     advance(sender, payload.length + (flags & (TcpFlag.SYN | TcpFlag.FIN) ? 1 : 0));
   }
 }
@@ -136,16 +120,12 @@ export function encodeFileHeader(origin: string): Uint8Array {
   ]);
 }
 
-function encodePacketBlock(
-  packet: Uint8Array,
-  originalLength: number,
-  { seconds, nanoseconds }: CaptureTime,
-): Uint8Array {
+function encodePacketBlock(packet: Uint8Array, { seconds, nanoseconds }: CaptureTime): Uint8Array {
   const header = new Uint8Array(20);
   const view = new DataView(header.buffer);
   view.setBigUint64(4, BigInt(seconds) * 1_000_000_000n + BigInt(nanoseconds));
   view.setUint32(12, packet.length); // Captured length.
-  view.setUint32(16, originalLength);
+  view.setUint32(16, packet.length); // Original length.
   return encodeBlock(BlockType.ENHANCED_PACKET, [header, padTo32Bits(packet)]);
 }
 

@@ -13,6 +13,7 @@ import { request, response } from "../cli/frames.ts";
 const FOLDER = "test/fixtures/captures";
 const FILES = readdirSync(FOLDER, { recursive: true, encoding: "utf8" }).sort();
 const OPTIONS = { redact: true, showRecords: false, ports: [], decode: "all" } as const;
+const NOT_WHOLE = "Only a whole connection can be exported";
 
 /** Returns the events of each connection. */
 async function readConnections(
@@ -26,11 +27,16 @@ async function readConnections(
     ...options,
   });
   for await (const event of events) {
-    if (event.kind !== "warning" && "connection" in event) {
-      (connections[event.connection] ??= []).push(event);
+    if ("connection" in event && (event.kind !== "warning" || event.code === "folded")) {
+      (connections[event.connection!] ??= []).push(event);
     }
   }
   return connections.filter(Boolean);
+}
+
+function isIncomplete(event: CaptureEvent): boolean {
+  return event.kind === "gap" || event.kind === "warning" ||
+    "header" in event && event.range.missing > 0;
 }
 
 /** Returns a line for what an export must keep: a frame with all its bytes, a token or an ending. */
@@ -45,11 +51,6 @@ function describeEvent(event: CaptureEvent): string[] {
     const token = typeof bytes === "string" ? "*".repeat(range.length - 4) : Buffer.from(bytes);
     return [`${direction} token ${token}`];
   }
-  if (event.kind === "gap") {
-    // The bytes of a gap are all masked, so nothing shows that they were another protocol.
-    const cause = event.cause.replace("other-protocol", "bad-length");
-    return [`${event.direction} gap ${cause} ${event.bytes}`];
-  }
   // The frames in an Envelope are masked with the rest of its data.
   if (!("header" in event) || event.enclosedBy !== undefined) return [];
   const { direction, apiName, version, range, time, rawBytes, bodyStart } = event;
@@ -57,8 +58,7 @@ function describeEvent(event: CaptureEvent): string[] {
   const api = direction === "request" || event.pairedWith
     ? `${event.kind} ${apiName} v${version}`
     : "";
-  // An incomplete frame gets the time at which its rest is given up.
-  const when = range.missing > 0 ? "" : `${time?.seconds}.${time?.nanoseconds}`;
+  const when = `${time?.seconds}.${time?.nanoseconds}`;
   const bytes = Buffer.from(rawBytes!).toString("latin1");
   // The export puts one masked field in place of a header's masked tagged fields.
   const header = bytes.slice(0, bodyStart).replace(/\cA\*.(\**)$/s, "***$1");
@@ -77,6 +77,10 @@ describe("An exported connection has the same messages and ending, and nothing t
       for (const events of await readConnections(file, keyLog ? { keyLog } : {})) {
         const frame = events.find((event) => "header" in event);
         if (!frame) continue; // Only a frame has the Export button.
+        if (events.some(isIncomplete)) {
+          await expect(session.exportEvent(frame.id, "pcapng")).rejects.toThrow(NOT_WHOLE);
+          continue;
+        }
         const { data } = await session.exportEvent(frame.id, "pcapng");
         // If no frame is valid, only the other connections have shown that the server is a broker.
         const isEvident = events.some(({ kind }) => kind === "message");
@@ -88,10 +92,6 @@ describe("An exported connection has the same messages and ending, and nothing t
         expect(exported.flatMap(describeEvent), `event ${frame.id}`)
           .toEqual(events.flatMap(describeEvent));
         expect(exported.filter((it) => "enclosedBy" in it)).toEqual([]);
-        for (const { range } of exported.filter((it) => it.kind === "gap")) {
-          const parts = range.file.map(([at, n]) => (data as Uint8Array).subarray(at, at + n));
-          expect(Buffer.concat(parts).subarray(4).toString("latin1")).toMatch(/^\**$/);
-        }
       }
     });
   }
@@ -120,7 +120,6 @@ describe("An export", () => {
     "a header tag of 127 bytes": createCapture(withTag(127)),
     "a header tag of 128 bytes": createCapture(withTag(128)),
     "a header tag of 200 bytes": createCapture(withTag(200)),
-    "packets that were cut": createCapture(plain, 120),
   };
   for (const [name, file] of Object.entries(CASES)) {
     it(`has the same events with ${name}`, async () => {
@@ -161,18 +160,23 @@ describe("An export", () => {
     expect(exported.includes("ssssssss")).toBe(false);
   });
 
-  it("has the gap of a capture that ends inside a request header", async () => {
+  it("is refused if packets were cut, even with secrets shown", async () => {
+    for (const redact of [true, false]) {
+      await expect(exportFile(createCapture(plain, 120), redact))
+        .rejects.toThrow(NOT_WHOLE);
+    }
+  });
+
+  it("is refused if the capture ends inside a request header", async () => {
     const packets = conversation({
       requests: [plain, plain.subarray(0, 6)],
       responses: [response(ApiKey.Metadata, 12, 1, {})],
       fin: false,
     });
-    const [events] = await readConnections(await exportFile(pcapFile(packets)), {});
-    expect(events!.filter((it) => it.kind === "gap"))
-      .toMatchObject([{ cause: "capture-end", bytes: 6 }]);
+    await expect(exportFile(pcapFile(packets))).rejects.toThrow(NOT_WHOLE);
   });
 
-  it("has the gap of a last request that only its acknowledgement reveals", async () => {
+  it("is refused if only an acknowledgement reveals the last request", async () => {
     const packets = conversation({
       requests: [plain, plain],
       responses: [1, 2].map((id) => response(ApiKey.Metadata, 12, id, {})),
@@ -180,8 +184,12 @@ describe("An export", () => {
     });
     const lost = packets.findLast((it) => Buffer.from(it.data).includes(plain));
     const file = pcapFile(packets.filter((it) => it !== lost));
-    const [events] = await readConnections(await exportFile(file), {});
-    expect(events!.filter((it) => it.kind === "gap"))
-      .toMatchObject([{ cause: "lost-segment", bytes: plain.length }]);
+    await expect(exportFile(file)).rejects.toThrow(NOT_WHOLE);
+  });
+
+  it("is refused if frames with a repeated error are not listed", async () => {
+    const malformed = plain.slice().fill(0x7f, -4);
+    const requests = [plain, ...Array<Uint8Array>(11).fill(malformed)];
+    await expect(exportFile(pcapFile(conversation({ requests })))).rejects.toThrow(NOT_WHOLE);
   });
 });

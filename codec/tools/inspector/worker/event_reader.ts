@@ -46,14 +46,14 @@ const METADATA_VERSION = 12;
 
 /** Reads and decodes the events of an index on demand. */
 export class EventReader {
-  readonly redact: boolean;
+  readonly #redact: boolean;
   readonly #source: Source;
   readonly #index: EventIndex;
   readonly #options: CaptureOptions;
 
   constructor(source: Source, index: EventIndex, options: CaptureOptions) {
     const { redact = true, showRecords = false, limits = {}, topic } = options;
-    this.redact = redact;
+    this.#redact = redact;
     this.#source = source;
     this.#index = index;
     this.#options = {
@@ -103,7 +103,7 @@ export class EventReader {
         (event.enclosedBy !== undefined) === isNested
       );
     // The doubt about a pairing comes from other frames, which this tracker has not seen.
-    if (frame && this.redact && index.columns.flags.get(row).includes("ambiguous")) {
+    if (frame && this.#redact && index.columns.flags.get(row).includes("ambiguous")) {
       redactEvent(frame, undefined, "body");
     }
     return frame;
@@ -128,12 +128,12 @@ export class EventReader {
       if (event.kind === "record") records.push(event);
     }
     if (!batch) return undefined;
-    const shown = this.redact ? bytes.slice().fill(ASTERISK, getBatchHeaderSize(batch)) : bytes;
+    const shown = this.#redact ? bytes.slice().fill(ASTERISK, getBatchHeaderSize(batch)) : bytes;
     return { batch, records, bytes: shown };
   }
 
   /** Returns the bytes of a row up to the first missing one. They are not redacted. */
-  async readRawBytes(row: number): Promise<Uint8Array> {
+  async #readRawBytes(row: number): Promise<Uint8Array> {
     const source = this.#source;
     const { storedFrames, prefixLengths, columns } = this.#index;
     if (typeof source === "string") return storedFrames.get(row) ?? new Uint8Array(0);
@@ -146,7 +146,7 @@ export class EventReader {
 
   async #pushRow(tracker: KafkaTracker, row: number): Promise<readonly CaptureEvent[]> {
     const direction = this.#index.columns.direction.get(row)!;
-    const bytes = await this.readRawBytes(row);
+    const bytes = await this.#readRawBytes(row);
     const events = [...tracker.push(FRAME_CONNECTION, direction, undefined, bytes)];
     const missing = this.#index.columns.size.get(row) - bytes.length;
     if (missing > 0) {

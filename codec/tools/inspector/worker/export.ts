@@ -3,10 +3,8 @@
 import { isFinalState } from "../../../analysis/connection_table.ts";
 import { exportFrame } from "../../../analysis/export/frame.ts";
 import { ConnectionWriter, encodeFileHeader } from "../../../analysis/export/pcapng.ts";
-import type { GapEvent } from "../../../capture/event.ts";
 import { findRequestBody, RESPONSE_HEADER_END } from "../../../capture/kafka/header.ts";
-import { ASTERISK, createMaskedBytes, isMasked } from "../../../capture/kafka/redaction.ts";
-import { setInt32 } from "../../../protocol/frame/frame_size.ts";
+import { ASTERISK, isMasked } from "../../../capture/kafka/redaction.ts";
 import { concatBytes } from "../../../protocol/records/concat_bytes.ts";
 import type { ExportedFile } from "../protocol.ts";
 import type { EventIndex } from "./event_index.ts";
@@ -29,8 +27,7 @@ export async function exportFrameFile(
   row: number,
   format: keyof typeof FILE_EXTENSIONS,
 ): Promise<ExportedFile> {
-  const frame = await reader.readFrame(row);
-  if (!frame) throw new Error("Cannot export this event: its bytes are not available.");
+  const frame = await readFrame(reader, row);
   const baseName = `${formatFrameTitle(index, row)}-${index.columns.id.get(row)}`;
   return {
     name: `${baseName.replace(/[^\w.-]+/g, "-")}.${FILE_EXTENSIONS[format]}`,
@@ -39,7 +36,10 @@ export async function exportFrameFile(
   };
 }
 
-/** Exports the connection of a row as pcapng. */
+/**
+ * Exports the connection of a row as pcapng. It must be whole, because a reader takes the times and
+ * boundaries of the frames around a gap from the original packets, which synthetic ones cannot repeat.
+ */
 export async function exportConnectionFile(
   index: EventIndex,
   reader: EventReader,
@@ -50,6 +50,14 @@ export async function exportConnectionFile(
     index.columns.connection.get(row) === connection && !index.isNested(row) &&
     (row === selectedRow || !index.readings.has(row)) // Readings repeat the same bytes.
   );
+  const incomplete = rows.find((row) => lacksFrames(index, row));
+  if (incomplete !== undefined) {
+    const id = index.columns.id.get(incomplete);
+    throw new Error(
+      `Only a whole connection can be exported, and event ${id} shows that a part of this one ` +
+        "was not captured or not read. Export single frames, or use tshark, which masks nothing.",
+    );
+  }
   if (rows.reduce((sum, row) => sum + index.columns.size.get(row), 0) > MAX_CONNECTION_MIB << 20) {
     throw new Error(
       `Cannot export a connection larger than ${MAX_CONNECTION_MIB} MiB. Use tshark instead.`,
@@ -70,19 +78,9 @@ export async function exportConnectionFile(
     time = index.getTime(row) ?? time;
     if (event?.kind === "sasl") writer.sendToken(event, time);
     else if (event?.kind === "connection" && isFinalState(event.state)) writer.end(event, time);
-    else if (index.isFrame(row) || event?.kind === "gap") {
-      const frame = index.isFrame(row) && await reader.readFrame(row);
-      const gap = event?.kind === "gap" ? event : undefined;
-      const cause = gap?.cause ?? index.columns.reason.get(row);
-      // A gap cannot be redacted field by field. Where its bytes are is known only if none is missing.
-      let bytes = frame ? repairHeader(frame) : new Uint8Array(0);
-      if (gap && !reader.redact) bytes = await reader.readRawBytes(row);
-      else if (gap?.range.missing === 0) bytes = maskGap(gap);
-      const direction = index.columns.direction.get(row)!;
-      const missing = Math.max(0, index.columns.size.get(row) - bytes.length);
-      writer.send(direction, time, bytes, cause === "snaplen" ? 0 : missing);
-      if (cause === "snaplen") writer.sendCut(direction, time, missing);
-      else if (missing > 0) writer.acknowledge(direction, time);
+    else if (index.isFrame(row)) {
+      const frame = await readFrame(reader, row);
+      writer.send(frame.event.direction, time, repairHeader(frame));
     }
   }
   return {
@@ -92,11 +90,17 @@ export async function exportConnectionFile(
   };
 }
 
-/** Returns masked bytes for a gap. A frame that never ended gets a size that its bytes do not reach. */
-function maskGap({ bytes: length, cause }: GapEvent): Uint8Array {
-  const bytes = createMaskedBytes(length);
-  if (cause === "stream-end" || cause === "capture-end") setInt32(bytes, 0, length);
-  return bytes;
+/** Returns whether a row is a gap or an incomplete frame, or stands for frames that have no row. */
+function lacksFrames({ columns, storedEvents }: EventIndex, row: number): boolean {
+  const event = storedEvents.get(row);
+  if (event?.kind === "warning") return event.code === "folded";
+  return event?.kind === "gap" || columns.missingBytes.get(row) > 0;
+}
+
+async function readFrame(reader: EventReader, row: number): Promise<DecodedFrame> {
+  const frame = await reader.readFrame(row);
+  if (!frame) throw new Error("Cannot export this event: its bytes are not available.");
+  return frame;
 }
 
 /**
