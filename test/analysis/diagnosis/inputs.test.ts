@@ -3,7 +3,8 @@
 import { describe, expect, it } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { Diagnosis } from "kafka-wire/analysis";
-import type { CaptureEvent } from "kafka-wire/capture";
+import { type CaptureEvent, type CaptureOptions, decodeCapture } from "kafka-wire/capture";
+import { ApiKey, registry } from "kafka-wire/messages";
 import { readTlsRecording } from "../../capture/tls/recordings.ts";
 import {
   batch,
@@ -15,6 +16,7 @@ import {
   timeAt,
   undecodable,
 } from "../events.ts";
+import { readCapture } from "./captures.ts";
 import { describeCases } from "./cases.ts";
 import { diagnose } from "./scenario.ts";
 
@@ -167,4 +169,23 @@ describe("unusual events", () => {
     const api = { apiKey: 12, apiName: "Heartbeat", range: byteRange(2 ** 25) };
     expect(add(request(member, api)).read()[0]!.detail).toContain("left out to limit memory use");
   });
+});
+
+describe("A diagnosis without bodies", () => {
+  const CASES: Record<string, CaptureOptions["decode"]> = {
+    "all are skipped": "headers",
+    "only those of Metadata are skipped": ({ apiKey }) => apiKey !== ApiKey.Metadata,
+  };
+  for (const [name, decode] of Object.entries(CASES)) {
+    it(`blames nobody and passes no check if ${name}`, async () => {
+      const file = await readCapture("incidents/healthy-broker-restarts.pcap.gz");
+      const events = decodeCapture(file, registry, { decode, records: "batches" });
+      const diagnosis = new Diagnosis(events);
+      for await (const _event of events);
+      expect(diagnosis.read().map(({ kind }) => kind)).toEqual(["incomplete-capture"]);
+      expect(diagnosis.verdict).toBe("inconclusive");
+      expect(diagnosis.examined)
+        .toMatchObject({ flaw: "message bodies were not decoded", checked: [] });
+    });
+  }
 });

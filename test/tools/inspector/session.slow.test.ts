@@ -687,7 +687,7 @@ describe("Descriptions", () => {
     const notice = expect.stringMatching(/^Only headers were decoded/);
     const { headline, findings } = session.getFindings();
     expect(headline).toEqual(notice);
-    expect(findings.map(({ kind }) => kind)).toEqual(["broker-down"]);
+    expect(findings).toEqual([]);
     expect(session.getSummary()).toContainEqual(notice);
   });
 

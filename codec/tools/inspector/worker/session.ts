@@ -78,7 +78,7 @@ const REPORT_WIDTH = 100;
 const STOPPED = "Reading was stopped, so only a part of the file was read.";
 const FILTER_STOPPED = "Filtering was stopped, so this list is partial. Apply the filter again.";
 const HEADERS_ONLY_NOTICE =
-  "Only headers were decoded, so error codes, groups, topics and most findings are missing. " +
+  "Only headers were decoded, so there is no diagnosis, and no error codes, groups or topics. " +
   'To see them, click Open…, set Decode to "Full messages" and apply the options.';
 
 /**
@@ -174,9 +174,7 @@ export class Session implements SessionApi {
     else if (summary && isDamagedBeyondReading(summary)) this.#error = `The file is ${DAMAGED}`;
     else if (summary) this.#emptyReasons = explainEmptyCapture(summary, settings);
     this.#hasSkippedBodies = this.#options.decode === "headers" && Boolean(summary?.apis.length);
-    // The diagnosis would blame the capture for the bodies that the user chose to skip.
-    this.#findings = this.#diagnosis.read()
-      .filter(({ kind }) => !this.#hasSkippedBodies || kind !== "incomplete-capture");
+    this.#findings = this.#diagnosis.read();
     for (const { address, nodeId } of summary?.brokers ?? []) {
       if (nodeId !== undefined) this.#index.nodeIds.set(address, nodeId);
     }
@@ -293,11 +291,11 @@ export class Session implements SessionApi {
     if (this.#phase === "reading") {
       return { headline: "The findings appear when the file has been read.", findings: [] };
     }
+    if (this.#hasSkippedBodies) return { headline: HEADERS_ONLY_NOTICE, findings: [] };
     const findings = this.#findings.slice(0, MAX_FINDINGS).map((finding) => {
       const rows = finding.events.map((id) => this.#index.findRow(id)).filter((row) => row >= 0);
       return { ...finding, evidence: rows.map((row) => formatRow(this.#index, row)) };
     });
-    if (this.#hasSkippedBodies) return { headline: HEADERS_ONLY_NOTICE, findings };
     if (this.#emptyReasons.includes(STOPPED)) return { headline: STOPPED, findings: [] };
     const conclusion = summarize(this.#findings, this.#diagnosis.examined);
     const headline = joinSentences(
